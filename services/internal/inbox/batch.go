@@ -39,8 +39,8 @@ func (j *job) kind() string {
 	return j.Event.Type
 }
 
-// process handles a batch, and reports whether the database was available.
-func (w *worker) process(ctx context.Context, batch []event.Delivery) (available bool) {
+// jobsOf returns a job for each event of a batch. It parks messages that are no events.
+func (w *worker) jobsOf(ctx context.Context, batch []event.Delivery) []*job {
 	jobs := make([]*job, 0, len(batch))
 	for _, d := range batch {
 		if d.Err != nil {
@@ -49,6 +49,11 @@ func (w *worker) process(ctx context.Context, batch []event.Delivery) (available
 		}
 		jobs = append(jobs, &job{Delivery: d, handle: w.handlers[d.Event.Type]})
 	}
+	return jobs
+}
+
+// process handles jobs, and reports whether the database was available.
+func (w *worker) process(ctx context.Context, jobs []*job) (available bool) {
 	err := w.together(ctx, jobs)
 	if err == nil {
 		return true

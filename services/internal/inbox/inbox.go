@@ -133,6 +133,8 @@ type Inbox struct {
 	meter    *meter
 	ledger   ledger
 	handlers map[string]handler
+	// intervals are those of OnLatest, by event type.
+	intervals map[string]time.Duration
 
 	failures failures
 	ack      func(event.Delivery) error // tests replace it to lose acknowledgements
@@ -143,16 +145,17 @@ type Inbox struct {
 func New(db *pg.DB, bus *event.Bus, cfg Config, tel *telemetry.Telemetry) *Inbox {
 	cfg = cfg.withDefaults()
 	return &Inbox{
-		cfg:      cfg,
-		db:       db,
-		bus:      bus,
-		tel:      tel,
-		log:      tel.Log.With(telemetry.Component("inbox"), slog.String("consumer", cfg.Consumer)),
-		tracer:   tel.Tracers.Tracer("noteworks.dev/services/internal/inbox"),
-		meter:    newMeter(tel, cfg.Consumer),
-		ledger:   ledger{db: db, consumer: cfg.Consumer, timeout: cfg.Timeout},
-		handlers: map[string]handler{},
-		ack:      event.Delivery.Ack,
+		cfg:       cfg,
+		db:        db,
+		bus:       bus,
+		tel:       tel,
+		log:       tel.Log.With(telemetry.Component("inbox"), slog.String("consumer", cfg.Consumer)),
+		tracer:    tel.Tracers.Tracer("noteworks.dev/services/internal/inbox"),
+		meter:     newMeter(tel, cfg.Consumer),
+		ledger:    ledger{db: db, consumer: cfg.Consumer, timeout: cfg.Timeout},
+		handlers:  map[string]handler{},
+		intervals: map[string]time.Duration{},
+		ack:       event.Delivery.Ack,
 	}
 }
 
@@ -163,8 +166,7 @@ func (in *Inbox) Consumer() string { return in.cfg.Consumer }
 // at a time. An error causes a retry; Park(err) parks the event immediately. The context ends when
 // the inbox is stopped by force.
 func On[M proto.Message](in *Inbox, handle func(ctx context.Context, tx Tx, m M) error) {
-	var typed M
-	name := string(typed.ProtoReflect().Descriptor().FullName())
+	name := typeOf[M]()
 	if _, twice := in.handlers[name]; twice {
 		panic("inbox: two handlers of " + name)
 	}
@@ -176,6 +178,11 @@ func On[M proto.Message](in *Inbox, handle func(ctx context.Context, tx Tx, m M)
 		}
 		return handle(ctx, tx, m)
 	}
+}
+
+func typeOf[M proto.Message]() string {
+	var typed M
+	return string(typed.ProtoReflect().Descriptor().FullName())
 }
 
 // Park marks err as permanent: the event becomes a dead letter immediately. Park(nil) is nil.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -141,11 +142,19 @@ func (w *worker) deadStream(ctx context.Context) error {
 
 func (w *worker) consume(taking, handling context.Context, s *event.Session) error {
 	delay := backoffFirst
+	held := &throttle{resting: map[subject]*rest{}}
+	if !w.replay { // dead letters are replayed in any order
+		held.intervals = w.intervals
+	}
+	defer held.giveBack()
 	for {
-		batch, err := s.Batch(taking, w.cfg.Batch)
-		if err != nil {
+		waiting, cancel := held.untilDue(taking)
+		arrived, err := s.Batch(waiting, w.cfg.Batch)
+		cancel()
+		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			return err
 		}
+		batch := held.pass(w.jobsOf(handling, arrived), time.Now())
 		if w.alive(handling, batch) {
 			delay = backoffFirst
 			continue
@@ -161,7 +170,7 @@ func (w *worker) consume(taking, handling context.Context, s *event.Session) err
 }
 
 // alive processes a batch, and regularly extends AckWait for its deliveries.
-func (w *worker) alive(ctx context.Context, batch []event.Delivery) (available bool) {
+func (w *worker) alive(ctx context.Context, batch []*job) (available bool) {
 	done := make(chan struct{})
 	defer close(done)
 	go func() {
@@ -178,7 +187,7 @@ func (w *worker) alive(ctx context.Context, batch []event.Delivery) (available b
 			}
 		}
 	}()
-	return w.process(ctx, batch)
+	return w.process(ctx, slices.Clone(batch)) // it sorts them
 }
 
 // measure regularly measures the consumer's lag and counts its dead letters. It also corrects the

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/servicetest"
@@ -132,6 +133,20 @@ func TestSearchFollowsChangesAndAccess(t *testing.T) {
 	servicetest.Eventually(t, "removal from the index", func() bool {
 		return w.db.Count(t, "select count(*) from note_search where note_id = $1", n.Id) == 0
 	})
+}
+
+func TestANoteIsIndexedAtMostEveryTwoSecondsWhileItChanges(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	n := w.indexed(ann.writes("Plan", ""))
+	began := time.Now()
+	for _, body := range []string{"first", "second"} {
+		n = w.indexed(ann.changes(n, map[string]any{"body": body}))
+	}
+	if took, found := time.Since(began), ann.finds("second"); took < 2*time.Second || len(found) != 1 {
+		t.Errorf("found %v after %v", found, took)
+	}
 }
 
 func TestSearchPagesAndShowsTheHit(t *testing.T) {

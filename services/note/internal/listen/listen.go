@@ -121,6 +121,9 @@ func policyOf(p *workspacev1.Policy) note.Policy {
 	}
 }
 
+// indexEvery is how often a note is indexed while people write in it.
+const indexEvery = 2 * time.Second
+
 // RegisterSearch updates the search index from the note service's own events.
 func RegisterSearch(in *inbox.Inbox, index func(inbox.Tx) Index) {
 	put := func(tx inbox.Tx, id string, version int32) error {
@@ -132,7 +135,7 @@ func RegisterSearch(in *inbox.Inbox, index func(inbox.Tx) Index) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.NoteCreated) error {
 		return put(tx, e.GetNoteId(), e.GetVersion())
 	})
-	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.NoteChanged) error {
+	inbox.OnLatest(in, indexEvery, func(_ context.Context, tx inbox.Tx, e *notev1.NoteChanged) error {
 		return put(tx, e.GetNoteId(), e.GetVersion())
 	})
 	discussed := func(tx inbox.Tx, id string) error {

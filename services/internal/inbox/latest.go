@@ -1,0 +1,103 @@
+package inbox
+
+import (
+	"context"
+	"time"
+
+	"github.com/go-json-experiment/json/jsontext"
+	"google.golang.org/protobuf/proto"
+)
+
+// OnLatest is On for events of which only a key's latest one matters, because the handler reads the
+// present state. The first event of a key is handled at once. Then each replica handles at most one
+// for each interval, the latest; the earlier ones count as processed.
+//
+// An event that waits is not acknowledged, so it survives a crash. interval must be shorter than
+// Config.AckWait.
+func OnLatest[M proto.Message](in *Inbox, interval time.Duration, handle func(ctx context.Context, tx Tx, m M) error) {
+	On(in, handle)
+	in.intervals[typeOf[M]()] = interval
+}
+
+// maxResting limits the keys that rest; events of others are handled at once. NATS delivers nothing
+// more while 1,024 events are not acknowledged.
+const maxResting = 512
+
+// throttle holds back the events of OnLatest during one session.
+type throttle struct {
+	intervals map[string]time.Duration // by event type
+	resting   map[subject]*rest
+}
+
+type subject struct{ workspace, kind, key string }
+
+// rest is the time after an event of a key was handled.
+type rest struct {
+	until  time.Time
+	latest *job // nil if no event has arrived since
+}
+
+// pass returns the jobs to process now: those that need not wait, those that have waited long enough,
+// and, without their handler, those that a later one has replaced.
+func (t *throttle) pass(arrived []*job, now time.Time) (jobs []*job) {
+	for _, j := range arrived {
+		r := t.restOf(j)
+		if r == nil {
+			jobs = append(jobs, j)
+			continue
+		}
+		if r.latest == nil || r.latest.Seq < j.Seq {
+			r.latest, j = j, r.latest
+		}
+		if j != nil && j.Seq != r.latest.Seq { // acknowledging a second delivery would end the one that waits
+			j.handle = func(context.Context, Tx) error { return nil }
+			jobs = append(jobs, j)
+		}
+	}
+	for s, r := range t.resting {
+		switch {
+		case now.Before(r.until):
+		case r.latest == nil:
+			delete(t.resting, s)
+		default:
+			jobs = append(jobs, r.latest)
+			*r = rest{until: now.Add(t.intervals[s.kind])}
+		}
+	}
+	return jobs
+}
+
+// restOf returns nil if j must not wait. A damaged event neither waits nor replaces another one.
+func (t *throttle) restOf(j *job) *rest {
+	if t.intervals[j.Event.Type] == 0 || !jsontext.Value(j.Event.Data).IsValid() {
+		return nil
+	}
+	s := subject{j.Event.WorkspaceID, j.Event.Type, j.Event.Key}
+	if t.resting[s] == nil && len(t.resting) < maxResting {
+		t.resting[s] = &rest{}
+	}
+	return t.resting[s]
+}
+
+// untilDue returns a context that ends when the next rest does.
+func (t *throttle) untilDue(ctx context.Context) (context.Context, context.CancelFunc) {
+	var due time.Time
+	for _, r := range t.resting {
+		if due.IsZero() || r.until.Before(due) {
+			due = r.until
+		}
+	}
+	if due.IsZero() {
+		return context.WithCancel(ctx)
+	}
+	return context.WithDeadline(ctx, due)
+}
+
+// giveBack returns the events that wait to NATS, for the next session or another replica.
+func (t *throttle) giveBack() {
+	for _, r := range t.resting {
+		if r.latest != nil {
+			_ = r.latest.Retry(0) // if this fails, the event is delivered again after AckWait
+		}
+	}
+}
