@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -18,7 +19,40 @@ func registerTypes(_ context.Context, conn *pgx.Conn) error {
 	types.RegisterType(&pgtype.Type{Name: "timestamptz", OID: pgtype.TimestamptzOID, Codec: &pgtype.TimestamptzCodec{ScanLocation: time.UTC}})
 	one, _ := types.TypeForOID(pgtype.UUIDOID) // pgx always has it
 	types.RegisterType(&pgtype.Type{Name: "_uuid", OID: pgtype.UUIDArrayOID, Codec: uuidArray{&pgtype.ArrayCodec{ElementType: one}}})
+	text, _ := types.TypeForOID(pgtype.TextOID)
+	types.RegisterType(&pgtype.Type{Name: "_text", OID: pgtype.TextArrayOID, Codec: textArray{&pgtype.ArrayCodec{ElementType: text}}})
 	return nil
+}
+
+// Texts is a text[] parameter with long texts or nulls.
+type Texts = pgtype.FlatArray[*string]
+
+// textArray makes room for all of Texts at once. By default pgx's buffer grows with each of
+// them, which allocates five times their size.
+type textArray struct{ *pgtype.ArrayCodec }
+
+// PlanEncode implements pgtype.Codec.
+func (c textArray) PlanEncode(m *pgtype.Map, oid uint32, format int16, value any) pgtype.EncodePlan {
+	plan := c.ArrayCodec.PlanEncode(m, oid, format, value)
+	if _, texts := value.(Texts); texts && plan != nil {
+		return encodeTexts{plan}
+	}
+	return plan
+}
+
+type encodeTexts struct{ next pgtype.EncodePlan }
+
+// Encode implements pgtype.EncodePlan.
+func (e encodeTexts) Encode(value any, buf []byte) ([]byte, error) {
+	const header, length = 20, 4 // bytes of the array, and before each text
+	texts, _ := value.(Texts)    // PlanEncode has checked the type
+	size := header + length*len(texts)
+	for _, text := range texts {
+		if text != nil {
+			size += len(*text)
+		}
+	}
+	return e.next.Encode(value, slices.Grow(buf, size+size/4)) // more parameters may follow
 }
 
 // uuidArray sends a []string for a uuid[] as 16 bytes each. By default pgx fails first, with an

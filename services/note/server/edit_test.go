@@ -30,7 +30,7 @@ func (w *world) together(all ...func() answer) []answer {
 	}
 	servicetest.Eventually(w.t, "one transaction that waits for the table", func() bool {
 		return w.db.Count(w.t, `select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'
-			and query like 'select n.id, n.owner_id%'`) == 1
+			and query like '%select n.id, n.owner_id%'`) == 1
 	})
 	release()
 	return <-answers
@@ -91,8 +91,7 @@ func TestEditsThatWaitGoTogetherAndEachIsAnsweredForItself(t *testing.T) {
 	if held := w.db.Count(t, "select sum(bytes) from note_usage where workspace_id = $1", ann.workspace); held != each*len("by Ann") {
 		t.Errorf("%d bytes are counted", held)
 	}
-	// The first few run immediately, and the rest of the 144 in groups of up to 64. Most of them
-	// are rejected.
+	// The first few run immediately, and the rest of the 144 together. Most of them are rejected.
 	if n := w.db.Count(t, "select count(distinct xmin::text) from notes where version = 2"); n > 6 {
 		t.Errorf("%d transactions for %d edits", n, len(edit))
 	}

@@ -54,9 +54,11 @@ for update of n`
 
 	// lockNotes is lockNote for several notes and one viewer of each. It skips rows that are locked,
 	// and returns the index in the two arrays.
-	lockNotes = lockedColumns + `, i.at` + notesOfOne + withLimits + `
-	join unnest($1::uuid[], $2::uuid[]) with ordinality as i (id, person, at) on n.id = i.id and a.person_id = i.person
-for update of n skip locked`
+	lockNotes = `
+select l.*, i.at from unnest($1::uuid[], $2::uuid[]) with ordinality as i (id, person, at), lateral (` + lockedColumns + notesOfOne + withLimits + `
+	where n.id = i.id and a.person_id = i.person
+	for update of n skip locked
+) l`
 
 	withLimits = `
 	left join workspaces w on w.workspace_id = n.workspace_id`

@@ -155,23 +155,22 @@ func (l *locked) edited(fact note.Changed) *edited {
 // if the size changes. All parts of the statement see the notes as they were before it.
 const (
 	changeContents = `
-with i as (
-	select * from unnest($1::uuid[], $2::text[], $3::text[], $4::text[], $5::int[], $6::timestamptz[], $7::uuid[], $8::text[], $9::boolean[], $10::timestamptz[])
-		as i (id, title, body, tags, version, updated_at, updated_by, edits, step, typing_since)
-), r as (` + keepRevision + `
-	from notes n join i on n.id = i.id where i.step
+with r as (` + keepRevision + `
+	from notes n where n.id = any($9::uuid[])
 	on conflict do nothing
 ), e as (
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
-	select $11, i.id, i.version, i.edits, i.updated_at from i
+	select $11, unnest($1::uuid[]), unnest($5::int[]), unnest($8::text[]), unnest($6::timestamptz[])
 )`
 	updateContents      = changeContents + intoNotes
 	updateContentsCount = changeContents + `, c as (update note_usage set bytes = bytes + $12 where shard = $13)` + intoNotes
 
 	intoNotes = `
-update notes n set title = coalesce(i.title, n.title), body = coalesce(i.body, n.body), tags = coalesce(i.tags::jsonb, n.tags),
-	version = i.version, updated_at = i.updated_at, updated_by = i.updated_by, typing_since = i.typing_since
-from i where n.id = i.id`
+update notes n set (title, body, tags, version, updated_at, updated_by, typing_since) = (
+	select coalesce(($2::text[])[i], n.title), coalesce(($3::text[])[i], n.body), coalesce(($4::text[])[i]::jsonb, n.tags),
+		$5[i], $6[i], ($7::uuid[])[i], ($10::timestamptz[])[i]
+	from array_position($1, n.id) i
+) where n.id = any($1)`
 
 	// keepRevision keeps the present version of notes n, which is about to change. It may be kept
 	// already: the releases that write data format 3 or less keep a version when they make it.
@@ -185,10 +184,10 @@ from i where n.id = i.id`
 func keepChanges(last *pg.Last, workspace note.WorkspaceID, changes []edited, more note.Usage) {
 	var (
 		ids, by, edits       []string
-		titles, bodies, tags []*string
+		titles, bodies, tags pg.Texts
 		versions             []int32
 		at                   []time.Time
-		steps                []bool
+		steps                []string // notes whose text before is a revision
 		typing               []*time.Time
 	)
 	for _, c := range changes {
@@ -196,7 +195,10 @@ func keepChanges(last *pg.Last, workspace note.WorkspaceID, changes []edited, mo
 		titles, bodies = append(titles, c.fact.Title), append(bodies, c.fact.Body)
 		tags = append(tags, c.tagsText())
 		versions, at, by = append(versions, c.access.Version), append(at, c.access.UpdatedAt), append(by, string(c.access.UpdatedBy))
-		edits, steps, typing = append(edits, editsText(c.fact.Edits)), append(steps, c.step), append(typing, c.typingSince)
+		edits, typing = append(edits, editsText(c.fact.Edits)), append(typing, c.typingSince)
+		if c.step {
+			steps = append(steps, string(c.access.ID))
+		}
 	}
 	args := []any{ids, titles, bodies, tags, versions, at, by, edits, steps, typing, workspace}
 	if more.Bytes == 0 {

@@ -29,14 +29,14 @@ select n.id, n.version, n.updated_at, n.title, n.body, n.tags, coalesce((
 ), '[]')`
 
 	outdatedDocuments = indexedColumns + `
-from unnest($1::uuid[], $2::int[]) as w (id, version) join notes n on n.id = w.id
-where not exists (select from note_search s where s.workspace_id = n.workspace_id and s.note_id = n.id and s.version >= w.version)`
+from notes n where n.id = any($1::uuid[])
+	and ($2::int[])[array_position($1, n.id)] > coalesce((select s.version from note_search s where s.workspace_id = n.workspace_id and s.note_id = n.id), 0)`
 
 	upsertDocuments = `
 insert into note_search as s (workspace_id, note_id, version, at, title, doc)
 select $1, d.id, d.version, d.at, d.title, d.doc::tsvector
 from unnest($2::uuid[], $3::int[], $4::timestamptz[], $5::text[], $6::text[]) as d (id, version, at, title, doc)
-where exists (select from notes n where n.id = d.id) -- it may have been deleted meanwhile
+where (select true from notes n where n.id = d.id) -- it may have been deleted meanwhile
 on conflict (workspace_id, note_id) do update set version = excluded.version, at = excluded.at, title = excluded.title, doc = excluded.doc
 	where s.version < excluded.version or s.version = excluded.version and $7`
 )

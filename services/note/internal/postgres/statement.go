@@ -14,6 +14,10 @@ import (
 
 // This package runs plain SQL in gorm's transactions, because the number of round trips determines
 // the speed.
+//
+// A statement for several notes looks each of them up by its key, in a subquery or with
+// `id = any(…)`. With a join, PostgreSQL reads all notes of the workspace when it expects few,
+// as it does until it has analysed a table that has grown.
 
 // scanner is a *sql.Row, *sql.Rows or pgx.Row.
 type scanner interface{ Scan(dest ...any) error }

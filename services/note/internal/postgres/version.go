@@ -14,9 +14,10 @@ import (
 
 // versionsSince selects the kept versions of several notes, each after one of its versions.
 const versionsSince = `
-select e.note_id, e.version, e.edits
-from unnest($1::uuid[], $2::int[]) as i (id, since) join note_edits e on e.note_id = i.id and e.version > i.since
-order by e.note_id, e.version`
+select i.id, e.version, e.edits from unnest($1::uuid[], $2::int[]) as i (id, since), lateral (
+	select version, edits from note_edits where note_id = i.id and version > i.since order by version
+) e
+order by i.id, e.version`
 
 // askVersions queues versionsSince, and appends each version to the list that of returns for its
 // note.
