@@ -37,8 +37,8 @@ type Config[T any] struct {
 	// Timeout is how long an entry waits while no group ends. Then it fails with errs.Unavailable,
 	// so that callers do not pile up when the database hangs.
 	Timeout time.Duration
-	// Pause returns how long the next group waits after this one, unless it is full earlier; nil means
-	// never. This resembles PostgreSQL's commit_delay, which applies only to commits.
+	// Pause returns the least time from the start of this group to that of the next, unless the next is
+	// full already; nil means none. This resembles PostgreSQL's commit_delay, which applies only to commits.
 	Pause func(group []*Entry[T]) time.Duration
 }
 
@@ -46,6 +46,7 @@ type Config[T any] struct {
 type Queue[T any] struct {
 	cfg Config[T]
 	run func([]*Entry[T]) (away error)
+	due time.Time // when the pause before the next group ends; only work uses it
 
 	mu      sync.Mutex
 	waiting []*Entry[T]
@@ -137,14 +138,18 @@ func (q *Queue[T]) leave(e *Entry[T]) bool {
 
 // work runs groups until the queue is empty.
 func (q *Queue[T]) work() {
-	for group := q.next(); len(group) > 0; group = q.next() {
-		away := q.run(group)
-		q.end(away)
-		if n := q.length(); q.cfg.Pause != nil && 0 < n && n < q.cfg.MaxKeys {
-			if pause := q.cfg.Pause(group); pause > 0 {
-				<-time.After(pause)
-			}
+	for {
+		if n, pause := q.length(), time.Until(q.due); 0 < n && n < q.cfg.MaxKeys && pause > 0 {
+			<-time.After(pause)
 		}
+		group := q.next()
+		if len(group) == 0 {
+			return
+		}
+		if q.cfg.Pause != nil {
+			q.due = time.Now().Add(q.cfg.Pause(group))
+		}
+		q.end(q.run(group))
 	}
 }
 

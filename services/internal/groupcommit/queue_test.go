@@ -108,8 +108,9 @@ func TestWhereManyComeTheNextGroupIsWaitedFor(t *testing.T) {
 		if waited := time.Since(ended); waited != 0 {
 			t.Errorf("after one who was alone %s went by", waited)
 		}
-		l.asks(t.Context(), "d")
+		<-time.After(delay / 2) // the group's own time counts
 		l.finish(two, nil, nil)
+		l.asks(t.Context(), "d")
 		three := <-l.groups
 		if waited := time.Since(ended); waited != delay {
 			t.Errorf("after two %s went by, want %s", waited, delay)

@@ -20,16 +20,19 @@ import (
 
 const (
 	// maxNotes is how many notes one transaction changes. Each further note then costs the same.
-	maxNotes = 64
+	maxNotes = 256
 	// maxWriters is how many writes wait for their transaction.
 	maxWriters = 2048
-	// After a transaction of at least busyWrites, the next one begins writeDelay later. On 2 cores
-	// that spares PostgreSQL a sixth at 4,000 changes a second, and costs the median some 2 ms.
+	// After a transaction of at least busyWrites, the next one begins writeDelay later, so that it
+	// has more to share.
 	busyWrites, writeDelay = 12, 2 * time.Millisecond
 	// If at least busyTypists typed into one note, it begins typingDelay later: each version goes to
 	// every screen, so fewer ones save more than they cost.
 	busyTypists, typingDelay = 16, 25 * time.Millisecond
-	// maxWriteBytes of bodies are written by one transaction, which holds them in memory.
+	// If they typed into different notes, it begins spreadDelay later. Their own letters are on their
+	// screens already, and a transaction costs as much as several edits in it.
+	spreadDelay = 15 * time.Millisecond
+	// maxWriteBytes of bodies are read or written by one transaction, which holds them in memory.
 	maxWriteBytes = 4 << 20
 	// writeTimeout limits a transaction, so that a server that hangs does not hold the queue.
 	writeTimeout = 5 * time.Second
@@ -74,16 +77,22 @@ func newWrites(db *pg.DB, outbox Outbox) *writes {
 	return w
 }
 
-// pause returns how long the next transaction waits after this one.
+// pause returns the least time between the start of this transaction and that of the next.
 func pause(group []*entry) time.Duration {
 	if len(group) < busyWrites {
 		return 0
 	}
 	typists := map[note.ID]int{}
 	for _, one := range group {
-		if typists[one.Value.id]++; one.Value.types() && typists[one.Value.id] >= busyTypists {
+		if !one.Value.types() {
+			continue
+		}
+		if typists[one.Value.id]++; typists[one.Value.id] >= busyTypists {
 			return typingDelay
 		}
+	}
+	if len(typists) >= busyTypists {
+		return spreadDelay
 	}
 	return writeDelay
 }
@@ -98,8 +107,9 @@ func (w *writes) run(group []*entry) error {
 	ctx, cancel := context.WithTimeout(carrier(group), writeTimeout)
 	defer cancel()
 	err := w.db.ExchangeAcross(ctx, func(first *pg.First) {
+		room := maxWriteBytes
 		for _, notes := range workspaces {
-			ask(first, notes)
+			ask(first, notes, &room)
 		}
 	}, func(last *pg.Last) error { return w.write(last, workspaces) })
 	for _, one := range group {
@@ -124,7 +134,7 @@ type turn struct {
 	id        note.ID
 	writes    []*entry
 
-	got      *locked // nil: not there for the first writer, or locked by somebody else
+	got      *locked // nil: not there for the first writer, locked by somebody else, or no room for it
 	versions note.Versions
 }
 
@@ -172,8 +182,9 @@ func carrier(group []*entry) context.Context {
 	return context.WithoutCancel(first.Context)
 }
 
-// ask locks the notes of one workspace, and reads the edits that typing people have missed.
-func ask(first *pg.First, notes []*turn) {
+// ask locks the notes of one workspace, and reads the edits that typing people have missed. It takes
+// the size of their bodies from room, and keeps no more notes when that is used up.
+func ask(first *pg.First, notes []*turn, room *int) {
 	var (
 		ids, people, typed []string
 		since              []int32
@@ -187,13 +198,14 @@ func ask(first *pg.First, notes []*turn) {
 	}
 	first.In(string(notes[0].workspace))
 	first.Queue(lockNotes, ids, people).Query(func(rows pgx.Rows) error {
-		for rows.Next() {
+		for *room > 0 && rows.Next() {
 			var at int
 			got, err := readLockedAnd(rows, &at)
 			if err != nil {
 				return err
 			}
 			notes[at-1].got = &got
+			*room -= len(got.Body)
 		}
 		return rows.Err()
 	})
