@@ -47,6 +47,7 @@ type Server struct {
 	database  func(name, role, password string) string
 	log       *slog.Logger
 	tls       *tls.Config              // for certificates by ACME
+	note      *noteserver.Server       // if it runs in this process
 	ops       map[string]func() string // returns the address of a service's operations port, for started services
 	stops     []stop                   // of the started parts, in order
 }
@@ -253,12 +254,12 @@ func (s *Server) inThisProcess(ctx context.Context, service string, settings map
 		return program.Start(ctx, service, lookup, s.logs, func(ctx context.Context, cfg noteserver.Config, tel *telemetry.Telemetry) (*noteserver.Server, error) {
 			cfg.NATS.InProcess = s
 			made, err := noteserver.New(ctx, cfg, tel)
-			s.ops[service] = made.OpsAddr
+			s.ops[service], s.note = made.OpsAddr, made
 			return made, err
 		})
 	default:
 		return program.Start(ctx, service, lookup, s.logs, func(ctx context.Context, cfg gatewayserver.Config, tel *telemetry.Telemetry) (*gatewayserver.Server, error) {
-			cfg.NATS.InProcess, cfg.TLS = s, s.tls
+			cfg.NATS.InProcess, cfg.TLS, cfg.NoteInProcess = s, s.tls, s.note.Handler()
 			made, err := gatewayserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
 			return made, err

@@ -65,7 +65,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if err != nil {
 		return nil, err
 	}
-	note, err := s.upstream("note", cfg.NoteHTTPURL)
+	note, err := s.upstream("note", cfg.NoteHTTPURL, balance.InProcess(cfg.NoteInProcess))
 	if err != nil {
 		return nil, err
 	}
@@ -86,8 +86,8 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	return s, nil
 }
 
-func (s *Server) upstream(service, url string) (http.RoundTripper, error) {
-	t, err := balance.New(service, url, s.tel)
+func (s *Server) upstream(service, url string, opts ...balance.Option) (http.RoundTripper, error) {
+	t, err := balance.New(service, url, s.tel, opts...)
 	if err != nil {
 		return nil, err
 	}
