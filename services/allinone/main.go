@@ -35,6 +35,7 @@ func main() {
 		os.Exit(console.Run(ctx, args, os.Stdout, os.Stderr))
 	}
 	go program.ReleaseMemory(ctx)
+	go program.PaceCollector(ctx, os.LookupEnv)
 	var hasher []string
 	if self, err := os.Executable(); err == nil {
 		hasher = []string{self, hashPasswords}
