@@ -265,6 +265,36 @@ func TestAHundredSignUpsOfOneAddress(t *testing.T) {
 	w.logs.RequireNoErrors(w.t)
 }
 
+func TestBeingToldToWaitUsesUpNoAttemptOfTheAccount(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, func(c *server.Config) {
+		c.PasswordParallel, c.PasswordQueue, c.AccountPerMinute, c.AccountBurst = 1, 0, 1, 2
+		c.Database.LockTimeout = time.Minute
+	})
+	w.signUp("Ann") // the first of the two
+	w.signUp("Bob")
+	lock, err := w.db.Superuser.Begin(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = lock.Rollback(t.Context()) }() // after a failure
+	if _, err := lock.Exec(t.Context(), "select from people where email = 'bob@example.org' for update"); err != nil {
+		t.Fatal(err)
+	}
+	bob := make(chan answer, 1)
+	go func() { bob <- w.browser("default").login("bob@example.org", password) }()
+	w.db.Await(t, "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'", 1)
+	ann := w.browser("default")
+	for range 3 {
+		ann.login("ann@example.org", password).Problem(http.StatusServiceUnavailable, "busy")
+	}
+	if err := lock.Commit(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	(<-bob).Want(http.StatusOK)
+	ann.login("ann@example.org", password).Want(http.StatusOK)
+}
+
 func TestCredentialsAreRateLimited(t *testing.T) {
 	t.Parallel()
 	wrong := map[string]string{"email": "ann@example.org", "password": "the owl of athena"}

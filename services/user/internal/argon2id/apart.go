@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -16,17 +17,18 @@ import (
 )
 
 const (
-	// lowPriority leaves a busy processor to other programs, and still gets about a tenth of it.
-	lowPriority = 10
+	// starved is how long a hash may take there. After that, the machine has no idle time for it.
+	starved = 500 * time.Millisecond
 	// idle is how long the other process waits for work before it ends.
 	idle = time.Minute
 )
 
-// apart hashes in another process with a low priority, so that many people who sign in do not slow
-// down everything else. The process starts with the first hash, and ends when it is idle or this one
-// has ended.
+// apart hashes in another process that runs only on idle processors, so that many people who sign in
+// do not slow down everything else. The process starts with the first hash, and ends when it is idle or
+// this one has ended.
 type apart struct {
 	command []string
+	overdue atomic.Int32 // hashes that have taken too long and are not finished
 
 	mu     sync.Mutex
 	client *rpc.Client
@@ -42,11 +44,31 @@ func (t Task) key() []byte {
 	return argon2.IDKey(t.Password, t.Salt, t.Params.Time, t.Params.Memory, t.Params.Threads, keySize)
 }
 
-// key returns false if the other process does not answer.
+// key returns false if the other process does not answer in time, or has yet to give such an answer.
 func (a *apart) key(t Task) (key []byte, ok bool) {
+	if a.overdue.Load() > 0 {
+		return nil, false
+	}
+	answer := make(chan []byte, 1)
+	go func() { answer <- a.call(t) }()
+	select {
+	case key := <-answer:
+		return key, key != nil
+	case <-time.After(starved):
+		a.overdue.Add(1)
+		go func() {
+			<-answer
+			a.overdue.Add(-1)
+		}()
+		return nil, false
+	}
+}
+
+// call returns nil if the other process has ended.
+func (a *apart) call(t Task) (key []byte) {
 	client, err := a.connect()
 	if err != nil {
-		return nil, false
+		return nil
 	}
 	if err := client.Call("Worker.Key", t, &key); err != nil {
 		a.mu.Lock()
@@ -54,9 +76,9 @@ func (a *apart) key(t Task) (key []byte, ok bool) {
 		if a.client == client {
 			a.client = nil // the next hash starts another one
 		}
-		return nil, false
+		return nil
 	}
-	return key, true
+	return key
 }
 
 func (a *apart) connect() (*rpc.Client, error) {
@@ -86,7 +108,7 @@ func (a *apart) connect() (*rpc.Client, error) {
 
 // Serve is the body of the other process.
 func Serve(in io.ReadCloser, out io.WriteCloser) {
-	program.GiveWay(lowPriority)
+	program.RunWhenIdle()
 	server := rpc.NewServer()
 	if err := server.Register(&Worker{end: time.AfterFunc(idle, func() { os.Exit(0) })}); err != nil {
 		panic(err)

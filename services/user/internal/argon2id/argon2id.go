@@ -12,16 +12,13 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
-	"errors"
 	"fmt"
 	"runtime"
-	"sync/atomic"
-	"time"
 
 	"golang.org/x/text/unicode/norm"
 
-	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/turnstile"
 )
 
 const (
@@ -50,9 +47,7 @@ type Limits struct {
 type Hasher struct {
 	params         Params
 	nobody         hash
-	turns          chan struct{}
-	waiting        atomic.Int64
-	queue          int64
+	turns          *turnstile.Turnstile
 	collectGarbage bool
 	apart          *apart // or nil
 }
@@ -62,8 +57,7 @@ func New(params Params, limits Limits) *Hasher {
 	h := &Hasher{
 		params:         params,
 		nobody:         hash{Params: params, salt: make([]byte, saltSize), key: make([]byte, keySize)},
-		turns:          make(chan struct{}, max(1, limits.Parallel)),
-		queue:          int64(max(0, limits.Queue)),
+		turns:          turnstile.New(limits.Parallel, limits.Queue),
 		collectGarbage: limits.CollectGarbage,
 	}
 	if len(limits.Apart) > 0 {
@@ -105,10 +99,10 @@ func (h *Hasher) Verify(ctx context.Context, stored person.PasswordHash, passwor
 }
 
 func (h *Hasher) derive(ctx context.Context, with hash, password string) ([]byte, error) {
-	if err := h.turn(ctx); err != nil {
+	if err := h.turns.Enter(ctx); err != nil {
 		return nil, err
 	}
-	defer func() { <-h.turns }()
+	defer h.turns.Leave()
 	task := Task{Password: norm.NFC.Bytes([]byte(password)), Salt: with.salt, Params: with.Params}
 	if h.apart != nil {
 		if key, ok := h.apart.key(task); ok {
@@ -119,35 +113,4 @@ func (h *Hasher) derive(ctx context.Context, with hash, password string) ([]byte
 		runtime.GC()
 	}
 	return task.key(), nil
-}
-
-// maxWait is how long a caller waits for its turn. Half of a request's time is left for the rest.
-const maxWait = 5 * time.Second
-
-// turn waits for permission to hash. It returns an error at once if too many callers wait.
-func (h *Hasher) turn(ctx context.Context) error {
-	select {
-	case h.turns <- struct{}{}:
-		return nil
-	default:
-	}
-	defer h.waiting.Add(-1)
-	if h.waiting.Add(1) > h.queue {
-		return busy()
-	}
-	ctx, cancel := context.WithTimeout(ctx, maxWait)
-	defer cancel()
-	select {
-	case h.turns <- struct{}{}:
-		return nil
-	case <-ctx.Done():
-		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-			return busy().WithCause(ctx.Err())
-		}
-		return ctx.Err()
-	}
-}
-
-func busy() *errs.Error {
-	return errs.Unavailable("busy", "Too many people are signing in. Please try again.").WithRetryAfter(2 * time.Second)
 }

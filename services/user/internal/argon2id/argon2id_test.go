@@ -75,7 +75,10 @@ func TestTwoKeyboardsSpellTheSamePassword(t *testing.T) {
 func TestAnotherProcessHashesAndIsReplacedWhenItEnds(t *testing.T) {
 	t.Parallel()
 	here := argon2id.New(cheap(), one())
-	for what, command := range map[string][]string{"another process": {os.Args[0], hashPasswords}, "one that ends": {"true"}, "none": {"/nowhere"}} {
+	for what, command := range map[string][]string{
+		"another process": {os.Args[0], hashPasswords}, "one that ends": {"true"}, "none": {"/nowhere"},
+		"one that never answers": {"sh", "-c", "while read -r line; do :; done"},
+	} {
 		there := argon2id.New(cheap(), argon2id.Limits{Parallel: 4, Queue: 8, Apart: command})
 		for range 3 {
 			stored, err := there.Hash(t.Context(), "right")

@@ -1,9 +1,13 @@
 package argon2id
 
+import "context"
+
 // Occupy takes one of the parallel hashes until release is called.
 func (h *Hasher) Occupy() (release func()) {
-	h.turns <- struct{}{}
-	return func() { <-h.turns }
+	if err := h.turns.Enter(context.Background()); err != nil {
+		panic(err)
+	}
+	return h.turns.Leave
 }
 
 // KillOther ends the other process and reports whether there was one.

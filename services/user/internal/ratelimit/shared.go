@@ -30,9 +30,22 @@ func NewShared(name string, perMinute, burst int, store Store, now func() time.T
 // Take counts an attempt for key. wait is 0 if the attempt is allowed, otherwise the time until the
 // next one is.
 func (s *Shared) Take(ctx context.Context, key string) (wait time.Duration, err error) {
-	if wait, ok := s.local.Take(key); !ok {
+	if wait := s.TakeHere(key); wait > 0 {
 		return wait, nil
 	}
+	return s.TakeEverywhere(ctx, key)
+}
+
+// TakeHere is the first half of Take. It counts only in this replica, and costs next to nothing.
+func (s *Shared) TakeHere(key string) (wait time.Duration) {
+	if wait, ok := s.local.Take(key); !ok {
+		return wait
+	}
+	return 0
+}
+
+// TakeEverywhere is the second half of Take.
+func (s *Shared) TakeEverywhere(ctx context.Context, key string) (wait time.Duration, err error) {
 	sum := sha256.Sum256([]byte(s.name + "\x00" + key)) // a hash, so that no addresses are stored
 	return s.store.Try(ctx, sum[:16], s.local.every, int(s.local.burst))
 }

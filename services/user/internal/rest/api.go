@@ -30,6 +30,7 @@ import (
 	"noteworks.dev/services/user/internal/ratelimit"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/turnstile"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
@@ -50,6 +51,8 @@ type API struct {
 	// ByAddress and ByAccount limit attempts to sign in and to open a link with a password; for
 	// ByAccount, a link is an account. Renewals limits the use of refresh tokens by address.
 	ByAddress, ByAccount, Renewals *ratelimit.Shared
+	// SignIns limits how many people sign in with a password at the same time.
+	SignIns *turnstile.Turnstile
 	// Letters limits the e-mails to one account that strangers can cause.
 	Letters        *ratelimit.Shared
 	TrustedProxies []netip.Prefix
@@ -101,7 +104,11 @@ func (a *API) admitAccount(ctx context.Context, in tenant.ID, account string) er
 }
 
 func admit(ctx context.Context, limit *ratelimit.Shared, key string) error {
-	wait, err := limit.Take(ctx, key)
+	return limited(limit.Take(ctx, key))
+}
+
+// limited returns the error for an attempt that has to wait.
+func limited(wait time.Duration, err error) error {
 	if err != nil || wait <= 0 {
 		return err
 	}

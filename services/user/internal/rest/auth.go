@@ -92,10 +92,22 @@ func codeOf(invitation *string) onetime.Code {
 	return onetime.Parse(*invitation)
 }
 
-// Login signs a person in.
+// Login signs a person in. People wait for their turn before the database is asked: a crowd then does
+// not slow down those who write, and being sent away uses up no attempt of the account. A flood from one
+// address gets no place in the queue.
 func (a *API) Login(ctx context.Context, request userrest.LoginRequestObject) (userrest.LoginResponseObject, error) {
 	c, ctx := incoming(ctx)
-	in, err := a.signInWorkspace(ctx, c, request.Body.Email)
+	if err := limited(a.ByAddress.TakeHere(a.addressOf(c)), nil); err != nil {
+		return nil, err
+	}
+	if err := a.SignIns.Enter(ctx); err != nil {
+		return nil, err
+	}
+	defer a.SignIns.Leave()
+	if err := limited(a.ByAddress.TakeEverywhere(ctx, a.addressOf(c))); err != nil {
+		return nil, err
+	}
+	in, err := a.accountWorkspace(ctx, c, request.Body.Email)
 	if err != nil {
 		return nil, err
 	}
@@ -116,6 +128,11 @@ func (a *API) signInWorkspace(ctx context.Context, c *gin.Context, address strin
 	if err := admit(ctx, a.ByAddress, a.addressOf(c)); err != nil {
 		return "", err
 	}
+	return a.accountWorkspace(ctx, c, address)
+}
+
+// accountWorkspace is signInWorkspace with only the account's limit.
+func (a *API) accountWorkspace(ctx context.Context, c *gin.Context, address string) (tenant.ID, error) {
 	in, err := a.here(ctx, c)
 	if err != nil {
 		return "", err
