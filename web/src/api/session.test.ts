@@ -27,6 +27,27 @@ async function signedIn(s: ReturnType<typeof server>) {
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
+describe('signing in among many others', () => {
+  const busy = new ApiError(503, 'busy', '', '', { retryAfter: 2_000 })
+
+  it('waits for its turn', async () => {
+    const s = server()
+    s.fail(busy)
+    const keeper = signedIn(s)
+    await vi.advanceTimersByTimeAsync(3_000)
+    s.fail()
+    await vi.advanceTimersByTimeAsync(1_000)
+    expect(await (await keeper).token()).toBe('token-1')
+    expect(s.send).toHaveBeenCalledTimes(3)
+  })
+
+  it('gives up after half a minute', async () => {
+    const s = server()
+    s.fail(busy)
+    await Promise.all([expect(signedIn(s)).rejects.toBe(busy), vi.advanceTimersByTimeAsync(30_000)])
+  })
+})
+
 describe('the access token', () => {
   it('is fetched once for all who ask', async () => {
     const s = server()

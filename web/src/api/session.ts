@@ -49,8 +49,16 @@ export class SessionKeeper {
     this.events.push(events)
   }
 
+  /** While many others sign in, it waits for its turn for up to half a minute. */
   async signIn(credentials: Credentials): Promise<User> {
-    return this.accept(await this.send<Session>('/api/v1/auth/login', { method: 'POST', body: credentials })).user
+    for (const until = this.now() + 30_000; ; ) {
+      try {
+        return this.accept(await this.send<Session>('/api/v1/auth/login', { method: 'POST', body: credentials })).user
+      } catch (err) {
+        if (!(err instanceof ApiError) || err.code !== 'busy' || this.now() >= until) throw err
+        await new Promise((over) => setTimeout(over, err.retryAfter ?? 2_000))
+      }
+    }
   }
 
   async signUp(registration: Registration): Promise<User> {
