@@ -240,6 +240,11 @@ fuzz: need-go ## Look for input that a parser of outside bytes takes and should 
 .PHONY: bench
 bench: ready ## Measure a change's way to the other person's screen: BENCH='-rate 1000 -sockets 50', or other things: BENCH=rates
 	@go run ./test/load $(BENCH)
+	@$(if $(filter typing,$(BENCH)),$(MAKE) bench-screens)
+
+.PHONY: bench-screens
+bench-screens: need-chromium ready ## Measure a key press to the other person's screen in two real browsers; part of BENCH=typing
+	@CHROMIUM="$${CHROMIUM:-$(CHROMIUM)}" npm run --prefix web --silent bench -- typing
 
 .PHONY: bench-all
 bench-all: ready ## All that can be measured, an hour, and docs/performance.md with its curves; leave the machine alone meanwhile

@@ -2,6 +2,7 @@
 // `make bench-editor`.
 import type { EditorView } from '@codemirror/view'
 import { it } from 'vitest'
+import { summary } from './times'
 import { twoBrowsers, type Person } from './world'
 
 const { signedUp } = twoBrowsers()
@@ -15,12 +16,6 @@ const text = Array.from({ length: 50 }, (_, index) => part(index)).join('')
 
 const rounds = 6
 const keys = 40
-
-function summary(times: number[]): string {
-  const sorted = times.toSorted((a, b) => a - b)
-  const at = (share: number) => sorted[Math.floor(share * (sorted.length - 1))]!.toFixed(1)
-  return `median ${at(0.5)} ms, p95 ${at(0.95)} ms`
-}
 
 async function showMarkdown({ page }: Person, on: boolean): Promise<void> {
   await page.getByRole('button', { name: 'More about this note' }).click()

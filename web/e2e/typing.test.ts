@@ -1,0 +1,49 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { badNetwork, type Condition } from './badNetwork'
+import { eventually, newAccount, stack, twoBrowsers } from './world'
+
+const { at } = twoBrowsers()
+
+const conditions: Condition[] = ['good', 'deaf', 'good', 'slow', 'good', 'down', 'good', 'slow', 'deaf']
+
+async function behindBadNetwork(browser: 0 | 1, name: string, keys: string) {
+  const network = await badNetwork(stack().url)
+  onTestFinished(network.close)
+  const person = await at(browser, newAccount(name), { baseURL: network.url })
+  person.mayComplain(/net::ERR_|WebSocket connection/)
+  await person.signsUp()
+  /** Types until this time, with another condition for each round of keys, and returns all letters. */
+  async function typesUntil(end: number): Promise<string> {
+    let rounds = 0
+    for (; Date.now() < end; rounds++) {
+      network.becomes(conditions[rounds % conditions.length]!)
+      await person.page.keyboard.type(keys, { delay: 130 })
+    }
+    network.becomes('good')
+    return keys.repeat(rounds)
+  }
+  return { person, typesUntil }
+}
+
+it('two people type into one sentence for a minute on bad networks, and every letter is there once', { timeout: 240_000 }, async () => {
+  const both = await Promise.all([behindBadNetwork(0, 'Ann', 'abcdefghijklm'), behindBadNetwork(1, 'Ben', '0123456789')])
+  const [{ person: ann }, { person: ben }] = both
+  await ann.writes('Together', 'ONE SENTENCE.')
+  await ann.shares(ben.account, 'can edit')
+  await ann.closesDialog()
+  await ben.opens('Together')
+  for (const person of [ann, ben]) await person.cursorAfter('SENT')
+
+  const end = Date.now() + 60_000
+  const [letters, digits] = await Promise.all(both.map(({ typesUntil }) => typesUntil(end)))
+
+  await eventually(async () => expect(await ann.text()).toBe(await ben.text()), 60_000)
+  await Promise.all([ann.sees('Saved'), ben.sees('Saved')])
+  const text = await ann.text()
+  expect(text.replace(/\d/g, '')).toBe(`ONE SENT${letters}ENCE.`)
+  expect(text.replace(/\D/g, '')).toBe(digits)
+  const elsewhere = await at(0, ann.account) // has only what the server has
+  await elsewhere.signsIn()
+  await elsewhere.opens('Together')
+  expect(await elsewhere.text()).toBe(text)
+})
