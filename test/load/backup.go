@@ -72,6 +72,7 @@ func backup(ctx context.Context, s *suite) (*measure.Result, error) {
 		if t != nil {
 			r.Verdict = r.Verdict.Add(t.Verdict)
 			pieces[label] = append(pieces[label], quantiles(t.Screens))
+			fmt.Printf("  %s: p95 %.2f ms\n", label, measure.Millis(t.Screens.At(95)))
 		}
 		return err
 	}

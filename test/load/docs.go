@@ -61,7 +61,7 @@ func excerpts() map[string]excerpt {
 		"idle":      {columns: []string{"empty", "full", "rested", "each"}, rows: []int{0}},
 		"reconnect": {columns: []string{"live", "cpu"}},
 		"sizes":     {columns: []string{"p50 1000", "p50 100000", "p50 1000000"}},
-		"signin":    {columns: []string{"p50", "p99", "signed in", "sign-in p50"}},
+		"signin":    {columns: []string{"p50", "p95", "p99", "all in"}},
 		"uploads":   {columns: []string{"p50", "p95", "p99", "MB"}},
 		"backup":    {columns: []string{"p50", "p95", "p99"}},
 		"tracing":   {columns: []string{"cpu", "more", "kB"}},

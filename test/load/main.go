@@ -17,6 +17,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"syscall"
 	"time"
@@ -56,6 +57,7 @@ func main() {
 	flag.BoolVar(&o.verbose, "v", false, "print the stack's log")
 	flag.Usage = usage
 	flag.Parse()
+	debug.SetGCPercent(800) // the pauses of the generator would count as latency
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := run(ctx, o, flag.Args()); err != nil {

@@ -15,13 +15,17 @@ import (
 )
 
 const (
-	// crowd is the number of people who sign in.
-	crowd = 300
+	// crowd is the number of people who sign in, and mornings how often they do.
+	crowd, mornings = 300, 5
 	// nobody and morning are the rows that the target compares.
-	nobody, morning = "0 at once", "300 people, once each"
+	nobody, morning = "nobody signs in", "300 people at once"
+	// morningAtMost limits the time until all of them are in.
+	morningAtMost = 2 * time.Minute
+	// retryAfter is what the answer tells who has to wait.
+	retryAfter = 2 * time.Second
 )
 
-// signin measures changes while many people sign in.
+// signin measures changes without sign-ins and with many, in turn: the machine changes within a minute.
 func signin(ctx context.Context, s *suite) (*measure.Result, error) {
 	w, pairs, err := s.startWithPairs(ctx)
 	if err != nil {
@@ -35,108 +39,59 @@ func signin(ctx context.Context, s *suite) (*measure.Result, error) {
 	}
 	r := &measure.Result{
 		Title: fmt.Sprintf("%d changes a second while people sign in (ms to the screen)", s.rate),
-		Text:  "Each sign-in hashes a password by argon2id, which takes 28 ms of a core on purpose.",
+		Text: fmt.Sprintf("Each sign-in hashes a password by argon2id, which takes 28 ms of a core on purpose. "+
+			"Changes count from the first request until the last person is in. Each figure is the median of %d rounds.", mornings),
 		Columns: []measure.Column{
-			{Key: "p50", Title: "p50", Format: "%.2f"}, {Key: "p90", Title: "p90", Format: "%.2f"}, {Key: "p99", Title: "p99", Format: "%.2f"}, {Key: "max", Title: "max", Format: "%.2f"},
-			{Key: "signed in", Title: "sign-ins a second", Format: "%.1f"}, {Key: "sign-in p50", Title: "sign-in p50", Format: "%.0f"}, {Key: "sign-in p99", Title: "sign-in p99", Format: "%.0f"},
-			{Key: "turned away", Title: "told to wait", Format: "%.0f"},
+			{Key: "p50", Title: "p50", Format: "%.2f"}, {Key: "p95", Title: "p95", Format: "%.2f"}, {Key: "p99", Title: "p99", Format: "%.2f"},
+			{Key: "all in", Title: "s until all are in", Format: "%.1f"}, {Key: "turned away", Title: "told to wait", Format: "%.0f"},
 		},
 	}
-	for _, atOnce := range []int{0, 2, 8, 64, crowd} {
-		storm, label := newStorm(ctx, w, people), fmt.Sprintf("%d at once", atOnce)
-		if atOnce == crowd {
-			label = morning
-			storm.everybody()
-		} else {
-			storm.begin(atOnce)
-		}
-		t, err := world.Drive(ctx, pairs, w.Usage, s.load(s.rate))
-		took, failed := storm.end()
-		r.Verdict = r.Verdict.Add(t.Verdict)
-		if err := errors.Join(err, failed); err != nil {
+	var quiet, busy []map[string]float64
+	for range mornings {
+		before, err := world.Drive(ctx, pairs, w.Usage, s.load(s.rate))
+		if err != nil {
 			return r, err
 		}
+		var refused atomic.Int64
+		failed := make(chan error, 1)
+		t, err := world.Drive(ctx, pairs, w.Usage, world.Load{
+			PerSecond: float64(s.rate), During: morningAtMost, Until: func() { failed <- signAllIn(ctx, w, people, &refused) },
+		})
+		if err != nil {
+			return r, err
+		}
+		if err := <-failed; err != nil {
+			return r, err
+		}
+		r.Verdict = r.Verdict.Add(before.Verdict).Add(t.Verdict)
 		v := quantiles(t.Screens)
-		v["signed in"] = float64(storm.took.Count()) / took.Seconds()
-		v["sign-in p50"], v["sign-in p99"] = measure.Millis(storm.took.At(50)), measure.Millis(storm.took.At(99))
-		v["turned away"] = float64(storm.refused.Load())
-		r.Rows = append(r.Rows, measure.Row{Label: label, Values: v})
-		if err := w.Settle(ctx); err != nil {
-			return r, err
-		}
+		v["all in"], v["turned away"] = t.Took.Seconds(), float64(refused.Load())
+		quiet, busy = append(quiet, quantiles(before.Screens)), append(busy, v)
+		fmt.Printf("  p95 %.2f ms, then %.2f ms\n", measure.Millis(before.Screens.At(95)), v["p95"])
 	}
+	put(r, nobody, medians(quiet))
+	put(r, morning, medians(busy))
 	return r, nil
 }
 
-// signStorm signs people in repeatedly, in several goroutines.
-type signStorm struct {
-	world   *world.World
-	people  []world.Person
-	ctx     context.Context
-	stop    context.CancelFunc
-	began   time.Time
-	running sync.WaitGroup
-	next    atomic.Int64
-	refused atomic.Int64
-	took    *measure.Latencies
-	failed  atomic.Pointer[error]
-}
-
-func newStorm(ctx context.Context, w *world.World, people []world.Person) *signStorm {
-	ctx, stop := context.WithCancel(ctx)
-	return &signStorm{world: w, people: people, ctx: ctx, stop: stop, took: measure.NewLatencies()}
-}
-
-func (s *signStorm) begin(loops int) {
-	s.began = time.Now()
-	transport := client.Loopback()
-	for range loops {
-		s.running.Go(func() {
-			for s.ctx.Err() == nil {
-				s.once(transport, s.people[int(s.next.Add(1))%len(s.people)])
-			}
-		})
-	}
-}
-
-// everybody signs each person in once, all in the same moment. Who is told to wait tries again.
-func (s *signStorm) everybody() {
-	s.began = time.Now()
-	transport := client.Loopback()
-	for _, p := range s.people {
-		s.running.Go(func() {
-			for !s.once(transport, p) && s.ctx.Err() == nil {
+// signAllIn signs each person in, all in the same moment. People who are told to wait try again.
+func signAllIn(ctx context.Context, w *world.World, people []world.Person, refused *atomic.Int64) error {
+	ctx, cancel := context.WithTimeout(ctx, morningAtMost)
+	defer cancel()
+	transport, errs := client.Loopback(), make([]error, len(people))
+	var all sync.WaitGroup
+	for i, p := range people {
+		all.Go(func() {
+			for {
+				errs[i] = client.New(w.URL, transport).Login(ctx, p.Email, w.Password)
+				if status := client.StatusOf(errs[i]); status != http.StatusServiceUnavailable && status != http.StatusTooManyRequests {
+					return
+				}
+				refused.Add(1)
 				time.Sleep(retryAfter)
 			}
 		})
 	}
-}
-
-// retryAfter is what the answer tells who has to wait.
-const retryAfter = 2 * time.Second
-
-// once signs p in, and reports whether it worked.
-func (s *signStorm) once(transport http.RoundTripper, p world.Person) bool {
-	from := time.Now()
-	err := client.New(s.world.URL, transport).Login(s.ctx, p.Email, s.world.Password)
-	switch {
-	case err == nil:
-		s.took.Record(time.Since(from))
-		return true
-	case s.ctx.Err() != nil: // the measurement has ended
-	case client.StatusOf(err) == http.StatusServiceUnavailable || client.StatusOf(err) == http.StatusTooManyRequests:
-		s.refused.Add(1)
-	default:
-		s.failed.Store(&err)
-	}
-	return false
-}
-
-func (s *signStorm) end() (time.Duration, error) {
-	s.stop()
-	s.running.Wait()
-	if err := s.failed.Load(); err != nil {
-		return time.Since(s.began), *err
-	}
-	return time.Since(s.began), nil
+	all.Wait()
+	return errors.Join(errs...)
 }

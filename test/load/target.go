@@ -66,7 +66,7 @@ func targets() []target {
 			before, _ := valuesOf(r, nobody)
 			v, ok := valuesOf(r, morning)
 			times := v["p95"] / before["p95"]
-			return fmt.Sprintf("%.1f times", times), times <= 1.1, ok
+			return fmt.Sprintf("%.2f times", times), times <= 1.1, ok
 		}},
 		{"others' changes while 100 people upload 10 MB each", "p95 ≤ 100 ms", "uploads", typingTarget(sending, 100)},
 		{"memory of the process for that", "≤ 100 MB", "uploads", figure(grown, "%.0f MB", func(v float64) bool { return v <= 100 })},

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"time"
 
 	"noteworks.dev/test/load/measure"
 	"noteworks.dev/test/load/world"
@@ -98,8 +99,9 @@ func typed(ctx context.Context, s *suite, w *world.World, people []world.Person,
 	}
 	before, errs := w.Usage(), make([]error, notes)
 	var all sync.WaitGroup
+	presses := measure.Rate(time.Now(), float64(lettersPerSecond*notes*each), s.duration)
 	for i, one := range open {
-		all.Go(func() { errs[i] = one.Type(ctx, lettersPerSecond, s.duration) })
+		all.Go(func() { errs[i] = one.Type(ctx, presses.Share(i, notes)) })
 	}
 	all.Wait()
 	used := w.Usage().Sub(before)

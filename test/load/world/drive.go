@@ -27,6 +27,8 @@ type Load struct {
 	PerSecond float64
 	// Warmup is the time before measuring begins, During the measured time.
 	Warmup, During time.Duration
+	// Until, if set, ends the run earlier, by returning.
+	Until func()
 	// Timeout is the time after which an acknowledged change counts as lost; 0 means ten seconds.
 	Timeout time.Duration
 }
@@ -45,11 +47,19 @@ func Drive(ctx context.Context, pairs []*Pair, usage func() Usage, load Load) (*
 		return nil, err
 	}
 	defer stop()
+	writing, enough := context.WithCancel(ctx)
+	defer enough()
+	if load.Until != nil {
+		go func() {
+			load.Until()
+			enough()
+		}()
+	}
 	show := d.show
 	var writers sync.WaitGroup
 	for i, p := range pairs {
 		p.shown.Store(&show)
-		writers.Go(func() { all.Share(i, len(pairs)).Run(ctx, func(at time.Time) { d.write(p, at) }) })
+		writers.Go(func() { all.Share(i, len(pairs)).Run(writing, func(at time.Time) { d.write(p, at) }) })
 	}
 	before := at(ctx, d.begin, usage)
 	writers.Wait()

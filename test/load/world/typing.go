@@ -2,7 +2,6 @@ package world
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -12,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/go-json-experiment/json"
 	"github.com/google/uuid"
 
 	"noteworks.dev/services/api/edit"
@@ -71,11 +71,11 @@ func (w *World) Open(ctx context.Context, n Note, body string, people []Person, 
 }
 
 type changed struct {
-	Event string
+	Event string `json:"event"`
 	Data  struct {
 		NoteID string `json:"noteId"`
 		edit.Version
-	}
+	} `json:"data"`
 }
 
 // read follows the live socket. The first person keeps the text.
@@ -136,7 +136,9 @@ func (s *Shared) catchUp() error {
 	if a.Status != http.StatusOK {
 		return fmt.Errorf("changes: %d %s", a.Status, a.Body)
 	}
-	var missed struct{ Versions []edit.Version }
+	var missed struct {
+		Versions []edit.Version `json:"versions"`
+	}
 	if err := json.Unmarshal(a.Body, &missed); err != nil {
 		return err
 	}
@@ -148,17 +150,15 @@ func (s *Shared) catchUp() error {
 	return nil
 }
 
-// Type lets all people type perSecond letters each, and returns when all are saved. As in the web
+// Type lets the people press these keys in turn, and returns when all are saved. As in the web
 // app, the letters typed during a request make the next one.
-func (s *Shared) Type(ctx context.Context, perSecond float64, during time.Duration) error {
+func (s *Shared) Type(ctx context.Context, presses measure.Schedule) error {
 	var (
 		all  sync.WaitGroup
 		errs = make([]error, len(s.people))
 	)
-	start := time.Now()
 	for i, t := range s.people {
-		presses := measure.Rate(start, perSecond*float64(len(s.people)), during).Share(i, len(s.people))
-		all.Go(func() { errs[i] = t.types(ctx, presses) })
+		all.Go(func() { errs[i] = t.types(ctx, presses.Share(i, len(s.people))) })
 	}
 	all.Wait()
 	return errors.Join(errs...)
@@ -224,7 +224,9 @@ func (s *Shared) Check(before int) error {
 	if err != nil {
 		return err
 	}
-	var stored struct{ Body string }
+	var stored struct {
+		Body string `json:"body"`
+	}
 	if err := json.Unmarshal(a.Body, &stored); err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"noteworks.dev/test/load/measure"
@@ -97,6 +98,7 @@ func (w *World) start(ctx context.Context, o Options) error {
 // most half a minute.
 func (w *World) Settle(ctx context.Context) error {
 	const idle = 100 * time.Millisecond
+	syscall.Sync() // or commits would wait while the system writes the program that was just built
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	last := w.Usage().Total()
