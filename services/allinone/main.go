@@ -35,7 +35,7 @@ func main() {
 		os.Exit(console.Run(ctx, args, os.Stdout, os.Stderr))
 	}
 	go program.ReleaseMemory(ctx)
-	go program.PaceCollector(ctx, os.LookupEnv)
+	go program.PaceCollector(ctx, os.DirFS("/"), os.LookupEnv)
 	var hasher []string
 	if self, err := os.Executable(); err == nil {
 		hasher = []string{self, hashPasswords}

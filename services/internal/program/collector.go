@@ -2,6 +2,7 @@ package program
 
 import (
 	"context"
+	"io/fs"
 	"runtime/debug"
 	"runtime/metrics"
 	"time"
@@ -19,10 +20,10 @@ const (
 )
 
 // PaceCollector lets the heap grow further while the garbage collector is busy, until ctx ends. Under
-// high load it would otherwise run four times a second, and requests would queue up each time. A
-// container's memory limit still applies. GOGC takes precedence.
-func PaceCollector(ctx context.Context, lookup config.LookupFunc) {
-	if set, _ := lookup("GOGC"); set != "" {
+// high load it would otherwise run four times a second, and requests would queue up each time. It does
+// nothing if GOGC is set, or in a container with a memory limit.
+func PaceCollector(ctx context.Context, root fs.FS, lookup config.LookupFunc) {
+	if set, _ := lookup("GOGC"); set != "" || ContainerMemory(root) > 0 {
 		return
 	}
 	const every = 500 * time.Millisecond

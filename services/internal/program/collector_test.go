@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"testing"
+	"testing/fstest"
 	"testing/synctest"
 	"time"
 
@@ -14,23 +15,26 @@ import (
 
 func TestTheHeapMayGrowFurtherWhileTheCollectorIsBusy(t *testing.T) { //nolint:paralleltest // it sets the collector of the process
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
-	for gogc, busy := range map[string]int{"": 400, "100": 100} {
+	for _, c := range []struct {
+		gogc, memory string
+		busy         int
+	}{{"", "max", 400}, {"100", "max", 100}, {"", "134217728", 100}} {
 		synctest.Test(t, func(t *testing.T) {
 			ctx, stop := context.WithCancel(t.Context())
 			defer stop()
-			go program.PaceCollector(ctx, config.Map(map[string]string{"GOGC": gogc}))
+			go program.PaceCollector(ctx, fstest.MapFS{"sys/fs/cgroup/memory.max": {Data: []byte(c.memory)}}, config.Map(map[string]string{"GOGC": c.gogc}))
 			after := func(d time.Duration, want int) {
 				<-time.After(d)
 				synctest.Wait()
 				if got := debug.SetGCPercent(want); got != want {
-					t.Errorf("GOGC=%s: %d %% after %v, want %d", gogc, got, d, want)
+					t.Errorf("%+v: %d %% after %v, want %d", c, got, d, want)
 				}
 			}
 			after(time.Second, 100)
 			for before := program.CollectorSeconds(); program.CollectorSeconds() < before+0.1; {
 				runtime.GC()
 			}
-			after(time.Second, busy)
+			after(time.Second, c.busy)
 			after(time.Minute, 100)
 		})
 	}

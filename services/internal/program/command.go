@@ -51,7 +51,6 @@ func Main(p Program) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	limitMemory(os.DirFS("/"), os.LookupEnv)
 	go ReleaseMemory(ctx)
-	go PaceCollector(ctx, os.LookupEnv)
 	status := p.Execute(ctx, os.Args[1:], os.LookupEnv, os.Stdout, os.Stderr)
 	stop()
 	os.Exit(status)
