@@ -196,6 +196,19 @@ func TestEachAlertFiresOnlyWhenItShould(t *testing.T) {
 	}
 }
 
+func TestAConsumerIsStuckIfSomeEventsKeepFailingWhileOthersPass(t *testing.T) {
+	t.Parallel()
+	rule := alerts(t)["NoteworksConsumerStuck"]
+	for retried, want := range map[string]bool{"0+9x30": true, "0x24 4 5x4": false} {
+		samples := consumer("0x30", "0+7x30") + `
+			inbox_unacknowledged{S,job="note",pod="n",consumer="note-search"} 5x30
+			inbox_retried_total{S,job="note",pod="n",consumer="note-search"} ` + retried
+		if fires := holds(t, rule.Expr, forOf(rule), samples); fires != want {
+			t.Errorf("with the retries %s it fires: %v", retried, fires)
+		}
+	}
+}
+
 // Without any series of the services, only the alert for missing services fires.
 func TestWithoutMetricsOnlyServiceAwayFires(t *testing.T) {
 	t.Parallel()

@@ -158,11 +158,15 @@ spec:
               and on (namespace, stack, job, consumer)
             sum by (namespace, stack, job, consumer) (
               rate(inbox_processed_total{ {{- $this -}} }[5m]) or rate(inbox_duplicates_total{ {{- $this -}} }[5m])) == 0
+              or
+            min by (namespace, stack, job, consumer) (inbox_unacknowledged{ {{- $this -}} }) > 0
+              and on (namespace, stack, job, consumer)
+            sum by (namespace, stack, job, consumer) (rate(inbox_retried_total{ {{- $this -}} }[2m])) > 0
           for: 5m
           labels: {severity: critical}
           annotations:
             summary: {{ `"{{ $labels.consumer }} stands still"` }}
-            description: {{ `"{{ $value | humanize }} events wait for {{ $labels.consumer }}, and none has taken effect for five minutes."` }}
+            description: {{ `"{{ $value | humanize }} events wait for {{ $labels.consumer }}. For five minutes none has taken effect, or some have kept failing."` }}
             runbook_url: {{ $runbook }}noteworksconsumerstuck
         - alert: NoteworksWithoutNATS
           expr: min by (namespace, stack, job, pod) (nats_connected{ {{- $this -}} }) == 0
