@@ -28,15 +28,10 @@ func eventFaults() []scenario {
 // garble adds an event to the outbox whose data does not match its type.
 func garble(ctx context.Context, r *round) error {
 	return r.admin(ctx, "notes", func(conn *pgx.Conn) error {
-		return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
-			const like = `select * from outbox where key = $1 and type = 'note.v1.NoteChanged' order by id limit 1`
-			if _, err := tx.Exec(ctx, "select pg_advisory_xact_lock($2, lane) from ("+like+") as one", r.shift.Notes[0], laneClass); err != nil {
-				return err
-			}
-			_, err := tx.Exec(ctx, `insert into outbox (lane, event_id, workspace_id, type, key, occurred_at, audience, traceparent, tracestate, data)
-				select lane, gen_random_uuid(), workspace_id, type, key, now(), audience, '', '', '{"noteId": 7' from (`+like+`) as one`, r.shift.Notes[0])
-			return err
-		})
+		// The relay may pass over a row that was inserted without the outbox's function.
+		_, err := conn.Exec(ctx, `select outbox_add($2, lane, gen_random_uuid(), workspace_id, type, key, now(), audience, '', '', '{"noteId": 7')
+			from (select * from outbox where key = $1 and type = 'note.v1.NoteChanged' order by id limit 1) as one`, r.shift.Notes[0], laneClass)
+		return err
 	})
 }
 
@@ -50,7 +45,7 @@ func holdCommit(ctx context.Context, r *round) error {
 			if _, err := tx.Exec(ctx, newer, r.shift.Notes[0], laneClass); err != nil {
 				return err
 			}
-			wait(ctx, r.lasts())
+			wait(ctx, r.lasts)
 			return nil
 		})
 	})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -21,14 +22,15 @@ type commenter struct {
 }
 
 func (c *commenter) work(ctx context.Context) {
+	answered, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	context.AfterFunc(ctx, func() { time.AfterFunc(timeout, cancel) }) // a fault may last for minutes, so the time counts from the end
 	for i := 0; ctx.Err() == nil; i++ {
 		id := uuid.NewString()
 		comment := map[string]string{"id": id, "body": fmt.Sprintf("Comment %d for [@cat](/people/%s)", i, c.shift.crew.Cat.User().ID)}
-		answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*timeout)
 		err := until(answered, func() error {
 			return c.do(answered, c.shift.crew.Bob, http.MethodPost, "/api/v1/notes/"+c.shift.Notes[i%len(c.shift.Notes)]+"/threads", comment, nil)
 		})
-		cancel()
 		if err != nil {
 			c.shift.History.Missing(fmt.Sprintf("comment %d is not accepted: %v", i, err))
 			return
