@@ -57,7 +57,7 @@ func takeAccess(ctx context.Context, r *round) error {
 		return err
 	}
 	slowest := map[string]time.Duration{}
-	for i := 0; i == 0 || r.shift.Now()-r.broken < r.lasts(); i++ {
+	for i := 0; i == 0 || r.shift.Now()-r.broken < r.lasts; i++ {
 		for what, take := range map[string]func(*client.Client, client.Note) error{
 			"a share": func(guest *client.Client, n client.Note) error { return owner.Unshare(ctx, n.ID, guest.User().ID) },
 			"an account": func(guest *client.Client, _ client.Note) error {

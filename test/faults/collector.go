@@ -72,7 +72,7 @@ func never(_ http.ResponseWriter, r *http.Request) {
 // suffers tries each problem for a part of the time and compares the latency of writes.
 func (c *collector) suffers(ctx context.Context, r *round) error {
 	defer func() { _ = c.server.Close() }()
-	part := r.lasts() / 4
+	part := r.lasts / 4
 	wait(ctx, part)
 	well, before := r.shift.Now(), r.measure(ctx)
 	r.check(c.served.Load() > 0, "%d batches of spans before", c.served.Load())

@@ -99,7 +99,7 @@ func eatConnections(ctx context.Context, r *round) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, r.lasts())
+	ctx, cancel := context.WithTimeout(ctx, r.lasts)
 	defer cancel()
 	var all sync.WaitGroup
 	var eaten atomic.Int64
@@ -150,7 +150,7 @@ func (r *round) locked(ctx context.Context, beside func(ctx context.Context) err
 		if _, err := tx.Exec(ctx, statement, args...); err != nil {
 			return err
 		}
-		ending, cancel := context.WithTimeout(ctx, r.lasts())
+		ending, cancel := context.WithTimeout(ctx, r.lasts)
 		defer cancel()
 		return errors.Join(beside(ending), tx.Rollback(ctx))
 	})
@@ -225,7 +225,7 @@ func holdRelay(ctx context.Context, r *round) error {
 				break
 			}
 		}
-		wait(ctx, r.lasts())
+		wait(ctx, r.lasts)
 		for _, name := range r.Names("note") {
 			if v, err := r.metric(ctx, name, "relay_leader"); err != nil || v != 0 {
 				return fmt.Errorf("%s relays (%v, %w)", name, v, err)

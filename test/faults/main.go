@@ -69,6 +69,21 @@ func (o options) chosen() []scenario {
 	})
 }
 
+// duration returns how long a fault lasts.
+func (o options) duration(s *scenario) time.Duration {
+	lasts := s.lasts
+	if alerts, has := alertings()[s.name]; has && o.alerts != "" {
+		lasts = alerts.lasts
+	}
+	if o.quick && s.lastsShort > 0 {
+		lasts = s.lastsShort
+	}
+	if o.lasts > 0 {
+		lasts = min(lasts, o.lasts)
+	}
+	return lasts
+}
+
 // called reports whether part selects the scenario: as its name, or as a part of it if no scenario
 // has that name.
 func (s *scenario) called(part string, all []scenario) bool {

@@ -57,7 +57,7 @@ func hushed(s scenario) scenario {
 func resets(ctx context.Context, r *round) error {
 	all := r.links.Match("* to *")
 	n := 0
-	for end := time.Now().Add(r.lasts()); time.Now().Before(end); n++ {
+	for end := time.Now().Add(r.lasts); time.Now().Before(end); n++ {
 		one := all[r.random.IntN(len(all)):][:1]
 		if err := r.links.Poison(one, link.Reset(0)); err != nil {
 			return err

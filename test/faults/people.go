@@ -44,7 +44,7 @@ func askTooMuch(ctx context.Context, r *round) error {
 	somebody := client.New(r.WorkspaceURL(neighbours), nil)
 	let, refused, untold := 0, 0, 0
 	began := time.Now()
-	for tick := time.NewTicker(neighboursAskEvery); time.Since(began) < r.lasts(); {
+	for tick := time.NewTicker(neighboursAskEvery); time.Since(began) < r.lasts; {
 		header, err := somebody.Do(ctx, http.MethodGet, "/api/v1/notes", nil, nil, nil)
 		switch client.StatusOf(err) {
 		case http.StatusUnauthorized: // without a token, the service rejects the request, not the gateway

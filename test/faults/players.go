@@ -14,9 +14,13 @@ import (
 	"noteworks.dev/test/local"
 )
 
-// besides is how many faults with alerts are played at the same time, each on its own stack: they
-// last long and need little of the machine.
-const besides = 4
+const (
+	// besides is how many long faults are played at the same time, each on its own stack: they need little
+	// of the machine.
+	besides = 4
+	// long is the duration from which a fault counts as long. With alerts, all do.
+	long = 4 * time.Minute
+)
 
 // playAll plays the chosen scenarios, and returns the results in their order. If ctx ends, some are
 // missing.
@@ -26,24 +30,37 @@ func playAll(ctx context.Context, o options, chosen []scenario, out io.Writer) (
 		return nil, err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	players, order := 1, slices.Clone(chosen)
 	if o.alerts != "" {
-		players = besides
-		slices.SortStableFunc(order, func(a, b scenario) int { return cmp.Compare(alertings()[b.name].lasts, alertings()[a.name].lasts) })
 		if err := os.MkdirAll(o.alerts, 0o755); err != nil {
 			return nil, err
 		}
 	}
+	var alone, together []scenario
+	for _, s := range chosen {
+		if o.alerts != "" || o.duration(&s) >= long {
+			together = append(together, s)
+		} else {
+			alone = append(alone, s)
+		}
+	}
+	slices.SortStableFunc(together, func(a, b scenario) int { return cmp.Compare(o.duration(&b), o.duration(&a)) })
+	report := &report{out: out, results: map[string]result{}}
+	playBy(ctx, besides, together, o, programs, report)
+	playBy(ctx, 1, alone, o, programs, report)
+	return report.of(chosen), ctx.Err()
+}
+
+// playBy lets this many players begin the scenarios in their order.
+func playBy(ctx context.Context, players int, order []scenario, o options, programs local.Programs, report *report) {
 	next := make(chan scenario, len(order))
 	for _, s := range order {
 		next <- s
 	}
 	close(next)
-	report := &report{out: out, results: map[string]result{}}
 	var all sync.WaitGroup
 	for range players {
 		all.Go(func() {
-			p := newPlayer(o, programs, out)
+			p := newPlayer(o, programs, report.out)
 			defer p.leave()
 			for s := range next {
 				if ctx.Err() != nil {
@@ -55,7 +72,6 @@ func playAll(ctx context.Context, o options, chosen []scenario, out io.Writer) (
 		})
 	}
 	all.Wait()
-	return report.of(chosen), ctx.Err()
 }
 
 // report collects and prints the results of several players.

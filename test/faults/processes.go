@@ -74,7 +74,7 @@ func (r *round) pick(kind string) string {
 // killAtRandom kills one service after the other and restarts each at once.
 func killAtRandom(ctx context.Context, r *round) error {
 	kills := 0
-	for end := time.Now().Add(r.lasts()); time.Now().Before(end); kills++ {
+	for end := time.Now().Add(r.lasts); time.Now().Before(end); kills++ {
 		wait(ctx, time.Duration(200+r.random.IntN(800))*time.Millisecond)
 		p := r.Process(r.pick([]string{"note", "note", "note", "user", "gateway"}[r.random.IntN(5)]))
 		p.Kill()
@@ -153,7 +153,7 @@ func awaken(ctx context.Context, r *round) error {
 // signInIsUnavailable tries to sign in during the fault.
 func signInIsUnavailable(ctx context.Context, r *round) error {
 	tries := 0
-	for end := time.Now().Add(r.lasts() - time.Second); tries < 3 || time.Now().Before(end); tries++ {
+	for end := time.Now().Add(r.lasts - time.Second); tries < 3 || time.Now().Before(end); tries++ {
 		began := time.Now()
 		err := r.crew.SignIn(ctx)
 		if client.StatusOf(err) != http.StatusServiceUnavailable {

@@ -32,7 +32,7 @@ type round struct {
 	shift    *crew.Shift
 	random   *rand.Rand
 	short    bool
-	atMost   time.Duration
+	lasts    time.Duration
 	record   *following
 
 	broken, healed time.Duration // on the history's clock
@@ -80,23 +80,9 @@ func (r *round) leniency() time.Duration {
 	return 1
 }
 
-func (r *round) lasts() time.Duration {
-	lasts := r.scenario.lasts
-	if alerts, has := alertings()[r.scenario.name]; has && r.record != nil {
-		lasts = alerts.lasts
-	}
-	if r.short && r.scenario.lastsShort > 0 {
-		lasts = r.scenario.lastsShort
-	}
-	if r.atMost > 0 {
-		lasts = min(lasts, r.atMost)
-	}
-	return lasts
-}
-
 // play runs a scenario on a world. If the result is good, the world can be used again.
 func play(ctx context.Context, w *world, s scenario, seed uint64, o options, record *recorder) result {
-	r := &round{world: w, scenario: s, random: rand.New(rand.NewPCG(seed, 0)), short: o.quick, atMost: o.lasts} //nolint:gosec // it is to be repeated
+	r := &round{world: w, scenario: s, random: rand.New(rand.NewPCG(seed, 0)), short: o.quick, lasts: o.duration(&s)} //nolint:gosec // it is to be repeated
 	pace := s.pace
 	if record != nil && alertings()[s.name].leisurely {
 		pace = leisurely()
@@ -134,9 +120,9 @@ func (r *round) fault(ctx context.Context) time.Duration {
 	}
 	r.must("break", s.breaks(ctx, r))
 	if s.during != nil {
-		r.must("during the fault", s.during(withTimeout(ctx, r.lasts()+time.Minute), r))
+		r.must("during the fault", s.during(withTimeout(ctx, r.lasts+time.Minute), r))
 	}
-	wait(ctx, r.lasts()-(r.shift.Now()-r.broken))
+	wait(ctx, r.lasts-(r.shift.Now()-r.broken))
 	r.healed = r.shift.Now()
 	if r.record != nil {
 		r.record.Ends()
@@ -165,7 +151,7 @@ func (r *round) fault(ctx context.Context) time.Duration {
 }
 
 func (r *round) result(seed uint64, steady time.Duration) result {
-	mayResync := r.scenario.mayResync || r.scenario.hushed && r.lasts() > crew.Silence
+	mayResync := r.scenario.mayResync || r.scenario.hushed && r.lasts > crew.Silence
 	if n := r.shift.History.Resyncs(); n > 0 && !mayResync {
 		r.failed = append(r.failed, fmt.Sprintf("readers were told %d times to read everything again", n))
 	}
