@@ -9,7 +9,11 @@ import (
 // one's time to others between them: the more, the more they use the database. What was read is written
 // meanwhile, however slowly. used counts everybody's transactions.
 func turns(ctx context.Context, used func() int64) func(transaction func() error) error {
-	const least, each, most = 1, 12, 40 // multiples: without others, for each of their transactions, for many
+	const (
+		least, each = 1, 12 // multiples: without others, and for each of their transactions
+		// longest disturbs about one in a hundred changes of others, and still moves 4 GB of files an hour.
+		longest = 200 * time.Millisecond
+	)
 	var (
 		before int64
 		ended  time.Time
@@ -17,9 +21,9 @@ func turns(ctx context.Context, used func() int64) func(transaction func() error
 	)
 	return func(transaction func() error) error {
 		others := used() - before - 1 // since the last one began
-		rest := time.Duration(min(max(least, each*others), most))
+		rest := max(least*took, min(time.Duration(each*others)*took, longest))
 		select {
-		case <-time.After(time.Until(ended.Add(rest * took))):
+		case <-time.After(time.Until(ended.Add(rest))):
 		case <-ctx.Done():
 			return ctx.Err()
 		}

@@ -17,7 +17,7 @@ func TestABackupLeavesTheDatabaseToOthers(t *testing.T) {
 	}{
 		{"alone, it hardly waits", 0, 0, time.Millisecond},
 		{"beside a little work, it waits", 1, 0, 12 * time.Millisecond},
-		{"beside much work, it waits for longer, but not for ever", 1_000, 0, 40 * time.Millisecond},
+		{"beside much work, it waits for longer, but not for ever", 1_000, 0, 200 * time.Millisecond},
 		{"a slow disk or network does not make it wait for longer", 1_000, time.Second, time.Second},
 	} {
 		t.Run(c.name, func(t *testing.T) {
