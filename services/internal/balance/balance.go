@@ -134,7 +134,7 @@ func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 		body.discard()
 		return nil, failure(r.Context(), broken, body)
 	}
-	if t.handler != nil && body != nil && body.kept != nil {
+	if t.handler != nil && shortWrite(r, body) {
 		defer body.discard()
 		return serve(t.handler, r, body)
 	}

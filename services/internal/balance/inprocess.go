@@ -8,10 +8,15 @@ import (
 	"net/http"
 )
 
-// InProcess names the upstream's handler, for an upstream that runs in this process. Requests with a
+// InProcess names the upstream's handler, for an upstream that runs in this process. Writes with a
 // short body are then passed to it directly, which costs less than a connection. Their responses are
 // held in memory, so all other requests, which may be downloads, still use the address. h may be nil.
 func InProcess(h http.Handler) Option { return func(o *options) { o.handler = h } }
+
+// shortWrite excludes a download that was asked for with a body.
+func shortWrite(r *http.Request, body *heldBody) bool {
+	return r.Method != http.MethodGet && r.Method != http.MethodHead && body != nil && body.kept != nil
+}
 
 // serve lets h answer r, as if r had arrived over the loopback interface.
 func serve(h http.Handler, r *http.Request, body *heldBody) (*http.Response, error) {

@@ -14,7 +14,7 @@ import (
 )
 
 // sendBeside sends body to an upstream that is near in this process, and answers 418 at its address.
-func sendBeside(ctx context.Context, t *testing.T, near http.HandlerFunc, body string) (status int, answer string, err error) {
+func sendBeside(ctx context.Context, t *testing.T, near http.HandlerFunc, method, body string) (status int, answer string, err error) {
 	t.Helper()
 	far := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) }))
 	defer far.Close()
@@ -22,7 +22,7 @@ func sendBeside(ctx context.Context, t *testing.T, near http.HandlerFunc, body s
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, far.URL, strings.NewReader(body))
+	r, err := http.NewRequestWithContext(ctx, method, far.URL, strings.NewReader(body))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +34,7 @@ func sendBeside(ctx context.Context, t *testing.T, near http.HandlerFunc, body s
 	return res.StatusCode, string(text), errors.Join(err, res.Body.Close())
 }
 
-func TestOnlyRequestsWithAShortBodyStayInTheProcess(t *testing.T) {
+func TestOnlyWritesWithAShortBodyStayInTheProcess(t *testing.T) {
 	t.Parallel()
 	type private struct{}
 	ctx := context.WithValue(t.Context(), private{}, true)
@@ -47,12 +47,12 @@ func TestOnlyRequestsWithAShortBodyStayInTheProcess(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if status, answer, err := sendBeside(ctx, t, echo, "short"); status != http.StatusCreated || answer != "short" || err != nil {
+	if status, answer, err := sendBeside(ctx, t, echo, http.MethodPost, "short"); status != http.StatusCreated || answer != "short" || err != nil {
 		t.Errorf("a short body: %d %q, %v", status, answer, err)
 	}
-	for _, body := range []string{"", strings.Repeat("x", 65<<10)} {
-		if status, _, err := sendBeside(ctx, t, echo, body); status != http.StatusTeapot || err != nil {
-			t.Errorf("%d bytes: %d, %v", len(body), status, err)
+	for method, body := range map[string]string{http.MethodPost: "", http.MethodPatch: strings.Repeat("x", 65<<10), http.MethodGet: "{}", http.MethodHead: "{}"} {
+		if status, _, err := sendBeside(ctx, t, echo, method, body); status != http.StatusTeapot || err != nil {
+			t.Errorf("%s with %d bytes: %d, %v", method, len(body), status, err)
 		}
 	}
 }
@@ -64,7 +64,7 @@ func TestACallerWhoLeavesCancelsTheRequestInTheProcess(t *testing.T) {
 	_, _, err := sendBeside(ctx, t, func(_ http.ResponseWriter, r *http.Request) {
 		leave()
 		<-r.Context().Done()
-	}, "short")
+	}, http.MethodPost, "short")
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}
