@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { FileText } from '@lucide/vue'
 import { useQuery } from '@tanstack/vue-query'
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { RouterLink } from 'vue-router'
 import { keys } from '../notes/keys'
 import { useRuntime } from '../runtime'
@@ -10,9 +10,14 @@ import { useRuntime } from '../runtime'
 const props = defineProps<{ noteId: string }>()
 const { notes } = useRuntime()
 const address = computed(() => `n/${props.noteId}`)
+const indexedWithin = 2_500
+let shown = Date.now()
+watch(address, () => (shown = Date.now()))
 const linked = useQuery({
   queryKey: computed(() => keys.search(address.value)),
   queryFn: ({ signal }) => notes.list({ q: address.value, limit: 50 }, signal).then((page) => page.items),
+  // The search knows a new link up to two seconds after it was saved, so it is asked a second time.
+  refetchInterval: ({ state }) => (state.dataUpdatedAt < shown + indexedWithin ? indexedWithin : false),
   staleTime: 0,
 })
 const found = computed(() => (linked.data.value ?? []).filter(({ id }) => id !== props.noteId))
