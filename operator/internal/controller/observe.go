@@ -60,7 +60,7 @@ func (r *Reconciler) addFinalizer(ctx context.Context, w *work) error {
 	held := w.ws.DeepCopy()
 	controllerutil.AddFinalizer(held, Finalizer)
 	if err := r.Client.Patch(w.changing(ctx), held, lockedTo(w.ws)); err != nil {
-		return wrap("add the finalizer", err)
+		return wrap("add the finalizer", vanished(err))
 	}
 	w.ws = held
 	return nil

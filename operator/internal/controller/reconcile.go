@@ -83,17 +83,28 @@ type Reconciler struct {
 }
 
 // Reconcile reconciles one NoteWorkspace and schedules the next reconcile. If the operator stops in
-// the middle, or somebody changes the object meanwhile, that is no error: the next one continues.
+// the middle, or somebody changes or deletes the object meanwhile, that is no error: the next one
+// continues.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	const soon = 100 * time.Millisecond
 	result, err := r.reconcile(ctx, req)
 	switch {
 	case errors.Is(ctx.Err(), context.Canceled):
 		return ctrl.Result{}, nil
-	case apierrors.IsConflict(err):
+	case apierrors.IsConflict(err), errors.Is(err, errVanished):
 		return ctrl.Result{RequeueAfter: soon}, nil
 	}
 	return result, err
+}
+
+var errVanished = errors.New("the workspace was deleted, and the cache still had it")
+
+// vanished returns errVanished if a write to the workspace did not find it, and otherwise err.
+func vanished(err error) error {
+	if apierrors.IsNotFound(err) {
+		return errVanished
+	}
+	return err
 }
 
 func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (result ctrl.Result, err error) {

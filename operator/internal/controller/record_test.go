@@ -93,6 +93,34 @@ func TestAnObjectThatIsOnlyMissingFromAListClosesNothing(t *testing.T) {
 	}
 }
 
+func TestADeletedWorkspaceThatTheCacheStillHasIsNoError(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, controller.RouteNone)
+	ws := w.apply("acme")
+	cached := []*v1alpha1.NoteWorkspace{w.get(ws)} // without the finalizer
+	w.reconcile(ws)
+	w.change(ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Suspended = true })
+	cached = append(cached, w.get(ws)) // with an outdated status
+	w.change(ws, func(ws *v1alpha1.NoteWorkspace) { ws.Finalizers = nil })
+	w.must(w.Client.Delete(t.Context(), ws))
+	direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
+	w.must(err)
+	for _, old := range cached {
+		w.reconciler.Client = interceptor.NewClient(direct, interceptor.Funcs{
+			Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+				if into, is := obj.(*v1alpha1.NoteWorkspace); is {
+					old.DeepCopyInto(into)
+					return nil
+				}
+				return c.Get(ctx, key, obj, opts...)
+			},
+		})
+		if _, err := w.try(w.reconciler, ws); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
 func TestANewObjectOfTheSameNameTakesOverWhatNobodyHasReleased(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, controller.RouteNone)

@@ -72,7 +72,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, w *work, ready verdict) er
 		return nil
 	}
 	if err := r.Client.Status().Patch(ctx, next, lockedTo(w.ws)); err != nil {
-		return wrap("write the status", err)
+		return wrap("write the status", vanished(err))
 	}
 	r.announce(ctx, w, ready)
 	return nil
