@@ -11,7 +11,9 @@ import (
 func turns(ctx context.Context, used func() int64) func(transaction func() error) error {
 	const (
 		least, each = 1, 12 // multiples: without others, and for each of their transactions
-		// longest disturbs about one in a hundred changes of others, and still moves 4 GB of files an hour.
+		// shortest is what a transaction counts at least: sending and writing its data costs others, too.
+		shortest = time.Millisecond
+		// longest still moves 4 GB of files an hour.
 		longest = 200 * time.Millisecond
 	)
 	var (
@@ -21,7 +23,7 @@ func turns(ctx context.Context, used func() int64) func(transaction func() error
 	)
 	return func(transaction func() error) error {
 		others := used() - before - 1 // since the last one began
-		rest := max(least*took, min(time.Duration(each*others)*took, longest))
+		rest := max(least*took, min(time.Duration(each*others)*max(took, shortest), longest))
 		select {
 		case <-time.After(time.Until(ended.Add(rest))):
 		case <-ctx.Done():

@@ -11,14 +11,15 @@ import (
 func TestABackupLeavesTheDatabaseToOthers(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		name          string
-		others        int64 // transactions of others between two of the backup
-		writing, rest time.Duration
+		name                string
+		others              int64 // transactions of others between two of the backup
+		took, writing, rest time.Duration
 	}{
-		{"alone, it hardly waits", 0, 0, time.Millisecond},
-		{"beside a little work, it waits", 1, 0, 12 * time.Millisecond},
-		{"beside much work, it waits for longer, but not for ever", 1_000, 0, 200 * time.Millisecond},
-		{"a slow disk or network does not make it wait for longer", 1_000, time.Second, time.Second},
+		{"alone, it hardly waits", 0, time.Millisecond, 0, time.Millisecond},
+		{"beside a little work, it waits", 1, 2 * time.Millisecond, 0, 24 * time.Millisecond},
+		{"a fast database does not make it rush", 1, 100 * time.Microsecond, 0, 12 * time.Millisecond},
+		{"beside much work, it waits for longer, but not for ever", 1_000, time.Millisecond, 0, 200 * time.Millisecond},
+		{"a slow disk or network does not make it wait for longer", 1_000, time.Millisecond, time.Second, time.Second},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -26,7 +27,7 @@ func TestABackupLeavesTheDatabaseToOthers(t *testing.T) {
 				turn := turns(t.Context(), func() int64 { return used })
 				read := func() error {
 					used++
-					<-time.After(time.Millisecond)
+					<-time.After(c.took)
 					return nil
 				}
 				if err := turn(read); err != nil {
