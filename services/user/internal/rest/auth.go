@@ -92,8 +92,8 @@ func codeOf(invitation *string) onetime.Code {
 	return onetime.Parse(*invitation)
 }
 
-// Login signs a person in. People wait for their turn before the database is asked: a crowd then does
-// not slow down those who write, and being sent away uses up no attempt of the account. A flood from one
+// Login signs a person in. People wait for their turn before the database is asked: a crowd then
+// slows down writers less, and being sent away uses up no attempt of the account. A flood from one
 // address gets no place in the queue.
 func (a *API) Login(ctx context.Context, request userrest.LoginRequestObject) (userrest.LoginResponseObject, error) {
 	c, ctx := incoming(ctx)
