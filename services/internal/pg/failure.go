@@ -51,6 +51,9 @@ const (
 // transactions then fail as well.
 func IsUnavailable(err error) bool { return errs.CodeOf(err) == codeUnavailable }
 
+// IsBlocked reports whether a transaction gave up waiting for a lock.
+func IsBlocked(err error) bool { return sqlState(err) == codeLockNotAvailable }
+
 // IsUniqueViolation reports whether err is a violation of the named constraint or unique index.
 func IsUniqueViolation(err error, constraint string) bool {
 	return violates(err, codeUniqueViolation, constraint)

@@ -11,6 +11,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
+	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/note/server"
 )
@@ -216,6 +217,31 @@ func TestALockedNoteBlocksNoOther(t *testing.T) {
 	for _, n := range others {
 		ann.changes(n, map[string]any{"body": "x"})
 	}
+}
+
+// A replica that hangs before its commit holds one lane of the outbox and its shard of the usage.
+func TestACommitThatHangsStopsOnlyTheNotesOfItsLane(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, patient, func(c *server.Config) { c.Database.LockTimeout = 2 * time.Second })
+	ann := w.person("Ann")
+	inLane := map[int]noterest.Note{}
+	for len(inLane) < event.Lanes {
+		n := ann.writes("Plan", "")
+		inLane[event.LaneOf(n.Id)] = n
+	}
+	const laneClass = 0x6e77_01
+	release := w.locks("select pg_advisory_xact_lock($1, 0) from note_usage where shard = 0 for update", laneClass)
+	held := func() answer { return ann.do("PATCH", notes+"/"+inLane[0].Id, map[string]any{"body": "x"}, ifMatch(1)) }
+	held().Problem(http.StatusServiceUnavailable, "busy")
+
+	again := make(chan answer, 1)
+	go func() { again <- held() }()
+	servicetest.Eventually(t, "the second attempt", func() bool { return w.waiting() == 1 })
+	for lane := 1; lane < event.Lanes; lane++ {
+		ann.changes(inLane[lane], map[string]any{"body": "x"})
+	}
+	release()
+	(<-again).Want(http.StatusOK) // it would have failed before the others, if they had waited for it
 }
 
 func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -36,6 +37,8 @@ const (
 	maxWriteBytes = 4 << 20
 	// writeTimeout limits a transaction, so that a server that hangs does not hold the queue.
 	writeTimeout = 5 * time.Second
+	// apartFor is how long the lanes have their own queues after a group was blocked.
+	apartFor = 5 * time.Second
 )
 
 // errAlone is the result of a write that cannot run together with others, because somebody else has
@@ -48,6 +51,10 @@ type writes struct {
 	db     *pg.DB
 	outbox Outbox
 	queue  *groupcommit.Queue[*write]
+	// A commit that hangs holds a lane of the outbox, and nearly every group needs all lanes. So after a
+	// group was blocked, each lane has its own queue for a while, and the notes of the other lanes go on.
+	byLane  [event.Lanes]*groupcommit.Queue[*write]
+	blocked atomic.Pointer[time.Time]
 }
 
 // write is what one person wants of a note, and the result.
@@ -69,11 +76,15 @@ func (w *write) types() bool { return w.decide == nil }
 
 func newWrites(db *pg.DB, outbox Outbox) *writes {
 	w := &writes{db: db, outbox: outbox}
-	w.queue = groupcommit.New(groupcommit.Config[*write]{
+	cfg := groupcommit.Config[*write]{
 		MaxKeys: maxNotes, MaxWaiting: maxWriters, Timeout: db.AcquireTimeout(), Pause: pause,
 		Key:      func(one *write) string { return string(one.actor.Workspace) + string(one.id) },
 		Together: func(a, b *write) bool { return a.types() && b.types() },
-	}, w.run)
+	}
+	w.queue = groupcommit.New(cfg, w.run)
+	for lane := range w.byLane {
+		w.byLane[lane] = groupcommit.New(cfg, w.run)
+	}
 	return w
 }
 
@@ -98,7 +109,12 @@ func pause(group []*entry) time.Duration {
 }
 
 // do returns errAlone if the write has to run alone.
-func (w *writes) do(ctx context.Context, one *write) error { return w.queue.Do(ctx, one) }
+func (w *writes) do(ctx context.Context, one *write) error {
+	if at := w.blocked.Load(); at != nil && time.Since(*at) < apartFor {
+		return w.byLane[event.LaneOf(string(one.id))].Do(ctx, one)
+	}
+	return w.queue.Do(ctx, one)
+}
 
 // run does a group in one transaction. If the transaction fails because of one write, each runs
 // alone, unless it may have been committed. The returned error means that the database is away.
@@ -112,6 +128,9 @@ func (w *writes) run(group []*entry) error {
 			ask(first, notes, &room)
 		}
 	}, func(last *pg.Last) error { return w.write(last, workspaces) })
+	if pg.IsBlocked(err) {
+		w.blocked.Store(new(time.Now()))
+	}
 	for _, one := range group {
 		switch {
 		case err == nil:
