@@ -10,6 +10,7 @@ package archive
 
 import (
 	"archive/zip"
+	"bytes"
 	"compress/flate"
 	"crypto/sha256"
 	"encoding/hex"
@@ -168,11 +169,7 @@ func (c *counted) Write(data []byte) (int, error) {
 	n, err := c.to.Write(data)
 	c.hash.Write(data[:n])
 	c.entry.Size += int64(n)
-	for _, b := range data[:n] {
-		if b == '\n' {
-			c.lines++
-		}
-	}
+	c.lines += int64(bytes.Count(data[:n], []byte{'\n'}))
 	return n, err
 }
 

@@ -10,39 +10,36 @@ import (
 
 func TestABackupLeavesTheDatabaseToOthers(t *testing.T) {
 	t.Parallel()
+	const ms, minute = time.Millisecond, 60
 	for _, c := range []struct {
-		name                string
-		others              int64 // transactions of others between two of the backup
-		took, writing, rest time.Duration
+		name          string
+		others        float64 // transactions a second
+		took, writing time.Duration
+		want          float64 // the backup's transactions a second
 	}{
-		{"alone, it hardly waits", 0, time.Millisecond, 0, time.Millisecond},
-		{"beside a little work, it waits", 1, 2 * time.Millisecond, 0, 24 * time.Millisecond},
-		{"a fast database does not make it rush", 1, 100 * time.Microsecond, 0, 12 * time.Millisecond},
-		{"beside much work, it waits for longer, but not for ever", 1_000, time.Millisecond, 0, 200 * time.Millisecond},
-		{"a slow disk or network does not make it wait for longer", 1_000, time.Millisecond, time.Second, time.Second},
+		{"alone, it takes half of the time", 0, ms, 0, 500},
+		{"beside a little work, it takes less", 40, 2 * ms, 0, 50},
+		{"a fast database does not make it rush", 500, ms / 10, 0, 5},
+		{"beside much work, it still gets on", 5_000, 2 * ms, 0, 5},
+		{"a slow disk or network does not make it wait for longer", 500, ms, time.Second, 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				var used int64
-				turn := turns(t.Context(), func() int64 { return used })
-				read := func() error {
-					used++
-					<-time.After(c.took)
-					return nil
-				}
-				if err := turn(read); err != nil {
-					t.Fatal(err)
-				}
-				ended := time.Now()
-				used += c.others
-				<-time.After(c.writing)
-				if err := turn(func() error {
-					if rest := time.Since(ended); rest != c.rest {
-						t.Errorf("the next transaction began after %v, want %v", rest, c.rest)
+				var own int64
+				began := time.Now()
+				turn := turns(t.Context(), func() int64 { return own + int64(c.others*time.Since(began).Seconds()) })
+				until := func(second float64) int64 {
+					for time.Since(began).Seconds() < second {
+						if err := turn(func() error { own++; <-time.After(c.took); return nil }); err != nil {
+							t.Fatal(err)
+						}
+						<-time.After(c.writing)
 					}
-					return nil
-				}); err != nil {
-					t.Fatal(err)
+					return own
+				}
+				first := until(1)
+				if got := float64(until(1+minute)-first) / minute; got < 0.9*c.want || got > 1.1*c.want {
+					t.Errorf("%.1f transactions a second, want about %.0f", got, c.want)
 				}
 			})
 		})
