@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -21,7 +22,7 @@ const (
 	nobody, morning = "nobody signs in", "300 people at once"
 	// morningAtMost limits the time until all of them are in.
 	morningAtMost = 2 * time.Minute
-	// retryAfter is what the answer tells who has to wait.
+	// retryAfter is what the answer tells who has to wait. The web app waits one to three times as long.
 	retryAfter = 2 * time.Second
 )
 
@@ -88,7 +89,7 @@ func signAllIn(ctx context.Context, w *world.World, people []world.Person, refus
 					return
 				}
 				refused.Add(1)
-				time.Sleep(retryAfter)
+				time.Sleep(retryAfter + rand.N(2*retryAfter))
 			}
 		})
 	}

@@ -2,4 +2,4 @@
 
 package program
 
-func runWhenIdle(int) {}
+func runWhenIdle([]int) {}

@@ -21,9 +21,7 @@ const lowest = 19
 // RunWhenIdle is GiveWay to everything. On a busy machine, this process then hardly runs at all.
 func RunWhenIdle() {
 	GiveWay(lowest)
-	for _, id := range threads() {
-		runWhenIdle(id)
-	}
+	runWhenIdle(threads())
 }
 
 // threads returns the ids of this process's threads on Linux, where each has a priority.

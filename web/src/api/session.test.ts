@@ -30,21 +30,22 @@ afterEach(() => void vi.useRealTimers())
 describe('signing in among many others', () => {
   const busy = new ApiError(503, 'busy', '', '', { retryAfter: 2_000 })
 
-  it('waits for its turn', async () => {
+  it('waits for its turn, with pauses that vary', async () => {
+    vi.spyOn(Math, 'random').mockReturnValueOnce(0).mockReturnValueOnce(0.5)
     const s = server()
     s.fail(busy)
     const keeper = signedIn(s)
-    await vi.advanceTimersByTimeAsync(3_000)
+    await vi.advanceTimersByTimeAsync(5_000)
     s.fail()
     await vi.advanceTimersByTimeAsync(1_000)
     expect(await (await keeper).token()).toBe('token-1')
     expect(s.send).toHaveBeenCalledTimes(3)
   })
 
-  it('gives up after half a minute', async () => {
+  it('gives up after two minutes', async () => {
     const s = server()
     s.fail(busy)
-    await Promise.all([expect(signedIn(s)).rejects.toBe(busy), vi.advanceTimersByTimeAsync(30_000)])
+    await Promise.all([expect(signedIn(s)).rejects.toBe(busy), vi.advanceTimersByTimeAsync(126_000)])
   })
 })
 

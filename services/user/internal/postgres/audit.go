@@ -23,28 +23,25 @@ const auditColumns = `id, at, action, coalesce(actor_id::text, '') as actor_id, 
 
 // insertAudit adds the names as they are now. For entries from another service, address and agent
 // are those that the session or the API token was last used from. After the deletion of the
-// workspace, it adds nothing.
+// workspace, it adds nothing. With joins, PostgreSQL would read all people and sessions for each entry.
 const insertAudit = `
 insert into audit_entries (workspace_id, id, at, action, actor_id, actor_name, session_id, object_kind, object_id, object_name, details, address, agent, trace_id)
-select w.id, e.id, e.at, e.action, e."actorId", coalesce(p.name, ''), e."sessionId", e."objectKind", e."objectId", coalesce(o.name, ''),
-	e.details || case when d.name is null then '{}' else jsonb_build_object('name', d.name) end,
-	coalesce(nullif(e.address, ''), s.address, t.address, ''), coalesce(nullif(e.agent, ''), s.agent, ''), e."traceId"
+select w.id, e.id, e.at, e.action, e."actorId", coalesce((select name from people where workspace_id = w.id and id = e."actorId"), ''),
+	e."sessionId", e."objectKind", e."objectId",
+	coalesce((select name from people where workspace_id = w.id and id = e."objectId"),
+		(select name from groups where workspace_id = w.id and id = e."objectId"), ''),
+	e.details || jsonb_strip_nulls(jsonb_build_object('name', coalesce(
+		(select name from people where workspace_id = w.id and id = (e.details ->> 'person')::uuid),
+		(select name from groups where workspace_id = w.id and id = nullif(e.details ->> 'group', 'everybody')::uuid)))),
+	coalesce(nullif(e.address, ''), (select address from sessions ` + ofActor + `), (select address from api_tokens ` + ofActor + `), ''),
+	coalesce(nullif(e.agent, ''), (select agent from sessions ` + ofActor + `), ''), e."traceId"
 from workspaces w
 	cross join jsonb_to_recordset(?::jsonb) as e (id uuid, at timestamptz, action text, "actorId" uuid, "sessionId" uuid,
 		"objectKind" text, "objectId" uuid, details jsonb, address text, agent text, "traceId" text)
-	left join people p on p.workspace_id = w.id and p.id = e."actorId"
-	left join sessions s on s.workspace_id = w.id and s.id = e."sessionId" and s.person_id = e."actorId"
-	left join api_tokens t on t.workspace_id = w.id and t.id = e."sessionId" and t.person_id = e."actorId"
-	left join lateral (
-		select name from people where workspace_id = w.id and id = e."objectId"
-		union all select name from groups where workspace_id = w.id and id = e."objectId"
-	) o on true
-	left join lateral (
-		select name from people where workspace_id = w.id and id = (e.details ->> 'person')::uuid
-		union all select name from groups where workspace_id = w.id and id = nullif(e.details ->> 'group', 'everybody')::uuid
-	) d on true
 where w.id = ?
 returning ` + auditColumns
+
+const ofActor = `where workspace_id = w.id and id = e."sessionId" and person_id = e."actorId"`
 
 // Audit implements audit.Store.
 func (s *Store) Audit(ctx context.Context, in tenant.ID, drafts ...audit.Draft) error {

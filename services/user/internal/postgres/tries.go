@@ -11,6 +11,9 @@ import (
 // tryKey stores for each key the time at which all of its attempts are available again. It also
 // deletes up to two rows whose time has passed, so that the table does not grow. The wait is read from
 // the statement's snapshot, which may not have the attempts of this moment: it is above 0 in any case.
+//
+// The commit does not wait for the disk, which others' commits need. If PostgreSQL crashes, it forgets
+// the attempts of the last second; each replica still counts its own.
 const tryKey = `
 with stale as (
 	delete from tries where key in (select key from tries where free_at < now() and key <> $1 order by free_at limit 2 for update skip locked)
@@ -21,7 +24,8 @@ with stale as (
 	returning true
 )
 select case when exists (select from taken) then 0
-	else greatest(0.001, extract(epoch from (select free_at from tries where key = $1) + $2::interval - $2::interval * $3 - now())) end::float8`
+	else greatest(0.001, extract(epoch from (select free_at from tries where key = $1) + $2::interval - $2::interval * $3 - now())) end::float8
+from set_config('synchronous_commit', 'off', true)`
 
 // Try implements ratelimit.Store with the database's clock.
 func (s *Store) Try(ctx context.Context, key []byte, interval time.Duration, burst int) (wait time.Duration, err error) {
