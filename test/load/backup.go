@@ -68,6 +68,7 @@ func backup(ctx context.Context, s *suite) (*measure.Result, error) {
 		if running {
 			label = during
 		}
+		// In the warm-up, a command that was stopped writes what has piled up meanwhile.
 		t, err := world.Drive(ctx, pairs, w.Usage, world.Load{PerSecond: float64(s.rate), Warmup: s.warmup / 3, During: s.duration / 3})
 		if t != nil {
 			r.Verdict = r.Verdict.Add(t.Verdict)
@@ -82,7 +83,8 @@ func backup(ctx context.Context, s *suite) (*measure.Result, error) {
 	for _, label := range []string{none, during} {
 		put(r, label, medians(pieces[label]))
 	}
-	r.Text = fmt.Sprintf("The backup was stopped every other %.0f s. Each figure is the median of %d such pieces.", (s.duration / 3).Seconds(), len(pieces[during]))
+	put(r, "its first piece", pieces[during][0])
+	r.Text = fmt.Sprintf("The backup was stopped every other %.0f s. The first two rows are medians of %d such pieces.", (s.duration / 3).Seconds(), len(pieces[during]))
 	return r, r.Verdict.Err()
 }
 
@@ -103,8 +105,11 @@ func beside(command *exec.Cmd, drive func(running bool) error) error {
 		if run {
 			signal = syscall.SIGCONT
 		}
-		if err := command.Process.Signal(signal); !errors.Is(err, os.ErrProcessDone) {
+		if err := command.Process.Signal(signal); err != nil && !errors.Is(err, os.ErrProcessDone) {
 			return err
+		}
+		if !run {
+			time.Sleep(600 * time.Millisecond) // the service goes on until the connection's buffers are full
 		}
 		return nil
 	}
@@ -123,7 +128,7 @@ func beside(command *exec.Cmd, drive func(running bool) error) error {
 				return fmt.Errorf("%s: %w\n%s", command, err, &said)
 			}
 			return nil
-		case <-time.After(time.Second):
+		case <-time.After(2 * time.Second):
 		}
 	}
 }

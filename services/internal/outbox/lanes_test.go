@@ -44,6 +44,7 @@ func BenchmarkLanes(b *testing.B) {
 
 // appendFor lets each writer commit an event for each of its keys, again and again.
 func (w *world) appendFor(b *testing.B, d time.Duration, writers ...[]string) {
+	b.Helper()
 	var (
 		all       sync.WaitGroup
 		committed atomic.Int64
