@@ -100,26 +100,13 @@ func beside(command *exec.Cmd, drive func(running bool) error) error {
 	defer func() { _ = command.Process.Kill() }() // after an error, it may be stopped
 	ended := make(chan error, 1)
 	go func() { ended <- command.Wait() }()
-	let := func(run bool) error {
-		signal := syscall.SIGSTOP
-		if run {
-			signal = syscall.SIGCONT
-		}
-		if err := command.Process.Signal(signal); err != nil && !errors.Is(err, os.ErrProcessDone) {
-			return err
-		}
-		if !run {
-			time.Sleep(600 * time.Millisecond) // the service goes on until the connection's buffers are full
-		}
-		return nil
-	}
 	for order := []bool{true, false}; ; slices.Reverse(order) {
 		for _, running := range order {
-			if err := errors.Join(let(running), drive(running)); err != nil {
+			if err := errors.Join(let(command, running), drive(running)); err != nil {
 				return err
 			}
 		}
-		if err := let(true); err != nil {
+		if err := let(command, true); err != nil {
 			return err
 		}
 		select {
@@ -131,6 +118,21 @@ func beside(command *exec.Cmd, drive func(running bool) error) error {
 		case <-time.After(2 * time.Second):
 		}
 	}
+}
+
+// let stops the command, or lets it go on.
+func let(command *exec.Cmd, run bool) error {
+	signal := syscall.SIGSTOP
+	if run {
+		signal = syscall.SIGCONT
+	}
+	if err := command.Process.Signal(signal); err != nil && !errors.Is(err, os.ErrProcessDone) {
+		return err
+	}
+	if !run {
+		time.Sleep(600 * time.Millisecond) // the service goes on until the connection's buffers are full
+	}
+	return nil
 }
 
 // medians returns the median of each value.
