@@ -48,6 +48,20 @@ func TestAForgottenPasswordIsReplacedOnceWithTheOwnersCode(t *testing.T) {
 	w.logs.RequireNoErrors(t)
 }
 
+// The gateway refuses sessions that began before the event, and knows their start only to a millisecond.
+func TestTheEventOfAResetSparesTheSessionThatTheResetOpens(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	code, ann := w.owner("default").allowed(w.signUp("Ann")), w.browser("default")
+	events := w.since(func() { ann.resets(code, newPassword).Want(http.StatusOK) })
+	requireTypes(t, events, "user.v1.SessionsRevoked")
+	var sessions struct{ Items []struct{ ID string } }
+	ann.get("/api/v1/me/sessions").Want(http.StatusOK).Decode(&sessions)
+	if spared := events[0].Data["keepSessionId"]; len(sessions.Items) != 1 || spared != sessions.Items[0].ID {
+		t.Errorf("the event spares %v, and her sessions are %v", spared, sessions.Items)
+	}
+}
+
 func TestACodeThatIsNoLongerValidResetsNothing(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

@@ -37,11 +37,11 @@ func (p *Person) MayReset(code onetime.Code, now time.Time) error {
 	return nil
 }
 
-// ResetPassword replaces the password, and ends all sessions and the Reset.
-func (p *Person) ResetPassword(code onetime.Code, next PasswordHash, now time.Time) ([]Fact, error) {
+// ResetPassword replaces the password, and ends the Reset and all sessions but keep.
+func (p *Person) ResetPassword(code onetime.Code, next PasswordHash, keep string, now time.Time) ([]Fact, error) {
 	if err := p.MayReset(code, now); err != nil {
 		return nil, err
 	}
 	p.Password, p.Reset = next, Reset{}
-	return []Fact{SessionsEnded{ID: p.ID, Reason: PasswordChanged}}, nil
+	return []Fact{SessionsEnded{ID: p.ID, Keep: keep, Reason: PasswordChanged}}, nil
 }

@@ -87,9 +87,14 @@ func (s *Sessions) Reset(ctx context.Context, in tenant.ID, from Client, id pers
 	if err != nil {
 		return SignedIn{}, err
 	}
-	p, err = s.store.Update(ctx, in, id, func(p *person.Person) ([]person.Fact, error) { return p.ResetPassword(code, next, s.cfg.Now()) })
+	// The new session is spared by its id: it may begin in the millisecond in which the others end.
+	keep, err := s.cfg.NewID()
 	if err != nil {
 		return SignedIn{}, err
 	}
-	return s.begin(ctx, p, from, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
+	p, err = s.store.Update(ctx, in, id, func(p *person.Person) ([]person.Fact, error) { return p.ResetPassword(code, next, keep, s.cfg.Now()) })
+	if err != nil {
+		return SignedIn{}, err
+	}
+	return s.open(ctx, ID(keep), p, from, nil, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
 }

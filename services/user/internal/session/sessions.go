@@ -242,7 +242,12 @@ func (s *Sessions) beginWith(ctx context.Context, p person.Person, from Client, 
 	if err != nil {
 		return SignedIn{}, err
 	}
-	opened, token, err := New(ID(id), p, s.cfg.Now(), s.cfg.Lifetimes)
+	return s.open(ctx, ID(id), p, from, by, save)
+}
+
+// open is beginWith for a session whose id is known already.
+func (s *Sessions) open(ctx context.Context, id ID, p person.Person, from Client, by *identity.Account, save func(Session) error) (SignedIn, error) {
+	opened, token, err := New(id, p, s.cfg.Now(), s.cfg.Lifetimes)
 	if err != nil {
 		return SignedIn{}, err
 	}
