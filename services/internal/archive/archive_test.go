@@ -54,7 +54,7 @@ func read(t *testing.T, content []byte) (*archive.Reader, error) {
 		return nil, err
 	}
 	t.Cleanup(func() { _ = r.Close() })
-	return r, r.Verify(func(int64) {})
+	return r, r.Verify(io.Discard)
 }
 
 func TestWhatWasWrittenIsRead(t *testing.T) {

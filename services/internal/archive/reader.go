@@ -199,13 +199,12 @@ func (r *Reader) Read(e Entry, to io.Writer) error {
 	return nil
 }
 
-// Verify reads all entries. It calls progress with the bytes of each.
-func (r *Reader) Verify(progress func(bytes int64)) error {
+// Verify is Read for all entries, one after the other.
+func (r *Reader) Verify(to io.Writer) error {
 	for _, e := range r.Manifest.Entries {
-		if err := r.Read(e, io.Discard); err != nil {
+		if err := r.Read(e, to); err != nil {
 			return err
 		}
-		progress(e.Size)
 	}
 	return nil
 }
