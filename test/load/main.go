@@ -128,7 +128,11 @@ func measureAll(ctx context.Context, o options, names []string) error {
 // measure runs a workload, prints its table and saves the result, also for a void run.
 func (s *suite) measure(ctx context.Context, w workload) error {
 	fmt.Printf("\n%s: %s\n", w.name, w.about)
+	began, stolen := time.Now(), measure.Stolen()
 	r, err := w.run(ctx, s)
+	if stolen = measure.Stolen() - stolen; stolen > 0 {
+		fmt.Printf("  in %v, the machine's host kept its cores waiting for %v\n", time.Since(began).Round(time.Second), stolen)
+	}
 	if r == nil {
 		return err
 	}
