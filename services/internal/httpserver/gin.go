@@ -4,6 +4,7 @@ import (
 	"io"
 	"sync"
 
+	"github.com/gin-gonic/gin/binding"
 	ginjson "github.com/gin-gonic/gin/codec/json"
 )
 
@@ -13,7 +14,10 @@ var installOnce sync.Once //nolint:gochecknoglobals // guards gin's own global
 // gin's codec is a global variable, so this affects the whole process: call it once, before
 // building routers.
 func InstallGinCodec() {
-	installOnce.Do(func() { ginjson.API = strictCodec{ginjson.API} })
+	installOnce.Do(func() {
+		ginjson.API = strictCodec{ginjson.API}
+		binding.Validator = nil // no type has its tags, but it would look for them in each body
+	})
 }
 
 type strictCodec struct{ ginjson.Core }

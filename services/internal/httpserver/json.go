@@ -65,7 +65,7 @@ func readBody(body io.Reader) ([]byte, error) {
 
 // inspect checks text token by token for invalid JSON that decoding into a Go type would accept.
 func inspect(text []byte) error {
-	dec := jsontext.NewDecoder(bytes.NewReader(text))
+	dec := jsontext.NewDecoder(bytes.NewBuffer(text)) // it reads a Buffer in place
 	for {
 		token, err := dec.ReadToken()
 		if errors.Is(err, io.EOF) {

@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 	"sync"
@@ -50,17 +51,17 @@ const (
 	FilesPath = apiBase + "/files/"
 )
 
-// routes is a tree of the contracts' paths, one segment a level: "/api/v1/notes/{id}".
-type routes map[string]*place
-
+// place is part of the tree of the contracts' paths, which has one segment a level.
 type place struct {
+	name      string   // "/api/v1/notes/{id}"
 	upstream  Upstream // the service of this path and those below
-	parameter string   // name of a variable segment that may follow: "{id}"
+	below     map[string]*place
+	parameter *place // a variable segment that may follow
 }
 
 // contracts reads the paths in services/api/openapi. Each is a second-level key there.
-var contracts = sync.OnceValue(func() routes { //nolint:gochecknoglobals // contracts do not change while a program runs
-	all, key := routes{"": {}}, regexp.MustCompile(`(?m)^  (/\S+):$`)
+var contracts = sync.OnceValue(func() *place { //nolint:gochecknoglobals // contracts do not change while a program runs
+	all, key := &place{below: map[string]*place{}}, regexp.MustCompile(`(?m)^  (/\S+):$`)
 	all.add(PollPath, None)
 	for upstream, contract := range [...]string{User: openapi.User, Note: openapi.Note} {
 		for _, path := range key.FindAllStringSubmatch(contract, -1) {
@@ -70,37 +71,33 @@ var contracts = sync.OnceValue(func() routes { //nolint:gochecknoglobals // cont
 	return all
 })
 
-func (all routes) add(path string, upstream Upstream) {
-	at, name := all[""], ""
+func (p *place) add(path string, upstream Upstream) {
+	at := p
 	for segment := range strings.SplitSeq(path[1:], "/") {
+		if at.below[segment] == nil {
+			at.below[segment] = &place{name: at.name + "/" + segment, below: map[string]*place{}}
+		}
 		if segment[0] == '{' {
-			at.parameter = segment
+			at.parameter = at.below[segment]
 		}
-		name += "/" + segment
-		if all[name] == nil {
-			all[name] = &place{}
-		}
-		at = all[name]
-		if strings.HasPrefix(name, apiBase+"/") {
+		at = at.below[segment]
+		if strings.HasPrefix(at.name, apiBase+"/") {
 			at.upstream = upstream
 		}
 	}
 }
 
 // find follows path as far as the contracts contain it. The name of an unknown rest is "{}".
-func (all routes) find(path string) (name string, upstream Upstream) {
+func (p *place) find(path string) (name string, upstream Upstream) {
+	at := p
 	for segment := range strings.SplitSeq(strings.TrimPrefix(path, "/"), "/") {
-		at := all[name]
-		switch {
-		case all[name+"/"+segment] != nil:
-			name += "/" + segment
-		case at.parameter != "":
-			name += "/" + at.parameter
-		default:
-			return name + "/{}", at.upstream
+		next := cmp.Or(at.below[segment], at.parameter)
+		if next == nil {
+			return at.name + "/{}", at.upstream
 		}
+		at = next
 	}
-	return name, all[name].upstream
+	return at.name, at.upstream
 }
 
 // UpstreamOf returns the service for path, which PlainPath must accept.

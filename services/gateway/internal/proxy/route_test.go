@@ -40,3 +40,9 @@ func TestNamesOfRoutesAreNobodysToInvent(t *testing.T) {
 		}
 	}
 }
+
+func BenchmarkTemplate(b *testing.B) {
+	for b.Loop() {
+		proxy.Template("/api/v1/notes/0190f3c2-7a11-7c5e-9d3b-5f0e6a1b2c3d/changes")
+	}
+}
