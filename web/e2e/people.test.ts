@@ -16,6 +16,17 @@ describe('signing in and out', () => {
     await ann.page.getByText('The e-mail or the password is wrong.').waitFor()
   })
 
+  it('says so when one has to wait for others, and goes on by itself', async () => {
+    const ann = await at(1, (await signedUp(0, 'Ann')).account)
+    ann.mayComplain(/status of 503/)
+    await ann.page.route('**/auth/login', (route) => route.fulfill({ status: 503, contentType: 'application/problem+json', json: { code: 'busy' } }))
+    const signedIn = ann.signsIn()
+    await ann.page.getByText('Many people are signing in').waitFor()
+    await ann.expectAccessibleInLightAndDark('sign-in-queued')
+    await ann.page.unroute('**/auth/login')
+    await signedIn
+  })
+
   it('leads back to where one wanted to go', async () => {
     const ann = await signedUp(0, 'Ann')
     await ann.writes('Deep link', 'x')

@@ -49,13 +49,17 @@ export class SessionKeeper {
     this.events.push(events)
   }
 
-  /** While many others sign in, it waits for its turn for up to two minutes. Its pauses vary, so that not all come back at once. */
-  async signIn(credentials: Credentials): Promise<User> {
+  /**
+   * While many others sign in, it calls `queued` and waits for its turn for up to two minutes. Its pauses
+   * vary, so that not all come back at once.
+   */
+  async signIn(credentials: Credentials, queued?: () => void): Promise<User> {
     for (const until = this.now() + 120_000; ; ) {
       try {
         return this.accept(await this.send<Session>('/api/v1/auth/login', { method: 'POST', body: credentials })).user
       } catch (err) {
         if (!(err instanceof ApiError) || err.code !== 'busy' || this.now() >= until) throw err
+        queued?.()
         await new Promise((over) => setTimeout(over, (err.retryAfter ?? 2_000) * (1 + 2 * Math.random())))
       }
     }

@@ -38,6 +38,7 @@ const de: typeof en = {
     toSignIn: 'Hast du schon ein Konto?',
     toSignInLink: 'Anmelden',
     busy: 'Einen Moment …',
+    queued: 'Gerade melden sich viele an. Lass die Seite offen; es kann eine Minute dauern.',
     signedOut: 'Du bist abgemeldet.',
     ended: 'Deine Sitzung ist abgelaufen. Melde dich an, um weiterzuarbeiten.',
     draftsKept:

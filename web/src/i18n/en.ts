@@ -37,6 +37,7 @@ export default {
     toSignIn: 'Already have an account?',
     toSignInLink: 'Sign in',
     busy: 'One moment…',
+    queued: 'Many people are signing in right now. Keep this page open; it can take a minute.',
     signedOut: 'You are signed out.',
     ended: 'Your session has ended. Sign in to continue where you left off.',
     draftsKept: 'Your unsent text stays on this device and is sent when you sign in again. | One unsent note stays on this device and is sent when you sign in again. | {n} unsent notes stay on this device and are sent when you sign in again.',

@@ -67,6 +67,7 @@ const email = ref('')
 const name = ref('')
 const password = ref('')
 const busy = ref(false)
+const queued = ref(false)
 const failure = ref<ApiError>()
 const emailField = useTemplateRef('emailField')
 const kept = ref(0)
@@ -114,13 +115,13 @@ async function submit() {
   failure.value = undefined
   try {
     if (joining.value) await session.signUp({ email: email.value.trim(), name: name.value.trim(), password: password.value, invitation: invitation.value || undefined })
-    else await session.signIn({ email: email.value.trim(), password: password.value })
+    else await session.signIn({ email: email.value.trim(), password: password.value }, () => (queued.value = true))
   } catch (err) {
     failure.value = apiErrorOf(err)
     if (badAddress.value) emailField.value?.focus()
     if (refusal.value) void workspace.refetch() // the workspace's rules have changed since the page loaded
   } finally {
-    busy.value = false
+    busy.value = queued.value = false
   }
 }
 </script>
@@ -182,6 +183,7 @@ async function submit() {
         <AppButton type="submit" kind="primary" class="mt-1 min-h-11 w-full" :busy="busy" :disabled="busy">
           {{ busy ? $t('signIn.busy') : $t(joining ? 'signIn.create' : 'signIn.submit') }}
         </AppButton>
+        <p v-if="queued" role="status" class="text-s text-muted">{{ $t('signIn.queued') }}</p>
       </form>
       <ProviderSignIn v-if="provider" :name="provider" :kind="passwords ? 'plain' : 'primary'" :class="{ 'mt-4': passwords }" />
 

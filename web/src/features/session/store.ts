@@ -66,8 +66,8 @@ export const useSession = defineStore('session', () => {
     return true
   }
 
-  async function signIn(credentials: Credentials): Promise<void> {
-    enter(await keeper.signIn(credentials), true)
+  async function signIn(credentials: Credentials, queued?: () => void): Promise<void> {
+    enter(await keeper.signIn(credentials, queued), true)
   }
 
   async function signUp(registration: Registration): Promise<void> {
