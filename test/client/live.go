@@ -57,6 +57,20 @@ func (r *Refused) Error() string { return "the server answered " + r.Code }
 // Watch opens the live socket and authenticates. It returns after the ready frame. since is the
 // last cursor received, or empty.
 func (c *Client) Watch(ctx context.Context, since string) (*Live, error) {
+	auth := map[string]any{}
+	if since != "" {
+		auth["since"] = since
+	}
+	return c.watch(ctx, auth)
+}
+
+// WatchAsPage is Watch as the web app does it: it hears less often of what concerns others only.
+func (c *Client) WatchAsPage(ctx context.Context) (*Live, error) {
+	return c.watch(ctx, map[string]any{"brief": true})
+}
+
+// watch completes the auth frame and sends it.
+func (c *Client) watch(ctx context.Context, auth map[string]any) (*Live, error) {
 	at, err := url.Parse(c.base)
 	if err != nil {
 		return nil, err
@@ -69,10 +83,7 @@ func (c *Client) Watch(ctx context.Context, since string) (*Live, error) {
 		return nil, fmt.Errorf("open the live socket: %w", err)
 	}
 	conn.SetReadLimit(4 << 20)
-	auth := map[string]string{"type": "auth", "token": c.Token()}
-	if since != "" {
-		auth["since"] = since
-	}
+	auth["type"], auth["token"] = "auth", c.Token()
 	if err := wsjson.Write(ctx, conn, auth); err != nil {
 		_ = conn.CloseNow()
 		return nil, fmt.Errorf("authenticate on the live socket: %w", err)

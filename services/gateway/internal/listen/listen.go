@@ -192,6 +192,9 @@ func ofNote(e event.Event, known *live.Event) error {
 		known.Note, known.Withdrawn.AllBut = m.GetNoteId(), m.GetActorId() // only the owner can do this
 	case typeOf(&notev1.AccessChanged{}):
 		known.Note, known.Reload = "", true
+	case typeOf(&notev1.NotificationsChanged{}):
+		known.Note = "" // its key may be a note, but it says nothing of it, and comes with every new share
+		return checkData(e)
 	case typeOf(&notev1.NoteShared{}):
 		m, err := event.Decode[*notev1.NoteShared](e)
 		if err != nil {

@@ -86,7 +86,7 @@ func (h *Hub) sendPostponed(now time.Time) {
 // sendPostponedBefore keeps a note's events in order: it sends what is postponed, except to those
 // who lose the note by e. The hub's position must not cover e yet.
 func (h *Hub) sendPostponedBefore(e *Event) {
-	if e.Note == "" || e.frequency() != seldom {
+	if e.Note == "" || e.frequency() != seldom || !e.forBrowsers() {
 		return
 	}
 	for _, p := range h.postponedOf(noteKey{e.Workspace, e.Note}) {
