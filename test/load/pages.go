@@ -18,6 +18,7 @@ const (
 	// scriptNotes is how many notes the script creates, scriptParallel at a time.
 	scriptNotes, scriptParallel = 3_000, 40
 	colleagues                  = 500
+	sharingAtMost               = 2 * time.Minute
 )
 
 // pages measures a script, and other people's changes, beside open pages.
@@ -30,10 +31,11 @@ func pages(ctx context.Context, s *suite) (*measure.Result, error) {
 	writer, others := people[0], people[1:]
 	r := &measure.Result{
 		Title: fmt.Sprintf("A script that creates %s notes, %d at a time, and %d changes a second of others while a note is shared with %d people", thousands(scriptNotes), scriptParallel, s.rate, colleagues),
-		Text:  "A page is a live socket that asks for what the web app asks for.",
+		Text:  "A page is a live socket that asks for what the web app asks for. Changes count from the first share until the last.",
 		Columns: []measure.Column{
 			{Key: "notes", Title: "notes a second", Format: "%.0f"}, {Key: "requests", Title: "requests of the pages", Format: "%.0f"},
 			{Key: "before", Title: "p95 of others' changes before", Format: "%.1f"}, {Key: "while", Title: "while it is shared", Format: "%.1f"},
+			{Key: "shared", Title: "s until all have it", Format: "%.1f"},
 		},
 	}
 	for _, step := range []struct {
@@ -101,24 +103,23 @@ func (s *suite) sharedWithAll(ctx context.Context, w *world.World, by world.Pers
 	if err != nil {
 		return err
 	}
-	for _, step := range []struct {
-		key    string
-		shares bool
-	}{{"before", false}, {"while", true}} {
-		shared := make(chan error, 1)
-		go func() {
-			var err error
-			for i := 0; step.shares && i < len(with) && err == nil; i++ {
-				err = w.Share(by, n.ID, with[i], "viewer")
-			}
-			shared <- err
-		}()
-		t, err := world.Drive(ctx, pairs, w.Usage, s.load(s.rate))
-		if err := errors.Join(err, <-shared); err != nil {
-			return err
-		}
-		r.Verdict = r.Verdict.Add(t.Verdict)
-		values[step.key] = measure.Millis(t.Answers.At(95))
+	before, err := world.Drive(ctx, pairs, w.Usage, s.load(s.rate))
+	if err != nil {
+		return err
 	}
-	return nil
+	shared := make(chan error, 1)
+	while, err := world.Drive(ctx, pairs, w.Usage, world.Load{PerSecond: float64(s.rate), During: sharingAtMost, Until: func() {
+		var err error
+		for i := 0; i < len(with) && err == nil; i++ {
+			err = w.Share(by, n.ID, with[i], "viewer")
+		}
+		shared <- err
+	}})
+	if err != nil {
+		return err
+	}
+	r.Verdict = r.Verdict.Add(before.Verdict).Add(while.Verdict)
+	values["before"], values["while"] = measure.Millis(before.Answers.At(95)), measure.Millis(while.Answers.At(95))
+	values["shared"] = while.Took.Seconds()
+	return <-shared
 }
