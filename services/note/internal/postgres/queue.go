@@ -23,12 +23,9 @@ const (
 	// After a transaction of at least busyWrites, the next one begins writeDelay later, so that it
 	// has more to share.
 	busyWrites, writeDelay = 12, 2 * time.Millisecond
-	// If at least busyTypists typed into one note, it begins typingDelay later: each version goes to
-	// every screen, so fewer ones save more than they cost.
+	// If at least busyTypists typed, it begins typingDelay later. Their own letters are on their screens
+	// already, a transaction costs as much as several edits in it, and each version goes to every screen.
 	busyTypists, typingDelay = 16, 25 * time.Millisecond
-	// If they typed into different notes, it begins spreadDelay later. Their own letters are on their
-	// screens already, and a transaction costs as much as several edits in it.
-	spreadDelay = 15 * time.Millisecond
 	// writeTimeout limits a transaction, so that a server that hangs does not hold the queue.
 	writeTimeout = 5 * time.Second
 	// apartFor is how long the lanes have their own queues after a group was blocked.
@@ -90,22 +87,19 @@ func newWrites(db *pg.DB, outbox Outbox) *writes {
 
 // pause returns the least time between the start of this transaction and that of the next.
 func pause(group []*entry) time.Duration {
-	if len(group) < busyWrites {
-		return 0
-	}
-	typists := map[note.ID]int{}
+	typists := 0
 	for _, one := range group {
-		if !one.Value.types() {
-			continue
-		}
-		if typists[one.Value.id]++; typists[one.Value.id] >= busyTypists {
-			return typingDelay
+		if one.Value.types() {
+			typists++
 		}
 	}
-	if len(typists) >= busyTypists {
-		return spreadDelay
+	switch {
+	case typists >= busyTypists:
+		return typingDelay
+	case len(group) >= busyWrites:
+		return writeDelay
 	}
-	return writeDelay
+	return 0
 }
 
 // do runs a write with others if it can. After an error, its functions may still be running.
