@@ -57,17 +57,17 @@ type place struct {
 func (d *document) full() bool { return d.size >= maxDocument }
 
 func (d *document) add(weight byte, text string) {
-	runs(Fold(text), func(run []rune, unspacedScript bool) bool {
+	runs(Fold(text), func(run string, unspacedScript bool) bool {
 		if unspacedScript {
-			for i := range run {
-				d.put(weight, string(run[i:min(i+2, len(run))]), false) // the last stands alone, so that each begins a term
+			for at := range run {
+				d.put(weight, first(2, run[at:]), false) // the last stands alone, so that each begins a term
 			}
 			return !d.full()
 		}
 		for word := range wordsIn(run) {
 			d.put(weight, cut(word), true)
 		}
-		if text := literal(run); text != nil {
+		if text := literal(run); text != "" {
 			for _, part := range within(text) {
 				d.mention(part)
 			}

@@ -26,6 +26,8 @@ func Fold(s string) string {
 	space := false
 	for _, r := range norm.NFC.String(s) {
 		switch {
+		case 'a' <= r && r <= 'z' && !space: // most of most texts
+			b.WriteByte(byte(r))
 		case unicode.IsSpace(r) || unicode.IsControl(r):
 			space = b.Len() > 0
 		case !ignored(r):

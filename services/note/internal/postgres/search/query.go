@@ -1,7 +1,6 @@
 package search
 
 import (
-	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -33,24 +32,24 @@ func Parse(text string) Query {
 		terms, symbols []string
 		ends           = map[int]string{} // short words, by their place in terms
 	)
-	runs(q.Text, func(run []rune, unspacedScript bool) bool {
+	runs(q.Text, func(run string, unspacedScript bool) bool {
 		if unspacedScript {
 			q.seek = append(q.seek, cut(run))
-			terms = append(terms, pairs(run)...)
+			terms = append(terms, pairs([]rune(run))...)
 			return len(terms) < maxTerms
 		}
 		exact := literal(run)
 		switch {
-		case !slices.ContainsFunc(run, inWord): // a dash or a bullet says nothing beside words
+		case !strings.ContainsFunc(run, inWord): // a dash or a bullet says nothing beside words
 			symbols = append(symbols, quoted(cut(exact))+":*")
-		case exact != nil:
+		case exact != "":
 			q.seek = append(q.seek, cut(exact))
 			terms = append(terms, quoted(cut(exact))+":*")
 		default:
 			for word := range wordsIn(run) {
 				q.seek = append(q.seek, cut(word))
-				if len(word) == minEnd {
-					ends[len(terms)] = string(word)
+				if utf8.RuneCountInString(word) == minEnd {
+					ends[len(terms)] = word
 				}
 				terms = append(terms, anywhere(word))
 			}
@@ -70,9 +69,9 @@ func Parse(text string) Query {
 }
 
 // anywhere finds a word by its beginning, and a longer part also inside a word.
-func anywhere(word []rune) string {
+func anywhere(word string) string {
 	begins := quoted(cut(word)) + ":*"
-	if len(word) < minPart {
+	if utf8.RuneCountInString(word) < minPart {
 		return begins
 	}
 	return "(" + begins + " | " + quoted(inner+cut(word)) + ":*)"
