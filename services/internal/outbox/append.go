@@ -81,7 +81,7 @@ func (o *Outbox) Traced(ctx context.Context, e event.Event) event.Event {
 	return e
 }
 
-// AppendLast is Append for a transaction of pg.Exchange or pg.ExchangeAcross. Events of one
+// AppendLast is Append for a transaction of pg.Exchange. Events of one
 // workspace must be adjacent. Statements queued after AppendLast run in the last event's workspace.
 // Call Traced on each event first.
 func (o *Outbox) AppendLast(last *pg.Last, events ...event.Event) error {

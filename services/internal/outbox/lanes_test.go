@@ -57,7 +57,7 @@ func (w *world) appendFor(b *testing.B, d time.Duration, writers ...[]string) {
 				for _, key := range keys {
 					events = append(events, newEvent(b, key, "x"))
 				}
-				err := w.DB.Exchange(b.Context(), workspace, func(*pg.First) {}, func(last *pg.Last) error { return o.AppendLast(last, events...) })
+				err := w.DB.Exchange(b.Context(), func(first *pg.First) { first.In(workspace) }, func(last *pg.Last) error { return o.AppendLast(last, events...) })
 				if err == nil {
 					committed.Add(int64(len(events)))
 				} else if !pg.IsBlocked(err) {

@@ -144,7 +144,7 @@ func TestTransactionsOfSeveralWorkspacesDoNotWaitForEachOthersLanes(t *testing.T
 			for range 200 {
 				here, there := newEvent(t, one, "here"), newEvent(t, other, "there")
 				there.WorkspaceID = elsewhere
-				err := w.DB.ExchangeAcross(t.Context(),
+				err := w.DB.Exchange(t.Context(),
 					func(first *pg.First) { first.In(workspace) },
 					func(last *pg.Last) error {
 						tries.Add(1)

@@ -15,7 +15,7 @@ import (
 // append commits events in one transaction by one batch, and records their order.
 func (w *world) append(t *testing.T, o *outbox.Outbox, events ...event.Event) {
 	t.Helper()
-	err := w.DB.ExchangeAcross(t.Context(), func(*pg.First) {}, func(last *pg.Last) error {
+	err := w.DB.Exchange(t.Context(), func(*pg.First) {}, func(last *pg.Last) error {
 		last.In(events[0].WorkspaceID)
 		return o.AppendLast(last, events...)
 	})

@@ -51,23 +51,11 @@ func (l *Last) In(workspaceID string) { l.Queue(setWorkspace, workspaceID) }
 // AfterCommit runs fn after the commit, like the function AfterCommit.
 func (l *Last) AfterCommit(fn func()) { l.hooks.fns = append(l.hooks.fns, fn) }
 
-// Exchange is InWorkspace in two round trips, for frequent operations: ask queues the reads, and
-// decide checks their results and queues the writes. As with InWorkspace, the transaction may be
-// retried, and both functions run again. decide must not block. Statements must find their rows by
-// an index.
-func (db *DB) Exchange(ctx context.Context, workspaceID string, ask func(*First), decide func(*Last) error) error {
-	if err := checkWorkspace(workspaceID); err != nil {
-		return err
-	}
-	return db.ExchangeAcross(ctx, func(first *First) {
-		first.In(workspaceID)
-		ask(first)
-	}, decide)
-}
-
-// ExchangeAcross is Exchange for several workspaces: each statement runs in the workspace of the
-// last In, and in none before the first.
-func (db *DB) ExchangeAcross(ctx context.Context, ask func(*First), decide func(*Last) error) error {
+// Exchange runs a transaction in two round trips, for frequent operations: ask queues the reads, and
+// decide checks their results and queues the writes. Each statement runs in the workspace of the last
+// In, and in none before the first. As with InWorkspace, the transaction may be retried, and both
+// functions run again. decide must not block. Statements must find their rows by an index.
+func (db *DB) Exchange(ctx context.Context, ask func(*First), decide func(*Last) error) error {
 	return db.run(ctx, func(ctx context.Context) (*hooks, error) {
 		first := &First{}
 		first.batch.Queue("begin")

@@ -21,6 +21,7 @@ const insertThing = "insert into things (workspace_id, name) values ($1, $2)"
 // reads queries the names of all things.
 func reads(into *[]string) func(*pg.First) {
 	return func(first *pg.First) {
+		first.In(here)
 		first.Queue("select name from things order by name").Query(func(rows pgx.Rows) (err error) {
 			*into, err = pgx.CollectRows(rows, pgx.RowTo[string])
 			return err
@@ -37,12 +38,14 @@ func writes(workspace, name string) func(*pg.Last) error {
 
 func asksNothing(*pg.First) {}
 
+func inHere(first *pg.First) { first.In(here) }
+
 func TestAnExchangeReadsAndWritesItsOwnWorkspaceOnly(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t, schema())
 	w.Exec(t, "insert into things (workspace_id, name) values ($1, 'ours'), ($2, 'theirs')", here, there)
 	var found []string
-	err := w.DB.Exchange(t.Context(), here, reads(&found), func(last *pg.Last) error {
+	err := w.DB.Exchange(t.Context(), reads(&found), func(last *pg.Last) error {
 		return writes(here, "new after "+found[0])(last)
 	})
 	if err != nil {
@@ -51,11 +54,13 @@ func TestAnExchangeReadsAndWritesItsOwnWorkspaceOnly(t *testing.T) {
 	if got := names(t, in(w.DB, here)); !slices.Equal(found, []string{"ours"}) || !slices.Equal(got, []string{"new after ours", "ours"}) {
 		t.Errorf("read %q, then there were %q", found, got)
 	}
-	if err := w.DB.Exchange(t.Context(), here, asksNothing, writes(there, "smuggled")); err == nil {
+	if err := w.DB.Exchange(t.Context(), inHere, writes(there, "smuggled")); err == nil {
 		t.Error("it wrote into another workspace")
 	}
-	if err := w.DB.Exchange(t.Context(), "' or true", asksNothing, writes(here, "x")); errs.KindOf(err) != errs.KindInvalid {
-		t.Errorf("a workspace that is none: %v", err)
+	for _, none := range []func(*pg.First){asksNothing, func(first *pg.First) { first.In("' or true") }} {
+		if err := w.DB.Exchange(t.Context(), none, writes(here, "x")); err == nil {
+			t.Error("it wrote without a workspace")
+		}
 	}
 }
 
@@ -70,17 +75,17 @@ func TestAnExchangeThatFailsAnywhereLeavesNothing(t *testing.T) {
 	committed := false
 	for what, run := range map[string]func() error{
 		"decided against": func() error {
-			return db.Exchange(t.Context(), here, asksNothing, func(last *pg.Last) error {
+			return db.Exchange(t.Context(), inHere, func(last *pg.Last) error {
 				last.Queue(insertThing, here, "x")
 				last.AfterCommit(func() { committed = true })
 				return no
 			})
 		},
 		"refused by the first": func() error {
-			return db.Exchange(t.Context(), here, func(first *pg.First) { first.Queue("select 1/0") }, writes(here, "x"))
+			return db.Exchange(t.Context(), func(first *pg.First) { first.Queue("select 1/0") }, writes(here, "x"))
 		},
 		"refused by the last": func() error {
-			return db.Exchange(t.Context(), here, asksNothing, func(last *pg.Last) error {
+			return db.Exchange(t.Context(), inHere, func(last *pg.Last) error {
 				last.Queue(insertThing, here, "x")
 				last.Queue(insertThing, here, "x")
 				last.AfterCommit(func() { committed = true })
@@ -106,7 +111,7 @@ func TestAnExchangeAcrossWorkspacesWritesInEach(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t, schema())
 	told := 0
-	err := w.DB.ExchangeAcross(t.Context(), asksNothing, func(last *pg.Last) error {
+	err := w.DB.Exchange(t.Context(), asksNothing, func(last *pg.Last) error {
 		for _, workspace := range []string{here, there} {
 			last.In(workspace)
 			last.Queue(insertThing, workspace, "sent")
@@ -122,7 +127,7 @@ func TestAnExchangeAcrossWorkspacesWritesInEach(t *testing.T) {
 			t.Errorf("there are %q", got)
 		}
 	}
-	err = w.DB.ExchangeAcross(t.Context(), asksNothing, func(last *pg.Last) error {
+	err = w.DB.Exchange(t.Context(), asksNothing, func(last *pg.Last) error {
 		last.In(here)
 		last.Queue(insertThing, there, "smuggled")
 		return nil
@@ -141,10 +146,10 @@ func TestAnExchangeThatPanicsGivesItsConnectionBack(t *testing.T) {
 	for range 20 { // more than the 16 connections
 		func() {
 			defer func() { _ = recover() }() // the test causes the panic
-			_ = w.DB.Exchange(t.Context(), here, asksNothing, func(*pg.Last) error { panic("decide") })
+			_ = w.DB.Exchange(t.Context(), inHere, func(*pg.Last) error { panic("decide") })
 		}()
 	}
-	if err := w.DB.Exchange(t.Context(), here, asksNothing, writes(here, "x")); err != nil {
+	if err := w.DB.Exchange(t.Context(), inHere, writes(here, "x")); err != nil {
 		t.Error(err)
 	}
 }
@@ -154,7 +159,7 @@ func TestAnExchangeThatReadTooOldAThingReadsAgain(t *testing.T) {
 	w := pgtest.New(t, schema())
 	var found []string
 	tries, told := 0, 0
-	err := w.DB.Exchange(t.Context(), here, reads(&found), func(last *pg.Last) error {
+	err := w.DB.Exchange(t.Context(), reads(&found), func(last *pg.Last) error {
 		if tries++; tries == 1 {
 			w.Exec(t, insertThing, here, "meanwhile")
 			last.AfterCommit(func() { told++ })
@@ -166,7 +171,7 @@ func TestAnExchangeThatReadTooOldAThingReadsAgain(t *testing.T) {
 	if err != nil || tries != 2 || told != 1 || !slices.Equal(found, []string{"meanwhile"}) {
 		t.Errorf("%d tries, %d told, found %q, %v", tries, told, found, err)
 	}
-	if err := w.DB.Exchange(t.Context(), here, asksNothing, func(*pg.Last) error { return pg.ErrRestart }); errs.KindOf(err) != errs.KindUnavailable {
+	if err := w.DB.Exchange(t.Context(), inHere, func(*pg.Last) error { return pg.ErrRestart }); errs.KindOf(err) != errs.KindUnavailable {
 		t.Errorf("without end: %v", err)
 	}
 }
@@ -175,14 +180,14 @@ func TestAMigrationUnderAnExchangeIsNotNoticed(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t, schema())
 	requireUnnoticed(t, w, func(db *pg.DB) error {
-		return db.Exchange(t.Context(), here, func(first *pg.First) { first.Queue("select * from things") }, func(*pg.Last) error { return nil })
+		return db.Exchange(t.Context(), func(first *pg.First) { first.Queue("select * from things") }, func(*pg.Last) error { return nil })
 	})
 }
 
 func TestAnExchangeIsToldAtOnceWhenTheServerHangs(t *testing.T) {
 	t.Parallel()
 	requireToldOfAHang(t, func(db *pg.DB) error {
-		return db.Exchange(t.Context(), here, asksNothing, func(*pg.Last) error { return nil })
+		return db.Exchange(t.Context(), inHere, func(*pg.Last) error { return nil })
 	})
 }
 
@@ -196,7 +201,8 @@ func TestAnExchangeOverALockedRowKeepsNobodyElseWaiting(t *testing.T) {
 	defer db.Close()
 	release := lockRow(t, w, "a")
 	lock := func(name string) error {
-		return db.Exchange(t.Context(), here, func(first *pg.First) {
+		return db.Exchange(t.Context(), func(first *pg.First) {
+			first.In(here)
 			first.Queue("select from things where name = $1 for update", name)
 		}, func(*pg.Last) error { return nil })
 	}
@@ -224,7 +230,7 @@ func TestACallerThatLeavesCancelsItsExchange(t *testing.T) {
 	ctx, leave := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() {
-		done <- db.Exchange(ctx, here, func(first *pg.First) { first.Queue("select pg_sleep(60)") }, func(*pg.Last) error { return nil })
+		done <- db.Exchange(ctx, func(first *pg.First) { first.Queue("select pg_sleep(60)") }, func(*pg.Last) error { return nil })
 	}()
 	const sleeping = "select count(*) from pg_stat_activity where datname = current_database() and query like 'select pg_sleep%' and state = 'active'"
 	servicetest.Eventually(t, "the query runs", func() bool { return w.Count(t, sleeping) == 1 })

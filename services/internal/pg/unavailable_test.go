@@ -103,7 +103,7 @@ func TestCallersWaitForTheirTurnWhileTheServerAnswers(t *testing.T) {
 	ways := map[string]func() error{
 		"InWorkspace": func() error { return db.InWorkspace(t.Context(), here, nothing) },
 		"Exchange": func() error {
-			return db.Exchange(t.Context(), here, func(*pg.First) {}, func(*pg.Last) error { return nil })
+			return db.Exchange(t.Context(), inHere, func(*pg.Last) error { return nil })
 		},
 	}
 	release, all := occupy(t, db, 2)

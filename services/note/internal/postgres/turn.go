@@ -38,7 +38,7 @@ type part struct {
 // waits for the lock of its note.
 func (w *writes) transact(ctx context.Context, group []*entry, alone bool) error {
 	parts := partsOf(group)
-	return w.db.ExchangeAcross(ctx, func(first *pg.First) {
+	return w.db.Exchange(ctx, func(first *pg.First) {
 		lock, room := lockFreeNotes, maxWriteBytes
 		if alone {
 			lock = lockNotes
