@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
@@ -147,6 +148,25 @@ func TestANoteIsIndexedAtMostEveryTwoSecondsWhileItChanges(t *testing.T) {
 	if took, found := time.Since(began), ann.finds("second"); took < 2*time.Second || len(found) != 1 {
 		t.Errorf("found %v after %v", found, took)
 	}
+}
+
+func TestWhatIsTypedIsFoundWhileTheTypingGoesOn(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	n := w.indexed(ann.writes("Plan", ""))
+	length := 0
+	types := func(text string) {
+		ann.types(n, n.Version, edit.Replace(length, length, length, text), fmt.Sprint(length)).Want(http.StatusOK)
+		n.Version, length = n.Version+1, length+len(text)
+	}
+	types("the first edit is indexed at once ")
+	w.indexed(n)
+	types("walrus ")
+	servicetest.Eventually(t, "the word in the search", func() bool {
+		types(".")
+		return len(ann.finds("walrus")) == 1
+	})
 }
 
 func TestSearchPagesAndShowsTheHit(t *testing.T) {
