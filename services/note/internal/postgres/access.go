@@ -15,48 +15,48 @@ import (
 
 // The columns that readAccess expects, in this order. The fourth is the body or an excerpt.
 const (
-	beforeBody = `n.id, n.owner_id, n.title, `
-	afterBody  = `, n.tags, n.version, n.created_at, n.updated_at, n.updated_by, n.trashed_at,
-	a.person_id, a.role, a.pinned, a.archived, a.seen_at, coalesce(o.name, ''), coalesce(u.name, '')`
-	named = `
+	beforeBody  = `n.id, n.owner_id, n.title, `
+	beforeNames = `, n.tags, n.version, n.created_at, n.updated_at, n.updated_by, n.trashed_at,
+	a.person_id, a.role, a.pinned, a.archived, a.seen_at`
+	afterBody = beforeNames + `, coalesce(o.name, ''), coalesce(u.name, '')`
+	named     = `
 	left join people o on o.workspace_id = n.workspace_id and o.id = n.owner_id
 	left join people u on u.workspace_id = n.workspace_id and u.id = n.updated_by`
-	notesOfOne = `
+	withViewer = `
 from notes n
-	join note_access a on a.workspace_id = n.workspace_id and a.note_id = n.id` + named
+	join note_access a on a.workspace_id = n.workspace_id and a.note_id = n.id`
+	notesOfOne = withViewer + named
 )
 
 const accessOf = `select ` + beforeBody + `n.body` + afterBody + notesOfOne + `
 where n.id = $1 and a.person_id = $2`
 
-// lockNote locks the note's row. It also returns all roles, and whether they are as recent as the
-// row: after waiting for the lock, PostgreSQL reads the row again, but not the other tables. The
-// remaining bytes do not include the changes of other open transactions, so concurrent changes can
-// exceed the limit by their own size. Preventing that would cost every change another lock.
+// lockNotes locks the rows of notes, for one viewer of each, and lockFreeNotes skips those that are
+// locked. Names are looked up only where they are wanted: typing needs none. The last column is the
+// index in the arrays.
+//
+// Both also return all roles, and whether they are as recent as the row: after waiting for the lock,
+// PostgreSQL reads the row again, but not the other tables. The remaining bytes do not include the
+// changes of other open transactions, so concurrent changes can exceed the limit by their own size.
+// Preventing that would cost every change another lock.
 const (
-	lockNote = lockedColumns + notesOfOne + withLimits + `
-where n.id = $1 and a.person_id = $2
-for update of n`
-
-	// lockNotes is lockNote for several notes and one viewer of each. It also returns the index in the
-	// two arrays. lockFreeNotes skips rows that are locked.
 	lockNotes     = lockEach + `) l`
 	lockFreeNotes = lockEach + ` skip locked) l`
 	lockEach      = `
-select l.*, i.at from unnest($1::uuid[], $2::uuid[]) with ordinality as i (id, person, at), lateral (` + lockedColumns + notesOfOne + withLimits + `
+select l.*, (
+	select w.limit_bytes - (select coalesce(sum(c.bytes), 0)::bigint from note_usage c where c.workspace_id = $1)
+	from workspaces w where w.workspace_id = $1 and w.limit_bytes > 0
+), i.at
+from unnest($2::uuid[], $3::uuid[], $4::bool[]) with ordinality as i (id, person, named, at), lateral (
+	select ` + beforeBody + `n.body` + beforeNames + `,
+		coalesce((select p.name from people p where i.named and p.workspace_id = n.workspace_id and p.id = n.owner_id), ''),
+		coalesce((select p.name from people p where i.named and p.workspace_id = n.workspace_id and p.id = n.updated_by), ''),
+		coalesce((select p.name from people p where i.named and p.workspace_id = n.workspace_id and p.id = a.person_id), ''),
+		(select string_agg(x.person_id || ' ' || x.role, ',') from note_access x where x.workspace_id = n.workspace_id and x.note_id = n.id),
+		n.access_version = (select m.access_version from notes m where m.workspace_id = n.workspace_id and m.id = n.id),
+		n.typing_since` + withViewer + `
 	where n.id = i.id and a.person_id = i.person
 	for update of n`
-
-	withLimits = `
-	left join workspaces w on w.workspace_id = n.workspace_id`
-
-	lockedColumns = `select ` + beforeBody + `n.body` + afterBody + `,
-	coalesce((select v.name from people v where v.workspace_id = n.workspace_id and v.id = a.person_id), ''),
-	(select string_agg(x.person_id || ' ' || x.role, ',') from note_access x where x.workspace_id = n.workspace_id and x.note_id = n.id),
-	n.access_version = (select m.access_version from notes m where m.workspace_id = n.workspace_id and m.id = n.id),
-	case when w.limit_bytes > 0 then
-		w.limit_bytes - (select coalesce(sum(c.bytes), 0)::bigint from note_usage c where c.workspace_id = w.workspace_id)
-	end, n.typing_since`
 )
 
 func readAccess(s scanner) (note.Access, error) { return readAccessAnd(s) }
@@ -98,15 +98,13 @@ type locked struct {
 	typingSince time.Time
 }
 
-func readLocked(s scanner) (locked, error) { return readLockedAnd(s) }
-
-// readLockedAnd reads a locked note and then more columns.
-func readLockedAnd(s scanner, more ...any) (l locked, err error) {
+// readLocked reads a row of lockNotes, and its index into at.
+func readLocked(s scanner, at *int) (l locked, err error) {
 	var (
 		audience, viewer string
 		typing           sql.NullTime
 	)
-	l.Access, err = readAccessAnd(s, append([]any{&viewer, &audience, &l.whole, &l.remaining.Bytes, &typing}, more...)...)
+	l.Access, err = readAccessAnd(s, &viewer, &audience, &l.whole, &typing, &l.remaining.Bytes, at)
 	if err != nil {
 		return locked{}, err
 	}
@@ -142,9 +140,11 @@ func readView(s scanner) (v view, err error) {
 // lock locks and returns the note. If the actor cannot see it, the result has no role, and
 // note.Access.May rejects it.
 func lock(tx *gorm.DB, actor note.Actor, id note.ID) (locked, error) {
-	got, found, err := row(tx, readLocked, lockNote, id, actor.Person)
+	read := func(s scanner) (locked, error) { return readLocked(s, new(int)) }
+	args := []any{actor.Workspace, []string{string(id)}, []string{string(actor.Person)}, []bool{true}}
+	got, found, err := row(tx, read, lockNotes, args...)
 	if err == nil && found && !got.whole { // the roles changed during the wait; the lock now prevents that
-		got, found, err = row(tx, readLocked, lockNote, id, actor.Person)
+		got, found, err = row(tx, read, lockNotes, args...)
 	}
 	if err != nil {
 		return locked{}, fmt.Errorf("lock note %s: %w", id, err)

@@ -101,20 +101,22 @@ func (p *part) ask(first *pg.First, lock string, room *int) {
 func (p *part) lock(first *pg.First, statement string, room *int) {
 	var (
 		ids, people []string
+		named       []bool
 		turns       []*turn
 	)
 	for _, t := range p.turns {
 		if t.got = nil; !t.fresh {
-			ids, people, turns = append(ids, string(t.id)), append(people, string(t.actor.Person)), append(turns, t)
+			ids, people = append(ids, string(t.id)), append(people, string(t.actor.Person))
+			named, turns = append(named, !t.types()), append(turns, t)
 		}
 	}
 	if len(turns) == 0 {
 		return
 	}
-	first.Queue(statement, ids, people).Query(func(rows pgx.Rows) error {
+	first.Queue(statement, p.workspace, ids, people, named).Query(func(rows pgx.Rows) error {
 		for *room > 0 && rows.Next() {
 			var at int
-			got, err := readLockedAnd(rows, &at)
+			got, err := readLocked(rows, &at)
 			if err != nil {
 				return err
 			}
