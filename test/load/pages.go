@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -16,9 +17,9 @@ import (
 
 const (
 	// scriptNotes is how many notes the script creates, scriptParallel at a time.
-	scriptNotes, scriptParallel = 3_000, 40
-	colleagues                  = 500
-	sharingAtMost               = 2 * time.Minute
+	scriptNotes, scriptParallel  = 3_000, 40
+	colleagues                   = 500
+	sharingRounds, sharingAtMost = 5, 2 * time.Minute
 )
 
 // pages measures a script, and other people's changes, beside open pages.
@@ -31,9 +32,10 @@ func pages(ctx context.Context, s *suite) (*measure.Result, error) {
 	writer, others := people[0], people[1:]
 	r := &measure.Result{
 		Title: fmt.Sprintf("A script that creates %s notes, %d at a time, and %d changes a second of others while a note is shared with %d people", thousands(scriptNotes), scriptParallel, s.rate, colleagues),
-		Text:  "A page is a live socket that asks for what the web app asks for. Changes count from the first share until the last.",
+		Text: fmt.Sprintf("A page is a live socket that asks for what the web app asks for. "+
+			"Changes count from the first share until the last; their figures are medians of %d rounds.", sharingRounds),
 		Columns: []measure.Column{
-			{Key: "notes", Title: "notes a second", Format: "%.0f"}, {Key: "requests", Title: "requests of the pages", Format: "%.0f"},
+			{Key: "notes", Title: "notes a second", Format: "%.0f"}, {Key: "requests", Title: "requests of the pages beside the script", Format: "%.0f"},
 			{Key: "before", Title: "p95 of others' changes before", Format: "%.1f"}, {Key: "while", Title: "while it is shared", Format: "%.1f"},
 			{Key: "shared", Title: "s until all have it", Format: "%.1f"},
 		},
@@ -47,12 +49,11 @@ func pages(ctx context.Context, s *suite) (*measure.Result, error) {
 			return r, err
 		}
 		rate, err := script(ctx, w, writer)
-		row := measure.Row{Label: step.label, Values: map[string]float64{"notes": rate}}
-		if err == nil && len(step.open) == colleagues {
-			err = s.sharedWithAll(ctx, w, writer, others, row.Values, r)
-		}
-		row.Values["requests"] = float64(open.Requests.Load())
+		row := measure.Row{Label: step.label, Values: map[string]float64{"notes": rate, "requests": float64(open.Requests.Load())}}
 		open.Close()
+		if err == nil && len(step.open) == colleagues {
+			err = s.sharings(ctx, w, writer, others, row.Values, r)
+		}
 		if err != nil {
 			return r, fmt.Errorf("%s: %w", step.label, err)
 		}
@@ -92,23 +93,45 @@ func script(ctx context.Context, w *world.World, by world.Person) (float64, erro
 	return scriptNotes / time.Since(began).Seconds(), errors.Join(errs...)
 }
 
-// sharedWithAll measures others' changes before a note is shared with everybody, and meanwhile.
-func (s *suite) sharedWithAll(ctx context.Context, w *world.World, by world.Person, with []world.Person, values map[string]float64, r *measure.Result) error {
+// sharings adds the medians of several rounds to values: the machine changes within a minute.
+func (s *suite) sharings(ctx context.Context, w *world.World, by world.Person, with []world.Person, values map[string]float64, r *measure.Result) error {
 	pairs, err := s.pairs(ctx, w, s.sockets)
 	if err != nil {
 		return err
 	}
 	defer world.Leave(pairs)
+	var rounds []map[string]float64
+	for range sharingRounds {
+		before, while, err := s.sharing(ctx, w, pairs, by, with)
+		if err != nil {
+			return err
+		}
+		r.Verdict = r.Verdict.Add(before.Verdict).Add(while.Verdict)
+		v := map[string]float64{"before": measure.Millis(before.Answers.At(95)), "while": measure.Millis(while.Answers.At(95)), "shared": while.Took.Seconds()}
+		rounds = append(rounds, v)
+		fmt.Printf("  p95 %.1f ms, then %.1f ms\n", v["before"], v["while"])
+	}
+	maps.Copy(values, medians(rounds))
+	return nil
+}
+
+// sharing measures the pairs' changes before a new note is shared with people who have a page open, and
+// meanwhile.
+func (s *suite) sharing(ctx context.Context, w *world.World, pairs []*world.Pair, by world.Person, with []world.Person) (before, while *world.Traffic, err error) {
 	n, err := w.Write(by, "For everybody", "text", "all")
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	before, err := world.Drive(ctx, pairs, w.Usage, s.load(s.rate))
+	open, err := w.OpenPages(ctx, with)
 	if err != nil {
-		return err
+		return nil, nil, err
+	}
+	defer open.Close()
+	if before, err = world.Drive(ctx, pairs, w.Usage, s.load(s.rate)); err != nil {
+		return nil, nil, err
 	}
 	shared := make(chan error, 1)
-	while, err := world.Drive(ctx, pairs, w.Usage, world.Load{PerSecond: float64(s.rate), During: sharingAtMost, Until: func() {
+	while, err = world.Drive(ctx, pairs, w.Usage, world.Load{PerSecond: float64(s.rate), During: sharingAtMost, Until: func() {
 		var err error
 		for i := 0; i < len(with) && err == nil; i++ {
 			err = w.Share(by, n.ID, with[i], "viewer")
@@ -116,10 +139,7 @@ func (s *suite) sharedWithAll(ctx context.Context, w *world.World, by world.Pers
 		shared <- err
 	}})
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	r.Verdict = r.Verdict.Add(before.Verdict).Add(while.Verdict)
-	values["before"], values["while"] = measure.Millis(before.Answers.At(95)), measure.Millis(while.Answers.At(95))
-	values["shared"] = while.Took.Seconds()
-	return <-shared
+	return before, while, <-shared
 }
