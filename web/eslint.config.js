@@ -1,6 +1,7 @@
 import js from '@eslint/js'
 import vue from 'eslint-plugin-vue'
 import ts from 'typescript-eslint'
+import { downwards } from './layers.js'
 
 export default ts.config(
   { ignores: ['dist', 'screenshots', 'src/api/gen'] },
@@ -9,7 +10,9 @@ export default ts.config(
   vue.configs['flat/essential'],
   {
     languageOptions: { parserOptions: { parser: ts.parser } },
+    plugins: { layers: { rules: { downwards } } },
     rules: {
+      'layers/downwards': 'error',
       // TypeScript checks this itself.
       'no-undef': 'off',
       // HTML must pass the sanitiser, which returns nodes.
@@ -24,5 +27,5 @@ export default ts.config(
       ],
     },
   },
-  { files: ['scripts/**', 'e2e/**', 'src/**/*.test.ts', 'src/features/markdown/MarkdownView.vue'], rules: { 'no-console': 'off', 'no-restricted-properties': 'off' } },
+  { files: ['scripts/**', 'e2e/**', 'src/**/*.test.ts', 'src/features/reader/MarkdownView.vue'], rules: { 'no-console': 'off', 'no-restricted-properties': 'off' } },
 )

@@ -13,7 +13,7 @@ export default defineConfig({
       { find: /^js-md5$/, replacement: source('command/md5.ts') },
       { find: /^\.\.?\/base64$/, replacement: source('command/base64.ts') },
       { find: /^\.\/unpack$/, replacement: source('command/unpack.ts') },
-      { find: /^\.\.\/markdown\/languages$/, replacement: source('command/languages.ts') },
+      { find: /^\.\/languages$/, replacement: source('command/languages.ts') },
       { find: /^css-select$/, replacement: source('command/select.ts') },
       // Nothing reads style sheets or draws.
       { find: /^cssomnom\/parse$/, replacement: source('command/nothing.ts') },

@@ -8,9 +8,9 @@ import { promisify } from 'node:util'
 import { expect, it, onTestFinished } from 'vitest'
 import type { Note, NoteList } from '@/api/gen/note'
 import type { Session } from '@/api/gen/user'
-import { nameOf } from '../src/features/moving/found'
-import * as programs from '../src/features/moving/testdata/programs'
-import { zipOf } from '../src/features/moving/testdata/zip'
+import { nameOf } from '../src/features/import/found'
+import * as programs from '../src/features/import/testdata/programs'
+import { zipOf } from '../src/features/import/testdata/zip'
 import { type Person, stack, twoBrowsers } from './world'
 
 const { signedUp } = twoBrowsers({ worker: false })

@@ -3,7 +3,7 @@ import { createRouter, createWebHistory, type Router, type RouteRecordRaw } from
 import { base } from './api/base'
 import { useSession } from './features/session/store'
 
-const notes = () => import('./features/notes/NotesPage.vue')
+const notes = () => import('./features/note-list/NotesPage.vue')
 
 const inside: RouteRecordRaw[] = [
   { path: '', name: 'all', component: notes, meta: { view: 'all' } },
@@ -16,7 +16,7 @@ const inside: RouteRecordRaw[] = [
   { path: 'n/:id', name: 'note', component: notes },
   { path: 'inbox', name: 'inbox', component: () => import('./features/inbox/InboxPage.vue') },
   { path: 'settings', name: 'settings', component: () => import('./features/settings/SettingsPage.vue') },
-  { path: 'move', name: 'moving', component: () => import('./features/moving/MovingPage.vue') },
+  { path: 'move', name: 'moving', component: () => import('./features/import/ImportPage.vue') },
   { path: 'audit', name: 'audit', component: () => import('./features/audit/AuditPage.vue') },
   { path: 'people', name: 'members', component: () => import('./features/members/MembersPage.vue') },
 ]

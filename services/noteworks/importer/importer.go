@@ -1,5 +1,5 @@
 // Package importer brings notes from other programs into a workspace. It runs the web app's own
-// importer, web/src/features/moving, in a JavaScript engine: the same files become the same notes,
+// importer, web/src/features/import, in a JavaScript engine: the same files become the same notes,
 // with the same ids. This package gives the script what a browser would: files, requests and time.
 // Imports no other package of Noteworks.
 package importer

@@ -7,22 +7,22 @@ import type { AuditEntry } from '@/api/gen/user'
 import type { AuditFilter } from '@/api/people'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { saveFile } from '@/ui/file'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { usePeopleList } from '../people/list'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
-import PageFrame from '../shell/PageFrame.vue'
+import PageFrame from '../layout/PageFrame.vue'
 import AuditRow from './AuditRow.vue'
 import { actions, periodOf } from './entry'
 
 const { people } = useRuntime()
 const session = useSession()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const isOwner = computed(() => session.user?.role === 'owner')
 
 const action = ref('')

@@ -6,7 +6,7 @@ import type { AuditEntry } from '@/api/gen/user'
 import AppButton from '@/ui/AppButton.vue'
 import { exactDate } from '@/ui/dates'
 import TraceLink from '@/ui/TraceLink.vue'
-import { browserOf } from '../settings/browser'
+import { browserOf } from '../session/browser'
 import { isKnown, namesIn } from './entry'
 
 const props = defineProps<{ entry: AuditEntry }>()

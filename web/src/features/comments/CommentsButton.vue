@@ -5,7 +5,7 @@ import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
-import { useModes } from '../note/modes'
+import { useModes } from '../layout/modes'
 import { useSession } from '../session/store'
 import { useThreads } from './queries'
 

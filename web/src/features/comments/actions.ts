@@ -3,11 +3,11 @@ import { ref, shallowRef } from 'vue'
 import type { Thread } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
 import { apiErrorOf } from '@/ui/failure'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
-import { withThread } from './threads'
+import { withThread } from '../cache/threads'
 
 /** Changes the threads of a note. Each change shows at once when the server has answered. */
 export function useThreadActions(noteId: () => string) {

@@ -1,5 +1,5 @@
-import { diff } from '../editing/diff'
-import type { Words } from '../typing/client'
+import { diff } from '../merging/diff'
+import type { Words } from '../merging/client'
 
 interface Word {
   text: string

@@ -1,9 +1,9 @@
 import { onScopeDispose, ref, watch } from 'vue'
 import type { TextRange, Thread } from '@/api/gen/note'
-import type { EditSession } from '../editing/session'
-import { useRefresh } from '../live/refresh'
-import { keys } from '../notes/keys'
-import type { Words } from '../typing/client'
+import type { EditSession } from '../saving/session'
+import { useRefresh } from '../cache/refresh'
+import { keys } from '../runtime/keys'
+import type { Words } from '../merging/client'
 
 interface Anchor {
   words: TextRange & Words

@@ -1,7 +1,7 @@
 import { useI18n } from 'vue-i18n'
 import { useNotices } from '@/ui/notices'
-import type { EditSession } from '../editing/session'
-import type { Words } from '../typing/client'
+import type { EditSession } from '../saving/session'
+import type { Words } from '../merging/client'
 import { useComments } from './store'
 
 /**

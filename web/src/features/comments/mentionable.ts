@@ -1,9 +1,9 @@
 import { useQueryClient } from '@tanstack/vue-query'
 import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useGroupName } from '../sharing/queries'
@@ -18,7 +18,7 @@ export function useMentionable(noteId: () => string | undefined) {
   const session = useSession()
   const notices = useNotices()
   const nameOfGroup = useGroupName()
-  const { attempt } = useNoteActions()
+  const attempt = useAttempt()
   const { t } = useI18n()
   const noteOf = (id: string) => client.getQueryData<Note>(keys.note(id))
 

@@ -1,4 +1,4 @@
-import type { Words } from '../typing/client'
+import type { Words } from '../merging/client'
 
 /** The text of a rendered page, with its nodes. */
 export interface PageText {

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/vue-query'
 import { computed } from 'vue'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 

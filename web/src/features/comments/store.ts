@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { reactive, ref } from 'vue'
 import type { TextRange } from '@/api/gen/note'
 import { randomUUID } from '@/api/random'
-import { useModes } from '../note/modes'
+import { useModes } from '../layout/modes'
 import { useSession } from '../session/store'
 
 /** A comment that has not been sent. */

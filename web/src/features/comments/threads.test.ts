@@ -1,10 +1,10 @@
 import { ChangeSet } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
 import type { Thread } from '@/api/gen/note'
-import { TextClient } from '../typing/client'
-import { textOf } from '../typing/text'
+import { TextClient } from '../merging/client'
+import { textOf } from '../merging/text'
 import { Alignment } from './alignment'
-import { threadOf, withThread } from './threads'
+import { threadOf, withThread } from '../cache/threads'
 
 const thread = (id: string, revision: number): Thread => ({ id, revision, quote: '', comments: [], createdAt: '' })
 

@@ -5,7 +5,7 @@ import { EditorView, type KeyBinding, keymap, placeholder } from '@codemirror/vi
 import { otherCursors } from './cursors'
 import { drawing, drawn } from './drawing/drawing'
 import { formatKeys } from './format'
-import { noteLanguage } from './language'
+import { noteLanguage } from '../markdown/syntax'
 import { keepCounting } from './lists/keep'
 import { listKeys } from './lists/keys'
 import { pasteAddress, pasteRichText } from './paste'

@@ -5,18 +5,18 @@ import { useRoute, useRouter } from 'vue-router'
 import type { Notification } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { useComments } from '../comments/store'
-import { useNoteActions } from '../note/actions'
-import PageFrame from '../shell/PageFrame.vue'
+import PageFrame from '../layout/PageFrame.vue'
 import NotificationRow from './NotificationRow.vue'
 import { useNotifications } from './queries'
 
 const { list, items, unread, read } = useNotifications()
 const comments = useComments()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
 
 /** The link opens the note; this opens the comment beside it. */

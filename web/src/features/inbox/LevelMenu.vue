@@ -11,15 +11,15 @@ import {
   DropdownMenuSubTrigger,
 } from 'reka-ui'
 import type { NotificationLevel } from '@/api/gen/note'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { useAttempt } from '@/ui/attempt'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 
 /** The part of a note's menu that chooses of which comments one is notified. */
 const props = defineProps<{ noteId: string }>()
 const { notes } = useRuntime()
 const client = useQueryClient()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const levels = ['everything', 'usual', 'mentions'] as const
 const level = useQuery({ queryKey: keys.notificationLevel(props.noteId), queryFn: ({ signal }) => notes.notificationLevel(props.noteId, signal), staleTime: 0 })
 

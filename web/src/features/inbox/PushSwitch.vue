@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useNoteActions } from '../note/actions'
+import { useAttempt } from '@/ui/attempt'
 import { canPush, usePush } from './push'
 
 /** Turns notifications of this device on and off. */
 const { on, turnOn, turnOff } = usePush()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const busy = ref(false)
 const denied = ref(false)
 

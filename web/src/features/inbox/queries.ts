@@ -1,7 +1,7 @@
 import { useInfiniteQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed } from 'vue'
 import type { NotificationList } from '@/api/gen/note'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 

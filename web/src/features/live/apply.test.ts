@@ -2,11 +2,11 @@ import { QueryClient, QueryObserver } from '@tanstack/vue-query'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Note, NoteItem, Share } from '@/api/gen/note'
 import type { LiveEvent } from '@/api/live/events'
-import { createNoteCache } from '../notes/cache'
-import { keys, type NoteFilter } from '../notes/keys'
-import type { Pages } from '../notes/lists'
+import { createNoteCache } from '../cache/cache'
+import { keys, type NoteFilter } from '../runtime/keys'
+import type { Pages } from '../cache/lists'
 import { applyEvent, type Audience } from './apply'
-import { createRefresh } from './refresh'
+import { createRefresh } from '../cache/refresh'
 
 const ann = { id: 'ann', name: 'Ann' }
 

@@ -2,11 +2,11 @@ import type { QueryClient } from '@tanstack/vue-query'
 import type { GroupShare, Note, NoteItem, Role, Share, Thread } from '@/api/gen/note'
 import type { LiveData } from '@/api/gen/live/events'
 import type { LiveEvent } from '@/api/live/events'
-import { threadOf, withThread } from '../comments/threads'
+import { threadOf, withThread } from '../cache/threads'
 import { excerptOf } from '../markdown/plain'
-import type { NoteCache } from '../notes/cache'
-import { keys } from '../notes/keys'
-import { someday, soon, type Refresh } from './refresh'
+import type { NoteCache } from '../cache/cache'
+import { keys } from '../runtime/keys'
+import { someday, soon, type Refresh } from '../cache/refresh'
 
 /** The cached data that events change. */
 export interface Cached {

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { expect, it } from 'vitest'
-import { textOf } from '../typing/text'
+import { textOf } from '../merging/text'
 import { tickOf } from './tasks'
 
 function ticked(source: string, index: number): string {

@@ -8,7 +8,7 @@ import AppButton from '@/ui/AppButton.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useGroups } from '../sharing/queries'
 import GroupDialog from './GroupDialog.vue'
 

@@ -6,20 +6,20 @@ import { useI18n } from 'vue-i18n'
 import type { Invitation } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { fullDate } from '@/ui/dates'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import InviteDialog from './InviteDialog.vue'
 
 const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const { t, locale } = useI18n()
 
 const list = useQuery({ queryKey: keys.invitations, queryFn: ({ signal }) => people.invitations(signal) })

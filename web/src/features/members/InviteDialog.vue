@@ -15,7 +15,7 @@ import { useRuntime } from '../runtime'
 import { useWorkspace } from '../session/workspace'
 import { addressesIn } from './addresses'
 import { useAdmission } from './admission'
-import HandOver from './HandOver.vue'
+import HandOver from '@/ui/HandOver.vue'
 
 const emit = defineEmits<{ invited: [] }>()
 const open = defineModel<boolean>('open', { required: true })

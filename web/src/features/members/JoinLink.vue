@@ -6,19 +6,19 @@ import type { JoinLinkWithCode } from '@/api/gen/user'
 import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
+import { useAttempt } from '@/ui/attempt'
 import { fullDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { useAdmission } from './admission'
-import HandOver from './HandOver.vue'
+import HandOver from '@/ui/HandOver.vue'
 
 const { people } = useRuntime()
 const { linkFor } = useAdmission()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const notices = useNotices()
 const { t, locale } = useI18n()
 

@@ -9,19 +9,19 @@ import { RouterLink } from 'vue-router'
 import { addressOf } from '@/api/base'
 import type { PasswordResetCode, User } from '@/api/gen/user'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useNotices } from '@/ui/notices'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { usePeopleList } from '../people/list'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
-import PageFrame from '../shell/PageFrame.vue'
+import PageFrame from '../layout/PageFrame.vue'
 import GroupList from './GroupList.vue'
 import InvitationList from './InvitationList.vue'
 import JoinLink from './JoinLink.vue'
@@ -32,7 +32,7 @@ const client = useQueryClient()
 const session = useSession()
 const workspace = useWorkspace()
 const notices = useNotices()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const { t } = useI18n()
 
 const isOwner = computed(() => session.user?.role === 'owner')

@@ -3,12 +3,12 @@ import '@/i18n/pages'
 import { DoorOpen } from '@lucide/vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
+import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
-import { useNoteActions } from '../note/actions'
 import { useAdmission } from './admission'
 
 const { query: { data: admission }, choose } = useAdmission()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const notices = useNotices()
 const { t } = useI18n()
 

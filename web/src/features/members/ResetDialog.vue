@@ -4,7 +4,7 @@ import type { PasswordResetCode, User } from '@/api/gen/user'
 import AppDialog from '@/ui/AppDialog.vue'
 import { fullDate } from '@/ui/dates'
 import { useAdmission } from './admission'
-import HandOver from './HandOver.vue'
+import HandOver from '@/ui/HandOver.vue'
 
 defineProps<{ person: User; made: PasswordResetCode }>()
 const open = defineModel<boolean>('open', { required: true })

@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import type { AdmissionChoice } from '@/api/gen/user'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { codeLink, type CodeKind } from '../session/codes'
 

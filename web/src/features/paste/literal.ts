@@ -1,5 +1,5 @@
 import type { SyntaxNodeRef } from '@lezer/common'
-import { noteLanguage } from '../editor/language'
+import { noteLanguage } from '../markdown/syntax'
 
 // While Markdown is being written, these two stand before a character. They are no characters of
 // any language, so no text contains them.

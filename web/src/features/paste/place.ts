@@ -1,5 +1,5 @@
 import type { EditorState } from '@codemirror/state'
-import { noteLanguage } from '../editor/language'
+import { noteLanguage } from '../markdown/syntax'
 
 /** The marks of quotes and items at the start of a line. */
 const opening = /^(?:\s*(?:>|[-*+](?=\s)|\d{1,9}[.)](?=\s))\s?)*\s*/

@@ -2,7 +2,7 @@ import { keepPreviousData, useInfiniteQuery } from '@tanstack/vue-query'
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import type { PeopleFilter } from '@/api/people'
 import { ApiError } from '@/api/problem'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 
 /** Milliseconds without a key press before the server is asked. */

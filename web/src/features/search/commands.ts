@@ -2,11 +2,11 @@ import { Archive, FileText, Keyboard, LogOut, PanelLeft, Pin, ScrollText, Settin
 import { computed, type Component } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
-import { useNewNote } from '../note/newNote'
+import { useNewNote } from '../actions/newNote'
 import { useSession } from '../session/store'
-import { useSettings } from '../settings/store'
-import { useSignOut } from '../shell/signOut'
-import { useShell } from '../shell/store'
+import { useSettings } from '../layout/settings'
+import { useSignOut } from '../actions/signOut'
+import { useShell } from '../layout/panels'
 
 export interface Command {
   id: string

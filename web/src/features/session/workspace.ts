@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/vue-query'
 import { ApiError } from '@/api/problem'
 import { readWorkspace } from '@/api/people'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 
 /** The workspace of this host name. */

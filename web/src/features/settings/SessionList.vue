@@ -5,19 +5,19 @@ import { useI18n } from 'vue-i18n'
 import type { OpenSession } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
-import { browserOf } from './browser'
+import { browserOf } from '../session/browser'
 
 const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const { t } = useI18n()
 
 const list = useQuery({ queryKey: keys.sessions, queryFn: ({ signal }) => people.sessions(signal), staleTime: 0 })

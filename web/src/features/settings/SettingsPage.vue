@@ -5,20 +5,20 @@ import { useI18n } from 'vue-i18n'
 import { languages, type Language } from '@/i18n'
 import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import PushSwitch from '../inbox/PushSwitch.vue'
 import AdmissionSettings from '../members/AdmissionSettings.vue'
-import { useNoteActions } from '../note/actions'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
-import PageFrame from '../shell/PageFrame.vue'
+import PageFrame from '../layout/PageFrame.vue'
 import SessionList from './SessionList.vue'
 import TokenList from './TokenList.vue'
-import { themes, useSettings, type Theme } from './store'
+import { themes, useSettings, type Theme } from '../layout/settings'
 
 const { people } = useRuntime()
 const session = useSession()
@@ -26,7 +26,7 @@ const settings = useSettings()
 const names = usePeople()
 const notices = useNotices()
 const { t } = useI18n()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 
 const workspace = useWorkspace()
 /** Whether the person can sign in only with the identity provider. */

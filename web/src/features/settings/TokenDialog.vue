@@ -8,7 +8,7 @@ import AppDialog from '@/ui/AppDialog.vue'
 import { fullDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
-import HandOver from '../members/HandOver.vue'
+import HandOver from '@/ui/HandOver.vue'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 

@@ -6,6 +6,7 @@ import { useI18n } from 'vue-i18n'
 import type { ApiToken } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import { fullDate } from '@/ui/dates'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -13,8 +14,7 @@ import { useMinute } from '@/ui/minute'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import { useNoteActions } from '../note/actions'
-import { keys } from '../notes/keys'
+import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { useWorkspace } from '../session/workspace'
 import TokenDialog from './TokenDialog.vue'
@@ -22,7 +22,7 @@ import TokenDialog from './TokenDialog.vue'
 const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const { t, locale } = useI18n()
 const now = useMinute()
 

@@ -9,7 +9,7 @@ import AppButton from '@/ui/AppButton.vue'
 import { shortDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
-import HandOver from '../members/HandOver.vue'
+import HandOver from '@/ui/HandOver.vue'
 import { useRuntime } from '../runtime'
 import { useLinks } from './queries'
 

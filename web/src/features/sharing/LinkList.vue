@@ -6,12 +6,12 @@ import type { Note } from '@/api/gen/note'
 import type { Link } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
 import { shortDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useMinute } from '@/ui/minute'
 import { useNotices } from '@/ui/notices'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import { useNoteActions } from '../note/actions'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 import { useWorkspace } from '../session/workspace'
@@ -21,7 +21,7 @@ const props = defineProps<{ note: Note; canShare: boolean }>()
 const { people: api } = useRuntime()
 const people = usePeople()
 const notices = useNotices()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 const { t, locale } = useI18n()
 const now = useMinute()
 const links = useLinks(() => props.note)

@@ -15,9 +15,9 @@ import {
 import { useRouter } from 'vue-router'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import { useSession } from '../session/store'
-import { themes, useSettings } from '../settings/store'
-import { useSignOut } from './signOut'
-import { useShell } from './store'
+import { themes, useSettings } from '../layout/settings'
+import { useSignOut } from '../actions/signOut'
+import { useShell } from '../layout/panels'
 
 const session = useSession()
 const settings = useSettings()

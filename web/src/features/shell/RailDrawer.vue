@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { DialogContent, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
 import LeftRail from './LeftRail.vue'
-import { useShell } from './store'
+import { useShell } from '../layout/panels'
 
 const shell = useShell()
 </script>

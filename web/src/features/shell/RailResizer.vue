@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { railLimits, useSettings } from '../settings/store'
+import { railLimits, useSettings } from '../layout/settings'
 
 const settings = useSettings()
 

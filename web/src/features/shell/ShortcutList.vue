@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import AppDialog from '@/ui/AppDialog.vue'
 import { isApple, withCommand } from '@/ui/platform'
-import { useSettings } from '../settings/store'
+import { useSettings } from '../layout/settings'
 
 const open = defineModel<boolean>('open', { required: true })
 const settings = useSettings()

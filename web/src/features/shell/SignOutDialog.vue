@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
-import { useEditing } from '../editing/store'
+import { useEditing } from '../saving/store'
 import { useSession } from '../session/store'
-import { useShell } from './store'
+import { useShell } from '../layout/panels'
 
 const shell = useShell()
 const session = useSession()

@@ -5,11 +5,11 @@ import { ExternalLink, Unlink } from '@lucide/vue'
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { base } from '@/api/base'
 import type { EditorWords } from '@/i18n/editor'
+import { useAttempt } from '@/ui/attempt'
 import { saveFile } from '@/ui/file'
 import IconButton from '@/ui/IconButton.vue'
 import { fileAt } from '../../files/link'
 import { useFiles } from '../../files/store'
-import { useNoteActions } from '../../note/actions'
 import { destination } from '../../paste/links'
 import { linkAt } from './places'
 
@@ -17,7 +17,7 @@ import { linkAt } from './places'
 const props = defineProps<{ editor: EditorView; state: EditorState; words: EditorWords['link'] }>()
 const field = useTemplateRef('field')
 const files = useFiles()
-const { attempt } = useNoteActions()
+const attempt = useAttempt()
 
 /** The stored address. Only one with spaces or brackets has marks around it. */
 function addressIn(state: EditorState): string {

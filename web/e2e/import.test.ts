@@ -1,0 +1,142 @@
+import { readFile } from 'node:fs/promises'
+import { BlobReader, BlobWriter, TextReader, ZipReader, ZipWriter } from '@zip.js/zip.js'
+import { describe, expect, it } from 'vitest'
+import { pixel } from '../src/features/import/testdata/pixel'
+import { zipOf } from '../src/features/import/testdata/zip'
+import { holds } from './holds'
+import { hand } from './picture'
+import { eventually, newAccount, type Person, stack, twoBrowsers } from './world'
+
+const { at, signedUp } = twoBrowsers({ worker: false })
+
+async function vault(): Promise<Buffer> {
+  const zip = new ZipWriter(new BlobWriter())
+  await zip.add('Vault/Work/Plan.md', new TextReader('---\ntags: [launch]\ncreated: 2019-05-01\n---\nSee [[Budget]] and ![](../img/dot.png)\n\n- [x] done\n'))
+  await zip.add('Vault/Budget.md', new TextReader('Back to [it](Work/Plan.md).'))
+  await zip.add('Vault/img/dot.png', new BlobReader(new Blob([pixel])))
+  await zip.add('Vault/img/unused.png', new BlobReader(new Blob([pixel])))
+  await zip.add('Vault/.obsidian/app.json', new TextReader('{}'))
+  return Buffer.from(await (await zip.close()).arrayBuffer())
+}
+
+async function chooses({ page }: Person, name: string, buffer: Buffer) {
+  await page.locator('input[type=file]').first().setInputFiles({ name, mimeType: 'application/zip', buffer })
+  await page.getByRole('button', { name: 'Choose other files' }).waitFor()
+}
+
+describe('a team moves', () => {
+  it('in with a folder of Markdown, and out again', async () => {
+    const ann = await signedUp(0, 'Ann')
+    const { page } = ann
+    await page.getByRole('button', { name: /^Your account/ }).click()
+    await page.getByRole('menuitem', { name: 'Import and export' }).click()
+    await ann.expectAccessibleInLightAndDark('moving-choose')
+    await chooses(ann, 'vault.zip', await vault())
+    expect(await page.locator('[data-test=fresh]').innerText()).toBe('2')
+    await page.getByRole('button', { name: 'Import', exact: true }).click()
+    await page.locator('[data-test=made]').filter({ hasText: '2' }).waitFor()
+    await page.getByText('Vault/img/unused.png').waitFor()
+    await ann.expectAccessibleInLightAndDark('moving-done')
+
+    await page.getByRole('button', { name: 'Show the notes' }).click()
+    expect(await page.getByRole('navigation').innerText()).toMatch(/launch[^]*Work/)
+    await ann.opens('Plan')
+    await eventually(async () => expect(await page.locator('.picture img').evaluate((dot) => (dot as HTMLImageElement).naturalWidth)).toBe(1))
+    await page.getByRole('button', { name: 'Read', exact: true }).click()
+    await page.getByRole('article').getByRole('link', { name: 'Budget' }).click()
+    await eventually(async () => expect(await ann.title.inputValue()).toBe('Budget'))
+    await page.getByRole('article').getByRole('link', { name: 'it', exact: true }).waitFor()
+
+    await page.getByRole('article').getByRole('link', { name: 'it', exact: true }).click()
+    await eventually(async () => expect(await ann.title.inputValue()).toBe('Plan'))
+    await page.getByRole('button', { name: /^Comments/ }).click()
+    await page.getByRole('button', { name: 'Comment on the note' }).click()
+    await page.getByRole('textbox', { name: 'Write a comment' }).fill('Is that **sure**?')
+    await page.getByRole('button', { name: 'Comment', exact: true }).click()
+    await page.locator('[data-test=thread]').getByText('sure', { exact: true }).waitFor()
+
+    await page.goto('/move')
+    const saved = page.waitForEvent('download')
+    await page.getByRole('button', { name: 'Download all notes' }).click()
+    const archive = await readFile(await (await saved).path())
+
+    // Both the vault and the archive are here already.
+    for (const [name, file] of [['vault (1).zip', await vault()], ['notes.zip', archive]] as const) {
+      await chooses(ann, name, file)
+      expect(await page.locator('[data-test=fresh]').innerText()).toBe('0')
+      await page.getByRole('button', { name: 'Choose other files' }).click()
+    }
+
+    // Elsewhere, they are new; and they go as they came.
+    const ben = await signedUp(1, 'Ben')
+    await ben.page.goto('/move')
+    await chooses(ben, 'notes.zip', archive)
+    await ben.page.getByRole('button', { name: 'Import', exact: true }).click()
+    await ben.page.locator('[data-test=made]').filter({ hasText: '2' }).waitFor()
+    const reader = await ben.page.context().newPage()
+    await reader.goto('/')
+    await reader.locator('[data-list-item]').filter({ hasText: 'Plan' }).first().click()
+    await reader.getByRole('button', { name: 'Comments: one open thread' }).click()
+    await reader.locator('[data-test=thread]').filter({ hasText: ann.account.name }).getByText('sure', { exact: true }).waitFor()
+    await reader.close()
+    await ben.page.getByRole('button', { name: 'Undo the import' }).click()
+    await ben.page.getByText('The imported notes are in the trash.').waitFor()
+    await ben.page.goto('/')
+    await ben.page.getByText('No notes yet.').waitFor()
+  })
+
+  it('in by dropping a file, and learns what was left out, on a phone', async () => {
+    const ann = await at(0, newAccount('Ann'), { viewport: { width: 390, height: 844 } })
+    const { page } = ann
+    await ann.signsUp()
+    await page.goto('/move')
+    const zip = await zipOf({ 'Plan.md': '![](gone.png)', 'unused.png': pixel, '../up.md': 'outside' })
+    await hand(page.locator('[data-test=drop]'), 'drop', { name: 'notes.zip', mimeType: 'application/zip', buffer: Buffer.from(zip) })
+    await page.getByText('notes.zip: ../up.md').waitFor()
+    await ann.expectAccessibleInLightAndDark('moving-phone-preview')
+
+    const arrive = await holds(page, '**/api/v1/notes')
+    await page.getByRole('button', { name: 'Import', exact: true }).click()
+    await page.getByRole('progressbar').waitFor()
+    await ann.expectAccessibleInLightAndDark('moving-phone-progress')
+    arrive()
+    await page.locator('[data-test=made]').filter({ hasText: '1' }).waitFor()
+    await ann.expectAccessibleInLightAndDark('moving-phone-done')
+
+    const saved = page.waitForEvent('download')
+    await page.getByRole('button', { name: 'Save this list' }).click()
+    expect((await readFile(await (await saved).path(), 'utf8')).split('\n')).toEqual([
+      'notes.zip: ../up.md\tThe path leads out of the zip file, so it was refused.',
+      'notes/Plan.md: gone.png\tThe note shows this picture or file, but the export does not contain it.',
+      'notes/unused.png\tNo note links to this file, so it was left out.',
+      '',
+    ])
+  })
+
+  it('away with everything, which only the owner can do', async () => {
+    const owner = await at(0, { name: 'owner', ...stack().owner })
+    await owner.signsIn()
+    const { page } = owner
+    await page.goto('/move')
+    await page.getByRole('button', { name: 'Download the workspace' }).waitFor()
+    await owner.expectAccessibleInLightAndDark('moving-owner')
+    const saved = page.waitForEvent('download')
+    await page.getByRole('button', { name: 'Download the workspace' }).click()
+    const zip = new ZipReader(new BlobReader(new Blob([await readFile(await (await saved).path())])))
+    const names = (await zip.getEntries()).map(({ filename }) => filename)
+    expect(names).toEqual(expect.arrayContaining(['data/people.jsonl', 'data/notes.jsonl', 'manifest.json']))
+
+    let begun = () => {}
+    const waits = new Promise<void>((resolve) => (begun = resolve))
+    await page.route('**/api/v1/archive', () => begun()) // it never answers
+    await page.getByRole('button', { name: 'Download the workspace' }).click()
+    await waits
+    await page.getByRole('button', { name: 'Stop' }).click()
+    await page.getByRole('button', { name: 'Download the workspace' }).waitFor()
+
+    const ann = await signedUp(1, 'Ann')
+    await ann.page.goto('/move')
+    await ann.page.getByRole('button', { name: 'Download all notes' }).waitFor()
+    expect(await ann.page.getByRole('button', { name: 'Download the workspace' }).count()).toBe(0)
+  })
+})

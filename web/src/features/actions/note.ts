@@ -1,0 +1,82 @@
+import { useQueryClient } from '@tanstack/vue-query'
+import { useI18n } from 'vue-i18n'
+import { useRouter } from 'vue-router'
+import type { Note } from '@/api/gen/note'
+import { useAttempt } from '@/ui/attempt'
+import { copyText } from '@/ui/clipboard'
+import { useNotices } from '@/ui/notices'
+import { useEditing } from '../saving/store'
+import { entryOf, useNoteCache } from '../cache/cache'
+import { keys } from '../runtime/keys'
+import { useCurrentList } from '../cache/currentList'
+import { useRuntime } from '../runtime'
+
+/** Actions on a whole note. Each shows a message when it is done. */
+export function useNoteActions() {
+  const { notes, send } = useRuntime()
+  const client = useQueryClient()
+  const cache = useNoteCache()
+  const editing = useEditing()
+  const notices = useNotices()
+  const currentList = useCurrentList()
+  const router = useRouter()
+  const attempt = useAttempt()
+  const { t } = useI18n({ useScope: 'global' })
+
+  async function pin(note: Note, pinned: boolean): Promise<void> {
+    if (await attempt(() => notes.pin(note.id, pinned))) cache.mark(note.id, { pinned })
+  }
+
+  async function archive(note: Note, archived: boolean): Promise<void> {
+    if (!(await attempt(() => notes.archive(note.id, archived)))) return
+    cache.mark(note.id, { archived })
+    notices.show(t(archived ? 'note.archived' : 'note.unarchived'), {
+      label: t('note.undo'),
+      run: () => archive(note, !archived),
+    })
+  }
+
+  async function trash(note: Note): Promise<void> {
+    await editing.find(note.id)?.flush()
+    if (!(await attempt(() => notes.trash(note.id)))) return
+    cache.trash(note.id)
+    await router.push(currentList.location)
+    notices.show(t('note.trashedDone'), { label: t('note.undo'), run: () => restore(note) })
+  }
+
+  async function restore(note: Note): Promise<void> {
+    const done = await attempt(async () => {
+      const back = await notes.restore(note.id)
+      client.setQueryData(keys.note(note.id), back)
+      cache.restore(note.id, entryOf(back))
+      void editing.catchUp(note.id)
+    })
+    if (!done) return
+    await router.push({ name: 'note', params: { id: note.id } })
+    notices.show(t('note.restored'))
+  }
+
+  async function deleteForGood(note: Note): Promise<void> {
+    await notes.deleteForGood(note.id)
+    cache.drop(note.id)
+    await router.push({ name: 'trash' })
+    notices.show(t('note.deleted'))
+  }
+
+  async function copyLink(note: Note): Promise<void> {
+    const address = new URL(router.resolve({ name: 'note', params: { id: note.id } }).href, location.origin)
+    if (await copyText(address.href)) notices.show(t('note.linkCopied'))
+  }
+
+  async function copyMarkdown(content: { title: string; body: string }): Promise<void> {
+    const text = content.title ? `# ${content.title}\n\n${content.body}` : content.body
+    if (await copyText(text)) notices.show(t('note.markdownCopied'))
+  }
+
+  const download = (note: Note, content: { title: string; body: string }) =>
+    attempt(async () => (await import('../export/download')).downloadNote(send, note.id, content))
+  const downloadHtml = (content: { title: string; body: string }) => attempt(async () => (await import('../export/html')).downloadHtml(content, t))
+  const print = (content: { title: string; body: string }) => attempt(async () => (await import('../reader/print')).printNote(content, t))
+
+  return { pin, archive, trash, restore, deleteForGood, copyLink, copyMarkdown, download, downloadHtml, print }
+}

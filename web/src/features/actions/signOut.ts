@@ -1,0 +1,26 @@
+import { useI18n } from 'vue-i18n'
+import { useNotices } from '@/ui/notices'
+import { useEditing } from '../saving/store'
+import { useSession } from '../session/store'
+import { useShell } from '../layout/panels'
+
+/** Sends unsent changes and signs out. If some remain unsent, asks first. */
+export function useSignOut() {
+  const session = useSession()
+  const editing = useEditing()
+  const notices = useNotices()
+  const shell = useShell()
+  const { t } = useI18n({ useScope: 'global' })
+  return async () => {
+    await editing.flushAll()
+    if (editing.unsent.length) {
+      shell.signingOut = true
+      return
+    }
+    try {
+      await session.signOut()
+    } catch {
+      notices.fail(t('signOut.failed'))
+    }
+  }
+}

@@ -1,0 +1,32 @@
+import { defineStore } from 'pinia'
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { RouteLocationNormalizedLoaded, RouteLocationRaw } from 'vue-router'
+import type { View } from '@/api/notes'
+import { keys, type NoteFilter } from '../runtime/keys'
+
+/** The list beside the open note. Opening a note does not change it. */
+export const useCurrentList = defineStore('currentList', () => {
+  const { t } = useI18n({ useScope: 'global' })
+  const filter = ref<NoteFilter>({ view: 'all' })
+  const scrolled = new Map<string, number>()
+
+  function follow(route: RouteLocationNormalizedLoaded): void {
+    if (route.name === 'tag') filter.value = { view: 'all', tag: String(route.params.tag) }
+    else if (route.meta.view) filter.value = { view: route.meta.view as View }
+  }
+
+  const title = computed(() =>
+    filter.value.tag ? t('views.tag', { tag: filter.value.tag }) : t(`views.${filter.value.view}`),
+  )
+
+  const location = computed<RouteLocationRaw>(() =>
+    filter.value.tag ? { name: 'tag', params: { tag: filter.value.tag } } : { name: filter.value.view },
+  )
+
+  /** The scroll position of the current list. */
+  const place = () => scrolled.get(keys.list(filter.value).join()) ?? 0
+  const keepPlace = (top: number) => void scrolled.set(keys.list(filter.value).join(), top)
+
+  return { filter, follow, title, location, place, keepPlace }
+})

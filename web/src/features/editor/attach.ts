@@ -1,0 +1,87 @@
+import type { Extension } from '@codemirror/state'
+import { EditorView } from '@codemirror/view'
+import { computed, getCurrentInstance, type Ref, ref } from 'vue'
+import { useFileWords } from '@/i18n/files'
+import { useNotices } from '@/ui/notices'
+import type { EditSession } from '../saving/session'
+import { drawnFiles } from './words'
+import { useLive } from '../live/store'
+import { mountFiles, unmountFiles } from '../files/mount'
+import { useFiles } from '../files/store'
+
+interface Attachments {
+  extension: Extension
+  take(chosen: File[]): void
+  /** New pictures keep their place and camera data, until the editor closes. */
+  keepMetadata: Ref<boolean>
+  /** New files that have not arrived, without the pictures. The editor draws them as links, which show no progress. */
+  unsent: Readonly<Ref<{ id: string; name: string }[]>>
+}
+
+/** Files in a note that is being written. */
+export function useAttachments(view: () => EditorView | undefined, session: EditSession): Attachments {
+  const app = getCurrentInstance()!.appContext
+  const files = useFiles()
+  const live = useLive()
+  const notices = useNotices()
+  const words = useFileWords()
+  const keepMetadata = ref(false)
+  const linked = ref<{ id: string; name: string }[]>([])
+
+  /** The id of the note. A new one has none before it was sent, which may be after this page has closed. */
+  const note = () =>
+    new Promise<string>((found) => {
+      if (session.id) return found(session.id)
+      const stop = session.listen({
+        confirmed: ({ id }) => {
+          stop()
+          found(id)
+        },
+      })
+    })
+
+  async function insert(chosen: File[]) {
+    const editor = view()
+    if (!editor || !chosen.length) return
+    if (!session.id && live.state !== 'live') return notices.fail(words.value.newNote)
+    for (const file of chosen) {
+      const { id, markdown } = await files.add(file, note(), keepMetadata.value)
+      if (!markdown.startsWith('!')) linked.value.push({ id, name: file.name })
+      const { from, to } = editor.state.selection.main
+      const line = editor.state.doc.lineAt(from)
+      // A picture has a line of its own.
+      const before = markdown.startsWith('!') && line.text.slice(0, from - line.from).trim() ? '\n\n' : ''
+      const insert = editor.state.toText(before + markdown + (markdown.startsWith('!') || chosen.length > 1 ? '\n' : ''))
+      editor.dispatch({ changes: { from, to, insert }, selection: { anchor: from + insert.length }, scrollIntoView: true, userEvent: 'input.paste' })
+    }
+    editor.focus()
+  }
+  const take = (chosen: File[]) => void insert(chosen)
+
+  return {
+    take,
+    keepMetadata,
+    unsent: computed(() => linked.value.filter(({ id }) => files.progress.has(id))),
+    extension: [drawnFiles.of({ show: (content) => mountFiles(content, app), hide: unmountFiles }), takeFiles(take)],
+  }
+}
+
+/** Takes files that are pasted, or dropped where they belong. */
+function takeFiles(take: (files: File[]) => void): Extension {
+  return EditorView.domEventHandlers({
+    paste({ clipboardData }, view) {
+      const files = [...(clipboardData?.files ?? [])]
+      // Word processors add a picture of copied text. A copied picture comes with a bare <img>.
+      if (!files.length || clipboardData!.getData('text/plain') || view.state.readOnly) return false
+      take(files)
+      return true
+    },
+    drop(event, view) {
+      const files = [...(event.dataTransfer?.files ?? [])]
+      if (!files.length || view.state.readOnly) return false
+      view.dispatch({ selection: { anchor: view.posAtCoords({ x: event.clientX, y: event.clientY }, false) } })
+      take(files)
+      return true
+    },
+  })
+}

@@ -1,0 +1,158 @@
+import { commonmarkLanguage, markdown } from '@codemirror/lang-markdown'
+import { type DelimiterType, GFM, InlineContext, type InlineParser } from '@lezer/markdown'
+import type { StateInline } from 'markdown-it'
+import { formulaAt } from './formulas'
+import { languageOf } from './languages'
+import { lineBreakTag, markdown as reader } from './render'
+
+const code = (mark: string) => mark.charCodeAt(0)
+
+/** The reader's view of a text that the editor parses. */
+interface View {
+  state: StateInline
+  /** The ends of the texts of the links that are open. */
+  links: number[]
+}
+
+const views = new WeakMap<InlineContext, View>()
+
+function viewOf(cx: InlineContext): View {
+  const view = views.get(cx) ?? { state: new reader.inline.State(cx.text, reader, {}, []), links: [] }
+  views.set(cx, view)
+  return view
+}
+
+/** The end of what the reader takes for one piece at this place. */
+function endOf(cx: InlineContext, pos: number): number {
+  const { state } = viewOf(cx)
+  state.pos = pos - cx.offset
+  reader.inline.skipToken(state)
+  return state.pos + cx.offset
+}
+
+/** Adds a run of marks. The reader decides whether it can open and close. */
+function addMarks(cx: InlineContext, from: number, type: DelimiterType, canSplitWord: boolean): number {
+  const { state, links } = viewOf(cx)
+  state.posMax = (links.at(-1) ?? cx.end) - cx.offset
+  const { can_open, can_close, length } = state.scanDelims(from - cx.offset, canSplitWord)
+  state.posMax = cx.text.length
+  return cx.addDelimiter(type, from, from + length, can_open, can_close)
+}
+
+const emphasis: InlineParser = {
+  name: 'Emphasis',
+  parse(cx, next, pos) {
+    if (next === code('*')) return addMarks(cx, pos, InlineContext.emphasisAsterisk, true)
+    return next === code('_') ? addMarks(cx, pos, InlineContext.emphasisUnderscore, false) : -1
+  },
+}
+
+const strikethroughMark: DelimiterType = { resolve: 'Strikethrough', mark: 'StrikethroughMark' }
+const strikethrough: InlineParser = {
+  name: 'Strikethrough',
+  parse: (cx, next, pos) => (next === code('~') && cx.char(pos + 1) === next ? addMarks(cx, pos, strikethroughMark, true) : -1),
+}
+
+const inlineCode: InlineParser = {
+  name: 'InlineCode',
+  parse(cx, next, pos) {
+    if (next !== code('`')) return -1
+    let start = pos + 1
+    while (cx.char(start) === next) start++
+    const end = endOf(cx, pos)
+    if (end <= start) return start
+    const size = start - pos
+    return cx.addElement(cx.elt('InlineCode', pos, end, [cx.elt('CodeMark', pos, start), cx.elt('CodeMark', end - size, end)]))
+  },
+}
+
+/** The second part of a link whose address is elsewhere in the note: `[text][label]`. `[^1]` is a footnote. */
+const reference = /^\[(?!\^)[^[\]]+\](?!\()/
+
+/** Whether the reader finds a link or an image here. */
+function startsLink(cx: InlineContext, pos: number, mark: string): boolean {
+  const { state, links } = viewOf(cx)
+  const label = pos + mark.length
+  const end = reader.helpers.parseLinkLabel(state, label - 1 - cx.offset) + cx.offset
+  const found = endOf(cx, pos) > pos + 1 || (end > label && reference.test(cx.slice(end + 1, end + 1000)))
+  if (found) links.push(end)
+  return found
+}
+
+const link: InlineParser = {
+  name: 'Link',
+  parse(cx, next, pos) {
+    if (next !== code('[') || !startsLink(cx, pos, '[')) return -1
+    return cx.addDelimiter(InlineContext.linkStart, pos, pos + 1, true, false)
+  },
+}
+
+const image: InlineParser = {
+  name: 'Image',
+  parse(cx, next, pos) {
+    if (next !== code('!') || cx.char(pos + 1) !== code('[') || !startsLink(cx, pos, '![')) return -1
+    return cx.addDelimiter(InlineContext.imageStart, pos, pos + 2, true, false)
+  },
+}
+
+/** A closing bracket that ends no link is text. */
+const bracket: InlineParser = {
+  name: 'Bracket',
+  before: 'LinkEnd',
+  parse(cx, next, pos) {
+    if (next !== code(']')) return -1
+    const { links } = viewOf(cx)
+    if (links.at(-1) !== pos) return pos + 1
+    links.pop()
+    return -1
+  },
+}
+
+const address = /(?:https?:\/\/|mailto:)\S+|(?!\.)(?:[a-z\d.+-]|_(?=[a-z\d])){1,64}@[^\s*_~@]{1,255}/iy
+
+/** Addresses without marks, as far as the reader makes them links. */
+const autolink: InlineParser = {
+  name: 'Autolink',
+  parse(cx, next, pos) {
+    if (next > code('z') || next < code('+') || /[a-z\d]/i.test(cx.slice(pos - 1, pos))) return -1
+    address.lastIndex = pos - cx.offset
+    const found = reader.linkify.match(address.exec(cx.text)?.[0] ?? '')?.[0]
+    return found?.index === 0 ? cx.addElement(cx.elt('URL', pos, pos + found.lastIndex)) : -1
+  },
+}
+
+/** `$a$` and `$$a$$`, as the reader draws them. */
+const formula: InlineParser = {
+  name: 'Formula',
+  parse(cx, next, pos) {
+    const found = next === code('$') && formulaAt(cx.text, pos - cx.offset)
+    if (!found) return -1
+    const [end, size] = [pos + found.length, found.isBlock ? 2 : 1]
+    return cx.addElement(cx.elt('Formula', pos, end, [cx.elt('FormulaMark', pos, pos + size), cx.elt('FormulaMark', end - size, end)]))
+  },
+}
+
+const angled = /^<(?:(?:https?|mailto|tel):[^\s<>]+|[^\s<>@]+@[^\s<>@]+)>/i
+
+/** Addresses in angle brackets, and line breaks. Other HTML tags are text, as in the reader. */
+const noTags: InlineParser = {
+  name: 'HTMLTag',
+  parse(cx, next, pos) {
+    const lineBreak = next === code('<') && lineBreakTag.exec(cx.slice(pos, cx.end))?.[0]
+    if (lineBreak) return cx.addElement(cx.elt('HardBreak', pos, pos + lineBreak.length))
+    const length = next === code('<') && angled.exec(cx.slice(pos, cx.end))?.[0].length
+    if (!length) return -1
+    const end = pos + length
+    const parts = [cx.elt('LinkMark', pos, pos + 1), cx.elt('URL', pos + 1, end - 1), cx.elt('LinkMark', end - 1, end)]
+    return cx.addElement(cx.elt('Autolink', pos, end, parts))
+  },
+}
+
+/** Markdown as the reader understands it, so that writing looks like reading. */
+export const noteLanguage = markdown({
+  base: commonmarkLanguage,
+  extensions: [GFM, { defineNodes: ['Formula', 'FormulaMark'], parseInline: [inlineCode, formula, emphasis, strikethrough, link, image, bracket, autolink, noTags], remove: ['HTMLBlock'] }],
+  codeLanguages: languageOf,
+  completeHTMLTags: false,
+  pasteURLAsLink: false,
+})

@@ -1,0 +1,88 @@
+import { onBeforeUnmount, onMounted } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { hasCommand } from '@/ui/platform'
+import { drawAhead, showDiagram } from '../markdown/diagrams'
+import { drawer } from '../markdown/formulas'
+import type { Words } from '../markdown/furnish'
+import { furnish } from '../markdown/furnish'
+import { renderMarkdown } from '../markdown/render'
+import { nameFiles, stillOf } from './still'
+
+interface Printed {
+  title: string
+  body: string
+}
+
+/**
+ * Prints a note alone, as it reads, from any mode. The page for the printer exists only while the
+ * browser prints; the rules for it are in print.css.
+ */
+export async function printNote({ title, body }: Printed, t: Words): Promise<void> {
+  const page = onPaper(title, await stillOf(body, t, shownImages()))
+  addEventListener('afterprint', () => page.remove(), { once: true })
+  print()
+}
+
+function onPaper(title: string, text: HTMLElement): HTMLElement {
+  const page = document.createElement('div')
+  page.className = 'on-paper'
+  const heading = document.createElement('h1')
+  heading.dir = 'auto'
+  heading.textContent = title
+  page.append(heading, text)
+  document.querySelector('.on-paper')?.remove() // of a browser that did not report the end
+  document.body.append(page)
+  return page
+}
+
+/**
+ * Prints the open note also by the browser's own menu. That cannot wait, so the paper then has the pictures
+ * and diagrams that are there.
+ */
+export function usePrint(note: () => Printed): void {
+  const { t } = useI18n({ useScope: 'global' })
+  let page: HTMLElement | undefined
+
+  function show() {
+    hide()
+    if (document.querySelector('.on-paper')) return // printNote has made it
+    const { title, body } = note()
+    const text = document.createElement('article')
+    text.className = 'prose'
+    text.append(renderMarkdown(body))
+    furnish(text, t, shownImages())
+    nameFiles(text)
+    for (const holder of text.querySelectorAll<HTMLElement>('[data-image^="/files/"]')) {
+      const shown = document.querySelector(`[data-image="${CSS.escape(holder.dataset.image!)}"] img`)
+      if (shown) holder.replaceChildren(shown.cloneNode())
+    }
+    drawer.draw?.([...text.querySelectorAll<HTMLElement>('.formula')])
+    for (const block of text.querySelectorAll<HTMLElement>('.language-mermaid')) showDiagram(block)
+    page = onPaper(title, text)
+  }
+  function hide() {
+    page?.remove()
+    page = undefined
+  }
+  function key(event: KeyboardEvent) {
+    if (event.key !== 'p' || !hasCommand(event) || event.shiftKey || event.altKey) return
+    event.preventDefault()
+    printNote(note(), t).catch(() => print()) // without a network, with what is there
+  }
+
+  onMounted(() => {
+    drawAhead(note().body)
+    addEventListener('beforeprint', show)
+    addEventListener('afterprint', hide)
+    addEventListener('keydown', key)
+  })
+  onBeforeUnmount(() => {
+    removeEventListener('beforeprint', show)
+    removeEventListener('afterprint', hide)
+    removeEventListener('keydown', key)
+    hide()
+  })
+}
+
+/** The images that the person has loaded. Others stay away, because their hosts would learn of it. */
+const shownImages = () => new Set([...document.images].map(({ src }) => src))

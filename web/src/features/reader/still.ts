@@ -1,0 +1,62 @@
+import { apiErrorOf } from '@/ui/failure'
+import { fileAt } from '../files/link'
+import { useFiles } from '../files/store'
+import type { Words } from '../markdown/furnish'
+import { furnish } from '../markdown/furnish'
+import { drawLate } from '../markdown/late'
+import { renderMarkdown } from '../markdown/render'
+
+/**
+ * The text of a note as it reads, for paper and for files: complete, with its pictures inside, and without
+ * buttons. `wanted` has the remote images to show; links stand for the others.
+ */
+export async function stillOf(body: string, t: Words, wanted = new Set<string>()): Promise<HTMLElement> {
+  const text = document.createElement('article')
+  text.className = 'prose'
+  text.append(renderMarkdown(body))
+  furnish(text, t, wanted)
+  nameFiles(text)
+  for (const holder of text.querySelectorAll<HTMLElement>('.remote-image:has(button)')) holder.replaceWith(linkTo(holder.dataset))
+  await Promise.all([drawLate(text, t, true), ...[...text.querySelectorAll<HTMLElement>('[data-image^="/files/"]')].map(showPicture)])
+  for (const button of text.querySelectorAll('button')) button.remove()
+  for (const element of text.querySelectorAll('[tabindex]')) element.removeAttribute('tabindex')
+  return text
+}
+
+/** A file that is no picture stays where the note is. Its name and size take the place of the link. */
+export function nameFiles(text: ParentNode): void {
+  for (const link of text.querySelectorAll<HTMLAnchorElement>('a[href^="/files/"]')) link.replaceWith(link.title ? `${link.textContent} (${link.title})` : link.textContent)
+}
+
+function linkTo({ image = '', alt }: DOMStringMap): HTMLAnchorElement {
+  const link = document.createElement('a')
+  link.href = image
+  link.rel = 'noopener noreferrer'
+  link.textContent = alt || image
+  return link
+}
+
+/** The name stays if the file is gone, or is no picture that browsers know. */
+async function showPicture(holder: HTMLElement): Promise<void> {
+  const file = fileAt(holder.dataset.image!)
+  const content = file && (await useFiles().read(file.id).catch(unlessGone))
+  if (!content) return
+  const image = new Image(file.width, file.height)
+  image.alt = holder.dataset.alt ?? ''
+  image.src = await addressOf(content)
+  await image.decode().then(() => holder.replaceChildren(image), () => undefined)
+}
+
+function unlessGone(err: unknown): undefined {
+  const failure = apiErrorOf(err)
+  if (failure.status !== 404) throw failure
+}
+
+function addressOf(content: Blob): Promise<string> {
+  return new Promise((done, failed) => {
+    const reader = new FileReader()
+    reader.onload = () => done(reader.result as string)
+    reader.onerror = () => failed(reader.error!)
+    reader.readAsDataURL(content)
+  })
+}
