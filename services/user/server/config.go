@@ -76,7 +76,7 @@ type Config struct {
 
 	// PushServices are the domains of the browser makers' services that may be called for web push. none
 	// turns it off.
-	PushServices []string `env:"PUSH_SERVICES" envDefault:"fcm.googleapis.com,push.services.mozilla.com,notify.windows.com,push.apple.com" should:"domains, separated by commas, or none"`
+	PushServices []string `env:"PUSH_SERVICES" envDefault:"fcm.googleapis.com,jmt17.google.com,push.services.mozilla.com,notify.windows.com,push.apple.com" should:"domains, separated by commas, or none"`
 
 	// AuditRetention is the age at which entries of the audit log are deleted. AuditLog also writes
 	// each entry to the log.

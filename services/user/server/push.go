@@ -1,7 +1,7 @@
 package server
 
 import (
-	"cmp"
+	"net/mail"
 	"strings"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
@@ -38,5 +38,8 @@ func (c *Config) contact() string {
 	if strings.HasPrefix(c.PublicURL, "https:") {
 		return c.PublicURL
 	}
-	return cmp.Or(c.Mail.From, "https://"+c.BaseDomain)
+	if from, err := mail.ParseAddress(c.Mail.From); err == nil {
+		return from.Address // Apple refuses one with a name
+	}
+	return "https://" + c.BaseDomain
 }

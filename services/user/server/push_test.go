@@ -46,6 +46,7 @@ type device struct {
 type pushed struct {
 	ID, Text string
 	header   http.Header
+	size     int
 }
 
 func startDevice(t *testing.T) *device {
@@ -71,12 +72,13 @@ func (d *device) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	body, _ := io.ReadAll(r.Body)
-	got := pushed{header: r.Header}
+	got := pushed{header: r.Header, size: len(body)}
 	if err := json.Unmarshal(d.decrypt(body), &got); err != nil {
 		d.t.Errorf("not a message: %v", err)
 	}
 	d.messages <- got
 	w.WriteHeader(d.status)
+	_, _ = io.WriteString(w, "BadJwtToken for "+r.URL.Path)
 }
 
 func (d *device) decrypt(body []byte) []byte {
@@ -278,6 +280,47 @@ func TestAPushServiceThatFailsIsAskedAgainAndOneThatRefusesIsNot(t *testing.T) {
 	w.clock.Move(11 * time.Minute)
 	phone.next()
 	w.requireNoMore(phone) // given up: it is no news any more
+}
+
+func TestASubscriptionOutlivesARefusalThatMayBeOurFault(t *testing.T) {
+	t.Parallel()
+	w := startWithNotifications(t)
+	ann := w.signUp("Ann")
+	phone := startDevice(t)
+	ann.do(http.MethodPut, pushPath, phone.subscription()).Want(http.StatusNoContent)
+	for _, status := range []int{http.StatusBadRequest, http.StatusForbidden, http.StatusRequestEntityTooLarge, http.StatusNotFound} {
+		phone.answer(status)
+		w.tell("comment", ann)
+		phone.next()
+		w.awaitPushes()
+	}
+	if logs := w.logs.String(); strings.Count(logs, "BadJwtToken") != 3 || strings.Contains(logs, "/send/1") {
+		t.Errorf("the log should have three reasons, and not the secret address:\n%s", logs)
+	}
+	if left := w.db.Count(t, "select count(*) from push_subscriptions"); left != 1 { // of w.last
+		t.Errorf("%d subscriptions after 404", left)
+	}
+}
+
+func TestEveryPushServiceAcceptsTheSizeAndTheContact(t *testing.T) {
+	t.Parallel()
+	office := startPostOffice(t, "127.0.0.1:0")
+	w := startWithNotifications(t, office.settings, func(c *server.Config) {
+		c.Mail.From, c.PublicURL = "Noteworks <n@example.org>", "http://notes.example.org"
+	})
+	w.unread.quote = strings.Repeat("<", 1000) // six bytes each in JSON
+	ann := w.signUp("Ann")
+	phone := startDevice(t)
+	ann.do(http.MethodPut, pushPath, phone.subscription()).Want(http.StatusNoContent)
+	w.tell("mention", ann)
+	got := phone.next()
+	if base64.StdEncoding.EncodedLen(got.size) > 4096 || !strings.HasSuffix(got.Text, "<<…") {
+		t.Errorf("%d bytes with %q", got.size, got.Text)
+	}
+	claims, _ := base64.RawURLEncoding.DecodeString(strings.Split(got.header.Get("Authorization"), ".")[1])
+	if !strings.Contains(string(claims), `"mailto:n@example.org"`) {
+		t.Errorf("claims: %s", claims)
+	}
 }
 
 func TestASubscriptionIsCheckedBeforeAnythingIsSentThere(t *testing.T) {

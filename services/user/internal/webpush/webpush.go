@@ -14,6 +14,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
+	"path"
 	"strings"
 	"time"
 
@@ -37,6 +38,11 @@ const (
 	sendWithin = 10 * time.Second
 	// maxAnswer is how much of an answer is read to use the connection again, in bytes.
 	maxAnswer = 4 << 10
+	// recordSize is the size to which each message is padded, in bytes. Mozilla's bridge to Android takes
+	// 4,096 bytes of base64.
+	recordSize = 2048
+	// maxText characters fit into a record, also if JSON writes each with six bytes.
+	maxText = 300
 )
 
 // Store knows how to reach browsers.
@@ -127,30 +133,43 @@ func (s *Sender) send(ctx context.Context, key *ecdh.PrivateKey, n push.Notifica
 	if !s.cfg.Services.Allow(d.Subscription.Endpoint) {
 		return nil // the setting has changed
 	}
-	content, err := json.Marshal(message{ID: n.ID, Text: text})
+	content, err := json.Marshal(message{ID: n.ID, Text: beginning(text)})
 	if err != nil {
 		return fmt.Errorf("encode push: %w", err)
 	}
 	res, err := library.SendNotificationWithContext(ctx, content, &library.Subscription{
 		Endpoint: d.Subscription.Endpoint, Keys: library.Keys{P256dh: d.Subscription.P256DH, Auth: d.Subscription.Auth},
 	}, &library.Options{
-		HTTPClient: s.client, Subscriber: s.cfg.Contact, TTL: int(keepFor.Seconds()), Topic: strings.ReplaceAll(n.ID, "-", ""),
+		HTTPClient: s.client, RecordSize: recordSize, Subscriber: s.cfg.Contact, TTL: int(keepFor.Seconds()), Topic: strings.ReplaceAll(n.ID, "-", ""),
 		VAPIDPublicKey: base64.RawURLEncoding.EncodeToString(key.PublicKey().Bytes()), VAPIDPrivateKey: base64.RawURLEncoding.EncodeToString(key.Bytes()),
 	})
 	if err != nil {
 		return fmt.Errorf("call a push service: %w", withoutAddress(err))
 	}
 	defer func() { _ = res.Body.Close() }()
-	_, _ = io.Copy(io.Discard, io.LimitReader(res.Body, maxAnswer))
+	reason, _ := io.ReadAll(io.LimitReader(res.Body, maxAnswer)) // the status decides
 	switch {
 	case res.StatusCode < http.StatusMultipleChoices:
 		s.sent.Add(ctx, 1)
 		return nil
 	case res.StatusCode == http.StatusTooManyRequests || res.StatusCode >= http.StatusInternalServerError:
 		return fmt.Errorf("a push service answered %s", res.Status)
+	case res.StatusCode == http.StatusNotFound || res.StatusCode == http.StatusGone:
+		s.log.InfoContext(ctx, "push subscription ended at its service", slog.Int("status", res.StatusCode), telemetry.WorkspaceID(n.Workspace))
+		return s.store.Unsubscribe(ctx, n.Workspace, d.Session)
 	}
-	s.log.InfoContext(ctx, "push subscription ended, because its service refuses it", slog.Int("status", res.StatusCode), telemetry.WorkspaceID(n.Workspace))
-	return s.store.Unsubscribe(ctx, n.Workspace, d.Session)
+	// The fault may be ours, so the subscription stays.
+	s.log.WarnContext(ctx, "a push service refused a message", slog.Int("status", res.StatusCode), slog.String("host", res.Request.URL.Hostname()),
+		slog.String("reason", beginning(strings.ReplaceAll(string(reason), path.Base(d.Subscription.Endpoint), "…"))), telemetry.WorkspaceID(n.Workspace))
+	return nil
+}
+
+// beginning returns at most maxText characters of a text.
+func beginning(text string) string {
+	if letters := []rune(text); len(letters) > maxText {
+		return string(letters[:maxText-1]) + "…"
+	}
+	return text
 }
 
 // withoutAddress returns an error without the subscription's address, which is secret, for the log.
