@@ -95,6 +95,9 @@ func (a *attacked) goodAt(o operation, ids map[string]string) letter {
 	if o.body != nil {
 		l.body = strings.NewReader(a.bodies[o.id].String())
 	}
+	if o.id == "playLinkedFile" {
+		return l.with("Cookie", "nw_file="+a.secret+":")
+	}
 	return l
 }
 

@@ -59,7 +59,9 @@ func TestNoRouteReachesAcrossWorkspaces(t *testing.T) {
 			continue
 		}
 		a.requireRefusal(o.id+" with the other's link", ask(o.id, "", a.good(o)), http.StatusNotFound)
-		if o.id != "openLink" { // the body names the other's file or thread
+		if o.id == "playLinkedFile" { // the path names the other's file
+			a.requireRefusal(o.id+" with an own link", ask(o.id, "", a.good(o).with("Cookie", "nw_file="+own.secret+":")), http.StatusNotFound)
+		} else if o.id != "openLink" { // the body names the other's file or thread
 			l := a.good(o).inHand(a.bodies[o.id].set("secret", own.secret).String())
 			a.requireRefusal(o.id+" with an own link", ask(o.id, "", l), http.StatusNotFound)
 		}

@@ -89,5 +89,27 @@ func (c Change) Deleted() int {
 // Inserted returns all inserted texts, one after the other.
 func (c Change) Inserted() string { return c.inserted }
 
+// Part replaces the units [From:To] of the old text by Text, which begins at At in the new one.
+type Part struct {
+	From, To, At int
+	Text         string
+}
+
+// Parts returns what the change replaces, in order. Kept text is between any two of them.
+func (c Change) Parts() (all []Part) {
+	from, at, inserted := 0, 0, c.inserted
+	for _, s := range c.sections {
+		if s.insert != kept {
+			if len(all) == 0 || all[len(all)-1].To < from {
+				all = append(all, Part{From: from, At: at})
+			}
+			last := &all[len(all)-1]
+			last.To, last.Text, inserted = from+s.length, last.Text+inserted[:s.bytes], inserted[s.bytes:]
+		}
+		from, at = from+s.length, at+s.newLength()
+	}
+	return all
+}
+
 // Size returns about how many bytes the change takes as JSON.
 func (c Change) Size() int { return len(c.inserted) + 8*len(c.sections) }

@@ -474,7 +474,8 @@ paths:
     get:
       operationId: getFile
       summary: The content of a file, for everybody who sees its note
-      description: Also in ranges, and only if it has changed.
+      description: >-
+        Also in ranges, and only if it has changed. A browser's player, which cannot send a header, may have the access token in the cookie `nw_file`.
       responses:
         "200":
           description: The content, with the type that it was found to have.
@@ -559,6 +560,17 @@ paths:
         content: { application/json: { schema: { $ref: "#/components/schemas/ReadNotifications" } } }
       responses:
         "204": { description: They are read. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/titles:
+    get:
+      operationId: listTitles
+      summary: The present and earlier titles of notes, for links to them
+      parameters:
+        - { name: ids, in: query, required: true, description: "Up to 100 ids of notes, separated by commas.", schema: { type: string } }
+      responses:
+        "200":
+          description: Notes that one cannot see, or that are in the trash, are missing.
+          content: { application/json: { schema: { $ref: "#/components/schemas/TitleList" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/tags:
     get:
@@ -761,23 +773,37 @@ components:
       properties:
         items: { type: array, items: { $ref: "#/components/schemas/Share" } }
         nextCursor: { type: [string, "null"] }
+    TitleList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/NoteTitle" } }
+    NoteTitle:
+      type: object
+      required: [id, title, earlier]
+      properties:
+        id: { type: string }
+        title: { type: string }
+        earlier: { type: array, items: { type: string }, description: The last 100 other titles in its history. }
     RevisionItem:
       type: object
-      required: [version, title, author, createdAt]
+      required: [version, title, author, coAuthors, createdAt]
       properties:
         version: { type: integer, format: int32 }
         title: { type: string }
         author: { $ref: "common.yaml#/components/schemas/Who" }
+        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: The others who typed since the revision before. }
         createdAt: { type: string, format: date-time }
     Revision:
       type: object
-      required: [version, title, body, tags, author, createdAt]
+      required: [version, title, body, tags, author, coAuthors, createdAt]
       properties:
         version: { type: integer, format: int32 }
         title: { type: string }
         body: { type: string }
         tags: { type: array, items: { type: string } }
         author: { $ref: "common.yaml#/components/schemas/Who" }
+        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: The others who typed since the revision before. }
         createdAt: { type: string, format: date-time }
         traceId: { type: string, description: "The trace of the request that made the version, if one was recorded." }
     Notification:

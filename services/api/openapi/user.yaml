@@ -494,6 +494,18 @@ paths:
           description: "The file. If it cannot be completed, the connection breaks."
           content: { application/octet-stream: { schema: { type: string, format: binary } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/links/files/{fileId}:
+    parameters: [{ name: fileId, in: path, required: true, schema: { type: string } }]
+    get:
+      operationId: playLinkedFile
+      summary: Read a file of a public link in ranges, as a browser's player does
+      description: The cookie `nw_file` has the link's secret, a colon, and the pass if there is one.
+      security: []
+      responses:
+        "200":
+          description: "The file. If it cannot be completed, the connection breaks."
+          content: { application/octet-stream: { schema: { type: string, format: binary } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/links/comments:
     post:
       operationId: commentByLink

@@ -123,8 +123,8 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			path := edge.Within(s.cfg.PublicPath, r.URL.Path)
 			return slices.Contains([]string{
-				proxy.LivePath, proxy.PollPath, proxy.ArchivePath, proxy.AuditDownloadPath, proxy.ExportPath, proxy.LinkFilePath,
-			}, path) || strings.HasPrefix(path, proxy.FilesPath)
+				proxy.LivePath, proxy.PollPath, proxy.ArchivePath, proxy.AuditDownloadPath, proxy.ExportPath,
+			}, path) || strings.HasPrefix(path, proxy.FilesPath) || strings.HasPrefix(path, proxy.LinkFilePath)
 		}),
 	}
 	if s.cfg.TLSCertificate != "" {

@@ -268,6 +268,30 @@ func TestAThreadStaysWithItsWords(t *testing.T) {
 	bob.do("POST", threads(n.Id), map[string]any{"body": "x", "anchor": noterest.TextRange{Version: 1, From: 6, To: 11}}).Problem(http.StatusConflict, "words-gone")
 }
 
+// Each step is read, so the anchor is stored while its words are gone.
+func TestAThreadFollowsWordsThatAreReplacedAndMoved(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	n := ann.writes("Plan", "on Monday.\nend")
+	ann.discusses(n, "Monday", "Sure?")
+	for i, step := range []struct {
+		change edit.Change
+		want   string
+	}{
+		{edit.Replace(14, 3, 9, ""), ""},
+		{edit.Replace(8, 3, 3, "F"), "F"},
+		{edit.Replace(9, 4, 4, "riday"), "Friday"},
+		{edit.Replace(14, 0, 11, ""), ""},
+		{edit.Replace(3, 3, 3, "\non Friday."), "Friday"},
+	} {
+		ann.types(n, int32(i+1), step.change, newID()).Want(http.StatusOK)
+		if _, got := ann.threadsOf(n); got[0] != step.want {
+			t.Fatalf("after step %d, the thread is about %q", i, got)
+		}
+	}
+}
+
 func TestAnchorsOutliveTheEditsThatMovedThem(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

@@ -167,7 +167,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	}
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, api.Handler(), s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithLongLived(func(r *http.Request) bool {
-			return slices.Contains([]string{rest.AuditDownloadPath, rest.LinkFilePath, rest.ArchivePath}, r.URL.Path)
+			return slices.Contains([]string{rest.AuditDownloadPath, rest.ArchivePath}, r.URL.Path) || strings.HasPrefix(r.URL.Path, rest.LinkFilePath)
 		}))
 
 	inner := kitrpc.NewServer(callers, s.tel)

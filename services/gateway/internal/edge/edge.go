@@ -197,7 +197,7 @@ func (d *Handler) identify(r *http.Request, w tenant.Workspace) error {
 		r.Header.Del("Authorization") // clients get a new token here and may send the expired one
 		return nil
 	}
-	if len(r.Header.Values("Authorization")) == 0 {
+	if tokenOfPlayer(r); len(r.Header.Values("Authorization")) == 0 {
 		return nil
 	}
 	given, err := auth.Bearer(r.Header)
@@ -218,6 +218,17 @@ func (d *Handler) identify(r *http.Request, w tenant.Workspace) error {
 	}
 	r.Header.Set("Authorization", "Bearer "+token)
 	return apitoken.Permit(actor.Scope, r.Method, proxy.Template(r.URL.Path))
+}
+
+// tokenOfPlayer takes the token from a cookie when a file is read: a browser's player asks for ranges by
+// itself, and cannot send a header. No other request accepts the cookie, so other sites cannot act with it.
+func tokenOfPlayer(r *http.Request) {
+	if r.Method != http.MethodGet || !strings.HasPrefix(r.URL.Path, proxy.FilesPath) || len(r.Header.Values("Authorization")) > 0 {
+		return
+	}
+	if found := r.CookiesNamed("nw_file"); len(found) == 1 {
+		r.Header.Set("Authorization", "Bearer "+found[0].Value)
+	}
 }
 
 // access returns the access token for an API token, and other tokens unchanged.

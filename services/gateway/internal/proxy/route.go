@@ -45,7 +45,7 @@ const (
 	ArchivePath = apiBase + "/archive"
 	// ExportPath answers with all notes of a person.
 	ExportPath = apiBase + "/export"
-	// LinkFilePath answers with a file of a public link.
+	// LinkFilePath begins the paths that answer with a file of a public link.
 	LinkFilePath = apiBase + "/links/file"
 	// FilesPath begins the paths of files in notes.
 	FilesPath = apiBase + "/files/"

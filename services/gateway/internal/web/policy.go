@@ -24,7 +24,7 @@ func policy(r *http.Request, nonce string) string {
 		"script-src " + script,
 		"style-src " + style,
 		"img-src 'self' data: blob: https:",
-		"media-src blob:", // files in notes, which need an access token and so come from scripts
+		"media-src 'self' blob:",
 		"frame-src blob:",
 		"font-src 'self'",
 		"connect-src 'self'" + sockets(r.Host),

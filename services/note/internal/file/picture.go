@@ -1,26 +1,10 @@
 package file
 
-import (
-	"crypto/sha256"
-	"net/http"
-)
+import "crypto/sha256"
 
 // maxPicture is the size of the largest picture that is searched beyond its first piece. All other
 // uploads wait meanwhile.
 const maxPicture = 64 << 20
-
-// typeOf returns the media type of a file that begins with head.
-func typeOf(head []byte) string {
-	if len(head) >= 12 && string(head[4:8]) == "ftyp" {
-		switch string(head[8:12]) { // the standard library does not know these
-		case "avif", "avis":
-			return "image/avif"
-		case "heic", "heix", "heim", "heis", "hevc", "mif1", "msf1":
-			return "image/heic"
-		}
-	}
-	return http.DetectContentType(head)
-}
 
 // anonymise overwrites what a picture of this media type tells about its making: place, time, camera and
 // comments. The way up stays, and so does the length of everything. A second call changes nothing.

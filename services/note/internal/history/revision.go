@@ -4,6 +4,7 @@ package history
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"time"
 
@@ -24,9 +25,17 @@ type Revision struct {
 	Tags       []string
 	Author     note.PersonID
 	AuthorName string
-	CreatedAt  time.Time
+	// CoAuthors are the others who typed since the revision before, by name.
+	CoAuthors []CoAuthor
+	CreatedAt time.Time
 	// Trace is the id of the trace that made the version; empty if none was recorded.
 	Trace string
+}
+
+// CoAuthor is somebody who typed a part of a version.
+type CoAuthor struct {
+	ID   note.PersonID
+	Name string
 }
 
 // History reads and thins the history of notes.
@@ -36,16 +45,22 @@ type History struct{ DB *postgres.DB }
 // change. It may be kept already: the releases that write data format 3 or less keep a version when they
 // make it.
 const KeepRevision = `
-	insert into note_revisions (workspace_id, note_id, version, title, body, tags, author_id, created_at, trace_id)
-	select n.workspace_id, n.id, n.version, n.title, n.body, n.tags, n.updated_by, n.updated_at, n.trace_id`
+	insert into note_revisions (workspace_id, note_id, version, title, body, tags, author_id, created_at, trace_id, co_authors)
+	select n.workspace_id, n.id, n.version, n.title, n.body, n.tags, n.updated_by, n.updated_at, n.trace_id, ` + coAuthors
+
+// coAuthors are those of the present version of notes n. Only a typed version has some.
+const coAuthors = `case when n.typing_since is not null then n.co_authors end`
 
 // revisionColumns also selects the present version, which is kept as a revision when it changes.
 const revisionColumns = `
-select r.version, r.title, %s, r.tags, r.author_id, coalesce(p.name, ''), r.created_at, coalesce(replace(r.trace_id::text, '-', ''), '')
+select r.version, r.title, %s, r.tags, r.author_id, coalesce(p.name, ''), r.created_at, coalesce(replace(r.trace_id::text, '-', ''), ''), (
+	select coalesce(json_agg(json_build_object('id', a.id, 'name', coalesce(c.name, '')) order by c.name, a.id), '[]')
+	from unnest(r.co_authors) a (id) left join people c on c.workspace_id = r.workspace_id and c.id = a.id)
 from (
-	select workspace_id, id as note_id, version, title, body, tags, updated_by as author_id, updated_at as created_at, trace_id from notes
+	select workspace_id, id as note_id, version, title, body, tags, updated_by as author_id, updated_at as created_at, trace_id, ` + coAuthors + ` as co_authors
+	from notes n
 	union all
-	select r.workspace_id, r.note_id, r.version, r.title, r.body, r.tags, r.author_id, r.created_at, r.trace_id
+	select r.workspace_id, r.note_id, r.version, r.title, r.body, r.tags, r.author_id, r.created_at, r.trace_id, r.co_authors
 	from note_revisions r join notes n on n.workspace_id = r.workspace_id and n.id = r.note_id and n.version > r.version
 ) r left join people p on p.workspace_id = r.workspace_id and p.id = r.author_id
 where r.note_id = $1 and r.version `
@@ -92,10 +107,15 @@ func (s History) Revision(ctx context.Context, actor note.Actor, id note.ID, ver
 }
 
 func readRevision(s postgres.Scanner) (r Revision, err error) {
-	var tags postgres.Texts
-	err = s.Scan(&r.Version, &r.Title, &r.Body, &tags, &r.Author, &r.AuthorName, &r.CreatedAt, &r.Trace)
+	var (
+		tags   postgres.Texts
+		others []byte
+	)
+	if err := s.Scan(&r.Version, &r.Title, &r.Body, &tags, &r.Author, &r.AuthorName, &r.CreatedAt, &r.Trace, &others); err != nil {
+		return r, err
+	}
 	r.Tags = tags
-	return r, err
+	return r, json.Unmarshal(others, &r.CoAuthors)
 }
 
 // thinAfter is how long all revisions are kept before they are thinned. thinWithin is the age up to which
@@ -103,17 +123,18 @@ func readRevision(s postgres.Scanner) (r Revision, err error) {
 const thinAfter, thinWithin = 24 * time.Hour, 8 * 24 * time.Hour
 
 // Thin deletes old revisions that the same person replaced within the same five minutes, so that only the
-// last one of a series of automatic saves remains. It never deletes the first and the current version.
+// last one of a series of automatic saves remains. It never deletes the first and the current version, one
+// with several authors, or the last one with its title, which links may have as their words.
 func (s History) Thin(ctx context.Context, in note.WorkspaceID) error {
 	return s.DB.Repeat(ctx, in, `
 delete from note_revisions where (note_id, version) in (
 	select r.note_id, r.version
 	from note_revisions r, lateral (
-		select next.author_id, next.created_at from note_revisions next
+		select next.author_id, next.created_at, next.title from note_revisions next
 		where next.workspace_id = r.workspace_id and next.note_id = r.note_id and next.version > r.version
 		order by next.version limit 1
 	) next
-	where r.created_at >= $1 and r.created_at < $2 and r.version > 1 and next.author_id = r.author_id
+	where r.created_at >= $1 and r.created_at < $2 and r.version > 1 and next.author_id = r.author_id and r.co_authors is null and next.title = r.title
 		and date_bin('5 minutes', next.created_at, 'epoch') = date_bin('5 minutes', r.created_at, 'epoch')
 	limit $3)`, s.DB.Now().Add(-thinWithin), s.DB.Now().Add(-thinAfter))
 }

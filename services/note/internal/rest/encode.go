@@ -45,12 +45,15 @@ func shareJSON(actor note.Actor) func(share.Share) noterest.Share {
 }
 
 func revisionItemJSON(r history.Revision) noterest.RevisionItem {
-	return noterest.RevisionItem{Version: r.Version, Title: r.Title, Author: who(r.Author, r.AuthorName), CreatedAt: r.CreatedAt}
+	return noterest.RevisionItem{Version: r.Version, Title: r.Title, Author: who(r.Author, r.AuthorName), CoAuthors: each(r.CoAuthors, coAuthorJSON), CreatedAt: r.CreatedAt}
 }
+
+func coAuthorJSON(a history.CoAuthor) commonrest.Who { return who(a.ID, a.Name) }
 
 func revisionJSON(r history.Revision) noterest.Revision {
 	answer := noterest.Revision{
 		Version: r.Version, Title: r.Title, Body: r.Body, Tags: notNull(r.Tags), Author: who(r.Author, r.AuthorName), CreatedAt: r.CreatedAt,
+		CoAuthors: each(r.CoAuthors, coAuthorJSON),
 	}
 	if r.Trace != "" {
 		answer.TraceId = &r.Trace

@@ -2,8 +2,11 @@ package rest
 
 import (
 	"context"
+	"strings"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
 )
@@ -70,4 +73,24 @@ func (a *API) RestoreRevision(ctx context.Context, r noterest.RestoreRevisionReq
 	return noterest.RestoreRevision200JSONResponse{
 		Body: noteJSON(&n), Headers: noterest.RestoreRevision200ResponseHeaders{ETag: &tag},
 	}, nil
+}
+
+// ListTitles is GET /api/v1/titles.
+func (a *API) ListTitles(ctx context.Context, r noterest.ListTitlesRequestObject) (noterest.ListTitlesResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	const most = 100
+	var ids []note.ID
+	for id := range strings.SplitSeq(r.Params.Ids, ",") {
+		if !param.Canonical(id) || len(ids) == most {
+			return nil, errs.Invalid("invalid-ids", "ids should be up to %d ids of notes, separated by commas.", most).WithField("ids")
+		}
+		ids = append(ids, note.ID(id))
+	}
+	titles, err := a.History.Titles(ctx, actor, ids)
+	if err != nil {
+		return nil, err
+	}
+	return noterest.ListTitles200JSONResponse{Items: each(titles, func(t history.Title) noterest.NoteTitle {
+		return noterest.NoteTitle{Id: string(t.Note), Title: t.Present, Earlier: notNull(t.Earlier)}
+	})}, nil
 }

@@ -17,13 +17,15 @@ const longWay = 100
 
 // moveAnchors stores new places of anchors that nobody has moved meanwhile.
 const moveAnchors = `
-update note_threads t set anchor_version = i.version, anchor_from = i.at, anchor_to = i.until, anchor_gone = i.gone
-from unnest($2::uuid[], $3::int[], $4::int[], $5::int[], $6::int[], $7::boolean[]) as i (id, had, version, at, until, gone)
+update note_threads t set anchor_version = i.version, anchor_from = i.at, anchor_to = i.until, anchor_gone = i.gone,
+	anchor_vacant = i.vacant, anchor_words = i.words
+from unnest($2::uuid[], $3::int[], $4::int[], $5::int[], $6::int[], $7::boolean[], $8::boolean[], $9::text[])
+	as i (id, had, version, at, until, gone, vacant, words)
 where t.note_id = $1 and t.id = i.id and t.anchor_version = i.had`
 
 // followed reads the threads of a note, or one of them, and moves their anchors to the present text.
 // It stores those that have moved by at least so many versions, and those whose words are gone or
-// back. n may be nil; words that are back are then not found.
+// back. n may be nil.
 func followed(tx *gorm.DB, id note.ID, n *note.Note, thread ID, store int32) ([]Thread, error) {
 	for last := false; ; last = true {
 		all, err := load(tx, id, thread)
@@ -80,20 +82,22 @@ type movedAnchors struct {
 	ids               []ID
 	had               []int32
 	version, from, to []*int32
-	gone              []bool
+	gone, vacant      []bool
+	words             []string
 }
 
 func (m *movedAnchors) add(t *Thread, had int32) {
 	version, from, to := place(t.Anchor)
 	m.ids, m.had = append(m.ids, t.ID), append(m.had, had)
 	m.version, m.from, m.to, m.gone = append(m.version, version), append(m.from, from), append(m.to, to), append(m.gone, t.Anchor.Gone)
+	m.vacant, m.words = append(m.vacant, t.Anchor.Vacant), append(m.words, t.Anchor.Words)
 }
 
 func (m *movedAnchors) save(tx *gorm.DB, id note.ID) error {
 	if len(m.ids) == 0 {
 		return nil
 	}
-	_, err := postgres.Exec(tx, moveAnchors, id, postgres.IDs(m.ids), m.had, m.version, m.from, m.to, m.gone)
+	_, err := postgres.Exec(tx, moveAnchors, id, postgres.IDs(m.ids), m.had, m.version, m.from, m.to, m.gone, m.vacant, m.words)
 	return err
 }
 

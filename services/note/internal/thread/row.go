@@ -25,7 +25,8 @@ type row struct {
 	Revision                            int32
 	Quote                               string
 	AnchorVersion, AnchorFrom, AnchorTo *int32
-	AnchorGone                          bool
+	AnchorGone, AnchorVacant            bool
+	AnchorWords                         string
 	Comments                            string // JSON
 	CreatedAt                           time.Time
 	ResolvedAt                          sql.NullTime
@@ -41,6 +42,9 @@ func rowOf(in note.WorkspaceID, id note.ID, t *Thread) *row {
 		CreatedAt: t.CreatedAt, ResolvedAt: postgres.NullTime(t.ResolvedAt), ResolvedBy: postgres.NullID(t.ResolvedBy),
 	}
 	r.AnchorVersion, r.AnchorFrom, r.AnchorTo = place(t.Anchor)
+	if a := t.Anchor; a != nil {
+		r.AnchorWords, r.AnchorGone, r.AnchorVacant = a.Words, a.Gone, a.Vacant
+	}
 	return r
 }
 
@@ -54,7 +58,7 @@ func load(tx *gorm.DB, id note.ID, thread ID) ([]Thread, error) {
 	for i, r := range rows {
 		t := Thread{ID: r.ID, Revision: r.Revision, Quote: r.Quote, CreatedAt: r.CreatedAt, ResolvedAt: r.ResolvedAt.Time}
 		if r.AnchorVersion != nil {
-			t.Anchor = &Anchor{Version: *r.AnchorVersion, From: int(*r.AnchorFrom), To: int(*r.AnchorTo), Gone: r.AnchorGone}
+			t.Anchor = &Anchor{Version: *r.AnchorVersion, From: int(*r.AnchorFrom), To: int(*r.AnchorTo), Words: r.AnchorWords, Gone: r.AnchorGone, Vacant: r.AnchorVacant}
 		}
 		if r.ResolvedBy != nil {
 			t.ResolvedBy = *r.ResolvedBy

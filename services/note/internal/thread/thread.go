@@ -4,7 +4,6 @@ package thread
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"noteworks.dev/services/api/edit"
@@ -43,49 +42,13 @@ type Thread struct {
 	Names map[note.PersonID]string
 }
 
-// Anchor is the range [From:To] of the note's text at a version, in UTF-16 units as in package edit.
-// It is moved through the later edits when somebody reads it, so typing costs the same with 1,000
-// threads as with none.
-type Anchor struct {
-	Version  int32
-	From, To int
-	// Gone means that the words were deleted. The range is what was written in their place.
-	Gone bool
-}
-
-// follow moves the anchor over a change. Text that is inserted at its ends does not belong to the
-// words, but takes their place if they are gone.
-func (a *Anchor) follow(c edit.Change) {
-	if a.Gone {
-		a.From, a.To = c.MapPos(a.From, -1), c.MapPos(a.To, 1)
-		return
-	}
-	a.From, a.To = c.MapPos(a.From, 1), c.MapPos(a.To, -1)
-	if a.From >= a.To {
-		a.From, a.To, a.Gone = a.To, a.From, true
-	}
-}
-
-// find ends Gone if the words are back, for example because a deletion was undone. body is the text
-// at the anchor's version.
-func (a *Anchor) find(words, body string) {
-	place, err := edit.Slice(body, a.From, a.To)
-	at := strings.Index(place, words)
-	if err != nil || at < 0 {
-		return
-	}
-	a.From += edit.Length(place[:at])
-	a.To, a.Gone = a.From+edit.Length(words), false
-}
-
 // ErrNoThread is the error for a thread that the note does not have.
 func ErrNoThread() error {
 	return errs.NotFound("thread-not-found", "The note has no such thread of comments.").WithField("threadId")
 }
 
-// Follow moves the anchor to the newest version, and looks for its words if they were deleted. n is
-// the note at one of the versions, or nil. It returns false if versions lacks one of those after the
-// anchor's.
+// Follow moves the anchor to the newest version. n is the note at one of the versions, or nil. It
+// returns false if versions lacks one of those after the anchor's.
 func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
 	if t.Anchor == nil {
 		return true
@@ -100,14 +63,11 @@ func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
 		}
 		moved.Version++
 		for _, e := range v.Edits {
-			moved.follow(e.Change)
+			moved.follow(e.Change, t.Quote)
 		}
 	}
 	if n != nil && moved.Version < n.Version {
 		return false
-	}
-	if moved.Gone && n != nil && moved.Version == n.Version {
-		moved.find(t.Quote, n.Body)
 	}
 	t.Anchor = &moved
 	return true
@@ -116,8 +76,8 @@ func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
 // Search looks for the words in the whole note, because the edits since the anchor's version are
 // missing.
 func (t *Thread) Search(n *note.Note) {
-	t.Anchor = &Anchor{Version: n.Version, To: edit.Length(n.Body), Gone: true}
-	t.Anchor.find(t.Quote, n.Body)
+	t.Anchor = &Anchor{Version: n.Version, Gone: true}
+	t.Anchor.find([]edit.Part{{Text: n.Body}}, t.Quote)
 }
 
 // start prepares a new thread of the viewer: it moves the anchor to the present text and quotes
@@ -145,6 +105,7 @@ func (t *Thread) start(a *note.Access, kept history.Versions) error {
 		return errInvalidAnchor()
 	}
 	t.Quote = note.Beginning(words, maxQuote)
+	t.Anchor.place(t.Anchor.From, words)
 	return nil
 }
 

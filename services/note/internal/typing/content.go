@@ -1,6 +1,7 @@
 package typing
 
 import (
+	"strings"
 	"time"
 
 	"noteworks.dev/services/api/edit"
@@ -47,7 +48,8 @@ func (l *locked) edited(fact change.Changed, trace string) edited {
 }
 
 // A null keeps the current value, so that an unchanged body is not sent. All parts of the
-// statement see the notes as they were before it.
+// statement see the notes as they were before it. The authors of the text before stay, unless it becomes a
+// revision here or by keepTimed.
 const (
 	updateContents = `
 with r as (` + history.KeepRevision + `
@@ -57,9 +59,14 @@ with r as (` + history.KeepRevision + `
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
 	select $11, unnest($1::uuid[]), unnest($5::int[]), unnest($8::text[]), unnest($6::timestamptz[])
 )
-update notes n set (title, body, tags, version, updated_at, updated_by, typing_since, trace_id) = (
+update notes n set (title, body, tags, version, updated_at, updated_by, typing_since, trace_id, co_authors) = (
 	select coalesce(($2::text[])[i], n.title), coalesce(($3::text[])[i], n.body), coalesce(($4::text[])[i]::jsonb, n.tags),
-		$5[i], $6[i], ($7::uuid[])[i], ($10::timestamptz[])[i], nullif(($12::text[])[i], '')::uuid
+		$5[i], $6[i], ($7::uuid[])[i], ($10::timestamptz[])[i], nullif(($12::text[])[i], '')::uuid,
+		(select array_agg(distinct a) from unnest(($13::text[])[i]::uuid[] || case
+			when n.id = any($9) then null
+			when $10[i] <> n.typing_since and exists (select from note_revisions r where r.note_id = n.id and r.version = n.version) then null
+			else n.co_authors || n.updated_by
+		end) a where a <> $7[i])
 	from array_position($1, n.id) i
 ) where n.id = any($1)`
 
@@ -80,6 +87,7 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 	}
 	var (
 		ids, by, edits, traces []string
+		authors                []string // of each, an array
 		titles, bodies, tags   pg.Texts
 		versions               []int32
 		at                     []time.Time
@@ -92,6 +100,7 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 		tags = append(tags, c.tagsText())
 		versions, at, by = append(versions, c.access.Version), append(at, c.access.UpdatedAt), append(by, string(c.access.UpdatedBy))
 		edits, typing = append(edits, editsText(c.fact.Edits)), append(typing, c.typingSince)
+		authors = append(authors, authorsText(c.fact.Edits))
 		if c.step {
 			steps = append(steps, string(c.access.ID))
 		}
@@ -99,7 +108,7 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 			all = append(all, postgres.Statement{SQL: keepTimed, Args: []any{c.access.ID}})
 		}
 	}
-	return append(all, postgres.Statement{SQL: updateContents, Args: []any{ids, titles, bodies, tags, versions, at, by, edits, steps, typing, workspace, traces}})
+	return append(all, postgres.Statement{SQL: updateContents, Args: []any{ids, titles, bodies, tags, versions, at, by, edits, steps, typing, workspace, traces, authors}})
 }
 
 func editsText(edits []edit.Edit) string {
@@ -107,6 +116,15 @@ func editsText(edits []edit.Edit) string {
 		return "[]"
 	}
 	return postgres.JSON(edits)
+}
+
+// authorsText returns who made the edits, as an array of PostgreSQL.
+func authorsText(edits []edit.Edit) string {
+	ids := make([]string, 0, len(edits))
+	for _, e := range edits {
+		ids = append(ids, e.ActorID)
+	}
+	return "{" + strings.Join(ids, ",") + "}"
 }
 
 // tagsText returns the tags for a jsonb parameter, or nil to keep the current ones.

@@ -11,7 +11,7 @@ import (
 type File struct {
 	Name, Type string
 	Size       int64
-	Content    io.Reader
+	Content    io.ReadSeeker
 }
 
 // File returns a file that the note of a link shows now.

@@ -2,51 +2,76 @@ package rest
 
 import (
 	"context"
+	"errors"
 	"io"
 	"mime"
 	"net/http"
-	"strconv"
+	"strings"
+	"time"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/link"
 )
 
-// LinkFilePath is the path of GetLinkedFile, which can take longer than other requests.
+// LinkFilePath begins the paths of GetLinkedFile and PlayLinkedFile, which can take longer than other requests.
 const LinkFilePath = "/api/v1/links/file"
 
 // GetLinkedFile returns a file that the note of a public link shows.
 func (a *API) GetLinkedFile(ctx context.Context, request userrest.GetLinkedFileRequestObject) (userrest.GetLinkedFileResponseObject, error) {
+	return a.linkedFile(ctx, link.Key{Secret: request.Body.Secret, Pass: orEmpty(request.Body.Pass)}, request.Body.Id)
+}
+
+// PlayLinkedFile does the same for a browser's player. That can send the key only in a cookie or in the
+// address, which proxies write to their logs.
+func (a *API) PlayLinkedFile(ctx context.Context, request userrest.PlayLinkedFileRequestObject) (userrest.PlayLinkedFileResponseObject, error) {
+	c, _ := incoming(ctx)
+	secret, pass, _ := strings.Cut(onlyCookie(c, "nw_file"), ":")
+	return a.linkedFile(ctx, link.Key{Secret: secret, Pass: pass}, request.FileId)
+}
+
+func (a *API) linkedFile(ctx context.Context, key link.Key, id string) (*linkedFile, error) {
 	c, ctx := incoming(ctx)
 	in, err := a.here(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	f, err := a.Links.File(ctx, in, link.Key{Secret: request.Body.Secret, Pass: orEmpty(request.Body.Pass)}, request.Body.Id)
+	f, err := a.Links.File(ctx, in, key, id)
 	if err != nil {
 		return nil, err
 	}
-	return linkedFile{ctx, f}, nil
+	return &linkedFile{ReadSeeker: f.Content, r: c.Request, file: f}, nil
 }
 
 // linkedFile is a response that is written while the file is read.
 type linkedFile struct {
-	ctx  context.Context
+	io.ReadSeeker
+	r    *http.Request
 	file link.File
 }
 
-// VisitGetLinkedFileResponse implements userrest's interface. After a failure it breaks the connection,
-// because a part of the file must not look complete.
-func (f linkedFile) VisitGetLinkedFileResponse(w http.ResponseWriter) error {
+// Read implements io.Reader. After a failure the response is shorter than announced, which breaks the
+// connection: a part of the file must not look complete.
+func (f *linkedFile) Read(into []byte) (int, error) {
+	n, err := f.ReadSeeker.Read(into)
+	if ctx := f.r.Context(); err != nil && !errors.Is(err, io.EOF) && ctx.Err() == nil { // a player leaves whenever it seeks
+		telemetry.LogFrom(ctx).WarnContext(ctx, "file of a public link broken off", telemetry.Err(err))
+	}
+	return n, err
+}
+
+// VisitGetLinkedFileResponse implements userrest's interface.
+func (f *linkedFile) VisitGetLinkedFileResponse(w http.ResponseWriter) error {
 	h := w.Header()
 	h.Set("Content-Type", f.file.Type)
-	h.Set("Content-Length", strconv.FormatInt(f.file.Size, 10))
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.file.Name}))
 	h.Set("Content-Security-Policy", "sandbox")
 	h.Set("Cache-Control", "no-store")
-	if _, err := io.Copy(w, f.file.Content); err != nil {
-		telemetry.LogFrom(f.ctx).WarnContext(f.ctx, "file of a public link broken off", telemetry.Err(err))
-		panic(http.ErrAbortHandler)
-	}
+	http.ServeContent(w, f.r, "", time.Time{}, f)
 	return nil
+}
+
+// VisitPlayLinkedFileResponse implements userrest's interface.
+func (f *linkedFile) VisitPlayLinkedFileResponse(w http.ResponseWriter) error {
+	return f.VisitGetLinkedFileResponse(w)
 }

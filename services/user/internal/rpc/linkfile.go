@@ -25,33 +25,33 @@ func (n *Notes) File(ctx context.Context, by link.Link, id string) (link.File, e
 	if err != nil {
 		return link.File{}, err
 	}
-	return link.File{Name: first.GetName(), Type: first.GetType(), Size: first.GetSize(), Content: &pieces{held: first.GetData(), size: first.GetSize(), piece: piece}}, nil
+	content := &pieces{held: first.GetData(), length: int64(len(first.GetData())), piece: piece}
+	return link.File{Name: first.GetName(), Type: first.GetType(), Size: first.GetSize(), Content: io.NewSectionReader(content, 0, first.GetSize())}, nil
 }
 
 // pieces reads a file from the note service, of which it holds one piece.
 type pieces struct {
-	held     []byte
-	at, size int64
-	number   int64
-	piece    func(number int64) (*notev1.SharedPiece, error)
+	held   []byte
+	number int64 // of held
+	length int64 // of all pieces but the last
+	piece  func(number int64) (*notev1.SharedPiece, error)
 }
 
-// Read implements io.Reader.
-func (p *pieces) Read(into []byte) (int, error) {
-	if p.at == p.size {
-		return 0, io.EOF
-	}
-	if len(p.held) == 0 {
-		p.number++
-		next, err := p.piece(p.number)
-		if err != nil {
-			return 0, err
+// ReadAt implements io.ReaderAt, for one goroutine and within the file.
+func (p *pieces) ReadAt(into []byte, at int64) (n int, err error) {
+	for n < len(into) {
+		from := at + int64(n)
+		if number := from / max(p.length, 1); number != p.number {
+			next, err := p.piece(number)
+			if err != nil {
+				return n, err
+			}
+			p.held, p.number = next.GetData(), number
 		}
-		if p.held = next.GetData(); len(p.held) == 0 {
-			return 0, io.ErrUnexpectedEOF
+		if from -= p.number * p.length; from >= int64(len(p.held)) {
+			return n, io.ErrUnexpectedEOF
 		}
+		n += copy(into[n:], p.held[from:])
 	}
-	n := copy(into, p.held)
-	p.held, p.at = p.held[n:], p.at+int64(n)
 	return n, nil
 }

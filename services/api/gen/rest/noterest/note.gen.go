@@ -360,6 +360,14 @@ type NoteList struct {
 	NextCursor *string    `json:"nextCursor"`
 }
 
+// NoteTitle defines model for NoteTitle.
+type NoteTitle struct {
+	// Earlier The last 100 other titles in its history.
+	Earlier []string `json:"earlier"`
+	Id      string   `json:"id"`
+	Title   string   `json:"title"`
+}
+
 // Notification defines model for Notification.
 type Notification struct {
 	// Actor A person as others see them.
@@ -430,11 +438,14 @@ type ReadNotifications struct {
 // Revision defines model for Revision.
 type Revision struct {
 	// Author A person as others see them.
-	Author    externalRef0.Who `json:"author"`
-	Body      string           `json:"body"`
-	CreatedAt time.Time        `json:"createdAt"`
-	Tags      []string         `json:"tags"`
-	Title     string           `json:"title"`
+	Author externalRef0.Who `json:"author"`
+	Body   string           `json:"body"`
+
+	// CoAuthors The others who typed since the revision before.
+	CoAuthors []externalRef0.Who `json:"coAuthors"`
+	CreatedAt time.Time          `json:"createdAt"`
+	Tags      []string           `json:"tags"`
+	Title     string             `json:"title"`
 
 	// TraceId The trace of the request that made the version, if one was recorded.
 	TraceId *string `json:"traceId,omitempty"`
@@ -444,10 +455,13 @@ type Revision struct {
 // RevisionItem defines model for RevisionItem.
 type RevisionItem struct {
 	// Author A person as others see them.
-	Author    externalRef0.Who `json:"author"`
-	CreatedAt time.Time        `json:"createdAt"`
-	Title     string           `json:"title"`
-	Version   int32            `json:"version"`
+	Author externalRef0.Who `json:"author"`
+
+	// CoAuthors The others who typed since the revision before.
+	CoAuthors []externalRef0.Who `json:"coAuthors"`
+	CreatedAt time.Time          `json:"createdAt"`
+	Title     string             `json:"title"`
+	Version   int32              `json:"version"`
 }
 
 // RevisionList defines model for RevisionList.
@@ -552,6 +566,11 @@ type ThreadChange struct {
 // ThreadList defines model for ThreadList.
 type ThreadList struct {
 	Items []Thread `json:"items"`
+}
+
+// TitleList defines model for TitleList.
+type TitleList struct {
+	Items []NoteTitle `json:"items"`
 }
 
 // CommentId defines model for CommentId.
@@ -701,6 +720,12 @@ type ListNotificationsParams struct {
 
 	// Limit How many items a page holds.
 	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
+}
+
+// ListTitlesParams defines parameters for ListTitles.
+type ListTitlesParams struct {
+	// Ids Up to 100 ids of notes, separated by commas.
+	Ids string `form:"ids" json:"ids"`
 }
 
 // ImportNotesJSONRequestBody defines body for ImportNotes for application/json ContentType.
@@ -876,6 +901,9 @@ type ServerInterface interface {
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(c *gin.Context)
+	// ListTitles The present and earlier titles of notes, for links to them
+	// (GET /api/v1/titles)
+	ListTitles(c *gin.Context, params ListTitlesParams)
 }
 
 // ServerInterfaceWrapper converts contexts to parameters.
@@ -2455,6 +2483,33 @@ func (siw *ServerInterfaceWrapper) ListTags(c *gin.Context) {
 	siw.Handler.ListTags(c)
 }
 
+// ListTitles operation middleware
+func (siw *ServerInterfaceWrapper) ListTitles(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListTitlesParams
+
+	// ------------- Required query parameter "ids" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, true, "ids", c.Request.URL.Query(), &params.Ids, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter ids: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListTitles(c, params)
+}
+
 // GinServerOptions provides options for the Gin server.
 type GinServerOptions struct {
 	BaseURL      string
@@ -2525,6 +2580,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/notifications", wrapper.SetNotificationLevel)
 	router.GET(options.BaseURL+"/api/v1/notifications", wrapper.ListNotifications)
 	router.POST(options.BaseURL+"/api/v1/notifications/read", wrapper.ReadNotifications)
+	router.GET(options.BaseURL+"/api/v1/titles", wrapper.ListTitles)
 	router.GET(options.BaseURL+"/api/v1/tags", wrapper.ListTags)
 }
 
@@ -4370,6 +4426,45 @@ func (response ListTagsdefaultApplicationProblemPlusJSONResponse) VisitListTagsR
 	return err
 }
 
+type ListTitlesRequestObject struct {
+	Params ListTitlesParams
+}
+
+type ListTitlesResponseObject interface {
+	VisitListTitlesResponse(w http.ResponseWriter) error
+}
+
+type ListTitles200JSONResponse TitleList
+
+func (response ListTitles200JSONResponse) VisitListTitlesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListTitlesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListTitlesdefaultApplicationProblemPlusJSONResponse) VisitListTitlesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 // StrictServerInterface represents all server handlers.
 type StrictServerInterface interface {
 	// ExportNotes All notes that one sees, with their files, as a zip file of Markdown
@@ -4504,6 +4599,9 @@ type StrictServerInterface interface {
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(ctx context.Context, request ListTagsRequestObject) (ListTagsResponseObject, error)
+	// ListTitles The present and earlier titles of notes, for links to them
+	// (GET /api/v1/titles)
+	ListTitles(ctx context.Context, request ListTitlesRequestObject) (ListTitlesResponseObject, error)
 }
 
 type StrictHandlerFunc func(ctx *gin.Context, request any) (any, error)
@@ -5960,6 +6058,32 @@ func (sh *strictHandler) ListTags(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ListTagsResponseObject); ok {
 		if err := validResponse.VisitListTagsResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListTitles operation middleware
+func (sh *strictHandler) ListTitles(ctx *gin.Context, params ListTitlesParams) {
+	var request ListTitlesRequestObject
+
+	request.Params = params
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListTitles(ctx, request.(ListTitlesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListTitles")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListTitlesResponseObject); ok {
+		if err := validResponse.VisitListTitlesResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

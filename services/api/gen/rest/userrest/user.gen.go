@@ -973,6 +973,9 @@ type ServerInterface interface {
 	// GetLinkedFile Read a file that the note of a public link shows
 	// (POST /api/v1/links/file)
 	GetLinkedFile(c *gin.Context)
+	// PlayLinkedFile Read a file of a public link in ranges, as a browser's player does
+	// (GET /api/v1/links/files/{fileId})
+	PlayLinkedFile(c *gin.Context, fileId string)
 	// OpenLink Read a note by its public link
 	// (POST /api/v1/links/open)
 	OpenLink(c *gin.Context)
@@ -1632,6 +1635,31 @@ func (siw *ServerInterfaceWrapper) GetLinkedFile(c *gin.Context) {
 	siw.Handler.GetLinkedFile(c)
 }
 
+// PlayLinkedFile operation middleware
+func (siw *ServerInterfaceWrapper) PlayLinkedFile(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "fileId" -------------
+	var fileId string
+
+	err = runtime.BindStyledParameterWithOptions("simple", "fileId", c.Param("fileId"), &fileId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter fileId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.PlayLinkedFile(c, fileId)
+}
+
 // OpenLink operation middleware
 func (siw *ServerInterfaceWrapper) OpenLink(c *gin.Context) {
 
@@ -2147,6 +2175,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/links/:linkId", wrapper.EndLink)
 	router.POST(options.BaseURL+"/api/v1/links/open", wrapper.OpenLink)
 	router.POST(options.BaseURL+"/api/v1/links/file", wrapper.GetLinkedFile)
+	router.GET(options.BaseURL+"/api/v1/links/files/:fileId", wrapper.PlayLinkedFile)
 	router.POST(options.BaseURL+"/api/v1/links/comments", wrapper.CommentByLink)
 	router.GET(options.BaseURL+"/api/v1/audit", wrapper.ListAudit)
 	router.GET(options.BaseURL+"/api/v1/audit/download", wrapper.DownloadAudit)
@@ -3278,6 +3307,51 @@ func (response GetLinkedFiledefaultApplicationProblemPlusJSONResponse) VisitGetL
 	return err
 }
 
+type PlayLinkedFileRequestObject struct {
+	FileId string `json:"fileId"`
+}
+
+type PlayLinkedFileResponseObject interface {
+	VisitPlayLinkedFileResponse(w http.ResponseWriter) error
+}
+
+type PlayLinkedFile200ApplicationoctetStreamResponse struct {
+	Body          io.Reader
+	ContentLength int64
+}
+
+func (response PlayLinkedFile200ApplicationoctetStreamResponse) VisitPlayLinkedFileResponse(w http.ResponseWriter) error {
+
+	w.Header().Set("Content-Type", "application/octet-stream")
+	if response.ContentLength != 0 {
+		w.Header().Set("Content-Length", fmt.Sprint(response.ContentLength))
+	}
+	w.WriteHeader(200)
+
+	if closer, ok := response.Body.(io.ReadCloser); ok {
+		defer closer.Close()
+	}
+	_, err := io.Copy(w, response.Body)
+	return err
+}
+
+type PlayLinkedFiledefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response PlayLinkedFiledefaultApplicationProblemPlusJSONResponse) VisitPlayLinkedFileResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type OpenLinkRequestObject struct {
 	Body *OpenLinkJSONRequestBody
 }
@@ -4121,6 +4195,9 @@ type StrictServerInterface interface {
 	// GetLinkedFile Read a file that the note of a public link shows
 	// (POST /api/v1/links/file)
 	GetLinkedFile(ctx context.Context, request GetLinkedFileRequestObject) (GetLinkedFileResponseObject, error)
+	// PlayLinkedFile Read a file of a public link in ranges, as a browser's player does
+	// (GET /api/v1/links/files/{fileId})
+	PlayLinkedFile(ctx context.Context, request PlayLinkedFileRequestObject) (PlayLinkedFileResponseObject, error)
 	// OpenLink Read a note by its public link
 	// (POST /api/v1/links/open)
 	OpenLink(ctx context.Context, request OpenLinkRequestObject) (OpenLinkResponseObject, error)
@@ -5113,6 +5190,32 @@ func (sh *strictHandler) GetLinkedFile(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(GetLinkedFileResponseObject); ok {
 		if err := validResponse.VisitGetLinkedFileResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// PlayLinkedFile operation middleware
+func (sh *strictHandler) PlayLinkedFile(ctx *gin.Context, fileId string) {
+	var request PlayLinkedFileRequestObject
+
+	request.FileId = fileId
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.PlayLinkedFile(ctx, request.(PlayLinkedFileRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "PlayLinkedFile")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(PlayLinkedFileResponseObject); ok {
+		if err := validResponse.VisitPlayLinkedFileResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -178,10 +178,27 @@ export type ShareList = {
     nextCursor: string | null;
 };
 
+export type TitleList = {
+    items: Array<NoteTitle>;
+};
+
+export type NoteTitle = {
+    id: string;
+    title: string;
+    /**
+     * The last 100 other titles in its history.
+     */
+    earlier: Array<string>;
+};
+
 export type RevisionItem = {
     version: number;
     title: string;
     author: Who;
+    /**
+     * The others who typed since the revision before.
+     */
+    coAuthors: Array<Who>;
     createdAt: string;
 };
 
@@ -191,6 +208,10 @@ export type Revision = {
     body: string;
     tags: Array<string>;
     author: Who;
+    /**
+     * The others who typed since the revision before.
+     */
+    coAuthors: Array<Who>;
     createdAt: string;
     /**
      * The trace of the request that made the version, if one was recorded.
@@ -1805,6 +1826,36 @@ export type ReadNotificationsResponses = {
 };
 
 export type ReadNotificationsResponse = ReadNotificationsResponses[keyof ReadNotificationsResponses];
+
+export type ListTitlesData = {
+    body?: never;
+    path?: never;
+    query: {
+        /**
+         * Up to 100 ids of notes, separated by commas.
+         */
+        ids: string;
+    };
+    url: '/api/v1/titles';
+};
+
+export type ListTitlesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListTitlesError = ListTitlesErrors[keyof ListTitlesErrors];
+
+export type ListTitlesResponses = {
+    /**
+     * Notes that one cannot see, or that are in the trash, are missing.
+     */
+    200: TitleList;
+};
+
+export type ListTitlesResponse = ListTitlesResponses[keyof ListTitlesResponses];
 
 export type ListTagsData = {
     body?: never;

@@ -1776,6 +1776,33 @@ export type GetLinkedFileResponses = {
 
 export type GetLinkedFileResponse = GetLinkedFileResponses[keyof GetLinkedFileResponses];
 
+export type PlayLinkedFileData = {
+    body?: never;
+    path: {
+        fileId: string;
+    };
+    query?: never;
+    url: '/api/v1/links/files/{fileId}';
+};
+
+export type PlayLinkedFileErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type PlayLinkedFileError = PlayLinkedFileErrors[keyof PlayLinkedFileErrors];
+
+export type PlayLinkedFileResponses = {
+    /**
+     * The file. If it cannot be completed, the connection breaks.
+     */
+    200: Blob | File;
+};
+
+export type PlayLinkedFileResponse = PlayLinkedFileResponses[keyof PlayLinkedFileResponses];
+
 export type CommentByLinkData = {
     body: GuestComment;
     path?: never;
