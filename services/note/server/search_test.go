@@ -259,3 +259,18 @@ func TestCommentsAreFound(t *testing.T) {
 	ann.do("DELETE", threads(n.Id)+"/"+thread.Id, nil).Want(http.StatusNoContent)
 	servicetest.Eventually(t, "nothing", func() bool { return !finds(ann, "marquee") })
 }
+
+func TestPartsOfVersionsNumbersAndCodesAreFound(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	w.indexed(ann.writes("Codes", "Release v2.7.1 of go1.26.3-rc2 for PROJ42 costs EUR1234.50, see RE-2026/0815b at 192.168.10.7 and ISO9001:2015."))
+	for query, found := range map[string]bool{
+		"2.7.1": true, "2.7": true, "7.1": true, "1.26": true, "26.3-rc2": true, "42": true, "1234.50": true, "34.50": true, "2026/0815": true, "0815": true,
+		"168.10": true, "9001:2015": true, "3.7.1": false, "2.7.2": false, "43": false, "1.27": false,
+	} {
+		if got := ann.finds(query); (len(got) == 1) != found {
+			t.Errorf("%s finds %v", query, got)
+		}
+	}
+}

@@ -46,6 +46,7 @@ type document struct {
 type term struct {
 	text   string
 	word   bool
+	code   bool // a short literal with a digit
 	places []place
 }
 
@@ -70,6 +71,9 @@ func (d *document) add(weight byte, text string) {
 		if text := literal(run); text != "" {
 			for _, part := range within(text) {
 				d.mention(part)
+			}
+			if t := d.terms[text]; t != nil && isCode(text) {
+				t.code = true
 			}
 		}
 		return !d.full()
@@ -104,10 +108,15 @@ func (d *document) put(weight byte, text string, word bool) {
 // mention adds a term without a position.
 func (d *document) mention(text string) { d.term(text) }
 
-// addParts adds the ends of all words, after everything else: a long note is found by its words
+// addParts adds the ends of all words and codes, after everything else: a long note is found by its words
 // first.
 func (d *document) addParts() {
 	for _, t := range d.order[:len(d.order):len(d.order)] {
+		if t.word || t.code {
+			for _, part := range partsOfCode(t.text) {
+				d.mention(part)
+			}
+		}
 		if !t.word {
 			continue
 		}

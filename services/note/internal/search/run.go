@@ -3,6 +3,7 @@ package search
 import (
 	"iter"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -71,6 +72,29 @@ func within(literal string) (all []string) {
 			}
 		}
 		wasWord = inWord(r)
+	}
+	return all
+}
+
+// maxCode is the length of a version, a number or a code, in bytes. Addresses and ids are longer.
+const maxCode = 32
+
+func isCode(text string) bool {
+	return len(text) <= maxCode && strings.ContainsFunc(text, unicode.IsDigit)
+}
+
+// partsOfCode returns the ends of a code that begin at a digit inside one of its words: after a letter, or
+// before a symbol. So "2.7.1" is found in "v2.7.1", "42" in "PROJ42", and "34.50" in "1234.50".
+func partsOfCode(text string) (all []string) {
+	if !isCode(text) {
+		return nil
+	}
+	last := ' '
+	for at, r := range text {
+		if inWord(last) && unicode.IsDigit(r) && (!unicode.IsDigit(last) || strings.ContainsFunc(text[at:], isSymbol)) {
+			all = append(all, text[at:])
+		}
+		last = r
 	}
 	return all
 }
