@@ -62,6 +62,12 @@ func live(w *world) *lived {
 	gone, err := l.ann.Create(w.ctx(), "Plan", "thrown away")
 	w.must(err)
 	w.do(l.ann, http.MethodDelete, "/api/v1/notes/"+gone.ID, nil)
+	chapter := w.do(l.bob, http.MethodPost, "/api/v1/notes", map[string]any{"title": "Chapter", "parentId": l.plan.ID})
+	for _, title := range []string{"Last", "First"} {
+		page := w.do(l.bob, http.MethodPost, "/api/v1/notes", map[string]any{"title": title, "body": "![](/files/" + same + ")", "parentId": chapter})
+		w.tell(l.bob, http.MethodPost, noteAt(page, "/move"), map[string]any{"parentId": chapter, "after": nil})
+	}
+	w.tell(l.bob, http.MethodPut, noteAt(chapter, "/restricted"), nil)
 	secret, err := l.ann.Create(w.ctx(), "Secret", "for me")
 	w.must(err)
 	_, err = dora.Do(w.ctx(), http.MethodPost, "/api/v1/notes/"+secret.ID+"/access-requests", nil, nil, nil)

@@ -124,6 +124,9 @@ func badValues(s *schema) map[string]string {
 		"null": "null", "NaN": "NaN", "Infinity": "Infinity", "-Infinity": "-Infinity", "an object": "{}", "an operator": `{"$ne":""}`, "true": "true",
 		"-0": "-0", "1": "1", "1e400": "1e400", "a huge number": strings.Repeat("9", 400), "a list of lists": "[[]]", "a hex number": "0x1f", "+1": "+1",
 	}
+	if types, several := s.Type.([]any); several && slices.Contains(types, "null") {
+		delete(bad, "null")
+	}
 	switch s.is() {
 	case "string":
 		bad["a list"] = `["a"]`

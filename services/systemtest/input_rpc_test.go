@@ -137,6 +137,7 @@ func (a *attacked) goodMessage(p procedure) map[string]any {
 		"FindPersonByEmail": {"workspaceId": in, "email": a.bob.User().Email}, "GetPerson": {"workspaceId": in, "userId": a.bob.User().ID},
 		"CheckOwner":     {"workspaceId": in, "password": password},
 		"GetGroup":       {"workspaceId": in, "groupId": a.ids["groupId"]},
+		"ListPublishers": {"workspaceId": in, "noteIds": []any{a.ids["id"]}},
 		"GetLinkPreview": {"workspaceId": in, "secret": "NOBODYHASTHISLINK"},
 		"ListReaders":    {"workspaceId": in, "noteId": a.ids["id"], "personIds": []any{a.ann.User().ID}},
 		"AddGuestComment": { // on a note that does not exist

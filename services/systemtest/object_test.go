@@ -73,6 +73,8 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		"createJoinLink":       {{"expiresInDays", 7}},
 		"createNote":           {{"title", "New"}, {"body", "text"}, {"tags", []string{"a"}}},
 		"importNotes":          {{"items", []map[string]any{{"title": "New", "body": "text"}}}},
+		"moveNote":             {{"parentId", nil}, {"after", nil}},
+		"duplicateNote":        {{"title", "Copy"}, {"below", true}},
 		"updateNote":           {{"title", "Changed"}, {"body", "text"}, {"tags", []string{"a"}}},
 		"changeText":           {{"version", 1}, {"change", []any{5, []any{0, "!"}}}, {"key", "k"}},
 		"createThread":         {{"body", "Why?"}, {"id", threadID}, {"anchor", map[string]int{"version": 2, "from": 0, "to": 2}}},

@@ -30,6 +30,12 @@ components:
         field: { type: string, description: "The field at fault, as a path: `tags[3]`." }
         traceId: { type: string, description: Include it when you report the error. }
         traceRecorded: { type: boolean, description: "The server failed, and has recorded the trace." }
+    NoteTitle:
+      type: object
+      required: [id, title]
+      properties:
+        id: { type: string }
+        title: { type: string }
     Who:
       description: A person as others see them.
       type: object

@@ -22,8 +22,20 @@ paths:
           schema: { type: string, maxLength: 64 }
         - name: view
           in: query
-          description: "all: everything one may see but what one archived; trash: only one's own."
+          description: "all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees."
           schema: { type: string, enum: [all, mine, shared, pinned, archived, trash], default: all }
+        - name: parent
+          in: query
+          description: "A note's id for its children, or `none` for the notes without a parent that one sees. Without `q`, they come in their order."
+          schema: { type: string }
+        - name: below
+          in: query
+          description: Only this note and those below it.
+          schema: { type: string }
+        - name: forGroup
+          in: query
+          description: Only notes in which a group or everybody has a role; with false, only the others.
+          schema: { type: boolean }
         - { $ref: "common.yaml#/components/parameters/Cursor" }
         - { $ref: "common.yaml#/components/parameters/Limit" }
       responses:
@@ -33,7 +45,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     post:
       operationId: createNote
-      summary: Write a note
+      summary: Write a note, at the top or below another (editor of that one)
       parameters: [{ $ref: "#/components/parameters/IdempotencyKey" }]
       requestBody:
         required: true
@@ -54,7 +66,7 @@ paths:
       parameters:
         - name: trashed
           in: query
-          description: Read it though it is in one's own trash.
+          description: Read it though it is in the trash (owner, who trashed it).
           schema: { type: boolean, default: false }
         - name: If-None-Match
           in: header
@@ -89,7 +101,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     delete:
       operationId: deleteNote
-      summary: Put a note into the trash (owner), or delete a trashed one for good
+      summary: Put a note and all below it into the trash (editor; at the top, owner), or delete a trashed one for good (owner)
       parameters:
         - name: permanently
           in: query
@@ -106,7 +118,8 @@ paths:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     post:
       operationId: restoreNote
-      summary: Take a note out of the trash (owner)
+      summary: Take a note out of the trash, with all that went there with it (owner, who trashed it)
+      description: 409 `parent-trashed` while its parent is in the trash.
       parameters: [{ $ref: "#/components/parameters/IfMatch" }]
       responses:
         "200":
@@ -116,6 +129,78 @@ paths:
         "412":
           description: The note has changed since.
           content: { application/problem+json: { schema: { $ref: "#/components/schemas/StaleProblem" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/move:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    post:
+      operationId: moveNote
+      summary: Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
+      description: 409 `cycle`, `too-deep` or `not-a-sibling`. Who would be less than its editor afterwards gets an editor's share.
+      parameters:
+        - name: preview
+          in: query
+          description: Change nothing, and answer with what would change.
+          schema: { type: boolean, default: false }
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/Move" } } }
+      responses:
+        "200":
+          description: The note at its new place, or the preview.
+          content: { application/json: { schema: { oneOf: [{ $ref: "#/components/schemas/Note" }, { $ref: "#/components/schemas/MovePreview" }] } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/restricted:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: restrictNote
+      summary: Let a note take no role from above, except the owner's (editor)
+      description: 409 `not-nested` at the top. Who would be less than its editor afterwards gets an editor's share.
+      responses:
+        "204": { description: Restricted. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unrestrictNote
+      summary: Let a note take the roles from above again (editor)
+      description: 409 `not-nested` at the top.
+      responses:
+        "204": { description: Not restricted. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/path:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: getPath
+      summary: The notes above a note, as far as one sees them
+      responses:
+        "200":
+          description: The highest first.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Path" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/public:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: getPublic
+      summary: Whether the public link of a note above shows this one
+      responses:
+        "200":
+          description: The answer. The note's own links are at `links`.
+          content: { application/json: { schema: { type: object, required: [above], properties: { above: { type: boolean } } } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/duplicate:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    post:
+      operationId: duplicateNote
+      summary: Copy a note with its files, without shares, comments and history
+      description: >-
+        The copy follows the note if one is an editor of its parent, and otherwise is one's own at the top. Copies of restricted notes are
+        restricted. 409 `too-much-to-copy` above 1,000 notes or 32 MiB of text.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/Duplicate" } } }
+      responses:
+        "201":
+          description: The copy.
+          headers: { Location: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/pin:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -149,11 +234,11 @@ paths:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     get:
       operationId: listShares
-      summary: Who can see the note besides its owner
+      summary: Who can see the note besides its owner, also through the notes above
       parameters:
         - name: own
           in: query
-          description: Only people with a share of their own, and not those who see the note only through groups.
+          description: Only people with a share of their own, here or above, and not those who see the note only through groups.
           schema: { type: boolean }
         - name: q
           in: query
@@ -638,7 +723,7 @@ components:
         items: { type: array, items: { $ref: "#/components/schemas/File" } }
     Note:
       type: object
-      required: [id, title, body, tags, version, owner, role, pinned, archived, createdAt, updatedAt, updatedBy, trashedAt]
+      required: [id, title, body, tags, version, owner, role, pinned, archived, createdAt, updatedAt, updatedBy, trashedAt, restricted, hasChildren, createdBy]
       properties:
         id: { type: string }
         title: { type: string }
@@ -653,10 +738,14 @@ components:
         updatedAt: { type: string, format: date-time }
         updatedBy: { $ref: "common.yaml#/components/schemas/Who" }
         trashedAt: { type: [string, "null"], format: date-time }
+        parentId: { type: string, description: "Missing at the top, and if one does not see the parent." }
+        restricted: { type: boolean, description: "It takes no role from above, except the owner's." }
+        hasChildren: { type: boolean, description: One sees a note below it. }
+        createdBy: { $ref: "common.yaml#/components/schemas/Who" }
     NoteItem:
       description: A note in a list; its body is fetched by id.
       type: object
-      required: [id, title, excerpt, tags, version, owner, role, pinned, archived, shared, createdAt, updatedAt, updatedBy, trashedAt]
+      required: [id, title, excerpt, tags, version, owner, role, pinned, archived, shared, createdAt, updatedAt, updatedBy, trashedAt, restricted, hasChildren, createdBy]
       properties:
         id: { type: string }
         title: { type: string }
@@ -672,6 +761,58 @@ components:
         updatedAt: { type: string, format: date-time }
         updatedBy: { $ref: "common.yaml#/components/schemas/Who" }
         trashedAt: { type: [string, "null"], format: date-time }
+        parentId: { type: string, description: "Missing at the top, and if one does not see the parent." }
+        restricted: { type: boolean, description: "It takes no role from above, except the owner's." }
+        hasChildren: { type: boolean, description: One sees a note below it. }
+        createdBy: { $ref: "common.yaml#/components/schemas/Who" }
+        path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" }, description: "In a search: the notes above it, the highest first." }
+    Path:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" } }
+    Move:
+      type: object
+      required: [parentId]
+      additionalProperties: false
+      properties:
+        parentId:
+          description: Null for the top.
+          type: [string, "null"]
+          x-go-type: jsontext.Value
+          x-go-type-import: { path: github.com/go-json-experiment/json/jsontext }
+          x-go-type-skip-optional-pointer: true
+        after:
+          description: The sibling that it follows. Null makes it the first; without it, it is the last.
+          type: [string, "null"]
+          x-go-type: jsontext.Value
+          x-go-type-import: { path: github.com/go-json-experiment/json/jsontext }
+          x-go-type-skip-optional-pointer: true
+    MovePreview:
+      type: object
+      required: [gain, lose, owner, public]
+      properties:
+        gain: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "Who would get a role in the note, or a higher one." }
+        lose: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "Who would lose theirs, or have a lower one." }
+        owner: { $ref: "common.yaml#/components/schemas/Who" }
+        public: { type: boolean, description: A public link would show the note that does not show it now. }
+    RoleChange:
+      description: Either `userId` or `groupId` is there. A missing role is none.
+      type: object
+      required: [name]
+      properties:
+        userId: { type: string }
+        groupId: { type: string, description: "`everybody` for all people of the workspace." }
+        name: { type: string, description: Empty for everybody. }
+        before: { $ref: "#/components/schemas/Role" }
+        after: { $ref: "#/components/schemas/Role" }
+    Duplicate:
+      type: object
+      additionalProperties: false
+      properties:
+        title: { type: string, maxLength: 300, description: "Default: the note's." }
+        below: { type: boolean, default: false, description: Also the notes below that one sees. Links between them lead to the copies. }
+        id: { type: string, description: "A UUID for the copy. If one sees a note with it, that one is the answer." }
     NoteList:
       type: object
       required: [items, nextCursor]
@@ -686,6 +827,7 @@ components:
         body: { type: string, maxLength: 1048576, default: "", description: "Markdown of at most 1,048,576 bytes in UTF-8, which are fewer characters if not all are ASCII." }
         tags: { $ref: "#/components/schemas/TagNames" }
         id: { type: string, description: "A UUID for the note. If one sees a note with it, that one is the answer." }
+        parentId: { type: string, description: "It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels." }
         createdAt: { type: string, format: date-time, description: "When it was first written, for a note that comes from elsewhere. Default: now." }
         updatedAt: { type: string, format: date-time, description: "When it was last changed. Default: createdAt." }
     NewNotes:
@@ -730,7 +872,7 @@ components:
       properties:
         role: { $ref: "#/components/schemas/ShareRole" }
     Share:
-      description: "`ownRole` is what the person was given themselves; it is missing if they see the note only through groups."
+      description: "`role` is what the person can do. `ownRole` is what they were given themselves in this note, if anything."
       type: object
       required: [userId, name, role, sharedBy, createdAt]
       properties:
@@ -739,9 +881,20 @@ components:
         role: { $ref: "#/components/schemas/ShareRole" }
         ownRole: { $ref: "#/components/schemas/ShareRole" }
         groups: { type: array, items: { type: string }, description: The ids of the groups through which the person sees the note. }
+        reason: { $ref: "#/components/schemas/Reason" }
         sharedBy: { $ref: "common.yaml#/components/schemas/Who" }
         createdAt: { type: string, format: date-time }
+    Reason:
+      description: The share that gives the role. It is missing if that is their own in this note.
+      type: object
+      required: [above]
+      properties:
+        groupId: { type: string, description: The person has it as a member of this group. }
+        groupName: { type: string, description: Empty for everybody. }
+        above: { type: boolean, description: "It belongs to a note above: to `note`, which is missing unless it is on one's path." }
+        note: { $ref: "common.yaml#/components/schemas/NoteTitle" }
     GroupShare:
+      description: "`role` is what the members can do. `ownRole` is what the group was given in this note, if anything."
       type: object
       required: [groupId, name, members, role, sharedBy, createdAt]
       properties:
@@ -749,6 +902,8 @@ components:
         name: { type: string, description: Empty for everybody. }
         members: { type: integer }
         role: { $ref: "#/components/schemas/ShareRole" }
+        ownRole: { $ref: "#/components/schemas/ShareRole" }
+        reason: { $ref: "#/components/schemas/Reason" }
         sharedBy: { $ref: "common.yaml#/components/schemas/Who" }
         createdAt: { type: string, format: date-time }
     GroupShareList:

@@ -499,7 +499,7 @@ paths:
     get:
       operationId: playLinkedFile
       summary: Read a file of a public link in ranges, as a browser's player does
-      description: The cookie `nw_file` has the link's secret, a colon, and the pass if there is one.
+      description: The cookie `nw_file` has the link's secret, the pass if there is one, and the id of a note below the link's, with colons between.
       security: []
       responses:
         "200":
@@ -883,10 +883,11 @@ components:
         role: { $ref: "#/components/schemas/LinkRole" }
         expiresInDays: { type: integer, minimum: 1, maximum: 365, description: Without it the link does not expire. }
         password: { type: string, minLength: 10, maxLength: 128, description: Readers have to give it. }
+        below: { type: boolean, default: false, description: "Also show the notes below, down to restricted ones, as they are at each request." }
         preview: { type: boolean, default: false, description: "Chats that show a preview of the link get the note's title and first words, unless there is a password." }
     Link:
       type: object
-      required: [id, role, createdBy, createdAt, hasPassword, preview, visits, paused]
+      required: [id, role, createdBy, createdAt, hasPassword, preview, below, visits, paused]
       properties:
         id: { type: string }
         role: { $ref: "#/components/schemas/LinkRole" }
@@ -895,6 +896,7 @@ components:
         expiresAt: { type: string, format: date-time, description: Missing if the link does not expire. }
         hasPassword: { type: boolean }
         preview: { type: boolean }
+        below: { type: boolean, description: It also shows the notes below. }
         visits: { type: integer, format: int64, description: How often the note was opened. It is some seconds late. }
         visitedAt: { type: string, format: date-time, description: The last time. }
         paused: { type: boolean, description: "The link shows nothing, because the person who created it can no longer share the note." }
@@ -918,6 +920,7 @@ components:
         secret: { type: string, maxLength: 100, description: "The last part of the link's address." }
         password: { type: string, maxLength: 1024 }
         pass: { type: string, maxLength: 100, description: The pass from an earlier answer. It replaces the password for twelve hours. }
+        noteId: { type: string, description: "A note below the link's, if the link shows those." }
     LinkedNote:
       type: object
       required: [role, title, body, updatedAt]
@@ -931,6 +934,15 @@ components:
           description: "The open threads of comments, oldest first, if the link allows to comment."
           type: array
           items: { $ref: "#/components/schemas/LinkedThread" }
+        navigation: { $ref: "#/components/schemas/LinkNavigation" }
+    LinkNavigation:
+      description: The ways to the other notes of a link that shows those below. Each list has at most 1,000.
+      type: object
+      required: [above, children, linked]
+      properties:
+        above: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" }, description: "From the link's note down to the parent." }
+        children: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" } }
+        linked: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" }, description: Those that the text links to. }
     LinkedThread:
       type: object
       required: [id, quote, comments]
@@ -955,6 +967,7 @@ components:
         secret: { type: string, maxLength: 100, description: "The last part of the link's address." }
         pass: { type: string, maxLength: 100, description: "Needed if the link has a password: the pass from opening the link." }
         id: { type: string, description: "The file's id." }
+        noteId: { type: string, description: "A note below the link's, if the link shows those." }
     GuestComment:
       type: object
       required: [secret, name, body]
@@ -963,6 +976,7 @@ components:
         secret: { type: string, maxLength: 100, description: "The last part of the link's address." }
         pass: { type: string, maxLength: 100, description: "Needed if the link has a password: the pass from opening the link." }
         id: { type: string, description: "An id for the comment, a UUID in lower case, so that the request can be repeated." }
+        noteId: { type: string, description: "A note below the link's, if the link shows those." }
         threadId: { type: string, description: The thread to reply to. Without it the comment starts one about the whole note. }
         name: { type: string, minLength: 1, maxLength: 100, description: What the author wants to be called. }
         body: { type: string, minLength: 1, maxLength: 10000, description: Markdown. }

@@ -30,13 +30,15 @@ const (
 // first) with the path of the field. A body over the server's limit is errs.TooLarge
 // "body-too-large".
 //
+// A member of the type jsontext.Value may be null, which then means something else than leaving it out.
+//
 // After an error, into may be partly filled.
 func DecodeJSON(body io.Reader, into any) error {
 	text, err := readBody(body)
 	if err != nil {
 		return err
 	}
-	if err := inspect(text); err != nil {
+	if err := inspect(text, into); err != nil {
 		return err
 	}
 	if err := json.Unmarshal(text, into, json.RejectUnknownMembers(true)); err != nil {
@@ -64,7 +66,7 @@ func readBody(body io.Reader) ([]byte, error) {
 }
 
 // inspect checks text token by token for invalid JSON that decoding into a Go type would accept.
-func inspect(text []byte) error {
+func inspect(text []byte, into any) error {
 	dec := jsontext.NewDecoder(bytes.NewBuffer(text)) // it reads a Buffer in place
 	for {
 		token, err := dec.ReadToken()
@@ -74,7 +76,7 @@ func inspect(text []byte) error {
 		if err != nil {
 			return refusedJSON(err)
 		}
-		if err := acceptable(dec, token); err != nil {
+		if err := acceptable(dec, token, into); err != nil {
 			return err
 		}
 		if dec.StackDepth() == 0 {
@@ -83,11 +85,11 @@ func inspect(text []byte) error {
 	}
 }
 
-func acceptable(dec *jsontext.Decoder, token jsontext.Token) error {
+func acceptable(dec *jsontext.Decoder, token jsontext.Token, into any) error {
 	switch {
 	case dec.StackDepth() > maxDepth:
 		return errs.Invalid("invalid-json", "The body is nested more than %d levels deep.", maxDepth)
-	case token.Kind() == 'n':
+	case token.Kind() == 'n' && !mayBeNull(into, dec.StackPointer()):
 		return errs.Invalid("invalid-json", "null is not allowed here. Leave the field out.").WithField(path(dec.StackPointer()))
 	case token.Kind() == '"' && strings.ContainsRune(token.String(), 0):
 		return errs.Invalid("invalid-json", "A text must not contain the NUL character.").WithField(path(dec.StackPointer()))
@@ -95,6 +97,19 @@ func acceptable(dec *jsontext.Decoder, token jsontext.Token) error {
 		return errs.Invalid("invalid-json", "The number is too large.").WithField(path(dec.StackPointer()))
 	}
 	return nil
+}
+
+func mayBeNull(into any, at jsontext.Pointer) bool {
+	t := reflect.TypeOf(into)
+	if t == nil || t.Kind() != reflect.Pointer || t.Elem().Kind() != reflect.Struct {
+		return false
+	}
+	for field := range t.Elem().Fields() {
+		if name, _, _ := strings.Cut(field.Tag.Get("json"), ","); string(at) == "/"+name {
+			return field.Type == reflect.TypeFor[jsontext.Value]()
+		}
+	}
+	return false
 }
 
 // number returns the token's value, or infinity if it exceeds float64.

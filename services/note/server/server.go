@@ -45,6 +45,7 @@ import (
 	"noteworks.dev/services/note/internal/storage"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
+	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/usage"
 )
@@ -140,14 +141,14 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 }
 
 // serve connects the APIs with the use cases.
-func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users share.Users, callers kitrpc.CallerVerifier) {
+func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Directory, callers kitrpc.CallerVerifier) {
 	cfg := s.cfg
 	s.keys = auth.NewJWKS(strings.TrimSuffix(cfg.User.URL, "/")+"/.well-known/jwks.json", s.client, cfg.Now)
 	files := file.Store{DB: db, Storage: contents}
 	api := rest.API{
 		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db), Search: search.Notes{DB: db}, History: history.History{DB: db},
 		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db},
-		Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
+		Trees: tree.Trees{DB: db, Links: users}, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now), Export: &export.Exporter{DB: db, Files: files},
 		Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 	}
@@ -158,7 +159,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users share.U
 
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.MountUsage(inner, usage.Meter{DB: db}, cfg.Now)
-	rpc.MountLinks(inner, api.Notes, api.Threads, files)
+	rpc.MountLinks(inner, api.Notes, api.Trees, api.Threads, files)
 	rpc.MountNotifications(inner, api.Notifications)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{s.people.Consumer(), s.groups.Consumer(), s.search.Consumer()}}, s.tel)
 	rpc.MountFiles(inner, contents, s.tel)

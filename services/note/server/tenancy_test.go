@@ -57,6 +57,10 @@ func (o operation) body() any {
 	switch {
 	case o.method == "POST" && strings.HasSuffix(o.path, "/changes"):
 		return map[string]any{"version": 1, "change": []any{4, []any{0, "!"}}, "key": "k"}
+	case strings.HasSuffix(o.path, "/move"):
+		return map[string]any{"parentId": nil}
+	case strings.HasSuffix(o.path, "/duplicate"):
+		return map[string]any{"below": true}
 	case strings.HasSuffix(o.path, "/reactions"):
 		return map[string]any{"emojis": []string{"👍"}}
 	case o.method == "PATCH" && strings.HasSuffix(o.path, "{threadId}"):

@@ -171,7 +171,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		}))
 
 	inner := kitrpc.NewServer(callers, s.tel)
-	rpc.Mount(inner, workspaces, sessions, people, groups, s.tel)
+	rpc.Mount(inner, workspaces, sessions, people, groups, links, s.tel)
 	rpc.MountPeople(inner, workspaces, sessions, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now))
 	rpc.MountLinks(inner, links)

@@ -192,7 +192,7 @@ func ofNote(e event.Event, known *live.Event) error {
 		if err != nil {
 			return err
 		}
-		known.Note, known.Withdrawn.AllBut = m.GetNoteId(), m.GetActorId() // only the owner can do this
+		known.Note, known.Withdrawn.AllBut = m.GetNoteId(), m.GetActorId()
 	case typeOf(&notev1.MembersChanged{}):
 		m, err := event.Decode[*notev1.MembersChanged](e)
 		if err != nil {

@@ -13,16 +13,18 @@ const fewPeople = 20
 // yet: it may be about notes that they lost.
 func (h *Hub) reload(e *entry) (sockets int) {
 	h.forgetPostponed(e)
-	h.eachRecipient(e, func(m *member) {
+	var people []*member
+	h.eachRecipient(e, func(m *member) { people = append(people, m) })
+	for _, m := range people {
 		for _, c := range m.clients {
 			h.stats.withdrawn.Add(int64(c.queue.withdraw(func(string) bool { return true })))
 			h.depart(c)
 			if !h.holding && c.readySent { // otherwise the replay asks
-				h.resync(c, len(e.audience.To.People) <= fewPeople)
+				h.resync(c, max(len(people), len(e.audience.To.People)) <= fewPeople)
 				sockets++
 			}
 		}
-	})
+	}
 	return sockets
 }
 

@@ -5,8 +5,9 @@
 //   - A grant names a principal: a person, a group or everybody. It is never expanded, so sharing
 //     with everybody and joining a group are one row each.
 //   - A person's role is the highest of their principals.
+//   - A role holds for all notes below, down to a restricted one. RolesIn is that rule.
 //   - Reading needs no recursion. Each note names its scope, and scope_roles has all roles that hold
-//     there. Today each note is a scope of its own; only grant.go knows that.
+//     there. Only a Branch changes them, under the lock of its tree.
 //
 // Parameters of the functions that return SQL are SQL, too: a placeholder or a column, never input.
 package access
@@ -29,9 +30,14 @@ func roleAmong(id, principals string) string {
 	where held.scope_id = ` + scopeOf(id) + ` and (held.principal_id = any(` + principals + `)) is true), 0)`
 }
 
-// IsShared returns the condition that a note has a grant.
-func IsShared(id string) string {
-	return `coalesce((select true from scope_roles held where held.scope_id = ` + scopeOf(id) + ` and held.role < 4 limit 1), false)`
+// IsShared returns the condition that others than the owner have a role in a note.
+func IsShared(id string) string { return holds(id, string(Shared)) }
+
+// IsForGroup returns the condition that a group or everybody has a role in a note.
+func IsForGroup(id string) string { return holds(id, "held.is_group") }
+
+func holds(id, condition string) string {
+	return `coalesce((select true from scope_roles held where held.scope_id = ` + scopeOf(id) + ` and ` + condition + ` limit 1), false)`
 }
 
 func scopeOf(id string) string {
@@ -65,6 +71,15 @@ func NotesOf(person string, held Held) string {
 	return `select place.note_id as id from scope_roles held
 	cross join lateral (select note_id from places where scope_id = held.scope_id offset 0) place
 	where held.principal_id = any(` + Principals(person) + `) and ` + string(held)
+}
+
+// Tops returns a query for the places (note_id, position) of the notes in which a person has a role, and none in
+// the parent. Such a note begins a scope.
+func Tops(person string, held Held) string {
+	return `select top.note_id, top.position from (
+	select distinct held.scope_id from scope_roles held where held.principal_id = any(` + Principals(person) + `) and ` + string(held) + `
+) scope, lateral (select note_id, parent_id, position from places where note_id = scope.scope_id offset 0) top
+where top.parent_id is null or not ` + Sees("top.parent_id", person)
 }
 
 // PeopleOf returns a query for the people (id) whom a principal stands for.

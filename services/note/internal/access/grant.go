@@ -1,13 +1,13 @@
 package access
 
 import (
+	"cmp"
 	"context"
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
+	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -26,86 +26,73 @@ type Grant struct {
 // Tables returns the tables of this package.
 func Tables() []string { return []string{"grants", "places", "scope_roles", "memberships", "groups"} }
 
-// Granted returns the role that the principal of g has been given in its note, or note.RoleNone.
-func Granted(tx *gorm.DB, g Grant) (note.Role, error) {
-	had, _, err := postgres.Take[Grant](tx.Where("note_id = ? and principal_id = ? and is_group = ?", g.NoteID, g.PrincipalID, g.IsGroup))
+// Granted returns the role that a principal has been given in a note itself, or note.RoleNone.
+func Granted(tx *gorm.DB, id note.ID, principal string, isGroup bool) (note.Role, error) {
+	had, _, err := postgres.Take[Grant](tx.Where("note_id = ? and principal_id = ? and is_group = ?", id, principal, isGroup))
 	return had.Role, err
 }
 
-// GivenTo returns a batch of the notes that a person owns, or in which they have a grant of their own.
-func GivenTo(tx *gorm.DB, who note.PersonID, held Held) (ids []note.ID, err error) {
-	return ids, tx.Table("scope_roles held").Where("principal_id = ?", who).Where(string(held)).Limit(postgres.Batch).Pluck("scope_id", &ids).Error
+// GivenTo returns a batch of the notes in which a person has a grant of their own, and with owned, of the tops
+// of their trees.
+func GivenTo(tx *gorm.DB, who note.PersonID, owned bool) ([]note.ID, error) {
+	tops, _ := Siblings{Owner: who}.query()
+	return postgres.Rows(tx, postgres.Value[note.ID],
+		`select note_id from grants where principal_id = $1 union all select note_id from (`+tops+`) top where $2 limit $3`, who, owned, postgres.Batch)
 }
 
-// Put saves a grant. With note.RoleNone, it deletes the principal's. The note must be locked.
-func Put(tx *gorm.DB, g Grant) error {
-	var err error
-	if g.Role == note.RoleNone {
-		err = tx.Delete(&g).Error
-	} else {
-		err = tx.Clauses(clause.OnConflict{
-			Columns:   []clause.Column{{Name: "workspace_id"}, {Name: "note_id"}, {Name: "principal_id"}},
-			DoUpdates: clause.AssignmentColumns([]string{"role", "granted_by"}),
-		}).Create(&g).Error
+// Created returns the statements that put a new note at its place. The author of a restricted one is its editor.
+func Created(in note.WorkspaceID, n *note.Note, at Place) []postgres.Statement {
+	all := []postgres.Statement{postgres.NewStatement(`
+with place as (insert into places (workspace_id, note_id, scope_id, parent_id, position, restricted) values ($1, $2, $4, $5, $6, $7))
+insert into scope_roles (workspace_id, scope_id, principal_id, is_group, role) select $1, $2, $3, false, 4 where $2 = $4`,
+		in, n.ID, n.Owner, at.Scope, postgres.NullID(at.Parent), at.Position, at.Restricted)}
+	if !at.Restricted || n.CreatedBy == n.Owner {
+		return all
 	}
-	if err != nil {
-		return fmt.Errorf("save a grant in note %s: %w", g.NoteID, err)
-	}
-	return derive(tx, g.NoteID, g.GrantedAt, g.PrincipalID)
+	return append(all, postgres.NewStatement(`
+with given as (insert into grants (workspace_id, note_id, principal_id, is_group, role, granted_by, granted_at) values ($1, $2, $3, false, 3, $3, $4))
+insert into scope_roles (workspace_id, scope_id, principal_id, is_group, role) values ($1, $2, $3, false, 3)`, in, n.ID, n.CreatedBy, n.CreatedAt))
 }
 
-// SetOwner gives a locked note another owner. The previous one keeps no role.
-func SetOwner(tx *gorm.DB, n *note.Note, to note.PersonID, now time.Time) error {
-	_, err := postgres.Exec(tx, `with g as (delete from grants where note_id = $1 and principal_id = $2) update notes set owner_id = $2 where id = $1`, n.ID, to)
-	if err != nil {
-		return fmt.Errorf("change the owner of note %s: %w", n.ID, err)
-	}
-	return derive(tx, n.ID, now, string(n.Owner), string(to))
-}
-
-// derived is what scope_roles has to contain.
-const derived = `select * from (
-	select workspace_id, id, owner_id, false, 4 from notes
-	union all select workspace_id, note_id, principal_id, is_group, role from grants
-) r (workspace_id, scope_id, principal_id, is_group, role)`
-
-// derive updates scope_roles for some principals of a note. It moves roles_changed_at to a later full
-// second, because HTTP dates have no fractions and clients must notice the change.
-func derive(tx *gorm.DB, id note.ID, now time.Time, principals ...string) error {
-	if _, err := postgres.Exec(tx, `delete from scope_roles where scope_id = $1 and principal_id = any($2::uuid[])`, id, principals); err != nil {
-		return fmt.Errorf("clear roles in note %s: %w", id, err)
-	}
+// Restored derives all roles of a workspace whose notes, places and grants were loaded from an archive. Each note
+// begins as a scope of its own, which is all there is to do for those without parent and children.
+func Restored(tx *gorm.DB, in note.WorkspaceID, now time.Time) error {
 	_, err := postgres.Exec(tx, `
-with changed as (
-	update places set roles_changed_at = interval '1 second' + date_trunc('second', greatest($3, roles_changed_at,
-		(select updated_at from notes where id = $1), (select max(changed_at) from note_marks where note_id = $1)))
-	where note_id = $1
-)
-insert into scope_roles `+derived+` where scope_id = $1 and principal_id = any($2::uuid[])`, id, principals, now)
+with place as (insert into places (workspace_id, note_id, scope_id) select workspace_id, id, id from notes on conflict do nothing)
+insert into scope_roles select workspace_id, id, owner_id, false, 4 from notes union all select workspace_id, note_id, principal_id, is_group, role from grants`)
 	if err != nil {
-		return fmt.Errorf("derive roles in note %s: %w", id, err)
+		return err
+	}
+	tops, err := postgres.Rows(tx, postgres.Value[note.ID], `select parent_id from places except select note_id from places where parent_id is not null except select null`)
+	if err != nil {
+		return err
+	}
+	nested, _, err := postgres.Row(tx, postgres.Value[int], `select count(*) from places where parent_id is not null or restricted`)
+	if err != nil {
+		return err
+	}
+	for _, top := range tops {
+		owners, _, err := postgres.Row(tx, postgres.Value[int], `select count(distinct (select owner_id from notes where id = note_id)) from (`+walk("$1", down)+`) p`, top)
+		if err != nil || owners != 1 {
+			return cmp.Or(err, errNoTrees())
+		}
+		b, err := LockBranch(tx, in, top, now)
+		if err != nil || b.Levels() > note.MaxDepth {
+			return cmp.Or(err, errNoTrees())
+		}
+		if err := b.derive(); err != nil {
+			return err
+		}
+		nested -= len(b.Places) - 1
+	}
+	if nested != 0 {
+		return errNoTrees()
 	}
 	return nil
 }
 
-// Created returns the statement that gives a new note to its owner.
-func Created(in note.WorkspaceID, n *note.Note) postgres.Statement {
-	return postgres.NewStatement(`
-with place as (insert into places (workspace_id, note_id, scope_id) values ($1, $2, $2))
-insert into scope_roles (workspace_id, scope_id, principal_id, is_group, role) values ($1, $2, $3, false, 4)`, in, n.ID, n.Owner)
-}
-
-// Restored derives all roles of a workspace whose notes and grants were loaded from an archive.
-func Restored(tx *gorm.DB) error {
-	_, err := postgres.Exec(tx, `with place as (insert into places select workspace_id, id, id from notes) insert into scope_roles `+derived)
-	return err
-}
-
-// Deleted deletes the grants of a note that is deleted.
-func Deleted(tx *gorm.DB, id note.ID) error {
-	_, err := postgres.Exec(tx, `
-with g as (delete from grants where note_id = $1), p as (delete from places where note_id = $1) delete from scope_roles where scope_id = $1`, id)
-	return err
+func errNoTrees() error {
+	return errs.Invalid("invalid-archive", "The places of the archive's notes do not make trees with one owner and at most %d levels.", note.MaxDepth)
 }
 
 // ForgetGroup is the job that deletes the grants of a deleted group. They give nobody a role any more.
@@ -121,8 +108,10 @@ func (ForgetGroup) Queue() string { return postgres.SlowQueue }
 
 // ForgetGroup runs the job.
 func (n Notes) ForgetGroup(ctx context.Context, in note.WorkspaceID, j ForgetGroup) error {
-	return n.DB.Repeat(ctx, in, `
-with some_notes as materialized (select array(select note_id from grants where principal_id = $1 limit $2) as ids),
-	r as (delete from scope_roles where principal_id = $1 and scope_id = any((select ids from some_notes)::uuid[]))
-delete from grants where principal_id = $1 and note_id = any((select ids from some_notes)::uuid[])`, j.Group)
+	for _, table := range []string{"grants", "scope_roles"} { // in this order, or the roles could be derived again
+		if err := n.DB.Repeat(ctx, in, `delete from `+table+` where ctid = any(array(select ctid from `+table+` where principal_id = $1 limit $2))`, j.Group); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -25,10 +26,12 @@ type Holder struct {
 type Holders []Holder
 
 // HoldersOf returns a query for the holders of a note, whose rows Holder.Fields reads.
-func HoldersOf(id string) string {
+func HoldersOf(id string) string { return holdersIn(scopeOf(id)) }
+
+func holdersIn(scope string) string {
 	return `select held.principal_id, held.is_group,
-		coalesce((select g.revision from groups g where held.is_group and g.id = held.principal_id), 0), held.role
-	from scope_roles held where held.scope_id = ` + scopeOf(id)
+		coalesce((select g.revision from groups g where held.is_group and g.id = held.principal_id), 0) as revision, held.role
+	from scope_roles held where held.scope_id = ` + scope
 }
 
 // Fields returns where to scan a row of HoldersOf.
@@ -36,7 +39,51 @@ func (h *Holder) Fields() []any { return []any{&h.ID, &h.IsGroup, &h.Revision, &
 
 // ReadHolders returns the holders of a note.
 func ReadHolders(tx *gorm.DB, id note.ID) (Holders, error) {
-	return postgres.Rows(tx, func(s postgres.Scanner) (h Holder, err error) { return h, s.Scan(h.Fields()...) }, HoldersOf("$1"), id)
+	all, err := postgres.Rows(tx, scanHolder, HoldersOf("$1"), id)
+	if err != nil {
+		return nil, fmt.Errorf("read the roles in note %s: %w", id, err)
+	}
+	return all, nil
+}
+
+// ReadGrants returns the principals with a grant in a note itself, without revisions.
+func ReadGrants(tx *gorm.DB, id note.ID) (Holders, error) {
+	return postgres.Rows(tx, scanHolder, `select principal_id, is_group, 0, role from grants where note_id = $1`, id)
+}
+
+// ReadRole returns the role of a person in a note.
+func ReadRole(tx *gorm.DB, id note.ID, who note.PersonID) (note.Role, error) {
+	role, _, err := postgres.Row(tx, postgres.Value[note.Role], `select `+Role("$1", "$2"), id, who)
+	if err != nil {
+		return role, fmt.Errorf("read a role in note %s: %w", id, err)
+	}
+	return role, nil
+}
+
+func scanHolder(s postgres.Scanner) (h Holder, err error) { return h, s.Scan(h.Fields()...) }
+
+// Roles returns the holders by their ids.
+func (all Holders) Roles() Roles {
+	roles := make(Roles, len(all))
+	for _, h := range all {
+		roles[h.ID] = h
+	}
+	return roles
+}
+
+// Changed returns the principals that have another role in now, with that role.
+func (had Roles) Changed(now Roles) (all Holders) {
+	for id, h := range had {
+		if h.Role = note.RoleNone; now[id].Role == note.RoleNone {
+			all = append(all, h)
+		}
+	}
+	for id, h := range now {
+		if had[id].Role != h.Role {
+			all = append(all, h)
+		}
+	}
+	return all
 }
 
 // Between returns the holders with a role from lowest to highest.

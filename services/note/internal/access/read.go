@@ -16,12 +16,17 @@ import (
 
 // NoteColumns returns the columns of a note n that NoteFields reads, with an expression for the body.
 func NoteColumns(body string) string {
-	return `n.id, n.owner_id, n.title, ` + body + `, n.tags, n.version, n.created_at, n.updated_at, n.updated_by, n.trashed_at`
+	return `n.id, n.owner_id, n.title, ` + body + `, n.tags, n.version, n.created_at, n.updated_at, n.updated_by,
+	n.trashed_at, coalesce(n.trashed_by, n.owner_id), ` + author
 }
+
+const author = `coalesce(n.created_by, n.owner_id)`
 
 // NoteFields returns where to scan NoteColumns.
 func NoteFields(n *note.Note) []any {
-	return []any{&n.ID, &n.Owner, &n.Title, &n.Body, (*postgres.Texts)(&n.Tags), &n.Version, &n.CreatedAt, &n.UpdatedAt, &n.UpdatedBy, zeroTime{&n.TrashedAt}}
+	return []any{
+		&n.ID, &n.Owner, &n.Title, &n.Body, (*postgres.Texts)(&n.Tags), &n.Version, &n.CreatedAt, &n.UpdatedAt, &n.UpdatedBy, zeroTime{&n.TrashedAt}, &n.TrashedBy, &n.CreatedBy,
+	}
 }
 
 // ViewColumns returns the columns that ViewFields reads: how a person sees the note n.
@@ -29,15 +34,36 @@ func ViewColumns(person string) string {
 	mark := func(column string) string {
 		return `(select mark.` + column + ` from note_marks mark where mark.note_id = n.id and mark.person_id = ` + person + `)`
 	}
+	place := func(column string) string {
+		return `(select ` + column + ` from places here where here.note_id = n.id)`
+	}
 	return person + `::uuid, ` + Role("n.id", person) + `, coalesce(` + mark("pinned") + `, false), coalesce(` + mark("archived") + `, false),
 	greatest(` + mark("changed_at") + `, (select place.roles_changed_at from places place where place.note_id = n.id),
 		(select max(ms.changed_at) from memberships ms where ms.person_id = ` + person + `)),
-	` + directory.Name("n.owner_id") + `, ` + directory.Name("n.updated_by") + `, ` + directory.Name(person)
+	` + directory.Name("n.owner_id") + `, ` + directory.Name("n.updated_by") + `, ` + directory.Name(person) + `, ` + directory.Name(author) + `,
+	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `,
+	` + place(`case when here.parent_id is not null and `+Shown("here.parent_id", person)+` then here.parent_id end`) + `,
+	coalesce((select true from places child where child.parent_id = n.id and ` + Shown("child.note_id", person) + ` and (
+		select it.trashed_at is null or n.trashed_at is not null and it.trashed_with is not null from notes it where it.id = child.note_id) limit 1), false)`
 }
 
 // ViewFields returns where to scan ViewColumns.
 func ViewFields(a *note.Access) []any {
-	return []any{&a.Viewer, &a.Role, &a.Marks.Pinned, &a.Marks.Archived, zeroTime{&a.SeenAt}, &a.OwnerName, &a.UpdatedByName, &a.ViewerName}
+	return []any{
+		&a.Viewer, &a.Role, &a.Marks.Pinned, &a.Marks.Archived, zeroTime{&a.SeenAt}, &a.OwnerName, &a.UpdatedByName, &a.ViewerName, &a.CreatedByName,
+		&a.Nested, &a.Restricted, zeroID{&a.Parent}, &a.HasChildren,
+	}
+}
+
+// zeroID reads null as the empty id.
+type zeroID struct{ to *note.ID }
+
+// Scan implements sql.Scanner.
+func (z zeroID) Scan(src any) error {
+	var id sql.NullString
+	err := id.Scan(src)
+	*z.to = note.ID(id.String)
+	return err
 }
 
 // zeroTime reads null as the zero time.
@@ -87,13 +113,14 @@ func (n Notes) Read(ctx context.Context, actor note.Actor, id note.ID, want note
 	return postgres.Get(ctx, n.DB, actor.Workspace, func(tx *gorm.DB) (note.Access, error) { return Read(tx, actor, id, want) })
 }
 
-// Visible returns all notes that the actor sees, without their bodies, the oldest first.
-func (n Notes) Visible(ctx context.Context, actor note.Actor) ([]note.Access, error) {
-	return postgres.Get(ctx, n.DB, actor.Workspace, func(tx *gorm.DB) ([]note.Access, error) {
-		return postgres.Rows(tx, func(s postgres.Scanner) (a note.Access, err error) {
-			a.Viewer = actor.Person
-			return a, s.Scan(NoteFields(&a.Note)...)
-		}, `select `+NoteColumns("''")+` from notes n where n.id = any(array(`+NotesOf("$1", Any)+`)) and n.trashed_at is null order by n.id`, actor.Person)
+// Above returns the notes above one that the actor sees, the highest first, as far as they see them.
+func (n Notes) Above(ctx context.Context, actor note.Actor, id note.ID) ([]Title, error) {
+	return postgres.Get(ctx, n.DB, actor.Workspace, func(tx *gorm.DB) ([]Title, error) {
+		if err := Check(tx, actor, id, note.ToReadTrashed); err != nil {
+			return nil, err
+		}
+		all, err := Titles(tx, actor.Person, string(id))
+		return all[id], err
 	})
 }
 

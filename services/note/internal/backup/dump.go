@@ -53,8 +53,7 @@ func (a Archive) Dump(ctx context.Context, workspace string, begun func() error,
 		return err
 	}
 	defer release()
-	pages := export.NewPages()
-	contents, err := a.dumpData(ctx, workspace, pages, begun, to)
+	pages, contents, err := a.dumpData(ctx, workspace, begun, to)
 	if err != nil {
 		return err
 	}
@@ -69,7 +68,7 @@ func (a Archive) Dump(ctx context.Context, workspace string, begun func() error,
 }
 
 // dumpData writes the tables, and names everything that follows.
-func (a Archive) dumpData(ctx context.Context, workspace string, pages *export.Pages, begun func() error, to transfer.Writer) (contents []content, err error) {
+func (a Archive) dumpData(ctx context.Context, workspace string, begun func() error, to transfer.Writer) (pages *export.Pages, contents []content, err error) {
 	err = a.DB.Snapshot(ctx, workspace, func(tx *gorm.DB) error {
 		if err := begun(); err != nil {
 			return err
@@ -90,12 +89,13 @@ func (a Archive) dumpData(ctx context.Context, workspace string, pages *export.P
 		if err := dumpJobs(tx, w); err != nil {
 			return fmt.Errorf("read the jobs: %w", err)
 		}
-		if contents, err = nameContents(tx, pages); err != nil {
+		if pages, err = export.NamePages(tx); err != nil {
 			return err
 		}
-		return nameNotes(tx, pages)
+		contents, err = nameContents(tx, pages)
+		return err
 	})
-	return contents, err
+	return pages, contents, err
 }
 
 func (a Archive) dumpFiles(ctx context.Context, workspace string, contents []content, to transfer.Writer) error {
@@ -138,19 +138,6 @@ func nameContents(tx *gorm.DB, pages *export.Pages) (all []content, err error) {
 		return nil
 	}, `select id, content_id, name, size, created_at from note_files where received = size order by content_id, id`)
 	return all, err
-}
-
-func nameNotes(tx *gorm.DB, pages *export.Pages) error {
-	return postgres.Each(tx, func(s postgres.Scanner) error {
-		var (
-			id      note.ID
-			title   string
-			trashed bool
-		)
-		err := s.Scan(&id, &title, &trashed)
-		pages.Add(id, title, trashed)
-		return err
-	}, `select id, title, trashed_at is not null from notes order by id`)
 }
 
 // dumpPages writes the notes for people, those that pages has.

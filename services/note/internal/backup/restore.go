@@ -36,16 +36,22 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 		if err := clearForgotten(tx, target); err != nil {
 			return err
 		}
-		if err := a.load(tx, workspace, from); err != nil {
+		hasUses, err := a.load(tx, workspace, from)
+		if err != nil {
 			return err
 		}
 		if err := checkContents(tx); err != nil {
 			return err
 		}
-		if err := access.Restored(tx); pg.IsUniqueViolation(err, "scope_roles_pkey") {
+		if err := access.Restored(tx, workspace, a.DB.Now()); pg.IsUniqueViolation(err, "scope_roles_pkey") {
 			return errs.Invalid("invalid-archive", "The archive shares a note with its owner.").WithCause(err)
 		} else if err != nil {
 			return fmt.Errorf("derive the roles: %w", err)
+		}
+		if !hasUses {
+			if _, err := postgres.Exec(tx, `select find_file_uses()`); err != nil {
+				return fmt.Errorf("find the files that notes show: %w", err)
+			}
 		}
 		if err := search.Restored(tx); err != nil {
 			return fmt.Errorf("index the notes: %w", err)
@@ -77,13 +83,15 @@ select count(*) from notes n, unnest($1::uuid[]) p (id) where `+access.Sees("n.i
 	return storage.DropObjects(tx)
 }
 
-func (a Archive) load(tx *gorm.DB, workspace note.WorkspaceID, from transfer.Reader) error {
+// load loads all entries. Archives of earlier releases do not say which notes use the files of others.
+func (a Archive) load(tx *gorm.DB, workspace note.WorkspaceID, from transfer.Reader) (hasUses bool, err error) {
 	tables := map[string]pgcopy.Table{}
 	for _, t := range slices.Concat(copied(), Archived(), earlier()) {
 		tables[transfer.TableEntry(t.Name)] = t
 	}
-	return transfer.Each(from, func(name string, content io.Reader) error {
+	err = transfer.Each(from, func(name string, content io.Reader) error {
 		if t, known := tables[name]; known {
+			hasUses = hasUses || t.Name == "file_uses"
 			return t.Load(tx, string(workspace), content)
 		}
 		if name == jobsEntry || name == earlierJobsEntry {
@@ -91,6 +99,7 @@ func (a Archive) load(tx *gorm.DB, workspace note.WorkspaceID, from transfer.Rea
 		}
 		return a.loadContent(tx, workspace, name, content)
 	})
+	return hasUses, err
 }
 
 func (a Archive) loadContent(tx *gorm.DB, workspace note.WorkspaceID, name string, from io.Reader) error {

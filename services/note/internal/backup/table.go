@@ -8,10 +8,13 @@ func Archived() []pgcopy.Table {
 	tags := map[string]string{"tags": "coalesce(r.tags, 'null')"} // no tags can be null in JSON
 	return []pgcopy.Table{
 		{
-			Name:    "notes",
-			Columns: []string{"id", "owner_id", "title", "body", "tags", "version", "created_at", "updated_at", "updated_by", "trashed_at", "typing_since", "co_authors"}, Order: "id",
-			In: tags,
+			Name: "notes",
+			Columns: []string{
+				"id", "owner_id", "title", "body", "tags", "version", "created_at", "updated_at", "updated_by", "trashed_at", "typing_since",
+				"co_authors", "created_by", "trashed_by", "trashed_with",
+			}, Order: "id", In: tags,
 		},
+		{Name: "places", Columns: []string{"note_id", "parent_id", "position", "restricted"}, Order: "note_id", In: map[string]string{"scope_id": "r.note_id"}},
 		{
 			Name: "grants", Columns: []string{"note_id", "principal_id", "is_group", "role", "granted_by", "granted_at"}, Order: "note_id, principal_id",
 			Out: map[string]string{"principal_id": "nullif(principal_id, workspace_id)"}, In: map[string]string{"principal_id": "coalesce(r.principal_id, $1::uuid)"},
@@ -40,6 +43,7 @@ func Archived() []pgcopy.Table {
 			Name: "note_files", Columns: []string{"id", "note_id", "name", "type", "size", "hash", "content_id", "created_at", "created_by"}, Order: "id",
 			Where: "received = size", In: map[string]string{"received": "r.size", "used_at": "now()"},
 		},
+		{Name: "file_uses", Columns: []string{"note_id", "file_id"}, Order: "note_id, file_id"},
 	}
 }
 

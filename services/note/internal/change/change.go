@@ -1,6 +1,6 @@
-// Package change has the one function that changes a note, and the one table that leads from a fact to
-// its events, its entry in the audit log and its notifications. Package typing has a faster way to
-// change the content, and uses the same table.
+// Package change has the functions that change a note or a branch, and the one table that leads from a
+// fact to its events, its entry in the audit log and its notifications. Package typing has a faster way
+// to change the content, and uses the same table.
 package change
 
 import (
@@ -53,8 +53,12 @@ func Do(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, want
 func Publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, fact Fact) error {
 	holders, err := access.ReadHolders(tx, n.ID)
 	if err != nil {
-		return fmt.Errorf("read the roles in note %s: %w", n.ID, err)
+		return err
 	}
+	return publish(tx, db, actor, n, holders, fact, nil)
+}
+
+func publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, holders access.Holders, fact Fact, first []event.Event) error {
 	events, notices, err := Consequences(actor, n, holders, fact)
 	if err != nil {
 		return err
@@ -66,7 +70,7 @@ func Publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, fac
 		}
 		events = append(told, events...)
 	}
-	return db.Outbox.Append(tx, events...)
+	return db.Outbox.Append(tx, append(first, events...)...)
 }
 
 // Consequences returns the events of a fact, and whom it notifies. n and holders are the state after it.

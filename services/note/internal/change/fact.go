@@ -35,14 +35,27 @@ type Changed struct {
 	Roles map[note.PersonID]note.Role
 }
 
-// Trashed means that the owner moved the note to the trash.
+// Trashed means that the note went to the trash, with all below it.
 type Trashed struct{}
 
-// Restored means that the owner moved the note out of the trash.
+// Restored means that the note came out of the trash, with all that went there with it.
 type Restored struct{}
 
 // Destroyed means that the note was deleted permanently.
 type Destroyed struct{}
+
+// Moved means that the note has another parent or position.
+type Moved struct{ Placed }
+
+// Restricted means that the note is restricted now, or no longer.
+type Restricted struct{ Placed }
+
+// Placed is what a new place has done to the roles in a note.
+type Placed struct {
+	Had access.Holders
+	// Kept means that the viewer got an editor's share, because they would have been less.
+	Kept bool
+}
 
 // Pinned means that the viewer pinned or unpinned the note, which only they see.
 type Pinned struct{}
@@ -53,16 +66,17 @@ type Archived struct{}
 // SharedWithPerson means that a person's own role changed. With note.RoleNone, they lost it.
 type SharedWithPerson struct {
 	Person note.PersonID
-	// Had and Own are the person's own roles before and after, and ByGroups what their groups give them.
-	Had, Own, ByGroups note.Role
-	At                 time.Time
+	// Own is what they are given in the note. Had and Has are their roles before and after, whatever gives them.
+	Own, Had, Has note.Role
+	At            time.Time
 }
 
 // SharedWithGroup means that a group's role changed. With note.RoleNone, it lost it.
 type SharedWithGroup struct {
-	Group    access.Group
-	Had, Has note.Role
-	At       time.Time
+	Group access.Group
+	// Own is what it is given in the note. Had and Has are its roles before and after, also those from above.
+	Own, Had, Has note.Role
+	At            time.Time
 }
 
 // HandedOver means that the viewer was deleted. If they owned the note, To owns it now.
@@ -100,7 +114,7 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 
 	switch f := fact.(type) {
 	case Created:
-		o.events = to(only(n.Owner), created(n))
+		o.events = to(holders.With(n.Owner), created(n))
 	case Changed:
 		var m *notev1.NoteChanged
 		m, err = changed(n, f)
@@ -113,22 +127,27 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 		o.events = to(holders, &notev1.NoteRestored{NoteId: id, Version: version, ActorId: actor, Entry: entryOf(n)})
 		o.audit = &notev1.NoteAudited{Action: "note.restored"}
 	case Destroyed:
-		o.events = to(only(n.Owner), &notev1.NoteDeleted{NoteId: id, Version: version, ActorId: actor})
+		o.events = to(only(n.Owner).With(n.TrashedBy), &notev1.NoteDeleted{NoteId: id, Version: version, ActorId: actor})
 		o.audit = &notev1.NoteAudited{Action: "note.deleted"}
+	case Moved:
+		o = f.outcome(in, n, holders, &notev1.NoteMoved{NoteId: id, ActorId: actor}, "note.moved")
+	case Restricted:
+		action := map[bool]string{true: "note.restricted", false: "note.unrestricted"}[n.Restricted]
+		o = f.outcome(in, n, holders, &notev1.NoteRestricted{NoteId: id, ActorId: actor, Restricted: n.Restricted}, action)
 	case Pinned:
 		o.events = to(only(n.Viewer), &notev1.NotePinned{NoteId: id, PersonId: actor, Pinned: n.Marks.Pinned})
 	case Archived:
 		o.events = to(only(n.Viewer), &notev1.NoteArchived{NoteId: id, PersonId: actor, Archived: n.Marks.Archived})
 	case SharedWithPerson:
-		o.events = to(holders.With(f.Person), roleMessage(n, f.Person, max(f.Own, f.ByGroups)))
+		o.events = to(holders.With(f.Person), roleMessage(n, f.Person, f.Has))
 		o.audit = shareEntry(&notev1.NoteAudited{PersonId: string(f.Person)}, f.Own)
-		if max(f.Had, f.ByGroups) == note.RoleNone {
+		if f.Had == note.RoleNone {
 			o.notices = notice(n, f.At, notification.KindShare, only(f.Person))
 		}
 	case SharedWithGroup:
 		group := access.Holders{{ID: string(f.Group.ID), IsGroup: true, Revision: f.Group.Revision}}
 		o.events = newRoles(in, n, group.Set(in), holders.Without(string(f.Group.ID)), f)
-		o.audit = shareEntry(&notev1.NoteAudited{GroupId: string(f.Group.ID)}, f.Has)
+		o.audit = shareEntry(&notev1.NoteAudited{GroupId: string(f.Group.ID)}, f.Own)
 		if f.Had == note.RoleNone && f.Group.ID != note.Everybody(in) { // what everybody sees is no personal news
 			o.notices = notice(n, f.At, notification.KindShare, group)
 		}
@@ -147,6 +166,18 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 		err = errors.New("no such fact")
 	}
 	return o, err
+}
+
+// outcome tells those who see the note of its new place, and the others who saw it that they lost it.
+func (f Placed) outcome(in note.WorkspaceID, n *note.Access, holders access.Holders, m proto.Message, action string) outcome {
+	o := outcome{events: []addressed{{m, audience.Audience{To: holders.Set(in)}}}, audit: &notev1.NoteAudited{Action: action}}
+	if lost := f.Had.Roles().Changed(holders.Roles()).Between(note.RoleNone, note.RoleNone); len(lost) > 0 {
+		o.events = append(o.events, addressed{roleMessage(n, "", note.RoleNone), audience.Audience{To: lost.Set(in), Except: holders.Set(in)}})
+	}
+	if f.Kept {
+		o.audit.PersonId, o.audit.Role = string(n.Viewer), note.RoleEditor.String()
+	}
+	return o
 }
 
 // newRoles returns an event for each role that members of a group have now and did not have before. others

@@ -29,7 +29,7 @@ func roleMessage(a *note.Access, who note.PersonID, role note.Role) proto.Messag
 func created(a *note.Access) *notev1.NoteCreated {
 	m := &notev1.NoteCreated{
 		NoteId: string(a.ID), Version: a.Version, ActorId: string(a.Viewer), Title: a.Title, Tags: a.Tags,
-		UpdatedAt: timestamppb.New(a.UpdatedAt),
+		UpdatedAt: timestamppb.New(a.UpdatedAt), ParentId: string(a.Parent),
 	}
 	if m.BodyOmitted = len(a.Body) > MaxEventBody; m.BodyOmitted {
 		m.Excerpt = excerpt(a.Body)
@@ -79,7 +79,7 @@ func entryOf(a *note.Access) *notev1.Entry {
 	return &notev1.Entry{
 		Title: a.Title, Excerpt: excerpt(a.Body), Tags: a.Tags, OwnerId: string(a.Owner), OwnerName: a.OwnerName,
 		CreatedAt: timestamppb.New(a.CreatedAt), UpdatedAt: timestamppb.New(a.UpdatedAt),
-		UpdatedBy: string(a.UpdatedBy), UpdatedByName: a.UpdatedByName,
+		UpdatedBy: string(a.UpdatedBy), UpdatedByName: a.UpdatedByName, CreatedBy: string(a.CreatedBy), CreatedByName: a.CreatedByName,
 	}
 }
 

@@ -3,7 +3,8 @@
 //
 // It guarantees:
 //   - It holds one note and one piece of a file in memory, however many there are.
-//   - Each note begins with its title, tags, dates, id and comments, from which an import restores them.
+//   - Each note begins with its title, tags, dates, id, position and comments, from which an import restores
+//     them. Its children are in a folder of its name.
 //   - An export is in the workspace's audit log before its first byte is written.
 //   - Only what does not exist for the person is left out. After any other error the zip file has no end.
 //   - Every system can unpack the names, and no two of them are equal.
@@ -15,6 +16,8 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+
+	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
@@ -35,47 +38,39 @@ type Exporter struct {
 type Archive struct {
 	from  *Exporter
 	actor note.Actor
-	notes []note.Access
-	// paths has the names of notes and files in the archive, by their ids.
-	paths map[string]string
-	names names
+	*layout
 }
 
 // All returns an archive of all notes that the actor sees.
 func (e *Exporter) All(ctx context.Context, actor note.Actor) (*Archive, error) {
-	all, err := access.Notes{DB: e.DB}.Visible(ctx, actor)
-	if err != nil {
-		return nil, err
-	}
-	return e.archive(actor, all), change.Exported(ctx, e.DB, actor, "")
+	return e.archive(ctx, actor, "", access.NotesOf("$1", access.Any))
 }
 
-// One returns an archive of a note with its files.
+// One returns an archive of a note and the notes below it, with their files.
 func (e *Exporter) One(ctx context.Context, actor note.Actor, id note.ID) (*Archive, error) {
-	one, err := access.Notes{DB: e.DB}.Read(ctx, actor, id, note.ToRead)
-	if err != nil {
+	if _, err := (access.Notes{DB: e.DB}).Read(ctx, actor, id, note.ToRead); err != nil {
 		return nil, err
 	}
-	return e.archive(actor, []note.Access{one}), change.Exported(ctx, e.DB, actor, id)
+	return e.archive(ctx, actor, id, `select note_id from (`+access.Below("$2", "$1")+`) below`, id)
 }
 
-func (e *Exporter) archive(actor note.Actor, notes []note.Access) *Archive {
-	a := &Archive{from: e, actor: actor, notes: notes, paths: map[string]string{}, names: names{}}
-	for i := range notes {
-		folder := ""
-		if notes[i].Owner != actor.Person {
-			folder = "Shared/"
-		}
-		a.paths[string(notes[i].ID)] = a.names.take(folder, notes[i].Title, ".md")
+// archive returns the notes of a query, whose first parameter is the actor.
+func (e *Exporter) archive(ctx context.Context, actor note.Actor, audited note.ID, query string, args ...any) (*Archive, error) {
+	entries, err := postgres.Get(ctx, e.DB, actor.Workspace, func(tx *gorm.DB) ([]entry, error) {
+		return readEntries(tx, `case n.owner_id when $1 then '' else 'Shared/' end`, `n.id = any(array(`+query+`)) and n.trashed_at is null`,
+			append([]any{actor.Person}, args...)...)
+	})
+	if err != nil {
+		return nil, fmt.Errorf("list the notes to export: %w", err)
 	}
-	return a
+	return &Archive{from: e, actor: actor, layout: newLayout(entries)}, change.Exported(ctx, e.DB, actor, audited)
 }
 
 // Write writes the zip file. Notes that disappear meanwhile are left out.
 func (a *Archive) Write(ctx context.Context, to io.Writer) error {
 	z := zip.NewWriter(to)
-	for i := range a.notes {
-		one, err := access.Notes{DB: a.from.DB}.Read(ctx, a.actor, a.notes[i].ID, note.ToRead)
+	for _, id := range a.notes {
+		one, err := access.Notes{DB: a.from.DB}.Read(ctx, a.actor, id, note.ToRead)
 		if errs.KindOf(err) == errs.KindNotFound {
 			continue
 		}
@@ -106,7 +101,7 @@ func (a *Archive) writeNote(ctx context.Context, z *zip.Writer, n *note.Access) 
 	if err != nil {
 		return err
 	}
-	if _, err := io.WriteString(w, frontMatter(n, threads)+body); err != nil {
+	if _, err := io.WriteString(w, frontMatter(n, a.positions[n.ID], threads)+body); err != nil {
 		return err
 	}
 	for _, f := range files {

@@ -24,13 +24,16 @@ type comment struct {
 }
 
 // frontMatter is a block of YAML. Its texts and comments are JSON, which is also YAML.
-func frontMatter(n *note.Access, threads []thread.Thread) string {
+func frontMatter(n *note.Access, position int, threads []thread.Thread) string {
 	var b strings.Builder
 	b.WriteString("---\n")
 	fmt.Fprintf(&b, "id: %s\n", n.ID)
 	fmt.Fprintf(&b, "title: %s\n", asJSON(n.Title))
 	if len(n.Tags) > 0 {
 		fmt.Fprintf(&b, "tags: %s\n", asJSON(n.Tags))
+	}
+	if position > 0 {
+		fmt.Fprintf(&b, "position: %d\n", position)
 	}
 	if n.Owner != n.Viewer && n.OwnerName != "" {
 		fmt.Fprintf(&b, "owner: %s\n", asJSON(n.OwnerName))

@@ -40,6 +40,15 @@ func (n names) take(folder, title, ending string) string {
 	return name
 }
 
+// claim takes exactly this name, and reports whether it was free.
+func (n names) claim(name string) bool {
+	free := n[strings.ToLower(name)] == 0
+	if free {
+		n[strings.ToLower(name)] = 1
+	}
+	return free
+}
+
 // clean removes what some system does not allow in a name, or Obsidian in a link.
 func clean(text string) string {
 	return strings.Map(func(r rune) rune {

@@ -1,27 +1,20 @@
 package export
 
 import (
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/thread"
 )
 
-// Pages are all notes of a workspace as Markdown. Name all of them before the first is written.
-type Pages struct {
-	paths map[string]string
-	names names
-}
+// Pages are all notes of a workspace as Markdown. Name their files before the first is written.
+type Pages struct{ *layout }
 
-// NewPages returns Pages without notes.
-func NewPages() *Pages { return &Pages{map[string]string{}, names{}} }
-
-// Add names a note.
-func (p *Pages) Add(id note.ID, title string, trashed bool) {
-	folder := "notes/"
-	if trashed {
-		folder = "trash/"
-	}
-	p.paths[string(id)] = p.names.take(folder, title, ".md")
+// NamePages names the notes of a workspace.
+func NamePages(tx *gorm.DB) (*Pages, error) {
+	entries, err := readEntries(tx, `case when n.trashed_at is null then 'notes/' else 'trash/' end`, `true`)
+	return &Pages{newLayout(entries)}, err
 }
 
 // AddFile names a file in its folder, and returns its path.
@@ -39,7 +32,7 @@ func (p *Pages) Share(id file.ID, path string) { p.paths[string(id)] = path }
 // working links.
 func (p *Pages) Write(n *note.Access, threads []thread.Thread) (path, text string) {
 	path = p.paths[string(n.ID)]
-	return path, frontMatter(n, threads) + linked(path, n.Body, func(_, id string) (string, bool) {
+	return path, frontMatter(n, p.positions[n.ID], threads) + linked(path, n.Body, func(_, id string) (string, bool) {
 		to, here := p.paths[id]
 		return to, here
 	})

@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// keepUnused is how long a file is kept that neither its note nor the note's history shows.
+	// keepUnused is how long a file is kept that neither its notes nor their history show.
 	keepUnused = 30 * 24 * time.Hour
 	// usedInterval is how often a file is looked for in its note.
 	usedInterval = 24 * time.Hour
@@ -56,7 +56,7 @@ select $1, $2, $3, $4, $5, $6, 0, coalesce($7, ''::bytea), case when exists (
 	})
 }
 
-// find returns the file that query selects, if the actor may do want with its note.
+// find returns the file that query selects, if the actor may do want with the note that it was added to.
 func find(tx, query *gorm.DB, actor note.Actor, want note.Act) (File, error) {
 	f, found, err := postgres.Take[File](query)
 	if err != nil || !found {
@@ -97,14 +97,14 @@ func (s Store) AddPiece(ctx context.Context, actor note.Actor, id ID, piece []by
 	})
 }
 
-// File returns a file, if the actor may do want with its note.
+// File returns a file, if the actor may do want with the note that it was added to.
 func (s Store) File(ctx context.Context, actor note.Actor, id ID, want note.Act) (File, error) {
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (File, error) { return find(tx, tx.Where("id = ?", id), actor, want) })
 }
 
 // Open returns a complete file and its content.
 func (s Store) Open(ctx context.Context, actor note.Actor, id ID) (File, io.ReadSeeker, error) {
-	f, err := s.File(ctx, actor, id, note.ToReadTrashed)
+	f, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (File, error) { return readable(tx, actor, id) })
 	if err != nil || !f.Complete() {
 		return File{}, nil, cmp.Or(err, ErrNotFound())
 	}
@@ -117,7 +117,7 @@ func (s Store) Of(ctx context.Context, actor note.Actor, id note.ID) ([]File, er
 		if err := access.Check(tx, actor, id, note.ToReadTrashed); err != nil {
 			return nil, err
 		}
-		return all, tx.Where("note_id = ? and received = size", id).Order("created_at, id").Find(&all).Error
+		return all, tx.Where("id = any(array("+filesOf("?")+")) and received = size", id, id).Order("created_at, id").Find(&all).Error
 	})
 }
 
@@ -127,12 +127,15 @@ func (s Store) ForgetUnused(ctx context.Context, in note.WorkspaceID) error {
 	err := s.DB.Repeat(ctx, in, `
 update note_files f set used_at = $1 where id in (
 	select f.id from note_files f
-	where f.used_at < $2 and (
-		exists (select from notes n where n.workspace_id = f.workspace_id and n.id = f.note_id and strpos(n.body, f.id::text) > 0)
-		or exists (select from note_revisions r where r.workspace_id = f.workspace_id and r.note_id = f.note_id and strpos(r.body, f.id::text) > 0))
+	where f.used_at < $2 and exists (select from (`+notesOf("f")+`) has where
+		exists (select from notes n where n.workspace_id = f.workspace_id and n.id = has.note_id and strpos(n.body, f.id::text) > 0)
+		or exists (select from note_revisions r where r.workspace_id = f.workspace_id and r.note_id = has.note_id and strpos(r.body, f.id::text) > 0))
 	limit $3)`, now, now.Add(-usedInterval))
 	if err != nil {
 		return err
 	}
-	return s.DB.Repeat(ctx, in, `delete from note_files where id in (select id from note_files where used_at < $1 limit $2)`, now.Add(-keepUnused))
+	return s.DB.Repeat(ctx, in, `
+with unused as materialized (select array(select id from note_files where used_at < $1 limit $2) as ids),
+	uses as (delete from file_uses where file_id = any((select ids from unused)::uuid[]))
+delete from note_files where id = any((select ids from unused)::uuid[])`, now.Add(-keepUnused))
 }

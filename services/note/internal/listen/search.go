@@ -45,9 +45,11 @@ func RegisterSearch(in *inbox.Inbox) {
 	})
 	// Removes entries that were added while the workspace was being deleted.
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, _ *notev1.WorkspaceCleared) error { return index(tx).Clear() })
-	// These events do not change the index: it contains no access rights, marks or trash.
+	// These events do not change the index: it contains no access rights, places, marks or trash.
 	ignore[*notev1.NoteTrashed](in)
 	ignore[*notev1.NoteRestored](in)
+	ignore[*notev1.NoteMoved](in)
+	ignore[*notev1.NoteRestricted](in)
 	ignore[*notev1.NoteShared](in)
 	ignore[*notev1.NoteUnshared](in)
 	ignore[*notev1.NoteOwnerChanged](in)

@@ -53,7 +53,8 @@ func (m Marks) set(ctx context.Context, actor note.Actor, id note.ID, fact chang
 	return err
 }
 
-// ForgetLost deletes the marks of people who do not see a note any more.
-func ForgetLost(tx *gorm.DB, id note.ID) error {
-	return tx.Where("note_id = ?", id).Where(access.Role("note_marks.note_id", "note_marks.person_id") + " = 0").Delete(&row{}).Error
+// ForgetLost deletes the marks of people who do not see the notes of a branch any more.
+func ForgetLost(tx *gorm.DB, b *access.Branch) error {
+	_, err := postgres.Exec(tx, `delete from note_marks m where note_id = any($1::uuid[]) and not `+access.Sees("m.note_id", "m.person_id"), b.IDs())
+	return err
 }

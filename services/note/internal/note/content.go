@@ -23,6 +23,8 @@ type Draft struct {
 	Title string
 	Body  string
 	Tags  []string
+	// Parent is empty for a note at the top.
+	Parent ID `json:",omitzero"`
 	// For a note that comes from elsewhere. ID is empty if it needs no certain one, and the times are
 	// zero for now.
 	ID                   ID        `json:",omitzero"`

@@ -47,9 +47,15 @@ type Guest struct {
 	Name string
 }
 
-// Note is a Markdown text with one owner. Version increases by one when the title, body or tags
-// change, and when the note moves to or from the trash. UpdatedAt and UpdatedBy belong to that
-// version.
+// MaxDepth is the number of levels that a tree can have.
+const MaxDepth = 32
+
+// ErrTooDeep is the error for a change that would add a level to them.
+func ErrTooDeep() error { return errs.Conflict("too-deep", "A tree has at most %d levels.", MaxDepth) }
+
+// Note is a Markdown text. Its owner is that of its tree. Version increases by one when the title, body or tags
+// change, and when the note itself is moved to or from the trash. UpdatedAt and UpdatedBy belong to
+// that version.
 type Note struct {
 	ID        ID
 	Owner     PersonID
@@ -60,10 +66,12 @@ type Note struct {
 	CreatedAt time.Time
 	UpdatedAt time.Time
 	UpdatedBy PersonID
+	CreatedBy PersonID
 	TrashedAt time.Time // zero if the note is not in the trash
+	TrashedBy PersonID  // if it is there
 }
 
-// Trashed reports whether the note is in its owner's trash.
+// Trashed reports whether the note is in the trash.
 func (n *Note) Trashed() bool { return !n.TrashedAt.IsZero() }
 
 // Access is a note as one person sees it: the content, their role, and their own marks.
@@ -72,8 +80,15 @@ type Access struct {
 	Viewer PersonID
 	Role   Role // RoleNone: the viewer cannot see the note
 	Marks  Marks
+	// Nested means that the note has a parent. Parent is that note, if the viewer sees it.
+	Nested bool
+	Parent ID
+	// Restricted means that the note takes no role from above, except the owner's.
+	Restricted bool
+	// HasChildren counts only those that the viewer sees.
+	HasChildren bool
 	// Names; empty if this service does not know them.
-	OwnerName, UpdatedByName, ViewerName string
+	OwnerName, UpdatedByName, ViewerName, CreatedByName string
 	// SeenAt is the time of the last change for this viewer without a new version: a mark, a role
 	// or an owner.
 	SeenAt time.Time

@@ -11,7 +11,7 @@ const (
 	RoleViewer                // can read
 	RoleCommenter             // can also comment
 	RoleEditor                // can change and share
-	RoleOwner                 // can also delete; each note has exactly one owner
+	RoleOwner                 // can also delete; each tree has exactly one owner
 )
 
 // String returns the role's name in the API.
@@ -56,6 +56,8 @@ const (
 	ToEdit
 	// ToShare adds, changes or removes other people's shares.
 	ToShare
+	// ToMove gives the note another place in its tree.
+	ToMove
 	// ToTrash moves the note to the trash.
 	ToTrash
 	// ToReadTrashed reads the note also if it is in the trash.
@@ -68,24 +70,33 @@ const (
 	ToHandOver
 )
 
-// needs returns the lowest role for an operation.
-func (a Act) needs() Role {
+// needs returns the lowest role for an operation, in a note with or without a parent.
+func (a Act) needs(nested bool) Role {
 	switch a {
 	case ToRead, ToMark, ToLeave, ToReadTrashed, ToHandOver:
 		return RoleViewer
 	case ToComment:
 		return RoleCommenter
-	case ToEdit, ToShare:
+	case ToEdit, ToShare, ToMove:
 		return RoleEditor
-	case ToTrash, ToRestore, ToDestroy:
-		return RoleOwner
+	case ToTrash, ToRestore:
+		if nested {
+			return RoleEditor
+		}
+	case ToDestroy:
 	}
 	return RoleOwner
 }
 
 // refusal is the message for a person whose role is too low.
-func (a Act) refusal() string {
+func (a Act) refusal(nested bool) string {
 	switch a {
+	case ToMove:
+		return "You can view this note. Only editors can move it."
+	case ToTrash:
+		if nested {
+			return "You can view this note. Only editors can move it to the trash."
+		}
 	case ToComment:
 		return "You can view this note. Ask for the right to comment."
 	case ToEdit:
@@ -106,17 +117,22 @@ func (a Act) needsTrash() bool { return a == ToRestore || a == ToDestroy }
 func ErrNotFound() error { return errs.NotFound("not-found", "There is no such note.") }
 
 // May is the only access check. It returns NotFound if the viewer cannot see the note, Forbidden if
-// their role is too low, and Conflict if the operation requires a note in the trash.
+// their role is too low, and Conflict if the operation requires a note in the trash. There, only the
+// owner and who trashed it see a note.
 func (a *Access) May(want Act) error {
 	switch {
 	case a.Role == RoleNone:
 		return ErrNotFound()
-	case want != ToHandOver && a.Trashed() && (a.Role != RoleOwner || !want.finds()):
+	case want != ToHandOver && a.Trashed() && (a.Role != RoleOwner && !a.trashedByViewer() || !want.finds()):
 		return ErrNotFound()
-	case a.Role < want.needs():
-		return errs.Forbidden("role-too-low", "%s", want.refusal())
+	case want == ToRestore && a.Trashed():
+		return nil
+	case a.Role < want.needs(a.Nested):
+		return errs.Forbidden("role-too-low", "%s", want.refusal(a.Nested))
 	case want.needsTrash() && !a.Trashed():
 		return errs.Conflict("not-trashed", "The note is not in the trash.")
 	}
 	return nil
 }
+
+func (a *Access) trashedByViewer() bool { return a.Viewer != "" && a.TrashedBy == a.Viewer }

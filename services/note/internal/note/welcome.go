@@ -6,7 +6,7 @@ import "time"
 func Welcome(id ID, owner PersonID, now time.Time) Note {
 	now = now.UTC().Truncate(time.Microsecond)
 	return Note{
-		ID: id, Owner: owner, Title: "Try this with a colleague", Version: 1, CreatedAt: now, UpdatedAt: now, UpdatedBy: owner,
+		ID: id, Owner: owner, Title: "Try this with a colleague", Version: 1, CreatedAt: now, UpdatedAt: now, UpdatedBy: owner, CreatedBy: owner,
 		Body: `This note is live: the people you share it with see what you write, and you see what they write.
 
 - [ ] Press **Share** and choose a colleague. Without an account, they sign up at this address first.

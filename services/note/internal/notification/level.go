@@ -69,12 +69,12 @@ func (s Notifications) SetLevel(ctx context.Context, actor note.Actor, id note.I
 //
 // A guest mentions nobody: anybody with a public link could send e-mails and push messages to all who see
 // the note.
-func OfComment(tx *gorm.DB, in note.WorkspaceID, n Notice, text string, owner note.PersonID, before []note.PersonID) (Notice, error) {
+func OfComment(tx *gorm.DB, in note.WorkspaceID, n Notice, text string, on *note.Note, before []note.PersonID) (Notice, error) {
 	var chosen []choice
 	if err := tx.Where("note_id = ?", n.Note).Find(&chosen).Error; err != nil {
 		return n, fmt.Errorf("read the notification levels of note %s: %w", n.Note, err)
 	}
-	n.Why, n.People = KindMention, map[note.PersonID]Kind{owner: KindComment}
+	n.Why, n.People = KindMention, map[note.PersonID]Kind{on.Owner: KindComment, on.CreatedBy: KindComment}
 	for _, p := range before {
 		n.People[p] = KindReply
 	}

@@ -127,9 +127,28 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, 
 	}
 	q.View = view
 	l := List{Name: "notes", Actor: actor, Of: []string{name, note.TagKey(q.Tag), q.Words}}
-	var err error
-	q.Window, err = Window(p.Cursor, p.Limit, l)
+	err := inTree(&q, &l, p)
+	if err == nil {
+		q.Window, err = Window(p.Cursor, p.Limit, l)
+	}
 	return q, l, err
+}
+
+// inTree reads the parameters that select a part of a tree.
+func inTree(q *search.Selection, l *List, p noterest.ListNotesParams) (err error) {
+	if p.Parent != nil {
+		if l.Of, q.Top = append(l.Of, "parent", *p.Parent), *p.Parent == "none"; !q.Top {
+			q.Parent, err = NoteID(*p.Parent)
+		}
+	}
+	if p.Below != nil && err == nil {
+		l.Of = append(l.Of, "below", *p.Below)
+		q.Below, err = NoteID(*p.Below)
+	}
+	if q.ForGroup = p.ForGroup; p.ForGroup != nil {
+		l.Of = append(l.Of, strconv.FormatBool(*p.ForGroup))
+	}
+	return err
 }
 
 func viewNamed(name string) (search.View, bool) {

@@ -1,7 +1,7 @@
 // Package postgres has the note service's schema, and what its rooms need to run transactions. They
 // use gorm's models, and the functions here for SQL that says more than the builder can.
 //
-// To avoid deadlocks, a transaction locks in this order: the note, a group, the workspace's limit, its
+// To avoid deadlocks, a transaction locks in this order: trees, notes, a group, the workspace's limit, its
 // usage, and last the outbox, by appending events.
 //
 // Imports gorm, pgx, package note and the services' internal packages.

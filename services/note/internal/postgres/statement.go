@@ -36,6 +36,20 @@ func Exec(tx *gorm.DB, statement string, args ...any) (int64, error) {
 	return res.RowsAffected()
 }
 
+// ExecWaiting runs a statement that may wait longer for a lock than others do.
+func ExecWaiting(tx *gorm.DB, timeout time.Duration, statement string, args ...any) error {
+	usual, _, err := Row(tx, func(s Scanner) (was string, err error) { return was, s.Scan(&was, new(string)) },
+		`select current_setting('lock_timeout'), set_config('lock_timeout', $1, true)`, strconv.FormatInt(timeout.Milliseconds(), 10))
+	if err != nil {
+		return err
+	}
+	if _, err := Exec(tx, statement, args...); err != nil {
+		return err
+	}
+	_, err = Exec(tx, `select set_config('lock_timeout', $1, true)`, usual)
+	return err
+}
+
 // Row reads the only row of a result. It returns false if there is none.
 func Row[T any](tx *gorm.DB, read func(Scanner) (T, error), statement string, args ...any) (T, bool, error) {
 	got, err := read(tx.Statement.ConnPool.QueryRowContext(tx.Statement.Context, statement, args...))

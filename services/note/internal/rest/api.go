@@ -30,6 +30,7 @@ import (
 	"noteworks.dev/services/note/internal/share"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
+	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/typing"
 )
 
@@ -42,6 +43,7 @@ type API struct {
 	Shares        share.Shares
 	Marks         mark.Marks
 	Trash         trash.Trash
+	Trees         tree.Trees
 	Threads       thread.Threads
 	Notifications notification.Notifications
 	Files         file.Store

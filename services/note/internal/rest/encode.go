@@ -5,6 +5,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/commonrest"
 	"noteworks.dev/services/api/gen/rest/noterest"
+	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/search"
@@ -17,25 +18,63 @@ func noteJSON(a *note.Access) noterest.Note {
 		Owner: who(a.Owner, a.OwnerName), Role: noterest.Role(a.Role.String()),
 		Pinned: a.Marks.Pinned, Archived: a.Marks.Archived,
 		CreatedAt: a.CreatedAt, UpdatedAt: a.UpdatedAt, UpdatedBy: who(a.UpdatedBy, a.UpdatedByName), TrashedAt: when(a.TrashedAt),
+		ParentId: present(a.Parent), Restricted: a.Restricted, HasChildren: a.HasChildren, CreatedBy: who(a.CreatedBy, a.CreatedByName),
 	}
 }
 
 func itemJSON(i search.Item) noterest.NoteItem {
-	return noterest.NoteItem{
+	item := noterest.NoteItem{
 		Id: string(i.ID), Title: i.Title, Excerpt: i.Excerpt, Tags: notNull(i.Tags), Version: i.Version,
 		Owner: who(i.Owner, i.OwnerName), Role: noterest.Role(i.Role.String()),
 		Pinned: i.Marks.Pinned, Archived: i.Marks.Archived, Shared: i.Shared,
 		CreatedAt: i.CreatedAt, UpdatedAt: i.UpdatedAt, UpdatedBy: who(i.UpdatedBy, i.UpdatedByName), TrashedAt: when(i.TrashedAt),
+		ParentId: present(i.Parent), Restricted: i.Restricted, HasChildren: i.HasChildren, CreatedBy: who(i.CreatedBy, i.CreatedByName),
 	}
+	if len(i.Path) > 0 {
+		item.Path = new(each(i.Path, titleJSON))
+	}
+	return item
+}
+
+func titleJSON(t access.Title) commonrest.NoteTitle {
+	return commonrest.NoteTitle{Id: string(t.ID), Title: t.Title}
+}
+
+func reasonJSON(actor note.Actor, r share.Reason) *noterest.Reason {
+	if r == (share.Reason{}) {
+		return nil
+	}
+	reason := &noterest.Reason{Above: r.Above}
+	if r.Group != "" {
+		reason.GroupId, reason.GroupName = new(groupID(actor, r.Group)), &r.GroupName
+	}
+	if r.From.ID != "" {
+		reason.Note = new(titleJSON(r.From))
+	}
+	return reason
+}
+
+// roleJSON returns nil for note.RoleNone.
+func roleJSON[T ~string](r note.Role) *T {
+	if r == note.RoleNone {
+		return nil
+	}
+	return new(T(r.String()))
+}
+
+// present returns nil for the empty id.
+func present(id note.ID) *string {
+	if id == "" {
+		return nil
+	}
+	return new(string(id))
 }
 
 func shareJSON(actor note.Actor) func(share.Share) noterest.Share {
 	return func(s share.Share) noterest.Share {
 		given := noterest.Share{
 			UserId: string(s.To), Name: s.Name, Role: noterest.ShareRole(s.As.String()), SharedBy: who(s.By, s.ByName), CreatedAt: s.At,
-		}
-		if s.Own != note.RoleNone {
-			given.OwnRole = new(noterest.ShareRole(s.Own.String()))
+			OwnRole: roleJSON[noterest.ShareRole](s.Own), Reason: reasonJSON(actor, s.Reason),
 		}
 		if len(s.Groups) > 0 {
 			given.Groups = new(each(s.Groups, func(g string) string { return groupID(actor, note.GroupID(g)) }))

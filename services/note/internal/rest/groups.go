@@ -83,6 +83,7 @@ func groupShareJSON(actor note.Actor) func(share.GroupShare) noterest.GroupShare
 		return noterest.GroupShare{
 			GroupId: groupID(actor, s.GroupID), Name: s.Name, Members: s.Members,
 			Role: noterest.ShareRole(s.Role.String()), SharedBy: who(s.By, s.ByName), CreatedAt: s.At,
+			OwnRole: roleJSON[noterest.ShareRole](s.Own), Reason: reasonJSON(actor, s.Reason),
 		}
 	}
 }

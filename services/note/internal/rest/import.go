@@ -2,6 +2,7 @@ package rest
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -9,7 +10,6 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/note"
-	"noteworks.dev/services/note/internal/param"
 )
 
 const (
@@ -32,7 +32,9 @@ func (a *API) ImportNotes(ctx context.Context, r noterest.ImportNotesRequestObje
 		refused error
 		work    errgroup.Group
 	)
-	work.SetLimit(importers)
+	if work.SetLimit(importers); slices.ContainsFunc(r.Body.Items, func(n noterest.NewNote) bool { return n.ParentId != nil }) {
+		work.SetLimit(1) // parents before their children, and siblings in their order
+	}
 	for i := range r.Body.Items {
 		work.Go(func() error {
 			n, err := a.importNote(ctx, actor, r.Body.Items[i])
@@ -54,9 +56,10 @@ func (a *API) ImportNotes(ctx context.Context, r noterest.ImportNotesRequestObje
 }
 
 func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.NewNote) (noterest.ImportedNote, error) {
-	if from.Id != nil && !param.Canonical(*from.Id) {
-		return noterest.ImportedNote{}, errNewID()
+	draft, err := draftOf(from)
+	if err != nil {
+		return noterest.ImportedNote{}, err
 	}
-	n, _, err := a.Typing.Create(ctx, actor, draftOf(from), "")
+	n, _, err := a.Typing.Create(ctx, actor, draft, "")
 	return noterest.ImportedNote{Id: string(n.ID), TrashedAt: when(n.TrashedAt)}, err
 }

@@ -36,10 +36,11 @@ func (a *API) CreateNote(ctx context.Context, r noterest.CreateNoteRequestObject
 	if err != nil {
 		return nil, err
 	}
-	if r.Body.Id != nil && !param.Canonical(*r.Body.Id) {
-		return nil, errNewID()
+	draft, err := draftOf(*r.Body)
+	if err != nil {
+		return nil, err
 	}
-	n, replayed, err := a.Typing.Create(ctx, actor, draftOf(*r.Body), key)
+	n, replayed, err := a.Typing.Create(ctx, actor, draft, key)
 	if err != nil {
 		return nil, err
 	}
@@ -54,8 +55,10 @@ func (a *API) CreateNote(ctx context.Context, r noterest.CreateNoteRequestObject
 	}, nil
 }
 
-func draftOf(n noterest.NewNote) note.Draft {
-	var d note.Draft
+func draftOf(n noterest.NewNote) (d note.Draft, err error) {
+	if d.ID, err = newNoteID(n.Id); err != nil {
+		return d, err
+	}
 	if n.Title != nil {
 		d.Title = *n.Title
 	}
@@ -65,8 +68,8 @@ func draftOf(n noterest.NewNote) note.Draft {
 	if n.Tags != nil {
 		d.Tags = *n.Tags
 	}
-	if n.Id != nil {
-		d.ID = note.ID(*n.Id)
+	if n.ParentId != nil {
+		d.Parent, err = param.NoteID(*n.ParentId)
 	}
 	if n.CreatedAt != nil {
 		d.CreatedAt = *n.CreatedAt
@@ -74,7 +77,18 @@ func draftOf(n noterest.NewNote) note.Draft {
 	if n.UpdatedAt != nil {
 		d.UpdatedAt = *n.UpdatedAt
 	}
-	return d
+	return d, err
+}
+
+// newNoteID returns the id that a client has chosen for a new note, if any.
+func newNoteID(id *string) (note.ID, error) {
+	switch {
+	case id == nil:
+		return "", nil
+	case !param.Canonical(*id):
+		return "", errNewID()
+	}
+	return note.ID(*id), nil
 }
 
 // GetNote is GET /api/v1/notes/{id}.
@@ -93,7 +107,11 @@ func (a *API) GetNote(ctx context.Context, r noterest.GetNoteRequestObject) (not
 		return nil, err
 	}
 	tag, modified := param.ETag(n.Version), n.ModifiedAt().UTC().Format(http.TimeFormat)
-	if param.Unchanged(r.Params, n.Version, n.ModifiedAt()) {
+	inTree := n.Parent != "" || n.HasChildren
+	if inTree { // changes of other notes change the answer, and the date does not cover them
+		c.Header("Cache-Control", "no-store")
+	}
+	if param.Unchanged(r.Params, n.Version, n.ModifiedAt()) && (!inTree || r.Params.IfModifiedSince == nil) {
 		c.Header("ETag", tag)
 		c.Header("Last-Modified", modified)
 		return noterest.GetNote304Response{}, nil

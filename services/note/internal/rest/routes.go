@@ -26,6 +26,7 @@ const (
 //	GET  /api/v1/notes                POST /api/v1/notes                GET /api/v1/tags
 //	GET  /api/v1/notes/{id}           PATCH | DELETE                    POST /api/v1/notes/{id}/restore
 //	PUT | DELETE /api/v1/notes/{id}/pin                                 PUT | DELETE /api/v1/notes/{id}/archive
+//	POST /api/v1/notes/{id}/move      PUT | DELETE …/restricted         GET …/path, …/public, POST …/duplicate
 //	GET  /api/v1/notes/{id}/shares    PUT | DELETE /api/v1/notes/{id}/shares/{userId}
 //	GET  /api/v1/notes/{id}/groups    PUT | DELETE /api/v1/notes/{id}/groups/{groupId}
 //	GET  /api/v1/notes/{id}/access-requests                             POST, DELETE …/{userId}

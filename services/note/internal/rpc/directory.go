@@ -12,7 +12,7 @@ import (
 	"noteworks.dev/services/note/internal/note"
 )
 
-// Directory implements share.Users with calls to the user service.
+// Directory implements share.Users and tree.Links with calls to the user service.
 type Directory struct {
 	client userv1connect.DirectoryServiceClient
 }
@@ -42,4 +42,17 @@ func (d Directory) Person(ctx context.Context, workspace note.WorkspaceID, id no
 	}
 	p := res.Msg
 	return directory.Person{WorkspaceID: workspace, ID: id, Name: p.GetName(), NameVersion: p.GetVersion(), Active: p.GetActive(), ActiveVersion: p.GetVersion()}, nil
+}
+
+// Publishers implements tree.Links.
+func (d Directory) Publishers(ctx context.Context, workspace note.WorkspaceID, ids []string) (map[note.ID][]note.PersonID, error) {
+	res, err := d.client.ListPublishers(ctx, connect.NewRequest(&userv1.ListPublishersRequest{WorkspaceId: string(workspace), NoteIds: ids}))
+	if err != nil {
+		return nil, err
+	}
+	all := map[note.ID][]note.PersonID{}
+	for _, p := range res.Msg.GetPublishers() {
+		all[note.ID(p.GetNoteId())] = append(all[note.ID(p.GetNoteId())], note.PersonID(p.GetUserId()))
+	}
+	return all, nil
 }

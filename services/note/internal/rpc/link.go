@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"strings"
@@ -18,17 +19,19 @@ import (
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/thread"
+	"noteworks.dev/services/note/internal/tree"
 )
 
 // MountLinks adds LinkService to s, for the user service.
-func MountLinks(s *rpc.Server, notes access.Notes, threads thread.Threads, files file.Store) {
-	s.Mount(notev1connect.NewLinkServiceHandler(links{notes, threads, files}, s.Options()...))
+func MountLinks(s *rpc.Server, notes access.Notes, trees tree.Trees, threads thread.Threads, files file.Store) {
+	s.Mount(notev1connect.NewLinkServiceHandler(links{notes, trees, threads, files}, s.Options()...))
 	s.Allow("user", notev1connect.LinkServiceListReadersProcedure, notev1connect.LinkServiceGetSharedNoteProcedure,
 		notev1connect.LinkServiceGetSharedPieceProcedure, notev1connect.LinkServiceAddGuestCommentProcedure)
 }
 
 type links struct {
 	notes   access.Notes
+	trees   tree.Trees
 	threads thread.Threads
 	files   file.Store
 }
@@ -56,18 +59,46 @@ func (l links) ListReaders(ctx context.Context, req *connect.Request[notev1.List
 	return connect.NewResponse(readers), nil
 }
 
+// linkRequest names a note that a link is asked for.
+type linkRequest interface {
+	GetWorkspaceId() string
+	GetPersonId() string
+	GetNoteId() string
+	GetTopId() string
+}
+
+// open returns who has made the link, and the note if the link shows it.
+func (l links) open(ctx context.Context, m linkRequest) (note.Actor, note.Access, error) {
+	actor, top := note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}, cmp.Or(m.GetTopId(), m.GetNoteId())
+	if !canonical(m.GetNoteId()) || !canonical(top) || !canonical(m.GetPersonId()) {
+		return actor, note.Access{}, note.ErrNotFound()
+	}
+	found, err := l.trees.Published(ctx, actor, note.ID(top), note.ID(m.GetNoteId()))
+	return actor, found, err
+}
+
+func titleMessages(titles []access.Title) (all []*notev1.SharedTitle) {
+	for _, t := range titles {
+		all = append(all, &notev1.SharedTitle{Id: string(t.ID), Title: t.Title})
+	}
+	return all
+}
+
 // GetSharedNote implements the RPC.
 func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.GetSharedNoteRequest]) (*connect.Response[notev1.SharedNote], error) {
 	m := req.Msg
-	if !canonical(m.GetNoteId()) || !canonical(m.GetPersonId()) {
-		return nil, note.ErrNotFound()
-	}
-	actor := note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}
-	found, err := l.notes.Read(ctx, actor, note.ID(m.GetNoteId()), note.ToShare)
+	actor, found, err := l.open(ctx, m)
 	if err != nil {
 		return nil, err
 	}
 	shared := &notev1.SharedNote{Title: found.Title, Body: found.Body, UpdatedAt: timestamppb.New(found.UpdatedAt)}
+	if m.GetTopId() != "" {
+		ways, err := l.trees.Ways(ctx, actor, note.ID(m.GetTopId()), &found)
+		if err != nil {
+			return nil, err
+		}
+		shared.Above, shared.Children, shared.Linked = titleMessages(ways.Above), titleMessages(ways.Children), titleMessages(ways.Linked)
+	}
 	if !m.GetWithThreads() {
 		return connect.NewResponse(shared), nil
 	}
@@ -86,18 +117,17 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 // GetSharedPiece implements the RPC.
 func (l links) GetSharedPiece(ctx context.Context, req *connect.Request[notev1.GetSharedPieceRequest]) (*connect.Response[notev1.SharedPiece], error) {
 	m := req.Msg
-	if !canonical(m.GetNoteId()) || !canonical(m.GetPersonId()) || !canonical(m.GetFileId()) {
+	if !canonical(m.GetFileId()) {
 		return nil, file.ErrNotFound()
 	}
-	actor := note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}
-	shared, err := l.notes.Read(ctx, actor, note.ID(m.GetNoteId()), note.ToShare)
+	actor, shared, err := l.open(ctx, m)
 	if err != nil {
 		return nil, err
 	}
-	f, content, err := l.files.Open(ctx, actor, file.ID(m.GetFileId()))
-	if err == nil && (f.Note != shared.ID || !strings.Contains(shared.Body, m.GetFileId())) {
-		err = file.ErrNotFound()
+	if has, err := l.files.Has(ctx, actor.Workspace, shared.ID, file.ID(m.GetFileId())); err != nil || !has || !strings.Contains(shared.Body, m.GetFileId()) {
+		return nil, cmp.Or(err, file.ErrNotFound())
 	}
+	f, content, err := l.files.Open(ctx, actor, file.ID(m.GetFileId()))
 	if err != nil {
 		return nil, err
 	}
@@ -119,14 +149,11 @@ func (l links) AddGuestComment(ctx context.Context, req *connect.Request[notev1.
 	case !canonical(m.GetCommentId()) || !canonical(m.GetLinkId()) || m.GetName() == "":
 		return nil, errs.Invalid("invalid-id", "A new comment has an id, a link and the name of its author.")
 	}
-	actor := note.Actor{
-		Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId()),
-		Guest: &note.Guest{Link: note.PersonID(m.GetLinkId()), Name: m.GetName()},
-	}
-	shared, err := l.notes.Read(ctx, actor, note.ID(m.GetNoteId()), note.ToShare)
+	actor, shared, err := l.open(ctx, m)
 	if err != nil {
 		return nil, err
 	}
+	actor.Guest = &note.Guest{Link: note.PersonID(m.GetLinkId()), Name: m.GetName()}
 	var t thread.Thread
 	if m.GetThreadId() == "" {
 		t, err = l.threads.Start(ctx, actor, shared.ID, thread.ID(m.GetCommentId()), nil, m.GetBody())

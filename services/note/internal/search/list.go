@@ -26,14 +26,21 @@ const (
 	ViewShared               // other people's notes
 	ViewPinned               // notes that the actor pinned
 	ViewArchived             // notes that the actor archived
-	ViewTrash                // the actor's own trash
+	ViewTrash                // what was moved to the trash itself, by the actor or in their trees
 )
 
 // Selection selects notes.
 type Selection struct {
 	View  View
 	Tag   string // in any spelling; "" for all
-	Words string // full-text search; "" lists by time
+	Words string // full-text search; "" lists by time, and siblings in their order
+	// Parent selects the children of a note, and Top the notes without a parent that the actor sees.
+	Parent note.ID
+	Top    bool
+	// Below selects a note and all below it.
+	Below note.ID
+	// ForGroup selects the notes in which a group or everybody has a role, or the others.
+	ForGroup *bool
 	note.Window
 }
 
@@ -42,6 +49,8 @@ type Item struct {
 	note.Access
 	Excerpt string
 	Shared  bool // with others than the owner
+	// Path has the notes above a hit of a search.
+	Path []access.Title
 }
 
 // List returns a page of the selected notes that the actor sees.
@@ -52,9 +61,14 @@ func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (note.
 	}
 	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (note.Page[Item], error) {
 		l := lister{tx: tx, person: actor.Person, Selection: sel, words: words}
+		if err := l.checkTree(actor); err != nil {
+			return note.Page[Item]{}, err
+		}
 		find := l.byTime
 		if !words.Empty() {
 			find = l.byRank
+		} else if l.ofSiblings() {
+			find = l.byPlace
 		}
 		found, err := find()
 		if err != nil {
@@ -129,7 +143,7 @@ func (l lister) positions(statement string, args postgres.Args) ([]note.Position
 func (l lister) listed(args *postgres.Args) string {
 	condition := "n.trashed_at is null"
 	if l.View == ViewTrash {
-		condition = "n.trashed_at is not null and n.owner_id = " + args.Add(l.person)
+		condition = inTrashOf(args.Add(l.person))
 	}
 	if l.After != nil && l.words.Empty() {
 		condition += " and (n.updated_at, n.id) < (" + args.Add(l.After.At) + "::timestamptz, " + args.Add(l.After.ID) + "::uuid)"
@@ -157,7 +171,11 @@ func (l lister) selected(args *postgres.Args) string {
 	if l.Tag != "" {
 		condition += " and (select true from note_tags t where t.note_id = n.id and t.tag_key = " + args.Add(note.TagKey(l.Tag)) + ")"
 	}
-	return condition + " and " + access.Sees("n.id", person)
+	return condition + l.inTree(args) + " and " + access.Sees("n.id", person)
+}
+
+func inTrashOf(person string) string {
+	return "n.trashed_at is not null and n.trashed_with is null and (n.owner_id = " + person + " or n.trashed_by = " + person + ")"
 }
 
 func marked(person, as string) string {
@@ -169,7 +187,7 @@ type source func(*postgres.Args) string
 
 // candidates returns a source with up to so many notes, if there is one, and otherwise a larger one.
 func (l lister) candidates(most int) (from source, few bool, err error) {
-	sources := []source{l.ofView}
+	sources := append(l.ofTree(), l.ofView)
 	if l.Tag != "" {
 		sources = append(sources, func(args *postgres.Args) string {
 			return "select note_id as id from note_tags where tag_key = " + args.Add(note.TagKey(l.Tag))
@@ -197,7 +215,7 @@ func (l lister) ofView(args *postgres.Args) string {
 	case ViewArchived:
 		return marked(person, "archived")
 	case ViewTrash:
-		return "select id from notes where trashed_at is not null and owner_id = " + person
+		return "select id from notes n where " + inTrashOf(person)
 	case ViewAll:
 	}
 	return access.NotesOf(person, access.Any)
@@ -225,7 +243,10 @@ func (l lister) read(ids []string) ([]Item, error) {
 	}, `-- SELECT notes
 select `+access.NoteColumns("left(n.body, $3)")+`, `+access.ViewColumns("$2")+`, `+access.IsShared("n.id")+`
 from unnest($1::uuid[]) with ordinality page (id, at), lateral (select * from notes where id = page.id offset 0) n order by page.at`, ids, l.person, length)
-	return slices.DeleteFunc(items, func(i Item) bool { return i.May(note.ToReadTrashed) != nil }), err
+	if err != nil {
+		return nil, err
+	}
+	return l.withPaths(slices.DeleteFunc(items, func(i Item) bool { return i.May(note.ToReadTrashed) != nil }))
 }
 
 // TagCount is the number of visible notes with a tag.

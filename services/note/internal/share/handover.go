@@ -29,12 +29,8 @@ func (HandOver) Queue() string { return postgres.SlowQueue }
 
 // HandOver runs the job.
 func (s Shares) HandOver(ctx context.Context, in note.WorkspaceID, j HandOver) error {
-	held := access.Any
-	if j.Successor == "" {
-		held = access.Shared
-	}
 	return job.Repeat(ctx, func() (bool, error) {
-		ids, err := postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) ([]note.ID, error) { return access.GivenTo(tx, j.Person, held) })
+		ids, err := postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) ([]note.ID, error) { return access.GivenTo(tx, j.Person, j.Successor != "") })
 		if err != nil {
 			return false, err
 		}
@@ -48,11 +44,14 @@ func (s Shares) HandOver(ctx context.Context, in note.WorkspaceID, j HandOver) e
 }
 
 func (s Shares) handOver(ctx context.Context, in note.WorkspaceID, j HandOver, id note.ID) error {
-	_, err := change.Do(ctx, s.DB, note.Actor{Workspace: in, Person: j.Person}, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
-		if n.Owner == j.Person {
-			return change.HandedOver{To: j.Successor}, access.SetOwner(tx, &n.Note, j.Successor, s.DB.Now())
+	_, err := change.DoBranch(ctx, s.DB, note.Actor{Workspace: in, Person: j.Person}, id, note.ToHandOver, func(_ *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+		switch {
+		case n.Owner != j.Person:
+			return change.HandedOver{}, b.Grant(string(j.Person), false, note.RoleNone, "")
+		case n.Nested || j.Successor == "":
+			return nil, nil // it has been moved meanwhile
 		}
-		return change.HandedOver{}, access.Put(tx, access.Grant{WorkspaceID: in, NoteID: id, PrincipalID: string(j.Person), GrantedAt: s.DB.Now()})
+		return change.HandedOver{To: j.Successor}, b.Put(*b.First(), j.Successor)
 	})
 	return err
 }

@@ -3,6 +3,7 @@ package share
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -23,25 +24,38 @@ type Share struct {
 	// Own is the role that the person was given themselves, and Groups are the groups that give them one.
 	Own    note.Role
 	Groups []string
+	Reason
 	By     note.PersonID
 	ByName string
 	At     time.Time
 }
 
-// GroupShare is the role in a note that one person gave a group.
+// Reason is the grant that gives somebody their role: of those with the highest, the nearest, and a person's before
+// a group's.
+type Reason struct {
+	// Group is empty for a person's grant.
+	Group     note.GroupID
+	GroupName string
+	// Above means that the grant is in a note above. From is that note, if who asks sees it and all between.
+	Above bool
+	From  access.Title
+}
+
+// GroupShare is a group's role in a note, and what it comes from.
 type GroupShare struct {
-	GroupID note.GroupID
-	Name    string // "" for everybody
-	Members int
-	Role    note.Role
-	By      note.PersonID
-	ByName  string
-	At      time.Time
+	GroupID   note.GroupID
+	Name      string // "" for everybody
+	Members   int
+	Role, Own note.Role
+	Reason
+	By     note.PersonID
+	ByName string
+	At     time.Time
 }
 
 // Query selects people who see a note.
 type Query struct {
-	Own  bool   // only those with a share of their own
+	Own  bool   // only those with a share of their own, here or above
 	Name string // a part of their name, in any case
 	note.Window
 }
@@ -53,8 +67,8 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 			return nil, err
 		}
 		args := postgres.Args{id}
-		page := `select one.id, min(g.granted_at) as at from grants g, lateral (` + access.PeopleOf("g.principal_id", "g.is_group") + `) one
-	where g.note_id = $1 and one.id <> (select owner_id from notes where id = $1)`
+		page := `select one.id, min(g.granted_at) as at from holding g, lateral (` + access.PeopleOf("g.principal_id", "g.is_group") + `) one
+	where one.id <> (select owner_id from notes where id = $1)`
 		if q.Own {
 			page += ` and not g.is_group`
 		}
@@ -65,7 +79,7 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 		if q.After != nil {
 			page += ` having (min(g.granted_at), one.id) > (` + args.Add(q.After.At) + `::timestamptz, ` + args.Add(q.After.ID) + `::uuid)`
 		}
-		return shares(tx, page+` order by at, one.id limit `+args.Add(q.Limit+1), args...)
+		return shares(tx, actor, id, page+` order by at, one.id limit `+args.Add(q.Limit+1), args...)
 	})
 	return note.PageOf(found, q.Limit, func(one Share) (Share, note.Position) { return one, note.Position{At: one.At, ID: string(one.To)} }), err
 }
@@ -79,9 +93,34 @@ func anyCase(text string) string {
 	return b.String()
 }
 
+// holding begins a statement with the grants that hold in the note $1, and how many steps above it they are.
+func holding() string {
+	return `-- SELECT grants
+with holding as materialized (
+	select g.*, source.steps from (` + access.Sources("$1") + `) source, lateral (select * from grants where note_id = source.note_id offset 0) g
+)`
+}
+
+// best returns an aggregate for a column of the grant g that is the Reason.
+func best(column string) string {
+	return `(array_agg(g.` + column + ` order by g.role desc, g.steps, g.is_group, g.granted_at))[1]`
+}
+
+// reasons completes reasons, which have the id of their note, as far as the actor may know.
+func reasons(tx *gorm.DB, actor note.Actor, id note.ID) (complete func(*Reason), err error) {
+	above, err := access.Titles(tx, actor.Person, string(id))
+	return func(r *Reason) {
+		from := r.From.ID
+		r.Above, r.From = from != id, access.Title{}
+		if at := slices.IndexFunc(above[id], func(t access.Title) bool { return t.ID == from }); at >= 0 {
+			r.From = above[id][at]
+		}
+	}, err
+}
+
 // shareOf returns the share of a person who has one.
-func shareOf(tx *gorm.DB, n *note.Access, who note.PersonID) (Share, error) {
-	all, err := shares(tx, `select $2::uuid as id, null::timestamptz as at`, n.ID, who)
+func shareOf(tx *gorm.DB, actor note.Actor, id note.ID, who note.PersonID) (Share, error) {
+	all, err := shares(tx, actor, id, `select $2::uuid as id, null::timestamptz as at`, id, who)
 	if err != nil {
 		return Share{}, err
 	}
@@ -89,16 +128,25 @@ func shareOf(tx *gorm.DB, n *note.Access, who note.PersonID) (Share, error) {
 }
 
 // shares returns the shares in the note $1 of the people (id, at) that page selects.
-func shares(tx *gorm.DB, page string, args ...any) ([]Share, error) {
+func shares(tx *gorm.DB, actor note.Actor, id note.ID, page string, args ...any) ([]Share, error) {
+	complete, err := reasons(tx, actor, id)
+	if err != nil {
+		return nil, err
+	}
 	all, err := postgres.Rows(tx, func(r postgres.Scanner) (s Share, err error) {
-		return s, r.Scan(&s.To, &s.Name, &s.As, &s.Own, (*postgres.Texts)(&s.Groups), &s.By, &s.ByName, &s.At)
-	}, `-- SELECT grants
-select page.id, `+directory.Name("page.id")+`, given.role, given.own, given.groups, given.by, `+directory.Name("given.by")+`, coalesce(page.at, given.at)
+		err = r.Scan(&s.To, &s.Name, &s.As, &s.Own, (*postgres.Texts)(&s.Groups), &s.By, &s.ByName, &s.At, &s.From.ID, &s.Group, &s.GroupName)
+		complete(&s.Reason)
+		return s, err
+	}, holding()+`
+select page.id, `+directory.Name("page.id")+`, given.role, given.own, given.groups, given.by, `+directory.Name("given.by")+`, coalesce(page.at, given.at),
+	given.note_id, coalesce(nullif(given.principal_id, page.id)::text, ''), coalesce((select name from groups where id = given.principal_id), '')
 from (`+page+`) page, lateral (
-	select max(g.role) as role, coalesce(max(g.role) filter (where not g.is_group), 0) as own, min(g.granted_at) as at,
-		coalesce(jsonb_agg(g.principal_id order by g.granted_at) filter (where g.is_group), '[]') as groups,
-		(array_agg(g.granted_by order by g.is_group, g.granted_at))[1] as by
-	from grants g where g.note_id = $1 and g.principal_id = any(`+access.Principals("page.id")+`)
+	select max(g.role) as role, coalesce(max(g.role) filter (where not g.is_group and g.steps = 0), 0) as own, min(g.granted_at) as at,
+		coalesce(jsonb_agg(g.principal_id order by g.granted_at) filter (where g.is_group and g.nearest), '[]') as groups,
+		(array_agg(g.granted_by order by g.is_group, g.steps, g.granted_at))[1] as by, `+best("note_id")+` as note_id, `+best("principal_id")+` as principal_id
+	from (
+		select *, steps = min(steps) over (partition by principal_id) as nearest from holding where principal_id = any(`+access.Principals("page.id")+`)
+	) g
 ) given order by page.at, page.id`, args...)
 	if err != nil {
 		return nil, fmt.Errorf("read shares: %w", err)
@@ -106,20 +154,41 @@ from (`+page+`) page, lateral (
 	return all, nil
 }
 
-// Groups returns the groups that a note is shared with, oldest share first.
+// Groups returns the groups that have a role in a note, oldest share first.
 func (s Shares) Groups(ctx context.Context, actor note.Actor, id note.ID) ([]GroupShare, error) {
-	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (all []GroupShare, err error) {
+	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]GroupShare, error) {
 		if err := access.Check(tx, actor, id, note.ToRead); err != nil {
 			return nil, err
 		}
-		return all, groupShares(tx, id).Order("granted_at, principal_id").Find(&all).Error
+		return groupShares(tx, actor, id, "")
 	})
 }
 
-// groupShares selects the GroupShares of a note. Those of a deleted group wait for a job.
-func groupShares(tx *gorm.DB, id note.ID) *gorm.DB {
-	return tx.Table("grants").Joins("left join groups on groups.id = principal_id").
-		Select(`principal_id as group_id, groups.name, (select count(*) from (`+access.PeopleOf("principal_id", "true")+`) one) as members,
-			role, granted_by as by, `+directory.Name("granted_by")+` as by_name, granted_at as at`).
-		Where("note_id = ? and is_group and (principal_id = grants.workspace_id or not groups.deleted)", id)
+// groupShareOf returns the share of a group that has one.
+func groupShareOf(tx *gorm.DB, actor note.Actor, id note.ID, group note.GroupID) (GroupShare, error) {
+	all, err := groupShares(tx, actor, id, group)
+	if err != nil {
+		return GroupShare{}, err
+	}
+	return all[0], nil
+}
+
+// groupShares returns those of all groups, or of one. The grants of a deleted group wait for a job.
+func groupShares(tx *gorm.DB, actor note.Actor, id note.ID, only note.GroupID) ([]GroupShare, error) {
+	complete, err := reasons(tx, actor, id)
+	if err != nil {
+		return nil, err
+	}
+	return postgres.Rows(tx, func(r postgres.Scanner) (s GroupShare, err error) {
+		err = r.Scan(&s.GroupID, &s.Role, &s.Own, &s.At, &s.By, &s.From.ID, &s.Name, &s.Members, &s.ByName)
+		complete(&s.Reason)
+		return s, err
+	}, holding()+`
+select given.*, coalesce(groups.name, ''), (select count(*) from (`+access.PeopleOf("given.id", "true")+`) one), `+directory.Name("given.by")+`
+from (
+	select g.principal_id as id, max(g.role), coalesce(max(g.role) filter (where g.steps = 0), 0), min(g.granted_at) as at,
+		`+best("granted_by")+` as by, `+best("note_id")+`
+	from holding g where g.is_group and g.principal_id = coalesce($3, g.principal_id) group by g.principal_id
+) given left join groups on groups.id = given.id
+where given.id = $2 or not groups.deleted order by given.at, given.id`, id, note.Everybody(actor.Workspace), postgres.NullID(only))
 }

@@ -5,7 +5,6 @@ package share
 import (
 	"cmp"
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -17,10 +16,6 @@ import (
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
-
-// MaxPeople and MaxGroups limit the shares of a note, because its events name each of them. A group
-// counts once, however many members it has.
-const MaxPeople, MaxGroups = 1_000, 50
 
 // Users asks the user service for what the local copy lacks, because it is a moment old. Do not use it
 // inside a transaction. It returns errs.NotFound for what the workspace does not have, and
@@ -42,18 +37,18 @@ func (s Shares) WithPerson(ctx context.Context, actor note.Actor, id note.ID, wh
 	if err != nil {
 		return Share{}, err
 	}
-	_, err = change.Do(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+	_, err = change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
 		switch {
 		case who == n.Owner:
 			return nil, errs.Invalid("already-owner", "The owner already has full access to the note.").WithField("userId")
 		case !person.Active:
 			return nil, directory.ErrNoPerson()
 		}
-		fact, err := s.setRole(tx, actor, id, who, as)
+		fact, changed, err := s.setRole(tx, actor, b, who, as)
 		if err != nil {
 			return nil, err
 		}
-		if share, err = shareOf(tx, n, who); err != nil || fact.Had == as {
+		if share, err = shareOf(tx, actor, id, who); err != nil || !changed {
 			return nil, err
 		}
 		return fact, nil
@@ -62,21 +57,23 @@ func (s Shares) WithPerson(ctx context.Context, actor note.Actor, id note.ID, wh
 }
 
 // EndWithPerson removes a person's own share. Everybody may remove theirs. They keep the role that groups
-// give them.
+// and the notes above give them.
 func (s Shares) EndWithPerson(ctx context.Context, actor note.Actor, id note.ID, who note.PersonID) error {
 	want := note.ToShare
 	if who == actor.Person {
 		want = note.ToLeave
 	}
-	_, err := change.Do(ctx, s.DB, actor, id, want, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+	_, err := change.DoBranch(ctx, s.DB, actor, id, want, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
 		if who == n.Owner {
 			return nil, errs.Invalid("already-owner", "The owner cannot be removed from the note.").WithField("userId")
 		}
-		fact, err := s.setRole(tx, actor, id, who, note.RoleNone)
+		fact, changed, err := s.setRole(tx, actor, b, who, note.RoleNone)
 		switch {
-		case err != nil || fact.Had != note.RoleNone:
+		case err != nil || changed:
 			return fact, err
-		case fact.ByGroups != note.RoleNone:
+		case b.Holders.Roles()[string(who)].Role != note.RoleNone:
+			return nil, errFromAbove().WithField("userId")
+		case fact.Has != note.RoleNone:
 			return nil, errs.Conflict("shared-with-group", "This person sees the note as a member of a group.").WithField("userId")
 		}
 		return nil, errs.NotFound("share-not-found", "The note is not shared with this person.").WithField("userId")
@@ -84,19 +81,24 @@ func (s Shares) EndWithPerson(ctx context.Context, actor note.Actor, id note.ID,
 	return err
 }
 
+func errFromAbove() *errs.Error {
+	return errs.Conflict("shared-above", "This share belongs to a note above. End it there, or restrict this note.")
+}
+
 // setRole sets a person's own role, which answers their request for access.
-func (s Shares) setRole(tx *gorm.DB, actor note.Actor, id note.ID, who note.PersonID, as note.Role) (fact change.SharedWithPerson, err error) {
+func (s Shares) setRole(tx *gorm.DB, actor note.Actor, b change.Locked, who note.PersonID, as note.Role) (fact change.SharedWithPerson, changed bool, err error) {
+	id := b.First().ID
 	fact = change.SharedWithPerson{Person: who, Own: as, At: s.DB.Now()}
-	if fact.ByGroups, _, err = postgres.Row(tx, postgres.Value[note.Role], `select `+access.RoleWithout("$1", "$2", "$2"), id, who); err != nil {
-		return fact, fmt.Errorf("read a role in note %s: %w", id, err)
+	if fact.Had, err = access.ReadRole(tx, id, who); err != nil {
+		return fact, false, err
 	}
-	fact.Had, err = put(tx, access.Grant{
-		WorkspaceID: actor.Workspace, NoteID: id, PrincipalID: string(who), Role: as, GrantedBy: actor.Person, GrantedAt: fact.At,
-	})
-	if err != nil {
-		return fact, err
+	if changed, err = put(tx, actor, b, string(who), false, as); err != nil {
+		return fact, false, err
 	}
-	return fact, tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: id, PersonID: who}).Error
+	if fact.Has, err = access.ReadRole(tx, id, who); err != nil {
+		return fact, false, err
+	}
+	return fact, changed, tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: id, PersonID: who}).Error
 }
 
 // WithGroup gives the members of a group a role, now and when others join it.
@@ -104,12 +106,12 @@ func (s Shares) WithGroup(ctx context.Context, actor note.Actor, id note.ID, gro
 	if err := s.learnGroup(ctx, actor, id, group); err != nil {
 		return GroupShare{}, err
 	}
-	_, err = change.Do(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access) (change.Fact, error) {
-		fact, err := s.setGroupRole(tx, actor, id, group, as, ErrNoGroup())
+	_, err = change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Fact, error) {
+		fact, changed, err := s.setGroupRole(tx, actor, b, group, as, ErrNoGroup())
 		if err != nil {
 			return nil, err
 		}
-		if share, _, err = postgres.Take[GroupShare](groupShares(tx, id).Where("principal_id = ?", group)); err != nil || fact.Had == as {
+		if share, err = groupShareOf(tx, actor, id, group); err != nil || !changed {
 			return nil, err
 		}
 		return fact, nil
@@ -120,12 +122,15 @@ func (s Shares) WithGroup(ctx context.Context, actor note.Actor, id note.ID, gro
 // EndWithGroup takes the role of a group back. Members who see the note in another way keep it.
 func (s Shares) EndWithGroup(ctx context.Context, actor note.Actor, id note.ID, group note.GroupID) error {
 	missing := errs.NotFound("share-not-found", "The note is not shared with this group.").WithField("groupId")
-	_, err := change.Do(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access) (change.Fact, error) {
-		fact, err := s.setGroupRole(tx, actor, id, group, note.RoleNone, missing)
-		if err == nil && fact.Had == note.RoleNone {
-			err = missing
+	_, err := change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Fact, error) {
+		fact, changed, err := s.setGroupRole(tx, actor, b, group, note.RoleNone, missing)
+		switch {
+		case err != nil || changed:
+			return fact, err
+		case fact.Has != note.RoleNone:
+			return nil, errFromAbove().WithField("groupId")
 		}
-		return fact, err
+		return nil, missing
 	})
 	return err
 }
@@ -136,46 +141,31 @@ func ErrNoGroup() error {
 }
 
 // setGroupRole sets a group's role. It returns missing if there is no such group.
-func (s Shares) setGroupRole(tx *gorm.DB, actor note.Actor, id note.ID, group note.GroupID, as note.Role, missing error) (change.SharedWithGroup, error) {
+func (s Shares) setGroupRole(
+	tx *gorm.DB, actor note.Actor, b change.Locked, group note.GroupID, as note.Role, missing error,
+) (fact change.SharedWithGroup, changed bool, err error) {
 	held, found, err := access.HoldGroup(tx, actor.Workspace, group)
 	if err != nil || !found {
-		return change.SharedWithGroup{}, cmp.Or(err, missing)
+		return fact, false, cmp.Or(err, missing)
 	}
-	fact := change.SharedWithGroup{Group: held, Has: as, At: s.DB.Now()}
-	fact.Had, err = put(tx, access.Grant{
-		WorkspaceID: actor.Workspace, NoteID: id, PrincipalID: string(group), IsGroup: true, Role: as, GrantedBy: actor.Person, GrantedAt: fact.At,
-	})
-	return fact, err
+	if changed, err = put(tx, actor, b, string(group), true, as); err != nil {
+		return fact, false, err
+	}
+	holders, err := access.ReadHolders(tx, b.First().ID)
+	return change.SharedWithGroup{
+		Group: held, Own: as, Had: b.Holders.Roles()[string(group)].Role, Has: holders.Roles()[string(group)].Role, At: s.DB.Now(),
+	}, changed, err
 }
 
-// put saves a grant if the note has room for it, and returns the role that it replaces. People who lose
-// the note lose their marks on it.
-func put(tx *gorm.DB, g access.Grant) (had note.Role, err error) {
-	if had, err = access.Granted(tx, g); err != nil || had == g.Role {
-		return had, err
+// put saves a grant, unless the note has it. People who lose notes lose their marks on them.
+func put(tx *gorm.DB, actor note.Actor, b change.Locked, principal string, isGroup bool, as note.Role) (changed bool, err error) {
+	if had, err := access.Granted(tx, b.First().ID, principal, isGroup); err != nil || had == as {
+		return false, err
 	}
-	if had == note.RoleNone {
-		if err := checkRoom(tx, g); err != nil {
-			return had, err
-		}
+	if err := b.Grant(principal, isGroup, as, actor.Person); err != nil || as != note.RoleNone {
+		return true, err
 	}
-	if err := access.Put(tx, g); err != nil || g.Role != note.RoleNone {
-		return had, err
-	}
-	return had, mark.ForgetLost(tx, g.NoteID)
-}
-
-func checkRoom(tx *gorm.DB, g access.Grant) error {
-	var others int64
-	switch err := tx.Model(&access.Grant{}).Where("note_id = ? and is_group = ?", g.NoteID, g.IsGroup).Count(&others).Error; {
-	case err != nil:
-		return fmt.Errorf("count the shares of note %s: %w", g.NoteID, err)
-	case g.IsGroup && others >= MaxGroups:
-		return errs.Conflict("too-many-shares", "A note is shared with at most %d groups.", MaxGroups)
-	case others >= MaxPeople:
-		return errs.Conflict("too-many-shares", "A note is shared with at most %d single people. Share it with a group.", MaxPeople)
-	}
-	return nil
+	return true, mark.ForgetLost(tx, b.Branch)
 }
 
 // person returns somebody with whom the actor wants to share a note. One who joined a moment ago is

@@ -193,6 +193,6 @@ func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t 
 		authors[i] = earlier.Author
 	}
 	cause := notification.Cause{Note: n.ID, Thread: string(t.ID), Comment: string(c.ID), By: c.Author, At: c.CreatedAt}
-	notice, err := notification.OfComment(tx, in, notification.Notice{Cause: cause, Guest: c.Guest}, c.Body, n.Owner, authors)
+	notice, err := notification.OfComment(tx, in, notification.Notice{Cause: cause, Guest: c.Guest}, c.Body, &n.Note, authors)
 	return change.Discussed{Message: m, Notices: []notification.Notice{notice}}, err
 }

@@ -1,4 +1,4 @@
-// Package trash moves notes to their owner's trash and back, and deletes them for good.
+// Package trash moves notes to the trash and back, and deletes them for good. All notes below go along.
 package trash
 
 import (
@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -23,32 +24,51 @@ import (
 // Trash has the use cases. Their base may be nil.
 type Trash struct{ DB *postgres.DB }
 
-// Put moves a note to the trash.
+// Put moves a note to the trash. The notes below that are there already stay entries of their own.
 func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.Base) error {
-	_, err := change.Do(ctx, t.DB, actor, id, note.ToTrash, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
-		return change.Trashed{}, t.move(tx, actor, n, base)
+	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToTrash, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+		if err := base.Check(n); err != nil {
+			return nil, err
+		}
+		n.Touch(t.DB.Now())
+		n.TrashedAt, n.TrashedBy = n.UpdatedAt, actor.Person
+		below, err := postgres.Exec(tx, `update notes set trashed_at = $2, trashed_by = $3, trashed_with = $4 where id = any($1::uuid[]) and trashed_at is null`,
+			b.IDs()[1:], n.TrashedAt, n.TrashedBy, id)
+		if err != nil {
+			return nil, fmt.Errorf("trash the notes below %s: %w", id, err)
+		}
+		return change.Trashed{}, save(tx, actor, n, -1-below)
 	})
 	return err
 }
 
-// Restore moves a note out of the trash, if the workspace has room for it.
+// Restore moves a note out of the trash with those that went there with it, if the workspace has room for them.
 func (t Trash) Restore(ctx context.Context, actor note.Actor, id note.ID, base note.Base) (note.Access, error) {
-	return change.Do(ctx, t.DB, actor, id, note.ToRestore, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
-		return change.Restored{}, t.move(tx, actor, n, base)
+	return change.DoBranch(ctx, t.DB, actor, id, note.ToRestore, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+		if err := base.Check(n); err != nil {
+			return nil, err
+		}
+		switch blocked, _, err := postgres.Row(tx, postgres.Value[bool], `select trashed_at is not null from notes where id = $1`, postgres.NullID(b.First().Parent)); {
+		case err != nil:
+			return nil, fmt.Errorf("read the parent of note %s: %w", id, err)
+		case blocked:
+			return nil, errs.Conflict("parent-trashed", "The note above is in the trash. Restore that one first.")
+		}
+		n.Touch(t.DB.Now())
+		n.TrashedAt, n.TrashedBy = time.Time{}, ""
+		below, err := postgres.Exec(tx, `update notes set trashed_at = null, trashed_by = null, trashed_with = null where id = any($1::uuid[]) and trashed_with = $2`, b.IDs()[1:], id)
+		if err != nil {
+			return nil, fmt.Errorf("restore the notes below %s: %w", id, err)
+		}
+		return change.Restored{}, save(tx, actor, n, 1+below)
 	})
 }
 
-// move moves a note to or from the trash, which creates a version.
-func (t Trash) move(tx *gorm.DB, actor note.Actor, n *note.Access, base note.Base) error {
-	if err := base.Check(n); err != nil {
-		return err
-	}
-	before := n.Usage()
-	if n.Touch(t.DB.Now()); !n.Trashed() {
-		n.TrashedAt = n.UpdatedAt
-	} else {
-		n.TrashedAt = time.Time{}
-		if err := usage.Check(tx, n.Usage().Since(before)); err != nil {
+// save saves the version with which a note went to or came from the trash, and counts so many notes more.
+func save(tx *gorm.DB, actor note.Actor, n *note.Access, notes int64) error {
+	more := note.Usage{Notes: int32(notes)} //nolint:gosec // the count of a workspace has this type
+	if notes > 0 {
+		if err := usage.Check(tx, more); err != nil {
 			return err
 		}
 	}
@@ -60,21 +80,21 @@ with r as (`+history.KeepRevision+`
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
 	select n.workspace_id, n.id, $3, '[]', $4 from notes n where n.id = $1
 )
-update notes set trashed_at = $2, version = $3, updated_at = $4, updated_by = $5, typing_since = null, trace_id = nullif($6, '')::uuid where id = $1`,
-		n.ID, postgres.NullTime(n.TrashedAt), n.Version, n.UpdatedAt, n.UpdatedBy, telemetry.RecordedTraceID(tx.Statement.Context))
+update notes set trashed_at = $2, trashed_by = $7, version = $3, updated_at = $4, updated_by = $5, typing_since = null, trace_id = nullif($6, '')::uuid where id = $1`,
+		n.ID, postgres.NullTime(n.TrashedAt), n.Version, n.UpdatedAt, n.UpdatedBy, telemetry.RecordedTraceID(tx.Statement.Context), postgres.NullID(n.TrashedBy))
 	if err != nil {
 		return fmt.Errorf("move note %s: %w", n.ID, err)
 	}
-	return usage.Add(tx, actor.Workspace, usage.ShardOf(n.ID), n.Usage().Since(before))
+	return usage.Add(tx, actor.Workspace, usage.ShardOf(n.ID), more)
 }
 
-// Destroy permanently deletes a note in the trash.
+// Destroy permanently deletes a note in the trash, and all below it.
 func (t Trash) Destroy(ctx context.Context, actor note.Actor, id note.ID, base note.Base) error {
-	_, err := change.Do(ctx, t.DB, actor, id, note.ToDestroy, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToDestroy, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
 		if err := base.Check(n); err != nil {
 			return nil, err
 		}
-		return change.Destroyed{}, destroy(tx, id)
+		return change.Destroyed{}, destroy(tx, b.Branch)
 	})
 	return err
 }
@@ -87,15 +107,15 @@ func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time)
 	}
 	return job.Repeat(ctx, func() (bool, error) {
 		some, err := postgres.Get(ctx, t.DB, in, func(tx *gorm.DB) (some []old, err error) {
-			return some, tx.Table("notes").Select("id", "owner_id").Where("trashed_at < ?", before).Limit(postgres.Batch).Find(&some).Error
+			return some, tx.Table("notes").Select("id", "owner_id").Where("trashed_at < ? and trashed_with is null", before).Limit(postgres.Batch).Find(&some).Error
 		})
 		for _, one := range some {
-			_, failed := change.Do(ctx, t.DB, note.Actor{Workspace: in, Person: one.OwnerID}, one.ID, note.ToReadTrashed, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+			_, failed := change.DoBranch(ctx, t.DB, note.Actor{Workspace: in, Person: one.OwnerID}, one.ID, note.ToReadTrashed, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
 				if !n.Trashed() || !n.TrashedAt.Before(before) {
 					return nil, nil // restored meanwhile
 				}
 				n.Viewer = "" // nobody did it
-				return change.Destroyed{}, destroy(tx, n.ID)
+				return change.Destroyed{}, destroy(tx, b.Branch)
 			})
 			if errs.KindOf(failed) != errs.KindNotFound {
 				err = cmp.Or(err, failed)
@@ -105,27 +125,28 @@ func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time)
 	})
 }
 
-// destroy deletes a note with all that belongs to it. The clean-up deletes the contents of its files.
-func destroy(tx *gorm.DB, id note.ID) error {
-	if err := access.Deleted(tx, id); err != nil {
+// destroy deletes notes with all that belongs to them.
+func destroy(tx *gorm.DB, b *access.Branch) error {
+	id := b.First().ID
+	if err := b.Delete(); err != nil {
 		return fmt.Errorf("delete the grants of note %s: %w", id, err)
 	}
-	statement := "-- DELETE notes\nwith n as (delete from notes where id = $1 returning workspace_id, octet_length(body) as bytes)"
+	statement := "-- DELETE notes\nwith n as (delete from notes where id = any($1::uuid[]) returning workspace_id, octet_length(body) as bytes)"
 	for _, table := range OfNotes() {
-		statement += `, ` + table + `_gone as (delete from ` + table + ` where note_id = $1)`
+		statement += `, ` + table + `_gone as (delete from ` + table + ` where note_id = any($1::uuid[]))`
 	}
 	_, err := postgres.Exec(tx, statement+`
-insert into note_usage as c (workspace_id, shard, notes, bytes) select workspace_id, $2, 0, -bytes from n
-on conflict (workspace_id, shard) do update set bytes = c.bytes + excluded.bytes`, id, usage.ShardOf(id))
+insert into note_usage as c (workspace_id, shard, notes, bytes) select workspace_id, $2, 0, -sum(bytes) from n group by workspace_id
+on conflict (workspace_id, shard) do update set bytes = c.bytes + excluded.bytes`, b.IDs(), usage.ShardOf(id))
 	if err != nil {
 		return fmt.Errorf("delete note %s: %w", id, err)
 	}
-	return nil
+	return file.NotesDeleted(tx, b.IDs())
 }
 
-// OfNotes returns the tables whose rows belong to a note, except those of package access.
+// OfNotes returns the tables whose rows belong to a note, except those of the packages access and file.
 func OfNotes() []string {
 	return []string{
-		"note_marks", "note_revisions", "note_edits", "note_tags", "access_requests", "note_threads", "note_files", "notifications", "notification_levels", "note_search",
+		"note_marks", "note_revisions", "note_edits", "note_tags", "access_requests", "note_threads", "notifications", "notification_levels", "note_search",
 	}
 }

@@ -40,8 +40,12 @@ type creation struct {
 	note  note.Note
 	once  once // without a key if the request has none
 
+	// at is its place, and above its parent, if it has one.
+	at    access.Place
+	above *locked
+
 	taken, deleted bool
-	ownerName      string
+	authorName     string
 	// The draft and the note of an earlier request with the key
 	keyHash []byte
 	keyNote note.ID
@@ -52,7 +56,7 @@ func (c *creation) args() []any {
 }
 
 func (c *creation) read(s postgres.Scanner) error {
-	return s.Scan(&c.taken, &c.deleted, &c.ownerName, &c.keyHash, &c.keyNote)
+	return s.Scan(&c.taken, &c.deleted, &c.authorName, &c.keyHash, &c.keyNote)
 }
 
 // earlier returns the note that an earlier request has created instead, if any.
@@ -80,10 +84,20 @@ func (c *creation) decide(got *locked, p *plan) error {
 		p.exec(claimKey, c.actor.Workspace, c.actor.Person, c.once.Key, c.once.Hash[:], c.note.ID, c.once.At)
 	}
 	got.Access = note.Access{
-		Note: c.note, Viewer: c.actor.Person, Role: note.RoleOwner,
-		OwnerName: c.ownerName, UpdatedByName: c.ownerName, ViewerName: c.ownerName, SeenAt: c.note.CreatedAt,
+		Note: c.note, Viewer: c.actor.Person, Role: note.RoleOwner, SeenAt: c.note.CreatedAt,
+		OwnerName: c.authorName, UpdatedByName: c.authorName, ViewerName: c.authorName, CreatedByName: c.authorName,
+	}
+	got.place = access.Place{ID: c.note.ID, Scope: c.note.ID, Position: c.at.Position}
+	if c.above != nil {
+		got.below(c.above, c.at.Restricted)
 	}
 	return p.add(c.actor, got, change.Created{})
+}
+
+// look reads what decides about the note in an ordinary transaction.
+func (c *creation) look(tx *gorm.DB) error {
+	_, _, err := postgres.Row(tx, func(s postgres.Scanner) (any, error) { return nil, c.read(s) }, beforeNote, c.args()...)
+	return err
 }
 
 // once makes a creation idempotent: the caller's key, and a hash of the draft.
@@ -102,23 +116,18 @@ func (q *Queue) Create(ctx context.Context, actor note.Actor, d note.Draft, key 
 	if err != nil {
 		return note.Access{}, false, err
 	}
-	var created *locked
-	one := &write{
-		actor: actor, id: c.note.ID, creates: true,
-		ask: func(first *pg.First) {
-			first.Queue(beforeNote, c.args()...).QueryRow(func(row pgx.Row) error { return c.read(row) })
-		},
-		decide: func(got *locked, p *plan) error {
-			created = got
-			return c.decide(got, p)
-		},
+	create := q.createAtTop
+	if d.Parent != "" {
+		create = func(ctx context.Context, c *creation) (*locked, error) { return q.createBelow(ctx, c, d.Parent) }
 	}
-	if key != "" {
-		one.subject = string(actor.Person) + key
-	}
-	err = q.writes.do(ctx, one)
+	return q.create(ctx, c, create)
+}
+
+// create runs one way to create a note, and returns the earlier note if there is one.
+func (q *Queue) create(ctx context.Context, c *creation, do func(context.Context, *creation) (*locked, error)) (_ note.Access, replayed bool, err error) {
+	created, err := do(ctx, c)
 	if pg.IsUniqueViolation(err, "notes_pkey") || pg.IsUniqueViolation(err, "idempotency_keys_pkey") {
-		err = q.writes.alone(ctx, one) // another replica was faster, and its note is there now
+		created, err = do(ctx, c) // another request was faster, and its note is there now
 	}
 	if err != nil {
 		return note.Access{}, false, fmt.Errorf("create note %s: %w", c.note.ID, err)
@@ -130,12 +139,33 @@ func (q *Queue) Create(ctx context.Context, actor note.Actor, d note.Draft, key 
 	return n, err == nil, err
 }
 
+func (q *Queue) createAtTop(ctx context.Context, c *creation) (*locked, error) {
+	var created *locked
+	one := &write{
+		actor: c.actor, id: c.note.ID, creates: true,
+		ask: func(first *pg.First) {
+			first.Queue(beforeNote, c.args()...).QueryRow(func(row pgx.Row) error { return c.read(row) })
+		},
+		decide: func(got *locked, p *plan) error {
+			created = got
+			return c.decide(got, p)
+		},
+	}
+	if c.once.Key != "" {
+		one.subject = string(c.actor.Person) + c.once.Key
+	}
+	if err := q.writes.do(ctx, one); err != nil {
+		return nil, err
+	}
+	return created, nil
+}
+
 func (q *Queue) newCreation(actor note.Actor, d note.Draft, key string) (*creation, error) {
 	d, err := d.Clean()
 	if err != nil {
 		return nil, err
 	}
-	c := &creation{actor: actor}
+	c := &creation{actor: actor, at: access.Place{Position: q.db.Now().UnixMicro()}}
 	if key != "" {
 		c.once = once{Key: key, Hash: sha256.Sum256([]byte(postgres.JSON(d))), At: q.db.Now()}
 	}
@@ -147,7 +177,8 @@ func (q *Queue) newCreation(actor note.Actor, d note.Draft, key string) (*creati
 		d.ID, err = newID()
 	}
 	c.note = note.Note{
-		ID: d.ID, Owner: actor.Person, Title: d.Title, Body: d.Body, Tags: d.Tags, Version: 1, CreatedAt: created, UpdatedAt: updated, UpdatedBy: actor.Person,
+		ID: d.ID, Owner: actor.Person, Title: d.Title, Body: d.Body, Tags: d.Tags, Version: 1, CreatedAt: created, UpdatedAt: updated,
+		UpdatedBy: actor.Person, CreatedBy: actor.Person,
 	}
 	return c, err
 }
@@ -183,19 +214,15 @@ select exists (select from notes) or exists (select from workspaces where limit_
 	if err != nil {
 		return nil, err
 	}
-	c, p := &creation{actor: owner, note: note.Welcome(id, owner.Person, now)}, &plan{workspace: owner.Workspace, cause: tx.Statement.Context}
-	if _, _, err := postgres.Row(tx, func(s postgres.Scanner) (any, error) { return nil, c.read(s) }, beforeNote, c.args()...); err != nil {
+	c := &creation{actor: owner, note: note.Welcome(id, owner.Person, now), at: access.Place{Position: now.UnixMicro()}}
+	p := &plan{workspace: owner.Workspace, cause: tx.Statement.Context}
+	if err := c.look(tx); err != nil {
 		return nil, err
 	}
 	if err := c.decide(&locked{}, p); err != nil {
 		return nil, err
 	}
-	for _, one := range p.statements() {
-		if _, err := postgres.Exec(tx, one.SQL, one.Args...); err != nil {
-			return nil, fmt.Errorf("insert note %s: %w", id, err)
-		}
-	}
-	return p.events, nil
+	return p.events, p.run(tx)
 }
 
 // ForgetKeys deletes expired idempotency keys.

@@ -27,9 +27,12 @@ type locked struct {
 	remaining note.Remaining
 	// before is the version before the change.
 	before struct {
-		by note.PersonID
-		at time.Time
+		by   note.PersonID
+		at   time.Time
+		body string
 	}
+	// place is that of a new note.
+	place access.Place
 	// typingSince is when people began to type the present text; zero if they do not.
 	typingSince time.Time
 }
@@ -128,7 +131,7 @@ func (q *question) askNotes(first *pg.First, statement string, room *int) {
 			return false
 		}
 		got.was, got.typingSince = got.Usage(), typing.Time
-		got.before.by, got.before.at = got.UpdatedBy, got.UpdatedAt
+		got.before.by, got.before.at, got.before.body = got.UpdatedBy, got.UpdatedAt, got.Body
 		n.got = got
 		*room -= len(got.Body)
 		return true

@@ -52,7 +52,7 @@ func (m *merger) Add(t typed) error {
 	if m.first == 0 {
 		m.first, m.bytes = m.Note.Version, int64(len(m.Note.Body))
 	}
-	viewer := note.Access{Note: m.Note.Note, Role: m.Roles[t.By]}
+	viewer := note.Access{Note: m.Note.Note, Viewer: t.By, Role: m.Roles[t.By]}
 	if err := viewer.May(note.ToEdit); err != nil {
 		return err
 	}

@@ -2,12 +2,17 @@ package typing
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
@@ -66,19 +71,51 @@ func (p *plan) keep(got *locked, fact change.Fact) {
 			p.exec(`delete from note_tags where note_id = $1`, n.ID)
 			p.keepTags(n.ID, *f.Tags)
 		}
+		if f.Body != nil {
+			p.keepFiles(got, f.Edits)
+		}
 		return
 	}
 	p.exec(`
-insert into notes (workspace_id, id, owner_id, title, body, tags, version, created_at, updated_at, updated_by, trace_id)
-values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $3, nullif($10, '')::uuid)`,
-		p.workspace, n.ID, n.Owner, n.Title, n.Body, postgres.JSON(n.Tags), n.Version, n.CreatedAt, n.UpdatedAt, traceID)
-	p.rows = append(p.rows, access.Created(p.workspace, n))
+insert into notes (workspace_id, id, owner_id, title, body, tags, version, created_at, updated_at, updated_by, created_by, trace_id)
+values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $11, $11, nullif($10, '')::uuid)`,
+		p.workspace, n.ID, n.Owner, n.Title, n.Body, postgres.JSON(n.Tags), n.Version, n.CreatedAt, n.UpdatedAt, traceID, n.CreatedBy)
+	p.rows = append(p.rows, access.Created(p.workspace, n, got.place)...)
 	p.keepTags(n.ID, n.Tags)
+	p.keepFiles(got, nil)
+}
+
+// keepFiles gives a note the files that are new in its text. Several people may have typed a version, so an address
+// counts for the one who inserted it. If it came in parts, it counts only in a version with one writer.
+func (p *plan) keepFiles(got *locked, edits []edit.Edit) {
+	fresh := file.NewIn(got.Body, got.before.body)
+	if len(fresh) == 0 {
+		return
+	}
+	if !slices.ContainsFunc(edits, func(e edit.Edit) bool { return e.ActorID != string(got.UpdatedBy) }) {
+		p.rows = append(p.rows, file.Use(p.workspace, got.ID, got.UpdatedBy, fresh))
+		return
+	}
+	for _, e := range edits {
+		if inserted := file.NewIn(e.Change.Inserted(), got.before.body); len(inserted) > 0 {
+			p.rows = append(p.rows, file.Use(p.workspace, got.ID, note.PersonID(e.ActorID), inserted))
+		}
+	}
 }
 
 // exec adds a statement.
 func (p *plan) exec(sql string, args ...any) {
 	p.rows = append(p.rows, postgres.NewStatement(sql, args...))
+}
+
+// run runs the statements in an ordinary transaction.
+func (p *plan) run(tx *gorm.DB) error {
+	for _, one := range p.statements() {
+		if _, err := postgres.Exec(tx, one.SQL, one.Args...); err != nil {
+			return fmt.Errorf("insert a note: %w", err)
+		}
+	}
+	return nil
 }
 
 // statements returns all but the events, with the usage last.

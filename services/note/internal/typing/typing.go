@@ -1,6 +1,6 @@
 // Package typing creates notes and changes their content. It is the exception to change.Do: people type
 // many times a second, so their writes wait in one queue and share transactions of two round trips, in
-// pgx's batches.
+// pgx's batches. Notes with a parent and duplicates are created in ordinary transactions, by the same plan.
 //
 // It guarantees:
 //   - All typed edits of a note in one transaction make one version.

@@ -46,6 +46,9 @@ const (
 	ArchiveFailed     Action = "archive.failed"     // the download ended early
 	NoteShared        Action = "note.shared"
 	NoteUnshared      Action = "note.unshared"
+	NoteMoved         Action = "note.moved"
+	NoteRestricted    Action = "note.restricted"
+	NoteUnrestricted  Action = "note.unrestricted"
 	NoteTrashed       Action = "note.trashed"
 	NoteRestored      Action = "note.restored"
 	NoteDeleted       Action = "note.deleted"

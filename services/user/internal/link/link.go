@@ -1,5 +1,5 @@
-// Package link manages public links: addresses under which anybody can read one note, and comment on
-// it if the link allows that.
+// Package link manages public links: addresses under which anybody can read one note, or a note and
+// those below it, and comment if the link allows that.
 //
 // It guarantees:
 //   - A link works as long as the person who created it is active and may share the note,
@@ -59,7 +59,10 @@ type Link struct {
 	Hash      []byte
 	Password  person.PasswordHash // "" if there is none
 	// Preview means that chats may show the note's title and first words.
-	Preview   bool
+	Preview bool
+	// Below means that it also shows the notes below. Page is the one that a reader asks for.
+	Below     bool
+	Page      NoteID
 	CreatedAt time.Time
 	ExpiresAt time.Time // zero if the link does not expire
 	Visits    int64
@@ -87,6 +90,7 @@ type Draft struct {
 	Days     *int    // until it expires; nil: never
 	Password *string // nil: none
 	Preview  bool
+	Below    bool
 }
 
 func (d Draft) check() error {

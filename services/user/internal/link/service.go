@@ -1,7 +1,9 @@
 package link
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -22,6 +24,8 @@ type Store interface {
 	// FindLink returns the link with this hash. ErrNotFound if there is none, or if the workspace
 	// allows none.
 	FindLink(ctx context.Context, in tenant.ID, hash []byte) (Link, error)
+	// LinksBelow returns the links of notes that also show those below; none if the workspace allows none.
+	LinksBelow(ctx context.Context, in tenant.ID, notes []string) ([]Link, error)
 	// AddVisits adds n visits to a link, if it still exists. The last one was at the time last.
 	AddVisits(ctx context.Context, in tenant.ID, id ID, n int64, last time.Time) error
 }
@@ -30,9 +34,9 @@ type Store interface {
 type Notes interface {
 	// MayShare returns which of people see the note, and whether each of them may share it.
 	MayShare(ctx context.Context, in tenant.ID, note NoteID, people ...person.ID) (map[person.ID]bool, error)
-	// Read returns a note that the person by may share, with its open threads of comments if wanted.
-	// Otherwise it returns ErrNoNote or errs.Forbidden.
-	Read(ctx context.Context, in tenant.ID, note NoteID, by person.ID, threads bool) (Note, error)
+	// Read returns the page of a link whose creator may share its note. Otherwise it returns ErrNoNote or
+	// errs.Forbidden.
+	Read(ctx context.Context, by Link) (Note, error)
 	// File returns a file that the note of a link shows, on the same condition.
 	File(ctx context.Context, by Link, id string) (File, error)
 	// Comment adds a comment to the note of a link, on the same condition.
@@ -44,7 +48,15 @@ type Note struct {
 	Title, Body string
 	UpdatedAt   time.Time
 	Threads     []Thread // if the link allows to comment
+	Ways        *Ways    // if it shows the notes below
 }
+
+// Ways lead to the other notes of a link: from its own down to the parent, to the children, and to those that the
+// text links to.
+type Ways struct{ Above, Children, Linked []Title }
+
+// Title names a note.
+type Title struct{ ID, Title string }
 
 // Config contains the clock and the generators of ids and secrets.
 type Config struct {
@@ -84,7 +96,8 @@ func (l *Links) Create(ctx context.Context, by person.Actor, note NoteID, d Draf
 	}
 	secret = l.cfg.NewSecret()
 	made = Link{
-		ID: ID(id), Workspace: by.Workspace, Note: note, Role: d.Role, By: by.ID, ByName: by.Name, Hash: hash(secret), Preview: d.Preview, CreatedAt: l.cfg.Now(),
+		ID: ID(id), Workspace: by.Workspace, Note: note, Role: d.Role, By: by.ID, ByName: by.Name, Hash: hash(secret), Preview: d.Preview, Below: d.Below,
+		CreatedAt: l.cfg.Now(),
 	}
 	if d.Days != nil {
 		made.ExpiresAt = made.CreatedAt.Add(time.Duration(*d.Days) * day)
@@ -141,6 +154,12 @@ func (l *Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link,
 	return all, nil
 }
 
+// Below returns the links of notes that also show those below, and have not ended.
+func (l *Links) Below(ctx context.Context, in tenant.ID, notes []string) ([]Link, error) {
+	all, err := l.store.LinksBelow(ctx, in, notes)
+	return slices.DeleteFunc(all, func(one Link) bool { return one.expired(l.cfg.Now()) }), err
+}
+
 // End ends a link.
 func (l *Links) End(ctx context.Context, by person.Actor, note NoteID, id ID) error {
 	if err := l.requireSharer(ctx, by, note); err != nil {
@@ -149,8 +168,9 @@ func (l *Links) End(ctx context.Context, by person.Actor, note NoteID, id ID) er
 	return l.store.EndLink(ctx, by.Workspace, note, id)
 }
 
-// Key is what a reader presents. Password and Pass are needed only if the link has a password.
-type Key struct{ Secret, Password, Pass string }
+// Key is what a reader presents. Password and Pass are needed only if the link has a password. Note is
+// empty for the link's own.
+type Key struct{ Secret, Password, Pass, Note string }
 
 // check returns an error for a password or a pass that no link has, also if this one needs none.
 func (k Key) check() error {
@@ -170,7 +190,7 @@ func (l *Links) Open(ctx context.Context, in tenant.ID, k Key) (read Note, as Ro
 	if err := k.check(); err != nil {
 		return Note{}, "", "", err
 	}
-	opened, read, err := l.read(ctx, in, k.Secret)
+	opened, read, err := l.read(ctx, in, k)
 	if err != nil {
 		return Note{}, "", "", err
 	}
@@ -181,7 +201,9 @@ func (l *Links) Open(ctx context.Context, in tenant.ID, k Key) (read Note, as Ro
 		}
 		pass = opened.pass(now.Add(passLife))
 	}
-	l.visits.add(in, opened.ID, now)
+	if opened.Page == opened.Note {
+		l.visits.add(in, opened.ID, now)
+	}
 	return read, opened.Role, pass, nil
 }
 
@@ -199,7 +221,7 @@ func (l *Links) verify(ctx context.Context, opened Link, password string) error 
 // Preview returns the title and the first words of a link's note, if its creator wants them to be
 // shown. ErrNotFound otherwise.
 func (l *Links) Preview(ctx context.Context, in tenant.ID, secret string) (title, excerpt string, err error) {
-	found, read, err := l.read(ctx, in, secret)
+	found, read, err := l.read(ctx, in, Key{Secret: secret})
 	if err == nil && (!found.Preview || found.Password != "") {
 		err = ErrNotFound
 	}
@@ -210,22 +232,23 @@ func (l *Links) Preview(ctx context.Context, in tenant.ID, secret string) (title
 }
 
 // read returns a link that works, with its note.
-func (l *Links) read(ctx context.Context, in tenant.ID, secret string) (Link, Note, error) {
-	found, err := l.find(ctx, in, secret)
+func (l *Links) read(ctx context.Context, in tenant.ID, k Key) (Link, Note, error) {
+	found, err := l.find(ctx, in, k)
 	if err != nil {
 		return Link{}, Note{}, err
 	}
-	read, err := l.notes.Read(ctx, in, found.Note, found.By, found.Role == Commenter)
+	read, err := l.notes.Read(ctx, found)
 	return found, read, hidden(err)
 }
 
 // find returns a link that has not ended.
-func (l *Links) find(ctx context.Context, in tenant.ID, secret string) (Link, error) {
+func (l *Links) find(ctx context.Context, in tenant.ID, k Key) (Link, error) {
 	if l.notes == nil {
 		return Link{}, ErrNotFound
 	}
-	found, err := l.store.FindLink(ctx, in, hash(secret))
-	if err == nil && found.expired(l.cfg.Now()) {
+	found, err := l.store.FindLink(ctx, in, hash(k.Secret))
+	found.Page = cmp.Or(NoteID(k.Note), found.Note)
+	if err == nil && (found.expired(l.cfg.Now()) || found.Page != found.Note && !found.Below) {
 		err = ErrNotFound
 	}
 	return found, err
@@ -236,7 +259,7 @@ func (l *Links) findFor(ctx context.Context, in tenant.ID, k Key) (Link, error) 
 	if err := k.check(); err != nil {
 		return Link{}, err
 	}
-	found, err := l.find(ctx, in, k.Secret)
+	found, err := l.find(ctx, in, k)
 	if err == nil && found.Password != "" && !found.accepts(k.Pass, l.cfg.Now()) {
 		err = ErrPasswordNeeded
 	}

@@ -30,7 +30,8 @@ func Archived() []pgcopy.Table {
 		{Name: "invitations", Columns: []string{"id", "email", "code_hash", "created_at", "expires_at"}, Order: "id"},
 		{
 			Name:    "links",
-			Columns: []string{"id", "note_id", "person_id", "hash", "password", "preview", "role", "created_at", "expires_at", "visits", "visited_at"}, Order: "id",
+			Columns: []string{"id", "note_id", "person_id", "hash", "password", "preview", "role", "created_at", "expires_at", "visits", "visited_at", "below"}, Order: "id",
+			In: map[string]string{"below": "coalesce(r.below, false)"},
 		},
 		{Name: "api_tokens", Columns: []string{"id", "person_id", "name", "scope", "hash", "created_at", "expires_at", "used_at", "address"}, Order: "id"},
 	}

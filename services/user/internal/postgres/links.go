@@ -23,6 +23,7 @@ type linkRow struct {
 	Hash        []byte
 	Password    string
 	Preview     bool
+	Below       bool
 	CreatedAt   time.Time
 	ExpiresAt   *time.Time
 	Visits      int64
@@ -35,7 +36,7 @@ func (linkRow) TableName() string { return "links" }
 func (r linkRow) link() link.Link {
 	l := link.Link{
 		ID: link.ID(r.ID), Workspace: tenant.ID(r.WorkspaceID), Note: link.NoteID(r.NoteID), Role: link.Role(r.Role), By: person.ID(r.PersonID), ByName: person.Name(r.PersonName),
-		Hash: r.Hash, Password: person.PasswordHash(r.Password), Preview: r.Preview, CreatedAt: r.CreatedAt, Visits: r.Visits,
+		Hash: r.Hash, Password: person.PasswordHash(r.Password), Preview: r.Preview, Below: r.Below, CreatedAt: r.CreatedAt, Visits: r.Visits,
 	}
 	if r.ExpiresAt != nil {
 		l.ExpiresAt = *r.ExpiresAt
@@ -69,7 +70,7 @@ func (s *Store) AddLink(ctx context.Context, by person.Actor, l link.Link) error
 		}
 		row := linkRow{
 			WorkspaceID: string(l.Workspace), ID: string(l.ID), NoteID: string(l.Note), Role: string(l.Role), PersonID: string(l.By), Hash: l.Hash, Password: string(l.Password),
-			Preview: l.Preview, CreatedAt: l.CreatedAt,
+			Preview: l.Preview, Below: l.Below, CreatedAt: l.CreatedAt,
 		}
 		if !l.ExpiresAt.IsZero() {
 			row.ExpiresAt = &l.ExpiresAt
@@ -91,11 +92,30 @@ func (s *Store) LinksOf(ctx context.Context, in tenant.ID, note link.NoteID) ([]
 	if err != nil {
 		return nil, fmt.Errorf("read links: %w", err)
 	}
+	return linksOf(rows), nil
+}
+
+// LinksBelow implements link.Store.
+func (s *Store) LinksBelow(ctx context.Context, in tenant.ID, notes []string) ([]link.Link, error) {
+	var rows []linkRow
+	err := s.in(ctx, in, func(tx *gorm.DB) error {
+		if allowed, err := readPolicy(tx, in); err != nil || allowed.PublicLinksForbidden {
+			return err
+		}
+		return tx.Where("note_id in ? and below", notes).Find(&rows).Error
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read links: %w", err)
+	}
+	return linksOf(rows), nil
+}
+
+func linksOf(rows []linkRow) []link.Link {
 	all := make([]link.Link, 0, len(rows))
 	for _, r := range rows {
 		all = append(all, r.link())
 	}
-	return all, nil
+	return all
 }
 
 // EndLink deletes a link of the note.

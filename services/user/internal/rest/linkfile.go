@@ -19,15 +19,16 @@ const LinkFilePath = "/api/v1/links/file"
 
 // GetLinkedFile returns a file that the note of a public link shows.
 func (a *API) GetLinkedFile(ctx context.Context, request userrest.GetLinkedFileRequestObject) (userrest.GetLinkedFileResponseObject, error) {
-	return a.linkedFile(ctx, link.Key{Secret: request.Body.Secret, Pass: orEmpty(request.Body.Pass)}, request.Body.Id)
+	return a.linkedFile(ctx, link.Key{Secret: request.Body.Secret, Pass: orEmpty(request.Body.Pass), Note: orEmpty(request.Body.NoteId)}, request.Body.Id)
 }
 
 // PlayLinkedFile does the same for a browser's player. That can send the key only in a cookie or in the
 // address, which proxies write to their logs.
 func (a *API) PlayLinkedFile(ctx context.Context, request userrest.PlayLinkedFileRequestObject) (userrest.PlayLinkedFileResponseObject, error) {
 	c, _ := incoming(ctx)
-	secret, pass, _ := strings.Cut(onlyCookie(c, "nw_file"), ":")
-	return a.linkedFile(ctx, link.Key{Secret: secret, Pass: pass}, request.FileId)
+	secret, rest, _ := strings.Cut(onlyCookie(c, "nw_file"), ":")
+	pass, note, _ := strings.Cut(rest, ":")
+	return a.linkedFile(ctx, link.Key{Secret: secret, Pass: pass, Note: note}, request.FileId)
 }
 
 func (a *API) linkedFile(ctx context.Context, key link.Key, id string) (*linkedFile, error) {

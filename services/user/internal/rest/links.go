@@ -32,7 +32,7 @@ func (a *API) ListLinks(ctx context.Context, request userrest.ListLinksRequestOb
 func linkOf(l link.Link) userrest.Link {
 	answer := userrest.Link{
 		Id: string(l.ID), Role: userrest.LinkRole(l.Role), CreatedBy: commonrest.Who{Id: string(l.By), Name: string(l.ByName)}, CreatedAt: l.CreatedAt.UTC(),
-		HasPassword: l.Password != "", Preview: l.Preview, Visits: l.Visits, Paused: l.Paused,
+		HasPassword: l.Password != "", Preview: l.Preview, Below: l.Below, Visits: l.Visits, Paused: l.Paused,
 	}
 	if !l.ExpiresAt.IsZero() {
 		answer.ExpiresAt = new(l.ExpiresAt.UTC())
@@ -56,6 +56,7 @@ func (a *API) CreateLink(ctx context.Context, request userrest.CreateLinkRequest
 		}
 	}
 	draft := link.Draft{Role: link.Role(body.Role), Days: body.ExpiresInDays, Password: body.Password, Preview: body.Preview != nil && *body.Preview}
+	draft.Below = body.Below != nil && *body.Below
 	made, secret, err := a.Links.Create(ctx, me, link.NoteID(request.Id), draft)
 	if err != nil {
 		return nil, err
@@ -65,7 +66,7 @@ func (a *API) CreateLink(ctx context.Context, request userrest.CreateLinkRequest
 	shown := linkOf(made)
 	return userrest.CreateLink201JSONResponse{
 		Id: shown.Id, Role: shown.Role, CreatedBy: shown.CreatedBy, CreatedAt: shown.CreatedAt, ExpiresAt: shown.ExpiresAt,
-		HasPassword: shown.HasPassword, Preview: shown.Preview, Url: a.origin(c) + a.publicPath() + linkPath + secret,
+		HasPassword: shown.HasPassword, Preview: shown.Preview, Below: shown.Below, Url: a.origin(c) + a.publicPath() + linkPath + secret,
 	}, nil
 }
 
@@ -95,10 +96,7 @@ func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObje
 	if err != nil {
 		return nil, err
 	}
-	key := link.Key{Secret: request.Body.Secret}
-	if given := request.Body.Pass; given != nil {
-		key.Pass = *given
-	}
+	key := link.Key{Secret: request.Body.Secret, Pass: orEmpty(request.Body.Pass), Note: orEmpty(request.Body.NoteId)}
 	if given := request.Body.Password; given != nil && *given != "" {
 		key.Password = *given
 		if err := admit(ctx, a.ByAddress, a.addressOf(c)); err != nil {
@@ -115,6 +113,9 @@ func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObje
 	answer := userrest.OpenLink200JSONResponse{Role: userrest.LinkRole(role), Title: read.Title, Body: read.Body, UpdatedAt: read.UpdatedAt.UTC()}
 	if pass != "" {
 		answer.Pass = &pass
+	}
+	if w := read.Ways; w != nil {
+		answer.Navigation = &userrest.LinkNavigation{Above: titlesOf(w.Above), Children: titlesOf(w.Children), Linked: titlesOf(w.Linked)}
 	}
 	if role == link.Commenter {
 		threads := make([]userrest.LinkedThread, 0, len(read.Threads))
@@ -137,13 +138,21 @@ func (a *API) CommentByLink(ctx context.Context, request userrest.CommentByLinkR
 		return nil, err
 	}
 	body := request.Body
-	t, err := a.Links.Comment(ctx, in, link.Key{Secret: body.Secret, Pass: orEmpty(body.Pass)}, link.Comment{
+	t, err := a.Links.Comment(ctx, in, link.Key{Secret: body.Secret, Pass: orEmpty(body.Pass), Note: orEmpty(body.NoteId)}, link.Comment{
 		ID: orEmpty(body.Id), Thread: orEmpty(body.ThreadId), Name: body.Name, Body: body.Body,
 	})
 	if err != nil {
 		return nil, err
 	}
 	return userrest.CommentByLink201JSONResponse(threadOf(t)), nil
+}
+
+func titlesOf(titles []link.Title) []commonrest.NoteTitle {
+	all := make([]commonrest.NoteTitle, len(titles))
+	for i, t := range titles {
+		all[i] = commonrest.NoteTitle{Id: t.ID, Title: t.Title}
+	}
+	return all
 }
 
 func orEmpty(s *string) string {

@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"context"
+	"slices"
 
 	"connectrpc.com/connect"
 
@@ -55,9 +56,9 @@ func (n *Notes) MayShare(ctx context.Context, in tenant.ID, note link.NoteID, pe
 }
 
 // Read implements link.Notes.
-func (n *Notes) Read(ctx context.Context, in tenant.ID, note link.NoteID, by person.ID, threads bool) (link.Note, error) {
+func (n *Notes) Read(ctx context.Context, by link.Link) (link.Note, error) {
 	res, err := n.links.GetSharedNote(ctx, connect.NewRequest(&notev1.GetSharedNoteRequest{
-		WorkspaceId: string(in), NoteId: string(note), PersonId: string(by), WithThreads: threads,
+		WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), WithThreads: by.Role == link.Commenter,
 	}))
 	if err != nil {
 		return link.Note{}, err
@@ -66,13 +67,31 @@ func (n *Notes) Read(ctx context.Context, in tenant.ID, note link.NoteID, by per
 	for _, t := range res.Msg.GetThreads() {
 		read.Threads = append(read.Threads, thread(t))
 	}
+	if by.Below {
+		read.Ways = &link.Ways{Above: titles(res.Msg.GetAbove()), Children: titles(res.Msg.GetChildren()), Linked: titles(res.Msg.GetLinked())}
+	}
 	return read, nil
+}
+
+// topOf returns the note of a link that also shows those below it.
+func topOf(l link.Link) string {
+	if !l.Below {
+		return ""
+	}
+	return string(l.Note)
+}
+
+func titles(messages []*notev1.SharedTitle) (all []link.Title) {
+	for _, m := range messages {
+		all = append(all, link.Title{ID: m.GetId(), Title: m.GetTitle()})
+	}
+	return all
 }
 
 // Comment implements link.Notes.
 func (n *Notes) Comment(ctx context.Context, by link.Link, c link.Comment) (link.Thread, error) {
 	res, err := n.links.AddGuestComment(ctx, connect.NewRequest(&notev1.AddGuestCommentRequest{
-		WorkspaceId: string(by.Workspace), NoteId: string(by.Note), PersonId: string(by.By), LinkId: string(by.ID),
+		WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), LinkId: string(by.ID),
 		Name: c.Name, ThreadId: c.Thread, CommentId: c.ID, Body: c.Body,
 	}))
 	if err != nil {
@@ -109,6 +128,25 @@ func thread(m *notev1.SharedThread) link.Thread {
 		})
 	}
 	return t
+}
+
+// ListPublishers implements the RPC.
+func (s *directoryService) ListPublishers(ctx context.Context, req *connect.Request[userv1.ListPublishersRequest]) (*connect.Response[userv1.Publishers], error) {
+	in, err := tenantID(req.Msg.GetWorkspaceId())
+	if err != nil {
+		return nil, err
+	}
+	const most = 100 // a path has fewer
+	notes := req.Msg.GetNoteIds()
+	if len(notes) > most || slices.ContainsFunc(notes, func(id string) bool { return !canonical(id) }) {
+		return nil, errs.Invalid("invalid-id", "Give the ids of at most %d notes.", most)
+	}
+	links, err := s.links.Below(ctx, in, notes)
+	answer := &userv1.Publishers{}
+	for _, l := range links {
+		answer.Publishers = append(answer.Publishers, &userv1.Publishers_Publisher{NoteId: string(l.Note), UserId: string(l.By)})
+	}
+	return connect.NewResponse(answer), err
 }
 
 // MountLinks adds the previews of public links to s.

@@ -14,7 +14,7 @@ import (
 func (n *Notes) File(ctx context.Context, by link.Link, id string) (link.File, error) {
 	piece := func(number int64) (*notev1.SharedPiece, error) {
 		res, err := n.links.GetSharedPiece(ctx, connect.NewRequest(&notev1.GetSharedPieceRequest{
-			WorkspaceId: string(by.Workspace), NoteId: string(by.Note), PersonId: string(by.By), FileId: id, Number: number,
+			WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), FileId: id, Number: number,
 		}))
 		if err != nil {
 			return nil, err

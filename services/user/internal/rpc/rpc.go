@@ -19,6 +19,7 @@ import (
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/group"
+	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
@@ -33,9 +34,11 @@ const (
 )
 
 // Mount adds the procedures to s, with the callers that may use them.
-func Mount(s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, groups *group.Groups, tel *telemetry.Telemetry) {
+func Mount(
+	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, groups *group.Groups, links *link.Links, tel *telemetry.Telemetry,
+) {
 	s.Mount(workspacev1connect.NewWorkspaceServiceHandler(&workspaceService{workspaces: workspaces, sessions: sessions, tel: tel}, s.Options()...))
-	s.Mount(userv1connect.NewDirectoryServiceHandler(&directoryService{people: people, groups: groups}, s.Options()...))
+	s.Mount(userv1connect.NewDirectoryServiceHandler(&directoryService{people: people, groups: groups, links: links}, s.Options()...))
 	s.Allow(Operator,
 		workspacev1connect.WorkspaceServiceApplyWorkspaceProcedure,
 		workspacev1connect.WorkspaceServiceGetWorkspaceProcedure,
@@ -47,6 +50,7 @@ func Mount(s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Se
 		userv1connect.DirectoryServiceFindPersonByEmailProcedure,
 		userv1connect.DirectoryServiceGetPersonProcedure,
 		userv1connect.DirectoryServiceGetGroupProcedure,
+		userv1connect.DirectoryServiceListPublishersProcedure,
 	)
 }
 
@@ -179,6 +183,7 @@ func stamp(t time.Time) *timestamppb.Timestamp {
 type directoryService struct {
 	people *person.People
 	groups *group.Groups
+	links  *link.Links
 }
 
 func (s *directoryService) FindPersonByEmail(

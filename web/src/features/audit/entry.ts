@@ -3,7 +3,8 @@ import type { AuditEntry } from '@/api/gen/user'
 /** All actions of the audit log, in the order of the filter. */
 export const actions = [
   'session.started', 'session.refused', 'session.ended', 'password.changed', 'reset.allowed', 'account.linked',
-  'note.shared', 'note.unshared', 'note.trashed', 'note.restored', 'note.deleted', 'note.exported', 'notes.exported',
+  'note.shared', 'note.unshared', 'note.moved', 'note.restricted', 'note.unrestricted',
+  'note.trashed', 'note.restored', 'note.deleted', 'note.exported', 'notes.exported',
   'link.created', 'link.ended',
   'person.joined', 'person.renamed', 'person.deactivated', 'person.reactivated', 'person.deleted',
   'invitation.created', 'invitation.deleted',

@@ -48,8 +48,9 @@ export function applyEvent(cached: Cached, to: Audience, event: LiveEvent): void
   const { notes, refresh } = cached
   switch (event.type) {
     case 'note.v1.NoteCreated':
-      if (!notes.known(event.data.noteId)) notes.put(created(to, event.data))
-      return
+      if (notes.known(event.data.noteId)) return
+      if (event.data.parentId) return refresh.stale(keys.lists, soon)
+      return notes.put(created(to, event.data))
     case 'note.v1.NoteChanged':
       return changed(cached, to, event.data)
     case 'note.v1.NoteShared':
@@ -102,7 +103,7 @@ function threadChanged({ notes, refresh }: Cached, data: LiveData['note.v1.Threa
 /** An event without a person concerns everybody who gets it: the note was shared with a group. */
 const concerns = (to: Audience, { personId }: { personId?: string }) => !personId || personId === to.me
 
-/** The entry of a new note. Only its owner gets this event. */
+/** The entry of a new note at the top. Only its owner gets this event. */
 function created(to: Audience, data: LiveData['note.v1.NoteCreated']): NoteItem {
   const owner = { id: to.me, name: to.nameOf(to.me) }
   const updatedAt = data.updatedAt ?? ''
@@ -121,6 +122,9 @@ function created(to: Audience, data: LiveData['note.v1.NoteCreated']): NoteItem 
     updatedAt,
     updatedBy: owner,
     trashedAt: null,
+    restricted: false,
+    hasChildren: false,
+    createdBy: owner,
   }
 }
 
@@ -165,8 +169,9 @@ function entryOf(to: Audience, { noteId, version = 1, entry }: LiveData['note.v1
   const { title = '', excerpt = '', tags = [], createdAt = '', updatedAt = '' } = entry
   const owner = { id: entry.ownerId ?? '', name: entry.ownerName ?? '' }
   const updatedBy = { id: entry.updatedBy ?? '', name: entry.updatedByName ?? '' }
+  const createdBy = { id: entry.createdBy ?? owner.id, name: entry.createdByName ?? '' }
   for (const { id, name } of [owner, updatedBy]) to.rename(id, name)
-  return { id: noteId, version, title, excerpt, tags, owner, createdAt, updatedAt, updatedBy }
+  return { id: noteId, version, title, excerpt, tags, owner, createdAt, updatedAt, updatedBy, createdBy }
 }
 
 function shared(cached: Cached, to: Audience, data: LiveData['note.v1.NoteShared']): void {
@@ -185,7 +190,7 @@ function shared(cached: Cached, to: Audience, data: LiveData['note.v1.NoteShared
 
 /** Shows a note that is in no cached list. */
 function showShared({ notes, refresh }: Cached, role: Role, entry: ReturnType<typeof entryOf>): void {
-  if (entry) notes.put({ ...entry, role, pinned: false, archived: false, shared: true, trashedAt: null })
+  if (entry) notes.put({ ...entry, role, pinned: false, archived: false, shared: true, trashedAt: null, restricted: false, hasChildren: false })
   else refresh.stale(keys.lists, soon)
   // The person may have had another role in the note. Then its tags are counted already.
   if (entry?.tags.length !== 0) refresh.stale(keys.tags, someday)

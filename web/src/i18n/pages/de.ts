@@ -116,7 +116,7 @@ const de: typeof en = {
       password: { changed: 'Passwort geändert' },
       reset: { allowed: 'Link für ein neues Passwort erstellt' },
       account: { linked: 'Identitätsanbieter verknüpft' },
-      note: { shared: 'Notiz geteilt', unshared: 'Notiz nicht mehr geteilt', trashed: 'Notiz in den Papierkorb gelegt', restored: 'Notiz wiederhergestellt', deleted: 'Notiz endgültig gelöscht', exported: 'Notiz exportiert' },
+      note: { shared: 'Notiz geteilt', unshared: 'Notiz nicht mehr geteilt', moved: 'Notiz verschoben', restricted: 'Notiz beschränkt', unrestricted: 'Notiz nicht mehr beschränkt', trashed: 'Notiz in den Papierkorb gelegt', restored: 'Notiz wiederhergestellt', deleted: 'Notiz endgültig gelöscht', exported: 'Notiz exportiert' },
       notes: { exported: 'Alle sichtbaren Notizen exportiert' },
       link: { created: 'Öffentlicher Link erstellt', ended: 'Öffentlicher Link beendet' },
       person: { joined: 'Beigetreten', renamed: 'Name geändert', deactivated: 'Person deaktiviert', reactivated: 'Person reaktiviert', deleted: 'Person gelöscht' },

@@ -114,7 +114,7 @@ export default {
       password: { changed: 'Password changed' },
       reset: { allowed: 'Link for a new password created' },
       account: { linked: 'Identity provider linked' },
-      note: { shared: 'Note shared', unshared: 'Note no longer shared', trashed: 'Note moved to the trash', restored: 'Note restored', deleted: 'Note deleted for good', exported: 'Note exported' },
+      note: { shared: 'Note shared', unshared: 'Note no longer shared', moved: 'Note moved', restricted: 'Note restricted', unrestricted: 'Note no longer restricted', trashed: 'Note moved to the trash', restored: 'Note restored', deleted: 'Note deleted for good', exported: 'Note exported' },
       notes: { exported: 'All visible notes exported' },
       link: { created: 'Public link created', ended: 'Public link ended' },
       person: { joined: 'Joined', renamed: 'Name changed', deactivated: 'Person deactivated', reactivated: 'Person reactivated', deleted: 'Person deleted' },

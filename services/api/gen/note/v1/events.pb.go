@@ -26,7 +26,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// A note was created. Audience: its owner.
+// A note was created. Audience: everyone who can see it. At the top, that is its owner.
 type NoteCreated struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	NoteId  string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
@@ -39,7 +39,9 @@ type NoteCreated struct {
 	Tags        []string               `protobuf:"bytes,7,rep,name=tags,proto3" json:"tags,omitempty"`
 	UpdatedAt   *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=updated_at,json=updatedAt,proto3" json:"updated_at,omitempty"`
 	// The beginning of an omitted body.
-	Excerpt       string `protobuf:"bytes,9,opt,name=excerpt,proto3" json:"excerpt,omitempty"`
+	Excerpt string `protobuf:"bytes,9,opt,name=excerpt,proto3" json:"excerpt,omitempty"`
+	// Everyone in the audience can see the parent. The note has its owner.
+	ParentId      string `protobuf:"bytes,10,opt,name=parent_id,json=parentId,proto3" json:"parent_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -133,6 +135,13 @@ func (x *NoteCreated) GetUpdatedAt() *timestamppb.Timestamp {
 func (x *NoteCreated) GetExcerpt() string {
 	if x != nil {
 		return x.Excerpt
+	}
+	return ""
+}
+
+func (x *NoteCreated) GetParentId() string {
+	if x != nil {
+		return x.ParentId
 	}
 	return ""
 }
@@ -378,6 +387,8 @@ type Entry struct {
 	UpdatedAt     *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=updated_at,json=updatedAt,proto3" json:"updated_at,omitempty"`
 	UpdatedBy     string                 `protobuf:"bytes,8,opt,name=updated_by,json=updatedBy,proto3" json:"updated_by,omitempty"`
 	UpdatedByName string                 `protobuf:"bytes,9,opt,name=updated_by_name,json=updatedByName,proto3" json:"updated_by_name,omitempty"`
+	CreatedBy     string                 `protobuf:"bytes,10,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
+	CreatedByName string                 `protobuf:"bytes,11,opt,name=created_by_name,json=createdByName,proto3" json:"created_by_name,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -475,8 +486,22 @@ func (x *Entry) GetUpdatedByName() string {
 	return ""
 }
 
-// The owner moved the note to the trash, and nobody else can see it any more. Audience: everyone
-// who could see it.
+func (x *Entry) GetCreatedBy() string {
+	if x != nil {
+		return x.CreatedBy
+	}
+	return ""
+}
+
+func (x *Entry) GetCreatedByName() string {
+	if x != nil {
+		return x.CreatedByName
+	}
+	return ""
+}
+
+// The note went to the trash with all below it. Only its owner and the actor can see it there.
+// Audience: everyone who could see it.
 type NoteTrashed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
@@ -537,7 +562,7 @@ func (x *NoteTrashed) GetActorId() string {
 	return ""
 }
 
-// The owner moved the note out of the trash. Audience: everyone who can see it again.
+// The note came out of the trash. Audience: everyone who can see it again.
 type NoteRestored struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
@@ -606,7 +631,7 @@ func (x *NoteRestored) GetEntry() *Entry {
 	return nil
 }
 
-// The note was deleted permanently. Audience: its owner.
+// The note was deleted permanently, with all below it. Audience: its owner, and who trashed it.
 type NoteDeleted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
@@ -667,6 +692,121 @@ func (x *NoteDeleted) GetActorId() string {
 	return ""
 }
 
+// The note has another parent or position. It does not say which, because not everybody may see the
+// parent; load the note. Audience: everyone who can see it.
+type NoteMoved struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	ActorId       string                 `protobuf:"bytes,2,opt,name=actor_id,json=actorId,proto3" json:"actor_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NoteMoved) Reset() {
+	*x = NoteMoved{}
+	mi := &file_note_v1_events_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NoteMoved) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NoteMoved) ProtoMessage() {}
+
+func (x *NoteMoved) ProtoReflect() protoreflect.Message {
+	mi := &file_note_v1_events_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NoteMoved.ProtoReflect.Descriptor instead.
+func (*NoteMoved) Descriptor() ([]byte, []int) {
+	return file_note_v1_events_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *NoteMoved) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
+func (x *NoteMoved) GetActorId() string {
+	if x != nil {
+		return x.ActorId
+	}
+	return ""
+}
+
+// The note takes no roles from above any more, or does again. Audience: everyone who can see it.
+type NoteRestricted struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	ActorId       string                 `protobuf:"bytes,2,opt,name=actor_id,json=actorId,proto3" json:"actor_id,omitempty"`
+	Restricted    bool                   `protobuf:"varint,3,opt,name=restricted,proto3" json:"restricted,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NoteRestricted) Reset() {
+	*x = NoteRestricted{}
+	mi := &file_note_v1_events_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NoteRestricted) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NoteRestricted) ProtoMessage() {}
+
+func (x *NoteRestricted) ProtoReflect() protoreflect.Message {
+	mi := &file_note_v1_events_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NoteRestricted.ProtoReflect.Descriptor instead.
+func (*NoteRestricted) Descriptor() ([]byte, []int) {
+	return file_note_v1_events_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *NoteRestricted) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
+func (x *NoteRestricted) GetActorId() string {
+	if x != nil {
+		return x.ActorId
+	}
+	return ""
+}
+
+func (x *NoteRestricted) GetRestricted() bool {
+	if x != nil {
+		return x.Restricted
+	}
+	return false
+}
+
 // A person can now see the note, or has another role. Audience: everyone who can see the note,
 // including this person. Without a person_id, this is true of everyone in the audience, because the
 // note was shared with a group, or is no longer.
@@ -686,7 +826,7 @@ type NoteShared struct {
 
 func (x *NoteShared) Reset() {
 	*x = NoteShared{}
-	mi := &file_note_v1_events_proto_msgTypes[8]
+	mi := &file_note_v1_events_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -698,7 +838,7 @@ func (x *NoteShared) String() string {
 func (*NoteShared) ProtoMessage() {}
 
 func (x *NoteShared) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[8]
+	mi := &file_note_v1_events_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -711,7 +851,7 @@ func (x *NoteShared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteShared.ProtoReflect.Descriptor instead.
 func (*NoteShared) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{8}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *NoteShared) GetNoteId() string {
@@ -764,7 +904,8 @@ func (x *NoteShared) GetEntry() *Entry {
 }
 
 // A person can no longer see the note. Audience: everyone who can see the note, and this person.
-// Without a person_id, nobody in the audience can: the note is no longer shared with their group.
+// Without a person_id, nobody in the audience can: the note is no longer shared with their group,
+// or it was moved or restricted.
 type NoteUnshared struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
@@ -777,7 +918,7 @@ type NoteUnshared struct {
 
 func (x *NoteUnshared) Reset() {
 	*x = NoteUnshared{}
-	mi := &file_note_v1_events_proto_msgTypes[9]
+	mi := &file_note_v1_events_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -789,7 +930,7 @@ func (x *NoteUnshared) String() string {
 func (*NoteUnshared) ProtoMessage() {}
 
 func (x *NoteUnshared) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[9]
+	mi := &file_note_v1_events_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -802,7 +943,7 @@ func (x *NoteUnshared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteUnshared.ProtoReflect.Descriptor instead.
 func (*NoteUnshared) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{9}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *NoteUnshared) GetNoteId() string {
@@ -847,7 +988,7 @@ type NoteOwnerChanged struct {
 
 func (x *NoteOwnerChanged) Reset() {
 	*x = NoteOwnerChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[10]
+	mi := &file_note_v1_events_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -859,7 +1000,7 @@ func (x *NoteOwnerChanged) String() string {
 func (*NoteOwnerChanged) ProtoMessage() {}
 
 func (x *NoteOwnerChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[10]
+	mi := &file_note_v1_events_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -872,7 +1013,7 @@ func (x *NoteOwnerChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteOwnerChanged.ProtoReflect.Descriptor instead.
 func (*NoteOwnerChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{10}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *NoteOwnerChanged) GetNoteId() string {
@@ -915,7 +1056,7 @@ type NotePinned struct {
 
 func (x *NotePinned) Reset() {
 	*x = NotePinned{}
-	mi := &file_note_v1_events_proto_msgTypes[11]
+	mi := &file_note_v1_events_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -927,7 +1068,7 @@ func (x *NotePinned) String() string {
 func (*NotePinned) ProtoMessage() {}
 
 func (x *NotePinned) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[11]
+	mi := &file_note_v1_events_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -940,7 +1081,7 @@ func (x *NotePinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotePinned.ProtoReflect.Descriptor instead.
 func (*NotePinned) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{11}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *NotePinned) GetNoteId() string {
@@ -976,7 +1117,7 @@ type NoteArchived struct {
 
 func (x *NoteArchived) Reset() {
 	*x = NoteArchived{}
-	mi := &file_note_v1_events_proto_msgTypes[12]
+	mi := &file_note_v1_events_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -988,7 +1129,7 @@ func (x *NoteArchived) String() string {
 func (*NoteArchived) ProtoMessage() {}
 
 func (x *NoteArchived) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[12]
+	mi := &file_note_v1_events_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1001,7 +1142,7 @@ func (x *NoteArchived) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteArchived.ProtoReflect.Descriptor instead.
 func (*NoteArchived) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{12}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *NoteArchived) GetNoteId() string {
@@ -1037,7 +1178,7 @@ type AccessRequested struct {
 
 func (x *AccessRequested) Reset() {
 	*x = AccessRequested{}
-	mi := &file_note_v1_events_proto_msgTypes[13]
+	mi := &file_note_v1_events_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1049,7 +1190,7 @@ func (x *AccessRequested) String() string {
 func (*AccessRequested) ProtoMessage() {}
 
 func (x *AccessRequested) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[13]
+	mi := &file_note_v1_events_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1062,7 +1203,7 @@ func (x *AccessRequested) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessRequested.ProtoReflect.Descriptor instead.
 func (*AccessRequested) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{13}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *AccessRequested) GetNoteId() string {
@@ -1102,7 +1243,7 @@ type ThreadChanged struct {
 
 func (x *ThreadChanged) Reset() {
 	*x = ThreadChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[14]
+	mi := &file_note_v1_events_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1114,7 +1255,7 @@ func (x *ThreadChanged) String() string {
 func (*ThreadChanged) ProtoMessage() {}
 
 func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[14]
+	mi := &file_note_v1_events_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1127,7 +1268,7 @@ func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadChanged.ProtoReflect.Descriptor instead.
 func (*ThreadChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{14}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ThreadChanged) GetNoteId() string {
@@ -1181,7 +1322,7 @@ type Thread struct {
 
 func (x *Thread) Reset() {
 	*x = Thread{}
-	mi := &file_note_v1_events_proto_msgTypes[15]
+	mi := &file_note_v1_events_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1193,7 +1334,7 @@ func (x *Thread) String() string {
 func (*Thread) ProtoMessage() {}
 
 func (x *Thread) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[15]
+	mi := &file_note_v1_events_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1206,7 +1347,7 @@ func (x *Thread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread.ProtoReflect.Descriptor instead.
 func (*Thread) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{15}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Thread) GetQuote() string {
@@ -1270,7 +1411,7 @@ type ThreadDeleted struct {
 
 func (x *ThreadDeleted) Reset() {
 	*x = ThreadDeleted{}
-	mi := &file_note_v1_events_proto_msgTypes[16]
+	mi := &file_note_v1_events_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1282,7 +1423,7 @@ func (x *ThreadDeleted) String() string {
 func (*ThreadDeleted) ProtoMessage() {}
 
 func (x *ThreadDeleted) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[16]
+	mi := &file_note_v1_events_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1295,7 +1436,7 @@ func (x *ThreadDeleted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadDeleted.ProtoReflect.Descriptor instead.
 func (*ThreadDeleted) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{16}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ThreadDeleted) GetNoteId() string {
@@ -1329,7 +1470,7 @@ type NotificationsChanged struct {
 
 func (x *NotificationsChanged) Reset() {
 	*x = NotificationsChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[17]
+	mi := &file_note_v1_events_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1341,7 +1482,7 @@ func (x *NotificationsChanged) String() string {
 func (*NotificationsChanged) ProtoMessage() {}
 
 func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[17]
+	mi := &file_note_v1_events_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1354,7 +1495,7 @@ func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsChanged.ProtoReflect.Descriptor instead.
 func (*NotificationsChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{17}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *NotificationsChanged) GetWorkspaceId() string {
@@ -1374,7 +1515,7 @@ type NotificationsAdded struct {
 
 func (x *NotificationsAdded) Reset() {
 	*x = NotificationsAdded{}
-	mi := &file_note_v1_events_proto_msgTypes[18]
+	mi := &file_note_v1_events_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1386,7 +1527,7 @@ func (x *NotificationsAdded) String() string {
 func (*NotificationsAdded) ProtoMessage() {}
 
 func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[18]
+	mi := &file_note_v1_events_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1399,7 +1540,7 @@ func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{18}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *NotificationsAdded) GetAdded() []*NotificationsAdded_Added {
@@ -1420,7 +1561,7 @@ type NotificationsMissed struct {
 
 func (x *NotificationsMissed) Reset() {
 	*x = NotificationsMissed{}
-	mi := &file_note_v1_events_proto_msgTypes[19]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1432,7 +1573,7 @@ func (x *NotificationsMissed) String() string {
 func (*NotificationsMissed) ProtoMessage() {}
 
 func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[19]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1445,7 +1586,7 @@ func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsMissed.ProtoReflect.Descriptor instead.
 func (*NotificationsMissed) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{19}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *NotificationsMissed) GetPersonId() string {
@@ -1462,8 +1603,9 @@ func (x *NotificationsMissed) GetCount() int32 {
 	return 0
 }
 
-// People can see other notes than before, because they joined or left groups. Browsers get the frame
-// resync instead. Audience: these people.
+// People can see other notes than before, because they joined or left groups, or because a note was
+// moved or restricted, or shared or trashed with notes below it. Browsers get the frame resync instead.
+// Audience: these people.
 type AccessChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WorkspaceId   string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
@@ -1473,7 +1615,7 @@ type AccessChanged struct {
 
 func (x *AccessChanged) Reset() {
 	*x = AccessChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1485,7 +1627,7 @@ func (x *AccessChanged) String() string {
 func (*AccessChanged) ProtoMessage() {}
 
 func (x *AccessChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1498,7 +1640,7 @@ func (x *AccessChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChanged.ProtoReflect.Descriptor instead.
 func (*AccessChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *AccessChanged) GetWorkspaceId() string {
@@ -1523,7 +1665,7 @@ type MembersChanged struct {
 
 func (x *MembersChanged) Reset() {
 	*x = MembersChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1535,7 +1677,7 @@ func (x *MembersChanged) String() string {
 func (*MembersChanged) ProtoMessage() {}
 
 func (x *MembersChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1548,7 +1690,7 @@ func (x *MembersChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersChanged.ProtoReflect.Descriptor instead.
 func (*MembersChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *MembersChanged) GetRevision() int32 {
@@ -1584,8 +1726,8 @@ func (x *MembersChanged) GetLeftIds() []string {
 type NoteAudited struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	NoteId string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
-	// "note.shared", "note.unshared", "note.trashed", "note.restored", "note.deleted" or "note.exported";
-	// or "notes.exported", without a note.
+	// "note.shared", "note.unshared", "note.moved", "note.restricted", "note.unrestricted", "note.trashed",
+	// "note.restored", "note.deleted" or "note.exported"; or "notes.exported", without a note.
 	Action string `protobuf:"bytes,2,opt,name=action,proto3" json:"action,omitempty"`
 	// Empty for a note that was deleted because of its age in the trash.
 	ActorId string `protobuf:"bytes,3,opt,name=actor_id,json=actorId,proto3" json:"actor_id,omitempty"`
@@ -1603,7 +1745,7 @@ type NoteAudited struct {
 
 func (x *NoteAudited) Reset() {
 	*x = NoteAudited{}
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1615,7 +1757,7 @@ func (x *NoteAudited) String() string {
 func (*NoteAudited) ProtoMessage() {}
 
 func (x *NoteAudited) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1628,7 +1770,7 @@ func (x *NoteAudited) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteAudited.ProtoReflect.Descriptor instead.
 func (*NoteAudited) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *NoteAudited) GetNoteId() string {
@@ -1691,7 +1833,7 @@ type WorkspaceCleared struct {
 
 func (x *WorkspaceCleared) Reset() {
 	*x = WorkspaceCleared{}
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1703,7 +1845,7 @@ func (x *WorkspaceCleared) String() string {
 func (*WorkspaceCleared) ProtoMessage() {}
 
 func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1716,7 +1858,7 @@ func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceCleared.ProtoReflect.Descriptor instead.
 func (*WorkspaceCleared) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *WorkspaceCleared) GetWorkspaceId() string {
@@ -1737,7 +1879,7 @@ type Thread_Anchor struct {
 
 func (x *Thread_Anchor) Reset() {
 	*x = Thread_Anchor{}
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1749,7 +1891,7 @@ func (x *Thread_Anchor) String() string {
 func (*Thread_Anchor) ProtoMessage() {}
 
 func (x *Thread_Anchor) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1762,7 +1904,7 @@ func (x *Thread_Anchor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread_Anchor.ProtoReflect.Descriptor instead.
 func (*Thread_Anchor) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{15, 0}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{17, 0}
 }
 
 func (x *Thread_Anchor) GetVersion() int32 {
@@ -1796,7 +1938,7 @@ type Thread_Reaction struct {
 
 func (x *Thread_Reaction) Reset() {
 	*x = Thread_Reaction{}
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1808,7 +1950,7 @@ func (x *Thread_Reaction) String() string {
 func (*Thread_Reaction) ProtoMessage() {}
 
 func (x *Thread_Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1821,7 +1963,7 @@ func (x *Thread_Reaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread_Reaction.ProtoReflect.Descriptor instead.
 func (*Thread_Reaction) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{15, 1}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{17, 1}
 }
 
 func (x *Thread_Reaction) GetEmoji() string {
@@ -1855,7 +1997,7 @@ type Thread_Comment struct {
 
 func (x *Thread_Comment) Reset() {
 	*x = Thread_Comment{}
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1867,7 +2009,7 @@ func (x *Thread_Comment) String() string {
 func (*Thread_Comment) ProtoMessage() {}
 
 func (x *Thread_Comment) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1880,7 +2022,7 @@ func (x *Thread_Comment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread_Comment.ProtoReflect.Descriptor instead.
 func (*Thread_Comment) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{15, 2}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{17, 2}
 }
 
 func (x *Thread_Comment) GetId() string {
@@ -1949,7 +2091,7 @@ type NotificationsAdded_Added struct {
 
 func (x *NotificationsAdded_Added) Reset() {
 	*x = NotificationsAdded_Added{}
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1961,7 +2103,7 @@ func (x *NotificationsAdded_Added) String() string {
 func (*NotificationsAdded_Added) ProtoMessage() {}
 
 func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1974,7 +2116,7 @@ func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded_Added.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded_Added) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{18, 0}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{20, 0}
 }
 
 func (x *NotificationsAdded_Added) GetNotificationId() string {
@@ -1995,7 +2137,7 @@ var File_note_v1_events_proto protoreflect.FileDescriptor
 
 const file_note_v1_events_proto_rawDesc = "" +
 	"\n" +
-	"\x14note/v1/events.proto\x12\anote.v1\x1a\x1cgoogle/protobuf/struct.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"\x91\x02\n" +
+	"\x14note/v1/events.proto\x12\anote.v1\x1a\x1cgoogle/protobuf/struct.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"\xae\x02\n" +
 	"\vNoteCreated\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x05R\aversion\x12\x19\n" +
@@ -2006,7 +2148,9 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\x04tags\x18\a \x03(\tR\x04tags\x129\n" +
 	"\n" +
 	"updated_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\tupdatedAt\x12\x18\n" +
-	"\aexcerpt\x18\t \x01(\tR\aexcerpt\"\xe6\x02\n" +
+	"\aexcerpt\x18\t \x01(\tR\aexcerpt\x12\x1b\n" +
+	"\tparent_id\x18\n" +
+	" \x01(\tR\bparentId\"\xe6\x02\n" +
 	"\vNoteChanged\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x05R\aversion\x12\x19\n" +
@@ -2027,7 +2171,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x122\n" +
 	"\x06change\x18\x03 \x01(\v2\x1a.google.protobuf.ListValueR\x06change\"\x1e\n" +
 	"\x04Tags\x12\x16\n" +
-	"\x06values\x18\x01 \x03(\tR\x06values\"\xc2\x02\n" +
+	"\x06values\x18\x01 \x03(\tR\x06values\"\x89\x03\n" +
 	"\x05Entry\x12\x14\n" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x18\n" +
 	"\aexcerpt\x18\x02 \x01(\tR\aexcerpt\x12\x12\n" +
@@ -2041,7 +2185,11 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"updated_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\tupdatedAt\x12\x1d\n" +
 	"\n" +
 	"updated_by\x18\b \x01(\tR\tupdatedBy\x12&\n" +
-	"\x0fupdated_by_name\x18\t \x01(\tR\rupdatedByName\"[\n" +
+	"\x0fupdated_by_name\x18\t \x01(\tR\rupdatedByName\x12\x1d\n" +
+	"\n" +
+	"created_by\x18\n" +
+	" \x01(\tR\tcreatedBy\x12&\n" +
+	"\x0fcreated_by_name\x18\v \x01(\tR\rcreatedByName\"[\n" +
 	"\vNoteTrashed\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x05R\aversion\x12\x19\n" +
@@ -2054,7 +2202,16 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\vNoteDeleted\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x05R\aversion\x12\x19\n" +
-	"\bactor_id\x18\x03 \x01(\tR\aactorId\"\xc7\x01\n" +
+	"\bactor_id\x18\x03 \x01(\tR\aactorId\"?\n" +
+	"\tNoteMoved\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
+	"\bactor_id\x18\x02 \x01(\tR\aactorId\"d\n" +
+	"\x0eNoteRestricted\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
+	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x1e\n" +
+	"\n" +
+	"restricted\x18\x03 \x01(\bR\n" +
+	"restricted\"\xc7\x01\n" +
 	"\n" +
 	"NoteShared\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x18\n" +
@@ -2168,7 +2325,7 @@ func file_note_v1_events_proto_rawDescGZIP() []byte {
 	return file_note_v1_events_proto_rawDescData
 }
 
-var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
+var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
 var file_note_v1_events_proto_goTypes = []any{
 	(*NoteCreated)(nil),              // 0: note.v1.NoteCreated
 	(*NoteChanged)(nil),              // 1: note.v1.NoteChanged
@@ -2178,48 +2335,50 @@ var file_note_v1_events_proto_goTypes = []any{
 	(*NoteTrashed)(nil),              // 5: note.v1.NoteTrashed
 	(*NoteRestored)(nil),             // 6: note.v1.NoteRestored
 	(*NoteDeleted)(nil),              // 7: note.v1.NoteDeleted
-	(*NoteShared)(nil),               // 8: note.v1.NoteShared
-	(*NoteUnshared)(nil),             // 9: note.v1.NoteUnshared
-	(*NoteOwnerChanged)(nil),         // 10: note.v1.NoteOwnerChanged
-	(*NotePinned)(nil),               // 11: note.v1.NotePinned
-	(*NoteArchived)(nil),             // 12: note.v1.NoteArchived
-	(*AccessRequested)(nil),          // 13: note.v1.AccessRequested
-	(*ThreadChanged)(nil),            // 14: note.v1.ThreadChanged
-	(*Thread)(nil),                   // 15: note.v1.Thread
-	(*ThreadDeleted)(nil),            // 16: note.v1.ThreadDeleted
-	(*NotificationsChanged)(nil),     // 17: note.v1.NotificationsChanged
-	(*NotificationsAdded)(nil),       // 18: note.v1.NotificationsAdded
-	(*NotificationsMissed)(nil),      // 19: note.v1.NotificationsMissed
-	(*AccessChanged)(nil),            // 20: note.v1.AccessChanged
-	(*MembersChanged)(nil),           // 21: note.v1.MembersChanged
-	(*NoteAudited)(nil),              // 22: note.v1.NoteAudited
-	(*WorkspaceCleared)(nil),         // 23: note.v1.WorkspaceCleared
-	(*Thread_Anchor)(nil),            // 24: note.v1.Thread.Anchor
-	(*Thread_Reaction)(nil),          // 25: note.v1.Thread.Reaction
-	(*Thread_Comment)(nil),           // 26: note.v1.Thread.Comment
-	(*NotificationsAdded_Added)(nil), // 27: note.v1.NotificationsAdded.Added
-	(*timestamppb.Timestamp)(nil),    // 28: google.protobuf.Timestamp
-	(*structpb.ListValue)(nil),       // 29: google.protobuf.ListValue
+	(*NoteMoved)(nil),                // 8: note.v1.NoteMoved
+	(*NoteRestricted)(nil),           // 9: note.v1.NoteRestricted
+	(*NoteShared)(nil),               // 10: note.v1.NoteShared
+	(*NoteUnshared)(nil),             // 11: note.v1.NoteUnshared
+	(*NoteOwnerChanged)(nil),         // 12: note.v1.NoteOwnerChanged
+	(*NotePinned)(nil),               // 13: note.v1.NotePinned
+	(*NoteArchived)(nil),             // 14: note.v1.NoteArchived
+	(*AccessRequested)(nil),          // 15: note.v1.AccessRequested
+	(*ThreadChanged)(nil),            // 16: note.v1.ThreadChanged
+	(*Thread)(nil),                   // 17: note.v1.Thread
+	(*ThreadDeleted)(nil),            // 18: note.v1.ThreadDeleted
+	(*NotificationsChanged)(nil),     // 19: note.v1.NotificationsChanged
+	(*NotificationsAdded)(nil),       // 20: note.v1.NotificationsAdded
+	(*NotificationsMissed)(nil),      // 21: note.v1.NotificationsMissed
+	(*AccessChanged)(nil),            // 22: note.v1.AccessChanged
+	(*MembersChanged)(nil),           // 23: note.v1.MembersChanged
+	(*NoteAudited)(nil),              // 24: note.v1.NoteAudited
+	(*WorkspaceCleared)(nil),         // 25: note.v1.WorkspaceCleared
+	(*Thread_Anchor)(nil),            // 26: note.v1.Thread.Anchor
+	(*Thread_Reaction)(nil),          // 27: note.v1.Thread.Reaction
+	(*Thread_Comment)(nil),           // 28: note.v1.Thread.Comment
+	(*NotificationsAdded_Added)(nil), // 29: note.v1.NotificationsAdded.Added
+	(*timestamppb.Timestamp)(nil),    // 30: google.protobuf.Timestamp
+	(*structpb.ListValue)(nil),       // 31: google.protobuf.ListValue
 }
 var file_note_v1_events_proto_depIdxs = []int32{
-	28, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
+	30, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
 	3,  // 1: note.v1.NoteChanged.tags:type_name -> note.v1.Tags
-	28, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
+	30, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
 	2,  // 3: note.v1.NoteChanged.edits:type_name -> note.v1.TextEdit
-	29, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
-	28, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
-	28, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
+	31, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
+	30, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
+	30, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
 	4,  // 7: note.v1.NoteRestored.entry:type_name -> note.v1.Entry
 	4,  // 8: note.v1.NoteShared.entry:type_name -> note.v1.Entry
-	15, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
-	24, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
-	26, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
-	28, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
-	28, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
-	27, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
-	28, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
-	28, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
-	25, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
+	17, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
+	26, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
+	28, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
+	30, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
+	30, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
+	29, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
+	30, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
+	30, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
+	27, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
 	18, // [18:18] is the sub-list for method output_type
 	18, // [18:18] is the sub-list for method input_type
 	18, // [18:18] is the sub-list for extension type_name
@@ -2239,7 +2398,7 @@ func file_note_v1_events_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_note_v1_events_proto_rawDesc), len(file_note_v1_events_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   28,
+			NumMessages:   30,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -29,7 +29,9 @@ type GetSharedPieceRequest struct {
 	PersonId    string                 `protobuf:"bytes,3,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
 	FileId      string                 `protobuf:"bytes,4,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"`
 	// From 0.
-	Number        int64 `protobuf:"varint,5,opt,name=number,proto3" json:"number,omitempty"`
+	Number int64 `protobuf:"varint,5,opt,name=number,proto3" json:"number,omitempty"`
+	// The link's note, if it also shows those below. note_id may then be one of them.
+	TopId         string `protobuf:"bytes,6,opt,name=top_id,json=topId,proto3" json:"top_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -97,6 +99,13 @@ func (x *GetSharedPieceRequest) GetNumber() int64 {
 		return x.Number
 	}
 	return 0
+}
+
+func (x *GetSharedPieceRequest) GetTopId() string {
+	if x != nil {
+		return x.TopId
+	}
+	return ""
 }
 
 type SharedPiece struct {
@@ -332,7 +341,9 @@ type GetSharedNoteRequest struct {
 	NoteId      string                 `protobuf:"bytes,2,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
 	PersonId    string                 `protobuf:"bytes,3,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
 	// Whether the answer has the open threads of comments.
-	WithThreads   bool `protobuf:"varint,4,opt,name=with_threads,json=withThreads,proto3" json:"with_threads,omitempty"`
+	WithThreads bool `protobuf:"varint,4,opt,name=with_threads,json=withThreads,proto3" json:"with_threads,omitempty"`
+	// The link's note, if it also shows those below. note_id may then be one of them.
+	TopId         string `protobuf:"bytes,5,opt,name=top_id,json=topId,proto3" json:"top_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -395,6 +406,13 @@ func (x *GetSharedNoteRequest) GetWithThreads() bool {
 	return false
 }
 
+func (x *GetSharedNoteRequest) GetTopId() string {
+	if x != nil {
+		return x.TopId
+	}
+	return ""
+}
+
 type SharedNote struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Title string                 `protobuf:"bytes,1,opt,name=title,proto3" json:"title,omitempty"`
@@ -402,7 +420,11 @@ type SharedNote struct {
 	Body      string                 `protobuf:"bytes,2,opt,name=body,proto3" json:"body,omitempty"`
 	UpdatedAt *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=updated_at,json=updatedAt,proto3" json:"updated_at,omitempty"`
 	// Oldest first.
-	Threads       []*SharedThread `protobuf:"bytes,4,rep,name=threads,proto3" json:"threads,omitempty"`
+	Threads []*SharedThread `protobuf:"bytes,4,rep,name=threads,proto3" json:"threads,omitempty"`
+	// With top_id: the notes from that one down to the parent, the children, and those that the text links to.
+	Above         []*SharedTitle `protobuf:"bytes,5,rep,name=above,proto3" json:"above,omitempty"`
+	Children      []*SharedTitle `protobuf:"bytes,6,rep,name=children,proto3" json:"children,omitempty"`
+	Linked        []*SharedTitle `protobuf:"bytes,7,rep,name=linked,proto3" json:"linked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -465,6 +487,79 @@ func (x *SharedNote) GetThreads() []*SharedThread {
 	return nil
 }
 
+func (x *SharedNote) GetAbove() []*SharedTitle {
+	if x != nil {
+		return x.Above
+	}
+	return nil
+}
+
+func (x *SharedNote) GetChildren() []*SharedTitle {
+	if x != nil {
+		return x.Children
+	}
+	return nil
+}
+
+func (x *SharedNote) GetLinked() []*SharedTitle {
+	if x != nil {
+		return x.Linked
+	}
+	return nil
+}
+
+type SharedTitle struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SharedTitle) Reset() {
+	*x = SharedTitle{}
+	mi := &file_note_v1_link_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SharedTitle) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SharedTitle) ProtoMessage() {}
+
+func (x *SharedTitle) ProtoReflect() protoreflect.Message {
+	mi := &file_note_v1_link_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SharedTitle.ProtoReflect.Descriptor instead.
+func (*SharedTitle) Descriptor() ([]byte, []int) {
+	return file_note_v1_link_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *SharedTitle) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *SharedTitle) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
 type SharedThread struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -477,7 +572,7 @@ type SharedThread struct {
 
 func (x *SharedThread) Reset() {
 	*x = SharedThread{}
-	mi := &file_note_v1_link_proto_msgTypes[7]
+	mi := &file_note_v1_link_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -489,7 +584,7 @@ func (x *SharedThread) String() string {
 func (*SharedThread) ProtoMessage() {}
 
 func (x *SharedThread) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_link_proto_msgTypes[7]
+	mi := &file_note_v1_link_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -502,7 +597,7 @@ func (x *SharedThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SharedThread.ProtoReflect.Descriptor instead.
 func (*SharedThread) Descriptor() ([]byte, []int) {
-	return file_note_v1_link_proto_rawDescGZIP(), []int{7}
+	return file_note_v1_link_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *SharedThread) GetId() string {
@@ -541,7 +636,7 @@ type SharedComment struct {
 
 func (x *SharedComment) Reset() {
 	*x = SharedComment{}
-	mi := &file_note_v1_link_proto_msgTypes[8]
+	mi := &file_note_v1_link_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -553,7 +648,7 @@ func (x *SharedComment) String() string {
 func (*SharedComment) ProtoMessage() {}
 
 func (x *SharedComment) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_link_proto_msgTypes[8]
+	mi := &file_note_v1_link_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -566,7 +661,7 @@ func (x *SharedComment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SharedComment.ProtoReflect.Descriptor instead.
 func (*SharedComment) Descriptor() ([]byte, []int) {
-	return file_note_v1_link_proto_rawDescGZIP(), []int{8}
+	return file_note_v1_link_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *SharedComment) GetId() string {
@@ -617,14 +712,16 @@ type AddGuestCommentRequest struct {
 	ThreadId  string `protobuf:"bytes,6,opt,name=thread_id,json=threadId,proto3" json:"thread_id,omitempty"`
 	CommentId string `protobuf:"bytes,7,opt,name=comment_id,json=commentId,proto3" json:"comment_id,omitempty"`
 	// Markdown.
-	Body          string `protobuf:"bytes,8,opt,name=body,proto3" json:"body,omitempty"`
+	Body string `protobuf:"bytes,8,opt,name=body,proto3" json:"body,omitempty"`
+	// The link's note, if it also shows those below. note_id may then be one of them.
+	TopId         string `protobuf:"bytes,9,opt,name=top_id,json=topId,proto3" json:"top_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *AddGuestCommentRequest) Reset() {
 	*x = AddGuestCommentRequest{}
-	mi := &file_note_v1_link_proto_msgTypes[9]
+	mi := &file_note_v1_link_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -636,7 +733,7 @@ func (x *AddGuestCommentRequest) String() string {
 func (*AddGuestCommentRequest) ProtoMessage() {}
 
 func (x *AddGuestCommentRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_link_proto_msgTypes[9]
+	mi := &file_note_v1_link_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -649,7 +746,7 @@ func (x *AddGuestCommentRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddGuestCommentRequest.ProtoReflect.Descriptor instead.
 func (*AddGuestCommentRequest) Descriptor() ([]byte, []int) {
-	return file_note_v1_link_proto_rawDescGZIP(), []int{9}
+	return file_note_v1_link_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *AddGuestCommentRequest) GetWorkspaceId() string {
@@ -708,17 +805,25 @@ func (x *AddGuestCommentRequest) GetBody() string {
 	return ""
 }
 
+func (x *AddGuestCommentRequest) GetTopId() string {
+	if x != nil {
+		return x.TopId
+	}
+	return ""
+}
+
 var File_note_v1_link_proto protoreflect.FileDescriptor
 
 const file_note_v1_link_proto_rawDesc = "" +
 	"\n" +
-	"\x12note/v1/link.proto\x12\anote.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\xa1\x01\n" +
+	"\x12note/v1/link.proto\x12\anote.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\xb8\x01\n" +
 	"\x15GetSharedPieceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
 	"\tperson_id\x18\x03 \x01(\tR\bpersonId\x12\x17\n" +
 	"\afile_id\x18\x04 \x01(\tR\x06fileId\x12\x16\n" +
-	"\x06number\x18\x05 \x01(\x03R\x06number\"]\n" +
+	"\x06number\x18\x05 \x01(\x03R\x06number\x12\x15\n" +
+	"\x06top_id\x18\x06 \x01(\tR\x05topId\"]\n" +
 	"\vSharedPiece\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -733,19 +838,26 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\areaders\x18\x01 \x03(\v2\x0f.note.v1.ReaderR\areaders\"B\n" +
 	"\x06Reader\x12\x1b\n" +
 	"\tperson_id\x18\x01 \x01(\tR\bpersonId\x12\x1b\n" +
-	"\tmay_share\x18\x02 \x01(\bR\bmayShare\"\x92\x01\n" +
+	"\tmay_share\x18\x02 \x01(\bR\bmayShare\"\xa9\x01\n" +
 	"\x14GetSharedNoteRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
 	"\tperson_id\x18\x03 \x01(\tR\bpersonId\x12!\n" +
-	"\fwith_threads\x18\x04 \x01(\bR\vwithThreads\"\xa2\x01\n" +
+	"\fwith_threads\x18\x04 \x01(\bR\vwithThreads\x12\x15\n" +
+	"\x06top_id\x18\x05 \x01(\tR\x05topId\"\xae\x02\n" +
 	"\n" +
 	"SharedNote\x12\x14\n" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
 	"\x04body\x18\x02 \x01(\tR\x04body\x129\n" +
 	"\n" +
 	"updated_at\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\tupdatedAt\x12/\n" +
-	"\athreads\x18\x04 \x03(\v2\x15.note.v1.SharedThreadR\athreads\"h\n" +
+	"\athreads\x18\x04 \x03(\v2\x15.note.v1.SharedThreadR\athreads\x12*\n" +
+	"\x05above\x18\x05 \x03(\v2\x14.note.v1.SharedTitleR\x05above\x120\n" +
+	"\bchildren\x18\x06 \x03(\v2\x14.note.v1.SharedTitleR\bchildren\x12,\n" +
+	"\x06linked\x18\a \x03(\v2\x14.note.v1.SharedTitleR\x06linked\"3\n" +
+	"\vSharedTitle\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
+	"\x05title\x18\x02 \x01(\tR\x05title\"h\n" +
 	"\fSharedThread\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05quote\x18\x02 \x01(\tR\x05quote\x122\n" +
@@ -757,7 +869,7 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\x05guest\x18\x03 \x01(\bR\x05guest\x12\x12\n" +
 	"\x04body\x18\x04 \x01(\tR\x04body\x129\n" +
 	"\n" +
-	"created_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\"\xee\x01\n" +
+	"created_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\"\x85\x02\n" +
 	"\x16AddGuestCommentRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
@@ -767,7 +879,8 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\tthread_id\x18\x06 \x01(\tR\bthreadId\x12\x1d\n" +
 	"\n" +
 	"comment_id\x18\a \x01(\tR\tcommentId\x12\x12\n" +
-	"\x04body\x18\b \x01(\tR\x04body2\xb2\x02\n" +
+	"\x04body\x18\b \x01(\tR\x04body\x12\x15\n" +
+	"\x06top_id\x18\t \x01(\tR\x05topId2\xb2\x02\n" +
 	"\vLinkService\x12A\n" +
 	"\vListReaders\x12\x1b.note.v1.ListReadersRequest\x1a\x10.note.v1.Readers\"\x03\x90\x02\x01\x12H\n" +
 	"\rGetSharedNote\x12\x1d.note.v1.GetSharedNoteRequest\x1a\x13.note.v1.SharedNote\"\x03\x90\x02\x01\x12K\n" +
@@ -786,7 +899,7 @@ func file_note_v1_link_proto_rawDescGZIP() []byte {
 	return file_note_v1_link_proto_rawDescData
 }
 
-var file_note_v1_link_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_note_v1_link_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_note_v1_link_proto_goTypes = []any{
 	(*GetSharedPieceRequest)(nil),  // 0: note.v1.GetSharedPieceRequest
 	(*SharedPiece)(nil),            // 1: note.v1.SharedPiece
@@ -795,30 +908,34 @@ var file_note_v1_link_proto_goTypes = []any{
 	(*Reader)(nil),                 // 4: note.v1.Reader
 	(*GetSharedNoteRequest)(nil),   // 5: note.v1.GetSharedNoteRequest
 	(*SharedNote)(nil),             // 6: note.v1.SharedNote
-	(*SharedThread)(nil),           // 7: note.v1.SharedThread
-	(*SharedComment)(nil),          // 8: note.v1.SharedComment
-	(*AddGuestCommentRequest)(nil), // 9: note.v1.AddGuestCommentRequest
-	(*timestamppb.Timestamp)(nil),  // 10: google.protobuf.Timestamp
+	(*SharedTitle)(nil),            // 7: note.v1.SharedTitle
+	(*SharedThread)(nil),           // 8: note.v1.SharedThread
+	(*SharedComment)(nil),          // 9: note.v1.SharedComment
+	(*AddGuestCommentRequest)(nil), // 10: note.v1.AddGuestCommentRequest
+	(*timestamppb.Timestamp)(nil),  // 11: google.protobuf.Timestamp
 }
 var file_note_v1_link_proto_depIdxs = []int32{
 	4,  // 0: note.v1.Readers.readers:type_name -> note.v1.Reader
-	10, // 1: note.v1.SharedNote.updated_at:type_name -> google.protobuf.Timestamp
-	7,  // 2: note.v1.SharedNote.threads:type_name -> note.v1.SharedThread
-	8,  // 3: note.v1.SharedThread.comments:type_name -> note.v1.SharedComment
-	10, // 4: note.v1.SharedComment.created_at:type_name -> google.protobuf.Timestamp
-	2,  // 5: note.v1.LinkService.ListReaders:input_type -> note.v1.ListReadersRequest
-	5,  // 6: note.v1.LinkService.GetSharedNote:input_type -> note.v1.GetSharedNoteRequest
-	0,  // 7: note.v1.LinkService.GetSharedPiece:input_type -> note.v1.GetSharedPieceRequest
-	9,  // 8: note.v1.LinkService.AddGuestComment:input_type -> note.v1.AddGuestCommentRequest
-	3,  // 9: note.v1.LinkService.ListReaders:output_type -> note.v1.Readers
-	6,  // 10: note.v1.LinkService.GetSharedNote:output_type -> note.v1.SharedNote
-	1,  // 11: note.v1.LinkService.GetSharedPiece:output_type -> note.v1.SharedPiece
-	7,  // 12: note.v1.LinkService.AddGuestComment:output_type -> note.v1.SharedThread
-	9,  // [9:13] is the sub-list for method output_type
-	5,  // [5:9] is the sub-list for method input_type
-	5,  // [5:5] is the sub-list for extension type_name
-	5,  // [5:5] is the sub-list for extension extendee
-	0,  // [0:5] is the sub-list for field type_name
+	11, // 1: note.v1.SharedNote.updated_at:type_name -> google.protobuf.Timestamp
+	8,  // 2: note.v1.SharedNote.threads:type_name -> note.v1.SharedThread
+	7,  // 3: note.v1.SharedNote.above:type_name -> note.v1.SharedTitle
+	7,  // 4: note.v1.SharedNote.children:type_name -> note.v1.SharedTitle
+	7,  // 5: note.v1.SharedNote.linked:type_name -> note.v1.SharedTitle
+	9,  // 6: note.v1.SharedThread.comments:type_name -> note.v1.SharedComment
+	11, // 7: note.v1.SharedComment.created_at:type_name -> google.protobuf.Timestamp
+	2,  // 8: note.v1.LinkService.ListReaders:input_type -> note.v1.ListReadersRequest
+	5,  // 9: note.v1.LinkService.GetSharedNote:input_type -> note.v1.GetSharedNoteRequest
+	0,  // 10: note.v1.LinkService.GetSharedPiece:input_type -> note.v1.GetSharedPieceRequest
+	10, // 11: note.v1.LinkService.AddGuestComment:input_type -> note.v1.AddGuestCommentRequest
+	3,  // 12: note.v1.LinkService.ListReaders:output_type -> note.v1.Readers
+	6,  // 13: note.v1.LinkService.GetSharedNote:output_type -> note.v1.SharedNote
+	1,  // 14: note.v1.LinkService.GetSharedPiece:output_type -> note.v1.SharedPiece
+	8,  // 15: note.v1.LinkService.AddGuestComment:output_type -> note.v1.SharedThread
+	12, // [12:16] is the sub-list for method output_type
+	8,  // [8:12] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_note_v1_link_proto_init() }
@@ -832,7 +949,7 @@ func file_note_v1_link_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_note_v1_link_proto_rawDesc), len(file_note_v1_link_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -14,6 +14,7 @@ import (
 
 	"github.com/gin-gonic/gin"
 	"github.com/gin-gonic/gin/binding"
+	"github.com/go-json-experiment/json/jsontext"
 	"github.com/oapi-codegen/runtime"
 	"noteworks.dev/services/api/edit"
 	externalRef0 "noteworks.dev/services/api/gen/rest/commonrest"
@@ -186,6 +187,18 @@ type CommentChange struct {
 	Body string `json:"body"`
 }
 
+// Duplicate defines model for Duplicate.
+type Duplicate struct {
+	// Below Also the notes below that one sees. Links between them lead to the copies.
+	Below *bool `json:"below,omitempty"`
+
+	// Id A UUID for the copy. If one sees a note with it, that one is the answer.
+	Id *string `json:"id,omitempty"`
+
+	// Title Default: the note's.
+	Title *string `json:"title,omitempty"`
+}
+
 // File defines model for File.
 type File struct {
 	CreatedAt time.Time `json:"createdAt"`
@@ -205,7 +218,7 @@ type FileList struct {
 	Items []File `json:"items"`
 }
 
-// GroupShare defines model for GroupShare.
+// GroupShare `role` is what the members can do. `ownRole` is what the group was given in this note, if anything.
 type GroupShare struct {
 	CreatedAt time.Time `json:"createdAt"`
 
@@ -214,8 +227,12 @@ type GroupShare struct {
 	Members int    `json:"members"`
 
 	// Name Empty for everybody.
-	Name string    `json:"name"`
-	Role ShareRole `json:"role"`
+	Name    string     `json:"name"`
+	OwnRole *ShareRole `json:"ownRole,omitempty"`
+
+	// Reason The share that gives the role. It is missing if that is their own in this note.
+	Reason *Reason   `json:"reason,omitempty"`
+	Role   ShareRole `json:"role"`
 
 	// SharedBy A person as others see them.
 	SharedBy externalRef0.Who `json:"sharedBy"`
@@ -237,6 +254,30 @@ type ImportedNote struct {
 // ImportedNotes defines model for ImportedNotes.
 type ImportedNotes struct {
 	Items []ImportedNote `json:"items"`
+}
+
+// Move defines model for Move.
+type Move struct {
+	// After The sibling that it follows. Null makes it the first; without it, it is the last.
+	After jsontext.Value `json:"after,omitempty"`
+
+	// ParentId Null for the top.
+	ParentId jsontext.Value `json:"parentId"`
+}
+
+// MovePreview defines model for MovePreview.
+type MovePreview struct {
+	// Gain Who would get a role in the note, or a higher one.
+	Gain []RoleChange `json:"gain"`
+
+	// Lose Who would lose theirs, or have a lower one.
+	Lose []RoleChange `json:"lose"`
+
+	// Owner A person as others see them.
+	Owner externalRef0.Who `json:"owner"`
+
+	// Public A public link would show the note that does not show it now.
+	Public bool `json:"public"`
 }
 
 // NewComment defines model for NewComment.
@@ -272,9 +313,12 @@ type NewNote struct {
 	CreatedAt *time.Time `json:"createdAt,omitempty"`
 
 	// Id A UUID for the note. If one sees a note with it, that one is the answer.
-	Id    *string   `json:"id,omitempty"`
-	Tags  *TagNames `json:"tags,omitempty"`
-	Title *string   `json:"title,omitempty"`
+	Id *string `json:"id,omitempty"`
+
+	// ParentId It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels.
+	ParentId *string   `json:"parentId,omitempty"`
+	Tags     *TagNames `json:"tags,omitempty"`
+	Title    *string   `json:"title,omitempty"`
 
 	// UpdatedAt When it was last changed. Default: createdAt.
 	UpdatedAt *time.Time `json:"updatedAt,omitempty"`
@@ -304,16 +348,28 @@ type Note struct {
 	// Body Markdown.
 	Body      string    `json:"body"`
 	CreatedAt time.Time `json:"createdAt"`
-	Id        string    `json:"id"`
+
+	// CreatedBy A person as others see them.
+	CreatedBy externalRef0.Who `json:"createdBy"`
+
+	// HasChildren One sees a note below it.
+	HasChildren bool   `json:"hasChildren"`
+	Id          string `json:"id"`
 
 	// Owner A person as others see them.
-	Owner     externalRef0.Who `json:"owner"`
-	Pinned    bool             `json:"pinned"`
-	Role      Role             `json:"role"`
-	Tags      []string         `json:"tags"`
-	Title     string           `json:"title"`
-	TrashedAt *time.Time       `json:"trashedAt"`
-	UpdatedAt time.Time        `json:"updatedAt"`
+	Owner externalRef0.Who `json:"owner"`
+
+	// ParentId Missing at the top, and if one does not see the parent.
+	ParentId *string `json:"parentId,omitempty"`
+	Pinned   bool    `json:"pinned"`
+
+	// Restricted It takes no role from above, except the owner's.
+	Restricted bool       `json:"restricted"`
+	Role       Role       `json:"role"`
+	Tags       []string   `json:"tags"`
+	Title      string     `json:"title"`
+	TrashedAt  *time.Time `json:"trashedAt"`
+	UpdatedAt  time.Time  `json:"updatedAt"`
 
 	// UpdatedBy A person as others see them.
 	UpdatedBy externalRef0.Who `json:"updatedBy"`
@@ -333,14 +389,29 @@ type NoteItem struct {
 	Archived  bool      `json:"archived"`
 	CreatedAt time.Time `json:"createdAt"`
 
+	// CreatedBy A person as others see them.
+	CreatedBy externalRef0.Who `json:"createdBy"`
+
 	// Excerpt The first 200 characters of the body; in a search, around the hit.
 	Excerpt string `json:"excerpt"`
-	Id      string `json:"id"`
+
+	// HasChildren One sees a note below it.
+	HasChildren bool   `json:"hasChildren"`
+	Id          string `json:"id"`
 
 	// Owner A person as others see them.
-	Owner  externalRef0.Who `json:"owner"`
-	Pinned bool             `json:"pinned"`
-	Role   Role             `json:"role"`
+	Owner externalRef0.Who `json:"owner"`
+
+	// ParentId Missing at the top, and if one does not see the parent.
+	ParentId *string `json:"parentId,omitempty"`
+
+	// Path In a search: the notes above it, the highest first.
+	Path   *[]externalRef0.NoteTitle `json:"path,omitempty"`
+	Pinned bool                      `json:"pinned"`
+
+	// Restricted It takes no role from above, except the owner's.
+	Restricted bool `json:"restricted"`
+	Role       Role `json:"role"`
 
 	// Shared Others than the owner can see it.
 	Shared    bool       `json:"shared"`
@@ -421,6 +492,11 @@ type OwnReactions struct {
 	Emojis []string `json:"emojis"`
 }
 
+// Path defines model for Path.
+type Path struct {
+	Items []externalRef0.NoteTitle `json:"items"`
+}
+
 // Reaction defines model for Reaction.
 type Reaction struct {
 	Emoji   string   `json:"emoji"`
@@ -433,6 +509,19 @@ type ReadNotifications struct {
 
 	// Until The id of the newest one that was shown. All up to it are read.
 	Until *string `json:"until,omitempty"`
+}
+
+// Reason The share that gives the role. It is missing if that is their own in this note.
+type Reason struct {
+	// Above It belongs to a note above: to `note`, which is missing unless it is on one's path.
+	Above bool `json:"above"`
+
+	// GroupId The person has it as a member of this group.
+	GroupId *string `json:"groupId,omitempty"`
+
+	// GroupName Empty for everybody.
+	GroupName *string                 `json:"groupName,omitempty"`
+	Note      *externalRef0.NoteTitle `json:"note,omitempty"`
 }
 
 // Revision defines model for Revision.
@@ -473,7 +562,20 @@ type RevisionList struct {
 // Role defines model for Role.
 type Role string
 
-// Share `ownRole` is what the person was given themselves; it is missing if they see the note only through groups.
+// RoleChange Either `userId` or `groupId` is there. A missing role is none.
+type RoleChange struct {
+	After  *Role `json:"after,omitempty"`
+	Before *Role `json:"before,omitempty"`
+
+	// GroupId `everybody` for all people of the workspace.
+	GroupId *string `json:"groupId,omitempty"`
+
+	// Name Empty for everybody.
+	Name   string  `json:"name"`
+	UserId *string `json:"userId,omitempty"`
+}
+
+// Share `role` is what the person can do. `ownRole` is what they were given themselves in this note, if anything.
 type Share struct {
 	CreatedAt time.Time `json:"createdAt"`
 
@@ -481,7 +583,10 @@ type Share struct {
 	Groups  *[]string  `json:"groups,omitempty"`
 	Name    string     `json:"name"`
 	OwnRole *ShareRole `json:"ownRole,omitempty"`
-	Role    ShareRole  `json:"role"`
+
+	// Reason The share that gives the role. It is missing if that is their own in this note.
+	Reason *Reason   `json:"reason,omitempty"`
+	Role   ShareRole `json:"role"`
 
 	// SharedBy A person as others see them.
 	SharedBy externalRef0.Who `json:"sharedBy"`
@@ -609,8 +714,17 @@ type ListNotesParams struct {
 	Q   *string `form:"q,omitempty" json:"q,omitempty"`
 	Tag *string `form:"tag,omitempty" json:"tag,omitempty"`
 
-	// View all: everything one may see but what one archived; trash: only one's own.
+	// View all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees.
 	View *ListNotesParamsView `form:"view,omitempty" json:"view,omitempty"`
+
+	// Parent A note's id for its children, or `none` for the notes without a parent that one sees. Without `q`, they come in their order.
+	Parent *string `form:"parent,omitempty" json:"parent,omitempty"`
+
+	// Below Only this note and those below it.
+	Below *string `form:"below,omitempty" json:"below,omitempty"`
+
+	// ForGroup Only notes in which a group or everybody has a role; with false, only the others.
+	ForGroup *bool `form:"forGroup,omitempty" json:"forGroup,omitempty"`
 
 	// Cursor nextCursor of the page before. Opaque.
 	Cursor *externalRef0.Cursor `form:"cursor,omitempty" json:"cursor,omitempty"`
@@ -639,7 +753,7 @@ type DeleteNoteParams struct {
 
 // GetNoteParams defines parameters for GetNote.
 type GetNoteParams struct {
-	// Trashed Read it though it is in one's own trash.
+	// Trashed Read it though it is in the trash (owner, who trashed it).
 	Trashed         *bool   `form:"trashed,omitempty" json:"trashed,omitempty"`
 	IfNoneMatch     *string `json:"If-None-Match,omitempty"`
 	IfModifiedSince *string `json:"If-Modified-Since,omitempty"`
@@ -677,6 +791,17 @@ type CreateFileParams struct {
 	KeepMetadata *bool `form:"keepMetadata,omitempty" json:"keepMetadata,omitempty"`
 }
 
+// MoveNoteParams defines parameters for MoveNote.
+type MoveNoteParams struct {
+	// Preview Change nothing, and answer with what would change.
+	Preview *bool `form:"preview,omitempty" json:"preview,omitempty"`
+}
+
+// MoveNote200JSONResponseBody defines parameters for MoveNote.
+type MoveNote200JSONResponseBody struct {
+	union json.RawMessage
+}
+
 // RestoreNoteParams defines parameters for RestoreNote.
 type RestoreNoteParams struct {
 	// IfMatch The ETag of the version the change was made to. A change of text needs one; `*` does not do.
@@ -700,7 +825,7 @@ type RestoreRevisionParams struct {
 
 // ListSharesParams defines parameters for ListShares.
 type ListSharesParams struct {
-	// Own Only people with a share of their own, and not those who see the note only through groups.
+	// Own Only people with a share of their own, here or above, and not those who see the note only through groups.
 	Own *bool `form:"own,omitempty" json:"own,omitempty"`
 
 	// Q Only people with this in their name.
@@ -740,8 +865,14 @@ type UpdateNoteJSONRequestBody = NoteChange
 // ChangeTextJSONRequestBody defines body for ChangeText for application/json ContentType.
 type ChangeTextJSONRequestBody = NewEdit
 
+// DuplicateNoteJSONRequestBody defines body for DuplicateNote for application/json ContentType.
+type DuplicateNoteJSONRequestBody = Duplicate
+
 // ShareWithGroupJSONRequestBody defines body for ShareWithGroup for application/json ContentType.
 type ShareWithGroupJSONRequestBody = ShareChange
+
+// MoveNoteJSONRequestBody defines body for MoveNote for application/json ContentType.
+type MoveNoteJSONRequestBody = Move
 
 // SetNotificationLevelJSONRequestBody defines body for SetNotificationLevel for application/json ContentType.
 type SetNotificationLevelJSONRequestBody = NotificationLevel
@@ -767,6 +898,68 @@ type ReactJSONRequestBody = OwnReactions
 // ReadNotificationsJSONRequestBody defines body for ReadNotifications for application/json ContentType.
 type ReadNotificationsJSONRequestBody = ReadNotifications
 
+// AsNote returns the union data inside the MoveNote200JSONResponseBody as a Note
+func (t MoveNote200JSONResponseBody) AsNote() (Note, error) {
+	var body Note
+	err := json.Unmarshal(t.union, &body)
+	return body, err
+}
+
+// FromNote overwrites any union data inside the MoveNote200JSONResponseBody as the provided Note
+func (t *MoveNote200JSONResponseBody) FromNote(v Note) error {
+	b, err := json.Marshal(v)
+	t.union = b
+	return err
+}
+
+// MergeNote performs a merge with any union data inside the MoveNote200JSONResponseBody, using the provided Note
+func (t *MoveNote200JSONResponseBody) MergeNote(v Note) error {
+	b, err := json.Marshal(v)
+	if err != nil {
+		return err
+	}
+
+	merged, err := runtime.JSONMerge(t.union, b)
+	t.union = merged
+	return err
+}
+
+// AsMovePreview returns the union data inside the MoveNote200JSONResponseBody as a MovePreview
+func (t MoveNote200JSONResponseBody) AsMovePreview() (MovePreview, error) {
+	var body MovePreview
+	err := json.Unmarshal(t.union, &body)
+	return body, err
+}
+
+// FromMovePreview overwrites any union data inside the MoveNote200JSONResponseBody as the provided MovePreview
+func (t *MoveNote200JSONResponseBody) FromMovePreview(v MovePreview) error {
+	b, err := json.Marshal(v)
+	t.union = b
+	return err
+}
+
+// MergeMovePreview performs a merge with any union data inside the MoveNote200JSONResponseBody, using the provided MovePreview
+func (t *MoveNote200JSONResponseBody) MergeMovePreview(v MovePreview) error {
+	b, err := json.Marshal(v)
+	if err != nil {
+		return err
+	}
+
+	merged, err := runtime.JSONMerge(t.union, b)
+	t.union = merged
+	return err
+}
+
+func (t MoveNote200JSONResponseBody) MarshalJSON() ([]byte, error) {
+	b, err := t.union.MarshalJSON()
+	return b, err
+}
+
+func (t *MoveNote200JSONResponseBody) UnmarshalJSON(b []byte) error {
+	err := t.union.UnmarshalJSON(b)
+	return err
+}
+
 // ServerInterface represents all server handlers.
 type ServerInterface interface {
 	// ExportNotes All notes that one sees, with their files, as a zip file of Markdown
@@ -784,10 +977,10 @@ type ServerInterface interface {
 	// ListNotes List or search notes
 	// (GET /api/v1/notes)
 	ListNotes(c *gin.Context, params ListNotesParams)
-	// CreateNote Write a note
+	// CreateNote Write a note, at the top or below another (editor of that one)
 	// (POST /api/v1/notes)
 	CreateNote(c *gin.Context, params CreateNoteParams)
-	// DeleteNote Put a note into the trash (owner), or delete a trashed one for good
+	// DeleteNote Put a note and all below it into the trash (editor; at the top, owner), or delete a trashed one for good (owner)
 	// (DELETE /api/v1/notes/{id})
 	DeleteNote(c *gin.Context, id NoteId, params DeleteNoteParams)
 	// GetNote Read a note
@@ -817,6 +1010,9 @@ type ServerInterface interface {
 	// ChangeText Edit the text together with others (editor)
 	// (POST /api/v1/notes/{id}/changes)
 	ChangeText(c *gin.Context, id NoteId, params ChangeTextParams)
+	// DuplicateNote Copy a note with its files, without shares, comments and history
+	// (POST /api/v1/notes/{id}/duplicate)
+	DuplicateNote(c *gin.Context, id NoteId)
 	// ListFiles The files in a note
 	// (GET /api/v1/notes/{id}/files)
 	ListFiles(c *gin.Context, id NoteId)
@@ -832,21 +1028,36 @@ type ServerInterface interface {
 	// ShareWithGroup Let the members of a group see the note, or change their role (owner, editor)
 	// (PUT /api/v1/notes/{id}/groups/{groupId})
 	ShareWithGroup(c *gin.Context, id NoteId, groupId string)
+	// MoveNote Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
+	// (POST /api/v1/notes/{id}/move)
+	MoveNote(c *gin.Context, id NoteId, params MoveNoteParams)
 	// GetNotificationLevel Of which comments on the note one is notified
 	// (GET /api/v1/notes/{id}/notifications)
 	GetNotificationLevel(c *gin.Context, id NoteId)
 	// SetNotificationLevel Choose of which comments on the note one is notified
 	// (PUT /api/v1/notes/{id}/notifications)
 	SetNotificationLevel(c *gin.Context, id NoteId)
+	// GetPath The notes above a note, as far as one sees them
+	// (GET /api/v1/notes/{id}/path)
+	GetPath(c *gin.Context, id NoteId)
 	// UnpinNote Unpin a note
 	// (DELETE /api/v1/notes/{id}/pin)
 	UnpinNote(c *gin.Context, id NoteId)
 	// PinNote Pin a note for oneself
 	// (PUT /api/v1/notes/{id}/pin)
 	PinNote(c *gin.Context, id NoteId)
-	// RestoreNote Take a note out of the trash (owner)
+	// GetPublic Whether the public link of a note above shows this one
+	// (GET /api/v1/notes/{id}/public)
+	GetPublic(c *gin.Context, id NoteId)
+	// RestoreNote Take a note out of the trash, with all that went there with it (owner, who trashed it)
 	// (POST /api/v1/notes/{id}/restore)
 	RestoreNote(c *gin.Context, id NoteId, params RestoreNoteParams)
+	// UnrestrictNote Let a note take the roles from above again (editor)
+	// (DELETE /api/v1/notes/{id}/restricted)
+	UnrestrictNote(c *gin.Context, id NoteId)
+	// RestrictNote Let a note take no role from above, except the owner's (editor)
+	// (PUT /api/v1/notes/{id}/restricted)
+	RestrictNote(c *gin.Context, id NoteId)
 	// ListRevisions What the note was before, newest first
 	// (GET /api/v1/notes/{id}/revisions)
 	ListRevisions(c *gin.Context, id NoteId, params ListRevisionsParams)
@@ -856,7 +1067,7 @@ type ServerInterface interface {
 	// RestoreRevision Make the note what it was at a version, as a new version (editor)
 	// (POST /api/v1/notes/{id}/revisions/{version}/restore)
 	RestoreRevision(c *gin.Context, id NoteId, version Version, params RestoreRevisionParams)
-	// ListShares Who can see the note besides its owner
+	// ListShares Who can see the note besides its owner, also through the notes above
 	// (GET /api/v1/notes/{id}/shares)
 	ListShares(c *gin.Context, id NoteId, params ListSharesParams)
 	// UnshareNote Take a share away (owner, editor), or leave a note that was shared with oneself
@@ -1046,6 +1257,30 @@ func (siw *ServerInterfaceWrapper) ListNotes(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "view", c.Request.URL.Query(), &params.View, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter view: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "parent" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "parent", c.Request.URL.Query(), &params.Parent, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter parent: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "below" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "below", c.Request.URL.Query(), &params.Below, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter below: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "forGroup" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "forGroup", c.Request.URL.Query(), &params.ForGroup, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter forGroup: %w", err), http.StatusBadRequest)
 		return
 	}
 
@@ -1516,6 +1751,31 @@ func (siw *ServerInterfaceWrapper) ChangeText(c *gin.Context) {
 	siw.Handler.ChangeText(c, id, params)
 }
 
+// DuplicateNote operation middleware
+func (siw *ServerInterfaceWrapper) DuplicateNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.DuplicateNote(c, id)
+}
+
 // ListFiles operation middleware
 func (siw *ServerInterfaceWrapper) ListFiles(c *gin.Context) {
 
@@ -1694,6 +1954,42 @@ func (siw *ServerInterfaceWrapper) ShareWithGroup(c *gin.Context) {
 	siw.Handler.ShareWithGroup(c, id, groupId)
 }
 
+// MoveNote operation middleware
+func (siw *ServerInterfaceWrapper) MoveNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params MoveNoteParams
+
+	// ------------- Optional query parameter "preview" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "preview", c.Request.URL.Query(), &params.Preview, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter preview: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.MoveNote(c, id, params)
+}
+
 // GetNotificationLevel operation middleware
 func (siw *ServerInterfaceWrapper) GetNotificationLevel(c *gin.Context) {
 
@@ -1742,6 +2038,31 @@ func (siw *ServerInterfaceWrapper) SetNotificationLevel(c *gin.Context) {
 	}
 
 	siw.Handler.SetNotificationLevel(c, id)
+}
+
+// GetPath operation middleware
+func (siw *ServerInterfaceWrapper) GetPath(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.GetPath(c, id)
 }
 
 // UnpinNote operation middleware
@@ -1794,6 +2115,31 @@ func (siw *ServerInterfaceWrapper) PinNote(c *gin.Context) {
 	siw.Handler.PinNote(c, id)
 }
 
+// GetPublic operation middleware
+func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.GetPublic(c, id)
+}
+
 // RestoreNote operation middleware
 func (siw *ServerInterfaceWrapper) RestoreNote(c *gin.Context) {
 
@@ -1841,6 +2187,56 @@ func (siw *ServerInterfaceWrapper) RestoreNote(c *gin.Context) {
 	}
 
 	siw.Handler.RestoreNote(c, id, params)
+}
+
+// UnrestrictNote operation middleware
+func (siw *ServerInterfaceWrapper) UnrestrictNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.UnrestrictNote(c, id)
+}
+
+// RestrictNote operation middleware
+func (siw *ServerInterfaceWrapper) RestrictNote(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.RestrictNote(c, id)
 }
 
 // ListRevisions operation middleware
@@ -2543,6 +2939,12 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/notes/:id", wrapper.GetNote)
 	router.PATCH(options.BaseURL+"/api/v1/notes/:id", wrapper.UpdateNote)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/restore", wrapper.RestoreNote)
+	router.POST(options.BaseURL+"/api/v1/notes/:id/move", wrapper.MoveNote)
+	router.DELETE(options.BaseURL+"/api/v1/notes/:id/restricted", wrapper.UnrestrictNote)
+	router.PUT(options.BaseURL+"/api/v1/notes/:id/restricted", wrapper.RestrictNote)
+	router.GET(options.BaseURL+"/api/v1/notes/:id/path", wrapper.GetPath)
+	router.GET(options.BaseURL+"/api/v1/notes/:id/public", wrapper.GetPublic)
+	router.POST(options.BaseURL+"/api/v1/notes/:id/duplicate", wrapper.DuplicateNote)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/pin", wrapper.UnpinNote)
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/pin", wrapper.PinNote)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/archive", wrapper.UnarchiveNote)
@@ -3275,6 +3677,56 @@ func (response ChangeTextdefaultApplicationProblemPlusJSONResponse) VisitChangeT
 	return err
 }
 
+type DuplicateNoteRequestObject struct {
+	Id   NoteId `json:"id"`
+	Body *DuplicateNoteJSONRequestBody
+}
+
+type DuplicateNoteResponseObject interface {
+	VisitDuplicateNoteResponse(w http.ResponseWriter) error
+}
+
+type DuplicateNote201ResponseHeaders struct {
+	Location *string
+}
+
+type DuplicateNote201JSONResponse struct {
+	Body    Note
+	Headers DuplicateNote201ResponseHeaders
+}
+
+func (response DuplicateNote201JSONResponse) VisitDuplicateNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	if response.Headers.Location != nil {
+		w.Header().Set("Location", fmt.Sprint(*response.Headers.Location))
+	}
+	w.WriteHeader(201)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type DuplicateNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response DuplicateNotedefaultApplicationProblemPlusJSONResponse) VisitDuplicateNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListFilesRequestObject struct {
 	Id NoteId `json:"id"`
 }
@@ -3479,6 +3931,47 @@ func (response ShareWithGroupdefaultApplicationProblemPlusJSONResponse) VisitSha
 	return err
 }
 
+type MoveNoteRequestObject struct {
+	Id     NoteId `json:"id"`
+	Params MoveNoteParams
+	Body   *MoveNoteJSONRequestBody
+}
+
+type MoveNoteResponseObject interface {
+	VisitMoveNoteResponse(w http.ResponseWriter) error
+}
+
+type MoveNote200JSONResponse = MoveNote200JSONResponseBody
+
+func (response MoveNote200JSONResponse) VisitMoveNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.union); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type MoveNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response MoveNotedefaultApplicationProblemPlusJSONResponse) VisitMoveNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type GetNotificationLevelRequestObject struct {
 	Id NoteId `json:"id"`
 }
@@ -3541,6 +4034,45 @@ type SetNotificationLeveldefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response SetNotificationLeveldefaultApplicationProblemPlusJSONResponse) VisitSetNotificationLevelResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetPathRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type GetPathResponseObject interface {
+	VisitGetPathResponse(w http.ResponseWriter) error
+}
+
+type GetPath200JSONResponse Path
+
+func (response GetPath200JSONResponse) VisitGetPathResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetPathdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response GetPathdefaultApplicationProblemPlusJSONResponse) VisitGetPathResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -3618,6 +4150,47 @@ func (response PinNotedefaultApplicationProblemPlusJSONResponse) VisitPinNoteRes
 	return err
 }
 
+type GetPublicRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type GetPublicResponseObject interface {
+	VisitGetPublicResponse(w http.ResponseWriter) error
+}
+
+type GetPublic200JSONResponse struct {
+	Above bool `json:"above"`
+}
+
+func (response GetPublic200JSONResponse) VisitGetPublicResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetPublicdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response GetPublicdefaultApplicationProblemPlusJSONResponse) VisitGetPublicResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type RestoreNoteRequestObject struct {
 	Id     NoteId `json:"id"`
 	Params RestoreNoteParams
@@ -3671,6 +4244,72 @@ type RestoreNotedefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response RestoreNotedefaultApplicationProblemPlusJSONResponse) VisitRestoreNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type UnrestrictNoteRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type UnrestrictNoteResponseObject interface {
+	VisitUnrestrictNoteResponse(w http.ResponseWriter) error
+}
+
+type UnrestrictNote204Response struct {
+}
+
+func (response UnrestrictNote204Response) VisitUnrestrictNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type UnrestrictNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response UnrestrictNotedefaultApplicationProblemPlusJSONResponse) VisitUnrestrictNoteResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RestrictNoteRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type RestrictNoteResponseObject interface {
+	VisitRestrictNoteResponse(w http.ResponseWriter) error
+}
+
+type RestrictNote204Response struct {
+}
+
+func (response RestrictNote204Response) VisitRestrictNoteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type RestrictNotedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response RestrictNotedefaultApplicationProblemPlusJSONResponse) VisitRestrictNoteResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -4482,10 +5121,10 @@ type StrictServerInterface interface {
 	// ListNotes List or search notes
 	// (GET /api/v1/notes)
 	ListNotes(ctx context.Context, request ListNotesRequestObject) (ListNotesResponseObject, error)
-	// CreateNote Write a note
+	// CreateNote Write a note, at the top or below another (editor of that one)
 	// (POST /api/v1/notes)
 	CreateNote(ctx context.Context, request CreateNoteRequestObject) (CreateNoteResponseObject, error)
-	// DeleteNote Put a note into the trash (owner), or delete a trashed one for good
+	// DeleteNote Put a note and all below it into the trash (editor; at the top, owner), or delete a trashed one for good (owner)
 	// (DELETE /api/v1/notes/{id})
 	DeleteNote(ctx context.Context, request DeleteNoteRequestObject) (DeleteNoteResponseObject, error)
 	// GetNote Read a note
@@ -4515,6 +5154,9 @@ type StrictServerInterface interface {
 	// ChangeText Edit the text together with others (editor)
 	// (POST /api/v1/notes/{id}/changes)
 	ChangeText(ctx context.Context, request ChangeTextRequestObject) (ChangeTextResponseObject, error)
+	// DuplicateNote Copy a note with its files, without shares, comments and history
+	// (POST /api/v1/notes/{id}/duplicate)
+	DuplicateNote(ctx context.Context, request DuplicateNoteRequestObject) (DuplicateNoteResponseObject, error)
 	// ListFiles The files in a note
 	// (GET /api/v1/notes/{id}/files)
 	ListFiles(ctx context.Context, request ListFilesRequestObject) (ListFilesResponseObject, error)
@@ -4530,21 +5172,36 @@ type StrictServerInterface interface {
 	// ShareWithGroup Let the members of a group see the note, or change their role (owner, editor)
 	// (PUT /api/v1/notes/{id}/groups/{groupId})
 	ShareWithGroup(ctx context.Context, request ShareWithGroupRequestObject) (ShareWithGroupResponseObject, error)
+	// MoveNote Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
+	// (POST /api/v1/notes/{id}/move)
+	MoveNote(ctx context.Context, request MoveNoteRequestObject) (MoveNoteResponseObject, error)
 	// GetNotificationLevel Of which comments on the note one is notified
 	// (GET /api/v1/notes/{id}/notifications)
 	GetNotificationLevel(ctx context.Context, request GetNotificationLevelRequestObject) (GetNotificationLevelResponseObject, error)
 	// SetNotificationLevel Choose of which comments on the note one is notified
 	// (PUT /api/v1/notes/{id}/notifications)
 	SetNotificationLevel(ctx context.Context, request SetNotificationLevelRequestObject) (SetNotificationLevelResponseObject, error)
+	// GetPath The notes above a note, as far as one sees them
+	// (GET /api/v1/notes/{id}/path)
+	GetPath(ctx context.Context, request GetPathRequestObject) (GetPathResponseObject, error)
 	// UnpinNote Unpin a note
 	// (DELETE /api/v1/notes/{id}/pin)
 	UnpinNote(ctx context.Context, request UnpinNoteRequestObject) (UnpinNoteResponseObject, error)
 	// PinNote Pin a note for oneself
 	// (PUT /api/v1/notes/{id}/pin)
 	PinNote(ctx context.Context, request PinNoteRequestObject) (PinNoteResponseObject, error)
-	// RestoreNote Take a note out of the trash (owner)
+	// GetPublic Whether the public link of a note above shows this one
+	// (GET /api/v1/notes/{id}/public)
+	GetPublic(ctx context.Context, request GetPublicRequestObject) (GetPublicResponseObject, error)
+	// RestoreNote Take a note out of the trash, with all that went there with it (owner, who trashed it)
 	// (POST /api/v1/notes/{id}/restore)
 	RestoreNote(ctx context.Context, request RestoreNoteRequestObject) (RestoreNoteResponseObject, error)
+	// UnrestrictNote Let a note take the roles from above again (editor)
+	// (DELETE /api/v1/notes/{id}/restricted)
+	UnrestrictNote(ctx context.Context, request UnrestrictNoteRequestObject) (UnrestrictNoteResponseObject, error)
+	// RestrictNote Let a note take no role from above, except the owner's (editor)
+	// (PUT /api/v1/notes/{id}/restricted)
+	RestrictNote(ctx context.Context, request RestrictNoteRequestObject) (RestrictNoteResponseObject, error)
 	// ListRevisions What the note was before, newest first
 	// (GET /api/v1/notes/{id}/revisions)
 	ListRevisions(ctx context.Context, request ListRevisionsRequestObject) (ListRevisionsResponseObject, error)
@@ -4554,7 +5211,7 @@ type StrictServerInterface interface {
 	// RestoreRevision Make the note what it was at a version, as a new version (editor)
 	// (POST /api/v1/notes/{id}/revisions/{version}/restore)
 	RestoreRevision(ctx context.Context, request RestoreRevisionRequestObject) (RestoreRevisionResponseObject, error)
-	// ListShares Who can see the note besides its owner
+	// ListShares Who can see the note besides its owner, also through the notes above
 	// (GET /api/v1/notes/{id}/shares)
 	ListShares(ctx context.Context, request ListSharesRequestObject) (ListSharesResponseObject, error)
 	// UnshareNote Take a share away (owner, editor), or leave a note that was shared with oneself
@@ -5156,6 +5813,50 @@ func (sh *strictHandler) ChangeText(ctx *gin.Context, id NoteId, params ChangeTe
 	}
 }
 
+// DuplicateNote operation middleware
+func (sh *strictHandler) DuplicateNote(ctx *gin.Context, id NoteId) {
+	var request DuplicateNoteRequestObject
+
+	request.Id = id
+
+	var body DuplicateNoteJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.DuplicateNote(ctx, request.(DuplicateNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "DuplicateNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(DuplicateNoteResponseObject); ok {
+		if err := validResponse.VisitDuplicateNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // ListFiles operation middleware
 func (sh *strictHandler) ListFiles(ctx *gin.Context, id NoteId) {
 	var request ListFilesRequestObject
@@ -5309,6 +6010,51 @@ func (sh *strictHandler) ShareWithGroup(ctx *gin.Context, id NoteId, groupId str
 	}
 }
 
+// MoveNote operation middleware
+func (sh *strictHandler) MoveNote(ctx *gin.Context, id NoteId, params MoveNoteParams) {
+	var request MoveNoteRequestObject
+
+	request.Id = id
+	request.Params = params
+
+	var body MoveNoteJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.MoveNote(ctx, request.(MoveNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "MoveNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(MoveNoteResponseObject); ok {
+		if err := validResponse.VisitMoveNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // GetNotificationLevel operation middleware
 func (sh *strictHandler) GetNotificationLevel(ctx *gin.Context, id NoteId) {
 	var request GetNotificationLevelRequestObject
@@ -5379,6 +6125,32 @@ func (sh *strictHandler) SetNotificationLevel(ctx *gin.Context, id NoteId) {
 	}
 }
 
+// GetPath operation middleware
+func (sh *strictHandler) GetPath(ctx *gin.Context, id NoteId) {
+	var request GetPathRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetPath(ctx, request.(GetPathRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetPath")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(GetPathResponseObject); ok {
+		if err := validResponse.VisitGetPathResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // UnpinNote operation middleware
 func (sh *strictHandler) UnpinNote(ctx *gin.Context, id NoteId) {
 	var request UnpinNoteRequestObject
@@ -5431,6 +6203,32 @@ func (sh *strictHandler) PinNote(ctx *gin.Context, id NoteId) {
 	}
 }
 
+// GetPublic operation middleware
+func (sh *strictHandler) GetPublic(ctx *gin.Context, id NoteId) {
+	var request GetPublicRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetPublic(ctx, request.(GetPublicRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetPublic")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(GetPublicResponseObject); ok {
+		if err := validResponse.VisitGetPublicResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // RestoreNote operation middleware
 func (sh *strictHandler) RestoreNote(ctx *gin.Context, id NoteId, params RestoreNoteParams) {
 	var request RestoreNoteRequestObject
@@ -5451,6 +6249,58 @@ func (sh *strictHandler) RestoreNote(ctx *gin.Context, id NoteId, params Restore
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(RestoreNoteResponseObject); ok {
 		if err := validResponse.VisitRestoreNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// UnrestrictNote operation middleware
+func (sh *strictHandler) UnrestrictNote(ctx *gin.Context, id NoteId) {
+	var request UnrestrictNoteRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.UnrestrictNote(ctx, request.(UnrestrictNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "UnrestrictNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(UnrestrictNoteResponseObject); ok {
+		if err := validResponse.VisitUnrestrictNoteResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// RestrictNote operation middleware
+func (sh *strictHandler) RestrictNote(ctx *gin.Context, id NoteId) {
+	var request RestrictNoteRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RestrictNote(ctx, request.(RestrictNoteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RestrictNote")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(RestrictNoteResponseObject); ok {
+		if err := validResponse.VisitRestrictNoteResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -348,6 +348,9 @@ type GuestComment struct {
 	// Name What the author wants to be called.
 	Name string `json:"name"`
 
+	// NoteId A note below the link's, if the link shows those.
+	NoteId *string `json:"noteId,omitempty"`
+
 	// Pass Needed if the link has a password: the pass from opening the link.
 	Pass *string `json:"pass,omitempty"`
 
@@ -418,6 +421,8 @@ type JoinLinkWithCode struct {
 
 // Link defines model for Link.
 type Link struct {
+	// Below It also shows the notes below.
+	Below     bool      `json:"below"`
 	CreatedAt time.Time `json:"createdAt"`
 
 	// CreatedBy A person as others see them.
@@ -444,6 +449,9 @@ type Link struct {
 
 // LinkDraft defines model for LinkDraft.
 type LinkDraft struct {
+	// Below Also show the notes below, down to restricted ones, as they are at each request.
+	Below *bool `json:"below,omitempty"`
+
 	// ExpiresInDays Without it the link does not expire.
 	ExpiresInDays *int `json:"expiresInDays,omitempty"`
 
@@ -459,6 +467,9 @@ type LinkDraft struct {
 
 // LinkKey defines model for LinkKey.
 type LinkKey struct {
+	// NoteId A note below the link's, if the link shows those.
+	NoteId *string `json:"noteId,omitempty"`
+
 	// Pass The pass from an earlier answer. It replaces the password for twelve hours.
 	Pass     *string `json:"pass,omitempty"`
 	Password *string `json:"password,omitempty"`
@@ -472,11 +483,23 @@ type LinkList struct {
 	Items []Link `json:"items"`
 }
 
+// LinkNavigation The ways to the other notes of a link that shows those below. Each list has at most 1,000.
+type LinkNavigation struct {
+	// Above From the link's note down to the parent.
+	Above    []externalRef0.NoteTitle `json:"above"`
+	Children []externalRef0.NoteTitle `json:"children"`
+
+	// Linked Those that the text links to.
+	Linked []externalRef0.NoteTitle `json:"linked"`
+}
+
 // LinkRole What people with the link may do: read the note, or also read and write comments.
 type LinkRole string
 
 // LinkWithAddress defines model for LinkWithAddress.
 type LinkWithAddress struct {
+	// Below It also shows the notes below.
+	Below     bool      `json:"below"`
 	CreatedAt time.Time `json:"createdAt"`
 
 	// CreatedBy A person as others see them.
@@ -523,6 +546,9 @@ type LinkedFile struct {
 	// Id The file's id.
 	Id string `json:"id"`
 
+	// NoteId A note below the link's, if the link shows those.
+	NoteId *string `json:"noteId,omitempty"`
+
 	// Pass Needed if the link has a password: the pass from opening the link.
 	Pass *string `json:"pass,omitempty"`
 
@@ -534,6 +560,9 @@ type LinkedFile struct {
 type LinkedNote struct {
 	// Body Markdown.
 	Body string `json:"body"`
+
+	// Navigation The ways to the other notes of a link that shows those below. Each list has at most 1,000.
+	Navigation *LinkNavigation `json:"navigation,omitempty"`
 
 	// Pass Present after a password was given.
 	Pass *string `json:"pass,omitempty"`

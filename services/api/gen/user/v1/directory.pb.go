@@ -315,6 +315,154 @@ func (x *Group) GetVersion() int32 {
 	return 0
 }
 
+type ListPublishersRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	WorkspaceId   string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	NoteIds       []string               `protobuf:"bytes,2,rep,name=note_ids,json=noteIds,proto3" json:"note_ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListPublishersRequest) Reset() {
+	*x = ListPublishersRequest{}
+	mi := &file_user_v1_directory_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListPublishersRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListPublishersRequest) ProtoMessage() {}
+
+func (x *ListPublishersRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_user_v1_directory_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListPublishersRequest.ProtoReflect.Descriptor instead.
+func (*ListPublishersRequest) Descriptor() ([]byte, []int) {
+	return file_user_v1_directory_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *ListPublishersRequest) GetWorkspaceId() string {
+	if x != nil {
+		return x.WorkspaceId
+	}
+	return ""
+}
+
+func (x *ListPublishersRequest) GetNoteIds() []string {
+	if x != nil {
+		return x.NoteIds
+	}
+	return nil
+}
+
+type Publishers struct {
+	state         protoimpl.MessageState  `protogen:"open.v1"`
+	Publishers    []*Publishers_Publisher `protobuf:"bytes,1,rep,name=publishers,proto3" json:"publishers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Publishers) Reset() {
+	*x = Publishers{}
+	mi := &file_user_v1_directory_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Publishers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Publishers) ProtoMessage() {}
+
+func (x *Publishers) ProtoReflect() protoreflect.Message {
+	mi := &file_user_v1_directory_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Publishers.ProtoReflect.Descriptor instead.
+func (*Publishers) Descriptor() ([]byte, []int) {
+	return file_user_v1_directory_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *Publishers) GetPublishers() []*Publishers_Publisher {
+	if x != nil {
+		return x.Publishers
+	}
+	return nil
+}
+
+type Publishers_Publisher struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	UserId        string                 `protobuf:"bytes,2,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Publishers_Publisher) Reset() {
+	*x = Publishers_Publisher{}
+	mi := &file_user_v1_directory_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Publishers_Publisher) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Publishers_Publisher) ProtoMessage() {}
+
+func (x *Publishers_Publisher) ProtoReflect() protoreflect.Message {
+	mi := &file_user_v1_directory_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Publishers_Publisher.ProtoReflect.Descriptor instead.
+func (*Publishers_Publisher) Descriptor() ([]byte, []int) {
+	return file_user_v1_directory_proto_rawDescGZIP(), []int{6, 0}
+}
+
+func (x *Publishers_Publisher) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
+func (x *Publishers_Publisher) GetUserId() string {
+	if x != nil {
+		return x.UserId
+	}
+	return ""
+}
+
 var File_user_v1_directory_proto protoreflect.FileDescriptor
 
 const file_user_v1_directory_proto_rawDesc = "" +
@@ -339,11 +487,23 @@ const file_user_v1_directory_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"member_ids\x18\x03 \x03(\tR\tmemberIds\x12\x18\n" +
-	"\aversion\x18\x04 \x01(\x05R\aversion2\xd9\x01\n" +
+	"\aversion\x18\x04 \x01(\x05R\aversion\"U\n" +
+	"\x15ListPublishersRequest\x12!\n" +
+	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x19\n" +
+	"\bnote_ids\x18\x02 \x03(\tR\anoteIds\"\x8a\x01\n" +
+	"\n" +
+	"Publishers\x12=\n" +
+	"\n" +
+	"publishers\x18\x01 \x03(\v2\x1d.user.v1.Publishers.PublisherR\n" +
+	"publishers\x1a=\n" +
+	"\tPublisher\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x17\n" +
+	"\auser_id\x18\x02 \x01(\tR\x06userId2\xa5\x02\n" +
 	"\x10DirectoryService\x12L\n" +
 	"\x11FindPersonByEmail\x12!.user.v1.FindPersonByEmailRequest\x1a\x0f.user.v1.Person\"\x03\x90\x02\x01\x12<\n" +
 	"\tGetPerson\x12\x19.user.v1.GetPersonRequest\x1a\x0f.user.v1.Person\"\x03\x90\x02\x01\x129\n" +
-	"\bGetGroup\x12\x18.user.v1.GetGroupRequest\x1a\x0e.user.v1.Group\"\x03\x90\x02\x01B/Z-noteworks.dev/services/api/gen/user/v1;userv1b\x06proto3"
+	"\bGetGroup\x12\x18.user.v1.GetGroupRequest\x1a\x0e.user.v1.Group\"\x03\x90\x02\x01\x12J\n" +
+	"\x0eListPublishers\x12\x1e.user.v1.ListPublishersRequest\x1a\x13.user.v1.Publishers\"\x03\x90\x02\x01B/Z-noteworks.dev/services/api/gen/user/v1;userv1b\x06proto3"
 
 var (
 	file_user_v1_directory_proto_rawDescOnce sync.Once
@@ -357,26 +517,32 @@ func file_user_v1_directory_proto_rawDescGZIP() []byte {
 	return file_user_v1_directory_proto_rawDescData
 }
 
-var file_user_v1_directory_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
+var file_user_v1_directory_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_user_v1_directory_proto_goTypes = []any{
 	(*FindPersonByEmailRequest)(nil), // 0: user.v1.FindPersonByEmailRequest
 	(*GetPersonRequest)(nil),         // 1: user.v1.GetPersonRequest
 	(*Person)(nil),                   // 2: user.v1.Person
 	(*GetGroupRequest)(nil),          // 3: user.v1.GetGroupRequest
 	(*Group)(nil),                    // 4: user.v1.Group
+	(*ListPublishersRequest)(nil),    // 5: user.v1.ListPublishersRequest
+	(*Publishers)(nil),               // 6: user.v1.Publishers
+	(*Publishers_Publisher)(nil),     // 7: user.v1.Publishers.Publisher
 }
 var file_user_v1_directory_proto_depIdxs = []int32{
-	0, // 0: user.v1.DirectoryService.FindPersonByEmail:input_type -> user.v1.FindPersonByEmailRequest
-	1, // 1: user.v1.DirectoryService.GetPerson:input_type -> user.v1.GetPersonRequest
-	3, // 2: user.v1.DirectoryService.GetGroup:input_type -> user.v1.GetGroupRequest
-	2, // 3: user.v1.DirectoryService.FindPersonByEmail:output_type -> user.v1.Person
-	2, // 4: user.v1.DirectoryService.GetPerson:output_type -> user.v1.Person
-	4, // 5: user.v1.DirectoryService.GetGroup:output_type -> user.v1.Group
-	3, // [3:6] is the sub-list for method output_type
-	0, // [0:3] is the sub-list for method input_type
-	0, // [0:0] is the sub-list for extension type_name
-	0, // [0:0] is the sub-list for extension extendee
-	0, // [0:0] is the sub-list for field type_name
+	7, // 0: user.v1.Publishers.publishers:type_name -> user.v1.Publishers.Publisher
+	0, // 1: user.v1.DirectoryService.FindPersonByEmail:input_type -> user.v1.FindPersonByEmailRequest
+	1, // 2: user.v1.DirectoryService.GetPerson:input_type -> user.v1.GetPersonRequest
+	3, // 3: user.v1.DirectoryService.GetGroup:input_type -> user.v1.GetGroupRequest
+	5, // 4: user.v1.DirectoryService.ListPublishers:input_type -> user.v1.ListPublishersRequest
+	2, // 5: user.v1.DirectoryService.FindPersonByEmail:output_type -> user.v1.Person
+	2, // 6: user.v1.DirectoryService.GetPerson:output_type -> user.v1.Person
+	4, // 7: user.v1.DirectoryService.GetGroup:output_type -> user.v1.Group
+	6, // 8: user.v1.DirectoryService.ListPublishers:output_type -> user.v1.Publishers
+	5, // [5:9] is the sub-list for method output_type
+	1, // [1:5] is the sub-list for method input_type
+	1, // [1:1] is the sub-list for extension type_name
+	1, // [1:1] is the sub-list for extension extendee
+	0, // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_user_v1_directory_proto_init() }
@@ -390,7 +556,7 @@ func file_user_v1_directory_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_user_v1_directory_proto_rawDesc), len(file_user_v1_directory_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   5,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

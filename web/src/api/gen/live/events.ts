@@ -2,12 +2,14 @@
 
 /** The data of each event, by the event's type. */
 export interface LiveData {
-  'note.v1.NoteCreated': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: string[]; updatedAt?: string; excerpt?: string }
+  'note.v1.NoteCreated': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: string[]; updatedAt?: string; excerpt?: string; parentId?: string }
   'note.v1.NoteChanged': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: { values?: string[] }; updatedAt?: string; excerpt?: string; edits?: { key?: string; actorId?: string; change?: unknown[] }[] }
   'note.v1.NoteTrashed': { noteId: string; version?: number; actorId?: string }
-  'note.v1.NoteRestored': { noteId: string; version?: number; actorId?: string; entry?: { title?: string; excerpt?: string; tags?: string[]; ownerId?: string; ownerName?: string; createdAt?: string; updatedAt?: string; updatedBy?: string; updatedByName?: string } }
+  'note.v1.NoteRestored': { noteId: string; version?: number; actorId?: string; entry?: { title?: string; excerpt?: string; tags?: string[]; ownerId?: string; ownerName?: string; createdAt?: string; updatedAt?: string; updatedBy?: string; updatedByName?: string; createdBy?: string; createdByName?: string } }
   'note.v1.NoteDeleted': { noteId: string; version?: number; actorId?: string }
-  'note.v1.NoteShared': { noteId: string; version?: number; actorId?: string; personId?: string; role?: string; title?: string; entry?: { title?: string; excerpt?: string; tags?: string[]; ownerId?: string; ownerName?: string; createdAt?: string; updatedAt?: string; updatedBy?: string; updatedByName?: string } }
+  'note.v1.NoteMoved': { noteId: string; actorId?: string }
+  'note.v1.NoteRestricted': { noteId: string; actorId?: string; restricted?: boolean }
+  'note.v1.NoteShared': { noteId: string; version?: number; actorId?: string; personId?: string; role?: string; title?: string; entry?: { title?: string; excerpt?: string; tags?: string[]; ownerId?: string; ownerName?: string; createdAt?: string; updatedAt?: string; updatedBy?: string; updatedByName?: string; createdBy?: string; createdByName?: string } }
   'note.v1.NoteUnshared': { noteId: string; version?: number; actorId?: string; personId?: string }
   'note.v1.NoteOwnerChanged': { noteId: string; version?: number; actorId?: string; ownerId?: string }
   'note.v1.NotePinned': { noteId: string; personId?: string; pinned?: boolean }
@@ -36,6 +38,8 @@ export const liveTypes: readonly string[] = [
   'note.v1.NoteTrashed',
   'note.v1.NoteRestored',
   'note.v1.NoteDeleted',
+  'note.v1.NoteMoved',
+  'note.v1.NoteRestricted',
   'note.v1.NoteShared',
   'note.v1.NoteUnshared',
   'note.v1.NoteOwnerChanged',

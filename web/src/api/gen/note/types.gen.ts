@@ -40,6 +40,19 @@ export type Note = {
     updatedAt: string;
     updatedBy: Who;
     trashedAt: string | null;
+    /**
+     * Missing at the top, and if one does not see the parent.
+     */
+    parentId?: string;
+    /**
+     * It takes no role from above, except the owner's.
+     */
+    restricted: boolean;
+    /**
+     * One sees a note below it.
+     */
+    hasChildren: boolean;
+    createdBy: Who;
 };
 
 /**
@@ -66,6 +79,86 @@ export type NoteItem = {
     updatedAt: string;
     updatedBy: Who;
     trashedAt: string | null;
+    /**
+     * Missing at the top, and if one does not see the parent.
+     */
+    parentId?: string;
+    /**
+     * It takes no role from above, except the owner's.
+     */
+    restricted: boolean;
+    /**
+     * One sees a note below it.
+     */
+    hasChildren: boolean;
+    createdBy: Who;
+    /**
+     * In a search: the notes above it, the highest first.
+     */
+    path?: Array<CommonNoteTitle>;
+};
+
+export type Path = {
+    items: Array<CommonNoteTitle>;
+};
+
+export type Move = {
+    /**
+     * Null for the top.
+     */
+    parentId: string | null;
+    /**
+     * The sibling that it follows. Null makes it the first; without it, it is the last.
+     */
+    after?: string | null;
+};
+
+export type MovePreview = {
+    /**
+     * Who would get a role in the note, or a higher one.
+     */
+    gain: Array<RoleChange>;
+    /**
+     * Who would lose theirs, or have a lower one.
+     */
+    lose: Array<RoleChange>;
+    owner: Who;
+    /**
+     * A public link would show the note that does not show it now.
+     */
+    public: boolean;
+};
+
+/**
+ * Either `userId` or `groupId` is there. A missing role is none.
+ */
+export type RoleChange = {
+    userId?: string;
+    /**
+     * `everybody` for all people of the workspace.
+     */
+    groupId?: string;
+    /**
+     * Empty for everybody.
+     */
+    name: string;
+    before?: Role;
+    after?: Role;
+};
+
+export type Duplicate = {
+    /**
+     * Default: the note's.
+     */
+    title?: string;
+    /**
+     * Also the notes below that one sees. Links between them lead to the copies.
+     */
+    below?: boolean;
+    /**
+     * A UUID for the copy. If one sees a note with it, that one is the answer.
+     */
+    id?: string;
 };
 
 export type NoteList = {
@@ -84,6 +177,10 @@ export type NewNote = {
      * A UUID for the note. If one sees a note with it, that one is the answer.
      */
     id?: string;
+    /**
+     * It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels.
+     */
+    parentId?: string;
     /**
      * When it was first written, for a note that comes from elsewhere. Default: now.
      */
@@ -130,7 +227,7 @@ export type ShareChange = {
 };
 
 /**
- * `ownRole` is what the person was given themselves; it is missing if they see the note only through groups.
+ * `role` is what the person can do. `ownRole` is what they were given themselves in this note, if anything.
  */
 export type Share = {
     userId: string;
@@ -141,10 +238,33 @@ export type Share = {
      * The ids of the groups through which the person sees the note.
      */
     groups?: Array<string>;
+    reason?: Reason;
     sharedBy: Who;
     createdAt: string;
 };
 
+/**
+ * The share that gives the role. It is missing if that is their own in this note.
+ */
+export type Reason = {
+    /**
+     * The person has it as a member of this group.
+     */
+    groupId?: string;
+    /**
+     * Empty for everybody.
+     */
+    groupName?: string;
+    /**
+     * It belongs to a note above: to `note`, which is missing unless it is on one's path.
+     */
+    above: boolean;
+    note?: CommonNoteTitle;
+};
+
+/**
+ * `role` is what the members can do. `ownRole` is what the group was given in this note, if anything.
+ */
 export type GroupShare = {
     /**
      * `everybody` for all people of the workspace.
@@ -156,6 +276,8 @@ export type GroupShare = {
     name: string;
     members: number;
     role: ShareRole;
+    ownRole?: ShareRole;
+    reason?: Reason;
     sharedBy: Who;
     createdAt: string;
 };
@@ -434,6 +556,11 @@ export type StaleProblem = {
     current: Note;
 };
 
+export type CommonNoteTitle = {
+    id: string;
+    title: string;
+};
+
 /**
  * An error, RFC 9457. `code` is stable; `detail` is for people.
  */
@@ -511,9 +638,21 @@ export type ListNotesData = {
         q?: string;
         tag?: string;
         /**
-         * all: everything one may see but what one archived; trash: only one's own.
+         * all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees.
          */
         view?: 'all' | 'mine' | 'shared' | 'pinned' | 'archived' | 'trash';
+        /**
+         * A note's id for its children, or `none` for the notes without a parent that one sees. Without `q`, they come in their order.
+         */
+        parent?: string;
+        /**
+         * Only this note and those below it.
+         */
+        below?: string;
+        /**
+         * Only notes in which a group or everybody has a role; with false, only the others.
+         */
+        forGroup?: boolean;
         /**
          * nextCursor of the page before. Opaque.
          */
@@ -628,7 +767,7 @@ export type GetNoteData = {
     };
     query?: {
         /**
-         * Read it though it is in one's own trash.
+         * Read it though it is in the trash (owner, who trashed it).
          */
         trashed?: boolean;
     };
@@ -726,6 +865,175 @@ export type RestoreNoteResponses = {
 };
 
 export type RestoreNoteResponse = RestoreNoteResponses[keyof RestoreNoteResponses];
+
+export type MoveNoteData = {
+    body: Move;
+    path: {
+        id: string;
+    };
+    query?: {
+        /**
+         * Change nothing, and answer with what would change.
+         */
+        preview?: boolean;
+    };
+    url: '/api/v1/notes/{id}/move';
+};
+
+export type MoveNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type MoveNoteError = MoveNoteErrors[keyof MoveNoteErrors];
+
+export type MoveNoteResponses = {
+    /**
+     * The note at its new place, or the preview.
+     */
+    200: Note | MovePreview;
+};
+
+export type MoveNoteResponse = MoveNoteResponses[keyof MoveNoteResponses];
+
+export type UnrestrictNoteData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/restricted';
+};
+
+export type UnrestrictNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type UnrestrictNoteError = UnrestrictNoteErrors[keyof UnrestrictNoteErrors];
+
+export type UnrestrictNoteResponses = {
+    /**
+     * Not restricted.
+     */
+    204: void;
+};
+
+export type UnrestrictNoteResponse = UnrestrictNoteResponses[keyof UnrestrictNoteResponses];
+
+export type RestrictNoteData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/restricted';
+};
+
+export type RestrictNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type RestrictNoteError = RestrictNoteErrors[keyof RestrictNoteErrors];
+
+export type RestrictNoteResponses = {
+    /**
+     * Restricted.
+     */
+    204: void;
+};
+
+export type RestrictNoteResponse = RestrictNoteResponses[keyof RestrictNoteResponses];
+
+export type GetPathData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/path';
+};
+
+export type GetPathErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type GetPathError = GetPathErrors[keyof GetPathErrors];
+
+export type GetPathResponses = {
+    /**
+     * The highest first.
+     */
+    200: Path;
+};
+
+export type GetPathResponse = GetPathResponses[keyof GetPathResponses];
+
+export type GetPublicData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/public';
+};
+
+export type GetPublicErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type GetPublicError = GetPublicErrors[keyof GetPublicErrors];
+
+export type GetPublicResponses = {
+    /**
+     * The answer. The note's own links are at `links`.
+     */
+    200: {
+        above: boolean;
+    };
+};
+
+export type GetPublicResponse = GetPublicResponses[keyof GetPublicResponses];
+
+export type DuplicateNoteData = {
+    body: Duplicate;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/duplicate';
+};
+
+export type DuplicateNoteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type DuplicateNoteError = DuplicateNoteErrors[keyof DuplicateNoteErrors];
+
+export type DuplicateNoteResponses = {
+    /**
+     * The copy.
+     */
+    201: Note;
+};
+
+export type DuplicateNoteResponse = DuplicateNoteResponses[keyof DuplicateNoteResponses];
 
 export type UnpinNoteData = {
     body?: never;
@@ -842,7 +1150,7 @@ export type ListSharesData = {
     };
     query?: {
         /**
-         * Only people with a share of their own, and not those who see the note only through groups.
+         * Only people with a share of their own, here or above, and not those who see the note only through groups.
          */
         own?: boolean;
         /**

@@ -351,6 +351,10 @@ export type LinkDraft = {
      */
     password?: string;
     /**
+     * Also show the notes below, down to restricted ones, as they are at each request.
+     */
+    below?: boolean;
+    /**
      * Chats that show a preview of the link get the note's title and first words, unless there is a password.
      */
     preview?: boolean;
@@ -367,6 +371,10 @@ export type Link = {
     expiresAt?: string;
     hasPassword: boolean;
     preview: boolean;
+    /**
+     * It also shows the notes below.
+     */
+    below: boolean;
     /**
      * How often the note was opened. It is some seconds late.
      */
@@ -402,6 +410,10 @@ export type LinkKey = {
      * The pass from an earlier answer. It replaces the password for twelve hours.
      */
     pass?: string;
+    /**
+     * A note below the link's, if the link shows those.
+     */
+    noteId?: string;
 };
 
 export type LinkedNote = {
@@ -420,6 +432,22 @@ export type LinkedNote = {
      * The open threads of comments, oldest first, if the link allows to comment.
      */
     threads?: Array<LinkedThread>;
+    navigation?: LinkNavigation;
+};
+
+/**
+ * The ways to the other notes of a link that shows those below. Each list has at most 1,000.
+ */
+export type LinkNavigation = {
+    /**
+     * From the link's note down to the parent.
+     */
+    above: Array<NoteTitle>;
+    children: Array<NoteTitle>;
+    /**
+     * Those that the text links to.
+     */
+    linked: Array<NoteTitle>;
 };
 
 export type LinkedThread = {
@@ -461,6 +489,10 @@ export type LinkedFile = {
      * The file's id.
      */
     id: string;
+    /**
+     * A note below the link's, if the link shows those.
+     */
+    noteId?: string;
 };
 
 export type GuestComment = {
@@ -476,6 +508,10 @@ export type GuestComment = {
      * An id for the comment, a UUID in lower case, so that the request can be repeated.
      */
     id?: string;
+    /**
+     * A note below the link's, if the link shows those.
+     */
+    noteId?: string;
     /**
      * The thread to reply to. Without it the comment starts one about the whole note.
      */
@@ -535,6 +571,11 @@ export type AuditEntry = {
 export type AuditEntryList = {
     items: Array<AuditEntry>;
     nextCursor: string | null;
+};
+
+export type NoteTitle = {
+    id: string;
+    title: string;
 };
 
 /**

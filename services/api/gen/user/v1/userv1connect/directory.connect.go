@@ -43,6 +43,9 @@ const (
 	// DirectoryServiceGetGroupProcedure is the fully-qualified name of the DirectoryService's GetGroup
 	// RPC.
 	DirectoryServiceGetGroupProcedure = "/user.v1.DirectoryService/GetGroup"
+	// DirectoryServiceListPublishersProcedure is the fully-qualified name of the DirectoryService's
+	// ListPublishers RPC.
+	DirectoryServiceListPublishersProcedure = "/user.v1.DirectoryService/ListPublishers"
 )
 
 // DirectoryServiceClient is a client for the user.v1.DirectoryService service.
@@ -53,6 +56,8 @@ type DirectoryServiceClient interface {
 	GetPerson(context.Context, *connect.Request[v1.GetPersonRequest]) (*connect.Response[v1.Person], error)
 	// Returns a group with all its members. NOT_FOUND if there is none.
 	GetGroup(context.Context, *connect.Request[v1.GetGroupRequest]) (*connect.Response[v1.Group], error)
+	// Returns who has made a public link to one of the notes that also shows those below, and has not ended.
+	ListPublishers(context.Context, *connect.Request[v1.ListPublishersRequest]) (*connect.Response[v1.Publishers], error)
 }
 
 // NewDirectoryServiceClient constructs a client for the user.v1.DirectoryService service. By
@@ -87,6 +92,13 @@ func NewDirectoryServiceClient(httpClient connect.HTTPClient, baseURL string, op
 			connect.WithIdempotency(connect.IdempotencyNoSideEffects),
 			connect.WithClientOptions(opts...),
 		),
+		listPublishers: connect.NewClient[v1.ListPublishersRequest, v1.Publishers](
+			httpClient,
+			baseURL+DirectoryServiceListPublishersProcedure,
+			connect.WithSchema(directoryServiceMethods.ByName("ListPublishers")),
+			connect.WithIdempotency(connect.IdempotencyNoSideEffects),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
@@ -95,6 +107,7 @@ type directoryServiceClient struct {
 	findPersonByEmail *connect.Client[v1.FindPersonByEmailRequest, v1.Person]
 	getPerson         *connect.Client[v1.GetPersonRequest, v1.Person]
 	getGroup          *connect.Client[v1.GetGroupRequest, v1.Group]
+	listPublishers    *connect.Client[v1.ListPublishersRequest, v1.Publishers]
 }
 
 // FindPersonByEmail calls user.v1.DirectoryService.FindPersonByEmail.
@@ -112,6 +125,11 @@ func (c *directoryServiceClient) GetGroup(ctx context.Context, req *connect.Requ
 	return c.getGroup.CallUnary(ctx, req)
 }
 
+// ListPublishers calls user.v1.DirectoryService.ListPublishers.
+func (c *directoryServiceClient) ListPublishers(ctx context.Context, req *connect.Request[v1.ListPublishersRequest]) (*connect.Response[v1.Publishers], error) {
+	return c.listPublishers.CallUnary(ctx, req)
+}
+
 // DirectoryServiceHandler is an implementation of the user.v1.DirectoryService service.
 type DirectoryServiceHandler interface {
 	// Returns the active person with this e-mail address, ignoring case. NOT_FOUND if there is none.
@@ -120,6 +138,8 @@ type DirectoryServiceHandler interface {
 	GetPerson(context.Context, *connect.Request[v1.GetPersonRequest]) (*connect.Response[v1.Person], error)
 	// Returns a group with all its members. NOT_FOUND if there is none.
 	GetGroup(context.Context, *connect.Request[v1.GetGroupRequest]) (*connect.Response[v1.Group], error)
+	// Returns who has made a public link to one of the notes that also shows those below, and has not ended.
+	ListPublishers(context.Context, *connect.Request[v1.ListPublishersRequest]) (*connect.Response[v1.Publishers], error)
 }
 
 // NewDirectoryServiceHandler builds an HTTP handler from the service implementation. It returns the
@@ -150,6 +170,13 @@ func NewDirectoryServiceHandler(svc DirectoryServiceHandler, opts ...connect.Han
 		connect.WithIdempotency(connect.IdempotencyNoSideEffects),
 		connect.WithHandlerOptions(opts...),
 	)
+	directoryServiceListPublishersHandler := connect.NewUnaryHandler(
+		DirectoryServiceListPublishersProcedure,
+		svc.ListPublishers,
+		connect.WithSchema(directoryServiceMethods.ByName("ListPublishers")),
+		connect.WithIdempotency(connect.IdempotencyNoSideEffects),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/user.v1.DirectoryService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case DirectoryServiceFindPersonByEmailProcedure:
@@ -158,6 +185,8 @@ func NewDirectoryServiceHandler(svc DirectoryServiceHandler, opts ...connect.Han
 			directoryServiceGetPersonHandler.ServeHTTP(w, r)
 		case DirectoryServiceGetGroupProcedure:
 			directoryServiceGetGroupHandler.ServeHTTP(w, r)
+		case DirectoryServiceListPublishersProcedure:
+			directoryServiceListPublishersHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -177,4 +206,8 @@ func (UnimplementedDirectoryServiceHandler) GetPerson(context.Context, *connect.
 
 func (UnimplementedDirectoryServiceHandler) GetGroup(context.Context, *connect.Request[v1.GetGroupRequest]) (*connect.Response[v1.Group], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("user.v1.DirectoryService.GetGroup is not implemented"))
+}
+
+func (UnimplementedDirectoryServiceHandler) ListPublishers(context.Context, *connect.Request[v1.ListPublishersRequest]) (*connect.Response[v1.Publishers], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("user.v1.DirectoryService.ListPublishers is not implemented"))
 }

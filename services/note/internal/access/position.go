@@ -1,0 +1,65 @@
+package access
+
+import (
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// gap is the distance between the positions of siblings that leaves room for ten moves to the same spot.
+const gap = 1 << 10
+
+// Siblings are the children of a note, whose tree is locked. Without a Parent, they are the notes that Owner has at
+// the top.
+type Siblings struct {
+	Tx     *gorm.DB
+	Parent note.ID
+	Owner  note.PersonID
+}
+
+// query returns a query for the siblings (note_id, position), and its parameter $1.
+func (s Siblings) query() (string, any) {
+	if s.Parent != "" {
+		return `select note_id, position from places where parent_id = $1`, s.Parent
+	}
+	return `select p.* from scope_roles held, lateral (select note_id, position from places where note_id = held.scope_id and parent_id is null offset 0) p
+	where held.principal_id = $1 and ` + string(Owned), s.Owner
+}
+
+// Last returns a position after all siblings.
+func (s Siblings) Last(now time.Time) (int64, error) {
+	all, of := s.query()
+	return s.position(`select greatest(max(position) + $2, $3) from (`+all+`) s`, of, gap, now.UnixMicro())
+}
+
+// First returns a position before all siblings.
+func (s Siblings) First(now time.Time) (int64, error) {
+	all, of := s.query()
+	return s.position(`select least(min(position) - $2, $3) from (`+all+`) s`, of, gap, now.UnixMicro())
+}
+
+// After returns a position between a note and the next sibling. If there is none, it makes room.
+func (s Siblings) After(p Place) (int64, error) {
+	all, of := s.query()
+	later := `from (` + all + `) s where (position, note_id) > ($2, $3::uuid)`
+	next, err := s.position(`select least(min(position), $4) `+later, of, p.Position, p.ID, p.Position+gap)
+	if err != nil || next-p.Position > 1 {
+		return p.Position + (next-p.Position)/2, err
+	}
+	if _, err := postgres.Exec(s.Tx, `update places set position = position + $4 where note_id = any(array(select note_id `+later+`))`, of, p.Position, p.ID, gap); err != nil {
+		return 0, fmt.Errorf("make room after note %s: %w", p.ID, err)
+	}
+	return p.Position + gap/2, nil
+}
+
+func (s Siblings) position(query string, args ...any) (int64, error) {
+	at, _, err := postgres.Row(s.Tx, postgres.Value[int64], query, args...)
+	if err != nil {
+		return 0, fmt.Errorf("read the order of notes: %w", err)
+	}
+	return at, nil
+}

@@ -1,0 +1,101 @@
+package change
+
+import (
+	"context"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/audience"
+	notev1 "noteworks.dev/services/api/gen/note/v1"
+	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Locked is a note with all below it, before a change.
+type Locked struct {
+	*access.Branch
+	Holders access.Holders
+	// Paths are those of the note, and of the others that DoBranch was given.
+	Paths []access.Path
+}
+
+// BranchCase is a UseCase that concerns the notes below, too.
+type BranchCase func(tx *gorm.DB, n *note.Access, b Locked) (Fact, error)
+
+// DoBranch is Do for a change of who sees a note, or of where it is. It locks the note's tree and those of others,
+// which the actor must see.
+//
+// The events of the fact are about the note. There are none for each note below: those who see other notes than
+// before are asked to load everything again.
+func DoBranch(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, want note.Act, do BranchCase, others ...note.ID) (note.Access, error) {
+	return postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (n note.Access, err error) {
+		var b Locked
+		if b.Paths, err = access.LockTrees(tx, actor, append([]note.ID{id}, others...)...); err != nil {
+			return n, err
+		}
+		if err := access.Check(tx, actor, id, want); err != nil { // a viewer must not stop those who type below
+			return n, err
+		}
+		if b.Branch, err = access.LockBranch(tx, actor.Workspace, id, db.Now()); err != nil {
+			return n, err
+		}
+		if n, err = access.Read(tx, actor, id, want); err != nil {
+			return n, err
+		}
+		if b.Holders, err = access.ReadHolders(tx, id); err != nil {
+			return n, err
+		}
+		owner := b.Owner
+		fact, err := do(tx, &n, b)
+		if err != nil || fact == nil {
+			return n, err
+		}
+		holders, err := access.ReadHolders(tx, id)
+		if err != nil {
+			return n, err
+		}
+		reloads, err := b.reloads(actor.Workspace, fact, owner, holders)
+		if err != nil {
+			return n, err
+		}
+		return n, publish(tx, db, actor, &n, holders, fact, reloads)
+	})
+}
+
+// maxAudience is the number of principals in one of these events.
+const maxAudience = 1_000
+
+// reloads returns the events that ask for loading everything again. owner is the one before the fact.
+func (b Locked) reloads(in note.WorkspaceID, fact Fact, owner note.PersonID, holders access.Holders) (events []event.Event, err error) {
+	who, all := b.Holders.Roles().Changed(holders.Roles()), owner != b.Owner
+	needed := len(b.Places) > 1
+	switch fact.(type) {
+	case Moved, Restricted:
+		needed = true // none of their events gives somebody the note
+	case Destroyed:
+		needed = false // the trash shows only the first note
+	case Trashed, Restored:
+		all = true
+	}
+	if !needed {
+		return nil, nil
+	}
+	if all {
+		below, err := b.Branch.Holders()
+		if err != nil {
+			return nil, err
+		}
+		who = slices.Concat(who, below)
+	}
+	for some := range slices.Chunk(who, maxAudience) {
+		e, err := event.New(string(in), string(b.First().ID), &notev1.AccessChanged{WorkspaceId: string(in)}, audience.Audience{To: some.Set(in)}.Words()...)
+		if err != nil {
+			return nil, err
+		}
+		events = append(events, e)
+	}
+	return events, nil
+}

@@ -1,0 +1,99 @@
+package file
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+const addressStart, idLength = "/files/", 36
+
+var canonical = regexp.MustCompile(`^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
+
+// NewIn returns the files whose addresses are in a text, and were not in the text before. It runs for each typed
+// version, so it checks only the new ones.
+func NewIn(text, before string) (ids []string) {
+	if !strings.Contains(text, addressStart) {
+		return nil
+	}
+	had := addressesIn(before)
+	for id := range addressesIn(text) {
+		if !had[id] && canonical.MatchString(id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func addressesIn(text string) map[string]bool {
+	all := map[string]bool{}
+	for {
+		if _, text, _ = strings.Cut(text, addressStart); len(text) < idLength {
+			return all
+		}
+		all[text[:idLength]] = true
+	}
+}
+
+// notesOf returns a query for the notes (note_id) that have the file in a row of note_files.
+func notesOf(f string) string {
+	return `select ` + f + `.note_id union all select note_id from file_uses where file_id = ` + f + `.id`
+}
+
+// filesOf returns a query for the files of a note. It has the parameter twice.
+func filesOf(id string) string {
+	return `select id from note_files where note_id = ` + id + ` union all select file_id from file_uses where note_id = ` + id
+}
+
+// mayRead returns the condition that a person sees one of the notes that have the file f.
+func mayRead(f, person string) string {
+	return `exists (select from (` + notesOf(f) + `) has where ` + access.Shown("has.note_id", person) + `)`
+}
+
+// Use returns the statement that gives a note the files that a person has put into its text, if they may read them.
+func Use(in note.WorkspaceID, id note.ID, by note.PersonID, files []string) postgres.Statement {
+	return postgres.NewStatement(`
+insert into file_uses (workspace_id, note_id, file_id)
+select $1, $2, f.id from unnest($4::uuid[]) i (id), lateral (select id, note_id from note_files where id = i.id offset 0) f
+where f.note_id <> $2 and `+mayRead("f", "$3")+` on conflict do nothing`, in, id, by, files)
+}
+
+func readable(tx *gorm.DB, actor note.Actor, id ID) (File, error) {
+	f, found, err := postgres.Take[File](tx.Where("id = ?", id).Where(mayRead("note_files", "(@person)"), sql.Named("person", actor.Person)))
+	if err != nil || !found {
+		return File{}, cmp.Or(err, ErrNotFound())
+	}
+	return f, nil
+}
+
+// Has reports whether a note has a file.
+func (s Store) Has(ctx context.Context, in note.WorkspaceID, n note.ID, id ID) (bool, error) {
+	return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (bool, error) {
+		_, has, err := postgres.Row(tx, postgres.Value[bool], `select true from note_files f, lateral (`+notesOf("f")+`) has where f.id = $1 and has.note_id = $2 limit 1`, id, n)
+		return has, err
+	})
+}
+
+// NotesDeleted deletes the files of deleted notes that no other note has. The clean-up deletes their contents.
+func NotesDeleted(tx *gorm.DB, ids []string) error {
+	files, err := postgres.Rows(tx, postgres.Value[string], `
+with used as (delete from file_uses where note_id = any($1::uuid[]) returning file_id)
+select file_id from used union select id from note_files where note_id = any($1::uuid[])`, ids)
+	if err == nil && len(files) > 0 {
+		_, err = postgres.Exec(tx, `delete from note_files f where id = any($1::uuid[])
+	and not exists (select from (`+notesOf("f")+`) has where (select true from notes where id = has.note_id))`, files)
+	}
+	if err != nil {
+		return fmt.Errorf("delete the files of note %s: %w", ids[0], err)
+	}
+	return nil
+}

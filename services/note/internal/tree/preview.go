@@ -1,0 +1,101 @@
+package tree
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Preview is what a move would change.
+type Preview struct {
+	// Roles has those whose role in the note would be another, groups first.
+	Roles     []NewRole
+	Owner     note.PersonID
+	OwnerName string
+	// Public means that a public link would show the note that does not show it now.
+	Public bool
+}
+
+// NewRole is the role of a person or a group before and after a move.
+type NewRole struct {
+	ID, Name string
+	IsGroup  bool
+	Had, Has note.Role
+}
+
+// Preview refuses what Move refuses, and changes nothing.
+func (t Trees) Preview(ctx context.Context, actor note.Actor, id note.ID, to Target) (p Preview, err error) {
+	var entered []string // the notes whose links would begin to show it
+	_, err = change.DoBranch(ctx, t.DB, actor, id, note.ToMove, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+		at, owner, err := to.check(tx, actor, n, b)
+		if err != nil {
+			return nil, err
+		}
+		if entered = nil; to.Parent != "" && !at.Restricted {
+			entered = access.IDs(slices.DeleteFunc(slices.Clone(b.Paths[1].Open()), func(above access.Place) bool { return b.Paths[0].Open().Has(above.ID) }))
+		}
+		p.Owner = owner
+		if p.OwnerName, _, err = postgres.Row(tx, postgres.Value[string], `select `+directory.Name("$1::uuid"), owner); err != nil {
+			return nil, err
+		}
+		p.Roles, err = newRoles(tx, actor, b.Holders.Roles(), at, owner)
+		return nil, err
+	}, to.parents()...)
+	if err != nil {
+		return p, err
+	}
+	p.Public, err = t.anyPublished(ctx, actor.Workspace, entered)
+	return p, err
+}
+
+// newRoles compares the roles in a note with those that it would have at another place.
+func newRoles(tx *gorm.DB, actor note.Actor, had access.Roles, at access.Place, owner note.PersonID) (all []NewRole, err error) {
+	var above, own access.Holders
+	if at.Parent != "" {
+		if above, err = access.ReadHolders(tx, at.Parent); err != nil {
+			return nil, err
+		}
+	}
+	if own, err = access.ReadGrants(tx, at.ID); err != nil {
+		return nil, err
+	}
+	has := access.RolesIn(at, above.Roles(), own.Roles(), owner)
+	changed, ids := had.Changed(has).Roles(), []string{}
+	for id := range changed {
+		ids = append(ids, id)
+	}
+	err = postgres.Each(tx, func(s postgres.Scanner) error {
+		var (
+			one        NewRole
+			principals postgres.Texts
+		)
+		err := s.Scan(&one.ID, &one.Name, &principals)
+		one.IsGroup = changed[one.ID].IsGroup
+		for _, id := range principals { // a person may have the role through a group, too
+			one.Had, one.Has = max(one.Had, had[id].Role), max(one.Has, has[id].Role)
+		}
+		if one.ID == string(actor.Person) {
+			one.Has = max(one.Has, note.RoleEditor)
+		}
+		if one.Had != one.Has {
+			all = append(all, one)
+		}
+		return err
+	}, `select i.id, coalesce((select name from groups where id = i.id), `+directory.Name("i.id")+`), to_jsonb(`+access.Principals("i.id")+`)
+from unnest($1::uuid[]) i (id)`, ids)
+	slices.SortFunc(all, func(a, b NewRole) int {
+		if a.IsGroup != b.IsGroup {
+			return map[bool]int{true: -1, false: 1}[a.IsGroup]
+		}
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+	return all, err
+}

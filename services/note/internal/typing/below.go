@@ -1,0 +1,74 @@
+package typing
+
+import (
+	"context"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/usage"
+)
+
+// createBelow creates the last child of a note. It needs the lock of the tree, so it does not wait in the queue.
+func (q *Queue) createBelow(ctx context.Context, c *creation, parent note.ID) (*locked, error) {
+	return postgres.Get(ctx, q.db, c.actor.Workspace, func(tx *gorm.DB) (*locked, error) {
+		paths, err := access.LockTrees(tx, c.actor, parent)
+		if err != nil {
+			return nil, err
+		}
+		if err := c.look(tx); err != nil {
+			return nil, err
+		}
+		if c.earlier() == "" {
+			if c.above, err = parentAt(tx, c.actor, paths[0]); err != nil {
+				return nil, err
+			}
+			if c.at.Position, err = (access.Siblings{Tx: tx, Parent: parent}).Last(q.db.Now()); err != nil {
+				return nil, err
+			}
+		}
+		got, p := &locked{}, &plan{workspace: c.actor.Workspace, cause: ctx}
+		if err := c.decide(got, p); err != nil {
+			return nil, err
+		}
+		return got, q.commit(tx, p)
+	})
+}
+
+// parentAt returns the first note of a path in a locked tree, if the actor may create a note below it.
+func parentAt(tx *gorm.DB, actor note.Actor, path access.Path) (parent *locked, err error) {
+	parent = &locked{place: path[0]}
+	if parent.Access, err = access.Read(tx, actor, path[0].ID, note.ToEdit); err != nil {
+		return nil, err
+	}
+	if len(path) >= note.MaxDepth {
+		return nil, note.ErrTooDeep()
+	}
+	parent.holders, err = access.ReadHolders(tx, parent.ID)
+	return parent, err
+}
+
+// below makes a new note a child. It has its parent's owner, and unless it is restricted, its parent's roles.
+func (l *locked) below(parent *locked, restricted bool) {
+	l.Owner, l.OwnerName, l.Role = parent.Owner, parent.OwnerName, parent.Role
+	l.Nested, l.Parent, l.Restricted = true, parent.ID, restricted
+	l.place.Parent, l.place.Restricted = parent.ID, restricted
+	if restricted {
+		l.holders = access.Holders{}.With(l.Viewer)
+	} else {
+		l.holders, l.place.Scope = parent.holders, parent.place.Scope
+	}
+}
+
+// commit ends an ordinary transaction with a plan, if the workspace has room for it.
+func (q *Queue) commit(tx *gorm.DB, p *plan) error {
+	if err := usage.Check(tx, p.more); err != nil {
+		return err
+	}
+	if err := p.run(tx); err != nil {
+		return err
+	}
+	return q.db.Outbox.Append(tx, p.events...)
+}

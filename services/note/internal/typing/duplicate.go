@@ -1,0 +1,147 @@
+package typing
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// maxCopies and maxCopiedBytes limit a duplicate, which is one transaction.
+const maxCopies, maxCopiedBytes = 1_000, 32 << 20
+
+// Copy says how to duplicate a note.
+type Copy struct {
+	ID    note.ID // empty if it needs no certain one
+	Title *string // nil keeps it
+	Below bool    // with the notes below that the actor sees
+}
+
+// Duplicate copies a note with its files, but without shares, comments and history. The copy follows the note if
+// the actor is an editor of the parent, and otherwise is their own at the top. Copies of restricted notes are
+// restricted, and links between the notes lead to the copies. An id that is taken counts as in Create.
+func (q *Queue) Duplicate(ctx context.Context, actor note.Actor, id note.ID, how Copy) (note.Access, error) {
+	if _, err := (note.Edit{Title: how.Title}).Clean(); err != nil {
+		return note.Access{}, err
+	}
+	first, err := q.newCreation(actor, note.Draft{ID: how.ID}, "")
+	if err != nil {
+		return note.Access{}, err
+	}
+	n, _, err := q.create(ctx, first, func(ctx context.Context, first *creation) (*locked, error) {
+		return postgres.Get(ctx, q.db, actor.Workspace, func(tx *gorm.DB) (*locked, error) {
+			paths, err := access.LockTrees(tx, actor, id)
+			if err != nil {
+				return nil, err
+			}
+			if err := first.look(tx); err != nil || first.earlier() != "" {
+				return nil, err
+			}
+			originals, err := readOriginals(tx, actor, id, how.Below)
+			if err != nil {
+				return nil, err
+			}
+			if how.Title != nil {
+				originals[0].Title = *how.Title
+			}
+			if err := first.beside(tx, paths[0]); err != nil {
+				return nil, err
+			}
+			p := &plan{workspace: actor.Workspace, cause: ctx}
+			got, err := p.addCopies(*first, originals)
+			if err != nil {
+				return nil, err
+			}
+			got.HasChildren = len(originals) > 1
+			return got, q.commit(tx, p)
+		})
+	})
+	return n, err
+}
+
+// beside places a new note after the first one of a path, if the actor may.
+func (c *creation) beside(tx *gorm.DB, path access.Path) (err error) {
+	if c.above = nil; len(path) > 1 {
+		c.above, err = parentAt(tx, c.actor, path[1:])
+	}
+	switch kind := errs.KindOf(err); {
+	case err != nil && (kind == errs.KindNotFound || kind == errs.KindForbidden):
+		return nil
+	case err != nil:
+		return err
+	}
+	c.at.Restricted = path[0].Restricted
+	c.at.Position, err = access.Siblings{Tx: tx, Parent: path[0].Parent, Owner: c.actor.Person}.After(path[0])
+	return err
+}
+
+// original is a note to be copied.
+type original struct {
+	note.Draft
+	position   int64
+	restricted bool
+}
+
+// readOriginals returns parents before their children.
+func readOriginals(tx *gorm.DB, actor note.Actor, id note.ID, below bool) ([]original, error) {
+	if err := access.Check(tx, actor, id, note.ToRead); err != nil {
+		return nil, err
+	}
+	var (
+		all   []original
+		bytes int
+	)
+	err := postgres.Each(tx, func(s postgres.Scanner) error {
+		var o original
+		if err := s.Scan(&o.ID, &o.Parent, &o.position, &o.restricted, &o.Title, &o.Body, (*postgres.Texts)(&o.Tags)); err != nil {
+			return fmt.Errorf("read note %s: %w", id, err)
+		}
+		if all, bytes = append(all, o), bytes+len(o.Body); len(all) > maxCopies || bytes > maxCopiedBytes {
+			return errs.Conflict("too-much-to-copy", "At most %d notes with %d MiB of text are duplicated at once.", maxCopies, maxCopiedBytes>>20)
+		}
+		return nil
+	}, `select p.note_id, coalesce(p.parent_id::text, ''), p.position, p.restricted, n.*
+from (`+access.Below("$1", "$2")+` limit case when not $3 then 1 end) p,
+	lateral (select title, body, tags from notes where id = p.note_id and trashed_at is null offset 0) n
+order by p.steps, p.position, p.note_id limit $4`, id, actor.Person, below, maxCopies+1)
+	return all, err
+}
+
+var noteAddress = regexp.MustCompile(`/n/[0-9a-f-]{36}`)
+
+// addCopies adds a note like first for each original, and returns the first one.
+func (p *plan) addCopies(first creation, originals []original) (*locked, error) {
+	ids := map[note.ID]note.ID{originals[0].ID: first.note.ID}
+	for _, o := range originals[1:] {
+		var err error
+		if ids[o.ID], err = newID(); err != nil {
+			return nil, err
+		}
+	}
+	copies := map[note.ID]*locked{}
+	for i, o := range originals {
+		c := first
+		if i > 0 {
+			c.above, c.at = copies[o.Parent], access.Place{Position: o.position, Restricted: o.restricted}
+		}
+		c.note.ID, c.note.Title, c.note.Tags = ids[o.ID], o.Title, o.Tags
+		c.note.Body = noteAddress.ReplaceAllStringFunc(o.Body, func(address string) string {
+			if id, copied := ids[note.ID(strings.TrimPrefix(address, "/n/"))]; copied {
+				return "/n/" + string(id)
+			}
+			return address
+		})
+		copies[o.ID] = &locked{}
+		if err := c.decide(copies[o.ID], p); err != nil {
+			return nil, err
+		}
+	}
+	return copies[originals[0].ID], nil
+}
