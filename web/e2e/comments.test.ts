@@ -198,7 +198,7 @@ describe('comments', () => {
     await ann.page.getByRole('link', { name: 'Inbox' }).click()
     await ann.page.context().setOffline(false)
     await ben.page.locator('[data-test=unread]').filter({ hasText: '2' }).waitFor()
-    await ann.page.getByRole('link', { name: 'All notes' }).click()
+    await ann.page.getByRole('link', { name: 'Recent' }).click()
     await ann.row('Venue').click()
     await thread(ann, 'Have you been there').waitFor()
     expect(await ann.page.getByRole('textbox', { name: 'Write a comment' }).count()).toBe(0)

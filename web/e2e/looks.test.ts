@@ -97,7 +97,7 @@ describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
     await look('10-list')
     if (!wide) {
       await page.getByRole('button', { name: 'Open the menu' }).click()
-      await page.getByRole('link', { name: 'Shared with me' }).waitFor()
+      await page.getByRole('link', { name: 'Recent' }).waitFor()
       await look('11-drawer')
       await page.keyboard.press('Escape')
     }
@@ -141,7 +141,7 @@ describe('on a phone', () => {
     await eventually(async () => expect(await placeOf('One')).toBe(place))
 
     await page.getByRole('button', { name: 'Open the menu' }).click()
-    await page.getByRole('dialog').getByRole('link', { name: 'All notes' }).click()
+    await page.getByRole('dialog').getByRole('link', { name: 'Recent' }).click()
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   })
 })

@@ -169,7 +169,7 @@ describe('the main job', () => {
     await rail('Pinned')
     await ann.row('Tidy me').click()
     await menu('Archive')
-    await rail('All notes')
+    await rail('Recent')
     await ann.page.getByText('No notes yet.').waitFor()
     await rail('Archive')
     await ann.row('Tidy me').click()

@@ -30,7 +30,7 @@ components:
         field: { type: string, description: "The field at fault, as a path: `tags[3]`." }
         traceId: { type: string, description: Include it when you report the error. }
         traceRecorded: { type: boolean, description: "The server failed, and has recorded the trace." }
-    NoteTitle:
+    NoteRef:
       type: object
       required: [id, title]
       properties:

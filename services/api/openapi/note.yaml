@@ -765,12 +765,12 @@ components:
         restricted: { type: boolean, description: "It takes no role from above, except the owner's." }
         hasChildren: { type: boolean, description: One sees a note below it. }
         createdBy: { $ref: "common.yaml#/components/schemas/Who" }
-        path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" }, description: "In a search: the notes above it, the highest first." }
+        path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: "In a search: the notes above it, the highest first." }
     Path:
       type: object
       required: [items]
       properties:
-        items: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" } }
+        items: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" } }
     Move:
       type: object
       required: [parentId]
@@ -892,7 +892,7 @@ components:
         groupId: { type: string, description: The person has it as a member of this group. }
         groupName: { type: string, description: Empty for everybody. }
         above: { type: boolean, description: "It belongs to a note above: to `note`, which is missing unless it is on one's path." }
-        note: { $ref: "common.yaml#/components/schemas/NoteTitle" }
+        note: { $ref: "common.yaml#/components/schemas/NoteRef" }
     GroupShare:
       description: "`role` is what the members can do. `ownRole` is what the group was given in this note, if anything."
       type: object

@@ -940,9 +940,9 @@ components:
       type: object
       required: [above, children, linked]
       properties:
-        above: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" }, description: "From the link's note down to the parent." }
-        children: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" } }
-        linked: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteTitle" }, description: Those that the text links to. }
+        above: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: "From the link's note down to the parent." }
+        children: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" } }
+        linked: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: Those that the text links to. }
     LinkedThread:
       type: object
       required: [id, quote, comments]

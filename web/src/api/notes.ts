@@ -1,18 +1,24 @@
 import type { Send } from './http'
+import { randomHex } from './random'
 import type { Trace } from './trace'
 import type {
   AccessRequest,
   AccessRequestList,
   Changes,
+  Duplicate,
   GroupShare,
   GroupShareList,
   ListNotesData,
+  Move,
+  MovePreview,
   NewEdit,
+  NewNote,
   Note,
   NoteChange,
   NoteList,
   NotificationLevel,
   NotificationList,
+  Path,
   ReadNotifications,
   Revision,
   RevisionList,
@@ -26,11 +32,6 @@ import type {
 } from './gen/note'
 
 export type View = NonNullable<NonNullable<ListNotesData['query']>['view']>
-export interface NewNoteBody {
-  title: string
-  body: string
-  tags: string[]
-}
 
 const at = (id: string) => `/api/v1/notes/${encodeURIComponent(id)}`
 const ifMatch = (version: number) => ({ 'If-Match': `"${version}"` })
@@ -46,7 +47,7 @@ export function notesApi(send: Send) {
     read: (id: string, options: { trashed?: boolean; signal?: AbortSignal } = {}) =>
       send<Note>(at(id), { query: { trashed: options.trashed || undefined }, signal: options.signal }),
     /** A second request with the same key and body returns the note that the first one created. */
-    create: (note: NewNoteBody, key: string, trace?: Trace) =>
+    create: (note: NewNote, key: string = randomHex(16), trace?: Trace) =>
       send<Note>('/api/v1/notes', { method: 'POST', body: note, headers: { 'Idempotency-Key': key }, trace }),
     change: (id: string, version: number, change: NoteChange, trace?: Trace) =>
       send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version), trace }),
@@ -56,9 +57,16 @@ export function notesApi(send: Send) {
     trash: (id: string) => send<void>(at(id), { method: 'DELETE' }),
     deleteForGood: (id: string) => send<void>(at(id), { method: 'DELETE', query: { permanently: true } }),
     restore: (id: string) => send<Note>(`${at(id)}/restore`, { method: 'POST' }),
+    move: (id: string, to: Move) => send<Note>(`${at(id)}/move`, { method: 'POST', body: to }),
+    previewMove: (id: string, to: Move) => send<MovePreview>(`${at(id)}/move`, { method: 'POST', body: to, query: { preview: true } }),
+    restrict: (id: string, on: boolean) => send<void>(`${at(id)}/restricted`, { method: on ? 'PUT' : 'DELETE' }),
+    path: (id: string, signal?: AbortSignal) => send<Path>(`${at(id)}/path`, { signal }).then(({ items }) => items),
+    /** Whether the public link of a note above shows this one. */
+    publicAbove: (id: string, signal?: AbortSignal) => send<{ above: boolean }>(`${at(id)}/public`, { signal }).then(({ above }) => above),
+    duplicate: (id: string, how: Duplicate) => send<Note>(`${at(id)}/duplicate`, { method: 'POST', body: how }),
     pin: (id: string, on: boolean) => send<void>(`${at(id)}/pin`, { method: on ? 'PUT' : 'DELETE' }),
     archive: (id: string, on: boolean) => send<void>(`${at(id)}/archive`, { method: on ? 'PUT' : 'DELETE' }),
-    /** The people with a share of their own. */
+    /** The people with a share of their own, in the note or above it. */
     shares: (id: string, signal?: AbortSignal) => everyPage<Share>((cursor) =>
       send<ShareList>(`${at(id)}/shares`, { query: { own: true, cursor, limit: 100 }, signal })),
     /** A page of all who see the note, also through groups. `q` is a part of their name. */

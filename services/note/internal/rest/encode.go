@@ -36,8 +36,8 @@ func itemJSON(i search.Item) noterest.NoteItem {
 	return item
 }
 
-func titleJSON(t access.Title) commonrest.NoteTitle {
-	return commonrest.NoteTitle{Id: string(t.ID), Title: t.Title}
+func titleJSON(t access.Title) commonrest.NoteRef {
+	return commonrest.NoteRef{Id: string(t.ID), Title: t.Title}
 }
 
 func reasonJSON(actor note.Actor, r share.Reason) *noterest.Reason {

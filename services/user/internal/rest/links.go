@@ -147,10 +147,10 @@ func (a *API) CommentByLink(ctx context.Context, request userrest.CommentByLinkR
 	return userrest.CommentByLink201JSONResponse(threadOf(t)), nil
 }
 
-func titlesOf(titles []link.Title) []commonrest.NoteTitle {
-	all := make([]commonrest.NoteTitle, len(titles))
+func titlesOf(titles []link.Title) []commonrest.NoteRef {
+	all := make([]commonrest.NoteRef, len(titles))
 	for i, t := range titles {
-		all[i] = commonrest.NoteTitle{Id: t.ID, Title: t.Title}
+		all[i] = commonrest.NoteRef{Id: t.ID, Title: t.Title}
 	}
 	return all
 }

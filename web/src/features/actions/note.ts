@@ -1,7 +1,8 @@
 import { useQueryClient } from '@tanstack/vue-query'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
-import type { Note } from '@/api/gen/note'
+import type { Note, NoteItem } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
 import { useAttempt } from '@/ui/attempt'
 import { copyText } from '@/ui/clipboard'
 import { useNotices } from '@/ui/notices'
@@ -40,8 +41,25 @@ export function useNoteActions() {
     await editing.find(note.id)?.flush()
     if (!(await attempt(() => notes.trash(note.id)))) return
     cache.trash(note.id)
-    await router.push(currentList.location)
-    notices.show(t('note.trashedDone'), { label: t('note.undo'), run: () => restore(note) })
+    await router.push(note.parentId ? { name: 'note', params: { id: note.parentId } } : currentList.location)
+    notices.show(t(note.hasChildren ? 'note.trashedWithChildren' : 'note.trashedDone'), { label: t('note.undo'), run: () => restore(note) })
+  }
+
+  /** Notes whose parent is among them go along with it, and so come back with it. */
+  async function trashAll(all: NoteItem[]): Promise<void> {
+    const done: string[] = []
+    await attempt(async () => {
+      for (const { id } of all.filter(({ parentId }) => !all.some((other) => other.id === parentId))) {
+        await editing.find(id)?.flush()
+        const went = await notes.trash(id).then(() => true, (err) => (err instanceof ApiError && err.status === 404 ? false : Promise.reject(err)))
+        if (went) done.unshift(id)
+        cache.trash(id)
+      }
+    })
+    const undo = () => attempt(async () => {
+      for (const id of done) cache.restore(id, entryOf(await notes.restore(id)))
+    })
+    if (done.length) notices.show(t('note.trashedDone'), { label: t('note.undo'), run: undo })
   }
 
   async function restore(note: Note): Promise<void> {
@@ -74,9 +92,9 @@ export function useNoteActions() {
   }
 
   const download = (note: Note, content: { title: string; body: string }) =>
-    attempt(async () => (await import('../export/download')).downloadNote(send, note.id, content))
+    attempt(async () => (await import('../export/download')).downloadNote(send, note, content))
   const downloadHtml = (content: { title: string; body: string }) => attempt(async () => (await import('../export/html')).downloadHtml(content, t))
   const print = (content: { title: string; body: string }) => attempt(async () => (await import('../reader/print')).printNote(content, t))
 
-  return { pin, archive, trash, restore, deleteForGood, copyLink, copyMarkdown, download, downloadHtml, print }
+  return { pin, archive, trash, trashAll, restore, deleteForGood, copyLink, copyMarkdown, download, downloadHtml, print }
 }

@@ -7,6 +7,7 @@ import { excerptOf } from '../markdown/plain'
 import { filterOf, keys } from '../runtime/keys'
 import { itemsOf, needsReading, placed, without, type Pages } from './lists'
 import { recounted, type TagCount } from './tags'
+import { createTreeCache } from './tree'
 
 /** An event arrives at most this many milliseconds after its change was saved, outages aside. */
 const eventDelay = 5_000
@@ -17,11 +18,12 @@ const maxTrashed = 100
 
 export type NoteCache = ReturnType<typeof createNoteCache>
 
-/** What this page knows of notes: single notes, lists, search results and the numbers of tags. */
+/** What this page knows of notes: single notes, lists, trees, search results and the numbers of tags. */
 export function createNoteCache(client: QueryClient, refresh: Refresh) {
   const queries = client.getQueryCache()
   /** When the lists were last read for a note that none of them contained. */
   const sought = new Map<string, number>()
+  const tree = createTreeCache(client, edit, refresh)
 
   /**
    * Changes cached data, which stays stale if it was. If a request is under way, its answer may be
@@ -79,6 +81,8 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
   /** Stores a note as the server returned it. Ignores older versions. */
   function store(note: Note): void {
     client.setQueryData<Note>(keys.note(note.id), (old) => (old && old.version > note.version ? old : note))
+    const { title, role, restricted, hasChildren } = client.getQueryData<Note>(keys.note(note.id))!
+    tree.change(note.id, { title, role, restricted, hasChildren })
     update(note.id, entryOf(note))
   }
 
@@ -86,13 +90,29 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
   function add(note: Note): void {
     store(note)
     if (known(note.id)) return
-    if (note.version === 1) put({ ...entryOf(note), shared: false })
-    else refresh.stale(keys.lists) // not created just now; others may see it
+    if (note.version === 1) return created({ ...entryOf(note), shared: false })
+    refresh.stale(keys.lists) // not created just now; others may see it
+    tree.stale()
+  }
+
+  /** Shows a new note. A child has the owner and the roles of its parent. */
+  function created(item: NoteItem): void {
+    const { parentId } = item
+    const parent = parentId ? (known(parentId) ?? tree.known(parentId)) : undefined
+    if (parentId) edit<Note>(keys.note(parentId), (note) => ({ ...note, hasChildren: true }))
+    if (parentId && !parent) {
+      refresh.stale(keys.level(parentId))
+      return refresh.stale(keys.lists, soon)
+    }
+    const entry = parent ? { ...item, owner: parent.owner, role: parent.role, shared: parent.shared } : item
+    put(entry)
+    tree.add(entry)
   }
 
   /** Stores the person's marks for a note. */
   function mark(id: string, marks: Partial<Pick<Note, 'pinned' | 'archived'>>): void {
     edit<Note>(keys.note(id), (note) => ({ ...note, ...marks }))
+    if (marks.archived !== undefined) tree.stale()
     if (known(id)) return update(id, marks)
     refresh.stale(keys.lists)
     if (marks.archived !== undefined) refresh.stale(keys.tags)
@@ -108,6 +128,7 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
     edit<NoteItem[]>(keys.searches, (found) => (found.some((one) => one.id === id) ? found.filter((one) => one.id !== id) : found))
     for (const key of [keys.note(id), keys.shares(id), keys.readers(id), keys.revisions(id)]) client.removeQueries({ queryKey: key })
     count(item, undefined)
+    tree.remove(id)
     return item
   }
 
@@ -125,6 +146,7 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
     if (item && change) put({ ...item, ...change, trashedAt: null })
     else for (const key of [keys.lists, keys.tags]) refresh.stale(key, soon)
     rememberTrashed((items) => items.filter((one) => one.id !== id))
+    tree.stale()
   }
 
   const trashed = (id: string) => client.getQueryData<NoteItem[]>(keys.trashed)?.find((item) => item.id === id)
@@ -162,7 +184,7 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
     if (query.promise || Date.now() - query.state.dataUpdatedAt < eventDelay) refresh.stale(keys.tags, someday)
   }
 
-  return { edit, known, put, update, store, add, mark, drop, trash, restore, seek }
+  return { edit, known, put, update, store, add, created, tree, mark, drop, trash, restore, seek }
 }
 
 /** What lists show of a note, except whether others can see it. */

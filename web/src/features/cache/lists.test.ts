@@ -59,7 +59,7 @@ it('each view contains what it contains on the server', () => {
   expect(viewsOf({ pinned: true })).toBe('all mine pinned')
   expect(viewsOf({ pinned: true, archived: true })).toBe('pinned archived')
   expect(viewsOf({ pinned: true, trashedAt: 'now' })).toBe('trash')
-  expect(viewsOf({ role: 'editor', trashedAt: 'now' })).toBe('')
+  expect(viewsOf({ role: 'editor', trashedAt: 'now' })).toBe('trash')
   expect(holds({ view: 'all', tag: 'plan' }, item('n', '10', { tags: ['x', 'Plan'] }))).toBe(true)
   expect(holds({ view: 'all', tag: 'plan' }, item('n', '10', { tags: ['planet'] }))).toBe(false)
 })

@@ -21,7 +21,7 @@ export type Pages = InfiniteData<ListPage, string | undefined>
 /** Whether a list contains a note. The server has the same rules. */
 export function holds({ view, tag }: NoteFilter, item: NoteItem): boolean {
   if (tag && !item.tags.some((other) => tagKey(other) === tagKey(tag))) return false
-  if (view === 'trash') return item.trashedAt !== null && item.role === 'owner'
+  if (view === 'trash') return item.trashedAt !== null
   if (item.trashedAt !== null) return false
   if (view === 'pinned') return item.pinned
   if (view === 'archived') return item.archived

@@ -28,7 +28,7 @@ export function useNoteList(filter: Ref<NoteFilter>) {
 }
 
 /** Pages overlap if a note moved between their requests. */
-function unique(items: NoteItem[]): NoteItem[] {
+export function unique(items: NoteItem[]): NoteItem[] {
   const seen = new Set<string>()
   return items.filter((item) => !seen.has(item.id) && seen.add(item.id))
 }

@@ -3,6 +3,8 @@ import { defineStore } from 'pinia'
 
 /** Milliseconds from the start of a request to the start of the next one of its kind. */
 const gap = 2_000
+/** ... and for those that somebody watches for a move or a lost note. */
+const gaps: Record<string, number> = { tree: 500, path: 500, note: 500 }
 /**
  * Values for `within`, in milliseconds: for lists that somebody else's change made incomplete, and
  * for numbers that nobody waits for.
@@ -20,6 +22,7 @@ interface Line {
   waiting: Map<string, Waiting>
   timer?: ReturnType<typeof setTimeout>
   busy: boolean
+  gap: number
   began: number
 }
 
@@ -27,7 +30,7 @@ export type Refresh = ReturnType<typeof createRefresh>
 
 /**
  * Reads again what events have made stale, once for many events. Requests have kinds: the first
- * part of the query's key. Of each kind one request runs at a time, and the next one starts 2 s
+ * part of the query's key. Of each kind one request runs at a time, and the next one starts a gap
  * after the last one started, or later. A hidden page sends none until somebody looks at it.
  */
 export function createRefresh(client: QueryClient, random = Math.random) {
@@ -48,7 +51,7 @@ export function createRefresh(client: QueryClient, random = Math.random) {
 
   /** Calls `read` in its turn. Of several calls with the same name, only one waits. */
   function ask(kind: string, name: string, read: Waiting['read'], within = 0): void {
-    const line = lines.get(kind) ?? { waiting: new Map<string, Waiting>(), busy: false, began: -gap }
+    const line = lines.get(kind) ?? { waiting: new Map<string, Waiting>(), busy: false, began: -gap, gap: gaps[kind] ?? gap }
     lines.set(kind, line)
     const now = performance.now()
     const earlier = line.waiting.get(name)?.due
@@ -61,7 +64,7 @@ export function createRefresh(client: QueryClient, random = Math.random) {
     if (line.busy || !line.waiting.size || !focusManager.isFocused()) return
     const now = performance.now()
     const due = Math.min(...[...line.waiting.values()].map((one) => one.due))
-    line.timer = setTimeout(() => void run(line), Math.max(now, due, line.began + gap) - now)
+    line.timer = setTimeout(() => void run(line), Math.max(now, due, line.began + line.gap) - now)
   }
 
   async function run(line: Line): Promise<void> {

@@ -1,3 +1,4 @@
+import type { Note } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { saveFile } from '@/ui/file'
 
@@ -10,9 +11,9 @@ export const archiveTimeout = 12 * 60 * 60_000
 /** The title, without what some systems do not allow in the name of a file. */
 export const fileNameOf = (title: string) => title.replace(/[/\\:*?"<>|\p{Cc}]/gu, '-').slice(0, 100) || 'note'
 
-/** Saves a note as Markdown; with files, as a zip file. */
-export async function downloadNote(send: Send, id: string, { title, body }: { title: string; body: string }): Promise<void> {
+/** Saves a note as Markdown; with files or children, as a zip file. */
+export async function downloadNote(send: Send, { id, hasChildren }: Note, { title, body }: { title: string; body: string }): Promise<void> {
   const name = fileNameOf(title)
-  if (!body.includes('](/files/')) return saveFile(new Blob([title ? `# ${title}\n\n${body}` : body], { type: 'text/markdown' }), `${name}.md`)
+  if (!hasChildren && !body.includes('](/files/')) return saveFile(new Blob([title ? `# ${title}\n\n${body}` : body], { type: 'text/markdown' }), `${name}.md`)
   saveFile(await send<Blob>('/api/v1/export', { query: { note: id }, file: true, timeout: exportTimeout }), `${name}.zip`)
 }

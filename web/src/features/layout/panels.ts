@@ -16,10 +16,13 @@ export const useShell = defineStore('shell', () => {
 
   const railVisible = computed(() => !narrow.value && settings.saved.railOpen)
 
+  /** Without the rail, the list is the way to other notes. */
+  const listBeside = computed(() => settings.saved.listBeside || !railVisible.value)
+
   function toggleRail(): void {
     if (narrow.value) drawer.value = !drawer.value
     else settings.saved.railOpen = !settings.saved.railOpen
   }
 
-  return { narrow, drawer, palette, shortcuts, signingOut, railVisible, toggleRail }
+  return { narrow, drawer, palette, shortcuts, signingOut, railVisible, listBeside, toggleRail }
 })

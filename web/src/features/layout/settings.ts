@@ -12,6 +12,8 @@ interface Saved {
   /** The editor shows the text as it is stored. */
   markdown: boolean
   railOpen: boolean
+  /** The open note came from a list, which stays beside it; not so from a tree. */
+  listBeside: boolean
   railWidth: number
 }
 
@@ -19,7 +21,7 @@ const key = 'nw-settings'
 export const railLimits = { min: 200, max: 400 }
 
 function read(): Saved {
-  const defaults: Saved = { theme: 'system', language: preferredLanguage(), singleKeys: true, markdown: false, railOpen: true, railWidth: 260 }
+  const defaults: Saved = { theme: 'system', language: preferredLanguage(), singleKeys: true, markdown: false, railOpen: true, listBeside: true, railWidth: 260 }
   try {
     const saved = JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<Saved>
     const merged = { ...defaults, ...saved }

@@ -25,6 +25,9 @@ function note(id: string, change: Partial<Note> = {}): Note {
     updatedAt: '2026-01-01T00:00:00Z',
     updatedBy: ann,
     trashedAt: null,
+    restricted: false,
+    hasChildren: false,
+    createdBy: ann,
     ...change,
   }
 }
@@ -91,7 +94,7 @@ describe('a change', () => {
     w.apply('note.v1.NoteChanged', { noteId: 'a', version: 2, actorId: 'ann', body: '# New words', updatedAt: '2026-02-01T00:00:00Z' })
     expect(w.client.getQueryData<Note>(keys.note('a'))).toMatchObject({ version: 2, body: '# New words', title: 'a' })
     expect(w.order()).toBe('acb')
-    expect(w.items()[0]).toMatchObject({ version: 2, excerpt: 'New words' })
+    expect(w.items()[0]).toMatchObject({ version: 2, excerpt: '# New words' })
     expect(await requests(w)).toEqual([])
   })
 
@@ -179,7 +182,7 @@ describe('a new note', () => {
     w.apply('note.v1.NoteCreated', data)
     w.apply('note.v1.NoteCreated', data)
     expect(w.order()).toBe('ncba')
-    expect(w.items()[0]).toMatchObject({ title: 'New', excerpt: 'It begins', role: 'owner', shared: false })
+    expect(w.items()[0]).toMatchObject({ title: 'New', excerpt: '# It\n\nbegins', role: 'owner', shared: false })
     expect([w.order({ view: 'mine' }), w.order({ view: 'all', tag: 'New' })]).toEqual(['n', 'n'])
     expect(w.order({ view: 'shared' }) + w.order({ view: 'pinned' }) + w.order({ view: 'trash' })).toBe('')
     expect(w.tags()).toEqual(['new 1', 'Plan 2'])

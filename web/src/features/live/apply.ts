@@ -48,15 +48,19 @@ export function applyEvent(cached: Cached, to: Audience, event: LiveEvent): void
   const { notes, refresh } = cached
   switch (event.type) {
     case 'note.v1.NoteCreated':
-      if (notes.known(event.data.noteId)) return
-      if (event.data.parentId) return refresh.stale(keys.lists, soon)
-      return notes.put(created(to, event.data))
+      if (!notes.known(event.data.noteId)) notes.created(created(to, event.data))
+      return
     case 'note.v1.NoteChanged':
       return changed(cached, to, event.data)
     case 'note.v1.NoteShared':
       return concerns(to, event.data) ? shared(cached, to, event.data) : sharedWithOther(cached, event.data)
     case 'note.v1.NoteUnshared':
       return concerns(to, event.data) ? taken(cached, to, event.data) : takenFromOther(cached, event.data)
+    case 'note.v1.NoteMoved':
+    case 'note.v1.NoteRestricted':
+      notes.tree.stale()
+      for (const key of keys.access(event.data.noteId)) refresh.stale(key)
+      return to.noteStale(event.data.noteId)
     case 'note.v1.NoteTrashed':
       notes.trash(event.data.noteId)
       return to.noteLost(event.data.noteId)
@@ -103,9 +107,10 @@ function threadChanged({ notes, refresh }: Cached, data: LiveData['note.v1.Threa
 /** An event without a person concerns everybody who gets it: the note was shared with a group. */
 const concerns = (to: Audience, { personId }: { personId?: string }) => !personId || personId === to.me
 
-/** The entry of a new note at the top. Only its owner gets this event. */
+/** The entry of a new note, as it is at the top: there, only its owner gets this event. */
 function created(to: Audience, data: LiveData['note.v1.NoteCreated']): NoteItem {
-  const owner = { id: to.me, name: to.nameOf(to.me) }
+  const { actorId = to.me, parentId } = data
+  const owner = { id: actorId, name: to.nameOf(actorId) }
   const updatedAt = data.updatedAt ?? ''
   return {
     id: data.noteId,
@@ -122,6 +127,7 @@ function created(to: Audience, data: LiveData['note.v1.NoteCreated']): NoteItem 
     updatedAt,
     updatedBy: owner,
     trashedAt: null,
+    ...(parentId ? { parentId } : {}),
     restricted: false,
     hasChildren: false,
     createdBy: owner,
@@ -132,6 +138,7 @@ function changed({ client, notes, refresh }: Cached, to: Audience, data: LiveDat
   const { noteId, version = 0 } = data
   refresh.stale(keys.revisions(noteId))
   changeEntry(notes, refresh, to, data)
+  if (data.title !== undefined) notes.tree.change(noteId, { title: data.title })
   const known = client.getQueryData<Note>(keys.note(noteId))
   if (to.isOpen(noteId) || (known && known.version >= version)) return
   if (known?.version !== version - 1 || data.bodyOmitted) return to.noteStale(noteId)
@@ -182,6 +189,7 @@ function shared(cached: Cached, to: Audience, data: LiveData['note.v1.NoteShared
   const known = client.getQueryData<Note>(keys.note(noteId)) ?? entry
   if (entry) notes.update(noteId, { role, shared: true })
   else showShared(cached, role, entryOf(to, data))
+  notes.tree.stale()
   shareChanged(cached, data)
   cached.refresh.stale(keys.threads(noteId)) // others may have commented while this person did not see the note
   to.noteStale(noteId)
@@ -224,6 +232,7 @@ function takenFromOther({ client, notes }: Cached, { noteId, personId }: LiveDat
 
 function owned({ notes, refresh }: Cached, to: Audience, { noteId, ownerId: id = '' }: LiveData['note.v1.NoteOwnerChanged']): void {
   refresh.stale(keys.shares(noteId))
+  notes.tree.stale()
   to.noteStale(noteId)
   if (id !== to.me) return notes.update(noteId, { owner: { id, name: to.nameOf(id) } })
   for (const key of [keys.lists, keys.tags]) refresh.stale(key, soon)

@@ -30,7 +30,7 @@ const renderPause = 100
  */
 const spread = { note: 1_000, rest: 6_000 }
 /** The first parts of the keys of all queries whose data events change. */
-const changing = ['notes', 'tags', 'note', 'shares', 'groupShares', 'accessRequests', 'revisions', 'people', 'groups']
+const changing = ['notes', 'tree', 'path', 'tags', 'note', 'shares', 'groupShares', 'accessRequests', 'revisions', 'people', 'groups']
 
 /** The live socket, and whether the server can be reached. */
 export const useLive = defineStore('live', () => {

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { outlineOf } from './headings'
-import { excerptOf } from './plain'
+import { excerptOf, oneLine } from './plain'
 import { renderMarkdown, sanitize } from './render'
 
 // Only a hanging test takes this long.
@@ -147,7 +147,7 @@ describe('whatever is written', () => {
   it('can be listed and outlined', () => {
     fc.assert(
       fc.property(markdown, (source) => {
-        expect(excerptOf(source).length).toBeLessThanOrEqual(200)
+        expect(oneLine(excerptOf(source)).length).toBeLessThanOrEqual(200)
         const lines = source.split('\n').length
         for (const { level, line } of outlineOf(source)) {
           expect(level >= 1 && level <= 6 && line >= 0 && line < lines).toBe(true)

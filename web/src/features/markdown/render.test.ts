@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { outlineOf } from './headings'
 import { drawLate } from './late'
-import { excerptOf, oneLine, plain } from './plain'
+import { oneLine, plain } from './plain'
 import { renderMarkdown, sanitize } from './render'
 
 function html(source: string): string {
@@ -157,9 +157,9 @@ describe('outline', () => {
 
   it('reads as plain text', () => {
     expect(plain('**a** `b` [c](https://d) *e*')).toBe('a b c e')
-    expect(excerptOf('# Title\n\n- [ ] one\n- two *three*\n\n```js\nx = a_b\n```')).toBe('Title one two three x = a_b')
-    expect(excerptOf('Line 0. And more - of it')).toBe('Line 0. And more - of it')
-    expect(excerptOf('Who:\n\n| part | who |\n| :-- | --- |\n| gateway | Ada |\n\n---\n\na | b')).toBe('Who: part who gateway Ada a | b')
+    expect(oneLine('# Title\n\n- [ ] one\n- two *three*\n\n```js\nx = a_b\n```')).toBe('Title one two three x = a_b')
+    expect(oneLine('Line 0. And more - of it')).toBe('Line 0. And more - of it')
+    expect(oneLine('Who:\n\n| part | who |\n| :-- | --- |\n| gateway | Ada |\n\n---\n\na | b')).toBe('Who: part who gateway Ada a | b')
   })
 })
 

@@ -12,9 +12,12 @@ import NoteRow from './NoteRow.vue'
 import { useNoteList } from '../cache/queries'
 import { useSeen } from '../cache/seen'
 import { useCurrentList } from '../cache/currentList'
+import SelectionBar from './SelectionBar.vue'
 import { useStableList } from './stableList'
 
 const props = defineProps<{ currentId: string }>()
+/** The ids of the selected notes, while somebody selects. */
+const selected = defineModel<string[]>('selected')
 const currentList = useCurrentList()
 const seen = useSeen()
 const router = useRouter()
@@ -39,6 +42,17 @@ function move(event: KeyboardEvent) {
   if (!next) return
   event.preventDefault()
   next.focus()
+}
+
+/** With Shift, all notes from the one before to this one follow it. */
+let last: string | undefined
+function select(id: string, { shiftKey }: MouseEvent) {
+  const ids = shown.value.map((item) => item.id)
+  const ends = [id, shiftKey && last && ids.includes(last) ? last : id].map((end) => ids.indexOf(end))
+  const range = ids.slice(Math.min(...ends), Math.max(...ends) + 1)
+  const others = selected.value!.filter((other) => !range.includes(other))
+  selected.value = selected.value!.includes(id) ? others : [...others, ...range]
+  last = id
 }
 
 /** Repeats the failed request: the next page, or the whole list. */
@@ -69,6 +83,7 @@ defineExpose({ focus: () => list.value?.querySelector<HTMLElement>('[data-list-i
     @pointerenter="held = $event.pointerType === 'mouse'"
     @pointerleave="held = false"
   >
+    <SelectionBar v-if="selected" v-model="selected" :shown="shown" />
     <div class="relative min-h-0 flex-1">
       <Transition name="fade">
         <AppButton
@@ -92,8 +107,18 @@ defineExpose({ focus: () => list.value?.querySelector<HTMLElement>('[data-list-i
           <AppButton v-else @click="router.push({ name: 'all' })">{{ $t('list.showAll') }}</AppButton>
         </EmptyState>
         <ul v-else class="flex flex-col gap-px">
-          <li v-for="item in shown" :key="item.id">
+          <li v-for="item in shown" :key="item.id" class="flex">
+            <label v-if="selected" class="touch-square flex shrink-0 px-3 pt-3.5">
+              <input
+                type="checkbox"
+                class="size-4 accent-(--accent)"
+                :checked="selected.includes(item.id)"
+                :aria-label="item.title || $t('common.untitled')"
+                @click="select(item.id, $event)"
+              />
+            </label>
             <NoteRow
+              class="min-w-0 flex-1"
               :item="item"
               :current="item.id === props.currentId"
               :unread="item.id !== props.currentId && seen.isNew(item)"

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import { oneLine } from '../markdown/plain'
+import { preview } from '../markdown/plain'
 import { usePeople } from '../people/store'
 import { useSession } from '../session/store'
 
@@ -16,7 +16,7 @@ const author = computed(() => {
   const { id, name } = props.item.updatedBy
   return id === session.user?.id ? '' : people.known(id) || name
 })
-const excerpt = computed(() => oneLine(props.item.excerpt))
+const excerpt = computed(() => preview(props.item))
 </script>
 
 <template>

@@ -1,24 +1,36 @@
 <script setup lang="ts">
-import { Menu, SquarePen } from '@lucide/vue'
-import { computed, watch } from 'vue'
+import { ListChecks, Menu, Pencil, SquarePen } from '@lucide/vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
 import { useNewNote } from '../actions/newNote'
 import NotePage from '../note-page/NotePage.vue'
 import { useShell } from '../layout/panels'
+import { useSettings } from '../layout/settings'
 import NoteList from './NoteList.vue'
 import { useCurrentList } from '../cache/currentList'
+
+const TagDialog = defineAsyncComponent(() => import('../tags/TagDialog.vue'))
 
 const route = useRoute()
 const currentList = useCurrentList()
 const shell = useShell()
 const phone = usePhone()
 const newNote = useNewNote()
-watch(route, () => currentList.follow(route), { immediate: true })
+const settings = useSettings()
+watch(route, () => {
+  currentList.follow(route)
+  if (route.meta.view) settings.saved.listBeside = true
+}, { immediate: true })
+
+/** The ids of the selected notes, while somebody selects. */
+const selected = ref<string[]>()
+const renaming = ref(false)
+watch(() => currentList.filter, () => (selected.value = undefined))
 
 const id = computed(() => (typeof route.params.id === 'string' ? route.params.id : ''))
-const showList = computed(() => !phone.value || !id.value)
+const showList = computed(() => !id.value || (!phone.value && shell.listBeside))
 const showNote = computed(() => !phone.value || !!id.value)
 </script>
 
@@ -32,11 +44,18 @@ const showNote = computed(() => !phone.value || !!id.value)
         <h1 class="min-w-0 flex-1 truncate font-semibold">
           <bdi>{{ currentList.title }}</bdi>
         </h1>
+        <IconButton v-if="currentList.filter.tag" :label="$t('tags.rename')" @click="renaming = true">
+          <Pencil class="size-4.5" aria-hidden="true" />
+        </IconButton>
+        <IconButton v-if="currentList.filter.view !== 'trash'" :label="$t('list.select')" :pressed="!!selected" @click="selected = selected ? undefined : []">
+          <ListChecks class="size-4.5" aria-hidden="true" />
+        </IconButton>
         <IconButton :label="$t('rail.new')" keys="n" @click="newNote">
           <SquarePen class="size-4.5" aria-hidden="true" />
         </IconButton>
       </header>
-      <NoteList :current-id="id" />
+      <NoteList v-model:selected="selected" :current-id="id" />
+      <TagDialog v-if="renaming" :rename="currentList.filter.tag" @close="renaming = false" />
     </div>
     <NotePage v-if="showNote" :id="id" :trashed="route.name === 'trash'" />
   </div>

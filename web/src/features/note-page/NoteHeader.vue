@@ -99,7 +99,7 @@ watch(
     <IconButton v-if="!phone" :label="$t('note.details')" :pressed="showsDetails" data-details @click="toggleRail">
       <PanelRight class="size-4.5 rtl:-scale-x-100" aria-hidden="true" />
     </IconButton>
-    <NoteMenu v-if="note && view" :note="note" :content="view.mine" />
+    <NoteMenu v-if="note && view" :note="note" :content="view.mine" @tags="session.edit({ tags: $event })" />
     <ShareDialog v-if="sharingAsked && note" v-model:open="sharing" :note="note" />
   </header>
 </template>

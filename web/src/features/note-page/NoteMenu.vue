@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Archive, ArchiveRestore, Check, Download, Ellipsis, FileText, Link, PanelBottom, Pin, PinOff, Printer, Trash2 } from '@lucide/vue'
+import { Archive, ArchiveRestore, Check, Copy, Download, Ellipsis, FileText, FolderInput, Link, PanelBottom, Pin, PinOff, Printer, Trash2 } from '@lucide/vue'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuTrigger } from 'reka-ui'
 import type { Note } from '@/api/gen/note'
 import type { Content } from '../merging/merge'
@@ -8,8 +8,15 @@ import LevelMenu from '../inbox/LevelMenu.vue'
 import { useSettings } from '../layout/settings'
 import { useNoteActions } from '../actions/note'
 import { useModes } from '../layout/modes'
+import { useCreating } from '../tree/creating'
+import { useMoving } from '../tree/moving'
+import { canEdit, canPlace } from '../tree/queries'
+import { isTemplate, marked } from '../tree/template'
 
 defineProps<{ note: Note; content: Content }>()
+const emit = defineEmits<{ tags: [tags: string[]] }>()
+const creating = useCreating()
+const moving = useMoving()
 const actions = useNoteActions()
 const modes = useModes()
 const phone = usePhone()
@@ -26,7 +33,7 @@ const { saved } = useSettings()
       <Ellipsis class="size-5" aria-hidden="true" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
-      <DropdownMenuContent align="end" :side-offset="4" class="float z-60 w-64 rounded-lg bg-raised p-1 shadow-float outline-none">
+      <DropdownMenuContent align="end" :side-offset="4" class="float scroll z-60 max-h-(--reka-dropdown-menu-content-available-height) w-72 rounded-lg bg-raised p-1 shadow-float outline-none">
         <DropdownMenuItem v-if="phone" class="row menu-item" @select="modes.rightRail = 'outline'">
           <PanelBottom class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.details') }}
         </DropdownMenuItem>
@@ -41,6 +48,25 @@ const { saved } = useSettings()
         <LevelMenu :note-id="note.id" />
         <DropdownMenuItem class="row menu-item" role="menuitemcheckbox" :aria-checked="saved.markdown" @select="saved.markdown = !saved.markdown">
           <span class="size-4.5"><Check v-if="saved.markdown" class="size-4.5" aria-hidden="true" /></span>{{ $t('note.markdown') }}
+        </DropdownMenuItem>
+        <DropdownMenuSeparator class="my-1 h-px bg-line" />
+        <DropdownMenuItem v-if="canPlace(note)" class="row menu-item" @select="moving.choosing = [note]">
+          <FolderInput class="size-4.5 text-muted" aria-hidden="true" />{{ $t('tree.moveTo') }}
+        </DropdownMenuItem>
+        <DropdownMenuItem class="row menu-item" @select="creating.duplicate(note, false)">
+          <Copy class="size-4.5 text-muted" aria-hidden="true" />{{ $t('tree.duplicate') }}
+        </DropdownMenuItem>
+        <DropdownMenuItem v-if="note.hasChildren" class="row menu-item" @select="creating.duplicate(note, true)">
+          <Copy class="size-4.5 text-muted" aria-hidden="true" />{{ $t('tree.duplicateAll') }}
+        </DropdownMenuItem>
+        <DropdownMenuItem
+          v-if="canEdit(note)"
+          class="row menu-item"
+          role="menuitemcheckbox"
+          :aria-checked="isTemplate(content.tags)"
+          @select="emit('tags', marked(content.tags, !isTemplate(content.tags)))"
+        >
+          <span class="size-4.5"><Check v-if="isTemplate(content.tags)" class="size-4.5" aria-hidden="true" /></span>{{ $t('tree.template.mark') }}
         </DropdownMenuItem>
         <DropdownMenuSeparator class="my-1 h-px bg-line" />
         <DropdownMenuItem class="row menu-item" @select="actions.copyLink(note)">
@@ -58,7 +84,7 @@ const { saved } = useSettings()
         <DropdownMenuItem class="row menu-item" @select="actions.print(content)">
           <Printer class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.print') }}
         </DropdownMenuItem>
-        <template v-if="note.role === 'owner'">
+        <template v-if="canPlace(note)">
           <DropdownMenuSeparator class="my-1 h-px bg-line" />
           <DropdownMenuItem class="row menu-item text-danger" @select="actions.trash(note)">
             <Trash2 class="size-4.5" aria-hidden="true" />{{ $t('note.trash') }}

@@ -9,6 +9,8 @@ import type { EditSession } from '../saving/session'
 import { useLive } from '../live/store'
 import { usePeople } from '../people/store'
 import { useSession } from '../session/store'
+import NoteChildren from '../tree/NoteChildren.vue'
+import NotePath from '../tree/NotePath.vue'
 import { useComparing } from './comparing'
 import ConflictNotice from './ConflictNotice.vue'
 import { useEditorFocus } from '../layout/focus'
@@ -37,7 +39,7 @@ const titleField = useTemplateRef('titleField')
 const role = computed(() => props.note?.role ?? 'owner')
 const canEdit = computed(() => role.value === 'owner' || role.value === 'editor')
 const writing = computed(() => canEdit.value && modes.mode === 'write')
-const isNew = !props.session.id
+const isNew = !props.session.id || (props.note?.version === 1 && !props.note.title && !props.note.body && props.note.createdBy.id === account.user?.id)
 
 const { comparing, compare, typed } = useComparing(() => view.value?.conflict !== undefined)
 function edit(change: Partial<Fields>) {
@@ -108,6 +110,7 @@ function reveal(heading: { line: number; index: number }) {
           <ConflictNotice v-if="view.conflict" :conflict="view.conflict" class="mb-6" @compare="compare(true)" />
           <RefusalNotice v-if="view.refusal" :session="session" :refusal="view.refusal" class="mb-6" />
           <p v-if="view.deviceFails" role="alert" class="mb-6 rounded-lg bg-warn-soft px-3 py-2.5">{{ $t('save.tabOnly') }}</p>
+          <NotePath v-if="note" :note="note" />
           <TitleField
             ref="titleField"
             :title="view.mine.title"
@@ -138,7 +141,8 @@ function reveal(heading: { line: number; index: number }) {
             :can-edit="canEdit"
             @typed="typed"
           />
-          <p v-else class="text-muted">{{ $t('note.nothing') }}</p>
+          <p v-else-if="!note?.hasChildren" class="text-muted">{{ $t('note.nothing') }}</p>
+          <NoteChildren v-if="note" :note="note" />
         </div>
       </div>
       <RightRail v-if="modes.rightRail && note" :note="note" :session="session" @reveal="reveal" />

@@ -25,9 +25,9 @@ const deleting = ref(false)
       <IconButton v-if="phone" :label="$t('common.back')" class="-ms-3" @click="router.push({ name: 'trash' })">
         <ArrowLeft class="size-5 rtl:-scale-x-100" aria-hidden="true" />
       </IconButton>
-      <p class="flex-1">{{ $t('note.trashed') }}</p>
+      <p class="flex-1">{{ $t(note.hasChildren ? 'note.trashedBranch' : 'note.trashed') }}</p>
       <AppButton @click="actions.restore(note)">{{ $t('note.restore') }}</AppButton>
-      <AppButton kind="danger" @click="deleting = true">{{ $t('note.deleteForGood') }}</AppButton>
+      <AppButton v-if="note.role === 'owner'" kind="danger" @click="deleting = true">{{ $t('note.deleteForGood') }}</AppButton>
     </div>
     <div class="mx-auto max-w-[42rem] px-6 py-12">
       <h1 class="mb-6 font-text text-xl font-bold" dir="auto">{{ note.title || t('common.untitled') }}</h1>

@@ -15,12 +15,21 @@ export const keys = {
   list: (filter: NoteFilter) => ['notes', 'list', filter.view, filter.tag ?? ''] as const,
   searches: ['notes', 'search'] as const,
   search: (q: string) => ['notes', 'search', q] as const,
+  templates: ['notes', 'templates'] as const,
+  tree: ['tree'] as const,
+  /** The notes of a section of the rail, or the children of a note. */
+  level: (of: string) => ['tree', of] as const,
+  paths: ['path'] as const,
+  path: (id: string) => ['path', id] as const,
   /** The entries of notes that were moved to the trash a moment ago. */
   trashed: ['trashed'] as const,
   note: (id: string) => ['note', id] as const,
   shares: (id: string) => ['shares', id] as const,
   readers: (id: string) => ['readers', id] as const,
   groupShares: (id: string) => ['groupShares', id] as const,
+  publicAbove: (id: string) => ['publicAbove', id] as const,
+  /** All that say who sees a note. */
+  access: (id: string): QueryKey[] => [keys.shares(id), keys.groupShares(id), keys.readers(id), keys.publicAbove(id)],
   accessRequests: (id: string) => ['accessRequests', id] as const,
   threads: (id: string) => ['threads', id] as const,
   links: (id: string) => ['links', id] as const,

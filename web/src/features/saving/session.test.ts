@@ -26,6 +26,9 @@ function noteOf(version: number, content: Partial<Content> = {}, by = ann): Note
     createdAt: '2026-01-01T00:00:00Z',
     updatedAt: '2026-01-01T00:00:00Z',
     updatedBy: by,
+    restricted: false,
+    hasChildren: false,
+    createdBy: ann,
     trashedAt: null,
   }
 }

@@ -25,6 +25,9 @@ const note: Note = {
   updatedAt: '2026-01-01T00:00:00Z',
   updatedBy: ann,
   trashedAt: null,
+  restricted: false,
+  hasChildren: false,
+  createdBy: { id: 'ann', name: 'Ann' },
 }
 const draft: Draft = {
   key: 'd1',

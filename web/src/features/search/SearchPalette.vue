@@ -11,7 +11,7 @@ import { useChoice } from '@/ui/choice'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { useNotices } from '@/ui/notices'
-import { oneLine } from '../markdown/plain'
+import { preview } from '../markdown/plain'
 import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { useCommands, type Command } from './commands'
@@ -135,7 +135,10 @@ async function choose(entry: Entry) {
                   <MarkedText class="min-w-0 truncate font-medium" :text="entry.note.title || $t('common.untitled')" :query="wanted" />
                   <TimeAgo :date="entry.note.updatedAt" class="ms-auto shrink-0 text-s text-muted" />
                 </span>
-                <MarkedText v-if="wanted" class="block truncate text-s text-muted" :text="oneLine(entry.note.excerpt)" :query="wanted" />
+                <bdi v-if="entry.note.path" class="block truncate text-s text-muted" data-test="path">{{
+                  entry.note.path.map(({ title }) => title || $t('common.untitled')).join(' / ')
+                }}</bdi>
+                <MarkedText v-if="wanted" class="block truncate text-s text-muted" :text="preview(entry.note)" :query="wanted" />
               </span>
             </template>
             <template v-else>

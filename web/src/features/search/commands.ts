@@ -1,4 +1,4 @@
-import { Archive, FileText, Keyboard, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon, Trash2, Users, UsersRound } from '@lucide/vue'
+import { Archive, Clock, Keyboard, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon, Trash2, Users, UsersRound } from '@lucide/vue'
 import { computed, type Component } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
@@ -34,7 +34,7 @@ export function useCommands() {
 
   return computed<Command[]>(() => [
     { id: 'new', label: t('commands.new'), icon: SquarePen, run: newNote },
-    view('all', FileText),
+    view('all', Clock),
     view('pinned', Pin),
     view('shared', Users),
     view('archived', Archive),

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { X } from '@lucide/vue'
+import { Globe, X } from '@lucide/vue'
 import { useQueryClient } from '@tanstack/vue-query'
 import { computed, ref } from 'vue'
-import { I18nT, useI18n } from 'vue-i18n'
+import { useI18n } from 'vue-i18n'
 import type { GroupShare, Note, Share, ShareRole } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
@@ -12,7 +12,6 @@ import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
-import TimeAgo from '@/ui/TimeAgo.vue'
 import { keys } from '../runtime/keys'
 import { useNoteCache } from '../cache/cache'
 import { usePeople } from '../people/store'
@@ -20,8 +19,9 @@ import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import GroupRow from './GroupRow.vue'
 import LinkList from './LinkList.vue'
-import { useGroupName, useGroupShares, useLinks, useReaders, useShares } from './queries'
+import { useGroupName, useGroupShares, useLinks, usePublicAbove, useReaders, useShares } from './queries'
 import RoleSelect from './RoleSelect.vue'
+import ShareReason from './ShareReason.vue'
 
 const props = defineProps<{ note: Note }>()
 const { notes } = useRuntime()
@@ -34,12 +34,13 @@ const { t, locale } = useI18n()
 const shares = useShares(() => props.note)
 const groups = useGroupShares(() => props.note)
 const links = useLinks(() => props.note)
+const publicAbove = usePublicAbove(() => props.note)
 const groupName = useGroupName()
 const loadError = computed(() => [shares.error.value, groups.error.value, readers.error.value].find((error) => error instanceof ApiError))
 /** People who see the note only as members of groups. There may be thousands, so they come in pages. */
 const showMembers = ref(false)
 const readers = useReaders(() => props.note, () => showMembers.value)
-const members = computed(() => readers.data.value?.pages.flatMap((page) => page.items).filter(({ ownRole }) => !ownRole) ?? [])
+const members = computed(() => readers.data.value?.pages.flatMap((page) => page.items).filter(({ userId }) => !shares.data.value?.some((own) => own.userId === userId)) ?? [])
 const nobody = computed(() => shares.data.value?.length === 0 && groups.data.value?.length === 0)
 const failure = ref<ApiError>()
 const canShare = computed(() => ['owner', 'editor'].includes(props.note.role))
@@ -49,15 +50,10 @@ const isMe = (id: string) => id === account.user?.id
 const set = (change: (shares: Share[]) => Share[]) =>
   client.setQueryData<Share[]>(keys.shares(props.note.id), (known) => known && change(known))
 
-/** The names of the groups through which a person sees the note. */
-function groupsOf(share: Share): string {
-  const known = (groups.data.value ?? []).filter(({ groupId }) => share.groups?.includes(groupId))
-  return new Intl.ListFormat(locale.value).format(known.map(groupName))
-}
-
 /** A group's members are among the readers. */
 async function reload() {
-  for (const queryKey of [keys.shares(props.note.id), keys.groupShares(props.note.id), keys.readers(props.note.id)]) await client.invalidateQueries({ queryKey })
+  cache.tree.stale() // a note for a group is a space
+  for (const queryKey of keys.access(props.note.id)) await client.invalidateQueries({ queryKey })
 }
 
 async function changeGroupRole(share: GroupShare, role: ShareRole) {
@@ -72,8 +68,9 @@ async function removeGroup(share: GroupShare) {
   await attempt(async () => {
     await notes.unshareWithGroup(props.note.id, share.groupId)
     const time = new Intl.DateTimeFormat(locale.value, { timeStyle: 'medium' }).format()
-    notices.show(t('share.removed', { name: groupName(share), time }))
     await reload()
+    const stays = groups.data.value?.some(({ groupId }) => groupId === share.groupId)
+    notices.show(t(stays ? 'share.stillSees' : 'share.removed', { name: groupName(share), time }))
     if (nobody.value) cache.update(props.note.id, { shared: false })
   })
 }
@@ -90,10 +87,12 @@ async function remove(share: Share) {
   await attempt(async () => {
     await notes.unshare(props.note.id, share.userId)
     set((known) => known.filter((other) => other.userId !== share.userId))
-    if (share.groups) await reload()
+    if (share.groups || props.note.parentId) await reload()
     if (nobody.value) cache.update(props.note.id, { shared: false })
     const time = new Intl.DateTimeFormat(locale.value, { timeStyle: 'medium' }).format()
-    notices.show(isMe(share.userId) ? t('share.left') : t('share.removed', { name: nameOf(share.userId, share.name), time }))
+    const name = nameOf(share.userId, share.name)
+    if (share.groups || shares.data.value?.some(({ userId }) => userId === share.userId)) notices.show(t('share.stillSees', { name }))
+    else notices.show(isMe(share.userId) ? t('share.left') : t('share.removed', { name, time }))
   })
 }
 
@@ -131,23 +130,19 @@ async function attempt(action: () => Promise<void>) {
         <PersonBadge :id="share.userId" :name="nameOf(share.userId, share.name)" />
         <div class="min-w-24 flex-1">
           <p class="truncate font-medium"><bdi>{{ nameOf(share.userId, share.name) }}</bdi> <span v-if="isMe(share.userId)" class="font-normal text-muted">({{ $t('common.you') }})</span></p>
-          <p class="text-s text-muted">
-            <I18nT scope="global" keypath="share.why.sharedBy">
-              <template #name><bdi>{{ nameOf(share.sharedBy.id, share.sharedBy.name) }}</bdi></template>
-              <template #when><TimeAgo :date="share.createdAt" /></template>
-            </I18nT>
-          </p>
+          <ShareReason :share="share" />
         </div>
         <div class="flex items-center gap-1">
           <RoleSelect
             v-if="canShare && !isMe(share.userId)"
-            :model-value="share.ownRole!"
+            :model-value="share.role"
+            :at-least="share.reason && share.role"
             :label="$t('share.roleOf', { name: nameOf(share.userId, share.name) })"
             @update:model-value="changeRole(share, $event)"
           />
           <span v-else class="px-2 text-s text-muted">{{ $t(`share.can.${share.role}`) }}</span>
           <IconButton
-            v-if="canShare || isMe(share.userId)"
+            v-if="share.ownRole && (canShare || isMe(share.userId))"
             :label="isMe(share.userId) ? $t('share.leave') : $t('share.remove', { name: nameOf(share.userId, share.name) })"
             @click="remove(share)"
           >
@@ -161,8 +156,8 @@ async function attempt(action: () => Promise<void>) {
       <ul>
         <li v-for="share in members" :key="share.userId" class="flex items-center gap-3 py-1.5" data-test="member-share">
           <PersonBadge :id="share.userId" :name="nameOf(share.userId, share.name)" small />
-          <bdi class="min-w-0 flex-1 truncate">{{ nameOf(share.userId, share.name) }}</bdi>
-          <span class="truncate text-s text-muted">{{ groupsOf(share) }}</span>
+          <bdi class="min-w-16 flex-1 truncate">{{ nameOf(share.userId, share.name) }}</bdi>
+          <ShareReason :share="share" class="text-end" />
         </li>
       </ul>
       <SkeletonLines v-if="readers.isLoading.value" :rows="1" />
@@ -170,7 +165,10 @@ async function attempt(action: () => Promise<void>) {
     </details>
     <ErrorNote v-if="loadError" :error="loadError" :title="$t('error.title.load')" :retry="reload" />
     <SkeletonLines v-else-if="shares.isPending.value" :rows="1" />
-    <p v-else-if="nobody && links.data.value?.length === 0 && isMe(note.owner.id)" class="mt-1 text-s text-muted">{{ $t('share.only') }}</p>
+    <p v-else-if="nobody && links.data.value?.length === 0 && !publicAbove.data.value && isMe(note.owner.id)" class="mt-1 text-s text-muted">{{ $t('share.only') }}</p>
+    <p v-if="publicAbove.data.value" class="mt-2 flex items-center gap-3 rounded-lg bg-warn-soft px-2 py-2">
+      <Globe class="size-4 shrink-0" aria-hidden="true" />{{ $t('share.publicAbove') }}
+    </p>
     <LinkList :note="note" :can-share="canShare" />
   </div>
 </template>

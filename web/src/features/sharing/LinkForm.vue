@@ -24,6 +24,7 @@ const role = ref<LinkRole>('viewer')
 const days = ref(0)
 const password = ref('')
 const preview = ref(false)
+const below = ref(false)
 const busy = ref(false)
 const failure = ref<ApiError>()
 /** The last link. The server returns its address only once; it is kept while the dialog is open. */
@@ -37,7 +38,7 @@ watch(open, () => {
   role.value = 'viewer'
   days.value = 0
   password.value = ''
-  preview.value = false
+  preview.value = below.value = false
   failure.value = undefined
 })
 
@@ -51,6 +52,7 @@ async function submit() {
       expiresInDays: days.value || undefined,
       password: password.value || undefined,
       preview: preview.value && !password.value,
+      below: below.value,
     })
     await links.refetch()
     open.value = false
@@ -97,6 +99,7 @@ async function submit() {
       <p id="link-password-hint" :role="badPassword ? 'alert' : undefined" class="text-s" :class="badPassword ? 'text-danger' : 'text-muted'">
         {{ $t(badPassword ? 'error.field.password' : 'links.passwordHint') }}
       </p>
+      <label class="touch flex items-center gap-2"><input v-model="below" type="checkbox" class="size-4 shrink-0 accent-(--accent)" />{{ $t('links.below') }}</label>
       <label class="touch flex items-center gap-2" :class="password && 'text-muted'">
         <input v-model="preview" type="checkbox" class="size-4 accent-(--accent)" :disabled="!!password" />{{ $t('links.preview') }}
       </label>

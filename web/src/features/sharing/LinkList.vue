@@ -38,6 +38,7 @@ function limits(link: Link): string {
   if (forbidden.value) return t('links.forbidden')
   if (link.paused) return t('links.paused', { name: creator(link) })
   const all = link.role === 'commenter' ? [t('links.withComments')] : []
+  if (link.below) all.push(t('links.withBelow'))
   if (link.expiresAt) all.push(t(expired(link) ? 'tokens.expired' : 'links.until', { when: shortDate(link.expiresAt, locale.value) }))
   if (link.hasPassword) all.push(t('links.withPassword'))
   else if (link.preview) all.push(t('links.withPreview'))

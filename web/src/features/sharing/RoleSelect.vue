@@ -2,7 +2,8 @@
 import { ChevronDown } from '@lucide/vue'
 import type { ShareRole } from '@/api/gen/note'
 
-defineProps<{ label: string; boxed?: boolean }>()
+/** `atLeast` is a role that comes from elsewhere, so a lower one would change nothing. */
+defineProps<{ label: string; boxed?: boolean; atLeast?: ShareRole }>()
 const role = defineModel<ShareRole>({ required: true })
 const roles: ShareRole[] = ['viewer', 'commenter', 'editor']
 </script>
@@ -15,7 +16,7 @@ const roles: ShareRole[] = ['viewer', 'commenter', 'editor']
       class="touch appearance-none rounded-md pe-7 hover:bg-hover"
       :class="boxed ? 'field w-auto! ps-3' : 'h-8 bg-transparent ps-2 text-s'"
     >
-      <option v-for="value in roles" :key="value" :value="value">{{ $t(`share.can.${value}`) }}</option>
+      <option v-for="(value, rank) in roles" :key="value" :value="value" :disabled="atLeast && rank < roles.indexOf(atLeast)">{{ $t(`share.can.${value}`) }}</option>
     </select>
     <ChevronDown class="pointer-events-none absolute end-2 size-4 text-muted" aria-hidden="true" />
   </span>

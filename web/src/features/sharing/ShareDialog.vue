@@ -24,6 +24,7 @@ import AccessRequests from './AccessRequests.vue'
 import LinkForm from './LinkForm.vue'
 import { usePersonSearch } from './search'
 import { everybody, useGroupName, useGroups, useGroupShares, useShares } from './queries'
+import RestrictSwitch from './RestrictSwitch.vue'
 import RoleSelect from './RoleSelect.vue'
 
 /** A person or a group that the note can be shared with. */
@@ -65,8 +66,8 @@ const groupName = useGroupName()
 const wholeWorkspace = computed<Recipient>(() => ({ id: everybody, name: groupName({ groupId: everybody, name: '' }), detail: '', group: true }))
 
 function hasAccess({ id, group }: Recipient): boolean {
-  if (group) return (groupShares.data.value ?? []).some((share) => share.groupId === id)
-  return id === props.note.owner.id || (shares.data.value ?? []).some((share) => share.userId === id)
+  if (group) return (groupShares.data.value ?? []).some((share) => share.groupId === id && share.ownRole)
+  return id === props.note.owner.id || (shares.data.value ?? []).some((share) => share.userId === id && share.ownRole)
 }
 
 const matchingGroups = computed<Recipient[]>(() => {
@@ -113,7 +114,8 @@ async function shareWithPerson({ id, name }: { id: string; name: string }, as: S
 async function shareWithGroup({ id }: Recipient) {
   const share = await notes.shareWithGroup(props.note.id, id, role.value)
   client.setQueryData<GroupShare[]>(keys.groupShares(props.note.id), (known = []) => [...known.filter((s) => s.groupId !== share.groupId), share])
-  await client.invalidateQueries({ queryKey: keys.readers(props.note.id) }) // it has the group's members
+  cache.tree.stale() // a note for a group is a space
+  for (const queryKey of [keys.shares(props.note.id), keys.readers(props.note.id)]) await client.invalidateQueries({ queryKey }) // they have its members
 }
 
 async function submit() {
@@ -195,6 +197,8 @@ async function submit() {
       </form>
       <p v-else class="mb-4 text-muted">{{ $t('share.readOnly') }}</p>
       <AccessRequests :note="note" :share="shareWithPerson" />
+      <RestrictSwitch v-if="canShare && (note.parentId || note.restricted)" :note="note" />
+      <p v-if="note.hasChildren" class="mb-4 text-s text-muted">{{ $t('share.below') }}</p>
       <AccessList :note="note" />
       <LinkForm v-if="canShare && workspace.data.value && !workspace.data.value.publicLinksForbidden" :note="note" />
     </div>

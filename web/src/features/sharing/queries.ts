@@ -35,6 +35,7 @@ export function useGroupShares(note: () => Note) {
       for (const { sharedBy } of shares) people.remember(sharedBy.id, sharedBy.name)
       return shares
     },
+    refetchOnMount: () => !!note().parentId && 'always', // no event says that a share above has changed
   })
 }
 
@@ -54,6 +55,12 @@ export function useLinks(note: () => Note) {
   return useQuery({ queryKey: computed(() => keys.links(note().id)), queryFn: ({ signal }) => people.links(note().id, signal), staleTime: 0 })
 }
 
+/** Whether the public link of a note above shows this one. */
+export function usePublicAbove(note: () => Note) {
+  const { notes } = useRuntime()
+  return useQuery({ queryKey: computed(() => keys.publicAbove(note().id)), queryFn: ({ signal }) => notes.publicAbove(note().id, signal), staleTime: 0 })
+}
+
 /** All who can see a note, without its owner, page by page. */
 export function useReaders(note: () => Note, enabled: () => boolean) {
   const { notes } = useRuntime()
@@ -67,7 +74,7 @@ export function useReaders(note: () => Note, enabled: () => boolean) {
   })
 }
 
-/** The people with a share of their own. */
+/** The people with a share of their own, in the note or above it. */
 export function useShares(note: () => Note) {
   const { notes } = useRuntime()
   const people = usePeople()
@@ -81,5 +88,6 @@ export function useShares(note: () => Note) {
       }
       return shares
     },
+    refetchOnMount: () => !!note().parentId && 'always',
   })
 }

@@ -13,6 +13,7 @@ import WorkspaceMissing from '../session/WorkspaceMissing.vue'
 import { useSettings } from '../layout/settings'
 import { useEditorFocus } from '../layout/focus'
 import SearchPalette from '../search/SearchPalette.vue'
+import MoveDialogs from '../tree/MoveDialogs.vue'
 import { useShortcuts } from './keyboard'
 import LeftRail from './LeftRail.vue'
 import NetworkBanner from './NetworkBanner.vue'
@@ -78,6 +79,7 @@ function follow(event: MouseEvent) {
     <NetworkBanner />
     <SearchPalette v-model:open="shell.palette" />
     <ShortcutList v-if="shortcutsAsked" v-model:open="shell.shortcuts" />
+    <MoveDialogs />
     <SignOutDialog />
   </div>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Archive, CloudUpload, FileText, Hash, PanelLeftClose, Pin, Plus, Search, Trash2, Users } from '@lucide/vue'
+import { Archive, Clock, CloudUpload, PanelLeftClose, Pin, Plus, Search, Trash2 } from '@lucide/vue'
 import { computed } from 'vue'
 import { RouterLink, useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
@@ -10,6 +10,10 @@ import { useNewNote } from '../actions/newNote'
 import { useTags } from '../cache/queries'
 import { useCurrentList } from '../cache/currentList'
 import { useWorkspace } from '../session/workspace'
+import { folded } from '../tags/folding'
+import TagRows from '../tags/TagRows.vue'
+import RailTrees from '../tree/RailTrees.vue'
+import TemplateMenu from '../tree/TemplateMenu.vue'
 import AccountMenu from './AccountMenu.vue'
 import { useShell } from '../layout/panels'
 
@@ -22,18 +26,17 @@ const workspace = useWorkspace()
 const tags = useTags()
 
 const views = [
+  { view: 'all', icon: Clock },
   { view: 'pinned', icon: Pin },
-  { view: 'all', icon: FileText },
-  { view: 'shared', icon: Users },
 ] as const
 const later = [
   { view: 'archived', icon: Archive },
   { view: 'trash', icon: Trash2 },
 ] as const
 
-const inNotes = computed(() => route.meta.view !== undefined || route.name === 'note')
+const inNotes = computed(() => route.meta.view !== undefined || (route.name === 'note' && shell.listBeside))
 const isCurrent = (view: string) => inNotes.value && !currentList.filter.tag && currentList.filter.view === view
-const isTag = (tag: string) => inNotes.value && currentList.filter.tag === tag
+const tagTree = computed(() => folded(tags.data.value ?? []))
 const current = 'bg-accent-soft font-medium'
 const firstUnsent = computed(() => editing.unsent[0])
 
@@ -65,11 +68,14 @@ function write() {
         <span class="flex-1">{{ $t('rail.search') }}</span>
         <kbd class="font-sans text-s max-md:hidden" aria-hidden="true">{{ withCommand('K') }}</kbd>
       </button>
-      <button type="button" class="row font-medium text-accent" @click="write">
-        <Plus class="size-4.5 shrink-0" aria-hidden="true" />
-        <span class="flex-1">{{ $t('rail.new') }}</span>
-        <kbd class="font-sans text-s font-normal text-muted max-md:hidden" aria-hidden="true">n</kbd>
-      </button>
+      <div class="flex items-center">
+        <button type="button" class="row flex-1 font-medium text-accent" @click="write">
+          <Plus class="size-4.5 shrink-0" aria-hidden="true" />
+          <span class="flex-1">{{ $t('rail.new') }}</span>
+          <kbd class="font-sans text-s font-normal text-muted max-md:hidden" aria-hidden="true">n</kbd>
+        </button>
+        <TemplateMenu />
+      </div>
     </div>
 
     <nav class="scroll min-h-0 flex-1 px-2 pb-4" :aria-label="$t('views.label')">
@@ -81,26 +87,14 @@ function write() {
           </RouterLink>
         </li>
       </ul>
+      <RailTrees />
       <template v-if="tags.data.value?.length || tags.isLoadingError.value">
         <h2 class="mt-5 mb-1 px-2.5 text-s font-medium text-muted">{{ $t('views.tags') }}</h2>
         <p v-if="tags.isLoadingError.value" class="px-2.5 text-s">
           {{ $t('error.title.load') }}.
           <button type="button" class="touch font-medium underline underline-offset-2" @click="tags.refetch()">{{ $t('common.retry') }}</button>
         </p>
-        <ul class="flex flex-col gap-px">
-          <li v-for="{ tag, notes } in tags.data.value" :key="tag">
-            <RouterLink
-              :to="{ name: 'tag', params: { tag } }"
-              class="row"
-              :class="isTag(tag) && current"
-              :aria-current="isTag(tag) ? 'page' : undefined"
-            >
-              <Hash class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
-              <bdi class="min-w-0 flex-1 truncate">{{ tag }}</bdi>
-              <span class="text-s text-muted tabular-nums">{{ notes }}</span>
-            </RouterLink>
-          </li>
-        </ul>
+        <TagRows :tags="tagTree" :current="inNotes ? currentList.filter.tag : undefined" />
       </template>
       <!-- Shown only after the tags have loaded, so that they do not push it down. -->
       <ul v-if="!tags.isPending.value" class="mt-5 flex flex-col gap-px">

@@ -2,6 +2,8 @@ import type en from './en'
 
 const de: typeof en = {
   nothing: 'Diese Notiz ist leer.',
+  path: 'Notizen darüber',
+  children: 'Notizen darunter',
   untitled: 'Ohne Titel',
   body: 'Text der Notiz',
   changed: 'Zuletzt geändert am {when}',

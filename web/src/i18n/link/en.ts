@@ -1,6 +1,8 @@
 /** The texts of the page for public links. The app does not load them. */
 export default {
   nothing: 'This note is empty.',
+  path: 'Notes above',
+  children: 'Notes below',
   untitled: 'Untitled',
   body: 'Text of the note',
   changed: 'Last changed on {when}',

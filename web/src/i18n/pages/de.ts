@@ -180,6 +180,8 @@ const de: typeof en = {
     untilEnded: 'Er gilt, bis du ihn beendest.',
     everybody: 'Alle mit dem Link',
     visits: 'noch nicht geöffnet | einmal geöffnet | {n}-mal geöffnet',
+    below: 'Auch die Notizen darunter zeigen, jetzt und später, außer beschränkten',
+    withBelow: 'mit den Notizen darunter',
     withComments: 'kann kommentieren',
     withPassword: 'mit Passwort',
     withPreview: 'mit Vorschau',

@@ -178,6 +178,8 @@ export default {
     untilEnded: 'It works until you end it.',
     everybody: 'Everybody with the link',
     visits: 'not opened yet | opened once | opened {n} times',
+    below: 'Also show the notes below, now and later, except restricted ones',
+    withBelow: 'with the notes below',
     withComments: 'can comment',
     withPassword: 'with password',
     withPreview: 'with preview',

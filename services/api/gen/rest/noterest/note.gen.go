@@ -406,8 +406,8 @@ type NoteItem struct {
 	ParentId *string `json:"parentId,omitempty"`
 
 	// Path In a search: the notes above it, the highest first.
-	Path   *[]externalRef0.NoteTitle `json:"path,omitempty"`
-	Pinned bool                      `json:"pinned"`
+	Path   *[]externalRef0.NoteRef `json:"path,omitempty"`
+	Pinned bool                    `json:"pinned"`
 
 	// Restricted It takes no role from above, except the owner's.
 	Restricted bool `json:"restricted"`
@@ -494,7 +494,7 @@ type OwnReactions struct {
 
 // Path defines model for Path.
 type Path struct {
-	Items []externalRef0.NoteTitle `json:"items"`
+	Items []externalRef0.NoteRef `json:"items"`
 }
 
 // Reaction defines model for Reaction.
@@ -520,8 +520,8 @@ type Reason struct {
 	GroupId *string `json:"groupId,omitempty"`
 
 	// GroupName Empty for everybody.
-	GroupName *string                 `json:"groupName,omitempty"`
-	Note      *externalRef0.NoteTitle `json:"note,omitempty"`
+	GroupName *string               `json:"groupName,omitempty"`
+	Note      *externalRef0.NoteRef `json:"note,omitempty"`
 }
 
 // Revision defines model for Revision.

@@ -486,11 +486,11 @@ type LinkList struct {
 // LinkNavigation The ways to the other notes of a link that shows those below. Each list has at most 1,000.
 type LinkNavigation struct {
 	// Above From the link's note down to the parent.
-	Above    []externalRef0.NoteTitle `json:"above"`
-	Children []externalRef0.NoteTitle `json:"children"`
+	Above    []externalRef0.NoteRef `json:"above"`
+	Children []externalRef0.NoteRef `json:"children"`
 
 	// Linked Those that the text links to.
-	Linked []externalRef0.NoteTitle `json:"linked"`
+	Linked []externalRef0.NoteRef `json:"linked"`
 }
 
 // LinkRole What people with the link may do: read the note, or also read and write comments.

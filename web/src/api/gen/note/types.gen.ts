@@ -95,11 +95,11 @@ export type NoteItem = {
     /**
      * In a search: the notes above it, the highest first.
      */
-    path?: Array<CommonNoteTitle>;
+    path?: Array<NoteRef>;
 };
 
 export type Path = {
-    items: Array<CommonNoteTitle>;
+    items: Array<NoteRef>;
 };
 
 export type Move = {
@@ -259,7 +259,7 @@ export type Reason = {
      * It belongs to a note above: to `note`, which is missing unless it is on one's path.
      */
     above: boolean;
-    note?: CommonNoteTitle;
+    note?: NoteRef;
 };
 
 /**
@@ -556,7 +556,7 @@ export type StaleProblem = {
     current: Note;
 };
 
-export type CommonNoteTitle = {
+export type NoteRef = {
     id: string;
     title: string;
 };

@@ -442,12 +442,12 @@ export type LinkNavigation = {
     /**
      * From the link's note down to the parent.
      */
-    above: Array<NoteTitle>;
-    children: Array<NoteTitle>;
+    above: Array<NoteRef>;
+    children: Array<NoteRef>;
     /**
      * Those that the text links to.
      */
-    linked: Array<NoteTitle>;
+    linked: Array<NoteRef>;
 };
 
 export type LinkedThread = {
@@ -573,7 +573,7 @@ export type AuditEntryList = {
     nextCursor: string | null;
 };
 
-export type NoteTitle = {
+export type NoteRef = {
     id: string;
     title: string;
 };

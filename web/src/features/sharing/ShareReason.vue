@@ -1,0 +1,32 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { I18nT, useI18n } from 'vue-i18n'
+import type { GroupShare, Share } from '@/api/gen/note'
+import TimeAgo from '@/ui/TimeAgo.vue'
+import { usePeople } from '../people/store'
+import { useGroupName } from './queries'
+
+/** Says where a role comes from: "can edit, through Design, from Handbook", or who gave it in this note. */
+const props = defineProps<{ share: Share | GroupShare }>()
+const { t } = useI18n()
+const people = usePeople()
+const groupName = useGroupName()
+
+const why = computed(() => {
+  const { role, reason } = props.share
+  if (!reason) return ''
+  const { groupId, groupName: name = '', above, note } = reason
+  const from = note ? t('share.why.from', { title: note.title || t('common.untitled') }) : t('share.why.above')
+  return [t(`share.can.${role}`), groupId && t('share.why.through', { group: groupName({ groupId, name }) }), above && from].filter(Boolean).join(', ')
+})
+</script>
+
+<template>
+  <p class="text-s text-muted">
+    <bdi v-if="why">{{ why }}</bdi>
+    <I18nT v-else scope="global" keypath="share.why.sharedBy">
+      <template #name><bdi>{{ people.known(share.sharedBy.id) || share.sharedBy.name || $t('common.someone') }}</bdi></template>
+      <template #when><TimeAgo :date="share.createdAt" /></template>
+    </I18nT>
+  </p>
+</template>

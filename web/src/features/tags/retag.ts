@@ -1,0 +1,20 @@
+import type { Note, NoteItem } from '@/api/gen/note'
+import type { NotesApi } from '@/api/notes'
+import { ApiError } from '@/api/problem'
+
+/** How often a note is read again because somebody types in it. */
+const tries = 10
+
+/** Changes the tags of a note as it is now. Returns undefined if it is gone, or the person may not. */
+export async function retag(api: NotesApi, item: NoteItem, change: (tags: string[]) => string[]): Promise<Note | undefined> {
+  let { version, tags } = item
+  for (let left = tries; ; left--) {
+    try {
+      return await api.change(item.id, version, { tags: change(tags) })
+    } catch (err) {
+      if (err instanceof ApiError && ['not-found', 'role-too-low'].includes(err.code)) return undefined
+      if (!(err instanceof ApiError) || err.status !== 412 || !left) throw err
+      ;({ version, tags } = await api.read(item.id))
+    }
+  }
+}

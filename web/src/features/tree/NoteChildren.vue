@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import { FileText, Lock, Plus } from '@lucide/vue'
+import { RouterLink } from 'vue-router'
+import type { Note } from '@/api/gen/note'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import { useCreating } from './creating'
+import { canEdit, useLevel } from './queries'
+import TemplateMenu from './TemplateMenu.vue'
+
+const props = defineProps<{ note: Note }>()
+const creating = useCreating()
+const { query, items, error } = useLevel(() => props.note.id, () => props.note.hasChildren)
+</script>
+
+<template>
+  <section v-if="note.hasChildren || canEdit(note)" class="mt-8" :class="!!items.length && 'border-t border-line pt-4'" :aria-label="$t('tree.children')">
+    <h2 v-if="items.length" class="mb-1 text-s font-medium text-muted">{{ $t('tree.children') }}</h2>
+    <ul v-if="items.length" class="-mx-2.5">
+      <li v-for="{ id, title, restricted } in items" :key="id">
+        <RouterLink :to="{ name: 'note', params: { id } }" class="row">
+          <FileText class="size-4 shrink-0 text-muted" aria-hidden="true" />
+          <bdi class="min-w-0 truncate">{{ title || $t('common.untitled') }}</bdi>
+          <Lock v-if="restricted" class="size-3.5 shrink-0 text-muted" role="img" :aria-label="$t('tree.restricted')" />
+        </RouterLink>
+      </li>
+    </ul>
+    <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="query.refetch" />
+    <div class="-mx-2.5 flex flex-wrap items-center text-s text-muted">
+      <button v-if="items.length && query.hasNextPage.value" type="button" class="row" @click="query.fetchNextPage()">{{ $t('common.more') }}</button>
+      <template v-if="canEdit(note)">
+        <button type="button" class="row" @click="creating.below(note)"><Plus class="size-4" aria-hidden="true" />{{ $t('tree.add') }}</button>
+        <TemplateMenu :parent="note" />
+      </template>
+    </div>
+  </section>
+</template>

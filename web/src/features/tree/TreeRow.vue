@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { ChevronRight, FileText, Lock, Plus } from '@lucide/vue'
+import { computed, useTemplateRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useRouter } from 'vue-router'
+import type { NoteItem } from '@/api/gen/note'
+import { useTree } from './context'
+import { useCreating } from './creating'
+import { useDrag } from './drag'
+import { sideways } from './keyboard'
+import { canEdit, canPlace } from './queries'
+import TreeLevel from './TreeLevel.vue'
+
+/** `before` is the sibling above it. `stop` means that the Tab key leads here. */
+const props = defineProps<{ item: NoteItem; depth: number; before?: string; stop: boolean }>()
+const tree = useTree()
+const router = useRouter()
+const creating = useCreating()
+const { t } = useI18n({ useScope: 'global' })
+const row = useTemplateRef('row')
+const title = computed(() => props.item.title || t('common.untitled'))
+const open = computed(() => props.item.hasChildren && tree.isOpen(props.item.id))
+const current = computed(() => tree.current.value === props.item.id)
+const disabled = computed(() => tree.disabled?.(props.item))
+const drag = useDrag(props, open, () => tree.setOpen(props.item.id, true))
+
+watch([current, row], () => current.value && row.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+
+function choose(event: MouseEvent | KeyboardEvent) {
+  if (event.ctrlKey || event.metaKey || event.shiftKey) return // the link opens elsewhere
+  event.preventDefault()
+  if (!disabled.value) tree.choose(props.item)
+}
+
+function onKey(event: KeyboardEvent) {
+  const key = sideways(event)
+  if (key === 'Enter' || key === ' ') return choose(event)
+  if (!props.item.hasChildren || key !== (open.value ? 'ArrowLeft' : 'ArrowRight')) return
+  event.preventDefault()
+  tree.setOpen(props.item.id, !open.value)
+}
+</script>
+
+<template>
+  <li
+    role="treeitem"
+    class="outline-none"
+    :tabindex="stop ? 0 : -1"
+    :aria-label="item.restricted ? `${title}, ${$t('tree.restricted')}` : title"
+    :aria-expanded="item.hasChildren ? open : undefined"
+    :aria-selected="current"
+    :aria-disabled="disabled || undefined"
+    @keydown.self="onKey"
+  >
+    <div
+      ref="row"
+      class="tree-row row group relative cursor-pointer gap-0! py-0! pe-0!"
+      :class="[current && 'bg-accent-soft! font-medium', disabled && 'text-muted', drag.zone.value]"
+      :style="{ paddingInlineStart: `${0.125 + Math.min(depth, 8) * 0.75}rem` }"
+      :draggable="!!tree.rail && canPlace(item)"
+      :data-note="item.id"
+      v-on="tree.rail ? drag.handlers : {}"
+      @click="choose"
+    >
+      <span v-if="item.hasChildren" class="touch-square grid size-8 shrink-0 place-items-center rounded-md text-muted hover:text-text" data-test="toggle" @click.stop="tree.setOpen(item.id, !open)">
+        <ChevronRight class="size-4" :class="open ? 'rotate-90' : 'rtl:-scale-x-100'" aria-hidden="true" />
+      </span>
+      <span v-else class="touch-square grid size-8 shrink-0 place-items-center text-muted"><FileText class="size-4" aria-hidden="true" /></span>
+      <a
+        :href="tree.rail ? router.resolve({ name: 'note', params: { id: item.id } }).href : undefined"
+        class="min-w-0 flex-1 truncate py-1 outline-none"
+        tabindex="-1"
+        draggable="false"
+        aria-hidden="true"
+        :title="title"
+        ><bdi>{{ title }}</bdi></a
+      >
+      <Lock v-if="item.restricted" class="mx-1 size-3.5 shrink-0 text-muted" aria-hidden="true" />
+      <!-- For the pointer. The keyboard has the same below the note's text. -->
+      <span
+        v-if="tree.rail && canEdit(item)"
+        class="hidden size-8 shrink-0 place-items-center rounded-md text-muted group-hover:grid hover:text-text"
+        :title="$t('tree.add')"
+        data-test="add"
+        @click.stop="creating.below(item)"
+      >
+        <Plus class="size-4" aria-hidden="true" />
+      </span>
+    </div>
+    <TreeLevel v-if="open" :of="item.id" :depth="depth + 1" />
+  </li>
+</template>
+
+<style scoped>
+li:focus-visible > .tree-row,
+.tree-row.into {
+  outline: 2px solid var(--accent);
+  outline-offset: -2px;
+}
+.tree-row.before {
+  box-shadow: 0 -2px var(--accent);
+  border-radius: 0;
+}
+.tree-row.after {
+  box-shadow: 0 2px var(--accent);
+  border-radius: 0;
+}
+</style>
