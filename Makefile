@@ -264,6 +264,10 @@ bench: ready ## Measure a change's way to the other person's screen: BENCH='-rat
 	@go run ./test/load $(BENCH)
 	@$(if $(filter typing,$(BENCH)),$(MAKE) bench-screens)
 
+.PHONY: bench-trees
+bench-trees: $(POSTGRES) ## Measure moving, sharing, restricting and trashing 10,000 notes, and opening 5,000 children
+	@$(call go_test,-run '^$$' -bench Trees -benchtime 3x,./services/note/server)
+
 .PHONY: bench-screens
 bench-screens: need-chromium ready ## Measure a key press to the other person's screen in two real browsers; part of BENCH=typing
 	@CHROMIUM="$${CHROMIUM:-$(CHROMIUM)}" npm run --prefix web --silent bench -- typing
