@@ -138,6 +138,10 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 	case x.ofNote():
 		ids, _ = a.furnishedNote(a.ann, name)
 	}
+	if strings.HasSuffix(x.path, "/restricted") {
+		parent := a.do(a.ann, http.MethodPost, "/api/v1/notes", map[string]any{})
+		a.tell(a.ann, http.MethodPost, noteAt(ids["id"], "/move"), map[string]any{"parentId": parent})
+	}
 	if x.how == byGroup && !x.discreet() {
 		a.shareWithGroup(a.ann, ids["id"], a.editors, "editor")
 	}

@@ -104,6 +104,7 @@ func (a *attacked) attackFields(p procedure, token string) {
 			if strings.Contains(got.text, `"passwordWorks":true`) {
 				a.t.Errorf("%s works as the owner's password", w)
 			}
+		case w.at[0] == "topId" && strings.HasSuffix(w.String(), "as nothing"): // it is optional
 		case got.status != http.StatusOK || w.isNoText() || strings.HasSuffix(w.at[len(w.at)-1], "Id"):
 			a.requireCode(p, w.String(), got, refusals...)
 		}

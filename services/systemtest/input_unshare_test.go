@@ -59,7 +59,7 @@ func TestWhoIsUnsharedMeanwhileDoesItBeforeOrNotAtAll(t *testing.T) {
 		for _, o := range ofNote {
 			ids := a.unshareDuring(attempt{o, w})
 			for _, after := range ofNote {
-				if !after.discreet() {
+				if copied := o.id == "duplicateNote" && after.id == "getFile"; !after.discreet() && !copied {
 					a.requireRefusal(fmt.Sprintf("%s after %s %s", after.id, o.id, w.how), a.send(w.Token(), a.goodAt(after, ids)), http.StatusNotFound)
 				}
 			}

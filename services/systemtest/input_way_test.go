@@ -67,7 +67,7 @@ func (w way) reaches(o operation) bool {
 	case w.how == byToken: // it cannot manage credentials
 		return o.id == "getMe" || o.path != "/api/v1/me" && !strings.HasPrefix(o.path, "/api/v1/me/") && o.id != "allowPasswordReset"
 	case w.how == byGroup: // an editor, who is neither the note's owner nor the comment's author
-		return o.ofNote() && !slices.Contains([]string{"deleteNote", "restoreNote", "updateComment", "deleteComment", "deleteThread"}, o.id)
+		return o.ofNote() && !slices.Contains([]string{"deleteNote", "restoreNote", "moveNote", "updateComment", "deleteComment", "deleteThread"}, o.id)
 	}
 	return true
 }

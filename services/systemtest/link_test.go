@@ -101,11 +101,15 @@ func TestAPublicLinkShowsOnlyTheFilesInItsText(t *testing.T) {
 		w.must(err)
 		other, err := ann.Create(w.ctx(), "Other", "")
 		w.must(err)
-		shown, removed, elsewhere := attaches(n.ID), attaches(n.ID), attaches(other.ID)
-		_, err = ann.Change(w.ctx(), n.ID, n.Version, fmt.Sprintf("[plan](/files/%s) [not ours](/files/%s)", shown, elsewhere))
+		shown, removed, pasted, elsewhere := attaches(n.ID), attaches(n.ID), attaches(other.ID), attaches(other.ID)
+		n, err = ann.Change(w.ctx(), n.ID, n.Version, fmt.Sprintf("[plan](/files/%s) [pasted](/files/%s)", shown, pasted))
+		w.must(err)
+		bob := w.signUp("bob")
+		w.must(ann.Share(w.ctx(), n.ID, bob.User().ID, "editor"))
+		_, err = bob.Change(w.ctx(), n.ID, n.Version, n.Body+" [not his](/files/"+elsewhere+")")
 		w.must(err)
 		l := w.publicLink(ann, n.ID, "viewer")
-		for id, want := range map[string]string{shown: "", removed: "link-not-found", elsewhere: "link-not-found", "../x": "link-not-found"} {
+		for id, want := range map[string]string{shown: "", pasted: "", removed: "link-not-found", elsewhere: "link-not-found", "../x": "link-not-found"} {
 			var content string
 			if code := w.asStranger(l, "file", map[string]string{"id": id}, &content); code != want || (code == "") != (content == "a plan") {
 				w.t.Errorf("%s: %q %q, want %q", id, code, content, want)

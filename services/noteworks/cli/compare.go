@@ -48,6 +48,11 @@ func differences(before, after archive.Manifest) []string {
 		}
 	}
 	same := before.Program == version.Of()
+	for table := range after.Counts { // builds from source have the same name
+		if _, had := before.Counts[table]; !had {
+			same = false
+		}
+	}
 	hashes := make(map[string]string, len(after.Entries))
 	for _, e := range after.Entries {
 		hashes[e.Name] = e.SHA256

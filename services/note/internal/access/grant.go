@@ -35,9 +35,8 @@ func Granted(tx *gorm.DB, id note.ID, principal string, isGroup bool) (note.Role
 // GivenTo returns a batch of the notes in which a person has a grant of their own, and with owned, of the tops
 // of their trees.
 func GivenTo(tx *gorm.DB, who note.PersonID, owned bool) ([]note.ID, error) {
-	tops, _ := Siblings{Owner: who}.query()
 	return postgres.Rows(tx, postgres.Value[note.ID],
-		`select note_id from grants where principal_id = $1 union all select note_id from (`+tops+`) top where $2 limit $3`, who, owned, postgres.Batch)
+		`select note_id from grants where principal_id = $1 union all select note_id from (`+Tops("$1", Owned)+`) top where $2 limit $3`, who, owned, postgres.Batch)
 }
 
 // Created returns the statements that put a new note at its place. The author of a restricted one is its editor.

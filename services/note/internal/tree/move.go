@@ -37,15 +37,21 @@ func (to Target) parents() []note.ID {
 	return []note.ID{to.Parent}
 }
 
-// Move moves a note with all below it.
+// Move moves a note with all below it. Repeating it is no error.
 func (t Trees) Move(ctx context.Context, actor note.Actor, id note.ID, to Target) (note.Access, error) {
 	return change.DoBranch(ctx, t.DB, actor, id, note.ToMove, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
 		at, owner, err := to.check(tx, actor, n, b)
 		if err != nil {
 			return nil, err
 		}
-		if at.Position, err = to.position(tx, actor, t.DB.Now()); err != nil {
+		siblings := access.Siblings{Tx: tx, Parent: to.Parent, Person: actor.Person}
+		if at.Position, err = to.position(siblings, actor, t.DB.Now()); err != nil {
 			return nil, err
+		}
+		if at.Parent == b.First().Parent {
+			if stays, err := siblings.Is(id, at.Position); err != nil || stays {
+				return nil, err
+			}
 		}
 		placed, err := put(tx, actor, n, b, at, owner)
 		return change.Moved{Placed: placed}, err
@@ -76,8 +82,8 @@ func (to Target) check(tx *gorm.DB, actor note.Actor, n *note.Access, b change.L
 	return at, owner, nil
 }
 
-func (to Target) position(tx *gorm.DB, actor note.Actor, now time.Time) (int64, error) {
-	siblings := access.Siblings{Tx: tx, Parent: to.Parent, Owner: actor.Person}
+func (to Target) position(siblings access.Siblings, actor note.Actor, now time.Time) (int64, error) {
+	tx := siblings.Tx
 	switch {
 	case to.First:
 		return siblings.First(now)

@@ -78,7 +78,7 @@ func (c *creation) beside(tx *gorm.DB, path access.Path) (err error) {
 		return err
 	}
 	c.at.Restricted = path[0].Restricted
-	c.at.Position, err = access.Siblings{Tx: tx, Parent: path[0].Parent, Owner: c.actor.Person}.After(path[0])
+	c.at.Position, err = access.Siblings{Tx: tx, Parent: path[0].Parent, Person: c.actor.Person}.After(path[0])
 	return err
 }
 
