@@ -111,7 +111,7 @@ $(S3_SERVER): tools/s3/go.sum tools/s3/main.go
 
 PROXIES := .tools/caddy/caddy .tools/traefik/traefik .tools/apache2/apache2
 TILT := .tools/tilt/tilt
-$(TILT) $(filter-out %apache2,$(PROXIES)): tools/conda/fetch
+$(TILT) .tools/geckodriver/geckodriver $(filter-out %apache2,$(PROXIES)): tools/conda/fetch
 	@$(say) 'fetching $(@F)'
 	@tools/conda/fetch $(@F) $(@D)
 
@@ -218,7 +218,7 @@ test-web: $(WEB_MODULES) ## Unit tests of the web app
 	@npm run --prefix web --silent test
 
 .PHONY: test-e2e
-test-e2e: need-chromium ready .tools/nginx/nginx ## The main stories in two real browsers; writes screenshots: STORIES=looks, STORIES= for all
+test-e2e: need-chromium ready .tools/nginx/nginx $(if $(filter browsers,$(or $(STORIES),browsers)),need-browsers) ## The main stories in two real browsers; writes screenshots: STORIES=looks, STORIES= for all
 	@$(say) 'web tests in two browsers'
 	@CHROMIUM="$${CHROMIUM:-$$(command -v chromium || command -v chromium-browser || command -v google-chrome)}" \
 		npm run --prefix web --silent e2e -- $(STORIES:%=e2e/%.test.ts)
@@ -531,6 +531,13 @@ need-go:
 .PHONY: need-npm
 need-npm:
 	@command -v npm >/dev/null || { echo 'Node.js with npm is missing: https://nodejs.org (20.19 or later)' >&2; exit 1; }
+
+.PHONY: need-browsers
+need-browsers: .tools/geckodriver/geckodriver
+	@command -v firefox >/dev/null && command -v WebKitWebDriver >/dev/null && command -v xvfb-run >/dev/null || { \
+		$(say) 'installing Firefox and WebKit'; \
+		apt-get update -qq && apt-get install -y -qq --no-install-recommends firefox-esr webkit2gtk-driver xvfb xauth >/dev/null; \
+	} || { echo 'Firefox, WebKitWebDriver or xvfb-run is missing: install firefox-esr, webkit2gtk-driver and xvfb' >&2; exit 1; }
 
 # Only Debian has the second package. Without it, the tests are slower.
 .PHONY: need-chromium

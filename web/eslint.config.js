@@ -27,5 +27,5 @@ export default ts.config(
       ],
     },
   },
-  { files: ['scripts/**', 'e2e/**', 'src/**/*.test.ts', 'src/features/reader/MarkdownView.vue'], rules: { 'no-console': 'off', 'no-restricted-properties': 'off' } },
+  { files: ['scripts/**', 'e2e/**', 'src/**/*.test.ts', 'src/features/reader/{MarkdownView.vue,compare.ts}'], rules: { 'no-console': 'off', 'no-restricted-properties': 'off' } },
 )

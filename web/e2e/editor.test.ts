@@ -258,7 +258,7 @@ it('is written by somebody who knows no Markdown: heading, task, table, link and
   await page.keyboard.press('Enter')
   await add('Task')
   await page.keyboard.type('Ask Ben')
-  await page.getByRole('checkbox').click()
+  await page.getByRole('checkbox', { name: 'Done' }).click()
   await page.keyboard.press('Enter')
   await page.keyboard.press('Enter')
   await add('Table')

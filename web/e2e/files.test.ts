@@ -69,7 +69,7 @@ describe('files in a note', () => {
 
     await hand(page.locator('.cm-line', { hasText: 'First' }), 'drop', withPlace(await picture(ann, 'dropped.png')))
     await eventually(async () => expect(await ann.text()).toMatch(/^First\n\n!\[dropped\.png].*\n+Last$/))
-    await page.getByRole('button', { name: 'Keep the place and camera data' }).click()
+    await page.getByRole('checkbox', { name: 'Keep place and camera data' }).click()
     await ann.cursorAfter('Last')
     const pdf = { name: 'plan.pdf', mimeType: 'application/pdf', buffer: await page.pdf() }
     const sending = await holds(page, '**/files?*')

@@ -67,4 +67,26 @@ describe('a device', () => {
     await eventually(async () => expect(await ben.title.inputValue()).toBe('Roadmap'))
     await page.locator('[data-test=unread]').waitFor({ state: 'detached' })
   })
+
+  it('of Apple shows every message, and subscribes again when the browser has ended it', async () => {
+    const ben = await signedUp(1, 'Ben')
+    const { page } = ben
+    await subscribesAt(page)
+    await page.context().grantPermissions(['notifications'])
+    await page.goto('/settings')
+    const subscribes = () => page.waitForResponse((answer) => answer.request().method() === 'PUT' && answer.url().endsWith('/me/push') && answer.ok())
+    await Promise.all([subscribes(), page.getByRole('checkbox', { name: 'Tell me on this device' }).click()])
+    await page.waitForFunction(() => localStorage.getItem('nw-push'))
+    await Promise.all([subscribes(), page.reload()]) // the browser itself has no subscription
+
+    const [worker] = page.context().serviceWorkers()
+    await worker!.evaluate(() => {
+      const { clients } = self as unknown as { clients: { matchAll(): Promise<object[]> } }
+      clients.matchAll = () => Promise.resolve([{ focused: true }])
+      PushManager.prototype.getSubscription = () => Promise.resolve({ endpoint: 'https://web.push.apple.com/a' } as PushSubscription)
+    })
+    await delivers(page, { id: '1', text: 'In front' })
+    const shown = () => worker!.evaluate(async () => (await (self as unknown as { registration: ServiceWorkerRegistration }).registration.getNotifications()).map(({ title }) => title))
+    await eventually(async () => expect(await shown()).toEqual(['In front']))
+  })
 })

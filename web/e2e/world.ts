@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, expect, inject } from 'vitest'
 
 export const stack = () => inject('stack')
 
-const screenshots = resolve(import.meta.dirname, '../screenshots')
+export const screenshots = resolve(import.meta.dirname, '../screenshots')
 let counter = 0
 
 const program = process.env.CHROMIUM || '/usr/bin/chromium'
@@ -238,6 +238,8 @@ export class Person {
     const { violations } = await axe.analyze()
     const serious = violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+      // The editor's cursor scrolls a wide table.
+      .filter(({ id, nodes }) => id !== 'scrollable-region-focusable' || !nodes.every(({ html }) => html.startsWith('<div class="nw-table')))
       .map(({ id, nodes }) => `${id}: ${nodes.map((node) => `${node.html.slice(0, 160)} ${node.failureSummary ?? ''}`).join('\n')}`)
     expect(serious, where).toEqual([])
   }

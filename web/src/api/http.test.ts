@@ -16,6 +16,18 @@ function fetching(...answers: (Response | Error)[]) {
 const headersOf = (call: Parameters<typeof fetch>) => new Headers(call[1]?.headers)
 
 describe('a request', () => {
+  it('can be aborted in a browser without AbortSignal.any', async () => {
+    const any = vi.spyOn(AbortSignal, 'any').mockImplementation(() => {
+      throw new TypeError('not a function')
+    })
+    const fetcher = fetching(json({ ok: true }))
+    const caller = new AbortController()
+    expect(await sender(fetcher)('/a', { signal: caller.signal })).toEqual({ ok: true })
+    caller.abort()
+    expect(fetcher.mock.calls[0]![1]!.signal!.aborted).toBe(true)
+    any.mockRestore()
+  })
+
   it('carries a fresh sampled trace and its JSON', async () => {
     const fetcher = fetching(json({ ok: true }), json({ ok: true }))
     const send = sender(fetcher)

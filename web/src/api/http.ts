@@ -61,12 +61,22 @@ async function attempt(fetcher: typeof fetch, path: string, request: Request, tr
       body,
       keepalive: request.outlivesPage && typeof body === 'string' && body.length < maxOutliving,
       credentials: 'same-origin',
-      signal: request.signal ? AbortSignal.any([request.signal, limit]) : limit,
+      signal: request.signal ? either(request.signal, limit) : limit,
     })
   } catch (err) {
     if (request.signal?.aborted) throw err
     throw unreachable(trace.id)
   }
+}
+
+/** In place of `AbortSignal.any`, which iOS has only from 17.4. */
+function either(...signals: AbortSignal[]): AbortSignal {
+  const both = new AbortController()
+  for (const signal of signals) {
+    if (signal.aborted) both.abort(signal.reason)
+    signal.addEventListener('abort', () => both.abort(signal.reason), { signal: both.signal })
+  }
+  return both.signal
 }
 
 function queryOf(query: Request['query'] = {}): string {

@@ -29,6 +29,7 @@ import type {
   TextRange,
   Thread,
   ThreadList,
+  TitleList,
 } from './gen/note'
 
 export type View = NonNullable<NonNullable<ListNotesData['query']>['view']>
@@ -44,6 +45,8 @@ export function notesApi(send: Send) {
     list: (query: ListNotesData['query'], signal?: AbortSignal) =>
       send<NoteList>('/api/v1/notes', { query, signal }),
     tags: (signal?: AbortSignal) => send<TagList>('/api/v1/tags', { signal }),
+    /** The titles of those of up to 100 notes that the person sees. */
+    titles: (ids: string[]) => send<TitleList>('/api/v1/titles', { query: { ids: ids.join() } }).then(({ items }) => items),
     read: (id: string, options: { trashed?: boolean; signal?: AbortSignal } = {}) =>
       send<Note>(at(id), { query: { trashed: options.trashed || undefined }, signal: options.signal }),
     /** A second request with the same key and body returns the note that the first one created. */

@@ -14,7 +14,7 @@ class TextEncoder {
 /** Sizes of files, in English: 1.2 MB. */
 class NumberFormat {
   constructor(_: string, private readonly options: { unit: string; maximumFractionDigits: number }) {}
-  format = (value: number) => `${Number(value.toFixed(this.options.maximumFractionDigits))} ${{ kilobyte: 'kB', megabyte: 'MB' }[this.options.unit] ?? 'GB'}`
+  format = (value: number) => `${Number(value.toFixed(this.options.maximumFractionDigits))} ${{ byte: value === 1 ? 'byte' : 'bytes', kilobyte: 'kB', megabyte: 'MB' }[this.options.unit] ?? 'GB'}`
 }
 
 async function createImageBitmap(picture: HostBlob): Promise<{ width: number; height: number; close(): void }> {

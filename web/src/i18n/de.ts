@@ -374,6 +374,8 @@ const de: typeof en = {
     restore: 'Diese Fassung wiederherstellen',
     restored: 'Fassung {n} wiederhergestellt',
     back: 'Alle Fassungen',
+    compare: 'Vergleichen mit',
+    alone: 'Keiner anderen Fassung',
     empty: 'Keine früheren Fassungen.',
     tags: 'Schlagwörter: {tags}',
     unsentFirst: 'Du hast nicht gesendete Änderungen. Sende sie zuerst, und stelle dann eine Fassung wieder her.',

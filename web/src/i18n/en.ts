@@ -364,6 +364,8 @@ export default {
     restore: 'Restore this version',
     restored: 'Version {n} restored',
     back: 'All versions',
+    compare: 'Compare with',
+    alone: 'No other version',
     empty: 'No earlier versions.',
     tags: 'Tags: {tags}',
     unsentFirst: 'You have unsent changes. Send them first, then restore a version.',

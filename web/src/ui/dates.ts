@@ -1,6 +1,15 @@
 const hour = 3_600
 const day = 24 * hour
 
+const formats = new Map<string, Intl.DateTimeFormat>()
+
+/** Making a format takes longer than drawing the rest of a row in a list. */
+function formatOf(language: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const key = language + JSON.stringify(options)
+  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(language, options))
+  return formats.get(key)!
+}
+
 /** The number of midnights between two times. Rounding covers days with a clock change. */
 const daysBetween = (then: number, now: number) => Math.round((new Date(now).setHours(0, 0, 0, 0) - new Date(then).setHours(0, 0, 0, 0)) / (day * 1000))
 
@@ -14,15 +23,15 @@ export function relativeDate(iso: string, now: number, language: string, justNow
   if (seconds < day) return ago.format(-Math.floor(seconds / hour), 'hour')
   if (seconds < 7 * day) return ago.format(-daysBetween(then, now), 'day')
   const sameYear = new Date(then).getFullYear() === new Date(now).getFullYear()
-  return new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short', year: sameYear ? undefined : 'numeric' }).format(then)
+  return formatOf(language, { day: 'numeric', month: 'short', year: sameYear ? undefined : 'numeric' }).format(then)
 }
 
 /** A date with seconds, for logs. */
 export const exactDate = (iso: string, language: string) =>
-  new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'medium' }).format(Date.parse(iso))
+  formatOf(language, { dateStyle: 'medium', timeStyle: 'medium' }).format(Date.parse(iso))
 
 export const fullDate = (iso: string, language: string) =>
-  new Intl.DateTimeFormat(language, { dateStyle: 'full', timeStyle: 'short' }).format(Date.parse(iso))
+  formatOf(language, { dateStyle: 'full', timeStyle: 'short' }).format(Date.parse(iso))
 
 export const shortDate = (iso: string, language: string) =>
-  new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format(Date.parse(iso))
+  formatOf(language, { dateStyle: 'medium', timeStyle: 'short' }).format(Date.parse(iso))

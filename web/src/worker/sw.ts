@@ -53,10 +53,11 @@ async function bypassFiles(event: Routing) {
   await event.addRoutes?.(['notes/*/files', 'files/*'].map((path) => ({ condition: { urlPattern: { pathname: `${base}api/v1/${path}` } }, source: 'network' })))
 }
 
-/** A page that somebody looks at says it itself. */
+/** A page that somebody looks at says it itself. But Apple ends a subscription after three messages that show nothing. */
 async function show(id: string, text: string) {
   const open = await self.clients.matchAll({ type: 'window' })
-  if (open.some((page) => page.focused)) return
+  const { endpoint = '' } = (await self.registration.pushManager.getSubscription()) ?? {}
+  if (open.some((page) => page.focused) && !/^https:\/\/[^/]*\.push\.apple\.com\//.test(endpoint)) return
   await self.registration.showNotification(text, { tag: id, icon: `${base}icon-192.png`, data: id })
 }
 

@@ -4,6 +4,7 @@ import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue
 import { useI18n } from 'vue-i18n'
 import type { EditSession } from '../saving/session'
 import { followAnchors, linkHeadings } from '../markdown/anchors'
+import { reveal } from '../markdown/furnish'
 import MarkdownView from '../reader/MarkdownView.vue'
 import { usePrint } from '../reader/print'
 import { tickOf } from '../markdown/tasks'
@@ -73,7 +74,7 @@ usePrint(() => props.session.mine)
 watch([anchors.news, () => comments.active], mark, { flush: 'post' })
 watch(
   () => comments.shown,
-  () => marked.get(comments.active ?? '')?.startContainer.parentElement?.scrollIntoView({ block: 'center' }),
+  () => reveal(marked.get(comments.active ?? '')?.startContainer.parentElement, 'center'),
   { flush: 'post' },
 )
 onBeforeUnmount(() => ['nw-comments', 'nw-comment-active'].forEach((name) => highlight(name, [])))

@@ -1,5 +1,5 @@
 import { diff } from '../merging/diff'
-import type { Words } from '../merging/client'
+import type { Words } from '../merging/words'
 
 interface Word {
   text: string

@@ -1,58 +1,56 @@
 import { onScopeDispose, ref, watch } from 'vue'
-import type { TextRange, Thread } from '@/api/gen/note'
-import type { EditSession } from '../saving/session'
+import type { Thread } from '@/api/gen/note'
 import { useRefresh } from '../cache/refresh'
+import type { Anchor, Words } from '../merging/words'
 import { keys } from '../runtime/keys'
-import type { Words } from '../merging/client'
+import type { EditSession } from '../saving/session'
 
-interface Anchor {
-  words: TextRange & Words
-  quote: string
-  /** Whether the words are in the text, when somebody last looked; undefined if it is not known. */
-  here?: boolean
-  length?: number
+interface Followed {
+  /** In the server's text of `version`. */
+  anchor: Anchor
+  version: number
+  /** In the person's text; undefined if it is not known. */
+  place?: Anchor
 }
 
 /** Where the words of threads are in the text of a session. */
 export function useAnchors(session: EditSession, threads: () => readonly Thread[] | undefined) {
   const refresh = useRefresh()
-  let anchors = new Map<string, Anchor>()
-  /** Counts up when words were found, edited, deleted or restored. Their places change with each edit. */
+  let all = new Map<string, Followed>()
+  /** Counts up when words were found, edited, moved or deleted. Their places change with each edit. */
   const news = ref(0)
+  const shapeOf = (place?: Anchor) => place && `${place.gone} ${place.to - place.from} ${place.jumps}`
 
   /** Runs with each letter that somebody types. */
   function follow(): void {
     let changed = false
     let outdated = false
-    for (const anchor of anchors.values()) {
-      if (anchor.words.version !== session.version) {
-        const now = session.follow(anchor.words)
-        if (now) anchor.words = now
-        else outdated ||= anchor.words.version < session.version
-      }
-      const place = placeOf(anchor)
-      const here = place && !place.gone
-      // The words are back, for example because a deletion was undone.
-      if (here && anchor.words.gone && session.isTextSaved) anchor.words = { ...place, version: session.version }
-      const length = place && place.to - place.from
-      changed ||= here !== anchor.here || (here === true && length !== anchor.length)
-      Object.assign(anchor, { here, length })
+    for (const one of all.values()) {
+      const anchor = session.follow(one.anchor, one.version)
+      if (anchor) Object.assign(one, { anchor, version: session.version })
+      else outdated ||= one.version < session.version
+      const place = anchor && session.place(anchor)
+      changed ||= shapeOf(place) !== shapeOf(one.place)
+      one.place = place
     }
     if (changed) news.value++
     if (outdated && session.id) refresh.stale(keys.threads(session.id))
   }
 
-  function placeOf({ words, quote }: Anchor): Words | undefined {
-    if (words.version !== session.version) return undefined
-    const place = session.place(words)
-    const at = place.gone ? session.doc.sliceString(place.from, place.to).indexOf(quote) : -1
-    return at < 0 ? place : { from: place.from + at, to: place.from + at + quote.length }
+  /** The server does not say where words were that are gone. This page may still know it. */
+  function followedOf({ id, quote, anchor }: Thread): Followed {
+    if (anchor) return { anchor: { from: anchor.from, to: anchor.to, quote, text: anchor.to - anchor.from === quote.length ? quote : '' }, version: anchor.version }
+    const known = all.get(id)
+    return known?.place ? known : { anchor: { from: 0, to: 0, quote, text: '', gone: true }, version: session.version }
   }
 
+  /** A thread that has not changed keeps what this page knows of its words. */
+  const seen = new WeakSet<Thread>()
   watch(
     threads,
-    (all = []) => {
-      anchors = new Map(all.flatMap(({ id, quote, anchor }) => (anchor ? [[id, { words: anchor, quote }]] : [])))
+    (now = []) => {
+      all = new Map(now.filter(({ quote }) => quote).map((thread) => [thread.id, (seen.has(thread) && all.get(thread.id)) || followedOf(thread)]))
+      for (const thread of now) seen.add(thread)
       follow()
       news.value++
     },
@@ -63,12 +61,13 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
   return {
     news,
     /** Undefined if the words are gone, if there are none, or if their place is not known yet. */
-    placeOf: (thread: string): Words | undefined => {
-      const anchor = anchors.get(thread)
-      const place = anchor && placeOf(anchor)
-      return place?.gone ? undefined : place
+    placeOf(thread: string): Words | undefined {
+      const one = all.get(thread)
+      const anchor = one && session.follow(one.anchor, one.version)
+      const place = anchor && session.place(anchor)
+      return place && !place.gone ? { from: place.from, to: place.to } : undefined
     },
     /** Whether the words of a thread are not in the text any more. */
-    isGone: ({ id, quote }: Thread): boolean => quote !== '' && (anchors.get(id)?.here ?? anchors.has(id)) === false,
+    isGone: ({ id }: Thread): boolean => all.get(id)?.place?.gone ?? false,
   }
 }

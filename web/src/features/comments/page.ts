@@ -1,4 +1,4 @@
-import type { Words } from '../merging/client'
+import type { Words } from '../merging/words'
 
 /** The text of a rendered page, with its nodes. */
 export interface PageText {
@@ -6,7 +6,7 @@ export interface PageText {
   nodes: { node: Text; at: number }[]
 }
 
-const blocks = 'p, li, h1, h2, h3, h4, h5, h6, th, td, pre'
+const blocks = 'p, li, h1, h2, h3, h4, h5, h6, th, td, pre, summary'
 
 export function pageText(page: Element): PageText {
   const nodes: PageText['nodes'] = []

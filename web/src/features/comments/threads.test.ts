@@ -25,16 +25,16 @@ describe('threads', () => {
     const client = new TextClient(1, textOf('one two three'))
     client.type(ChangeSet.of({ from: 0, insert: 'unsent ' }, 13))
     client.receive({ version: 2, edits: [{ key: 'k', actorId: 'b', change: [4, [0, 'and '], 9] }] })
-    const now = client.follow({ version: 1, from: 4, to: 7 })!
-    expect(now).toEqual({ version: 2, from: 8, to: 11 })
+    const now = client.follow({ from: 4, to: 7, quote: 'two', text: '' }, 1)!
+    expect(now).toMatchObject({ from: 8, to: 11, text: 'two' })
     const { from, to } = client.place(now)
     expect(client.text.sliceString(from, to)).toBe('two')
-    expect(client.follow({ version: 3, from: 0, to: 1 })).toBeUndefined()
+    expect(client.follow(now, 3)).toBeUndefined()
     client.receive({ version: 3, edits: [{ key: 'l', actorId: 'b', change: [6, [8], 3] }] })
-    const gone = client.follow(now)!
-    expect(gone).toEqual({ version: 3, from: 6, to: 6, gone: true })
+    const gone = client.follow(now, 2)!
+    expect(gone).toMatchObject({ from: 6, to: 6, gone: true })
     client.receive({ version: 4, edits: [{ key: 'm', actorId: 'b', change: [6, [0, 'a two'], 3] }] })
-    expect(client.follow(gone)).toEqual({ version: 4, from: 6, to: 11, gone: true })
+    expect(client.follow(gone, 3)).toEqual({ from: 8, to: 11, quote: 'two', text: 'two', jumps: 1 })
   })
 })
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
+import { getCurrentInstance, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Language } from '@/i18n'
 import { editorWords } from '@/i18n/editor'
@@ -15,7 +15,9 @@ import { useComments } from '../comments/store'
 import type { EditSession } from '../saving/session'
 import { useAttachments } from './attach'
 import AttachButton from '../files/AttachButton.vue'
+import { mountFiles, unmountFiles } from '../files/mount'
 import { useLive } from '../live/store'
+import { forgetNames, showNames } from '../reader/names'
 import { usePrint } from '../reader/print'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
@@ -30,7 +32,7 @@ import { createEditor, revealLine, showMarkdown } from './editor'
 import { CursorExchange } from './exchange'
 import { showHeading, usePage } from './page'
 import { SharedText } from './shared'
-import { readerWords, words } from './words'
+import { readerWords, showing, words } from './words'
 
 const props = defineProps<{ session: EditSession; noteId?: string }>()
 const emit = defineEmits<{ typed: [] }>()
@@ -62,6 +64,17 @@ async function notesWith(words: string) {
 }
 
 const attachments = useAttachments(() => view, props.session)
+const app = getCurrentInstance()!.appContext
+const asOnThePage = showing.of({
+  show(content) {
+    mountFiles(content, app)
+    void showNames(content)
+  },
+  hide(content) {
+    unmountFiles(content)
+    forgetNames(content)
+  },
+})
 
 /** The words of open threads. */
 function commented(): Commented[] {
@@ -84,7 +97,7 @@ onMounted(() => {
     placeholder: own.placeholder,
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
-    more: [attachments.extension, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, comments({ open: discussion.open, begin: () => void comment() }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
+    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, comments({ open: discussion.open, begin: () => void comment() }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
     typed: (change) => shared.typed(change),
     moved: () => exchange.move(),
   })
@@ -128,14 +141,20 @@ defineExpose({
 <template>
   <div ref="host" class="editor" />
   <EditorBars :bars="bars" :words="own" :plain="settings.saved.markdown" />
-  <AttachButton v-model:keep-metadata="attachments.keepMetadata.value" :unsent="attachments.unsent.value" @chosen="attachments.take" />
+  <AttachButton class="below-text" v-model:keep-metadata="attachments.keepMetadata.value" :unsent="attachments.unsent.value" @chosen="attachments.take" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <p id="editor-hint" hidden>{{ own.pastEnd }}</p>
 </template>
 
 <style scoped>
+/* A click below the text goes to its end. The button for files lies on that space. */
 .editor :deep(.cm-content) {
-  min-height: 40vh;
+  padding-bottom: 40vh;
+}
+.below-text {
+  position: relative;
+  width: fit-content;
+  margin-top: calc(1.75rem - 40vh);
 }
 .editor :deep(.nw-comment) {
   background: var(--mark);

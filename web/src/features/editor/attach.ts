@@ -1,12 +1,10 @@
 import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { computed, getCurrentInstance, type Ref, ref } from 'vue'
+import { computed, type Ref, ref } from 'vue'
 import { useFileWords } from '@/i18n/files'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '../saving/session'
-import { drawnFiles } from './words'
 import { useLive } from '../live/store'
-import { mountFiles, unmountFiles } from '../files/mount'
 import { useFiles } from '../files/store'
 
 interface Attachments {
@@ -20,7 +18,6 @@ interface Attachments {
 
 /** Files in a note that is being written. */
 export function useAttachments(view: () => EditorView | undefined, session: EditSession): Attachments {
-  const app = getCurrentInstance()!.appContext
   const files = useFiles()
   const live = useLive()
   const notices = useNotices()
@@ -62,7 +59,7 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
     take,
     keepMetadata,
     unsent: computed(() => linked.value.filter(({ id }) => files.progress.has(id))),
-    extension: [drawnFiles.of({ show: (content) => mountFiles(content, app), hide: unmountFiles }), takeFiles(take)],
+    extension: takeFiles(take),
   }
 }
 

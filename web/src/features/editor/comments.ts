@@ -1,6 +1,6 @@
 import { type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, keymap } from '@codemirror/view'
-import type { Words } from '../merging/client'
+import type { Words } from '../merging/words'
 
 export interface Commented extends Words {
   thread: string

@@ -3,13 +3,15 @@ import { EditorSelection, EditorState, type StateCommand } from '@codemirror/sta
 import { EditorView } from '@codemirror/view'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { renderMarkdown } from '../markdown/render'
+import { noteLanguage } from '../markdown/syntax'
 import { createEditor } from './editor'
-import { changeBullets, changeHeading, changeNumbers, changeTasks, insertLink, tickedLine, toggleMark } from './format'
+import { changeBullets, changeHeading, changeNumbers, changeTasks, tickedLine } from './format/lines'
+import { toggleLink } from './format/link'
 
 const views: EditorView[] = []
 
 function editor(doc: string) {
-  const view = new EditorView({ state: EditorState.create({ doc }) })
+  const view = new EditorView({ state: EditorState.create({ doc, extensions: noteLanguage }) })
   views.push(view)
   return view
 }
@@ -90,29 +92,6 @@ describe('formatting', () => {
     expect(renderMarkdown(view.state.doc.toString()).querySelector('li li li')?.textContent).toBe('c')
   })
 
-  it('marks and unmarks', () => {
-    const view = editor('a word')
-    view.dispatch({ selection: EditorSelection.single(2, 6) })
-    toggleMark('**')(view)
-    expect(view.state.doc.toString()).toBe('a **word**')
-    toggleMark('**')(view)
-    expect(view.state.doc.toString()).toBe('a word')
-  })
-
-  it.each([
-    ['a **b‸**', 'a **b**‸'],
-    ['a **b**‸', 'a **b‸**'],
-    ['**a** ‸', '**a** **‸**'],
-    ['**a** **‸**', '**a** ‸'],
-    ['*a‸*', '*a**‸***'],
-  ])('leaves bold text at its end, and goes on with it: %j to %j', (before, after) => {
-    const view = editor(before.replace('‸', ''))
-    view.dispatch({ selection: { anchor: before.indexOf('‸') } })
-    toggleMark('**')(view)
-    const { head } = view.state.selection.main
-    expect(`${view.state.sliceDoc(0, head)}‸${view.state.sliceDoc(head)}`).toBe(after)
-  })
-
   it.each([
     ['- [ ] a', '- [x] a'],
     ['- [x] a', '- [ ] a'],
@@ -124,6 +103,35 @@ describe('formatting', () => {
   ])('ticks %j to %j', (before, after) => {
     const { from, to, insert } = tickedLine(before)
     expect(before.slice(0, from) + insert + before.slice(to)).toBe(after)
+  })
+})
+
+describe('copied text', () => {
+  function copied(marked: string, type = 'copy') {
+    const view = wholeEditor(marked.replace(/[«»]/g, ''))
+    view.focus()
+    view.dispatch({ selection: EditorSelection.single(marked.indexOf('«'), marked.indexOf('»') - 1) })
+    const clipboard: Record<string, string> = {}
+    const clipboardData = { clearData: () => undefined, setData: (kind: string, text: string) => (clipboard[kind] = text) }
+    view.contentDOM.dispatchEvent(Object.assign(new Event(type, { cancelable: true, bubbles: true }), { clipboardData }))
+    return clipboard
+  }
+
+  it.each([
+    ['«a **b** [c](https://x.example)»', 'a <strong>b</strong> <a href="https://x.example">c</a>'],
+    ['**wa«rm** so»up', '<strong>rm</strong> so'],
+    ['[li«nk](https://x.example) a»', 'nk a'],
+    ['- [x] «a\n- *b» c*', '<ul><li>☑ a</li><li><em>b</em></li></ul>'],
+    ['```\na «*b*»\n```', '<pre><code>*b*</code></pre>'],
+    ['| a | b |\n| - | - |\n| c | d |\n| «e | f» |', '<table border="1"><thead><tr><th>a</th><th>b</th></tr></thead><tbody><tr><td>e</td><td>f</td></tr></tbody></table>'],
+    ['«[@Ann](/people/1) [Plan](/n/1)»', `@Ann <a href="${location.origin}/n/1">Plan</a>`],
+  ])('is formatted for other programs: %j', (marked, want) => {
+    for (const type of ['copy', 'cut']) expect(copied(marked, type)['text/html']!.replace(/<\/?div[^>]*>| (?:dir|rel|target|class)="[^"]*"|\n/g, '')).toBe(want)
+  })
+
+  it('is pasted as it was written', () => {
+    const text = '* __a__\t$b$\n* [c][1]\td'
+    expect(pasted('', 0, 0, copied(`«${text}»`))).toBe(text)
   })
 })
 
@@ -201,7 +209,13 @@ describe('the bar of formats', () => {
     ['numbers a list', changeNumbers, '- a\n- b', '1. a\n2. b'],
     ['makes numbers tasks', changeTasks, '1. a\n2. b', '- [ ] a\n- [ ] b'],
     ['makes tasks text', changeTasks, '- [ ] a\n- [x] b', 'a\nb'],
-    ['links words', insertLink, 'a', '[a](https://)'],
+    ['links words', toggleLink, 'a', '[a](https://)'],
+    ['links the words of an item', toggleLink, '- a \n- b', '- [a](https://) \n- b'],
+    ['makes a link words', toggleLink, '[a](https://x.example)', 'a'],
+    ['makes an item a heading', changeHeading, '> - a', '> ## a'],
+    ['makes a heading an item', changeBullets, '## a', '- a'],
+    ['makes all lines items if one is none', changeBullets, '- a\nb', '- a\n- b'],
+    ['leaves code and tables', changeBullets, 'a\n```\nb\n```\n| c |\n| - |', '- a\n```\nb\n```\n| c |\n| - |'],
   ])('%s', (_, command, before, after) => {
     const view = editor(before)
     view.dispatch({ selection: EditorSelection.single(0, before.length) })

@@ -2,9 +2,11 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { indentUnit } from '@codemirror/language'
 import { type ChangeSet, EditorState, type Extension, type Text, Transaction } from '@codemirror/state'
 import { EditorView, type KeyBinding, keymap, placeholder } from '@codemirror/view'
+import { copyFormatted } from './copy'
 import { otherCursors } from './cursors'
 import { drawing, drawn } from './drawing/drawing'
-import { formatKeys } from './format'
+import { formatKeys } from './format/keys'
+import { typingInFormats } from './format/typing'
 import { noteLanguage } from '../markdown/syntax'
 import { keepCounting } from './lists/keep'
 import { listKeys } from './lists/keys'
@@ -67,7 +69,9 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
         noteLanguage,
         pasteAddress,
         pasteRichText,
+        copyFormatted,
         typeOver,
+        typingInFormats,
         otherCursors,
         styling,
         drawn.of(options.markdown ? [] : drawing),

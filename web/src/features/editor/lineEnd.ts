@@ -2,7 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import { EditorState, type Extension } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 
-const formats = new Set(['StrongEmphasis', 'Emphasis', 'Strikethrough', 'InlineCode', 'Link'])
+const formats = new Set(['StrongEmphasis', 'Emphasis', 'Strikethrough', 'Highlight', 'InlineCode', 'Link'])
 
 /** Where the words of formatted text end, and only marks follow. */
 function wordsEnd(node: SyntaxNode): number {

@@ -5,6 +5,8 @@ import { fenced } from '../paste/code'
 import { markdownOf, markdownOfText } from '../paste/convert'
 import { destination } from '../paste/links'
 import { type Insertion, placed } from '../paste/place'
+import { ownCopy } from './copy'
+import { linkable } from './format/link'
 import { tableNode } from './table/find'
 
 /** Formats that are worth converting. */
@@ -63,6 +65,7 @@ function convert(clipboard: DataTransfer, state: EditorState): Insertion | undef
 
 function converted(clipboard: DataTransfer, state: EditorState): Insertion | undefined {
   const [html, text] = [clipboard.getData('text/html'), clipboard.getData('text/plain')]
+  if (html.includes(ownCopy)) return undefined
   const cells = html ? undefined : cellsIn(text)
   if (cells) return placed(state, tableOf(cells))
   // Visual Studio Code copies its colours as HTML; people want the plain text.
@@ -81,7 +84,8 @@ export const pasteAddress: Extension = EditorView.domEventHandlers({
   paste(event, view) {
     const address = event.clipboardData?.getData('text/plain').trim() ?? ''
     if (!/^(?:https?:\/\/|mailto:|www\.)\S+$/i.test(address) || view.state.readOnly) return false
-    const words = linkable(view.state)
+    const { from, to } = view.state.selection.main
+    const words = !view.state.sliceDoc(from, to).trim().includes('\n') && linkable(view.state)
     if (!words) return false
     event.preventDefault()
     const target = /^www\./i.test(address) ? `https://${address}` : address
@@ -93,29 +97,6 @@ export const pasteAddress: Extension = EditorView.domEventHandlers({
     return true
   },
 })
-
-/**
- * The selection without the marks at the start of its line; undefined if it cannot be the text of a
- * link.
- */
-function linkable(state: EditorState): { from: number; to: number } | undefined {
-  const { main } = state.selection
-  const text = state.sliceDoc(main.from, main.to)
-  const from = main.from + /^\s*(?:(?:#{1,6}|>|[-*+]|\d+[.)]|\[[ xX]\])\s+)*/.exec(text)![0].length
-  const to = main.from + text.trimEnd().length
-  if (from >= to || to > state.doc.lineAt(from).to) return undefined
-  let free = true
-  syntaxTree(state).iterate({
-    from,
-    to,
-    enter: (node) => {
-      if (node.to <= from || node.from >= to) return
-      const cut = node.from < from || node.to > to
-      if (/^(Link|Image|Autolink|URL)$/.test(node.name) || (cut && /Code/.test(node.name))) free = false
-    },
-  })
-  return free ? { from, to } : undefined
-}
 
 function isInCode(state: EditorState): boolean {
   for (let node = syntaxTree(state).resolveInner(state.selection.main.from, -1); node.parent; node = node.parent) {

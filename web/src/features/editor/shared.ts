@@ -103,6 +103,7 @@ export class SharedText {
     this.moved.clear()
     const changes = this.held
     this.held = undefined
+    const keepPlace = changes && placeKeeper(this.view, changes)
     this.view.dispatch({
       changes,
       effects,
@@ -111,6 +112,7 @@ export class SharedText {
     // Asking for a height makes the editor measure at once. Only then does it keep the lines on the screen in
     // their place: it forgets the change when another transaction comes before it measures by itself.
     if (changes) this.view.lineBlockAtHeight(0)
+    keepPlace?.()
     const { waiting } = this
     this.waiting = undefined
     waiting?.()
@@ -120,5 +122,21 @@ export class SharedText {
     clearTimeout(this.names.get(person))
     const hide = () => this.view.dispatch({ effects: (this.present.includes(person) ? hideName : removeCursor).of(person) })
     this.names.set(person, setTimeout(hide, nameTime))
+  }
+}
+
+/**
+ * Returns what scrolls the first line on the screen back to its place after a change. The editor does that
+ * only while it has the focus, and browsers do not always.
+ */
+function placeKeeper(view: EditorView, changes: ChangeSet): (() => void) | undefined {
+  const pane = view.hasFocus ? null : view.dom.closest('.scroll')
+  const hidden = pane ? pane.getBoundingClientRect().top - view.documentTop : 0
+  if (!pane || hidden <= 0) return undefined
+  const { from, top } = view.lineBlockAtHeight(hidden)
+  const before = view.documentTop + top
+  return () => {
+    const moved = view.documentTop + view.lineBlockAt(changes.mapPos(from, 1)).top - before
+    if (Math.abs(moved) >= 1) pane.scrollTop += moved
   }
 }

@@ -91,7 +91,9 @@ function decorate(view: EditorView): DecorationSet {
     })
   }
   const builder = new RangeSetBuilder<Decoration>()
-  for (const [at, name] of [...found].sort(([a], [b]) => a - b)) builder.add(at, at, Decoration.line({ class: name.trim(), attributes: { dir: 'auto' } }))
+  for (const [at, name] of [...found].sort(([a], [b]) => a - b)) {
+    builder.add(at, at, Decoration.line({ class: name.trim(), attributes: { dir: 'auto', ...(name.includes('nw-code') && { spellcheck: 'false' }) } }))
+  }
   return builder.finish()
 }
 

@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { MapPin, MapPinOff, Paperclip } from '@lucide/vue'
+import { Paperclip } from '@lucide/vue'
 import { useTemplateRef } from 'vue'
 import { useFileWords } from '@/i18n/files'
-import IconButton from '@/ui/IconButton.vue'
 import SendingState from './SendingState.vue'
 
 defineProps<{ unsent: { id: string; name: string }[] }>()
@@ -18,15 +17,15 @@ function choose() {
 </script>
 
 <template>
-  <div class="mt-4 flex flex-wrap items-center text-s text-muted">
-    <button type="button" class="touch inline-flex items-center gap-1.5 rounded-md px-2 py-1 hover:bg-hover hover:text-text" @click="input!.click()">
-      <Paperclip class="size-4" aria-hidden="true" />{{ words.add }}
-    </button>
-    <IconButton :label="words.keepMetadata" :pressed="keepMetadata" @click="keepMetadata = !keepMetadata">
-      <component :is="keepMetadata ? MapPin : MapPinOff" class="size-4" aria-hidden="true" />
-    </IconButton>
-    <span v-if="keepMetadata" class="px-2">{{ words.keepsMetadata }}</span>
+  <div class="text-s text-muted">
+    <div class="-ms-2 flex flex-wrap items-center gap-x-3">
+      <button type="button" class="touch inline-flex items-center gap-1.5 rounded-md px-2 py-1 hover:bg-hover hover:text-text" @click="input!.click()">
+        <Paperclip class="size-4" aria-hidden="true" />{{ words.add }}
+      </button>
+      <label class="touch inline-flex items-center gap-1.5 px-2"><input v-model="keepMetadata" type="checkbox" />{{ words.keepMetadata }}</label>
+    </div>
+    <p v-if="keepMetadata">{{ words.keepsMetadata }}</p>
+    <p v-for="{ id, name } in unsent" :key="id" class="text-text [overflow-wrap:anywhere]">{{ name }} <SendingState :id="id" /></p>
+    <input ref="input" type="file" multiple class="hidden" :aria-label="words.add" tabindex="-1" @change="choose" />
   </div>
-  <p v-for="{ id, name } in unsent" :key="id" class="px-2 text-s [overflow-wrap:anywhere]">{{ name }} <SendingState :id="id" /></p>
-  <input ref="input" type="file" multiple class="hidden" :aria-label="words.add" tabindex="-1" @change="choose" />
 </template>

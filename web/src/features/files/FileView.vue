@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { Paperclip } from '@lucide/vue'
-import { computed, onBeforeUnmount, ref } from 'vue'
+import { onBeforeUnmount, ref } from 'vue'
 import { useFileWords } from '@/i18n/files'
 import { apiErrorOf } from '@/ui/failure'
 import { saveFile } from '@/ui/file'
+import { playerFor } from './player'
 import SendingState from './SendingState.vue'
 import { useFiles } from './store'
 
@@ -12,26 +13,35 @@ const props = defineProps<{ id: string; name: string; size: string }>()
 const files = useFiles()
 const words = useFileWords()
 const address = ref('')
-const type = ref('')
+const kind = ref<'audio' | 'video' | 'pdf'>()
 const state = ref<'loading' | 'absent' | 'away'>()
-const kind = computed(() => /^(?:audio|video)(?=\/)|^application\/pdf$/.exec(type.value)?.[0])
+let release = () => {}
 
 async function open() {
   if (address.value) return close()
+  if (state.value === 'loading') return
   state.value = 'loading'
   try {
-    const content = await files.read(props.id)
+    const type = await files.typeOf(props.id)
+    kind.value = type === 'application/pdf' ? 'pdf' : playerFor(type)
+    if (!kind.value) saveFile(await files.read(props.id), props.name)
+    else ({ address: address.value, release } = await files.lend(props.id, kind.value !== 'pdf'))
     state.value = undefined
-    type.value = content.type
-    if (kind.value) address.value = URL.createObjectURL(content)
-    else saveFile(content, props.name)
   } catch (err) {
     state.value = apiErrorOf(err).status === 404 ? 'absent' : 'away'
   }
 }
 function close() {
-  URL.revokeObjectURL(address.value)
+  if (address.value) release()
   address.value = ''
+}
+/** A format that the browser cannot play is saved. */
+async function failed({ target }: Event) {
+  const { code } = (target as HTMLMediaElement).error!
+  close()
+  const content = code === MediaError.MEDIA_ERR_NETWORK ? undefined : await files.read(props.id).catch(() => undefined)
+  if (content) saveFile(content, props.name)
+  else state.value = 'away'
 }
 onBeforeUnmount(close)
 </script>
@@ -44,9 +54,8 @@ onBeforeUnmount(close)
     <span class="note">{{ state === 'loading' ? words.loading : state ? words[state](name) : size }}</span>
     <SendingState :id="id" />
     <template v-if="address">
-      <audio v-if="kind === 'audio'" :src="address" controls />
-      <video v-else-if="kind === 'video'" :src="address" controls />
-      <iframe v-else :src="address" :title="name" />
+      <iframe v-if="kind === 'pdf'" :src="address" :title="name" />
+      <component :is="kind" v-else :src="address" controls autoplay playsinline @error="failed" />
     </template>
   </span>
 </template>

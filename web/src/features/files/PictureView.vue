@@ -4,6 +4,7 @@ import { onBeforeUnmount, ref, shallowRef } from 'vue'
 import { useFileWords } from '@/i18n/files'
 import { apiErrorOf } from '@/ui/failure'
 import { saveFile } from '@/ui/file'
+import { pictureAddressOf } from './address'
 import PicturePreview from './PicturePreview.vue'
 import SendingState from './SendingState.vue'
 import { useFiles } from './store'
@@ -26,7 +27,7 @@ async function load() {
   failure.value = undefined
   try {
     content.value = await files.read(props.id)
-    address.value = URL.createObjectURL(content.value)
+    address.value = await pictureAddressOf(content.value)
   } catch (err) {
     failure.value = apiErrorOf(err).status === 404 ? 'absent' : 'away'
     if (pause < 60_000) timer = setTimeout(load, (pause *= 2))

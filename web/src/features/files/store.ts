@@ -11,6 +11,7 @@ import { download, type NewFile, upload } from './api'
 import { markdownFor } from './link'
 import { nameFor } from './name'
 import { sizeOfPicture } from './picture'
+import { admit, typeAt } from './player'
 import { sizeInWords } from './size'
 
 /** A file that is kept on the device until it was sent. */
@@ -30,7 +31,7 @@ const maxHeld = 40
 
 /** Sends new files, and has the content of those in the texts that this person reads. */
 export const useFiles = defineStore('files', () => {
-  const { send } = useRuntime()
+  const { send, keeper } = useRuntime()
   const session = useSession()
   const device = createStore(ours('noteworks-files'), 'files')
   const waiting = new Map<string, Waiting>()
@@ -121,10 +122,35 @@ export const useFiles = defineStore('files', () => {
     return content
   }
 
+  const isHere = (id: string) => waiting.has(id) || contents.has(id)
+  const pathOf = (id: string) => `/api/v1/files/${id}`
+
+  const typeOf = async (id: string): Promise<string> => (isHere(id) ? (await read(id)).type : typeAt(send, pathOf(id)))
+
+  /** The paths that players read, once for each player. */
+  const playing: string[] = []
+  keeper.subscribe({ renewed: (token) => playing.forEach((path) => admit(path, token)), ended: () => playing.forEach((path) => admit(path)) })
+
+  /** An address of a file, until it is released. `inRanges` does not wait until all of it is here. */
+  async function lend(id: string, inRanges: boolean): Promise<{ address: string; release(): void }> {
+    if (!inRanges || isHere(id)) {
+      const address = URL.createObjectURL(await read(id))
+      return { address, release: () => URL.revokeObjectURL(address) }
+    }
+    const path = pathOf(id)
+    const address = admit(path, await keeper.token())
+    playing.push(path)
+    function release() {
+      playing.splice(playing.indexOf(path), 1)
+      if (!playing.includes(path)) admit(path)
+    }
+    return { address, release }
+  }
+
   function hold(id: string, content: Promise<Blob>) {
     contents.set(id, content)
     if (contents.size > maxHeld) contents.delete(contents.keys().next().value!)
   }
 
-  return { add, resume, retry, forget, read, progress }
+  return { add, resume, retry, forget, read, typeOf, lend, progress }
 })

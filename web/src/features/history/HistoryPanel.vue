@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ArrowLeft } from '@lucide/vue'
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/vue-query'
-import { computed, ref } from 'vue'
+import { computed, ref, type Ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Note } from '@/api/gen/note'
+import type { Note, Revision, RevisionItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -12,7 +12,7 @@ import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import TraceLink from '@/ui/TraceLink.vue'
-import { pieces } from '../merging/diff'
+import MarkdownView from '../reader/MarkdownView.vue'
 import type { EditSession } from '../saving/session'
 import { useNoteCache } from '../cache/cache'
 import { keys } from '../runtime/keys'
@@ -26,8 +26,10 @@ const client = useQueryClient()
 const cache = useNoteCache()
 const people = usePeople()
 const notices = useNotices()
-const { t } = useI18n()
+const { t, locale } = useI18n()
 const chosen = ref<number>()
+/** The version with which the chosen one is compared. */
+const other = ref<number>()
 const busy = ref(false)
 const failure = ref<ApiError>()
 
@@ -39,13 +41,40 @@ const list = useInfiniteQuery({
 })
 const revisions = computed(() => list.data.value?.pages.flatMap((page) => page.items) ?? [])
 const listError = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
-const detail = useQuery({
-  queryKey: computed(() => keys.revision(props.note.id, chosen.value ?? 0)),
-  queryFn: ({ signal }) => notes.revision(props.note.id, chosen.value!, signal),
-  enabled: computed(() => chosen.value !== undefined),
+const useRevision = (version: Ref<number | undefined>) =>
+  useQuery({
+    queryKey: computed(() => keys.revision(props.note.id, version.value ?? 0)),
+    queryFn: ({ signal }) => notes.revision(props.note.id, version.value!, signal),
+    enabled: computed(() => version.value !== undefined),
+  })
+const [detail, otherDetail] = [useRevision(chosen), useRevision(other)]
+const detailError = computed(() => [detail.error.value, otherDetail.error.value].find((err) => err instanceof ApiError))
+const retry = () => (detail.error.value ? detail : otherDetail).refetch()
+/** What is shown: the later one of the two versions, with its differences from the earlier one. */
+const shown = computed(() => {
+  const [one, two] = [detail.data.value, otherDetail.data.value]
+  if (!one || other.value === undefined) return one && { later: one }
+  return two && (one.version > two.version ? { later: one, earlier: two } : { later: two, earlier: one })
 })
-const detailError = computed(() => (detail.error.value instanceof ApiError ? detail.error.value : undefined))
-const shown = computed(() => (detail.data.value ? pieces(props.note.body, detail.data.value.body) : []))
+/** The open version stays in the choice when it is no longer listed, because somebody went on typing. */
+const others = computed(() => {
+  const all = revisions.value.filter(({ version }) => version !== chosen.value)
+  const open = otherDetail.data.value
+  return open && !all.some(({ version }) => version === open.version) ? [open, ...all] : all
+})
+
+/** Opens a version, compared with the one before it. */
+async function choose(version: number) {
+  const before = () => revisions.value.find((one) => one.version < version)?.version
+  if (before() === undefined && list.hasNextPage.value) await list.fetchNextPage()
+  chosen.value = version
+  other.value = before()
+}
+
+function authorsOf({ author, coAuthors }: RevisionItem): string {
+  return new Intl.ListFormat(locale.value).format([...coAuthors, author].map(({ id, name }) => people.known(id) || name || t('common.someone')))
+}
+const tagsOf = ({ tags }: Revision) => t('history.tags', { tags: tags.join(', ') })
 const canRestore = computed(() => ['owner', 'editor'].includes(props.note.role) && chosen.value !== props.note.version)
 
 async function restore(version: number) {
@@ -73,19 +102,36 @@ async function restore(version: number) {
     <button type="button" class="row -ms-2 w-fit text-s text-muted" @click="chosen = undefined">
       <ArrowLeft class="size-4 rtl:-scale-x-100" aria-hidden="true" />{{ $t('history.back') }}
     </button>
-    <ErrorNote v-if="detailError" :error="detailError" :title="$t('error.title.load')" :retry="detail.refetch" />
-    <SkeletonLines v-else-if="!detail.data.value" :rows="2" />
-    <template v-else>
+    <ErrorNote v-if="detailError" :error="detailError" :title="$t('error.title.load')" :retry="retry" />
+    <template v-if="detail.data.value">
       <div>
-        <p class="text-s text-muted">{{ $t('history.version', { n: chosen }) }} · {{ people.known(detail.data.value.author.id) || detail.data.value.author.name }} · <TimeAgo :date="detail.data.value.createdAt" /></p>
-        <h3 class="mt-1 font-text text-l font-bold" dir="auto">{{ detail.data.value.title || $t('common.untitled') }}</h3>
-        <p v-if="detail.data.value.tags.length" class="text-s text-muted">{{ $t('history.tags', { tags: detail.data.value.tags.join(', ') }) }}</p>
+        <p class="text-s text-muted">{{ $t('history.version', { n: chosen }) }} · <bdi>{{ authorsOf(detail.data.value) }}</bdi> · <TimeAgo :date="detail.data.value.createdAt" /></p>
         <TraceLink :trace="detail.data.value.traceId" class="mt-1 text-muted" />
       </div>
       <ErrorNote v-if="failure" :error="failure" />
       <AppButton v-if="canRestore" :busy="busy" :disabled="busy" @click="restore(chosen)">{{ $t('history.restore') }}</AppButton>
-      <p class="font-text whitespace-pre-wrap [overflow-wrap:anywhere]" dir="auto"><template v-for="(piece, i) in shown" :key="i"><mark v-if="piece.changed">{{ piece.text }}</mark><template v-else>{{ piece.text }}</template></template></p>
+      <label v-if="others.length" class="flex flex-col gap-1 text-s text-muted">
+        {{ $t('history.compare') }}
+        <select v-model="other" class="field">
+          <option :value="undefined">{{ $t('history.alone') }}</option>
+          <option v-for="one in others" :key="one.version" :value="one.version">{{ $t('history.version', { n: one.version }) }} · {{ authorsOf(one) }}</option>
+        </select>
+      </label>
     </template>
+    <template v-if="shown">
+      <div class="prose">
+        <h3 dir="auto">
+          <template v-if="shown.earlier && shown.earlier.title !== shown.later.title"><del>{{ shown.earlier.title }}</del> <ins>{{ shown.later.title }}</ins></template>
+          <template v-else>{{ shown.later.title || $t('common.untitled') }}</template>
+        </h3>
+        <p v-if="shown.later.tags.length || shown.earlier?.tags.length" class="mt-1! font-sans text-s">
+          <template v-if="shown.earlier && tagsOf(shown.earlier) !== tagsOf(shown.later)"><del>{{ tagsOf(shown.earlier) }}</del> <ins>{{ tagsOf(shown.later) }}</ins></template>
+          <template v-else>{{ tagsOf(shown.later) }}</template>
+        </p>
+      </div>
+      <MarkdownView :key="`${chosen} ${other}`" class="text-m!" :source="shown.later.body" :earlier="shown.earlier?.body" :label="$t('history.version', { n: chosen })" />
+    </template>
+    <SkeletonLines v-else-if="!detailError" :rows="2" />
   </div>
   <div v-else class="p-3">
     <ErrorNote v-if="listError" :error="listError" :title="$t('error.title.load')" :retry="list.refetch" />
@@ -93,10 +139,10 @@ async function restore(version: number) {
     <p v-else-if="!revisions.length" class="px-2 py-3 text-s text-muted">{{ $t('history.empty') }}</p>
     <ol v-else class="flex flex-col gap-px">
       <li v-for="revision in revisions" :key="revision.version">
-        <button type="button" class="row w-full items-start py-2" @click="chosen = revision.version">
+        <button type="button" class="row w-full items-start py-2" @click="choose(revision.version)">
           <span class="min-w-0 flex-1">
             <span class="flex items-baseline gap-2">
-              <bdi class="truncate font-medium">{{ people.known(revision.author.id) || revision.author.name || $t('common.someone') }}</bdi>
+              <bdi class="min-w-0 text-start font-medium [overflow-wrap:anywhere]">{{ authorsOf(revision) }}</bdi>
               <span v-if="revision.version === note.version" class="rounded-full bg-accent-soft px-2 text-s">{{ $t('history.current') }}</span>
             </span>
             <span class="flex gap-1 text-s text-muted">{{ $t('history.version', { n: revision.version }) }} · <TimeAgo :date="revision.createdAt" /></span>

@@ -38,9 +38,11 @@ export function usePush() {
     await (await pushManager.getSubscription())?.unsubscribe()
   }
 
-  /** Subscribes again where the server has forgotten it, for example because the session is new. */
+  /** Subscribes again where the server has forgotten it, for example because the session is new, or the browser has ended it. */
   async function renew() {
-    if (on.value && !(await people.push()).subscribed) await subscribe()
+    if (!on.value) return
+    const { pushManager } = await navigator.serviceWorker.ready
+    if (!(await pushManager.getSubscription()) || !(await people.push()).subscribed) await subscribe()
   }
 
   return { on, turnOn, turnOff, renew }

@@ -9,6 +9,7 @@ import { socketOpener } from '@/api/live/opening'
 import { useNotices } from '@/ui/notices'
 import { useEditing } from '../saving/store'
 import { useNoteCache } from '../cache/cache'
+import { useNames } from '../cache/names'
 import { useSeen } from '../cache/seen'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
@@ -22,8 +23,11 @@ import { useRefresh } from '../cache/refresh'
 const reconnectGrace = 2_500
 /** After the tab was hidden for this many milliseconds, the socket may be dead without an error. */
 const staleAfter = 60_000
-/** Events that arrive within so many milliseconds are shown together. Rendering a list takes time. */
-const renderPause = 100
+/**
+ * Events that arrive within so many milliseconds are shown together. Drawing the rows of a list takes time,
+ * and nobody can read them while a program adds hundreds a second.
+ */
+const renderPause = (events: number) => Math.min(Math.max(100, 25 * events), 2_000)
 /**
  * Milliseconds over which pages spread their requests when the server is back, so that they do not
  * all come in the same second. The open note comes first.
@@ -44,6 +48,7 @@ export const useLive = defineStore('live', () => {
   const editing = useEditing()
   const notices = useNotices()
   const seen = useSeen()
+  const names = useNames()
   const { t } = useI18n({ useScope: 'global' })
   const state = ref<LiveState>('off')
   const online = ref(navigator.onLine)
@@ -88,6 +93,7 @@ export const useLive = defineStore('live', () => {
       noteLost: (id) => editing.lost(id),
       told: (news) => void announce(news),
     }
+    names.hear(events)
     notifyManager.batch(() => {
       for (const event of events) {
         try {

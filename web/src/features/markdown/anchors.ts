@@ -1,3 +1,4 @@
+import { reveal } from './furnish'
 import { type Heading, outlineOf } from './headings'
 
 /**
@@ -41,9 +42,9 @@ export function linkHeadings(page: ParentNode, source: string, label: string): v
 /** Goes to the heading or footnote that an address names, if there is one. */
 export function showPlace(page: ParentNode, hash: string): void {
   const name = nameIn(hash)
-  if (/^(?:fn|ref)-[\d-]+$/.test(name)) return page.querySelector(`.place-${name}`)?.scrollIntoView({ block: 'center' })
+  if (/^(?:fn|ref)-[\d-]+$/.test(name)) return reveal(page.querySelector(`.place-${name}`), 'center')
   const link = name && [...page.querySelectorAll<HTMLAnchorElement>('.anchor')].find((link) => nameIn(link.hash) === name)
-  if (link) link.parentElement!.scrollIntoView({ block: 'start' })
+  if (link) reveal(link.parentElement, 'start')
 }
 
 let arrived = ''

@@ -1,7 +1,10 @@
 import type { MarkdownIt, StateInline, Token } from 'markdown-it'
 
-/** `$a$` in a line, `$$a$$` on its own. Prices are none: `$5 and $6` has a space before the second. */
-const formula = /\$\$([^$]+)\$\$|\$(?!\s)((?:\\.|[^$\\\n])+)(?<!\s)\$(?!\d)/y
+/**
+ * `$a$` in a line, `$$a$$` on its own. Prices and variables are none, because a sign of theirs has a space
+ * inside (`$5 and $6`), or a letter or digit outside (`15$-25$`, `$PATH:$HOME`).
+ */
+const formula = /(?<![a-z\d$])(?:\$\$([^$]+)\$\$|\$(?![\s)\],.;:/"'])((?:\\.|[^$\\\n])+)(?<![\s(])\$(?![{(]|_[a-z]))(?![a-z\d$])/iy
 
 export interface Formula {
   tex: string

@@ -6,13 +6,17 @@ export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done'
 /**
  * Adds to rendered Markdown what the sanitiser does not let through: boxes of tasks, and buttons for
  * remote images. Links to people and groups become names, because there are no pages about them;
- * those to notes lead to where the app is. `wanted` has the addresses of images that the reader has chosen
- * to load. With `tick`, the boxes can be ticked.
+ * those to notes lead to where the app is. Both keep their address in `data-address`. `wanted` has the
+ * addresses of images that the reader has chosen to load. With `tick`, the boxes can be ticked.
  */
 export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick?: (task: HTMLElement) => void): void {
   for (const holder of content.querySelectorAll<HTMLElement>('.remote-image')) offerImage(holder, t, wanted)
   for (const link of content.querySelectorAll('a[href^="/people/"], a[href^="/groups/"]')) link.replaceWith(nameIn(link))
-  for (const link of content.querySelectorAll('a[href^="/n/"]')) link.setAttribute('href', base + link.getAttribute('href')!)
+  for (const link of content.querySelectorAll<HTMLElement>('a[href^="/n/"]')) {
+    link.dataset.address = link.getAttribute('href')!
+    link.setAttribute('href', base + link.dataset.address)
+  }
+  for (const holder of content.querySelectorAll<HTMLElement>('[data-width]')) holder.style.width = holder.dataset.width!.replace(/\d$/, '$&px')
   for (const task of content.querySelectorAll<HTMLElement>('li.task')) markBox(task, t, tick)
   // Elements that scroll sideways must be reachable by keyboard.
   for (const wide of content.querySelectorAll<HTMLElement>('pre, table')) wide.tabIndex = 0
@@ -21,8 +25,20 @@ export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick
 function nameIn(link: Element): HTMLElement {
   const name = document.createElement('span')
   name.className = 'mention'
+  name.dataset.address = link.getAttribute('href')!
   name.append(...link.childNodes)
   return name
+}
+
+/** For guests: makes mentions, and the links that still lead into the app, plain text. Call it after `furnish`. */
+export function unlink(content: ParentNode): void {
+  for (const link of content.querySelectorAll(`.mention, a[href^="${base}/n/"]`)) link.replaceWith(...link.childNodes)
+}
+
+/** Opens the folded parts around an element, and scrolls to it. */
+export function reveal(element: Element | null | undefined, block: ScrollLogicalPosition): void {
+  for (let fold = element?.closest('details'); fold; fold = fold.parentElement?.closest('details')) fold.open = true
+  element?.scrollIntoView({ block })
 }
 
 /** Loading a remote image tells its host who reads the note, so it loads only after a click. */

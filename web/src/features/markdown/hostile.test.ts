@@ -10,9 +10,9 @@ vi.setConfig({ testTimeout: 120_000 })
 
 const tags = [
   'a', 'blockquote', 'br', 'code', 'em', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'hr', 'li', 'ol', 'p', 'pre', 's', 'span',
-  'strong', 'table', 'tbody', 'td', 'th', 'thead', 'tr', 'ul',
+  'details', 'mark', 'strong', 'summary', 'table', 'tbody', 'td', 'th', 'thead', 'tr', 'ul',
 ]
-const attributes = ['href', 'title', 'class', 'start', 'dir', 'rel', 'target', 'data-image', 'data-alt']
+const attributes = ['href', 'title', 'class', 'start', 'dir', 'rel', 'target', 'data-image', 'data-alt', 'data-width', 'open', 'value']
 const page = 'https://team.notes.example/n/1'
 
 /** The URL a browser would open for an address; undefined if it would open none. */
@@ -147,7 +147,7 @@ describe('whatever is written', () => {
   it('can be listed and outlined', () => {
     fc.assert(
       fc.property(markdown, (source) => {
-        expect(oneLine(excerptOf(source)).length).toBeLessThanOrEqual(200)
+        expect([...oneLine(excerptOf(source))].length).toBeLessThanOrEqual(200)
         const lines = source.split('\n').length
         for (const { level, line } of outlineOf(source)) {
           expect(level >= 1 && level <= 6 && line >= 0 && line < lines).toBe(true)
@@ -191,7 +191,7 @@ function workOf(source: string): number {
 
 // The cost per level grows up to a hundred levels of nesting, so these texts have more.
 describe('twice the text', () => {
-  const repeated = ['>', '> ', '- ', '1. ', '* a\n', '[', '![', '[a](', '[a][', '[a]: x\n', '*a', '**a_', '_a', '~~', '`', '`` ', '<', '<a', '<!--', '&', '&#', '|a', '|a|\n', '# a\n', '\\', '```\n', '    a\n', 'http://a', 'a@b.c ', '\t', '\n', '\u0000', '🦉']
+  const repeated = ['>', '> ', '- ', '1. ', '* a\n', '[', '![', '[a](', '[a][', '[a]: x\n', '*a', '**a_', '_a', '~~', '`', '`` ', '<', '<a', '<!--', '&', '&#', '|a', '|a|\n', '# a\n', '\\', '```\n', '    a\n', 'http://a', 'a@b.c ', '\t', '\n', '\u0000', '🦉', '==a', '<img a', '$a', '<summary>a\n', '> [!a]- ']
 
   it.each(repeated)('of %j takes about twice the work', (piece) => {
     expect(workOf(piece.repeat(1000))).toBeLessThanOrEqual(2.5 * workOf(piece.repeat(500)) + 1000)

@@ -6,7 +6,8 @@ import type { Words } from './furnish'
  * whether the text of the page has changed. It waits for diagrams only if asked, because their text stays.
  */
 export async function drawLate(content: ParentNode, t: Words, waits = false): Promise<boolean> {
-  const all = (selector: string) => [...content.querySelectorAll<HTMLElement>(selector)]
+  // Code with marks of what was added or deleted stays as it is.
+  const all = (selector: string) => [...content.querySelectorAll<HTMLElement>(selector)].filter((one) => !one.childElementCount)
   const [code, formulas, diagrams] = [all('pre > code:not(.language-mermaid)'), all('.formula'), all('.language-mermaid')]
   try {
     const drawn = diagrams.length ? (await import('./diagrams')).drawDiagrams(diagrams) : undefined

@@ -170,13 +170,21 @@ describe('what GitHub adds', () => {
     return holder
   }
 
-  it('callouts are quotes with a title', () => {
-    const page = html('> [!WARNING]\n> Hot!\n\n> [!other]\n> x')
-    const [callout, quote] = page.querySelectorAll('blockquote')
-    expect(callout!.className).toBe('callout callout-warning')
-    expect(callout!.textContent!.trim()).toBe('Warning\nHot!')
-    expect(quote!.className).toBe('')
-    expect(quote!.textContent).toContain('[!other]')
+  const htmlOf = (source: string) => new XMLSerializer().serializeToString(renderMarkdown(source)).replace(/ (?:dir|xmlns)="[^"]*"|\n/g, '')
+
+  it.each([
+    ['> [!WARNING]\n> Hot!', '<blockquote class="callout callout-warning"><p class="callout-head">Warning</p><p>Hot!</p></blockquote>'],
+    ['> [!other] *A*', '<blockquote class="callout callout-note"><p class="callout-head"><em>A</em></p></blockquote>'],
+    ['> [!bug]- A\n> > b', '<blockquote class="callout callout-caution"><details><summary class="callout-head">A</summary><blockquote><p>b</p></blockquote></details></blockquote>'],
+    ['> [!tip]+', '<blockquote class="callout callout-tip"><details open=""><summary class="callout-head">Tip</summary></details></blockquote>'],
+    ['> [!a]b', '<blockquote><p>[!a]b</p></blockquote>'],
+    ['==a==', '<p><mark>a</mark></p>'],
+    ['<details>\n<summary>A</summary>\n\n- b\n</details>\nc', '<details><summary>A</summary><ul><li>b</li></ul></details><p>c</p>'],
+    ['<details ontoggle="x">', '<p>&lt;details ontoggle="x"&gt;</p>'],
+    ['<img onerror="x" src="/files/1" width="50%" alt="&lt;a">', '<p><span data-image="/files/1" data-alt="&lt;a" data-width="50%">&lt;a</span></p>'],
+    ['<img src="https://x.example/a" width=\'1" x="\'>', '<p><span class="remote-image" data-image="https://x.example/a" data-alt=""></span></p>'],
+  ])('callouts, highlights, folds and pictures: %j', (source, want) => {
+    expect(htmlOf(source)).toBe(want)
   })
 
   it('footnotes lead there and back', () => {

@@ -1,10 +1,13 @@
 import DOMPurify, { type Config } from 'dompurify'
-import createMarkdownIt, { type MarkdownIt, type StateCore, type StateInline, type Token } from 'markdown-it'
+import createMarkdownIt, { type MarkdownIt, type StateCore, type Token } from 'markdown-it'
 import cjkFriendly from 'markdown-it-cjk-friendly'
 import { addresses } from './addresses'
-import { markCallout } from './callouts'
+import { callouts } from './callouts'
+import { faithful } from './faithful'
 import { footnotes } from './footnotes'
 import { formulas } from './formulas'
+import { highlights } from './highlights'
+import { tags } from './tags'
 
 /**
  * Turns Markdown into a fragment that is safe to insert: no scripts, styles, forms, ids or requests
@@ -32,12 +35,12 @@ const withoutOverrides = (text: string) => text.replace(/[\u202d\u202e]/g, '')
 const rules = {
   RETURN_DOM_FRAGMENT: true as const,
   ALLOWED_TAGS: [
-    'a', 'blockquote', 'br', 'code', 'em', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'hr', 'li', 'ol', 'p', 'pre', 's', 'span',
-    'strong', 'sup', 'table', 'tbody', 'td', 'th', 'thead', 'tr', 'ul',
+    'a', 'blockquote', 'br', 'code', 'details', 'em', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'hr', 'li', 'mark', 'ol', 'p', 'pre',
+    's', 'span', 'strong', 'summary', 'sup', 'table', 'tbody', 'td', 'th', 'thead', 'tr', 'ul',
   ],
-  ALLOWED_ATTR: ['href', 'title', 'class', 'start', 'dir', 'rel', 'target', 'data-image', 'data-alt'],
+  ALLOWED_ATTR: ['href', 'title', 'class', 'start', 'dir', 'rel', 'target', 'open', 'value', 'data-image', 'data-alt', 'data-width'],
   // Other attributes must match the pattern for addresses below; these contain words.
-  ADD_URI_SAFE_ATTR: ['class', 'start', 'dir', 'rel', 'target', 'data-alt'],
+  ADD_URI_SAFE_ATTR: ['class', 'start', 'dir', 'rel', 'target', 'open', 'value', 'data-alt', 'data-width'],
   ALLOW_DATA_ATTR: false,
   ALLOW_ARIA_ATTR: false,
   ALLOWED_URI_REGEXP: /^(?:https?:|mailto:|tel:|#|\/(?!\/))/i,
@@ -49,9 +52,9 @@ export const markdown = createMarkdown()
 
 function createMarkdown(): MarkdownIt {
   const md: MarkdownIt = createMarkdownIt({ html: false, linkify: true, breaks: true }).use(cjkFriendly).use(footnotes).use(formulas)
+  md.use(highlights).use(tags).use(callouts).use(faithful)
   md.linkify = addresses
   md.validateLink = (url) => rules.ALLOWED_URI_REGEXP.test(url.trim())
-  md.inline.ruler.before('html_inline', 'line_break', lineBreak)
   md.core.ruler.push('noteworks', (state: StateCore) => state.tokens.forEach(refine))
   md.renderer.rules.image = (tokens, index, options, env) => image(md, tokens[index]!, md.renderer.renderInlineAsText(tokens[index]!.children ?? [], options, env))
   md.renderer.rules.link_open = (tokens, index, options, _env, self) => {
@@ -65,21 +68,9 @@ function createMarkdown(): MarkdownIt {
   return md
 }
 
-/** A line break in a cell of a table, where a new line would begin a row. */
-export const lineBreakTag = /^<br *\/?>/i
-
-function lineBreak(state: StateInline, silent: boolean): boolean {
-  const tag = state.src[state.pos] === '<' && lineBreakTag.exec(state.src.slice(state.pos, state.pos + 10))?.[0]
-  if (!tag) return false
-  if (!silent) state.push('hardbreak', 'br', 0)
-  state.pos += tag.length
-  return true
-}
-
 function refine(token: Token, index: number, tokens: Token[]): void {
   if (blocks.has(token.type)) token.attrSet('dir', 'auto')
   if (token.type === 'td_open' || token.type === 'th_open') alignByClass(token)
-  if (token.type === 'blockquote_open') markCallout(token, tokens[index + 1], tokens[index + 2])
   if (token.type === 'list_item_open') markTask(token, tokens[index + 1], tokens[index + 2])
 }
 
@@ -102,7 +93,18 @@ function markTask(item: Token, paragraph: Token | undefined, inline: Token | und
 function image(md: MarkdownIt, token: Token, name: string): string {
   const src = String(token.attrGet('src') ?? '')
   const escape = md.utils.escapeHtml
-  if (src.startsWith('/files/')) return `<span data-image="${escape(src)}" data-alt="${escape(name)}">${escape(name)}</span>`
-  if (!/^https?:/i.test(src) || !URL.canParse(src)) return escape(name)
-  return `<span class="remote-image" data-image="${escape(src)}" data-alt="${escape(name)}"></span>`
+  const width = token.attrGet('width')
+  const data = `data-image="${escape(src)}" data-alt="${escape(name)}"${width ? ` data-width="${width}"` : ''}`
+  if (src.startsWith('/files/')) return `<span ${data}>${escape(name)}</span>`
+  if (!/^https?:/i.test(src) || !isAddress(src)) return escape(name)
+  return `<span class="remote-image" ${data}></span>`
+}
+
+/** In place of `URL.canParse`, which iOS has only from 17. */
+function isAddress(text: string): boolean {
+  try {
+    return !!new URL(text)
+  } catch {
+    return false
+  }
 }

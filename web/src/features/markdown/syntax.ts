@@ -1,9 +1,11 @@
 import { commonmarkLanguage, markdown } from '@codemirror/lang-markdown'
-import { type DelimiterType, GFM, InlineContext, type InlineParser } from '@lezer/markdown'
+import { type BlockParser, type DelimiterType, GFM, InlineContext, type InlineParser } from '@lezer/markdown'
 import type { StateInline } from 'markdown-it'
 import { formulaAt } from './formulas'
+import { plainSignsAt } from './highlights'
 import { languageOf } from './languages'
-import { lineBreakTag, markdown as reader } from './render'
+import { markdown as reader } from './render'
+import { foldIn, lineBreakAt, pictureAt } from './tags'
 
 const code = (mark: string) => mark.charCodeAt(0)
 
@@ -50,7 +52,22 @@ const emphasis: InlineParser = {
 const strikethroughMark: DelimiterType = { resolve: 'Strikethrough', mark: 'StrikethroughMark' }
 const strikethrough: InlineParser = {
   name: 'Strikethrough',
-  parse: (cx, next, pos) => (next === code('~') && cx.char(pos + 1) === next ? addMarks(cx, pos, strikethroughMark, true) : -1),
+  parse(cx, next, pos) {
+    if (next !== code('~')) return -1
+    let end = pos + 1
+    while (cx.char(end) === next) end++
+    return (end - pos) % 2 ? pos + 1 : addMarks(cx, pos, strikethroughMark, true) // an odd one is text
+  },
+}
+
+const highlightMark: DelimiterType = { resolve: 'Highlight', mark: 'HighlightMark' }
+const highlight: InlineParser = {
+  name: 'Highlight',
+  parse(cx, next, pos) {
+    if (next !== code('=')) return -1
+    const plain = plainSignsAt(cx.text, pos - cx.offset)
+    return plain ? pos + plain : addMarks(cx, pos, highlightMark, true)
+  },
 }
 
 const inlineCode: InlineParser = {
@@ -67,7 +84,7 @@ const inlineCode: InlineParser = {
 }
 
 /** The second part of a link whose address is elsewhere in the note: `[text][label]`. `[^1]` is a footnote. */
-const reference = /^\[(?!\^)[^[\]]+\](?!\()/
+const reference = /^\[(?!\^)(?:\\.|[^[\]\\])+\](?!\()/
 
 /** Whether the reader finds a link or an image here. */
 function startsLink(cx: InlineContext, pos: number, mark: string): boolean {
@@ -134,24 +151,57 @@ const formula: InlineParser = {
 
 const angled = /^<(?:(?:https?|mailto|tel):[^\s<>]+|[^\s<>@]+@[^\s<>@]+)>/i
 
-/** Addresses in angle brackets, and line breaks. Other HTML tags are text, as in the reader. */
+/** Addresses in angle brackets, line breaks and pictures. Other HTML tags are text, as in the reader. */
 const noTags: InlineParser = {
   name: 'HTMLTag',
   parse(cx, next, pos) {
-    const lineBreak = next === code('<') && lineBreakTag.exec(cx.slice(pos, cx.end))?.[0]
-    if (lineBreak) return cx.addElement(cx.elt('HardBreak', pos, pos + lineBreak.length))
-    const length = next === code('<') && angled.exec(cx.slice(pos, cx.end))?.[0].length
-    if (!length) return -1
+    if (next !== code('<')) return -1
+    const lineBreak = lineBreakAt(cx.text, pos - cx.offset)
+    if (lineBreak) return cx.addElement(cx.elt('HardBreak', pos, pos + lineBreak))
+    const picture = pictureAt(cx.text, pos - cx.offset)
+    if (picture) return cx.addElement(cx.elt('Image', pos, pos + picture.length))
+    const length = angled.exec(cx.slice(pos, cx.end))?.[0].length
+    if (!length || endOf(cx, pos) !== pos + length) return -1
     const end = pos + length
     const parts = [cx.elt('LinkMark', pos, pos + 1), cx.elt('URL', pos + 1, end - 1), cx.elt('LinkMark', end - 1, end)]
     return cx.addElement(cx.elt('Autolink', pos, end, parts))
   },
 }
 
+/** A line with the tags of a part that can be folded. */
+const fold: BlockParser = {
+  name: 'Fold',
+  parse(cx, line) {
+    const found = foldIn(line.text.slice(line.pos))
+    if (!found) return false
+    const start = cx.lineStart + line.pos
+    let to = start
+    const parts = found.flatMap((part, index) => {
+      const from = to
+      to += part.length
+      if (!part) return []
+      const name = ['FoldMark', 'FoldMark', 'FoldTitle', 'FoldMark', 'FoldText', 'FoldMark'][index]!
+      return cx.elt(name, from, to, name === 'FoldMark' ? [] : cx.parser.parseInline(part, from))
+    })
+    cx.addElement(cx.elt('Fold', start, to, parts))
+    cx.nextLine()
+    return true
+  },
+  endLeaf: (_, line) => foldIn(line.text.slice(line.pos)) !== undefined,
+}
+
 /** Markdown as the reader understands it, so that writing looks like reading. */
 export const noteLanguage = markdown({
   base: commonmarkLanguage,
-  extensions: [GFM, { defineNodes: ['Formula', 'FormulaMark'], parseInline: [inlineCode, formula, emphasis, strikethrough, link, image, bracket, autolink, noTags], remove: ['HTMLBlock'] }],
+  extensions: [
+    GFM,
+    {
+      defineNodes: ['Formula', 'FormulaMark', 'Highlight', 'HighlightMark', { name: 'Fold', block: true }, 'FoldMark', 'FoldTitle', 'FoldText'],
+      parseBlock: [fold],
+      parseInline: [inlineCode, formula, emphasis, strikethrough, highlight, link, image, bracket, autolink, noTags],
+      remove: ['HTMLBlock'],
+    },
+  ],
   codeLanguages: languageOf,
   completeHTMLTags: false,
   pasteURLAsLink: false,

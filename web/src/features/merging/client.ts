@@ -1,7 +1,8 @@
 import { ChangeSet, type Text } from '@codemirror/state'
-import type { NewEdit, TextRange, TextVersion } from '@/api/gen/note'
+import type { NewEdit, TextVersion } from '@/api/gen/note'
 import { randomHex } from '@/api/random'
 import { wholeCharacters } from './whole'
+import { type Anchor, followed, maxWords } from './words'
 
 /** An edit that the server has not confirmed. The change is in CodeMirror's JSON. */
 export interface UnsentEdit {
@@ -11,22 +12,6 @@ export interface UnsentEdit {
 
 /** For how many versions positions can be located. */
 const maxPassed = 100
-
-/** A part of a text. If its words are gone, it is what was written in their place, often nothing. */
-export interface Words {
-  from: number
-  to: number
-  gone?: boolean
-}
-
-/** Text that is inserted at the ends does not belong to the words, but takes their place if they are gone. */
-const mapWords = (words: Words, changes: readonly ChangeSet[]): Words =>
-  changes.reduce(({ from, to, gone }, change) => {
-    const side = gone ? -1 : 1
-    const start = change.mapPos(Math.min(from, change.length), side)
-    const end = change.mapPos(Math.min(to, change.length), -side)
-    return gone || start >= end ? { from: Math.min(start, end), to: Math.max(start, end), gone: true } : { from: start, to: end }
-  }, words)
 
 interface Pending {
   key: string
@@ -144,15 +129,16 @@ export class TextClient {
    * Where words of a version of the note are in the server's text of this client's version; undefined
    * if it is not known.
    */
-  follow({ version, ...words }: TextRange & Words): (TextRange & Words) | undefined {
+  follow(anchor: Anchor, version: number): Anchor | undefined {
     const later = this.passed.length - (this.version - version)
     if (version > this.version || later < 0) return undefined
-    return { version: this.version, ...mapWords(words, this.passed.slice(later)) }
+    const now = this.passed.slice(later).reduce(followed, anchor)
+    return now.text || now.gone || now.to - now.from > maxWords ? now : { ...now, text: this.saved.sliceString(now.from, now.to) }
   }
 
   /** Where words of the server's text of `version` are in the person's text. */
-  place(words: Words): Words {
-    return mapWords(words, this.pending.map(({ change }) => change))
+  place(anchor: Anchor): Anchor {
+    return this.pending.reduce((before, { change }) => followed(before, change), anchor)
   }
 
   /** The server created the note, with the first edit if `sent`. */

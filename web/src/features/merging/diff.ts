@@ -1,3 +1,5 @@
+import { diffArrays } from 'diff'
+
 /** a[aFrom, aTo) became b[bFrom, bTo). One side may be empty, not both. */
 export interface Hunk {
   aFrom: number
@@ -27,75 +29,17 @@ export function diff<T>(a: readonly T[], b: readonly T[]): Hunk[] {
   if (from === aTo && from === bTo) return []
   const rewritten = [{ aFrom: from, aTo, bFrom: from, bTo }]
   if (from === aTo || from === bTo) return rewritten
-  const trace = search(a.slice(from, aTo), b.slice(from, bTo))
-  return trace ? hunksOf(trace, aTo - from, bTo - from, from) : rewritten
-}
-
-/**
- * The furthest reaching paths for each number of edits; undefined if there are more than maxEdits.
- */
-function search<T>(a: T[], b: T[]): Int32Array[] | undefined {
-  const limit = Math.min(a.length + b.length, maxEdits)
-  const trace: Int32Array[] = []
-  let v = new Int32Array(3)
-  for (let d = 0; d <= limit; d++) {
-    const next = new Int32Array(2 * d + 3)
-    for (let k = -d; k <= d; k += 2) {
-      let x = d === 0 ? 0 : fromAbove(v, k, d) ? v[k + 1 + d - 1]! : v[k - 1 + d - 1]! + 1
-      let y = x - k
-      while (x < a.length && y < b.length && a[x] === b[y]) {
-        x++
-        y++
-      }
-      next[k + d] = x
-      if (x >= a.length && y >= b.length) {
-        trace.push(next)
-        return trace
-      }
-    }
-    trace.push(next)
-    v = next
-  }
-  return undefined
-}
-
-/**
- * Whether path k after d edits ends with an insertion (from diagonal k+1), not a deletion. v
- * belongs to d-1 edits.
- */
-function fromAbove(v: Int32Array, k: number, d: number): boolean {
-  if (k === -d) return true
-  if (k === d) return false
-  return v[k - 1 + d - 1]! < v[k + 1 + d - 1]!
-}
-
-function hunksOf(trace: Int32Array[], aLength: number, bLength: number, offset: number): Hunk[] {
+  const runs = diffArrays(a.slice(from, aTo), b.slice(from, bTo), { maxEditLength: maxEdits })
+  if (!runs) return rewritten
   const hunks: Hunk[] = []
-  let x = aLength
-  let y = bLength
-  for (let d = trace.length - 1; d > 0; d--) {
-    const v = trace[d - 1]!
-    const k = x - y
-    const above = fromAbove(v, k, d)
-    const fromX = above ? v[k + 1 + d - 1]! : v[k - 1 + d - 1]!
-    const fromY = fromX - (above ? k + 1 : k - 1)
-    const toX = above ? fromX : fromX + 1
-    const toY = above ? fromY + 1 : fromY
-    prepend(hunks, { aFrom: fromX + offset, aTo: toX + offset, bFrom: fromY + offset, bTo: toY + offset })
-    x = fromX
-    y = fromY
+  let [x, y] = [from, from]
+  for (const { added, removed, count } of runs) {
+    if ((added || removed) && hunks.at(-1)?.aTo !== x) hunks.push({ aFrom: x, aTo: x, bFrom: y, bTo: y })
+    if (!added) x += count
+    if (!removed) y += count
+    if (added || removed) Object.assign(hunks.at(-1)!, { aTo: x, bTo: y })
   }
   return hunks
-}
-
-function prepend(hunks: Hunk[], edit: Hunk): void {
-  const next = hunks[0]
-  if (next && next.aFrom === edit.aTo && next.bFrom === edit.bTo) {
-    next.aFrom = edit.aFrom
-    next.bFrom = edit.bFrom
-  } else {
-    hunks.unshift(edit)
-  }
 }
 
 /** Splits a text into words, runs of white space, and single punctuation marks. */

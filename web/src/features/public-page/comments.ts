@@ -1,7 +1,7 @@
 // The comments below a note, for links that allow to comment.
 import type { LinkedComment, LinkedThread } from '@/api/gen/user'
 import { randomUUID } from '@/api/random'
-import { furnish } from '../markdown/furnish'
+import { furnish, unlink } from '../markdown/furnish'
 import { renderMarkdown } from '../markdown/render'
 import { alert, button, element, labelled } from './dom'
 import type { Comment, Refusal } from './open'
@@ -60,6 +60,7 @@ function commentOf({ author, guest, body, createdAt }: LinkedComment): HTMLEleme
   time.dateTime = createdAt
   const text = element('div', 'prose text-m!', renderMarkdown(body))
   furnish(text, t, new Set())
+  unlink(text)
   const name = element('bdi', 'font-medium', author)
   const about = element('p', 'flex flex-wrap items-baseline gap-x-2', name, element('span', 'text-s text-muted', guest ? `${t('reader.guest')} · ` : '', time))
   return element('div', 'mt-3 first:mt-0', about, text)

@@ -4,7 +4,7 @@ import '@/style.css'
 import { base } from '@/api/base'
 import type { LinkedNote, LinkedThread } from '@/api/gen/user'
 import { followAnchors, linkHeadings } from '../markdown/anchors'
-import { furnish } from '../markdown/furnish'
+import { furnish, unlink } from '../markdown/furnish'
 import { drawLate } from '../markdown/late'
 import { renderMarkdown } from '../markdown/render'
 import { button, element } from './dom'
@@ -23,6 +23,7 @@ function showNote(note: LinkedNote): void {
   const body = element('article', 'prose', renderMarkdown(note.body))
   body.ariaLabel = t('reader.body')
   furnish(body, t, new Set())
+  unlink(body)
   linkHeadings(body, note.body, t('reader.heading'))
   const heading = element('h1', 'font-text text-xl font-bold tracking-tight [overflow-wrap:anywhere]', title)
   heading.dir = 'auto'
@@ -34,7 +35,7 @@ function showNote(note: LinkedNote): void {
   )
   followAnchors(body)
   void drawLate(body, t)
-  if (note.body.includes('](/files/')) void import('./files').then(({ showFiles }) => showFiles(body, secret))
+  if (note.body.includes('/files/')) void import('./files').then(({ showFiles }) => showFiles(body, secret))
   if (note.threads) void addComments(note.threads)
 }
 

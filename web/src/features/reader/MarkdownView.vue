@@ -3,11 +3,14 @@ import { getCurrentInstance, onBeforeUnmount, onMounted, useTemplateRef, watch }
 import { useI18n } from 'vue-i18n'
 import { diff } from '../merging/diff'
 import { mountFiles, unmountFiles } from '../files/mount'
-import { furnish } from '../markdown/furnish'
+import { furnish, reveal } from '../markdown/furnish'
 import { drawLate } from '../markdown/late'
 import { renderMarkdown } from '../markdown/render'
+import { compared } from './compare'
+import { forgetNames, showNames } from './names'
 
-const props = defineProps<{ source: string; label: string; canTick?: boolean }>()
+/** With `earlier`, it shows what was added and deleted since that text. */
+const props = defineProps<{ source: string; label: string; canTick?: boolean; earlier?: string }>()
 const emit = defineEmits<{ rendered: []; tick: [index: number] }>()
 const { t } = useI18n()
 const host = useTemplateRef('host')
@@ -28,7 +31,8 @@ const tick = props.canTick ? (task: HTMLElement) => emit('tick', boxes().findInd
 /** Replaces only the blocks that differ, so that selections and images in the others stay. */
 function render() {
   const page = host.value!
-  const blocks = [...renderMarkdown(props.source).children]
+  const content = renderMarkdown(props.source)
+  const blocks = [...(props.earlier === undefined ? content : compared(renderMarkdown(props.earlier), content)).children]
   const sources = blocks.map((block) => block.outerHTML)
   const focused = boxes().findIndex((box) => box === document.activeElement)
   for (const { aFrom, aTo, bFrom, bTo } of diff(shown, sources).reverse()) {
@@ -36,10 +40,14 @@ function render() {
     fresh.append(...blocks.slice(bFrom, bTo))
     furnish(fresh, t, wanted, tick)
     mountFiles(fresh, app)
+    void showNames(fresh)
     void drawLate(fresh, t).then((changed) => changed && host.value && emit('rendered'))
     if (shown.length) flash([...fresh.children])
-    for (const old of [...page.children].slice(aFrom, aTo)) {
+    const replaced = [...page.children].slice(aFrom, aTo)
+    keepFolds(replaced, [...fresh.children])
+    for (const old of replaced) {
       unmountFiles(old)
+      forgetNames(old)
       old.remove()
     }
     page.insertBefore(fresh, page.children[aFrom] ?? null)
@@ -48,6 +56,13 @@ function render() {
   shown = sources
   rendered = props.source
   emit('rendered')
+}
+
+/** What the reader has opened stays open while somebody writes in it. */
+function keepFolds(before: Element[], after: Element[]) {
+  const foldsIn = (blocks: Element[]) => blocks.flatMap((block) => [block, ...block.querySelectorAll('details')]).filter((one) => one instanceof HTMLDetailsElement)
+  const old = foldsIn(before)
+  for (const [index, fold] of foldsIn(after).entries()) fold.open = old[index]?.open ?? fold.open
 }
 
 function flash(blocks: Element[]) {
@@ -69,6 +84,7 @@ onMounted(render)
 onBeforeUnmount(() => {
   clearTimeout(timer)
   unmountFiles(host.value!)
+  forgetNames(host.value!)
 })
 watch(() => props.source, renderSoon)
 
@@ -76,7 +92,7 @@ defineExpose({
   host,
   rendered: () => rendered,
   /** Must count headings like outlineOf. */
-  reveal: (index: number) => host.value?.querySelectorAll(':is(h1, h2, h3, h4, h5, h6):not(:empty)')[index]?.scrollIntoView({ block: 'start' }),
+  reveal: (index: number) => reveal(host.value?.querySelectorAll(':is(h1, h2, h3, h4, h5, h6):not(:empty)')[index], 'start'),
 })
 </script>
 

@@ -6,7 +6,8 @@ import { drawer } from '../markdown/formulas'
 import type { Words } from '../markdown/furnish'
 import { furnish } from '../markdown/furnish'
 import { renderMarkdown } from '../markdown/render'
-import { nameFiles, stillOf } from './still'
+import { forgetNames, showNames } from './names'
+import { nameFiles, stillOf, unfold } from './still'
 
 interface Printed {
   title: string
@@ -52,6 +53,9 @@ export function usePrint(note: () => Printed): void {
     text.append(renderMarkdown(body))
     furnish(text, t, shownImages())
     nameFiles(text)
+    unfold(text)
+    void showNames(text)
+    forgetNames(text)
     for (const holder of text.querySelectorAll<HTMLElement>('[data-image^="/files/"]')) {
       const shown = document.querySelector(`[data-image="${CSS.escape(holder.dataset.image!)}"] img`)
       if (shown) holder.replaceChildren(shown.cloneNode())

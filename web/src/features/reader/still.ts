@@ -1,10 +1,12 @@
 import { apiErrorOf } from '@/ui/failure'
 import { fileAt } from '../files/link'
+import { dataAddressOf } from '../files/address'
 import { useFiles } from '../files/store'
 import type { Words } from '../markdown/furnish'
 import { furnish } from '../markdown/furnish'
 import { drawLate } from '../markdown/late'
 import { renderMarkdown } from '../markdown/render'
+import { forgetNames, showNames } from './names'
 
 /**
  * The text of a note as it reads, for paper and for files: complete, with its pictures inside, and without
@@ -16,11 +18,18 @@ export async function stillOf(body: string, t: Words, wanted = new Set<string>()
   text.append(renderMarkdown(body))
   furnish(text, t, wanted)
   nameFiles(text)
+  unfold(text)
   for (const holder of text.querySelectorAll<HTMLElement>('.remote-image:has(button)')) holder.replaceWith(linkTo(holder.dataset))
-  await Promise.all([drawLate(text, t, true), ...[...text.querySelectorAll<HTMLElement>('[data-image^="/files/"]')].map(showPicture)])
+  await Promise.all([drawLate(text, t, true), showNames(text), ...[...text.querySelectorAll<HTMLElement>('[data-image^="/files/"]')].map(showPicture)])
+  forgetNames(text)
   for (const button of text.querySelectorAll('button')) button.remove()
   for (const element of text.querySelectorAll('[tabindex]')) element.removeAttribute('tabindex')
   return text
+}
+
+/** On paper, nobody can open a folded part. */
+export function unfold(text: ParentNode): void {
+  for (const fold of text.querySelectorAll('details')) fold.open = true
 }
 
 /** A file that is no picture stays where the note is. Its name and size take the place of the link. */
@@ -43,20 +52,11 @@ async function showPicture(holder: HTMLElement): Promise<void> {
   if (!content) return
   const image = new Image(file.width, file.height)
   image.alt = holder.dataset.alt ?? ''
-  image.src = await addressOf(content)
+  image.src = await dataAddressOf(content)
   await image.decode().then(() => holder.replaceChildren(image), () => undefined)
 }
 
 function unlessGone(err: unknown): undefined {
   const failure = apiErrorOf(err)
   if (failure.status !== 404) throw failure
-}
-
-function addressOf(content: Blob): Promise<string> {
-  return new Promise((done, failed) => {
-    const reader = new FileReader()
-    reader.onload = () => done(reader.result as string)
-    reader.onerror = () => failed(reader.error!)
-    reader.readAsDataURL(content)
-  })
 }

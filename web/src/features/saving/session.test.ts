@@ -6,7 +6,8 @@ import { ApiError, unreachable } from '@/api/problem'
 import { textOf } from '../merging/text'
 import { indexedDrafts, type Draft, type DraftStore } from '../offline/drafts'
 import type { Content } from '../merging/merge'
-import { EditSession, type Backend } from './session'
+import type { Backend } from './sender'
+import { EditSession } from './session'
 
 const ann = { id: 'ann', name: 'Ann' }
 const bob = { id: 'bob', name: 'Bob' }

@@ -25,6 +25,7 @@ const de: typeof en = {
     bold: 'Fett',
     italic: 'Kursiv',
     struck: 'Durchgestrichen',
+    highlighted: 'Hervorheben',
     code: 'Code',
     link: 'Link',
     heading: 'Überschrift',
@@ -35,6 +36,8 @@ const de: typeof en = {
   link: {
     label: 'Link',
     address: 'Adresse',
+    words: 'Text des Links',
+    title: 'Der Titel der Notiz',
     open: 'Link öffnen',
     remove: 'Link entfernen',
   },

@@ -24,6 +24,7 @@ export default {
     bold: 'Bold',
     italic: 'Italic',
     struck: 'Strikethrough',
+    highlighted: 'Highlight',
     code: 'Code',
     link: 'Link',
     heading: 'Heading',
@@ -34,6 +35,8 @@ export default {
   link: {
     label: 'Link',
     address: 'Address',
+    words: 'Words of the link',
+    title: 'The title of the note',
     open: 'Open the link',
     remove: 'Remove the link',
   },

@@ -2,7 +2,7 @@ import type en from './en'
 
 const de: typeof en = {
   add: 'Bilder oder Dateien einfügen',
-  keepMetadata: 'Orts- und Kameradaten von Bildern behalten',
+  keepMetadata: 'Ort und Kameradaten behalten',
   keepsMetadata: 'Bilder, die du jetzt einfügst, verraten, wo und wann sie aufgenommen wurden.',
   picture: 'Bild',
   enlarge: (name: string) => (name ? `„${name}“ vergrößern` : 'Bild vergrößern'),

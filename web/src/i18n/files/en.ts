@@ -1,7 +1,7 @@
 /** The texts about files in notes. */
 export default {
   add: 'Add pictures or files',
-  keepMetadata: 'Keep the place and camera data of pictures',
+  keepMetadata: 'Keep place and camera data',
   keepsMetadata: 'Pictures that you add now tell their readers where and when they were taken.',
   picture: 'Picture',
   enlarge: (name: string) => (name ? `Enlarge “${name}”` : 'Enlarge the picture'),

@@ -8,5 +8,7 @@ const de: typeof en = {
   open: 'Zu tun:',
   heading: 'Link zu dieser Überschrift',
   copy: 'Code kopieren',
+  noNote: 'gelöscht oder nicht mit dir geteilt',
+  nobody: 'nicht mehr dabei',
 }
 export default de

@@ -7,4 +7,6 @@ export default {
   open: 'To do:',
   heading: 'Link to this heading',
   copy: 'Copy the code',
+  noNote: 'deleted, or not shared with you',
+  nobody: 'no longer here',
 }

@@ -1,19 +1,29 @@
 <script setup lang="ts">
 import { Plus } from '@lucide/vue'
+import { computed } from 'vue'
 import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
+import { namedAt } from '../../markdown/links'
 import { offerBlocks } from '../blocks'
 import type { Bars } from './bars'
 import FindPanel from './FindPanel.vue'
 import FormatBar from './FormatBar.vue'
 import { isTouch, useKeyboardHeight } from './keyboard'
 import LinkCard from './LinkCard.vue'
+import NoteLinkCard from './NoteLinkCard.vue'
+import { linkAt } from './places'
 import TableBar from './TableBar.vue'
 
 /** The buttons around the text of a note. `plain` is the view for people who write the marks themselves. */
 const props = defineProps<{ bars: Bars; words: EditorWords; plain: boolean }>()
 const { editor, table, format, link, line, search, found } = props.bars
 const keyboard = useKeyboardHeight()
+/** The address of the link at the cursor, if it leads to a note. */
+const note = computed(() => {
+  const place = link.value && linkAt(link.value.state)?.address
+  const address = place ? link.value!.state.sliceDoc(place.from, place.to) : ''
+  return namedAt(address) && address
+})
 </script>
 
 <template>
@@ -24,7 +34,10 @@ const keyboard = useKeyboardHeight()
   </div>
   <template v-if="!plain">
     <Teleport v-if="table" :to="table.element"><TableBar :editor="table.editor" :words="words.table" /></Teleport>
-    <Teleport v-if="link" :to="link.element"><LinkCard :editor="link.editor" :state="link.state" :words="words.link" /></Teleport>
+    <Teleport v-if="link" :to="link.element">
+      <NoteLinkCard v-if="note" :editor="link.editor" :state="link.state" :address="note" :words="words.link" />
+      <LinkCard v-else :editor="link.editor" :state="link.state" :words="words.link" />
+    </Teleport>
     <Teleport v-if="line" :to="line.element">
       <IconButton :label="words.format.add" keys="/" class="beside-line" @mousedown.prevent @click="offerBlocks(line.editor)"><Plus class="size-4.5" aria-hidden="true" /></IconButton>
     </Teleport>

@@ -1,22 +1,26 @@
 <script setup lang="ts">
 import type { StateCommand } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
-import { Bold, Code, Heading, Italic, Link, List, ListOrdered, ListTodo, Plus, Strikethrough } from '@lucide/vue'
+import { Bold, Code, Heading, Highlighter, Italic, Link, List, ListOrdered, ListTodo, Plus, Strikethrough } from '@lucide/vue'
 import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
 import { isApple, withCommand } from '@/ui/platform'
 import { offerBlocks } from '../blocks'
-import { changeBullets, changeHeading, changeNumbers, changeTasks, insertLink, toggleMark } from '../format'
+import { changeBullets, changeHeading, changeNumbers, changeTasks } from '../format/lines'
+import { toggleLink } from '../format/link'
+import { formats } from '../format/pieces'
+import { toggleFormat } from '../format/toggle'
 
 /** Buttons that format the selected text. With `blocks`, one adds blocks, too. */
 const props = defineProps<{ editor: EditorView; words: EditorWords['format']; blocks?: boolean }>()
 
 const buttons: [keyof EditorWords['format'], typeof Bold, StateCommand, string?][] = [
-  ['bold', Bold, toggleMark('**'), withCommand('B')],
-  ['italic', Italic, toggleMark('*'), withCommand('I')],
-  ['struck', Strikethrough, toggleMark('~~')],
-  ['code', Code, toggleMark('`')],
-  ['link', Link, insertLink, isApple ? '⇧⌘K' : 'Ctrl Shift K'],
+  ['bold', Bold, toggleFormat(formats.bold), withCommand('B')],
+  ['italic', Italic, toggleFormat(formats.italic), withCommand('I')],
+  ['struck', Strikethrough, toggleFormat(formats.struck)],
+  ['highlighted', Highlighter, toggleFormat(formats.highlighted)],
+  ['code', Code, toggleFormat(formats.code)],
+  ['link', Link, toggleLink, isApple ? '⇧⌘K' : 'Ctrl Shift K'],
   ['heading', Heading, changeHeading],
   ['list', List, changeBullets],
   ['numbers', ListOrdered, changeNumbers],

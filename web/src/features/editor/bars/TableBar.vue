@@ -40,8 +40,8 @@ function run(command: StateCommand) {
 </script>
 
 <template>
-  <div role="toolbar" :aria-label="words.label" class="mb-1 flex flex-wrap items-center rounded-lg border border-line bg-raised px-1 font-sans text-s text-muted shadow-float" @mousedown.prevent>
-    <span v-for="{ name, buttons } in groups" :key="name" class="flex items-center">
+  <div role="toolbar" :aria-label="words.label" class="mb-0.5 flex max-w-[calc(100vw-1rem)] items-center overflow-x-auto rounded-lg border border-line bg-raised px-1 font-sans text-s text-muted shadow-float" @mousedown.prevent>
+    <span v-for="{ name, buttons } in groups" :key="name" class="flex shrink-0 items-center">
       <span class="px-1.5" aria-hidden="true">{{ words[name] }}</span>
       <IconButton v-for="[command, icon, keys] in buttons" :key="command" :label="words[command]" :keys="keys" @click="run(commands[command])">
         <component :is="icon" class="size-4" aria-hidden="true" />

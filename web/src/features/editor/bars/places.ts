@@ -2,6 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Extension } from '@codemirror/state'
 import { showTooltip, type Tooltip } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { namedAt } from '../../markdown/links'
 import { tableNode } from '../table/find'
 
 type Create = Tooltip['create']
@@ -16,7 +17,7 @@ const shown = (place: (state: EditorState) => Omit<Tooltip, 'create'> | undefine
 export const aboveTable = shown((state) => {
   const { head, empty } = state.selection.main
   const table = empty && tableNode(state, head)
-  return table && { pos: table.from, above: true }
+  return table && { pos: table.from, above: true, clip: false } // also when its beginning is scrolled away
 })
 
 /** Above selected text. */
@@ -25,10 +26,11 @@ export const aboveSelection = shown((state) => {
   return /\S/.test(state.sliceDoc(from, to)) && !linkAt(state) && { pos: from, end: to, above: true }
 })
 
-/** Below the link or picture that the cursor is in. */
+/** Below the link or picture that the cursor is in. A mention has nothing to change. */
 export const belowLink = shown((state) => {
   const link = linkAt(state)
-  return link && { pos: link.from }
+  const kind = link && namedAt(state.sliceDoc(link.address.from, link.address.to))?.kind
+  return link && (!kind || kind === 'n') && { pos: link.from }
 })
 
 /** Beside the cursor on an empty line. */

@@ -62,7 +62,12 @@ export class Canvas {
   }
 
   hide(from: number, to: number): void {
-    if (from < to) this.drawn.push(hidden.range(from, to))
+    // CodeMirror does not let a plugin hide a line break.
+    for (let at = from; at < to; ) {
+      const end = Math.min(to, this.state.doc.lineAt(at).to)
+      if (at < end) this.drawn.push(hidden.range(at, end))
+      at = end + 1
+    }
   }
 
   replace(from: number, to: number, widget: WidgetType): void {
@@ -73,8 +78,8 @@ export class Canvas {
     this.drawn.push(Decoration.widget({ widget, side: 1 }).range(at))
   }
 
-  mark(from: number, to: number, name: string): void {
-    if (from < to) this.drawn.push(Decoration.mark({ class: name }).range(from, to))
+  mark(from: number, to: number, name: string, attributes?: Record<string, string>): void {
+    if (from < to) this.drawn.push(Decoration.mark({ class: name, attributes }).range(from, to))
   }
 
   /** Puts one element around all others between these places. Its role is for screen readers. */
@@ -89,8 +94,8 @@ export class Canvas {
   }
 
   /** Puts one element around all lines that begin between these places. */
-  group(from: number, to: number, role: string): void {
-    this.groups.push(BlockWrapper.create({ tagName: 'div', attributes: { role } }).range(from, to))
+  group(from: number, to: number, name: string, role: string): void {
+    this.groups.push(BlockWrapper.create({ tagName: 'div', attributes: { class: name, role } }).range(from, to))
   }
 
   /** Styles the whole line that begins here. */

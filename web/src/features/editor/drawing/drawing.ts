@@ -3,7 +3,7 @@ import { searchPanelOpen } from '@codemirror/search'
 import { Compartment, type Extension, Prec, RangeSet } from '@codemirror/state'
 import { Decoration, EditorView, keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { IterMode } from '@lezer/common'
-import { removeHeading } from '../format'
+import { removeHeading } from '../format/lines'
 import { lineEnd } from '../lineEnd'
 import { lineBelow } from '../table/below'
 import { guard, rowEnds } from '../table/guard'
@@ -14,11 +14,12 @@ import { formula } from './formula'
 import { links } from './links'
 import { lists } from './lists'
 import { marks } from './marks'
+import { definition, drawReferences } from './references'
 import { tables } from './tables'
 import { theme } from './theme'
 import { hold, wholeDrawings } from './whole'
 
-const draws: Record<string, Draw> = { ...marks, ...links, ...lists, ...tables, Formula: formula }
+const draws: Record<string, Draw> = { ...marks, ...links, ...lists, ...tables, Formula: formula, LinkReference: definition }
 
 /**
  * Draws the visible part of a note as it will be read, except where the selection is. It draws over the
@@ -94,6 +95,7 @@ function draw(view: EditorView): Drawing {
     leave: () => void canvas.parents.pop(),
   })
   drawFootnotes(canvas)
+  drawReferences(canvas)
   return canvas.finish()
 }
 

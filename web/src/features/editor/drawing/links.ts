@@ -1,12 +1,30 @@
-import type { Draw } from './canvas'
-import { Picture } from './picture'
+import type { SyntaxNode } from '@lezer/common'
+import { namedAt } from '../../markdown/links'
+import type { Canvas, Draw } from './canvas'
+import { definitionOf } from './references'
+import { Rendered } from './rendered'
 import { address } from './widgets'
 
-/** Links show their words; around the cursor also their brackets, and around the address that, too. */
+/** The definition that a link or a picture needs: empty if it has its own address, undefined if the note lacks it. */
+function definitionFor(node: SyntaxNode, { state }: Canvas): string | undefined {
+  const label = node.getChild('LinkLabel')
+  return label ? definitionOf(state, state.sliceDoc(label.from + 1, label.to - 1)) : ''
+}
+
+/**
+ * Links show their words; around the cursor also their brackets, and around the address that, too. Those to
+ * notes and people are one piece.
+ */
 const link: Draw = ({ node, from, to }, canvas) => {
   const [open, close] = node.getChildren('LinkMark')
   const target = node.getChild('URL')
-  if (!open || !close) return
+  if (!open || !close || definitionFor(node, canvas) === undefined) return
+  const source = canvas.state.sliceDoc(from, to)
+  if (target && namedAt(canvas.state.sliceDoc(target.from, target.to)) && !source.includes('\n')) {
+    canvas.replace(from, to, new Rendered(source, 'nw-named'))
+    canvas.skip(from, to)
+    return false
+  }
   if (!canvas.touches(from, to)) {
     canvas.hide(from, open.to)
     canvas.hide(close.from, to)
@@ -21,10 +39,10 @@ const angles: Draw = ({ from, to }, canvas) => {
 }
 
 /** Pictures stay where they are. Around the cursor, their text lies on them, so that nothing moves. */
-const picture: Draw = ({ from, to }, canvas) => {
-  const source = canvas.state.sliceDoc(from, to)
-  if (source.includes('\n')) return
-  canvas.after(to, new Picture(source))
+const picture: Draw = ({ node, from, to }, canvas) => {
+  const definition = definitionFor(node, canvas)
+  if (definition === undefined) return
+  canvas.after(to, new Rendered(`${canvas.state.sliceDoc(from, to)}\n\n${definition}`, 'nw-picture'))
   if (canvas.touches(from, to)) canvas.mark(from, to, 'nw-on-picture')
   else canvas.hide(from, to)
 }

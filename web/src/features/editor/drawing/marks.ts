@@ -1,8 +1,10 @@
-import { calloutMark } from '../../markdown/callouts'
+import { calloutIn } from '../../markdown/callouts'
+import { markdown } from '../../markdown/render'
+import { tableNode } from '../table/find'
 import type { Draw } from './canvas'
 import { fence } from './code'
 import { isWhole } from './whole'
-import { newLine } from './widgets'
+import { newLine, Shown } from './widgets'
 
 /** The marks of bold, italic, struck and code text, shown while the selection touches the text. */
 const inline: Draw = ({ from, to }, canvas) => {
@@ -10,7 +12,29 @@ const inline: Draw = ({ from, to }, canvas) => {
   if (!canvas.touches(text.from, text.to)) canvas.hide(from, to)
 }
 
-const inlineCode: Draw = ({ from, to }, canvas) => canvas.mark(from, to, 'nw-inline-code')
+const inlineCode: Draw = ({ node, from, to }, canvas) => {
+  canvas.mark(from, to, 'nw-inline-code', { spellcheck: 'false' })
+  const code = canvas.state.sliceDoc(from, to)
+  if (!code.includes('\\|') || canvas.touches(from, to) || !tableNode(canvas.state, node.from)) return
+  for (const { index } of code.matchAll(/\\\|/g)) canvas.hide(from + index, from + index + 1)
+}
+
+const highlight: Draw = ({ from, to }, canvas) => canvas.mark(from, to, 'nw-highlight')
+
+/** A character that is written by its name or number. */
+const entity: Draw = ({ from, to }, canvas) => {
+  if (!canvas.touches(from, to)) canvas.replace(from, to, new Shown(markdown.parseInline(canvas.state.sliceDoc(from, to), {})[0]!.children![0]!.content))
+}
+
+/** A part that can be folded is always open here. Its tags are shown around the cursor. */
+const foldMark: Draw = ({ from, to }, canvas) => {
+  const line = canvas.parents.at(-1)!
+  if (canvas.touches(line.from, line.to)) canvas.mark(from, to, 'nw-tag')
+  else if (/^<summary/i.test(canvas.state.sliceDoc(from, to))) canvas.replace(from, to, new Shown('', 'nw-fold-sign'))
+  else canvas.hide(from, to)
+}
+
+const foldTitle: Draw = ({ from, to }, canvas) => canvas.mark(from, to, 'nw-fold-title')
 
 const block: Draw = ({ from, to }, canvas) => canvas.keepSpaces(from, to)
 
@@ -25,7 +49,7 @@ const fencedCode: Draw = (node, canvas) => {
  */
 const heading: Draw = ({ node, from, to }, canvas) => {
   const { name, from: start } = node.parent!
-  if (!name.startsWith('ATX')) return
+  if (!name.startsWith('ATX')) return canvas.touches(start, to) ? undefined : canvas.hide(from, to)
   const line = canvas.state.doc.lineAt(from)
   const words = from === start ? to + canvas.spacesAt(to, line.to - to) : from
   if (!canvas.touches(line.from, line.to)) canvas.hide(from, Math.max(words, to))
@@ -41,18 +65,18 @@ const quote: Draw = ({ from, to }, canvas) => {
 /** A callout has the colour of its kind. Its first line is the title. */
 const callout: Draw = ({ node, from, to }, canvas) => {
   const { doc } = canvas.state
-  const text = node.getChild('Paragraph')
-  const [mark = '', kind] = (text && calloutMark.exec(doc.sliceString(text.from, text.to))) ?? []
-  if (!text || !kind) return
+  const text = node.firstChild!.nextSibling
+  const head = text?.name === 'Paragraph' ? doc.sliceString(text.from, doc.lineAt(text.from).to) : ''
+  const found = calloutIn(head)
+  if (!text || !found) return
   for (let line = doc.lineAt(Math.max(from, canvas.start)); line.from <= Math.min(to, canvas.end); line = doc.line(line.number + 1)) {
-    canvas.line(line.from, `nw-callout nw-callout-${kind.toLowerCase()}`)
+    canvas.line(line.from, `nw-callout nw-callout-${found.tone}`)
     if (line.number === doc.lines) break
   }
-  canvas.mark(text.from, text.from + mark.length, 'nw-callout-head')
-  if (canvas.touches(text.from, text.from + mark.length)) return
-  canvas.hide(text.from, text.from + 2)
-  canvas.mark(text.from + 3, text.from + 2 + kind.length, 'nw-callout-rest')
-  canvas.hide(text.from + 2 + kind.length, text.from + mark.length)
+  const end = text.from + found.length
+  canvas.mark(text.from, text.from + head.length, 'nw-callout-head')
+  if (canvas.touches(text.from, text.from + head.length)) return
+  canvas.replace(text.from, end, new Shown(found.length < head.length ? '' : found.name, found.fold ? 'nw-callout-head nw-fold-sign' : 'nw-callout-head'))
 }
 
 /** A backslash before a character that would be a mark. */
@@ -67,9 +91,11 @@ const rule: Draw = ({ from, to }, canvas) => {
   canvas.hide(from, to)
 }
 
-/** A line break in a cell. */
+/** A line break in a cell, or a backslash at the end of a line. */
 const lineBreak: Draw = ({ from, to }, canvas) => {
-  if (canvas.state.sliceDoc(from, from + 1) !== '<') return
+  const sign = canvas.state.sliceDoc(from, from + 1)
+  if (sign === '\\' && !canvas.touches(from, from + 1)) canvas.hide(from, from + 1)
+  if (sign !== '<') return
   canvas.replace(from, to, newLine)
   canvas.skip(from, to)
 }
@@ -77,6 +103,11 @@ const lineBreak: Draw = ({ from, to }, canvas) => {
 export const marks: Record<string, Draw> = {
   EmphasisMark: inline,
   StrikethroughMark: inline,
+  HighlightMark: inline,
+  Highlight: highlight,
+  Entity: entity,
+  FoldMark: foldMark,
+  FoldTitle: foldTitle,
   InlineCode: inlineCode,
   FencedCode: fencedCode,
   CodeBlock: block,

@@ -1,6 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
 import { cellsOf } from '../table/cells'
 import type { Canvas, Draw } from './canvas'
+import { depthOf } from './lists'
 
 /**
  * Draws a row by the browser's own table layout: lines that follow each other and are displayed as
@@ -44,10 +45,13 @@ const rule: Draw = ({ node, from }, canvas) => {
   canvas.skip(line.from - 1, line.to + 1)
 }
 
-const table: Draw = ({ from, to }, canvas) => {
+/** Its buttons need room above it, which an empty line gives in part. */
+const table: Draw = ({ node, from, to }, canvas) => {
   const { doc } = canvas.state
   canvas.keepSpaces(from, to)
-  canvas.group(doc.lineAt(from).from, doc.lineAt(to).from + 1, 'table')
+  const first = doc.lineAt(from)
+  const isClose = first.number > 1 && /[^\s>]/.test(doc.line(first.number - 1).text)
+  canvas.group(first.from, doc.lineAt(to).from + 1, `nw-table nw-table-in-${depthOf(node)}${isClose ? ' nw-table-close' : ''}`, 'table')
 }
 
 export const tables: Record<string, Draw> = { Table: table, TableHeader: row, TableRow: row, TableDelimiter: rule }

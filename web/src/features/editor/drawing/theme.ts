@@ -2,7 +2,10 @@ import { EditorView } from '@codemirror/view'
 
 /** Lists are set in as on the page. The classes are nw-in-1, nw-in-2 and so on. */
 const depths = Object.fromEntries(
-  Array.from({ length: 8 }, (_, i) => [`.cm-content .cm-line.nw-in-${i + 1}`, { paddingInlineStart: `${(i + 1) * 1.5}em`, textIndent: '0' }]),
+  [1, 2, 3, 4, 5, 6, 7, 8].flatMap((depth) => [
+    [`.cm-content .cm-line.nw-in-${depth}`, { paddingInlineStart: `${depth * 1.5}em`, textIndent: '0' }],
+    [`.nw-table-in-${depth}`, { marginInlineStart: `${depth * 1.5}em` }],
+  ]),
 )
 
 export const theme = EditorView.theme({
@@ -15,6 +18,10 @@ export const theme = EditorView.theme({
   '.nw-item-mark .box': { verticalAlign: '-0.1em' },
   '.nw-rule': { background: 'linear-gradient(var(--line), var(--line)) center / 100% 1px no-repeat' },
   '.nw-inline-code': { padding: '0.1em 0.3em', borderRadius: '4px', backgroundColor: 'var(--surface-sunken)' },
+  // A wide table scrolls, and does not make the editor wider.
+  '.nw-table': { contain: 'inline-size', overflowX: 'auto', paddingTop: 'calc(var(--bar) - 1.75rem)', '--bar': '2.5rem' },
+  '@media (pointer: coarse), (width < 48rem)': { '.nw-table': { '--bar': '3.25rem' } },
+  '.nw-table.nw-table-close': { paddingTop: 'var(--bar)' },
   '.cm-content .cm-line.nw-row': { display: 'table-row', textIndent: '0' },
   '.cm-content .cm-line.nw-row-rule': { display: 'table-row', fontSize: '0', lineHeight: '0' },
   '.nw-cell': {
@@ -47,6 +54,9 @@ export const theme = EditorView.theme({
   '.nw-diagram, .formula-block': { display: 'inline-block', width: '100%', verticalAlign: 'top' },
   '.nw-footnote': { color: 'var(--text-muted)', fontSize: '0.9375rem' },
   '.nw-footnote-mark': { fontSize: '0.75em', lineHeight: '0', color: 'var(--accent)' },
-  '.nw-callout-rest': { textTransform: 'lowercase' },
+  '.nw-fold-sign::before': { content: '"▾ "' },
+  '.nw-tag': { color: 'var(--text-muted)', fontWeight: '400' },
+  '.nw-link': { color: 'var(--accent)', textDecoration: 'underline', textUnderlineOffset: '2px' },
+  '.nw-named': { font: 'inherit' },
   '.nw-address': { color: 'var(--text-muted)', cursor: 'pointer' },
 })

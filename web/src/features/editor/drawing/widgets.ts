@@ -1,18 +1,26 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { words } from '../words'
 
-class Bullet extends WidgetType {
-  override eq() {
-    return true
+/** What the page shows for some characters, such as `©` for `&copy;`. */
+export class Shown extends WidgetType {
+  constructor(
+    private readonly text: string,
+    private readonly name = '',
+  ) {
+    super()
+  }
+  override eq({ text, name }: Shown) {
+    return text === this.text && name === this.name
   }
   override toDOM() {
-    return Object.assign(document.createElement('span'), { className: 'nw-item-mark nw-bullet', textContent: '•' })
+    return Object.assign(document.createElement('span'), { className: this.name, textContent: this.text })
   }
   override ignoreEvent() {
     return false
   }
 }
-export const bullet = new Bullet()
+
+export const bullet = new Shown('•', 'nw-item-mark nw-bullet')
 
 class NewLine extends WidgetType {
   override eq() {

@@ -68,6 +68,19 @@ export const previousCell = inTable(({ table, row, column }) => {
   return row ? { to: { row: row - 1, column: widthOf(table) - 1 } } : {}
 })
 
+/** Moves the cursor to the start or the end of its cell. With `extend`, it selects the text up to there. */
+export const toCellEdge =
+  (edge: 'from' | 'to', extend = false): StateCommand =>
+  ({ state, dispatch }) => {
+    const { anchor, head } = state.selection.main
+    const table = tableAt(state, head)
+    if (!table) return false
+    const { row, column } = cellAt(table, head)
+    const at = table.rows[row]!.cells[column]![edge]
+    dispatch(state.update({ selection: { anchor: extend ? anchor : at, head: at }, scrollIntoView: true, userEvent: 'select' }))
+    return true
+  }
+
 /** From the end of the last cell, the cursor goes to the line below the table. */
 export const leaveAtEnd: StateCommand = ({ state, dispatch }) => {
   const { head, empty } = state.selection.main

@@ -3,3 +3,9 @@ declare module 'markdown-it-footnote' {
 
   export default function footnotes(md: MarkdownIt): void
 }
+
+declare module 'markdown-it-mark' {
+  import type { MarkdownIt } from 'markdown-it'
+
+  export default function mark(md: MarkdownIt): void
+}

@@ -1,35 +1,38 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { furnish } from '../../markdown/furnish'
 import { renderMarkdown } from '../../markdown/render'
-import { drawnFiles, type Files, readerWords } from '../words'
+import { readerWords, type Showing, showing } from '../words'
 
 /** The remote pictures that the person has chosen to load. */
 const wanted = new Set<string>()
+/** Not in the widget: an equal one may take its element over. */
+const shownBy = new WeakMap<Element, Showing>()
 
-/** A picture as the page shows it; one from another site loads after a click. */
-export class Picture extends WidgetType {
-  private files?: Files
-
-  constructor(private readonly source: string) {
+/** A picture, a mention or a link to a note, as the page shows it. */
+export class Rendered extends WidgetType {
+  constructor(
+    private readonly source: string,
+    private readonly name: string,
+  ) {
     super()
   }
-  override eq({ source }: Picture) {
+  override eq({ source }: Rendered) {
     return source === this.source
   }
   override toDOM(view: EditorView) {
     const holder = document.createElement('span')
-    holder.className = 'prose nw-picture'
+    holder.className = `prose ${this.name}`
     const content = renderMarkdown(this.source)
     furnish(content, view.state.facet(readerWords), wanted)
     holder.append(...(content.firstElementChild?.childNodes ?? []))
-    this.files = view.state.facet(drawnFiles)
-    this.files.show(holder)
+    shownBy.set(holder, view.state.facet(showing))
+    shownBy.get(holder)!.show(holder)
     return holder
   }
   override destroy(holder: HTMLElement) {
-    this.files?.hide(holder)
+    shownBy.get(holder)?.hide(holder)
   }
   override ignoreEvent(event: Event) {
-    return (event.target as Element).closest('button') !== null
+    return (event.target as Element).closest('button, a') !== null
   }
 }

@@ -1,0 +1,44 @@
+// The main job in the other engines, with a colleague in Chromium.
+import { mkdir, writeFile } from 'node:fs/promises'
+import { expect, it, onTestFinished } from 'vitest'
+import { drive, type Engine, keys } from './webDriver'
+import { eventually, newAccount, screenshots, stack, twoBrowsers } from './world'
+
+const { signedUp } = twoBrowsers({ worker: false })
+
+const field = (label: string) => `//input[@id=//label[normalize-space()="${label}"]/@for] | //label[normalize-space()="${label}"]//input`
+const text = '//*[@aria-label="Text of the note"]'
+
+it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, gets a note at once, and writes in it with a colleague', async (engine) => {
+  const ann = await signedUp(0, 'Ann')
+  const account = newAccount('ben')
+  const ben = await drive(engine)
+  onTestFinished(async () => {
+    try {
+      await mkdir(screenshots, { recursive: true })
+      await writeFile(`${screenshots}/browsers-${engine}.png`, await ben.screenshot())
+    } finally {
+      await ben.close()
+    }
+  })
+  await ben.open(`${stack().url}/sign-up`)
+  for (const [label, value] of [['E-mail', account.email], ['Your name', account.name], ['Password', account.password]] as const) {
+    await ben.click(field(label))
+    await ben.type(value)
+  }
+  await ben.type(keys.enter)
+  await ben.find('//section[@aria-label="List of notes"]')
+
+  await ann.writes('Lunch', '> [!tip] Run `make`\n\n| a | b |\n| - | - |\n| c | d |\n\nWe have')
+  await ann.shares(account, 'can edit')
+  await ann.closesDialog()
+  await ben.click('//*[@data-list-item][contains(., "Lunch")]')
+  await ben.click(`${text}//*[contains(@class, "cm-line")][contains(., "We have")]`)
+  const bold = `${keys.control}b${keys.release}`
+  await ben.type(`${keys.end} ${bold}warm ${bold}soup`)
+  await eventually(async () => expect(await ann.text()).toMatch(/We have \*\*warm\*\* soup$/))
+  await ann.cursorAfter('soup')
+  await ann.types(' and tea')
+  await ben.find(`${text}[contains(., "and tea")]`)
+  await ben.find('//*[@data-test="save-state"][contains(., "Saved")]')
+})

@@ -1,0 +1,66 @@
+// Drives Firefox and WebKit as their makers ship them, by the W3C protocol. Playwright needs builds of its own.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { resolve } from 'node:path'
+import { eventually } from './world'
+
+const geckodriver = resolve(import.meta.dirname, '../../.tools/geckodriver/geckodriver')
+
+const engines = {
+  Firefox: { command: (port: number) => [geckodriver, '--port', `${port}`], capabilities: { 'moz:firefoxOptions': { args: ['-headless'], prefs: { 'intl.accept_languages': 'en' } } } },
+  WebKit: { command: (port: number) => ['xvfb-run', '--auto-servernum', '--server-args=-screen 0 1440x900x24', 'WebKitWebDriver', `--port=${port}`], capabilities: {} },
+}
+export type Engine = keyof typeof engines
+
+/** Keys that are no characters. */
+export const keys = { control: '\ue009', release: '\ue000', enter: '\ue007', end: '\ue010' }
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  await once(server.close(), 'close')
+  return port
+}
+
+/** Starts a browser. Elements are found by XPath, and are waited for. */
+export async function drive(engine: Engine) {
+  const port = await freePort()
+  const [program, ...args] = engines[engine].command(port)
+  const driver = spawn(program!, args, { stdio: 'ignore', detached: true })
+  await once(driver, 'spawn')
+  const stop = () => void process.kill(-driver.pid!)
+
+  async function call<T>(method: string, path: string, body?: object): Promise<T> {
+    const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) })
+    const { value } = (await answer.json()) as { value: T }
+    if (!answer.ok) throw new Error(`${engine}, ${path} ${JSON.stringify(body)}: ${JSON.stringify(value)}`)
+    return value
+  }
+  let session: string
+  try {
+    await eventually(() => call('GET', '/status'))
+    const capabilities = { alwaysMatch: { timeouts: { implicit: 20_000 }, ...engines[engine].capabilities } }
+    session = `/session/${(await call<{ sessionId: string }>('POST', '/session', { capabilities })).sessionId}`
+    await call('POST', `${session}/window/rect`, { width: 1400, height: 880 })
+  } catch (err) {
+    stop()
+    throw err
+  }
+  const find = async (path: string) => `${session}/element/${Object.values(await call<object>('POST', `${session}/element`, { using: 'xpath', value: path }))[0]}`
+
+  return {
+    find,
+    open: (url: string) => call('POST', `${session}/url`, { url }),
+    click: async (path: string) => call('POST', `${await find(path)}/click`, {}),
+    /** Types where the cursor is. The key `control` stays down until `release`. */
+    type(text: string) {
+      const press = (value: string) => [{ type: 'keyDown', value }, { type: 'keyUp', value }]
+      const actions = [...text].flatMap((key) => (key === keys.control ? { type: 'keyDown', value: key } : key === keys.release ? { type: 'keyUp', value: keys.control } : press(key)))
+      return call('POST', `${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] })
+    },
+    screenshot: async () => Buffer.from(await call<string>('GET', `${session}/screenshot`), 'base64'),
+    close: () => call('DELETE', session).finally(stop),
+  }
+}

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import type { EditorState } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
+import { Unlink } from '@lucide/vue'
+import { computed, ref, watch } from 'vue'
+import type { EditorWords } from '@/i18n/editor'
+import IconButton from '@/ui/IconButton.vue'
+import { useNames } from '../../cache/names'
+import { escaped } from '../../markdown/links'
+import { plain } from '../../markdown/plain'
+import { linkAt } from './places'
+
+/** The words of the link to a note that is at the cursor. Without words of its own, it has the title. */
+const props = defineProps<{ editor: EditorView; state: EditorState; address: string; words: EditorWords['link'] }>()
+const names = useNames()
+const name = computed(() => names.at(props.address))
+const chosen = computed(() => {
+  const written = plain(linkAt(props.state)?.words ?? '')
+  return written === name.value?.present || name.value?.earlier?.includes(written) ? '' : written
+})
+const text = ref(chosen.value)
+watch(chosen, (now) => (text.value = now))
+const shown = () => escaped(text.value.trim() || (name.value?.present ?? ''))
+
+function change() {
+  const place = linkAt(props.editor.state)
+  if (!place || text.value === chosen.value || !shown()) return
+  props.editor.dispatch({ changes: { from: place.from + 1, to: place.from + 1 + place.words.length, insert: shown() }, userEvent: 'input' })
+}
+function finish() {
+  change()
+  props.editor.focus()
+}
+function remove() {
+  const place = linkAt(props.editor.state)
+  if (place) props.editor.dispatch({ changes: { from: place.from, to: place.to, insert: shown() || place.words }, userEvent: 'input' })
+  props.editor.focus()
+}
+</script>
+
+<template>
+  <div role="group" :aria-label="words.label" class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float">
+    <input v-model="text" class="field min-w-0 flex-1" :aria-label="words.words" :placeholder="words.title" @change="change" @keydown.enter.prevent="finish" @keydown.esc.stop.prevent="editor.focus()" />
+    <IconButton :label="words.remove" @click="remove"><Unlink class="size-4.5" aria-hidden="true" /></IconButton>
+  </div>
+</template>

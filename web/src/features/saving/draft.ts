@@ -1,0 +1,36 @@
+import { TextClient } from '../merging/client'
+import type { Content } from '../merging/merge'
+import { changeBetween, stringOf, textOf } from '../merging/text'
+import type { Draft } from '../offline/drafts'
+import { Proposal } from './conflict'
+import { Copy } from './copy'
+import { FieldEdits } from './fields'
+
+export const empty: Content = { title: '', body: '', tags: [] }
+
+/** A copy without Vue's proxies, which IndexedDB cannot store. */
+export const plain = ({ title, body, tags }: Content): Content => ({ title, body, tags: [...tags] })
+
+/** The copy of a note that a draft has. */
+export function copyIn({ base = { ...empty, version: 0 }, mine, edits, first, fieldsVersion, wanted }: Draft): Copy {
+  const text = new TextClient(base.version, textOf(base.body), edits)
+  if (!edits) {
+    // Written by a version of this app that sent whole texts.
+    if (first) text.type(changeBetween(text.text, textOf(first.body)))
+    text.request()
+    text.type(changeBetween(text.text, textOf(mine.body)))
+  }
+  return new Copy(text, new FieldEdits(base, fieldsVersion ?? base.version, mine), new Proposal(wanted))
+}
+
+/** What a draft keeps of a copy. A note without an id has no base. */
+export function draftOf({ text, fields, mine, proposal: { wanted } }: Copy, noteId: string | undefined): Pick<Draft, 'noteId' | 'base' | 'fieldsVersion' | 'mine' | 'edits' | 'wanted'> {
+  return {
+    noteId,
+    base: noteId ? { ...plain({ ...fields.base, body: stringOf(text.saved) }), version: text.version } : undefined,
+    fieldsVersion: fields.version,
+    mine: plain(mine),
+    edits: text.unsent,
+    wanted: wanted && plain(wanted),
+  }
+}
