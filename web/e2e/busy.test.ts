@@ -93,9 +93,15 @@ describe('an open page asks for hardly anything', { timeout }, () => {
     const ann = await at(0, account)
     await ann.signsIn()
     const sent = await requestsOf(ann)
+    const drawn = await ann.page.locator('section[aria-label="List of notes"]').evaluateHandle((list) => {
+      const seen = { times: 0 }
+      new MutationObserver(() => seen.times++).observe(list, { childList: true, subtree: true })
+      return seen
+    })
     const watched = await program.writes('Note')
     await showsNewest(ann, program)
     console.log(`${count} notes: ${alone}/s without the page, ${watched}/s with it; it sent ${sent.length} requests`)
+    expect((await drawn.jsonValue()).times, 'how often the list was drawn').toBeLessThan(10 + (2 * count) / watched)
     expect(sent.length, sent.join('\n')).toBeLessThan(mostRequests)
   })
 

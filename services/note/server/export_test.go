@@ -144,6 +144,17 @@ func TestANoteFromElsewhereKeepsItsIdAndDates(t *testing.T) {
 	ann.do("POST", notes, map[string]any{"id": strings.ToUpper(id)}).Problem(http.StatusBadRequest, "invalid-id")
 }
 
+func TestAnExportHasThePictureOfATag(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	n := ann.writes("Plan", "")
+	ann.changes(n, map[string]any{"body": `<img width="9" src="/files/` + ann.attaches(n, "a.png", []byte("png")).Id + `#8x6">`})
+	if all := ann.exports(""); all["files/a.png"] != "png" || !strings.HasSuffix(all["Plan.md"], `<img width="9" src="files/a.png#8x6">`) {
+		t.Errorf("got %q", all)
+	}
+}
+
 func TestAnExportBreaksOffIfAFileCannotBeRead(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, func(c *server.Config) { c.Database.LockTimeout = 200 * time.Millisecond })

@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest'
-import { relativeDate } from './dates'
+import { describe, expect, it, vi } from 'vitest'
+import { fullDate, relativeDate } from './dates'
 
 const now = Date.parse('2026-06-15T12:00:00Z')
 const ago = (seconds: number) => relativeDate(new Date(now - seconds * 1000).toISOString(), now, 'en', 'just now')
@@ -24,4 +24,15 @@ describe('relative dates', () => {
     expect(seen(16, 11)).toBe('yesterday')
     expect(seen(17, 9)).toBe('2d ago')
   })
+})
+
+it('makes one format for all rows of a list', () => {
+  const { DateTimeFormat } = Intl
+  const make = vi.spyOn(Intl, 'DateTimeFormat').mockImplementation(function (...given) {
+    return new DateTimeFormat(...given)
+  })
+  fullDate('2026-06-15T12:00:00Z', 'de')
+  expect(fullDate('2026-06-16T12:00:00Z', 'de')).toContain('Juni 2026')
+  expect(make).toHaveBeenCalledTimes(1)
+  make.mockRestore()
 })

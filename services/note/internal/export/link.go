@@ -12,8 +12,8 @@ import (
 	"noteworks.dev/services/note/internal/file"
 )
 
-// target matches the address of a link to a note or a file, after the link's text.
-var target = regexp.MustCompile(`\]\(/(n|files)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})((?:#[^\s)]*)?)`)
+// target matches the address of a link to a note or a file, after the link's text or in an <img>.
+var target = regexp.MustCompile(`(\]\(|\ssrc=["']?)/(n|files)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})((?:#[^\s)"'>]*)?)`)
 
 // attachment is a file on its way into the archive.
 type attachment struct {
@@ -51,11 +51,11 @@ func linked(path, body string, find func(kind, id string) (to string, here bool)
 	up := strings.Repeat("../", strings.Count(path, "/"))
 	return target.ReplaceAllStringFunc(body, func(link string) string {
 		part := target.FindStringSubmatch(link)
-		to, here := find(part[1], part[2])
+		to, here := find(part[2], part[3])
 		if !here {
 			return link
 		}
-		return "](" + up + escaped(to) + part[3]
+		return part[1] + up + escaped(to) + part[4]
 	})
 }
 

@@ -1,8 +1,9 @@
 import { defineStore } from 'pinia'
-import { shallowReactive } from 'vue'
+import { shallowReactive, watch } from 'vue'
 import type { LiveEvent } from '@/api/live/events'
 import { namedAt } from '../markdown/links'
 import { useRuntime } from '../runtime'
+import { useSession } from '../session/store'
 
 /** What a note, a person or a group is called. */
 export interface Name {
@@ -25,9 +26,12 @@ export const useNames = defineStore('names', () => {
   const { notes, people } = useRuntime()
   /** By id; null if it is gone or the person may not know it. */
   const names = shallowReactive(new Map<string, Name | null>())
-  const asked = new Map<string, { kind: Kind; at: number; done: Promise<void> }>()
+  const asked = new Map<string, { kind: Kind; at: number; ids: string[]; done: Promise<void> }>()
   /** The requests that are sent when the present task ends. */
   const next = new Map<Kind, { ids: string[]; done: Promise<void> }>()
+
+  const session = useSession()
+  watch(() => session.user?.id, () => [names, asked].forEach((known) => known.clear())) // the next person may not know them
 
   const readers: Record<Kind, (ids: string[]) => Promise<({ id: string } & Name)[]>> = {
     n: async (ids) => (await notes.titles(ids)).map(({ id, title, earlier }) => ({ id, present: title, earlier })),
@@ -53,16 +57,15 @@ export const useNames = defineStore('names', () => {
       next.set(kind, (request = { ids, done: Promise.resolve().then(() => read(kind, ids)) }))
     }
     request.ids.push(id)
-    asked.set(id, { kind, at: Date.now(), done: request.done })
+    asked.set(id, { kind, at: Date.now(), ...request })
     return request.done
   }
 
   async function read(kind: Kind, ids: string[]): Promise<void> {
     next.delete(kind)
-    const request = asked.get(ids[0]!)?.done
     try {
       const found = new Map((await readers[kind](ids)).map((name) => [name.id, name]))
-      for (const id of ids) if (asked.get(id)?.done === request) names.set(id, found.get(id) ?? null) // unless a later one knows more
+      for (const id of ids) if (asked.get(id)?.ids === ids) names.set(id, found.get(id) ?? null) // unless a later one knows more
     } catch {
       for (const id of ids) asked.delete(id) // links keep their words
     }

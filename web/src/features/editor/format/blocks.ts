@@ -8,9 +8,9 @@ import type { Span } from './pieces'
 const parseTime = 1_000
 
 /** Where the words of the paragraphs, headings, tasks and cells are that touch a part of the text. */
-export function blocksIn(state: EditorState, from: number, to: number): Span[] {
+export function blocksIn(state: EditorState, from: number, to: number, time = parseTime): Span[] {
   const found: Span[] = []
-  const tree = ensureSyntaxTree(state, to, parseTime) ?? syntaxTree(state)
+  const tree = ensureSyntaxTree(state, to, time) ?? syntaxTree(state)
   tree.iterate({
     from,
     to,

@@ -52,7 +52,7 @@ export function toggleNext(state: EditorState, format: number): StateEffect<Next
 /** The block with the spaces typed behind it; an empty one where there is none yet. */
 function blockAround(state: EditorState, { from, to }: Span): Span {
   const start = from - /[ \t]*$/.exec(state.sliceDoc(Math.max(0, from - 20), from))![0].length
-  const block = blocksIn(state, start, from).find((one) => one.from <= from)
+  const block = blocksIn(state, start, from, 0).find((one) => one.from <= from) // a key does not wait for the parser
   return block ? { from: block.from, to: Math.max(block.to, from) } : { from, to }
 }
 
