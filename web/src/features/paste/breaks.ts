@@ -5,18 +5,18 @@ export function normalizeLines(root: HTMLElement): void {
   for (const span of root.querySelectorAll('span[style]')) {
     if (/^(?:block|flex|grid|list-item)/.test(styleOf(span, 'display') ?? '')) rename(span, 'div')
   }
-  const walker = root.ownerDocument.createTreeWalker(root, NodeFilter.SHOW_TEXT)
-  const texts: Text[] = []
-  while (walker.nextNode()) texts.push(walker.currentNode as Text)
-  for (const text of texts) {
-    if (!text.data.includes('\n') || text.parentElement!.closest('pre') || !keepsLines(text.parentElement)) continue
-    text.replaceWith(...text.data.split('\n').flatMap((line, index) => (index ? [root.ownerDocument.createElement('br'), line] : [line])))
-  }
+  breakLines(root, false)
 }
 
-function keepsLines(element: Element | null): boolean {
-  const space = element && styleOf(element, 'white-space(?:-collapse)?')
-  return space ? /^(?:pre|break-spaces)/.test(space) : !!element && keepsLines(element.parentElement)
+function breakLines(parent: Element, isKeptAround: boolean): void {
+  const space = styleOf(parent, 'white-space(?:-collapse)?')
+  const isKept = space ? /^(?:pre|break-spaces)/.test(space) : isKeptAround
+  for (const node of [...parent.childNodes]) {
+    if (isElement(node) && node.localName !== 'pre') breakLines(node, isKept)
+    if (!isKept || node.nodeType !== Node.TEXT_NODE || !node.textContent!.includes('\n')) continue
+    for (const [index, line] of node.textContent!.split('\n').entries()) node.before(...(index ? [parent.ownerDocument.createElement('br'), line] : [line]))
+    node.remove()
+  }
 }
 
 /**
@@ -24,11 +24,16 @@ function keepsLines(element: Element | null): boolean {
  * Removes line breaks at the edge of a block, which show nothing.
  */
 export function normalizeBreaks(root: HTMLElement): void {
-  for (const div of [...root.querySelectorAll('div')].reverse()) if (![...div.children].some(isBlock)) asLine(div)
+  // A <div> around another one adds nothing, and would have to move all its lines again.
+  for (const div of root.querySelectorAll('div')) if (div.firstElementChild?.localName === 'div' && div.firstChild === div.lastChild) unwrap(div)
+  for (const div of [...root.querySelectorAll('div')].reverse()) if (!hasBlocks(div)) asLine(div)
+  const lines = new Map<Node, boolean>()
   for (const br of root.querySelectorAll('br')) {
     const [before, after] = [beside(br, 'previousSibling'), beside(br, 'nextSibling')]
     const isDouble = isBreak(after)
-    const isInLink = isInline(br.parentNode!)
+    const parent = br.parentNode!
+    const isInLink = lines.get(parent) ?? isInline(parent)
+    lines.set(parent, isInLink)
     const isInside = before && isInline(before) && after && isInline(after)
     if (isDouble && !isInLink) {
       after.remove()
@@ -37,7 +42,10 @@ export function normalizeBreaks(root: HTMLElement): void {
   }
 }
 
-const isBlock = (element: Element) => !isBreak(element) && !isInline(element)
+function hasBlocks(parent: Element): boolean {
+  for (let child = parent.firstElementChild; child; child = child.nextElementSibling) if (!isBreak(child as Node) && !isInline(child)) return true
+  return false
+}
 
 function asLine(div: Element): void {
   const [before, after] = [beside(div, 'previousSibling'), beside(div, 'nextSibling')]

@@ -1,5 +1,5 @@
 import type TurndownService from 'turndown'
-import { isElement, styleOf } from './dom'
+import { isElement, moveChildren, styleOf } from './dom'
 
 const button = 'button, [role="button"], clipboard-copy, svg'
 const numbering = /(?:^|[\s_-])(?:(?:line-?|ln-|blob-)num(?:ber)?s?|linenos?|gutter)(?:[\s_-]|$)/i
@@ -46,7 +46,8 @@ function normalizeBlock(root: HTMLElement, pre: HTMLElement): void {
 function frameOf(root: HTMLElement, pre: HTMLElement): { frame: Element; label?: string } {
   let [frame, inner, label]: [Element, Element, string | undefined] = [pre, pre, undefined]
   for (let outer = pre.parentElement!; outer !== root && /^(?:div|figure|table|tbody|tr|td)$/.test(outer.localName); outer = outer.parentElement!) {
-    const others = [...outer.childNodes].filter((node) => node !== inner)
+    const others = othersIn(outer, inner)
+    if (!others) break
     const words = others.map(wordsOf).join(' ').trim()
     const isLabel = /^[a-z][\w+#-]*$/i.test(words) && (words.toLowerCase() === languageOf(pre, outer) || others.some(hasButton))
     if (words && !isLabel) break
@@ -55,6 +56,13 @@ function frameOf(root: HTMLElement, pre: HTMLElement): { frame: Element; label?:
     if (/^(?:div|figure|table)$/.test(outer.localName)) frame = outer
   }
   return { frame, label }
+}
+
+/** The nodes beside `inner`; undefined if they are more than a frame has. */
+function othersIn(outer: Element, inner: Element): Node[] | undefined {
+  const others: Node[] = []
+  for (let node = outer.firstChild; node; node = node.nextSibling) if (node !== inner && others.push(node) > 12) return undefined
+  return others
 }
 
 const hasButton = (node: Node) => isElement(node) && (node.matches(button) || !!node.querySelector(button))
@@ -114,11 +122,11 @@ function normalizeInline(code: Element): void {
 
 /** Neighbouring pieces of code are one, because their marks would join. */
 export function joinCode(root: HTMLElement): void {
-  for (const code of root.querySelectorAll('code + code')) {
+  for (const code of root.querySelectorAll('code')) {
     const before = code.previousSibling
-    if (!isElement(before)) continue
-    code.prepend(...before.childNodes)
-    before.remove()
+    if (!isElement(before) || before.localName !== 'code') continue
+    moveChildren(code, before)
+    code.remove()
   }
 }
 

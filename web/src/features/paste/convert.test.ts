@@ -28,10 +28,15 @@ describe('pages', () => {
     ['<b style="font-weight:normal"><p><span style="font-weight:700">bold</span><span style="font-weight:400"> plain</span></p></b>', '**bold** plain'],
     ['<b class="x">bold <span style="font-weight:bold;font-style:italic">both</span></b>', '**bold *both***'],
     ['<h2><b>Title</b></h2>', '## Title'],
-    ['<table><tr><th>a</th><th>b</th></tr><tr><td><p>1</p><p>2</p></td><td>x|y</td></tr></table>', '| a | b |\n| --- | --- |\n| 1 2 | x\\|y |'],
+    ['<table><tr><th>a</th><th>b</th></tr><tr><td><p>1</p><p>2</p></td><td>x|y</td></tr></table>', '| a | b |\n| --- | --- |\n| 1<br>2 | x\\|y |'],
     ['<table><tbody><tr><td colspan="2">a</td></tr><tr><td></td><td>2</td></tr></tbody></table>', '| a | |\n| --- | --- |\n| | 2 |'],
     ['<table><tr><td><table><tr><td>a</td><td>b</td></tr></table></td></tr><tr><td>text</td></tr></table>', '| a | b |\n| --- | --- |\n\ntext'],
-    ['<table><caption>c</caption><tr><th rowspan="2">a</th><th align="right">b</th></tr><tr><td><ul><li>1</li><li>2</li></ul></td></tr></table>', 'c\n\n| a | b |\n| --- | --: |\n| | • 1 • 2 |'],
+    ['<table><caption>c</caption><tr><th rowspan="2">a</th><th align="right">b</th></tr><tr><td><ul><li>1</li><li>2</li></ul></td></tr></table>', 'c\n\n| a | b |\n| --- | --: |\n| | • 1<br>• 2 |'],
+    ['<table><tr><td>a</td><td><ol start="2"><li><div>b</div></li><li><input type="checkbox" checked>c</li></ol></td></tr></table>', '| a | 2. b<br>☑ c |\n| --- | --- |'],
+    ['<ol><li>a</li><li value="7">b</li></ol>', '1. a\n7. b'],
+    ['<details><summary>More</summary><p>a</p></details>', '<details><summary>More</summary>\n\na\n\n</details>'],
+    ['a <span class="katex"><math><mi>x</mi><annotation encoding="application/x-tex">x_1^2</annotation></math><span>x21</span></span>', 'a $x_1^2$'],
+    [`${'<div>'.repeat(300)}a<div>b</div>c`, 'a  \nb  \nc'],
   ])('%s', (html, want) => {
     expect(markdownOf(html)).toBe(want)
   })
@@ -99,6 +104,7 @@ describe('formats', () => {
     ['<code>a <b>b</b></code> <a href="https://x.example"><code>c</code></a>', '`a b` [`c`](https://x.example)'],
     ['<code><a href="https://x.example">c</a></code>', '[`c`](https://x.example)'],
     ['10<sup>−6</sup> m<sup>2</sup>, H<sub>2</sub>O, 1<sup>st</sup>', '10⁻⁶ m², H₂O, 1st'],
+    ['a <mark>b <b>c</b></mark> ==d==', 'a ==b **c**== \\=\\=d\\=\\='],
     ['<b>H<sub>2</sub>O</b>', '**H₂O**'],
     ['<div>one</div><div>two</div><div><br></div><div><b>three</b></div>', 'one  \ntwo\n\n**three**'],
     ['one<div>two</div>three<div><p>four</p></div>', 'one  \ntwo  \nthree\n\nfour'],
@@ -152,7 +158,7 @@ const word = fc.constantFrom(
   '|', '--- | ---', '\\', '\\*', '&amp;amp;', '&amp;copy;', '!', '[', ']', '[x]', '[a](b)', '[a](https://x.example)', '[a]: b', '![a](https://x.example)', '&lt;https://x.example&gt;', 'https://x.example/a_b_c ', 'ann_b@x.example ', 'C:\\dir\\_new', ':smile:', '.',
 )
 const wrapped = (tags: string[], inside: fc.Arbitrary<string>) => fc.tuple(fc.constantFrom(...tags), inside).map(([tag, html]) => `<${tag}>${html}</${tag.split(' ')[0]}>`)
-const formatted = ['b', 'i', 's', 'em', 'strong', 'code', 'u', 'sup', 'span', 'span style="font-weight:700"', 'a href="https://x.example/a_(b)"']
+const formatted = ['b', 'i', 's', 'em', 'strong', 'code', 'mark', 'u', 'sup', 'span', 'span style="font-weight:700"', 'a href="https://x.example/a_(b)"']
 
 const html = fc.letrec<{ line: string; blocks: string }>((tie) => ({
   line: fc

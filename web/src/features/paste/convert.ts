@@ -1,7 +1,8 @@
 import TurndownService from 'turndown'
+import { addBlocks, normalizeDetails, normalizeFormulas } from './blocks'
 import { normalizeBreaks, normalizeLines } from './breaks'
 import { addCode, joinCode, normalizeCode } from './code'
-import { keepStyles } from './dom'
+import { keepStyles, limitDepth } from './dom'
 import { normalizeFormats } from './formats'
 import { addLinks, normalizeLinks } from './links'
 import { addLists, normalizeLists } from './lists'
@@ -14,11 +15,7 @@ const converter = createConverter()
 function createConverter(): TurndownService {
   const service = new TurndownService({ headingStyle: 'atx', hr: '---' })
   service.escape = literal
-  service.use([addMarks, addLinks, addCode, addLists, addTables])
-  service.addRule('heading', {
-    filter: ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'],
-    replacement: (content, node) => `\n\n${'#'.repeat(Number(node.localName[1]))} ${content.trim().replace(/\s*\n\s*/g, ' ')}\n\n`,
-  })
+  service.use([addMarks, addLinks, addCode, addLists, addTables, addBlocks])
   return service
 }
 
@@ -35,8 +32,9 @@ export const markdownOf = (html: string): string => markdownIn(new DOMParser().p
 export function markdownIn(page: Document): string {
   keepStyles(page)
   const root = page.body
+  normalizeFormulas(root)
   for (const element of root.querySelectorAll(unseen)) element.remove()
-  for (const normalize of [normalizeCode, normalizeLines, normalizeLists, normalizeTables, normalizeLinks, normalizeFormats, joinCode, normalizeBreaks]) normalize(root)
+  for (const normalize of [limitDepth, normalizeCode, normalizeDetails, normalizeLines, normalizeLists, normalizeTables, normalizeLinks, normalizeFormats, joinCode, normalizeBreaks]) normalize(root)
   return escapeMarks(converter.turndown(root).trim())
 }
 

@@ -1,49 +1,42 @@
 import { isBlank, isElement, styleOf, unwrap, wrapRuns } from './dom'
 
-type Trait = (element: Element | null) => boolean
+/** Whether an element has a format; undefined if it is like the element around it. */
+type Trait = (element: Element) => boolean | undefined
 
 /** Word processors set bold by styles, and wrap whole documents in a <b> that is not bold. */
 const isBold: Trait = (element) => {
-  if (!element || element.closest('th, [data-heading], h1, h2, h3, h4, h5, h6')) return false
   const weight = styleOf(element, 'font-weight')
-  if (weight) return weight.startsWith('bold') || Number(weight) >= 600
-  return /^(?:b|strong)$/.test(element.localName) || isBold(element.parentElement)
+  return weight ? weight.startsWith('bold') || Number(weight) >= 600 : /^(?:b|strong)$/.test(element.localName) || undefined
 }
 
 const isItalic: Trait = (element) => {
-  if (!element) return false
   const style = styleOf(element, 'font-style')
-  return style ? style === 'italic' : /^(?:i|em)$/.test(element.localName) || isItalic(element.parentElement)
+  return style ? style === 'italic' : /^(?:i|em)$/.test(element.localName) || undefined
 }
 
-const isStruck: Trait = (element) => {
-  if (!element) return false
-  const line = styleOf(element, 'text-decoration(?:-line)?')
-  return line?.includes('line-through') || /^(?:s|del|strike)$/.test(element.localName) || isStruck(element.parentElement)
-}
+const isStruck: Trait = (element) => styleOf(element, 'text-decoration(?:-line)?')?.includes('line-through') || /^(?:s|del|strike)$/.test(element.localName) || undefined
+
+const isMarked: Trait = (element) => element.localName === 'mark' || undefined
 
 /** The formats that Markdown has marks for, the innermost first. */
-const formats = { s: isStruck, em: isItalic, strong: isBold }
+const formats = { s: isStruck, em: isItalic, strong: isBold, mark: isMarked }
 
 const formatting = 'b, strong, i, em, s, del, strike, u, ins, span, font, big, small, mark, label, sub, sup, abbr, cite, time'
 
 /**
- * Rewrites formats as <strong>, <em> and <s> right around the text. Pages put them around whole
+ * Rewrites formats as <strong>, <em>, <s> and <mark> right around the text. Pages put them around whole
  * blocks, into styles or around each word, where Markdown's marks would not be read.
  */
 export function normalizeFormats(root: HTMLElement): void {
   for (const element of root.querySelectorAll('sup, sub')) raise(element)
-  const pieces = piecesOf(root)
-  const found = Object.entries(formats).map(([tag, has]) => {
-    return { tag, formatted: new Set(pieces.filter((piece) => has(piece.parentElement))) }
-  })
+  const found = Object.entries(formats).map(([tag, has]) => ({ tag, formatted: piecesWith(root, has) }))
   for (const element of root.querySelectorAll(formatting)) unwrap(element)
   for (const { tag, formatted } of found) {
     const belongs = (node: Node): boolean => {
-      const parts = isElement(node) && node.localName !== 'code' ? [...node.childNodes] : []
+      const parts = isPiece(node) ? [] : [...node.childNodes]
       return formatted.has(node) || (parts.length > 0 && parts.every((part) => isBlank(part) || belongs(part)))
     }
-    wrapRuns(root, belongs, () => root.ownerDocument.createElement(tag))
+    if (formatted.size) wrapRuns(root, belongs, () => root.ownerDocument.createElement(tag))
   }
   root.normalize()
 }
@@ -55,10 +48,19 @@ function raise(element: Element): void {
   if (/^[-+]?\d+$/.test(text)) element.textContent = text.replace(/./g, (digit) => digits['0123456789+-'.indexOf(digit)]!)
 }
 
-/** The texts, images and pieces of code outside code blocks. */
-function piecesOf(parent: Element): Node[] {
-  return [...parent.childNodes].flatMap((node) => {
-    if (!isElement(node) || /^(?:code|img)$/.test(node.localName)) return [node]
-    return node.localName === 'pre' ? [] : piecesOf(node)
-  })
+/** A text, an image, a piece of code or of Markdown. */
+const isPiece = (node: Node) => !isElement(node) || /^(?:code|img|nw-markdown)$/.test(node.localName)
+
+/** A heading is bold by itself. */
+const isHeading = (element: Element) => /^(?:th|h[1-6]|summary)$/.test(element.localName) || element.hasAttribute('data-heading')
+
+/** The pieces outside code blocks that have a format. */
+function piecesWith(parent: Element, trait: Trait, around = false, found = new Set<Node>()): Set<Node> {
+  if (parent.localName === 'pre' || (trait === isBold && isHeading(parent))) return found
+  const has = trait(parent) ?? around
+  for (let node = parent.firstChild; node; node = node.nextSibling) {
+    if (!isPiece(node)) piecesWith(node as Element, trait, has, found)
+    else if (has) found.add(node)
+  }
+  return found
 }

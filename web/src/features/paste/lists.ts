@@ -10,6 +10,7 @@ export function normalizeLists(root: HTMLElement): void {
   for (const list of root.querySelectorAll<HTMLElement>('ul[data-indent], ol[data-indent]')) nest(list, Number(list.dataset.indent))
   for (const list of root.querySelectorAll('ul, ol')) gather(list)
   for (const item of root.querySelectorAll('li')) tighten(item)
+  for (const list of root.querySelectorAll('ol')) number(list)
   for (const box of root.querySelectorAll<HTMLInputElement>('li input[type="checkbox"]')) {
     box.closest('li')!.dataset.task ??= box.hasAttribute('checked') ? 'x' : ' '
   }
@@ -33,6 +34,15 @@ function gather(list: Element): void {
     if (isElement(node) && node.localName === 'li') item = node
     else if (item) item.append(node)
     else list.before(node)
+  }
+}
+
+/** Writes its number into each item. An item may name its own. */
+function number(list: Element): void {
+  let next = Number.parseInt(list.getAttribute('start') ?? '1', 10)
+  for (const item of list.children) {
+    next = Math.max(Number.parseInt(item.getAttribute('value') ?? '', 10) || next || 0, 0)
+    item.setAttribute('data-number', String(next++))
   }
 }
 
@@ -83,9 +93,7 @@ export function addLists(service: TurndownService): void {
   service.addRule('item', {
     filter: 'li',
     replacement: (content, node) => {
-      const list = node.parentElement
-      const start = Number(list?.getAttribute('start') ?? 1)
-      const bullet = list?.localName === 'ol' ? `${start + [...list.children].indexOf(node)}. ` : '- '
+      const bullet = node.dataset.number ? `${node.dataset.number}. ` : '- '
       const text = content.trim().replace(/\n(?!\n)/g, `\n${' '.repeat(bullet.length)}`)
       const box = node.dataset.task ? `[${node.dataset.task}] ` : ''
       return `${bullet}${box}${text}${node.nextSibling ? '\n' : ''}`

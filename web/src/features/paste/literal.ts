@@ -15,7 +15,7 @@ export const withoutFlags = (text: string) => text.replace(/[\ufdd0\ufdd1]/g, ''
 export const literal = (text: string) => withoutFlags(text).replace(/[!-/:-@[-`{-~]/g, `${literalFlag}$&`)
 
 /** The flags of characters that would join a mark of the same kind beside them. */
-const joining = /\ufdd0(?=([*~])\ufdd1\1|`.?`)|(?<=(?<!\ufdd0)([*~]))\ufdd0(?=\2)|(?<=`)\ufdd0(?=`)/g
+const joining = /\ufdd0(?=([*~=])\ufdd1\1|`.?`)|(?<=(?<!\ufdd0)([*~=]))\ufdd0(?=\2)|(?<=`)\ufdd0(?=`)/g
 
 /** How often to look for marks. Only text that consists of nested marks needs more than a few. */
 const rounds = 10
@@ -26,28 +26,30 @@ const rounds = 10
  * with the page.
  */
 export function escapeMarks(source: string): string {
+  if (!/[\ufdd0\ufdd1]/.test(source)) return source
   let text = source.replace(joining, '\\')
   for (let round = 0; round < rounds; round++) {
     const next = corrected(text)
     if (next === text) return withoutFlags(text)
     text = next
   }
-  return text.replaceAll(literalFlag, '\\').replace(/\ufdd1[*~]+/g, '')
+  return text.replaceAll(literalFlag, '\\').replace(/\ufdd1[*~=]+/g, '')
 }
 
 function corrected(text: string): string {
-  const flags = [...text.matchAll(/\ufdd0|\ufdd1([*~]+)/g)].map(({ 1: mark, index }, earlier) => ({ at: index - earlier, mark }))
+  const flags = [...text.matchAll(/\ufdd0|\ufdd1([*~=]+)/g)].map(({ 1: mark, index }, earlier) => ({ at: index - earlier, mark }))
   const literals = new Set(flags.filter(({ mark }) => !mark).map(({ at }) => at))
   const found = marksIn(withoutFlags(text), literals)
-  return text.replace(/\ufdd0|\ufdd1([*~]+)/g, (flagged) => {
-    const { at, mark } = flags.shift()!
+  let next = 0
+  return text.replace(/\ufdd0|\ufdd1([*~=]+)/g, (flagged) => {
+    const { at, mark } = flags[next++]!
     if (!mark) return found.has(at) ? '\\' : flagged
     return [...mark].every((_, index) => found.has(at + index)) ? flagged : ''
   })
 }
 
 /** Marks that need a backslash before each character: one left over could be a mark again. */
-const runs = /^(?:Emphasis|Strikethrough|Code)Mark$/
+const runs = /^(?:Emphasis|Strikethrough|Highlight|Code)Mark$/
 const marks = /Mark(?:er)?$|^(?:TableDelimiter|HorizontalRule|Escape|Entity|HardBreak)$/
 
 /** The positions of all characters in `runs`, and of the first literal one in each other mark. */

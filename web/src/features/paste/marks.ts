@@ -5,7 +5,7 @@ import { markFlag, withoutFlags } from './literal'
 
 /** Adds rules that write formats with Markdown's marks. */
 export function addMarks(service: TurndownService): void {
-  for (const [tag, mark] of [['strong', '**'], ['em', '*'], ['s', '~~']] as const) {
+  for (const [tag, mark] of [['strong', '**'], ['em', '*'], ['s', '~~'], ['mark', '==']] as const) {
     service.addRule(tag, { filter: tag, replacement: (content, node) => marked(content, node, mark) })
   }
 }
@@ -20,13 +20,13 @@ const lastCharacter = /(?:\ufdd0.|[^ -~])$/
  */
 function marked(content: string, node: Node, mark: string): string {
   let [before, text, after] = ['', content, '']
-  while (text && !reads(before || neighbour(node, 'previousSibling'), mark, text.replace(/^(?:\ufdd1[*~]+)+/, '')).can_open) {
+  while (text && !reads(before || neighbour(node, 'previousSibling'), mark, text.replace(/^(?:\ufdd1[*~=]+)+/, '')).can_open) {
     const [moved] = firstCharacter.exec(text) ?? []
     if (!moved) return content
     before += moved
     text = text.slice(moved.length)
   }
-  while (text && !reads(text.replace(/(?:\ufdd1[*~]+)+$/, ''), mark, after || neighbour(node, 'nextSibling')).can_close) {
+  while (text && !reads(text.replace(/(?:\ufdd1[*~=]+)+$/, ''), mark, after || neighbour(node, 'nextSibling')).can_close) {
     const [moved] = lastCharacter.exec(text) ?? []
     if (!moved) return content
     after = moved + after
@@ -38,14 +38,14 @@ function marked(content: string, node: Node, mark: string): string {
 
 /** How the reader takes a mark between two texts. */
 function reads(before: string, mark: string, after: string) {
-  const [left, right] = [before.slice(-2), after.slice(0, 3)].map((text) => withoutFlags(text).replace(/[*~]/g, '.'))
+  const [left, right] = [before.slice(-2), after.slice(0, 3)].map((text) => withoutFlags(text).replace(/[*~=]/g, '.'))
   return new markdown.inline.State(left + mark + right, markdown, {}, []).scanDelims(left!.length, true)
 }
 
 /** The text beside a formatted text; a space at the edge of a line. */
 function neighbour(node: Node, side: 'previousSibling' | 'nextSibling'): string {
   let at = node
-  while (!at[side] && /^(?:strong|em|s)$/i.test(at.parentNode!.nodeName)) at = at.parentNode!
+  while (!at[side] && /^(?:strong|em|s|mark)$/i.test(at.parentNode!.nodeName)) at = at.parentNode!
   const beside = at[side]
   const isSpaced = side === 'previousSibling' ? /^\s/ : /\s$/
   if (!beside || !isInline(beside) || isSpaced.test(node.textContent!)) return ' '

@@ -1,5 +1,6 @@
 import type TurndownService from 'turndown'
-import { isBreak, isInline, rename, styleOf, unwrap } from './dom'
+import { asMarkdown } from './blocks'
+import { isBlank, isBlock, isBreak, rename, styleOf, unwrap, walk } from './dom'
 
 /** Rewrites tables as GFM has them: one line of text in each cell, no merged cells. */
 export function normalizeTables(root: HTMLElement): void {
@@ -10,7 +11,8 @@ export function normalizeTables(root: HTMLElement): void {
     splitCells(table, widthOf(table))
     table.dataset.columns = String(widthOf(table))
     for (const cell of table.querySelectorAll('td, th')) flatten(cell)
-    for (const cell of table.rows[0]!.cells) cell.dataset.heading = ''
+    const head = table.rows[0]!
+    for (const part of [head, ...head.cells]) part.dataset.heading = ''
   }
 }
 
@@ -39,18 +41,35 @@ function splitCells(table: HTMLTableElement, limit: number): void {
   }
 }
 
-/** Separates the blocks in a cell by spaces, and items by bullets. Line breaks stay. */
+/** Makes a line of each block in a cell. Items get a bullet, a number or a box. */
 function flatten(cell: Element): void {
-  for (const element of cell.querySelectorAll('*')) {
-    if (isInline(element)) continue
-    if (isBreak(element) && element.nextSibling) {
-      rename(element, 'nw-break').textContent = 'br' // the converter drops empty elements
-      continue
-    }
-    element.before(element.localName === 'li' ? ' • ' : ' ')
-    element.after(' ')
+  const page = cell.ownerDocument
+  for (const element of [...cell.querySelectorAll('*')].filter(isBlock)) {
+    element.before(page.createElement('br'), bulletOf(element))
+    element.after(page.createElement('br'))
     unwrap(element)
   }
+  // Of the breaks between two lines, the first one stays.
+  const breaks: Element[] = []
+  const kept = new Set<Element>()
+  let [isBehindText, open]: [boolean, Element | undefined] = [false, undefined]
+  walk(cell, (node) => {
+    if (isBreak(node)) {
+      breaks.push(node)
+      if (isBehindText) open ??= node
+    } else if (!node.firstChild && !isBlank(node)) {
+      if (open) kept.add(open)
+      isBehindText = !/^(?:[•☐☑]|\d+\.) $/.test(node.textContent!)
+      open = undefined
+    }
+  })
+  for (const br of breaks) br.replaceWith(kept.has(br) ? asMarkdown(page, '<br>') : ' ')
+}
+
+function bulletOf(element: Element): string {
+  if (element.localName !== 'li') return ''
+  const { task, number } = (element as HTMLElement).dataset
+  return task ? (task === 'x' ? '☑ ' : '☐ ') : number ? `${number}. ` : '• '
 }
 
 const columnsOf = (node: Node) => Number((node as Element).closest<HTMLElement>('table')?.dataset.columns ?? 0)
@@ -59,14 +78,13 @@ const columnsOf = (node: Node) => Number((node as Element).closest<HTMLElement>(
 export function addTables(service: TurndownService): void {
   service.addRule('cell', {
     filter: (node) => /^t[dh]$/.test(node.localName) && columnsOf(node) > 0,
-    replacement: (content) => ` ${content.trim().replace(/\ufdd0?\|/g, '\\|')} |`.replace('  ', ' '),
+    replacement: (content) => ` ${content.trim().replace(/ *<br> */g, '<br>').replace(/\ufdd0?\|/g, '\\|')} |`.replace('  ', ' '),
   })
-  service.addRule('line break', { filter: (node) => node.localName === 'nw-break', replacement: () => '<br>' })
   service.addRule('row', {
     filter: (node) => node.localName === 'tr' && columnsOf(node) > 0,
     replacement: (content, node) => {
       const row = node as HTMLTableRowElement
-      if (row.closest('table')!.rows[0] !== row) return `|${content}\n`
+      if (!row.hasAttribute('data-heading')) return `|${content}\n`
       const missing = columnsOf(row) - row.cells.length
       const line = [...row.cells].map((cell) => ` ${ruleOf(cell)} |`).join('') + ' --- |'.repeat(missing)
       return `|${content}${' |'.repeat(missing)}\n|${line}\n`
