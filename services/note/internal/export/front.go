@@ -38,6 +38,12 @@ func frontMatter(n *note.Access, position int, threads []thread.Thread) string {
 	if n.Owner != n.Viewer && n.OwnerName != "" {
 		fmt.Fprintf(&b, "owner: %s\n", asJSON(n.OwnerName))
 	}
+	if n.Marks.Pinned {
+		b.WriteString("pinned: true\n")
+	}
+	if n.Marks.Archived {
+		b.WriteString("archived: true\n")
+	}
 	const stamp = "2006-01-02T15:04:05Z"
 	fmt.Fprintf(&b, "created: %s\nupdated: %s\n", n.CreatedAt.UTC().Format(stamp), n.UpdatedAt.UTC().Format(stamp))
 	if len(threads) > 0 {
