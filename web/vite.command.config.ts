@@ -14,6 +14,8 @@ export default defineConfig({
       { find: /^\.\.?\/base64$/, replacement: source('command/base64.ts') },
       { find: /^\.\/unpack$/, replacement: source('command/unpack.ts') },
       { find: /^\.\/languages$/, replacement: source('command/languages.ts') },
+      { find: /^\.\.\/convert$/, replacement: source('command/convert.ts') },
+      { find: /^linkedom\/worker$/, replacement: 'linkedom' },
       { find: /^css-select$/, replacement: source('command/select.ts') },
       // Nothing reads style sheets or draws.
       { find: /^cssomnom\/parse$/, replacement: source('command/nothing.ts') },

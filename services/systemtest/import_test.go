@@ -40,6 +40,9 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	run(2, "--url", folder)
 	run(2, "--token-file", "--url", w.stack.URL(), folder)
 	run(2, "name the files", to...)
+	run(2, "--below", append(to, "--below", "Handbook", folder)...)
+	run(1, "--below should name a note that you can edit", append(to, "--below", "01a2a51f-51a3-7396-bec8-ec9676333896", folder)...)
+	run(0, "Node.js 20.16 or later was not found", append(to, "--node", filepath.Join(folder, "node"), "--preview", folder)...)
 	run(1, "no such file", append(to, folder+"s")...)
 	run(0, "New notes: 2. Already here, and left as they are: 0. Other files: 1.", append(to, "--preview", folder)...)
 	if all := notesOf(w, ann); len(all) != 0 {
@@ -47,10 +50,11 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	}
 	run(0, "The note shows this picture or file, but the export does not contain it.", append(to, folder)...)
 	run(0, "New notes: 0. Already here, and left as they are: 2.", append(to, folder)...)
+	run(0, "New notes: 0. Already here, and left as they are: 2.", append(to, "--flat", folder)...)
 	run(0, "New notes: 0.", "--url", strings.Replace(w.stack.URL(), "localhost", "default.localhost", 1), "--token-file", token, folder)
 	all := notesOf(w, ann)
-	if len(all) != 2 {
-		t.Fatalf("%d notes, want 2", len(all))
+	if len(all) != 3 {
+		t.Fatalf("%d notes, want 2 and their folder", len(all))
 	}
 	for _, one := range all {
 		if one.Title != "Plan" {

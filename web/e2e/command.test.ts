@@ -1,20 +1,18 @@
 // `noteworks import` runs the web app's importer without a browser, so both have to do the same.
-import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
-import { promisify } from 'node:util'
-import { expect, it, onTestFinished } from 'vitest'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { expect, it } from 'vitest'
 import type { Note, NoteList } from '@/api/gen/note'
-import type { Session } from '@/api/gen/user'
 import { nameOf } from '../src/features/import/found'
 import * as programs from '../src/features/import/testdata/programs'
+import { tarOf } from '../src/features/import/testdata/tar'
 import { zipOf } from '../src/features/import/testdata/zip'
-import { type Person, stack, twoBrowsers } from './world'
+import { ask, command, root, saved, tokenOf, webClip } from './command'
+import { stack, twoBrowsers } from './world'
 
 const { signedUp } = twoBrowsers({ worker: false })
-const root = resolve(import.meta.dirname, '../..')
 
 /** A file of each kind, with links between them. */
 async function everyFormat(): Promise<Uint8Array> {
@@ -33,69 +31,71 @@ async function everyFormat(): Promise<Uint8Array> {
     'Vault/old.txt': Buffer.from('Grüße', 'latin1'),
     'Vault/wide.txt': Buffer.from('\ufeffGrüße', 'utf16le'),
     'Vault/broken.docx': 'no document',
+    'Vault/Lease.md': '[contract](files/contract.docx), [readings](files/meter.csv), [log](files/pump.txt)',
+    'Vault/files/contract.docx': programs.word['Kitchen.docx']!,
+    'Vault/files/meter.csv': 'day,kwh',
+    'Vault/files/pump.txt': 'started',
     'Vault/Tasks.csv': 'Name,State\n"a, ""b""",x|y\n',
+    'Vault/Page.html': '<p>[&amp;copy;] <mark>marked</mark></p><details><summary>More</summary>x<sup>n</sup></details>',
     'Vault/Word.html': await pasted('word.html'),
     'Vault/Excel.html': await pasted('excel.html'),
     'Keep/Shop.json': JSON.stringify({ title: 'Shop', listContent: [{ text: 'milk * 2', isChecked: true }], labels: [{ name: 'Home' }], userEditedTimestampUsec: 1556704800000000 }),
+    'takeout.tgz': gzipSync(tarOf({ 'Takeout/Keep/Bench.json': JSON.stringify({ textContent: 'By the pond', isPinned: true, userEditedTimestampUsec: 1556704800000000 }) })),
+    'Clip.enex': webClip(5).replace('</title>', '</title><created>20190501T100000Z</created>'),
     'Trip.enex': `<en-export><note><title>Trip</title><content><![CDATA[<en-note><div><en-todo checked="true"/>Zelt für zwei</div><en-media type="image/png" hash="${hash}"/></en-note>]]></content><created>20190501T100000Z</created><resource><data encoding="base64">${picture.toString('base64')}</data><mime>image/png</mime></resource></note></en-export>`,
   })
 }
 
-async function ask<T>(path: string, token = '', body?: object): Promise<T> {
-  const headers = { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' }
-  const answer = await fetch(stack().url + path, { method: body ? 'POST' : 'GET', headers, body: JSON.stringify(body) })
-  expect(answer.ok, `${path}: ${answer.status}`).toBe(true)
-  return (await answer.json()) as T
-}
-
-/** An API token of a new person. */
-async function tokenOf({ account: { email, password } }: Person): Promise<string> {
-  const { accessToken } = await ask<Session>('/api/v1/auth/login', '', { email, password })
-  return (await ask<{ token: string }>('/api/v1/me/tokens', accessToken, { name: 'import', scope: 'write', expiresInDays: 1 })).token
-}
-
-/** All notes. Ids, which differ from person to person, are numbered. */
-async function notesOf(token: string): Promise<string[]> {
-  const { items } = await ask<NoteList>('/api/v1/notes?limit=100', token)
-  const notes = await Promise.all(items.map(({ id }) => ask<Note>(`/api/v1/notes/${id}`, token)))
+/** All notes below one, in their order. Ids, which differ from person to person, are numbered. */
+async function notesOf(token: string, top = 'none'): Promise<string[]> {
+  async function below(parent: string): Promise<Note[]> {
+    const { items } = await ask<NoteList>(`/api/v1/notes?limit=100&parent=${parent}`, token)
+    if (parent === top) items.sort((a, b) => a.title.localeCompare(b.title))
+    return (await Promise.all(items.map(async ({ id }) => [await ask<Note>(`/api/v1/notes/${id}`, token), ...(await below(id))]))).flat()
+  }
   const ids = new Map<string, number>()
   const numbered = (text: string) => text.replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, (id) => `id ${ids.set(id, ids.get(id) ?? ids.size).get(id)}`)
-  notes.sort((a, b) => a.title.localeCompare(b.title))
-  return notes.map(({ id, title, body, tags, createdAt }) => numbered(JSON.stringify({ id, title, body, tags, createdAt })))
+  return (await below(top)).map(({ id, parentId, title, body, tags, pinned, archived, createdAt }) =>
+    numbered(JSON.stringify({ id, parentId: parentId === top ? undefined : parentId, title, body, tags, pinned, archived, createdAt: body && createdAt.slice(0, 19) })),
+  )
 }
 
-it('the command imports the same notes as the browser', async () => {
-  const [ann, ben] = [await signedUp(0, 'Ann'), await signedUp(1, 'Ben')]
-  const [annsToken, bensToken] = [await tokenOf(ann), await tokenOf(ben)]
-  const dir = await mkdtemp(join(tmpdir(), 'noteworks-import-'))
-  onTestFinished(() => rm(dir, { recursive: true }))
-  const [file, tokenFile] = [join(dir, 'all.zip'), join(dir, 'token')]
-  await writeFile(file, await everyFormat())
-  const command = async (token: string) => {
-    await writeFile(tokenFile, token)
-    const args = ['import', '--url', stack().url, '--token-file', tokenFile, '-o', 'json', file]
-    const { stdout, code } = await promisify(execFile)(join(root, 'bin/noteworks'), args, { cwd: root }).catch((err: { stdout: string; code: number }) => err) as { stdout: string; code?: number }
-    expect(code).toBe(1) // one file is broken
-    return JSON.parse(stdout) as { known: number; imported: number; problems: { path: string; why: string }[] }
-  }
+const count = 45
+
+it('the command imports the same notes as the browser, in both of its engines', async () => {
+  const ann = await signedUp(0, 'Ann')
+  const annsToken = await tokenOf(ann)
+  const file = await saved('all.zip', await everyFormat())
 
   ann.mayComplain(/inline/) // styles in the web pages
   await ann.page.goto('./move')
   await ann.page.locator('input[type=file]').first().setInputFiles(file)
   await ann.page.getByRole('button', { name: 'Import', exact: true }).click()
-  await ann.page.locator('[data-test=made]').filter({ hasText: '34' }).waitFor()
-  expect(await command(annsToken)).toMatchObject({ known: 34, imported: 0 })
+  expect(await ann.page.locator('[data-test=made]').innerText()).toBe(String(count))
+  expect(await command(annsToken, file)).toMatchObject({ known: count, imported: 0 })
 
-  const { imported, problems } = await command(bensToken)
-  expect(imported).toBe(34)
-  expect(problems.map(({ path, why }) => `${nameOf(path)}: ${why}`).toSorted()).toEqual([
-    'Costs.txt: partly',
-    'Kitchen.docx: partly',
-    'Long.md: asFile',
-    'Old.txt: trashed',
-    'broken.docx: unreadable',
-    'config.edn: notLinked',
-    'old.md: hidden',
-  ])
-  expect(await notesOf(bensToken)).toEqual(await notesOf(annsToken))
+  for (const node of [process.execPath, '']) {
+    const token = await tokenOf(await signedUp(1, 'Ben'))
+    const { code, imported, problems } = await command(token, '--node', node, file)
+    expect({ code, imported }).toEqual({ code: 1, imported: count }) // one file is broken
+    expect(problems.map(({ path, why }) => `${nameOf(path)}: ${why}`).toSorted()).toEqual([
+      'Costs.txt: partly',
+      'Kitchen.docx: partly',
+      'Long.md: asFile',
+      'Old.txt: trashed',
+      'broken.docx: unreadable',
+      'old.md: hidden',
+    ])
+    expect(await notesOf(token)).toEqual(await notesOf(annsToken))
+  }
+})
+
+it('an export of Noteworks, imported again, is the same', async () => {
+  const [ann, ben] = [await tokenOf(await signedUp(0, 'Ann')), await tokenOf(await signedUp(1, 'Ben'))]
+  await command(ann, await saved('all.zip', await everyFormat()))
+  const exported = await fetch(`${stack().url}/api/v1/export`, { headers: { Authorization: `Bearer ${ann}` } })
+  const { id } = await ask<Note>('/api/v1/notes', ben, { title: 'From Ann' })
+  const file = await saved('notes.zip', new Uint8Array(await exported.arrayBuffer()))
+  expect(await command(ben, '--below', `${stack().url}/n/${id}`, file)).toMatchObject({ code: 0, problems: [] })
+  expect(await notesOf(ben, id)).toEqual(await notesOf(ann))
 })

@@ -12,6 +12,7 @@ import { promisify } from 'node:util'
 import { TextReader, Uint8ArrayReader, ZipWriter } from '@zip.js/zip.js'
 import type { Page } from 'playwright-core'
 import { it, onTestFinished } from 'vitest'
+import { command, saved, tokenOf, webClip } from './command'
 import { twoBrowsers } from './world'
 
 const { signedUp } = twoBrowsers()
@@ -39,6 +40,25 @@ async function memoryOf(page: Page): Promise<() => Promise<[heap: number, proces
     return [Math.round(usedSize / 1e6), Math.round(stdout.split('\n').reduce((sum, kiB) => sum + Number(kiB) * 1024, 0) / 1e6)]
   }
 }
+
+async function secondsOf(work: () => Promise<unknown>): Promise<string> {
+  const start = performance.now()
+  await work()
+  return `${((performance.now() - start) / 1000).toFixed(1)} s`
+}
+
+it.each([200, 1_400])('measures the preview of a web clip of %i kB', { timeout: 900_000 }, async (kilobytes) => {
+  const ann = await signedUp(0, 'Ann')
+  ann.mayComplain(/inline/)
+  const [token, file] = [await tokenOf(ann), await saved('Clip.enex', webClip(kilobytes))]
+  await ann.page.goto('./move')
+  const input = ann.page.locator('input[type=file]').first()
+  await input.waitFor({ state: 'attached' })
+  const browser = await secondsOf(() => input.setInputFiles(file).then(() => ann.page.locator('[data-test=fresh]').waitFor({ timeout: 600_000 })))
+  const node = await secondsOf(() => command(token, '--preview', file))
+  const builtIn = await secondsOf(() => command(token, '--preview', '--node', '', file))
+  console.log(`A web clip of ${kilobytes} kB: ${browser} in the browser, ${node} by the command, ${builtIn} by the command without Node.js`)
+})
 
 it('measures an import', { timeout: 900_000 }, async () => {
   const dir = await mkdtemp(join(tmpdir(), 'noteworks-bench-'))

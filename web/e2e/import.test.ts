@@ -1,8 +1,10 @@
 import { readFile } from 'node:fs/promises'
 import { BlobReader, BlobWriter, TextReader, ZipReader, ZipWriter } from '@zip.js/zip.js'
 import { describe, expect, it } from 'vitest'
+import type { Note, NoteList } from '@/api/gen/note'
 import { pixel } from '../src/features/import/testdata/pixel'
 import { zipOf } from '../src/features/import/testdata/zip'
+import { ask, tokenOf } from './command'
 import { holds } from './holds'
 import { hand } from './picture'
 import { eventually, newAccount, type Person, stack, twoBrowsers } from './world'
@@ -33,6 +35,7 @@ describe('a team moves', () => {
     await ann.expectAccessibleInLightAndDark('moving-choose')
     await chooses(ann, 'vault.zip', await vault())
     expect(await page.locator('[data-test=fresh]').innerText()).toBe('2')
+    await page.getByRole('checkbox', { name: 'Make tags of folders' }).check()
     await page.getByRole('button', { name: 'Import', exact: true }).click()
     await page.locator('[data-test=made]').filter({ hasText: '2' }).waitFor()
     await page.getByText('Vault/img/unused.png').waitFor()
@@ -83,6 +86,49 @@ describe('a team moves', () => {
     await ben.page.getByText('The imported notes are in the trash.').waitFor()
     await ben.page.goto('/')
     await ben.page.getByText('No notes yet.').waitFor()
+  })
+
+  it('in below a note, and after undoing that, to the top', async () => {
+    const ann = await signedUp(0, 'Ann')
+    const { page } = ann
+    const token = await tokenOf(ann)
+    const { id } = await ask<Note>('/api/v1/notes', token, { title: 'Handbook' })
+    const children = async (parent: string) => (await ask<NoteList>(`/api/v1/notes?parent=${parent}`, token)).items
+    const titles = async (parent: string) => (await children(parent)).map(({ title }) => title)
+    const imports = async () => {
+      await page.getByRole('button', { name: 'Import', exact: true }).click()
+      await page.locator('[data-test=made]').filter({ hasText: '2' }).waitFor()
+    }
+    await page.goto('/move')
+    await chooses(ann, 'vault.zip', await vault())
+    await page.getByRole('main').getByRole('treeitem', { name: 'Handbook' }).click()
+    await ann.expectAccessibleInLightAndDark('moving-preview')
+    await imports()
+    expect(await titles(id)).toEqual(['Budget', 'Work'])
+    await page.getByRole('button', { name: 'Undo the import' }).click()
+    await page.getByText('The imported notes are in the trash.').waitFor()
+    expect(await titles(id)).toEqual([])
+
+    await page.getByRole('button', { name: 'Choose other files' }).click()
+    await chooses(ann, 'vault.zip', await vault())
+    await page.getByRole('group', { name: 'Where should the notes go?' }).getByRole('button').first().click()
+    await imports()
+    expect((await titles('none')).toSorted()).toEqual(['Budget', 'Handbook', 'Work'])
+    expect(await titles((await children('none')).find(({ title }) => title === 'Work')!.id)).toEqual(['Plan'])
+    expect(await page.getByRole('main').getByRole('listitem').count()).toBe(1) // the picture that nothing shows
+  })
+
+  it('nothing, by cancelling while a page is converted', async () => {
+    const ann = await signedUp(0, 'Ann')
+    const { page } = ann
+    await page.goto('/move')
+    await page.route('**/convertWorker-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'onmessage = () => { for (;;); }' }))
+    const started = page.waitForEvent('worker')
+    await page.locator('input[type=file]').first().setInputFiles({ name: 'a.html', mimeType: 'text/html', buffer: Buffer.from('<p>a</p>') })
+    const ended = (await started).waitForEvent('close')
+    await page.getByRole('button', { name: 'Cancel' }).click()
+    await page.getByRole('button', { name: 'Choose files' }).waitFor()
+    await ended
   })
 
   it('in by dropping a file, and learns what was left out, on a phone', async () => {

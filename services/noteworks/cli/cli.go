@@ -44,7 +44,7 @@ func commands() []command {
 		{"stream rebuild", "STREAM", "empty a stream (USER, NOTE) and fill it again from its outbox", nil, rebuild},
 		{"files move", "", "move the contents of files to where the setting FILES_URL says, while people go on", nil, moveFiles},
 		{"reset-password", "EMAIL", "print a link with which a person, also the owner, chooses a new password once", resetFlags, resetPassword},
-		{"import", "FILE...", "bring in notes from other programs: Markdown, Notion, Evernote, Word and more; folders and zip files, too", importFlags, importNotes},
+		{"import", "FILE...", "bring in notes from other programs: Markdown, Notion, Confluence, Evernote, Word and more; folders and zip files, too", importFlags, importNotes},
 		{"backup", "FILE", "write a workspace into an archive, while people go on", backupFlags, backup},
 		{"restore", "FILE", "fill a new workspace from an archive", restoreFlags, restore},
 		{"archive verify", "FILE", "check an archive; no Noteworks has to run", nil, verify},
@@ -80,7 +80,7 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		say(stderr, "noteworks: %v\n", err)
 		return misspelled
 	}
-	err = c.run(ctx, &session{options: o, out: stdout, progress: progressOn(stderr)})
+	err = c.run(ctx, &session{options: o, out: stdout, stderr: stderr, progress: progressOn(stderr)})
 	switch {
 	case IsMisuse(err):
 		say(stderr, "noteworks: %v\n", err)
@@ -115,6 +115,7 @@ func (c command) words() []string { return strings.Fields(c.name) }
 type session struct {
 	*options
 	out      io.Writer
+	stderr   io.Writer
 	progress *progress
 	reached  []target
 	// connect replaces the flags that say where the services are; nil for the command noteworks.

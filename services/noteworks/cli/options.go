@@ -26,8 +26,8 @@ type options struct {
 	ifNew, compare      bool
 	compareFor, waitFor time.Duration
 
-	url, web string
-	preview  bool
+	url, web, below, node string
+	preview, flat         bool
 }
 
 // parse accepts flags and arguments in any order.

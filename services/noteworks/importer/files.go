@@ -3,6 +3,8 @@ package importer
 import (
 	"bufio"
 	"compress/flate"
+	"compress/gzip"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -93,6 +95,29 @@ func (f *files) unpack(zip int, offset, method, packed, size int64) (int, error)
 		return 0, fmt.Errorf("packed by an unknown method (%d)", method)
 	}
 	return len(f.all) - 1, nil
+}
+
+// gunzip adds a part of a file, unpacked, and returns its number and size. It ends soon after most bytes.
+func (f *files) gunzip(ctx context.Context, number int, from, length, most int64) (string, error) {
+	const piece = 1 << 20
+	unpacked, err := gzip.NewReader(bufio.NewReaderSize(io.NewSectionReader(f.all[number], from, length), piece))
+	if err != nil {
+		return "", err
+	}
+	whole, err := os.CreateTemp("", "noteworks-import-*")
+	if err != nil {
+		return "", err
+	}
+	f.all = append(f.all, &deflatedFile{whole: whole})
+	var size, n int64
+	for size <= most && err == nil && ctx.Err() == nil {
+		n, err = io.CopyN(whole, unpacked, piece)
+		size += n
+	}
+	if errors.Is(err, io.EOF) {
+		err = nil
+	}
+	return fmt.Sprintf("%d %d", len(f.all)-1, size), err
 }
 
 func (f *files) close() {

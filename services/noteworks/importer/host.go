@@ -6,11 +6,8 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"errors"
-	"fmt"
 	"net/http"
 	"time"
-
-	"modernc.org/quickjs"
 )
 
 // host is what the script sees of this program. web/src/command/host.ts declares the same functions.
@@ -30,18 +27,27 @@ type host struct {
 type answer struct {
 	id   int64
 	text string
+	// limited asks to call the script's function of this name first, and to end it if it takes too long.
+	limited bool
 }
+
+// noteTimeout is how long the conversion of one note may take under Node.js, as in a browser.
+const noteTimeout = 20 * time.Second
 
 // ErrStopped means that the context ended first.
 var ErrStopped = errors.New("stopped before the end; the command can be repeated")
 
-func (h *host) register(vm *quickjs.VM) error {
-	for name, f := range map[string]quickjs.HostFunc{
+// functions are those that the script calls.
+func (h *host) functions() map[string]func(args []any) (any, error) {
+	return map[string]func([]any) (any, error){
 		"hostRead": func(args []any) (any, error) {
 			return encoded(h.files.read(int(whole(args[0])), whole(args[1]), whole(args[2])))
 		},
 		"hostUnpack": func(args []any) (any, error) {
 			return h.files.unpack(int(whole(args[0])), whole(args[1]), whole(args[2]), whole(args[3]), whole(args[4]))
+		},
+		"hostGunzip": func(args []any) (any, error) {
+			return h.files.gunzip(h.ctx, int(whole(args[0])), whole(args[1]), whole(args[2]), whole(args[3]))
 		},
 		"hostDecode": func(args []any) (any, error) {
 			return decoded(text(args[0]), text(args[1]), args[2] == true)
@@ -72,62 +78,36 @@ func (h *host) register(vm *quickjs.VM) error {
 			})
 			return nil, nil
 		},
+		"hostLimit": func(args []any) (any, error) {
+			id := whole(args[0])
+			h.pending++
+			go func() { h.answers <- answer{id: id, limited: true} }()
+			return nil, nil
+		},
 		"hostProgress": func(args []any) (any, error) {
-			if h.ctx.Err() != nil {
-				return nil, ErrStopped
-			}
 			h.to.Progress(text(args[0]), number(args[1]))
 			return nil, nil
 		},
-		"hostStopped": func([]any) (any, error) { return h.ctx.Err() != nil, nil },
 		"hostEnd": func(args []any) (any, error) {
 			h.ended, h.result, h.failure = true, text(args[0]), text(args[1])
 			return nil, nil
 		},
-	} {
-		if err := vm.RegisterHostFunc(name, f); err != nil {
-			return fmt.Errorf("start the importer: %w", err)
-		}
 	}
-	return nil
 }
 
 // later runs f beside the script, which only one goroutine may run.
 func (h *host) later(id int64, f func() string) {
 	h.pending++
-	go func() { h.answers <- answer{id, f()} }()
+	go func() { h.answers <- answer{id: id, text: f()} }()
 }
 
-// serve runs the script until it ends.
-func (h *host) serve(vm *quickjs.VM) error {
-	const most = 1 << 20 // the engine runs as many jobs at once, and calls that an error
-	defer h.drain()
-	for {
-		for {
-			n, err := vm.ExecutePendingJobs()
-			if n < most {
-				if err != nil {
-					return fmt.Errorf("the importer failed: %w", err)
-				}
-				break
-			}
-		}
-		switch {
-		case h.ended && h.failure != "" && h.ctx.Err() != nil:
-			return ErrStopped
-		case h.ended && h.failure != "":
-			return errors.New(h.failure)
-		case h.ended:
-			return nil
-		case h.pending == 0:
-			return errors.New("the importer waits for nothing")
-		}
-		next := <-h.answers
-		h.pending--
-		if _, err := vm.Call("answered", next.id, next.text); err != nil {
-			return fmt.Errorf("the importer failed: %w", err)
-		}
+// next waits for something that the script waits for.
+func (h *host) next() (answer, error) {
+	if h.pending == 0 {
+		return answer{}, errors.New("it waits for nothing")
 	}
+	h.pending--
+	return <-h.answers, h.ctx.Err()
 }
 
 // drain waits for what still runs beside the script.

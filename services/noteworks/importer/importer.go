@@ -1,6 +1,7 @@
 // Package importer brings notes from other programs into a workspace. It runs the web app's own
 // importer, web/src/features/import, in a JavaScript engine: the same files become the same notes,
 // with the same ids. This package gives the script what a browser would: files, requests and time.
+// The engine is Node.js, or a built-in one that only interprets and is about twenty times slower.
 // Imports no other package of Noteworks.
 package importer
 
@@ -11,8 +12,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-
-	"modernc.org/quickjs"
 )
 
 // Target is where the notes go, and what to do.
@@ -21,6 +20,12 @@ type Target struct {
 	URL string
 	// Token is an API token of the person whose notes they become.
 	Token string
+	// Below is the id of the note that the notes come below; empty for the top.
+	Below string
+	// Flat makes tags of folders, and no tree.
+	Flat bool
+	// Node is a program that FindNode has found; empty for the built-in engine.
+	Node string
 	// Preview only counts.
 	Preview bool
 	// Progress is called with what is done and its share, from 0 to 1.
@@ -32,6 +37,8 @@ type Result struct {
 	// Notes are new; Known ones are in the workspace already, and stay as they are.
 	Notes int `json:"notes"`
 	Known int `json:"known"`
+	// Folders become notes, too. The other numbers do not count them.
+	Folders int `json:"folders"`
 	// Files are no notes. They are attached to the notes that link to them.
 	Files    int       `json:"files"`
 	Imported int       `json:"imported"`
@@ -55,8 +62,7 @@ func (p Problem) Lost() bool {
 
 // Run imports the files and folders at paths. The script is the built importer.
 func Run(ctx context.Context, script string, paths []string, to Target) (result Result, err error) {
-	code, err := os.ReadFile(script)
-	if err != nil {
+	if _, err := os.Stat(script); err != nil {
 		return result, fmt.Errorf("the importer is a part of the web app, which is not built: %w", err)
 	}
 	found := &files{}
@@ -65,27 +71,31 @@ func Run(ctx context.Context, script string, paths []string, to Target) (result 
 	if err != nil {
 		return result, err
 	}
-	list, err := json.Marshal(named)
+	order, err := json.Marshal(struct {
+		Files    any    `json:"files"`
+		OnlyLook bool   `json:"onlyLook"`
+		Below    string `json:"below,omitempty"`
+		IsFlat   bool   `json:"isFlat"`
+	}{named, to.Preview, to.Below, to.Flat})
 	if err != nil {
 		return result, fmt.Errorf("list the files: %w", err)
 	}
-	vm, err := quickjs.NewVM()
-	if err != nil {
-		return result, fmt.Errorf("start the importer: %w", err)
+	running, stop := context.WithCancel(ctx)
+	h := &host{ctx: running, to: to, files: found, client: newClient(), answers: make(chan answer)}
+	run := h.runBuiltIn
+	if to.Node != "" {
+		run = h.runNode
 	}
-	defer func() { err = errors.Join(err, vm.Close()) }()
-	h := &host{ctx: ctx, to: to, files: found, client: newClient(), answers: make(chan answer)}
-	if err := h.register(vm); err != nil {
-		return result, err
-	}
-	if _, err := vm.Eval(string(code), quickjs.EvalGlobal); err != nil {
-		return result, fmt.Errorf("start the importer: %w", err)
-	}
-	if _, err := vm.Call("bring", string(list), to.Preview); err != nil {
-		return result, fmt.Errorf("start the importer: %w", err)
-	}
-	if err := h.serve(vm); err != nil {
-		return result, err
+	err = run(script, string(order))
+	stop()
+	h.drain()
+	switch {
+	case ctx.Err() != nil:
+		return result, ErrStopped
+	case err != nil:
+		return result, fmt.Errorf("the importer failed: %w", err)
+	case h.failure != "":
+		return result, errors.New(h.failure)
 	}
 	if err := json.Unmarshal([]byte(h.result), &result); err != nil {
 		return result, fmt.Errorf("read the result: %w", err)

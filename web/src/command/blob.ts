@@ -8,8 +8,9 @@ const piece = 1 << 20
 export class HostBlob {
   type = ''
   size = 0
-  /** The command's number of the file, if this is a whole one. */
+  /** The command's number of the file, if this is a part of one, and where that part begins. */
   file?: number
+  start = 0
   private part: (from: number, length: number) => Bytes
 
   constructor(parts: (string | Bytes | HostBlob)[] = [], { type = '' } = {}) {
@@ -27,7 +28,7 @@ export class HostBlob {
   slice(from = 0, to = this.size, type = ''): HostBlob {
     const [start, end] = [Math.min(from, this.size), Math.min(to, this.size)]
     const part = (at: number, length: number) => this.part(start + at, Math.min(length, end - start - at))
-    return Object.assign(new HostBlob(), { type, size: end - start, part })
+    return Object.assign(new HostBlob(), { type, size: end - start, part, file: this.file, start: this.start + start })
   }
 
   bytes(): Bytes {

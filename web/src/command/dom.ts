@@ -1,39 +1,29 @@
-import { DOMParser as Parser, HTMLElement } from 'linkedom'
-import { parse, serialize } from 'parse5'
+import { DOMParser as Parser } from 'linkedom/worker'
+import { type DefaultTreeAdapterTypes as Tree, parse } from 'parse5'
+import type { Piece } from '@/features/import/convert'
+import { pageOf } from '@/features/import/dom'
 
 /** Reads HTML exactly as browsers do: parse5 puts every element where they would. */
 class DOMParser {
   parseFromString(text: string, type: 'text/html' | 'text/xml') {
-    return new Parser().parseFromString(type === 'text/html' ? serialize(parse(text)) : text, type)
+    return type === 'text/html' ? pageOf(piecesOf(text)) : new Parser().parseFromString(text, type)
   }
 }
 
-Object.assign(globalThis, { DOMParser, Node: { ELEMENT_NODE: 1, TEXT_NODE: 3 }, NodeFilter: { SHOW_TEXT: 4 } })
+Object.assign(globalThis, { DOMParser })
 
-/** The order in which a table shows its parts. */
-const parts = ['thead', 'tbody', 'tfoot']
-const childrenOf = (element: Element, ...names: string[]) => [...element.children].filter(({ localName }) => names.includes(localName))
-
-const spanOf = (name: string, least: number) => ({
-  get(this: Element) {
-    const span = Number.parseInt(this.getAttribute(name) ?? '', 10)
-    return span >= least ? span : 1
-  },
-})
-
-// Of tables, of rows and of cells.
-Object.defineProperties(HTMLElement.prototype, {
-  rows: {
-    get(this: Element) {
-      const all = childrenOf(this, 'tr', ...parts).map((part) => ({ part, place: part.localName === 'tr' ? 1 : parts.indexOf(part.localName) }))
-      return all.sort((a, b) => a.place - b.place).flatMap(({ part }) => (part.localName === 'tr' ? part : childrenOf(part, 'tr')))
-    },
-  },
-  cells: {
-    get(this: Element) {
-      return childrenOf(this, 'td', 'th')
-    },
-  },
-  colSpan: spanOf('colspan', 1),
-  rowSpan: spanOf('rowspan', 0),
-})
+function piecesOf(html: string): Piece[] {
+  const pieces: Piece[] = []
+  const root = parse(html, { scriptingEnabled: false }).childNodes.find(({ nodeName }) => nodeName === 'html') as Tree.Element
+  const left: (Tree.ChildNode | 0)[] = [...root.childNodes].reverse()
+  for (let node = left.pop(); node !== undefined; node = left.pop()) {
+    if (node === 0) pieces.push(0)
+    else if ('value' in node) pieces.push(node.value)
+    else if ('tagName' in node) {
+      pieces.push([node.tagName, node.attrs.map(({ name, value }) => [name, value])])
+      left.push(0)
+      for (const child of node.childNodes.reverse()) left.push(child)
+    }
+  }
+  return pieces
+}

@@ -7,6 +7,8 @@ declare global {
   var hostRead: (file: number, from: number, length: number) => string
   /** The number of a new file: one that is packed in another. */
   var hostUnpack: (zip: number, offset: number, method: number, packed: number, size: number) => number
+  /** The number and the size of a new file: a gzip file, unpacked up to a little more than `most` bytes. */
+  var hostGunzip: (file: number, from: number, length: number, most: number) => string
   /** Text in an encoding; throws if `strict` and it is not valid. */
   var hostDecode: (bytes: string, encoding: string, strict: boolean) => string
   var hostEncode: (text: string) => string
@@ -17,13 +19,18 @@ declare global {
   var hostSend: (id: number, request: string, body: string) => void
   /** Calls `answered` after some milliseconds. */
   var hostWait: (id: number, pause: number) => void
-  /** Shows how much is done. Throws after Ctrl-C. */
+  /** Calls `limited`, ends it if it takes too long, and then calls `answered`. */
+  var hostLimit: (id: number) => void
+  /** Shows how much is done. */
   var hostProgress: (doing: string, share: number) => void
-  var hostStopped: () => boolean
   /** Ends the script, with its result or the text of its failure. */
   var hostEnd: (result: string, failure: string) => void
   /** Called with the answer to a request, as JSON, or when a pause is over. */
   var answered: (id: number, answer: string) => void
+
+  var limited: () => void
+  /** Starts the import. */
+  var bring: (order: string) => void
 
   // Browsers have them since 2025.
   interface Uint8ArrayConstructor {

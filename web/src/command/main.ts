@@ -1,13 +1,15 @@
+import './node'
 import './platform'
 import './dom'
+import type { Note } from '@/api/gen/note'
 import type { User } from '@/api/gen/user'
 import type { Request, Send } from '@/api/http'
 import { notesApi } from '@/api/notes'
 import { ApiError, problemOf, unreachable } from '@/api/problem'
 import { knownIn } from '@/features/import/known'
-import { planFor } from '@/features/import/plan'
-import type { Problem } from '@/features/import/problem'
-import { Import } from '@/features/import/run'
+import { countsOf, planFor } from '@/features/import/plan'
+import { sentenceOf } from '@/features/import/problem'
+import { Import, type Place } from '@/features/import/run'
 import { openSources } from '@/features/import/source'
 import words from '@/i18n/import/en'
 import { explain } from '@/ui/failure'
@@ -45,14 +47,19 @@ interface Named {
   changed: number
 }
 
+/** What the command asks for. */
+interface Order extends Place {
+  files: Named[]
+  onlyLook: boolean
+}
+
 /** Looks through the files, and imports their notes unless only a preview is wanted. */
-async function bring(files: Named[], onlyLook: boolean) {
-  const problems: Problem[] = []
+async function bring({ files, onlyLook, below, isFlat }: Order) {
   const chosen = files.map(({ path, file, size, changed }) => HostFile.at(path, file, size, changed))
   const [me, known] = await Promise.all([send<User>('/api/v1/me'), knownIn(notesApi(send))])
-  const sources = await openSources(chosen as unknown as File[], (problem) => problems.push(problem))
-  const plan = await planFor(sources, me.id, known, (share) => hostProgress('looked through', share))
-  const run = new Import(plan, send, (share) => hostProgress('imported', share), { get aborted() { return hostStopped() } } as AbortSignal)
+  if (below) await checkParent(below)
+  const plan = await planFor(await openSources(chosen as unknown as File[]), me.id, known, (share) => hostProgress('looked through', share))
+  const run = new Import(plan, { below, isFlat }, send, (share) => hostProgress('imported', share))
   let failure = ''
   try {
     if (!onlyLook) await run.run()
@@ -60,20 +67,27 @@ async function bring(files: Named[], onlyLook: boolean) {
     failure = reasonFor(err)
   }
   return {
-    notes: plan.ids.size - plan.known.size,
-    files: plan.files.size,
-    known: plan.known.size,
-    imported: run.outcome.made.length,
-    problems: [...problems, ...plan.problems, ...run.outcome.problems].map(({ path, why, detail }) => ({ path, why, text: detail ?? words.why[why] })),
+    ...countsOf(plan),
+    ...(isFlat ? { folders: 0 } : {}),
+    imported: run.outcome.made,
+    problems: [...plan.problems, ...run.outcome.problems].map((problem) => ({ path: problem.path, why: problem.why, text: sentenceOf(problem, words) })),
     failure,
   }
 }
 
-const reasonFor = (err: unknown) => (err instanceof ApiError ? explain(err).text : String(err))
+async function checkParent(id: string): Promise<void> {
+  const role = await send<Note>(`/api/v1/notes/${id}`).then(
+    (note) => note.role,
+    (err: unknown) => (err instanceof ApiError && err.status === 404 ? undefined : Promise.reject(err as Error)),
+  )
+  if (role !== 'owner' && role !== 'editor') throw new Error('--below should name a note that you can edit')
+}
+
+const reasonFor = (err: unknown) => (err instanceof ApiError ? explain(err).text : err instanceof Error ? err.message : String(err))
 
 Object.assign(globalThis, {
-  bring: (files: string, onlyLook: boolean) =>
-    void bring(JSON.parse(files) as Named[], onlyLook).then(
+  bring: (order: string) =>
+    void bring(JSON.parse(order) as Order).then(
       (result) => hostEnd(JSON.stringify(result), ''),
       (err: unknown) => hostEnd('', reasonFor(err)),
     ),

@@ -9,11 +9,13 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
+import NotePicker from '../tree/NotePicker.vue'
+import { stopConverting } from './convert'
 import { knownIn } from './known'
-import { type Plan, planFor } from './plan'
+import { countsOf, type Plan, planFor } from './plan'
 import type { Problem } from './problem'
 import ProblemList from './ProblemList.vue'
-import { Import, undo } from './run'
+import { Import, type Outcome, undo } from './run'
 import { openSources } from './source'
 
 defineProps<{ words: ImportWords }>()
@@ -28,25 +30,33 @@ const done = ref(0)
 /** In steps that one can see: drawing each of 10,000 notes would take longer than reading it. */
 const progress = (share: number) => (done.value = Math.round(share * 200) / 200)
 const plan = shallowRef<Plan>()
-const made = shallowRef<string[]>([])
+const outcome = shallowRef<Outcome>()
+const below = ref<string | null>(null)
+const isFlat = ref(false)
 const problems = shallowRef<Problem[]>([])
 const failure = shallowRef<ApiError>()
-const fresh = computed(() => (plan.value ? plan.value.ids.size - plan.value.known.size : 0))
+const counts = computed(() => plan.value && countsOf(plan.value))
 let stopping = new AbortController()
-onBeforeUnmount(() => stopping.abort())
+function stop() {
+  stopping.abort()
+  stopConverting()
+  if (state.value === 'reading') state.value = 'choosing'
+}
+onBeforeUnmount(stop)
 
 async function look(chosen: File[]) {
   if (!chosen.length) return
   state.value = 'reading'
   failure.value = undefined
   done.value = 0
-  const leftOut: Problem[] = []
+  const { signal } = (stopping = new AbortController())
   try {
-    const [sources, known] = await Promise.all([openSources(chosen, (problem) => leftOut.push(problem)), knownIn(notes)])
-    plan.value = await planFor(sources, session.user!.id, known, progress)
-    problems.value = [...leftOut, ...plan.value.problems]
+    const [opened, known] = await Promise.all([openSources(chosen, signal), knownIn(notes)])
+    plan.value = await planFor(opened, session.user!.id, known, progress, signal)
+    problems.value = plan.value.problems
     state.value = 'ready'
   } catch (err) {
+    if (signal.aborted) return
     failure.value = apiErrorOf(err)
     state.value = 'choosing'
   }
@@ -56,7 +66,7 @@ async function start() {
   state.value = 'importing'
   done.value = 0
   stopping = new AbortController()
-  const run = new Import(plan.value!, send, progress, stopping.signal)
+  const run = new Import(plan.value!, { below: below.value ?? undefined, isFlat: isFlat.value }, send, progress, stopping.signal)
   try {
     await run.run()
     state.value = stopping.signal.aborted ? 'stopped' : 'done'
@@ -65,7 +75,7 @@ async function start() {
     failure.value = apiErrorOf(err)
     state.value = 'stopped'
   }
-  made.value = run.outcome.made
+  outcome.value = run.outcome
   problems.value = [...problems.value, ...run.outcome.problems]
   void client.invalidateQueries()
 }
@@ -74,7 +84,7 @@ async function takeBack() {
   state.value = 'undoing'
   done.value = 0
   try {
-    await undo(send, made.value, progress)
+    await undo(send, outcome.value!, progress)
     state.value = 'undone'
   } catch (err) {
     failure.value = apiErrorOf(err)
@@ -123,25 +133,36 @@ function drop(event: DragEvent) {
     <div v-else-if="state === 'reading' || state === 'importing' || state === 'undoing'" class="flex flex-col gap-3" role="status">
       <span>{{ words[state] }}</span>
       <progress class="h-2 w-full appearance-none overflow-hidden rounded-full" :value="done" :aria-label="words[state]" />
-      <AppButton v-if="state === 'importing'" class="w-fit" @click="stopping.abort()">{{ words.stop }}</AppButton>
+      <AppButton v-if="state !== 'undoing'" class="w-fit" @click="stop">{{ state === 'reading' ? words.cancel : words.stop }}</AppButton>
     </div>
 
-    <template v-else-if="state === 'ready'">
-      <p v-if="!plan!.ids.size" class="mb-4">{{ words.nothing }}</p>
+    <template v-else-if="state === 'ready' && counts">
+      <p v-if="!plan!.tree.length" class="mb-4">{{ words.nothing }}</p>
       <dl v-else class="mb-5 grid w-fit grid-cols-[auto_auto] gap-x-6 gap-y-1">
         <dt>{{ words.notes }}</dt>
-        <dd class="text-end tabular-nums" data-test="fresh">{{ fresh }}</dd>
-        <template v-if="plan!.files.size">
-          <dt>{{ words.attached }}</dt>
-          <dd class="text-end tabular-nums">{{ plan!.files.size }}</dd>
+        <dd class="text-end tabular-nums" data-test="fresh">{{ counts.notes }}</dd>
+        <template v-if="counts.folders && !isFlat">
+          <dt>{{ words.folders }}</dt>
+          <dd class="text-end tabular-nums">{{ counts.folders }}</dd>
         </template>
-        <template v-if="plan!.known.size">
+        <template v-if="counts.files">
+          <dt>{{ words.attached }}</dt>
+          <dd class="text-end tabular-nums">{{ counts.files }}</dd>
+        </template>
+        <template v-if="counts.known">
           <dt>{{ words.known }} <span class="text-s text-muted">{{ words.knownHint }}</span></dt>
-          <dd class="text-end tabular-nums">{{ plan!.known.size }}</dd>
+          <dd class="text-end tabular-nums">{{ counts.known }}</dd>
         </template>
       </dl>
+      <div v-if="counts.notes" class="mb-5 flex max-w-md flex-col gap-3">
+        <div role="group" aria-labelledby="import-below">
+          <h3 id="import-below" class="mb-2 font-semibold">{{ words.below }}</h3>
+          <NotePicker v-model="below" class="[&>.scroll]:h-auto [&>.scroll]:max-h-72" />
+        </div>
+        <label class="flex items-center gap-2 max-md:min-h-11"><input v-model="isFlat" type="checkbox" class="size-4 accent-accent" />{{ words.flat }}</label>
+      </div>
       <div class="flex flex-wrap gap-2">
-        <AppButton v-if="fresh" kind="primary" @click="start">{{ words.start }}</AppButton>
+        <AppButton v-if="counts.notes" kind="primary" @click="start">{{ words.start }}</AppButton>
         <AppButton @click="state = 'choosing'">{{ words.another }}</AppButton>
       </div>
     </template>
@@ -150,11 +171,11 @@ function drop(event: DragEvent) {
       <p v-if="state === 'undone'" class="mb-4" role="status">{{ words.undone }}</p>
       <p v-else class="mb-4" role="status">
         <template v-if="state === 'stopped'">{{ failure ? words.failed : words.stopped }}<br /></template>
-        {{ words.made }}: <span class="tabular-nums" data-test="made">{{ made.length }}</span>
+        {{ words.made }}: <span class="tabular-nums" data-test="made">{{ outcome?.made }}</span>
       </p>
       <div class="flex flex-wrap gap-2">
         <AppButton v-if="state !== 'undone'" kind="primary" @click="router.push({ name: 'all' })">{{ words.show }}</AppButton>
-        <AppButton v-if="made.length && state !== 'undone'" @click="takeBack">{{ words.undo }}</AppButton>
+        <AppButton v-if="outcome?.parents.size && state !== 'undone'" @click="takeBack">{{ words.undo }}</AppButton>
         <AppButton @click="state = 'choosing'">{{ words.another }}</AppButton>
       </div>
     </template>

@@ -6,15 +6,26 @@ import { textOf } from './text'
 export class Folders {
   private readonly byPath = new Map<string, Source>()
   private readonly byFolder = new Map<string, Source[]>()
-  private readonly parsed = new Map<Source, Promise<unknown>>()
+  private readonly places = new Map<Source, number>()
+  private readonly known = new Map<Source | string, Promise<unknown>>()
 
   constructor(sources: readonly Source[]) {
     for (const source of sources) {
       this.byPath.set(source.path, source)
+      this.places.set(source, this.places.size)
       const others = this.byFolder.get(folderOf(source.path))
       if (others) others.push(source)
       else this.byFolder.set(folderOf(source.path), [source])
     }
+  }
+
+  at(path: string): Source | undefined {
+    return this.byPath.get(path)
+  }
+
+  /** The number of a file, in the order of its archive. */
+  placeOf(source: Source): number | undefined {
+    return this.places.get(source)
   }
 
   /** The files in the same folder, with this one. */
@@ -35,8 +46,13 @@ export class Folders {
 
   /** Reads a file that describes many notes, only once. */
   once<T>(source: Source, parse: (text: string) => T): Promise<T | undefined> {
-    if (!this.parsed.has(source)) this.parsed.set(source, tryRead(source, parse))
-    return this.parsed.get(source) as Promise<T | undefined>
+    return this.memo(source, () => tryRead(source, parse))
+  }
+
+  /** Finds something out only once. */
+  memo<T>(key: Source | string, find: () => Promise<T>): Promise<T> {
+    if (!this.known.has(key)) this.known.set(key, find())
+    return this.known.get(key) as Promise<T>
   }
 }
 

@@ -1,10 +1,9 @@
-import type { Why } from './problem'
+import type { Problem } from './problem'
 
 /** A part of a note that is not imported as it is. */
-export interface Loss {
+export interface Loss extends Omit<Problem, 'path'> {
   /** Its name, if it has one. */
   what?: string
-  why: Why
 }
 
 /** A file that a note contains. */
@@ -12,6 +11,18 @@ export interface Attachment {
   name: string
   content: Blob
 }
+
+/** What a reader of the source sees. It is taken before anything is converted. */
+export interface Seen {
+  text: string
+  /** Where its links and pictures lead. */
+  addresses: string[]
+  /** The text is Markdown, so its marks are compared, too. */
+  isSource?: boolean
+}
+
+/** How surely a file is a note. A file that a surer note links to stays a file. */
+export const Rank = { document: 0, page: 1, markdown: 2, exported: 3 } as const
 
 /** A note that was found in somebody's files. */
 export interface Found {
@@ -21,18 +32,40 @@ export interface Found {
   key?: string
   /** Other names by which links lead to it. */
   aliases?: string[]
-  /** Its id in the installation that it was exported from. */
+  /** Its id in the installation that it was exported from. Such a text is taken as it is. */
   id?: string
+  rank: number
+  /** The path of the note above it, or that of a folder with its last slash. Default: its own folder. */
+  parent?: string
+  /** Its place among its siblings. */
+  position?: number
+  /** It only holds other notes. */
+  isFolder?: boolean
+  /** Without a tree, its title is no tag of the notes below it. */
+  isNoTag?: boolean
   title: string
   /** Markdown. Links to other files are relative to `path`, or `attachment:<index>`. */
   body: string
   tags: string[]
   createdAt?: Date
   updatedAt?: Date
+  /** Dates such as 04/03/2021, as they were typed. Those called `createdAt` and `updatedAt` are the note's. */
+  typedDates?: Record<string, string>
+  pinned?: boolean
+  archived?: boolean
   attachments?: Attachment[]
+  /** The names of its headings, by the ids that links of the source use. */
+  anchors?: Record<string, string>
+  /** The Markdown of the paragraphs that other notes can quote, by their ids. */
+  blocks?: Record<string, string>
+  /** A link may name a page that has no file, which is no fault. */
+  linksAreNames?: boolean
   /** The comments on a note of Noteworks. */
   threads?: Discussion[]
+  seen?: Seen
   losses?: Loss[]
+  /** What is attached if the note lacks something. Default: the file that it was found in. */
+  original?: () => Attachment
 }
 
 export interface Discussion {
@@ -46,9 +79,18 @@ export const endingOf = (path: string): string => /\.([a-z0-9]+)$/i.exec(path)?.
 export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 export const stemOf = (path: string): string => nameOf(path).replace(/\.[a-z0-9]+$/i, '')
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1)
+/** The folder around a folder. Both end with a slash, or are empty. */
+export const around = (folder: string): string => folderOf(folder.slice(0, -1))
+
+/** Notion puts a page's id behind its name. */
+const notionId = / ([0-9a-f]{32})(?:_all)?$/
+export const notionIdOf = (path: string): string | undefined => notionId.exec(stemOf(path))?.[1]
+
+/** The name of a file or folder without Notion's id, and with the signs that Outline writes as `%2F`. */
+export const nameIn = (stem: string): string => stem.replace(notionId, '').replace(/%(?:2F|5C|3A|2A|3F|22|3C|3E|7C)/g, decodeURIComponent)
 
 /** Names a note, or a part of it, in the report. */
-export const placeOf = ({ path, key, title }: Found, part?: string): string => path + (key && title ? ` (${title})` : '') + (part ? `: ${part}` : '')
+export const placeOf = ({ path, key, title }: Pick<Found, 'path' | 'key' | 'title'>, part?: string): string => path + (key && title ? ` (${title})` : '') + (part ? `: ${part}` : '')
 
 /** Only the letters and digits, to compare a title with the name of a file. */
 export const plainly = (text: string): string => text.normalize('NFKD').toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '')
@@ -65,16 +107,3 @@ export function decoded(address: string): string {
 /** Joins the blocks of Markdown that are not empty. */
 export const paragraphs = (...blocks: (string | false | undefined)[]): string =>
   blocks.flatMap((block) => (block && block.replace(/^\n+/, '').trimEnd()) || []).join('\n\n')
-
-/** The note with those of the dates that are valid. */
-export const withDates = (note: Found, created: unknown, updated: unknown): Found => ({
-  ...note,
-  createdAt: dateOf(created) ?? note.createdAt,
-  updatedAt: dateOf(updated) ?? note.updatedAt,
-})
-
-/** A valid date, or undefined. */
-export function dateOf(value: unknown): Date | undefined {
-  const date = value instanceof Date ? value : typeof value === 'string' || typeof value === 'number' ? new Date(value) : undefined
-  return date && !Number.isNaN(date.getTime()) && date.getFullYear() >= 1900 ? date : undefined
-}

@@ -1,7 +1,17 @@
-import type { Found } from './found'
+import { type Found, plainly } from './found'
 import { idFor } from './id'
 import type { Known } from './known'
 import { datesOf, isTooLong } from './limits'
+
+/**
+ * A new note has one id in a tree and another one without. An import that was undone in one way can then be
+ * repeated in the other. A note that is here already has its id in both.
+ */
+export interface Identity {
+  flatId: string
+  treeId: string
+  isKnown: boolean
+}
 
 /** Gives each note of one import an id of its own, and the same one in every import. */
 export class Identities {
@@ -13,18 +23,28 @@ export class Identities {
     private readonly known: Known,
   ) {}
 
-  idOf(found: Found): string {
+  of(found: Found): Identity {
     const byPath = idFor(`${this.user} ${found.path}`)
     const wanted = found.key === undefined ? (this.byExport(found) ?? byPath) : this.byKey(found, byPath)
     const id = this.given.has(wanted) ? byPath : wanted
     this.given.add(id)
-    return id
+    return this.identityOf(id)
+  }
+
+  ofFolder(path: string): Identity {
+    return this.identityOf(idFor(`${this.user} ${path}`))
+  }
+
+  private identityOf(flatId: string): Identity {
+    const treeId = idFor(`${flatId} in a tree`)
+    const known = [flatId, treeId].find((id) => this.known.has(id))
+    return { flatId: known ?? flatId, treeId: known ?? treeId, isKnown: !!known }
   }
 
   /** Whether the note with this id begins with another text. Only the words before a link can tell. */
   differs(found: Found, id: string): boolean {
     const there = this.known.get(id)
-    return !!there && id !== found.id && beginningOf(there.excerpt) !== beginningOf(found.body) && !isTooLong(found.body)
+    return !!there && id !== found.id && !beginsAlike(there.excerpt, found.body) && !isTooLong(found.body)
   }
 
   private byExport({ id }: Found): string | undefined {
@@ -44,4 +64,10 @@ export class Identities {
   }
 }
 
-const beginningOf = (text: string) => text.slice(0, 200).split(/!?\[(?![ x]\])/)[0]!.slice(0, 190).trim()
+/** Only letters and digits count, because earlier versions wrote other marks. Links and files change the text. */
+function beginsAlike(excerpt: string, body: string): boolean {
+  const [there, found] = [excerpt, body].map((text) => text.slice(0, 200).split(/!?\[(?![ x]\])|\(\(|[<`^%]/))
+  const [a, b] = [plainly(there![0]!), plainly(found![0]!)]
+  const isCut = found!.length > 1 || body.length > 190
+  return isCut ? a.startsWith(b) || (b.startsWith(a) && (there!.length > 1 || excerpt.length > 190)) : a === b
+}

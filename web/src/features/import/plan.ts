@@ -1,53 +1,173 @@
+import { needsTarget } from './addresses'
+import { dateOf, type Order, orderOf } from './dates'
+import { Finder } from './finder'
 import { Folders } from './folders'
-import { placeOf } from './found'
-import { Identities } from './identity'
+import { type Found, type Loss, placeOf } from './found'
+import { Identities, type Identity } from './identity'
+import { unknownKind } from './kinds'
 import type { Known } from './known'
-import { type Problem, whyOf } from './problem'
+import { type Link, linksIn } from './links'
+import { pause } from './pause'
+import { type Problem, someOf, whyOf } from './problem'
 import { holdsNotes, isCompanion, notesIn } from './read'
-import type { Source } from './source'
+import type { Opened, Source } from './source'
+import { arranged, type Branch, type Placed } from './tree'
 
-/** What will be imported. It holds no texts, only where they are. */
+/** A note that will be imported. Its text is read again then. */
+export interface Planned extends Placed, Identity, Pick<Found, 'key' | 'anchors'> {
+  /** Missing for a folder. */
+  source?: Source
+  /** Those that the report names already. */
+  losses?: Loss[]
+}
+
+/** What will be imported. */
 export interface Plan {
   folders: Folders
-  /** The files with notes. */
-  sources: Source[]
-  /** The id that each note will have, by the path of the note. */
-  ids: Map<string, string>
-  /** The paths of notes, by other names that links may use. */
-  aliases: Map<string, string>
-  /** How many of them are in the workspace already. */
-  known: Set<string>
+  finder: Finder
+  /** All notes, each before those below it. */
+  tree: Branch<Planned>[]
+  /** The same by their paths. */
+  notes: Map<string, Planned>
   /** Other files, by their paths. */
   files: Map<string, Source>
+  /** The paragraphs that notes can quote, by `<path>^<id>`, and by their id alone if that is a UUID. */
+  blocks: Map<string, { path: string; text: string }>
+  /** The order of day and month, if the dates of the export show it. */
+  order?: Order
+  /** The notes of the first files, which need not be converted again, by their paths. */
+  held: Map<string, Found>
   problems: Problem[]
 }
 
-/** Looks through all files. */
-export async function planFor(sources: Source[], user: string, known: Known, progress: (share: number) => void): Promise<Plan> {
-  const plan: Plan = { folders: new Folders(sources), sources: [], ids: new Map(), aliases: new Map(), known: new Set(), files: new Map(), problems: [] }
-  const identities = new Identities(user, known)
+/** A note while it is planned. */
+interface Read extends Planned, Pick<Found, 'rank' | 'aliases' | 'typedDates' | 'blocks' | 'linksAreNames'> {
+  source: Source
+  links: Link[]
+  losses: Loss[]
+}
 
-  async function addNotesIn(source: Source) {
-    for await (const found of notesIn(source, plan.folders)) {
-      if (plan.sources.at(-1) !== source) plan.sources.push(source)
-      const id = identities.idOf(found)
-      plan.ids.set(found.path, id)
-      for (const name of found.aliases ?? []) plan.aliases.set(name, found.path)
-      if (known.has(id)) plan.known.add(id)
-      else for (const { what, why } of found.losses ?? []) plan.problems.push({ path: placeOf(found, what), why })
-      if (identities.differs(found, id)) plan.problems.push({ path: placeOf(found), why: 'differs' })
-    }
-  }
+/** Bytes of the files whose notes stay in memory. */
+const mostHeld = 32 << 20
+
+/** Looks through all files. Throws the reason of `signal` when it aborts. */
+export async function planFor({ sources, problems }: Opened, user: string, known: Known, progress: (share: number) => void, signal?: AbortSignal): Promise<Plan> {
+  const folders = new Folders(sources)
+  const identities = new Identities(user, known)
+  const held = new Map<string, Found>()
+  const [others, failures] = [[] as Source[], [] as Problem[]]
+  let [all, room] = [[] as Read[], mostHeld]
 
   for (const [seen, source] of sources.entries()) {
     progress(seen / sources.length)
-    if (await isCompanion(source, plan.folders)) continue
+    if (await isCompanion(source, folders)) continue
+    const before = all.length
+    const isHeld = holdsNotes(source) && source.size <= room
+    if (isHeld) room -= source.size
     try {
-      if (holdsNotes(source)) await addNotesIn(source)
-      if (plan.sources.at(-1) !== source) plan.files.set(source.path, source)
+      for await (const found of holdsNotes(source) ? notesIn(source, folders) : []) {
+        if (isHeld) held.set(found.path, found)
+        all.push(readOf(found, source, identities))
+        await pause(signal)
+      }
     } catch (err) {
-      plan.problems.push({ path: source.path, why: plan.sources.at(-1) === source ? 'damaged' : whyOf(err) })
+      failures.push({ path: source.path, why: all.length > before ? 'damaged' : whyOf(err) })
     }
+    await pause(signal)
+    if (all.length === before) others.push(source)
   }
+
+  const finder = new Finder(new Set([...all.map(({ path }) => path), ...others.map(({ path }) => path)]))
+  for (const { path, aliases } of all) for (const name of aliases ?? []) finder.alias(name, path)
+  for (const { path, links } of all) for (const link of links) finder.learn(link, path)
+  for (const note of all) note.targets = note.links.flatMap((link) => finder.find(link, note.path) ?? [])
+
+  const linked = linkedFiles(all, others)
+  const isPacked = (source?: Source): boolean => !!source && (linked.has(source.path) || isPacked(source.archive))
+  const files = [...others, ...all.filter(({ path }) => linked.has(path)).map(({ source }) => source)].filter((file) => linked.has(file.path) || !(file.isArchive || isPacked(file)))
+  all = all.filter(({ source }) => !isPacked(source))
+
+  const tree = arranged<Planned>(all, (folder) => ({ ...folder, ...identities.ofFolder(folder.path) }))
+  const orders = new Set(all.flatMap(({ typedDates = {} }) => Object.values(typedDates).flatMap((text) => orderOf(text) ?? [])))
+  const plan: Plan = {
+    folders,
+    finder,
+    tree,
+    notes: new Map(tree.map(({ note }) => [note.path, note])),
+    files: new Map(files.map((file) => [file.path, file])),
+    blocks: blocksOf(all),
+    order: orders.size === 1 ? [...orders][0] : undefined,
+    held,
+    problems: [...problems, ...failures].filter(({ path }) => !isPacked(folders.at(path.split(': ')[0]!))),
+  }
+  const failed = new Set(plan.problems.map(({ path }) => path))
+  for (const { path } of files) if (failed.has(path)) plan.files.delete(path)
+  plan.problems = [...plan.problems, ...all.flatMap((note) => problemsOf(note, plan)), ...leftOut([...plan.files.values()].filter(({ path }) => !linked.has(path)), sources, all, failed)]
   return plan
+}
+
+function readOf(found: Found, source: Source, identities: Identities): Read {
+  const { path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames } = found
+  const identity = identities.of(found)
+  const losses = !identity.isKnown ? (found.losses ?? []) : identities.differs(found, identity.flatId) ? [{ why: 'differs' as const }] : []
+  const links = linksIn(found.body).filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.id))
+  return { ...identity, source, path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames, links, losses }
+}
+
+/** The files that notes link to. Among them are those that would be notes if no surer note linked to them. */
+function linkedFiles(notes: Read[], others: Source[]): Set<string> {
+  const ranks = new Map([...others.map(({ path }) => [path, -1] as const), ...notes.map(({ path, rank }) => [path, rank] as const)])
+  const linked = new Set<string>()
+  for (const { path, rank, targets = [], source } of [...notes].sort((a, b) => b.rank - a.rank)) {
+    if (linked.has(path)) continue
+    for (const target of targets) if (ranks.get(target)! < rank && target !== source.archive?.path) linked.add(target)
+  }
+  return linked
+}
+
+function blocksOf(notes: Read[]): Plan['blocks'] {
+  const entries = notes.flatMap(({ path, blocks = {} }) => Object.entries(blocks).map(([id, text]) => [id.length === 36 ? `^${id}` : `${path}^${id}`, { path, text }] as const))
+  return new Map(entries)
+}
+
+function problemsOf(note: Read, { finder, blocks, order }: Plan): Problem[] {
+  const losses = [...note.losses]
+  if (!note.isKnown) {
+    const isDead = (link: Link) => needsTarget(link) && (link.to || !link.byName ? !finder.find(link, note.path) : !blocks.has(link.part) && !blocks.has(note.path + link.part))
+    const dead = note.links.filter(isDead)
+    const isFile = ({ isPicture, to, byName }: Link) => isPicture && (!byName || /\.\w+$/.test(to))
+    for (const what of new Set(dead.filter(isFile).map(({ to }) => to))) losses.push({ what, why: 'missing' })
+    const names = dead.filter((link) => !isFile(link) && !(note.linksAreNames && link.byName && link.to)).map(({ to, text, address }) => (/^\w+:/.test(address) && text) || to || address)
+    if (names.length) losses.push({ why: 'missing', cause: 'noTarget', detail: someOf(names) })
+    const undecided = [note.typedDates?.createdAt, note.typedDates?.updatedAt].flatMap((text) => (text && !dateOf(text, order) ? text : []))
+    if (undecided.length) losses.push({ why: 'partly', cause: 'date', detail: someOf(undecided) })
+  }
+  return losses.map(({ what, ...loss }) => ({ ...loss, path: placeOf(note, what) }))
+}
+
+/** Names the files that nothing links to. Of an export without any note, it says so once. */
+function leftOut(files: Source[], sources: Source[], notes: Read[], failed: Set<string>): Problem[] {
+  const exportOf = (source: Source): string => (source.archive ? exportOf(source.archive) : source.path.split('/')[0]!)
+  const isExplained = new Set([...notes.map(({ source }) => source), ...sources.filter(({ path }) => failed.has(path)), ...files.filter(({ path }) => unknownKind(path))].map(exportOf))
+  // Loose files may belong to the notes that were chosen with them.
+  const isEmpty = (file: Source) => !isExplained.has(exportOf(file)) && (!notes.length || exportOf(file) !== file.path || /\.(?:json|xml)$/.test(file.path))
+  const empty = [...new Set(files.filter(isEmpty).map(exportOf))].map((path): Problem => ({ path, why: 'unreadable', cause: 'noNotes' }))
+  return [...empty, ...files.filter((file) => !isEmpty(file)).map(({ path }): Problem => unknownKind(path) ?? { path, why: 'notLinked' })]
+}
+
+/** The numbers for a preview. Folders are counted if they have a new note. */
+export function countsOf({ tree, files }: Plan): { notes: number; known: number; folders: number; files: number } {
+  const notes = tree.filter(({ note }) => !note.isFolder)
+  const known = notes.filter(({ note }) => note.isKnown).length
+  return { notes: notes.length - known, known, folders: wanted(tree, false).length - (notes.length - known), files: files.size }
+}
+
+/** The notes to write: the new ones, with the folders that they are in. */
+export function wanted(tree: Branch<Planned>[], isFlat: boolean): Branch<Planned>[] {
+  const needed = new Set<Branch<Planned>>()
+  for (const branch of tree) {
+    if (branch.note.isFolder || branch.note.isKnown) continue
+    for (let at: Branch<Planned> | undefined = branch; at && !needed.has(at) && !at.note.isKnown; at = isFlat ? undefined : at.above) needed.add(at)
+  }
+  return tree.filter((branch) => needed.has(branch))
 }

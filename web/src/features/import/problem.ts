@@ -1,12 +1,15 @@
 import type words from '@/i18n/import/en'
 
+/** Programs read these reasons, so there are no new ones. A `Cause` says more to people. */
 export type Why = keyof typeof words.why
+export type Cause = keyof typeof words.cause
 
 /** Something that was not imported as it is, and why. */
 export interface Problem {
   path: string
   why: Why
-  /** More about it, in the person's language. */
+  cause?: Cause
+  /** What the sentence names; for `refused`, the sentence itself. */
   detail?: string
 }
 
@@ -18,3 +21,12 @@ export class LeftOut extends Error {
 }
 
 export const whyOf = (err: unknown): Why => (err instanceof LeftOut ? err.why : 'unreadable')
+
+export const sentenceOf = ({ why, cause, detail }: Problem, texts: typeof words): string =>
+  cause ? texts.cause[cause].replace('{}', () => detail ?? '') : (detail ?? texts.why[why])
+
+/** The first few of a list, for the report. */
+export function someOf(all: Iterable<string>): string {
+  const [list, shown] = [[...new Set(all)], 8]
+  return list.slice(0, shown).map((one) => one.slice(0, 120)).join(', ') + (list.length > shown ? ` (+${list.length - shown})` : '')
+}

@@ -9,14 +9,39 @@ vi.mock('mammoth', () => vi.importActual('mammoth/mammoth.browser.js'))
 
 const dates = { createdAt: '2019-05-01T10:00:00.000Z', updatedAt: '2021-06-02T11:00:00.000Z' }
 
-/** The notes are in the order of their titles. */
+/** The notes are in the order of their titles, and have their folders as tags. */
 const cases: { from: string; files: Files; notes: object[]; report?: string[] }[] = [
   {
     from: 'Joplin',
     files: programs.joplin,
     notes: [
-      { title: 'Frogs: a list', tags: ['pond life', 'Home'], ...dates, body: '- [x] Count them\n\n![frog.png](file:0a1b.png) [Toads](note:Toads)\n\n```yaml\nsource: https://example.org/frogs\n```' },
+      { title: 'Frogs: a list', tags: ['pond life', 'Home'], ...dates, body: '- [x] Count them\n\n![frog.png](file:frog.png) [Toads](note:Toads)\n\n```yaml\nsource: https://example.org/frogs\n```' },
       { title: 'Toads', body: 'Dry.' },
+    ],
+  },
+  {
+    from: 'Joplin, as JEX',
+    files: programs.jex,
+    notes: [
+      { title: 'Newts', tags: ['wet', 'notes', 'Pond'], ...dates, body: '![newt.png](file:newt.png) [Snails](note:Snails)' },
+      { title: 'Snails', body: '- [x] Snails\n\n**Slow**' },
+    ],
+  },
+  {
+    from: 'Bear',
+    files: programs.bear,
+    notes: [
+      { title: 'Hedge', tags: ['garden', 'next year'], ...dates, pin: true, body: '[Shears › Care](note:Shears#care) #garden #next year#\n\n![hedge.png](file:hedge.png)' },
+      { title: 'Shears', archive: true },
+    ],
+  },
+  {
+    from: 'Confluence',
+    files: programs.confluence,
+    notes: [
+      { title: 'Deploy', tags: [], body: '> [!caution] Careful\n> Not on Fridays.\n\n```bash\nmake up\n```\n\n<details><summary>Why</summary>\n\nSee [this](note:Rules#old-ones).\n\n</details>\n\n[steps.txt](file:steps.txt)' },
+      { title: 'Ops' },
+      { title: 'Rules', body: '## Old ones' },
     ],
   },
   {
@@ -24,10 +49,10 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     files: programs.logseq,
     notes: [
       { title: '2019-05-01', tags: ['journals'], createdAt: '2019-05-01T12:00:00.000Z', body: '- [Garden: 2024](note:Garden: 2024) and [plants/roses](note:plants/roses)' },
-      { title: 'Garden: 2024', tags: ['home', 'green things', 'outside'], body: 'alias:: Yard\nowner:: Ann\n\n- [ ] Dig\n\t- [x] Buy a spade\n- ![bed](file:bed.png)\n- ```\n  - TODO stays\n  ```' },
+      { title: 'Garden: 2024', tags: ['home', 'green things', 'outside'], body: 'alias:: Yard\nowner:: Ann\n\n- [ ] Dig\n  - [x] Buy a spade\n- ![bed](file:bed.png)\n- ```\n  - TODO stays\n  ```' },
       { title: 'plants/roses', body: '- [ ] Cut, see [Yard](note:Garden: 2024)' },
     ],
-    report: ['graph/logseq/bak/pages/garden/old.md: hidden', 'graph/logseq/config.edn: notLinked'],
+    report: ['graph/logseq/bak/pages/garden/old.md: hidden'],
   },
   {
     from: 'HedgeDoc',
@@ -72,7 +97,7 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     notes: [
       { title: 'Books', body: '[Read](note:Read)' },
       { title: 'Emma', tags: ['Books', 'Read'] },
-      { title: 'Read', tags: ['Books'], body: '| Name | By |\n| --- | --- |\n| Emma | Austen, Jane |' },
+      { title: 'Read', tags: ['Books'], body: '| Name | By |\n| --- | --- |\n| [Emma](note:Emma) | Austen, Jane |' },
     ],
   },
   {
@@ -80,9 +105,9 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     files: programs.appleNotes,
     notes: [
       { title: 'Camp: May', tags: ['summer', 'Outside'], ...dates, body: '- [x] Tent\n- [ ] Stove\n\n![Attachment.png](file:Attachment.png)\nFor \\*two\\* #summer\n![Attachment-1.png](file:Attachment-1.png)' },
-      { title: 'Costs', tags: [], body: 'The table:' },
+      { title: 'Costs', tags: [], body: 'The table:\n\n[Costs.txt](file:Costs.txt)' },
     ],
-    report: ['iCloud Notes/Notes/Costs/Costs.txt: partly', 'iCloud Notes/Recently Deleted/Old/Old.txt: trashed'],
+    report: ['iCloud Notes/Recently Deleted/Old/Old.txt: trashed', 'iCloud Notes/Notes/Costs/Costs.txt: partly'],
   },
   {
     from: 'Evernote',
@@ -92,17 +117,18 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
   {
     from: 'Word',
     files: programs.word,
-    notes: [{ title: 'Kitchen', tags: ['house', 'to do', 'Plans'], ...dates, body: '**Bold** and not\n\n- [x] Measure\n- [ ] Order\n\n![Plan](file:Plan)' }],
-    report: ['export/Kitchen.docx: partly'],
+    notes: [{ title: 'Kitchen', tags: ['house', 'to do', 'Plans'], ...dates, body: '**Bold** and not\n\n- [x] Measure\n- [ ] Order\n\n![Plan](file:Plan)\n\n[Kitchen.docx](file:Kitchen.docx)' }],
+    report: ['export/Kitchen.docx: partly lacking draft'],
   },
 ]
 
 it.each(cases)('an export of $from arrives once', async ({ files, notes, report = [] }) => {
   const workspace = new Workspace()
   const chosen = { 'export.zip': await zipOf(files) }
-  expect((await workspace.imports(chosen)).report).toEqual(report)
+  expect((await workspace.imports(chosen, { isFlat: true })).report).toEqual(report)
   expect(workspace.notes.toSorted((a, b) => a.title.localeCompare(b.title))).toMatchObject(notes)
   const again = await workspace.imports(chosen)
   expect(again.made).toBe(0)
+  expect(workspace.notes).toHaveLength(notes.length)
   expect(again.report.filter((line) => line.endsWith('differs'))).toEqual([])
 })

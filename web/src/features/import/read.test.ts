@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { Blob as FullBlob } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
+import { dateOf } from './dates'
 import { Finder } from './finder'
 import { Folders } from './folders'
 import type { Found } from './found'
@@ -23,13 +24,18 @@ const one = async (path: string, text: string) => (await read(path, text))[0]!
 
 describe('a Markdown file', () => {
   it.each([
-    ['Vault/Work/Plan.md', 'text', { title: 'Plan', body: 'text', tags: ['Work'] }],
+    ['Vault/Work/Plan.md', 'text', { title: 'Plan', body: 'text', tags: [] }],
     ['Vault/Plan.md', '# Plan\n\ntext', { title: 'Plan', body: 'text', tags: [] }],
     ['Vault/Plan.md', '# Another heading\n\ntext', { title: 'Plan', body: '# Another heading\n\ntext', tags: [] }],
     ['Export/A page 0123456789abcdef0123456789abcdef.md', '# A page: with more?\n\ntext', { title: 'A page: with more?', body: 'text', tags: [] }],
     ['a.md', '---\ntitle: "A: b"\ntags: [x, "#y z"]\n---\n# Heading', { title: 'A: b', body: '# Heading', tags: ['x', 'y z'] }],
     ['a.md', '---\ntags: "#x, y"\n---\ntext', { title: 'a', body: 'text', tags: ['x', 'y'] }],
     ['a.md', '---\nnot: [valid\n---\ntext', { title: 'a', body: '---\nnot: [valid\n---\ntext', tags: [] }],
+    ['a.md', '---\ntitle: Issue #5\ntags: #x #y\n---\n', { title: 'Issue #5', tags: ['x', 'y'] }],
+    ['a.md', '---\npinned: true\narchived: true\ndate: 2999-01-01\n---\n', { pinned: true, archived: true, body: '```yaml\ndate: 2999-01-01\n```' }],
+    ['a.md', 'Use a <div>, `<u>a</u> #no`, $a %% b %% c$ and x ^2', { body: 'Use a <div>, `<u>a</u> #no`, $a %% b %% c$ and x ^2', tags: [] }],
+    ['a.md', '10<sup>3</sup> <b>and <i>more</i></b>^[or less]', { body: '10³ **and *more***[^note-1]\n\n[^note-1]: or less' }],
+    ['a.md', '<table>\n<tr><td>a</td><td>b</td></tr>\n</table>', { body: '| a | b |\n| --- | --- |\n' }],
     ['a.md', '---\n\ntext', { title: 'a', body: '---\n\ntext', tags: [] }],
   ])('%s with %j', async (path, text, want) => {
     expect(await one(path, text)).toMatchObject(want)
@@ -69,19 +75,35 @@ it.each([
   expect(textOf(new Uint8Array(bytes)).replace('\uFEFF', '')).toBe('ä')
 })
 
+it.each([
+  ['2021-03-04T10:00:00+02:00', new Date('2021-03-04T08:00:00Z')],
+  ['2021-03-04', new Date(2021, 2, 4)],
+  ['Thursday, March 4th, 2021 at 12:30 am', new Date(2021, 2, 4, 0, 30)],
+  ['3/13/2021 1:05 PM', new Date(2021, 2, 13, 13, 5)],
+  ['04.03.2021', undefined],
+  ['2021-02-30', undefined],
+  ['chapter 1', undefined],
+])('the date %s', (text, date) => {
+  expect(dateOf(text)).toEqual(date)
+})
+
 describe('links', () => {
   const finder = new Finder(['V/Plan.md', 'V/sub/Über.md', 'V/img/a b.png', 'V/sub/Plan.md'])
-  const relinked = (body: string, from = 'V/sub/Note.md') =>
-    relink(body, ({ to, byName, text, isPicture }) => Promise.resolve(finder.find(to, byName, from)).then((path) => path && `${isPicture ? '!' : ''}<${text}|${path}>`))
+  const relinked = (body: string) =>
+    relink(body, (link) => {
+      const path = link.to && finder.find(link, 'V/sub/Note.md')
+      return path ? `${link.isPicture ? '!' : ''}<${link.text}|${path}>` : undefined
+    })
 
   it.each([
     ['[p](Plan.md) [q](../Plan.md#top "T")', '<p|V/sub/Plan.md> <q|V/Plan.md>'],
-    ['[[Plan]] [[u\u0308ber|that]] [[nowhere]]', '<Plan|V/Plan.md> <that|V/sub/Über.md> [[nowhere]]'],
-    ['![](../img/a%20b.png) ![[a b.png|300]] ![x](<../img/a b.png>)', '!<|V/img/a b.png> !<a b.png|V/img/a b.png> !<x|V/img/a b.png>'],
+    ['[[Plan]] [[u\u0308ber|that]] [[nowhere]]', '<|V/Plan.md> <that|V/sub/Über.md> [[nowhere]]'],
+    ['![](../img/a%20b.png) ![[a b.png|300]] ![x](<../img/a b.png>)', '!<|V/img/a b.png> !<|V/img/a b.png> !<x|V/img/a b.png>'],
     ['[w](https://x.example/Plan.md) [h](#plan) [a](/n/1)', '[w](https://x.example/Plan.md) [h](#plan) [a](/n/1)'],
-    ['`[p](Plan.md)`\n```\n[[Plan]]\n```\n[[Plan]]', '`[p](Plan.md)`\n```\n[[Plan]]\n```\n<Plan|V/Plan.md>'],
-  ])('%s', async (body, want) => {
-    expect(await relinked(body)).toBe(want)
+    ['`[p](Plan.md)`\n```\n[[Plan]]\n```\n[[Plan]]', '`[p](Plan.md)`\n```\n[[Plan]]\n```\n<|V/Plan.md>'],
+    ['[`p`](Plan.md) \\[q](Plan.md)\n\n    [[Plan]]', '<`p`|V/sub/Plan.md> \\[q](Plan.md)\n\n    [[Plan]]'],
+  ])('%s', (body, want) => {
+    expect(relinked(body)).toBe(want)
   })
 })
 

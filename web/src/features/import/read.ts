@@ -1,61 +1,76 @@
-import { type Folders, tryRead } from './folders'
+import { checked } from './check'
+import type { Folders } from './folders'
 import { appleNote, isAppleList } from './formats/apple'
-import { isDocmostList, withDocmostDates } from './formats/docmost'
+import { bundleNote, isBundled, isBundleRecord } from './formats/bundle'
+import { confluenceNote, isConfluence, isConfluenceStyle } from './formats/confluence'
+import { isDocmostList, withDocmostFields } from './formats/docmost'
 import { evernoteNotes } from './formats/evernote'
-import { htmlNote } from './formats/html'
-import { keepNote, keepRecord } from './formats/keep'
-import { isLogseq, logseqNote } from './formats/logseq'
+import { htmlNote, parsed } from './formats/html'
+import { isJoplinRecord, joplinNote } from './formats/joplin'
+import { isTakeoutCopy, keepNote } from './formats/keep'
+import { isLogseq, isLogseqSetting, logseqNote } from './formats/logseq'
 import { markdownNote } from './formats/markdown'
 import { isMemosRecord, memoNote } from './formats/memos'
-import { withOutlineDates } from './formats/outline'
+import { asNotionPage, isNotionCopy, isNotionHtml, notionHtmlNote, notionTableNote } from './formats/notion'
+import { withOutlineFields } from './formats/outline'
 import { tableNote } from './formats/table'
 import { wordNote } from './formats/word'
-import { endingOf, type Found } from './found'
+import { endingOf, type Found, notionIdOf, Rank } from './found'
+import { unknownKind } from './kinds'
 import { fitted } from './limits'
 import type { Source } from './source'
 import { textOf } from './text'
 
 /** Whether a file may hold notes. Others are attached to the notes that link to them. */
-export const holdsNotes = ({ path }: Source): boolean => /^(?:md|markdown|mdown|txt|html?|enex|json|csv|docx)$/.test(endingOf(path))
+export const holdsNotes = ({ path }: Source): boolean => /^(?:md|markdown|mdown|txt|html?|enex|json|csv|docx)$/.test(endingOf(path)) && !unknownKind(path)
 
 /** Whether a file only describes or repeats the notes in other files. */
 export async function isCompanion(source: Source, folders: Folders): Promise<boolean> {
-  switch (endingOf(source.path)) {
-    case 'html': // Google Takeout writes each note twice
-      return !!(await tryRead(folders.twinOf(source.path, 'json'), keepRecord))
+  const { path } = source
+  if ([isNotionCopy, isBundleRecord, isLogseqSetting, isConfluenceStyle].some((is) => is(path, folders))) return true
+  switch (endingOf(path)) {
+    case 'md':
+      return isJoplinRecord(path, folders)
     case 'json':
       return (await isDocmostList(source, folders)) || isMemosRecord(source, folders)
     case 'csv':
       return isAppleList(source, folders)
     default:
-      return false
+      return isTakeoutCopy(path, folders)
   }
 }
 
-/** The notes in a file. Throws if it cannot be read, or only a part of it. */
+/** The notes in a file, each compared with its source. Throws if it cannot be read, or only a part of it. */
 export async function* notesIn(source: Source, folders: Folders): AsyncGenerator<Found> {
   if (endingOf(source.path) === 'enex') {
-    for await (const note of evernoteNotes(source.path, await source.read())) yield fitted(note)
+    for await (const note of evernoteNotes(source.path, await source.read())) yield checked(fitted(note))
     return
   }
-  const note = await noteIn(source, folders)
-  if (note) yield fitted(withOutlineDates(await withDocmostDates(note, folders), source))
+  const read = await noteIn(source, folders)
+  if (!read) return
+  const note = withOutlineFields(await withDocmostFields(notionIdOf(source.path) ? asNotionPage(read) : read, folders), source, folders)
+  // The date of a copied file may be older than the one written in it.
+  const changedAt = note.createdAt && source.changedAt && note.createdAt > source.changedAt ? note.createdAt : source.changedAt
+  yield checked(fitted({ ...note, updatedAt: note.updatedAt ?? changedAt }))
 }
 
-async function noteIn({ path, changedAt, bytes }: Source, folders: Folders): Promise<Found | undefined> {
-  if (endingOf(path) === 'docx') return wordNote(path, await bytes(), changedAt)
+async function noteIn({ path, bytes }: Source, folders: Folders): Promise<Found | undefined> {
+  if (endingOf(path) === 'docx') return wordNote(path, await bytes())
   const text = textOf(await bytes())
+  if (isBundled(path, folders)) return bundleNote(path, text, folders)
   switch (endingOf(path)) {
     case 'json':
       return keepNote(path, text)
     case 'csv':
-      return tableNote(path, text, changedAt)
+      return notionIdOf(path) ? notionTableNote(path, text, folders) : tableNote(path, text)
     case 'html':
-    case 'htm':
-      return htmlNote(path, text, changedAt)
+    case 'htm': {
+      const page = parsed(text)
+      return (isNotionHtml(page) ? notionHtmlNote : isConfluence(page) ? confluenceNote : htmlNote)(path, page, folders)
+    }
     case 'txt':
-      return (await appleNote(path, text, folders, changedAt)) ?? markdownNote(path, text, changedAt)
+      return (await appleNote(path, text, folders)) ?? { ...markdownNote(path, text), rank: Rank.document }
     default:
-      return (await memoNote(path, text, folders)) ?? (isLogseq(path, text, folders) ? logseqNote : markdownNote)(path, text, changedAt)
+      return (await joplinNote(path, text, folders)) ?? (await memoNote(path, text, folders)) ?? (isLogseq(path, text, folders) ? logseqNote(path, text, folders) : markdownNote(path, text))
   }
 }

@@ -1,16 +1,18 @@
 // @vitest-environment jsdom
 // What a file holds is in a note afterwards, or in the report.
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
+import * as convert from './convert'
 import { idFor } from './id'
 import { Workspace } from './testdata/workspace'
+import { zipOf } from './testdata/zip'
 
 const note = (title: string, text: string, more = '<created>20190501T100000Z</created>') => `<note><title>${title}</title><content><![CDATA[<en-note>${text}</en-note>]]></content>${more}</note>`
 const enex = (...notes: string[]) => `<en-export>${notes.join('')}</en-export>`
 const resource = (name: string, data: string) => `<resource><data>${data}</data><mime>image/png</mime><resource-attributes><file-name>${name}</file-name></resource-attributes></resource>`
 
-async function imported(files: Record<string, string>) {
+async function imported(files: Record<string, string | Uint8Array>) {
   const workspace = new Workspace()
-  const { report } = await workspace.imports(files)
+  const { report } = await workspace.imports(files, { isFlat: true })
   return { report, notes: workspace.notes }
 }
 
@@ -23,12 +25,12 @@ describe('of Evernote', () => {
     const text = 'text<en-media type="image/png" hash="00"/><en-crypt>c2VjcmV0</en-crypt>'
     expect(await imported({ 'a.enex': enex(note('A', text, resource('map.png', '%%%'))) })).toMatchObject({
       report: ['a.enex/1 (A): map.png: unreadable', 'a.enex/1 (A): image/png: missing', 'a.enex/1 (A): partly'],
-      notes: [{ body: 'text' }],
+      notes: [{ body: 'text\n\n[A.enex](file:A.enex)' }],
     })
   })
 
   it('a note that is no XML is named, and its text is kept', async () => {
-    expect(await imported({ 'a.enex': enex(note('Q & A', 'text')) })).toMatchObject({ report: ['a.enex/1 (Q & A): damaged'], notes: [{ title: 'Q & A', body: 'text' }] })
+    expect(await imported({ 'a.enex': enex(note('Q & A', 'text')) })).toMatchObject({ report: ['a.enex/1 (Q & A): damaged'], notes: [{ title: 'Q & A', body: 'text\n\n[Q & A.enex](file:Q & A.enex)' }] })
   })
 
   it.each([
@@ -81,7 +83,7 @@ it('a web page is left out only beside its note of Google Keep', async () => {
 it('films in a web page become links, and a broken picture is named', async () => {
   expect(await imported({ 'a.html': '<p><video src="b.mp4"></video><img alt="Map" src="data:image/png;base64,%"></p>', 'b.mp4': 'film' })).toMatchObject({
     report: ['a.html: Map: unreadable'],
-    notes: [{ body: '[b.mp4](file:b.mp4)' }],
+    notes: [{ body: '[b.mp4](file:b.mp4)\n\n[a.html](file:a.html)' }],
   })
 })
 
@@ -95,11 +97,13 @@ it('a title and tags beyond the limits go into the text', async () => {
 
 it('other fields of front matter follow the text', async () => {
   const { notes } = await imported({ 'a.md': '---\ntitle: A\nauthor: Ann\ncreated: long ago\nempty:\n---\ntext\n' })
-  expect(notes).toMatchObject([{ title: 'A', body: 'text\n\n```yaml\nauthor: Ann\ncreated: long ago\n```' }])
+  expect(notes).toMatchObject([{ title: 'A', body: 'text\n\n```yaml\nauthor: Ann\ncreated: long ago\nempty:\n```' }])
 })
 
 it.each([
   ['a,b\n1,2,3\n4\n', '| a | b |  |\n| --- | --- | --- |\n| 1 | 2 | 3 |\n| 4 |  |  |'],
+  ['Order, May\na;b\n1;2,5\n', 'Order, May\n\n| a | b |\n| --- | --- |\n| 1 | 2,5 |'],
+  ['Price\n1,5\n2,5\n', '| Price |\n| --- |\n| 1,5 |\n| 2,5 |'],
   ['a;b\n1,5;"x\ny"\n', '| a | b |\n| --- | --- |\n| 1,5 | x<br>y |'],
 ])('a table keeps every cell of %j', async (csv, body) => {
   expect(await imported({ 'a.csv': csv })).toMatchObject({ report: [], notes: [{ body }] })
@@ -111,4 +115,49 @@ it('links tell apart capitals and folders', async () => {
   const links = '[[a]] [[A]] [x](../a.md) [x](../A.md) [[sub/Plan|x]] [[Plan]] [[none/Plan]] [[one]] [![x](p.png)](https://example.org)'
   await workspace.imports({ 'V/a.md': '', 'V/A.md': '', ...plans, 'V/two/Links.md': links, 'V/two/p.png': 'png', 'V/two/one.pdf': 'pdf', 'V/else/one.md': '# One' })
   expect(workspace.note('Links')?.body).toBe('[a](note:a) [A](note:A) [x](note:a) [x](note:A) [x](note:deep/sub) [Plan](note:two) [[none/Plan]] [one](note:One) [![x](file:p.png)](https://example.org)')
+})
+
+describe('the check of a note against its source', () => {
+  const page = '<p>Twice 10<sup>3</sup>, twice <a href="https://example.org/a">here</a></p>'
+
+  it.each([
+    ['Twice 10³, twice [here](https://example.org/a)', []],
+    ['Twice 103, twice [here](https://example.org/a)', ['a.html: partly lacking 10, 3']],
+    ['Twice 10³, [here](https://example.org/a)', ['a.html: partly lacking twice']],
+    ['Twice 10³, twice here', ['a.html: partly lacking https://example.org/a']],
+  ])('if the converter gives %j', async (markdown, report) => {
+    vi.spyOn(convert, 'converted').mockResolvedValueOnce(markdown)
+    expect(await imported({ 'a.html': page })).toMatchObject({ report, notes: [{ body: markdown + (report.length ? '\n\n[a.html](file:a.html)' : '') }] })
+  })
+
+  it('a note that takes too long keeps its words and its original, and costs no other', async () => {
+    vi.spyOn(convert, 'converted').mockResolvedValueOnce(undefined)
+    expect(await imported({ 'a.enex': enex(note('A', '<div>one*</div><div>two</div>'), note('B', '<b>b</b>')) })).toMatchObject({
+      report: ['a.enex/1 (A): partly onlyText'],
+      notes: [{ body: 'one\\*\n\ntwo\n\n[A.enex](file:A.enex)' }, { body: '**b**' }],
+    })
+  })
+})
+
+it('links without a target and dates without an order are named', async () => {
+  const link = '<a href="evernote:///view/1/s1/11111111-2222-3333-4444-555555555555/">Gone</a>'
+  const { report, notes } = await imported({ 'a.md': '---\ncreated: 04/03/2021\n---\n[[Later]] [b](b.md)', 'c.enex': enex(note('C', link)) })
+  expect(report).toEqual(['a.md: missing noTarget b.md, Later', 'a.md: partly date 04/03/2021', 'c.enex/1 (C): missing noTarget Gone'])
+  expect(notes[0]).toMatchObject({ body: '[[Later]] [b](b.md)\n\n```yaml\ncreated: 04/03/2021\n```', createdAt: notes[0]!.updatedAt })
+})
+
+it('an export that cannot be read is named once', async () => {
+  const files = { 'Work.onepkg': '', 'days.zip': await zipOf({ 'Journal.json': '{}', 'photos/a.jpg': '' }), 'graph.json': '[]' }
+  expect((await imported(files)).report).toEqual(['days.zip: unreadable noNotes', 'graph.json: unreadable noNotes', 'Work.onepkg: unreadable useWord OneNote'])
+})
+
+it('a file that a note links to stays a file, whatever is in it', async () => {
+  const files = { 'a.md': '[z](b.zip) [d](c.docx) [h](d.html)', 'b.zip': await zipOf({ 'in.md': 'in' }), 'c.docx': 'broken', 'd.html': '<a href="a.md">a</a>' }
+  expect(await imported(files)).toMatchObject({ report: [], notes: [{ body: '[z](file:b.zip) [d](file:c.docx) [h](file:d.html)' }] })
+})
+
+it('a note of Noteworks stays as it is', async () => {
+  const text = (file: string) => `\n# A\n[[b]] #no %%a%% <u>b</u> ^abc [b](${file})\n`
+  const front = '---\nid: 01a2a51f-51a3-7396-bec8-ec9676333896\ntitle: ""\ncreated: 2019-05-01\nupdated: 2019-05-01\n---\n\n'
+  expect(await imported({ 'N/Untitled.md': front + text('files/b.md'), 'N/files/b.md': 'b' })).toMatchObject({ report: [], notes: [{ title: '', tags: [], body: text('file:b.md') }] })
 })

@@ -14,11 +14,10 @@ const source = (path: string, text: string): Source => ({
 })
 
 it('a refused note costs those beside it in a request neither their files nor their undoing', async () => {
-  // Four requests go at the same time, each with a note that is refused and one that has a file.
-  const paths = [1, 2, 3, 4].map((number) => `V/Plan ${number}.md`)
-  const sources = [...paths.map((path) => source(path.replace('Plan', 'Large'), 'much')), ...paths.map((path) => source(path, '[it](plan.bin)')), source('V/plan.bin', 'a plan')]
-  const plan = await planFor(sources, 'ann', new Map(), () => undefined)
-  const small = paths.map((path) => plan.ids.get(path)!)
+  const paths = ['V/Plan.md']
+  const sources = [source('V/Large.md', 'much'), source('V/Plan.md', '[it](plan.bin)'), source('V/plan.bin', 'a plan')]
+  const plan = await planFor({ sources, problems: [] }, 'ann', new Map(), () => undefined)
+  const small = paths.map((path) => plan.notes.get(path)!.flatId)
   const withFile: string[] = []
   const answer = (path: string, body: unknown) => {
     if (path === '/api/v1/import') return { items: (body as { items: { id: string }[] }).items.filter(({ id }) => small.includes(id)) }
@@ -28,8 +27,14 @@ it('a refused note costs those beside it in a request neither their files nor th
   }
   const send: Send = <T>(path: string, { body }: Request = {}) => Promise.resolve().then(() => answer(path, body) as T)
 
-  const run = new Import(plan, send, () => undefined, new AbortController().signal)
+  const run = new Import(plan, { isFlat: true }, send, () => undefined)
   await expect(run.run()).rejects.toMatchObject({ code: 'storage-limit-reached' })
-  expect(run.outcome.made.toSorted()).toEqual(small.toSorted())
-  expect(withFile.toSorted()).toEqual(small.toSorted())
+  expect([...run.outcome.parents.keys()]).toEqual(small)
+  expect(withFile).toEqual(small)
+})
+
+it('looking through files ends when it is cancelled', async () => {
+  const cancel = new AbortController()
+  const sources = [source('a.md', 'a'), source('b.md', 'b')]
+  await expect(planFor({ sources, problems: [] }, 'ann', new Map(), () => cancel.abort(), cancel.signal)).rejects.toMatchObject({ name: 'AbortError' })
 })

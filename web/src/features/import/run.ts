@@ -3,22 +3,18 @@ import type { Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { explain } from '@/ui/failure'
 import { upload } from '../files/api'
-import { addressFor, markdownFor } from '../files/link'
-import { nameFor } from '../files/name'
-import { sizeOfPicture } from '../files/picture'
-import { sizeInWords } from '../files/size'
-import { noteLink } from '../markdown/links'
 import { markdownOfText } from '../paste/convert'
-import { Finder } from './finder'
-import { type Attachment, type Discussion, type Found, nameOf, placeOf } from './found'
+import { withDates } from './dates'
+import { Draft } from './draft'
+import { type Discussion, type Found, placeOf, Rank } from './found'
 import { idFor } from './id'
-import { datesOf, isTooLong } from './limits'
-import { type LocalLink, relink } from './links'
-import type { Plan } from './plan'
-import { type Problem, whyOf } from './problem'
+import { datesOf, fitted } from './limits'
+import { pause } from './pause'
+import { type Plan, type Planned, wanted } from './plan'
+import type { Problem } from './problem'
 import { notesIn } from './read'
-import { checkSize } from './size'
-import { typed } from './type'
+import type { Source } from './source'
+import type { Branch } from './tree'
 
 /** As in the API. */
 const maxComment = 10_000
@@ -27,112 +23,149 @@ const workers = 4
 /** Notes in one request, as in the API, and how many characters are enough for one. */
 const [maxAtOnce, enoughAtOnce] = [100, 200_000]
 
+/** Where the notes go. */
+export interface Place {
+  /** The id of the note that they come below; default: the top. */
+  below?: string
+  /** Folders become tags, and no notes. */
+  isFlat?: boolean
+}
+
 export interface Outcome {
-  /** The ids of new notes. */
-  made: string[]
+  /** The number of new notes, without folders. */
+  made: number
+  /** The new notes and folders, with the ids of their parents. */
+  parents: Map<string, string | undefined>
   problems: Problem[]
 }
 
-interface Draft {
-  found: Found
-  id: string
-  body: string
-  files: Map<string, Attachment>
+/** A note on its way. */
+interface Sent {
+  draft: Draft
+  parentId?: string
 }
 
 /** Imports what was planned. Stops when `signal` aborts, or throws when nothing more can be imported. */
 export class Import {
-  readonly outcome: Outcome = { made: [], problems: [] }
-  private readonly finder: Finder
-  private readonly linked = new Set<string>()
+  readonly outcome: Outcome = { made: 0, parents: new Map(), problems: [] }
+  /** The notes that were refused, with the parents that their children get instead. */
+  private readonly gaps = new Map<string | undefined, string | undefined>()
+  private reading?: { source: Source; notes: AsyncGenerator<Found> }
 
   constructor(
     private readonly plan: Plan,
+    private readonly place: Place,
     private readonly send: Send,
     private readonly progress: (share: number) => void,
-    private readonly signal: AbortSignal,
-  ) {
-    this.finder = new Finder([...plan.ids.keys(), ...plan.files.keys()], plan.aliases)
-  }
+    private readonly signal?: AbortSignal,
+  ) {}
 
+  /** Notes are written in their order, while the next ones are read and the files of earlier ones are sent. */
   async run(): Promise<void> {
-    const notes = this.notes()
-    let done = 0
+    const all = wanted(this.plan.tree, !!this.place.isFlat)
+    const left = all.values()
     const failures: unknown[] = []
-    const work = async () => {
-      while (!this.signal.aborted && !failures.length) {
-        const some = await this.next(notes)
-        if (!some.length) return
-        await this.write(some)
-        this.progress((done += some.length) / (this.plan.ids.size - this.plan.known.size))
-      }
+    const underWay: Promise<unknown>[] = []
+    let [written, done]: [Promise<unknown>, number] = [Promise.resolve(), 0]
+    while (!this.signal?.aborted && !failures.length) {
+      const some = await this.next(left).catch((err: unknown) => void failures.push(err))
+      if (!some?.length) break
+      const there: Sent[] = []
+      written = written.then(() => (failures.length || this.signal?.aborted ? undefined : this.write(some, there))).catch((err: unknown) => failures.push(err))
+      underWay.push(written.then(() => this.complete(there)).then(() => this.progress((done += some.length) / all.length), (err: unknown) => failures.push(err)))
+      if (underWay.length >= workers) await underWay.shift()
     }
     // All of them end first, so that the outcome has every note that was written.
-    await Promise.all(Array.from({ length: workers }, () => work().catch((err: unknown) => failures.push(err))))
+    await Promise.all(underWay)
     if (failures.length) throw failures[0]
-    if (this.signal.aborted) return
-    for (const path of this.plan.files.keys()) if (!this.linked.has(path)) this.tell(path, 'notLinked')
   }
 
+  private readonly idOf = (note: Planned) => (this.place.isFlat ? note.flatId : note.treeId)
+
   /**
-   * The next notes that are not here yet, as many as one request can hold. One with files or comments is the
-   * last, so that only its own are in memory, and are sent at once.
+   * The next notes, as many as one request can hold. One with files or comments is the last, so that only
+   * its own are in memory, and are sent at once.
    */
-  private async next(notes: AsyncGenerator<Found>): Promise<Draft[]> {
-    const some: Draft[] = []
+  private async next(left: Iterator<Branch<Planned>, undefined>): Promise<Sent[]> {
+    const some: Sent[] = []
     let size = 0
     while (some.length < maxAtOnce && size < enoughAtOnce) {
-      const { value: found, done } = await notes.next()
-      if (done) break
-      const id = this.plan.ids.get(found.path)
-      if (!id || this.plan.known.has(id)) continue
-      const one = await this.draft(found, id)
-      some.push(one)
-      size += one.body.length
-      if (one.files.size || found.threads?.length) break
+      const branch = left.next().value
+      if (!branch) break
+      const parentId = branch.above && !this.place.isFlat ? this.idOf(branch.above.note) : this.place.below
+      const draft = await this.draft(branch).catch(() => undefined)
+      await pause()
+      if (this.signal?.aborted) return [] // its conversion was ended
+      if (!draft) {
+        this.outcome.problems.push({ path: placeOf(branch.note), why: 'unreadable' })
+        this.gaps.set(this.idOf(branch.note), parentId)
+        continue
+      }
+      some.push({ draft, parentId })
+      size += draft.body.length
+      if (draft.files.size || draft.found.threads?.length) break
     }
     return some
   }
 
-  private async *notes(): AsyncGenerator<Found> {
-    for (const source of this.plan.sources) {
+  private async draft({ note, above }: Branch<Planned>): Promise<Draft> {
+    const read = await this.read(note)
+    const folders: string[] = []
+    for (let at = this.place.isFlat ? above : undefined; at; at = at.above) if (!at.note.isNoTag) folders.unshift(at.note.title)
+    const found = fitted(withDates({ ...read, tags: [...read.tags, ...folders] }, read.typedDates?.createdAt, read.typedDates?.updatedAt, this.plan.order))
+    const draft = await new Draft(found, this.idOf(note), this.plan, this.idOf).write(note.source)
+    // A second conversion can differ from the first, if one of them took too long.
+    const fresh = (found.losses ?? []).filter(({ why, cause }) => !note.losses?.some((told) => told.why === why && told.cause === cause))
+    this.outcome.problems.push(...fresh.map(({ what, ...loss }) => ({ ...loss, path: placeOf(found, what) })), ...draft.problems)
+    return draft
+  }
+
+  /** The notes of one file come one after the other, so that it is read only once. */
+  private async read({ source, path, title }: Planned): Promise<Found> {
+    if (!source) return { path, title, rank: Rank.exported, isFolder: true, body: '', tags: [] }
+    const held = this.plan.held.get(path)
+    if (held) return held
+    if (this.reading?.source !== source) this.reading = { source, notes: notesIn(source, this.plan.folders) }
+    for (;;) {
+      const { value: found, done } = await this.reading.notes.next()
+      if (done) throw new Error('the file has changed')
+      if (found.path === path) return found
+    }
+  }
+
+  /** Writes notes, and adds those that are written to `there`. Those that are refused together are sent alone, which tells why. */
+  private async write(some: Sent[], there: Sent[]): Promise<void> {
+    const written = some.length > 1 ? await this.together(some) : new Map<string, ImportedNote>()
+    // The refused ones come last, because a refusal can end the import.
+    for (const one of [...some.filter(({ draft }) => written.has(draft.id)), ...some.filter(({ draft }) => !written.has(draft.id))]) {
+      const { id, found } = one.draft
       try {
-        yield* notesIn(source, this.plan.folders)
-      } catch {
-        if (!this.plan.problems.some(({ path, why }) => path === source.path && why === 'damaged')) this.tell(source.path, 'unreadable')
+        if ((written.get(id) ?? (await this.alone(one))).trashedAt) await this.restore(id, this.parentOf(one))
+        this.outcome.parents.set(id, this.parentOf(one))
+        if (!found.isFolder) this.outcome.made++
+        there.push(one)
+      } catch (err) {
+        this.gaps.set(id, one.parentId)
+        this.refused(placeOf(found), err)
       }
     }
   }
 
-  private tell(path: string, why: Problem['why'], detail?: string) {
-    this.outcome.problems.push({ path, why, detail })
+  private parentOf({ parentId }: Sent): string | undefined {
+    while (this.gaps.has(parentId)) parentId = this.gaps.get(parentId)
+    return parentId
   }
 
-  private async draft(found: Found, id: string): Promise<Draft> {
-    const files = new Map<string, Attachment>()
-    const body = await relink(found.body, (link) => this.relinked(link, found, id, files))
-    if (!isTooLong(body)) return { found, id, body, files }
-    const whole = { name: `${found.title || 'note'}.md`, content: typed(new Blob([found.body]), 'note.md') }
-    const file = idFor(`${id} whole`)
-    this.tell(placeOf(found), 'asFile')
-    return { found, id, body: markdownFor(file, whole.name, sizeInWords(whole.content.size)), files: files.set(file, whole) }
-  }
-
-  /**
-   * Writes the notes, with what belongs to them. Those that are refused together are sent alone, which tells
-   * why. They come last, because a refusal can end the import.
-   */
-  private async write(some: Draft[]): Promise<void> {
-    const there = some.length > 1 ? await this.together(some) : new Map<string, ImportedNote>()
-    const refused = some.filter(({ id }) => !there.has(id))
-    for (const one of [...some.filter(({ id }) => there.has(id)), ...refused]) await this.add(one, there.get(one.id))
+  private newNote(one: Sent): NewNote {
+    const { id, body, found } = one.draft
+    const { createdAt, updatedAt } = datesOf(found)
+    return { id, parentId: this.parentOf(one), body, title: found.title, tags: found.tags, createdAt: createdAt.toISOString(), updatedAt: updatedAt.toISOString() }
   }
 
   /** Writes notes with one request. Returns those that are there now. */
-  private async together(some: Draft[]): Promise<Map<string, ImportedNote>> {
+  private async together(some: Sent[]): Promise<Map<string, ImportedNote>> {
     try {
-      const items = some.map(newNote)
-      const answer = await this.patiently(() => this.send<ImportedNotes>('/api/v1/import', { method: 'POST', body: { items } }))
+      const answer = await this.post<ImportedNotes>('/api/v1/import', { items: some.map((one) => this.newNote(one)) })
       return new Map(answer.items.map((one) => [one.id, one]))
     } catch (err) {
       if (!(err instanceof ApiError) || err.temporary || err.full) throw err
@@ -140,28 +173,34 @@ export class Import {
     }
   }
 
-  private async add(draft: Draft, there?: ImportedNote): Promise<void> {
-    const { found, id, body, files } = draft
+  /** A note that is too deep for a tree comes beside its parent. */
+  private async alone(one: Sent): Promise<Note> {
     try {
-      const note = there ?? (await this.patiently(() => this.send<Note>('/api/v1/notes', { method: 'POST', body: newNote(draft) })))
-      if (note.trashedAt) await this.patiently(() => this.send(`/api/v1/notes/${id}/restore`, { method: 'POST' }))
-      this.outcome.made.push(id)
+      return await this.post<Note>('/api/v1/notes', this.newNote(one))
     } catch (err) {
-      this.refused(placeOf(found), err)
-      return
+      const parent = this.parentOf(one) ?? ''
+      if (!(err instanceof ApiError) || err.code !== 'too-deep' || !this.outcome.parents.has(parent)) throw err
+      one.parentId = this.outcome.parents.get(parent)
+      this.outcome.problems.push({ path: placeOf(one.draft.found), why: 'partly', cause: 'tooDeep' })
+      return this.alone(one)
     }
-    for (const [file, { name, content }] of files) {
-      try {
-        await this.patiently(() => upload(this.send, { id: file, note: id, name, content }, () => undefined))
-      } catch (err) {
-        this.refused(placeOf(found, name), err)
-      }
-    }
-    for (const [at, thread] of (found.threads ?? []).entries()) {
-      try {
-        await this.discuss(id, body, idFor(`${id} ${at}`), thread)
-      } catch (err) {
-        this.refused(placeOf(found, thread.said[0]?.text), err)
+  }
+
+  /** Brings back a note whose import was undone. It may have come back with its parent, or belong elsewhere now. */
+  private async restore(id: string, parentId?: string): Promise<void> {
+    const note = await this.patiently(() => this.send<Note>(`/api/v1/notes/${id}`, { query: { trashed: true } }))
+    if (note.trashedAt) await this.post(`/api/v1/notes/${id}/restore`)
+    if (note.parentId !== parentId) await this.post(`/api/v1/notes/${id}/move`, { parentId: parentId ?? null })
+  }
+
+  /** Adds what belongs to notes that are written. */
+  private async complete(some: Sent[]): Promise<void> {
+    for (const { id, found, body, files } of some.map(({ draft }) => draft)) {
+      const attempt = (part: string | undefined, work: Promise<unknown>) => work.catch((err: unknown) => this.refused(placeOf(found, part), err))
+      for (const { id: file, name, content } of files.values()) await attempt(name, this.patiently(() => upload(this.send, { id: file, note: id, name, content }, () => undefined)))
+      for (const [at, thread] of (found.threads ?? []).entries()) await attempt(thread.said[0]?.text, this.discuss(id, body, idFor(`${id} ${at}`), thread))
+      for (const [mark, is] of [['pin', found.pinned], ['archive', found.archived]] as const) {
+        if (is) await attempt(undefined, this.patiently(() => this.send(`/api/v1/notes/${id}/${mark}`, { method: 'PUT' })))
       }
     }
   }
@@ -169,12 +208,11 @@ export class Import {
   /** Comments are now this person's, and say who wrote them. */
   private async discuss(note: string, body: string, thread: string, { on, resolved, said }: Discussion): Promise<void> {
     const threads = `/api/v1/notes/${note}/threads`
-    const post = (path: string, what: object) => this.patiently(() => this.send(path, { method: 'POST', body: what }))
     const from = on ? body.indexOf(on) : -1
     for (const [at, { by, at: when, text }] of said.entries()) {
       const comment = { id: at ? idFor(`${thread} ${at}`) : thread, body: `**${markdownOfText(by)}** (${when.slice(0, 10)}): ${text}`.slice(0, maxComment) }
-      if (at) await post(`${threads}/${thread}/comments`, comment)
-      else await post(threads, from < 0 ? comment : { ...comment, anchor: { version: 1, from, to: from + on!.length } })
+      if (at) await this.post(`${threads}/${thread}/comments`, comment)
+      else await this.post(threads, from < 0 ? comment : { ...comment, anchor: { version: 1, from, to: from + on!.length } })
     }
     if (resolved) await this.patiently(() => this.send(`${threads}/${thread}`, { method: 'PATCH', body: { resolved } }))
   }
@@ -182,70 +220,38 @@ export class Import {
   /** Notes a refusal. A full workspace, or one that cannot be reached, refuses all others, too. */
   private refused(path: string, err: unknown) {
     if (!(err instanceof ApiError) || err.temporary || err.full) throw err
-    this.tell(path, 'refused', explain(err).text)
+    this.outcome.problems.push({ path, why: 'refused', detail: explain(err).text })
   }
 
-  private async relinked({ to, byName, text, isPicture }: LocalLink, from: Found, note: string, files: Map<string, Attachment>): Promise<string | undefined> {
-    const inside = /^attachment:(\d+)$/.exec(to)?.[1]
-    const own = inside && from.attachments?.[Number(inside)]
-    if (own) return this.attached(own, `${note} ${inside}`, text, files)
-    const path = this.finder.find(to, byName, from.path)
-    if (!path) {
-      if (isPicture) this.tell(placeOf(from, to), 'missing')
-      return undefined
-    }
-    const target = this.plan.ids.get(path)
-    if (target) return byName || !text ? noteLink(target, text || nameOf(path)) : `[${text}](/n/${target})`
-    this.linked.add(path)
-    try {
-      const file = this.plan.files.get(path)!
-      checkSize(file.size)
-      const content = await file.read()
-      return await this.attached({ name: nameOf(path), content: typed(content, path) }, `${note} ${path}`, byName ? '' : text, files)
-    } catch (err) {
-      this.tell(path, whyOf(err))
-      return undefined
-    }
-  }
-
-  private async attached({ name, content }: Attachment, key: string, text: string, files: Map<string, Attachment>): Promise<string> {
-    const id = idFor(key)
-    files.set(id, { name: nameFor(name), content })
-    const shown = (await sizeOfPicture(content)) ?? sizeInWords(content.size)
-    if (!text) return markdownFor(id, name, shown)
-    return `${typeof shown === 'string' ? '' : '!'}[${text}](${addressFor(id, shown)})`
+  private post<T>(path: string, body?: object): Promise<T> {
+    return this.patiently(() => this.send<T>(path, { method: 'POST', body }))
   }
 
   /** Repeats a request while the server is busy or away, for about two minutes. */
   private async patiently<T>(request: () => Promise<T>): Promise<T> {
-    for (let pause = 500; ; pause *= 2) {
+    for (let wait = 500; ; wait *= 2) {
       try {
         return await request()
       } catch (err) {
-        if (!(err instanceof ApiError) || !err.temporary || pause > 60_000 || this.signal.aborted) throw err
-        await new Promise((over) => setTimeout(over, err.retryAfter ?? pause))
+        if (!(err instanceof ApiError) || !err.temporary || wait > 60_000 || this.signal?.aborted) throw err
+        await new Promise((over) => setTimeout(over, err.retryAfter ?? wait))
       }
     }
   }
 }
 
-function newNote({ id, body, found }: Draft): NewNote {
-  const { createdAt, updatedAt } = datesOf(found)
-  return { id, body, title: found.title, tags: found.tags, createdAt: createdAt.toISOString(), updatedAt: updatedAt.toISOString() }
-}
-
-/** Moves imported notes to the trash again. */
-export async function undo(send: Send, made: string[], progress: (share: number) => void): Promise<void> {
+/** Moves imported notes to the trash again. Each takes those below it along. */
+export async function undo(send: Send, { parents }: Outcome, progress: (share: number) => void): Promise<void> {
+  const tops = [...parents].filter(([, parent]) => !parents.has(parent ?? ''))
   let done = 0
-  const left = made.values()
+  const left = tops.values()
   const work = async () => {
-    for (const id of left) {
+    for (const [id] of left) {
       await send(`/api/v1/notes/${id}`, { method: 'DELETE' }).catch((err: unknown) => {
         if (!(err instanceof ApiError) || err.status !== 404) throw err
       })
-      progress(++done / made.length)
+      progress(++done / tops.length)
     }
   }
   await Promise.all(Array.from({ length: workers }, work))
 }
-

@@ -1,7 +1,10 @@
 // @vitest-environment jsdom
+import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { tarOf } from './testdata/tar'
 import { Workspace } from './testdata/workspace'
 import { type Files, zipOf } from './testdata/zip'
+import { gunzipped } from './unpack'
 
 /** A zip file whose list says that its last file has this size. */
 async function claiming(size: number, files: Files): Promise<Uint8Array> {
@@ -45,12 +48,24 @@ describe('a zip file', () => {
     const workspace = new Workspace()
     const inner = await zipOf({ 'a.md': 'inside', 'large.bin': [new Uint8Array(9 << 20), { level: 0 }] })
     await workspace.imports({ 'x.zip': await zipOf({ 'inner.zip': [inner, { level }] }) })
-    expect(workspace.notes).toMatchObject([{ title: 'a', body: 'inside', tags: ['inner'] }])
+    expect(workspace.note('a')).toMatchObject({ body: 'inside', parent: 'inner' })
   })
 
   it('names hidden notes and second files of a name, and no clutter', async () => {
     const files = { 'x.zip': await zipOf({ 'a.md': 'a', '.trash/b.md': 'b', '.obsidian/app.json': '{}', '__MACOSX/._a.md': '' }), 'x (1).zip': await zipOf({ 'a.md': 'other' }) }
     expect(await new Workspace().imports(files)).toEqual({ made: 1, report: ['x/.trash/b.md: hidden', 'x/a.md: twice'] })
+  })
+})
+
+describe('a tar file', () => {
+  it('is refused if it is cut off', async () => {
+    expect(await new Workspace().imports({ 'x.tar': tarOf({ 'a.md': 'a'.repeat(600) }).subarray(0, 1_000) })).toEqual({ made: 0, report: ['x.tar: unreadable'] })
+  })
+
+  it('is unpacked only up to a limit', async () => {
+    const { size } = await gunzipped(new Blob([gzipSync(Buffer.alloc(20 << 20))]), 1 << 20)
+    expect(size).toBeGreaterThan(1 << 20)
+    expect(size).toBeLessThan(2 << 20)
   })
 })
 
@@ -73,6 +88,6 @@ it('20,000 notes of one name arrive once, with their links', { timeout: 60_000 }
   const count = 20_000
   const files = Object.fromEntries(Array.from({ length: count }, (_, at) => [`V/${at}/index.md`, `---\ntitle: N${at}\n---\n[[${(at + 1) % count}/index|next]]`]))
   const workspace = new Workspace()
-  expect(await workspace.imports(files)).toEqual({ made: count, report: [] })
+  expect(await workspace.imports(files, { isFlat: true })).toEqual({ made: count, report: [] })
   expect(workspace.note('N12345')?.body).toBe('[next](note:N12346)')
 })

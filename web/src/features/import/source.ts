@@ -1,11 +1,13 @@
-import type { Entry, FileEntry } from '@zip.js/zip.js'
-import { folderOf, stemOf } from './found'
+import type { FileEntry } from '@zip.js/zip.js'
+import { folderOf, nameOf } from './found'
+import { pause } from './pause'
 import { type Problem, whyOf } from './problem'
 import { checkSize } from './size'
-import { contentOf, unpack } from './unpack'
+import { tarEntries } from './tar'
+import { contentOf, gunzipped, unpack } from './unpack'
 import { ZipLister } from './zip'
 
-/** A file that somebody chose, or one inside a zip file. */
+/** A file that somebody chose, or one inside an archive. */
 export interface Source {
   /** With folders: `Work/Plan.md`. */
   path: string
@@ -13,60 +15,86 @@ export interface Source {
   changedAt?: Date
   /** What its zip file says about it. */
   comment?: string
+  /** The archive that it is in. */
+  archive?: Source
+  /** Its files are sources, too. */
+  isArchive?: boolean
   /** The content, to read it in parts. */
   read(): Promise<Blob>
   /** The same in memory, which is faster for many small files. Throws if it is too large for that. */
   bytes(): Promise<Uint8Array<ArrayBuffer>>
 }
 
-/** Zip files inside zip files, at most so deep. */
+/** The files in what somebody chose, and those that are left out. */
+export interface Opened {
+  sources: Source[]
+  problems: Problem[]
+}
+
+/** Archives inside archives, at most so deep. */
 const deepest = 3
 
-/** Lists the files in what somebody chose. `tell` hears of those that are left out. */
-export async function openSources(chosen: readonly File[], tell: (problem: Problem) => void): Promise<Source[]> {
-  const found = new Map<string, Source>()
+const archiveEnding = /\.(?:(zip|bear2bk|textpack)|(tgz|tar\.gz)|tar|jex)$/i
 
-  async function add(source: Source, zips: ZipLister, depth: number): Promise<void> {
+/** Lists the files in what somebody chose. Throws the reason of `signal` when it aborts. */
+export async function openSources(chosen: readonly File[], signal?: AbortSignal): Promise<Opened> {
+  const found = new Map<string, Source>()
+  const problems: Problem[] = []
+
+  async function add(source: Source, zips: ZipLister, depth: number): Promise<unknown> {
     const { path } = source
+    await pause(signal)
     if (isClutter(path)) return
-    if (isHidden(path)) return /\.md$/i.test(path) ? tell({ path, why: 'hidden' }) : undefined
-    if (/\.zip$/i.test(path) && depth < deepest) return addAllIn(source, zips, depth + 1).catch((err: unknown) => tell({ path, why: whyOf(err) }))
-    if (found.has(path)) return tell({ path, why: 'twice' })
+    if (isHidden(path)) return /\.md$/i.test(path) && problems.push({ path, why: 'hidden' })
+    if (found.has(path)) return problems.push({ path, why: 'twice' })
+    source.isArchive = archiveEnding.test(path) && depth < deepest
     found.set(path, source)
+    if (source.isArchive) await addAllIn(source, zips, depth + 1).catch((err: unknown) => problems.push({ path, why: whyOf(err) }))
   }
 
-  async function addAllIn({ path, read }: Source, zips: ZipLister, depth: number): Promise<void> {
-    const zip = await read()
-    const entries = await zips.entriesOf(zip)
-    const folder = rootOf(path, entries)
+  async function addAllIn(archive: Source, zips: ZipLister, depth: number): Promise<void> {
+    const entries = await entriesOf(archive, zips)
+    const folder = rootOf(archive.path, entries)
     for (const entry of entries) {
-      if (entry.directory) continue
-      const inside = within(entry.filename)
-      if (!inside || entry.encrypted) tell({ path: `${path}: ${entry.filename}`, why: inside ? 'unreadable' : 'outside' })
-      else await add(packed(folder + inside, entry, zip), zips, depth)
+      const inside = within(entry.path)
+      if (!inside || entry.isLocked) problems.push({ path: `${archive.path}: ${entry.path}`, why: inside ? 'unreadable' : 'outside' })
+      else await add({ ...entry, path: folder + inside, archive }, zips, depth)
     }
   }
 
-  for (const file of chosen) await add(loose(file), new ZipLister(file.size), 0)
-  return [...found.values()]
+  for (const file of chosen) await add(sourceOf(file.webkitRelativePath || file.name, file, new Date(file.lastModified)), new ZipLister(file.size), 0)
+  return { sources: [...found.values()], problems }
 }
 
-const loose = (file: File): Source => ({
-  path: file.webkitRelativePath || file.name,
-  size: file.size,
-  changedAt: new Date(file.lastModified),
-  read: () => Promise.resolve(file),
+/** The files of an archive, with their paths as they were written. */
+async function entriesOf({ path, read }: Source, zips: ZipLister): Promise<(Source & { isLocked?: boolean })[]> {
+  const [, isZip, isCompressed] = archiveEnding.exec(path)!
+  const content = await read()
+  if (isZip) return (await zips.entriesOf(content)).flatMap((entry) => (entry.directory ? [] : packed(entry, content)))
+  const tar = isCompressed ? await gunzipped(content, zips.allowed) : content
+  if (isCompressed) zips.count(tar.size)
+  const entries: Source[] = []
+  for await (const entry of tarEntries(tar)) entries.push(sourceOf(entry.path.replace(/^\.?\/+(?:\.\/)?/, ''), entry.content, entry.changedAt))
+  return entries
+}
+
+const sourceOf = (path: string, content: Blob, changedAt: Date): Source => ({
+  path,
+  size: content.size,
+  changedAt,
+  read: () => Promise.resolve(content),
   async bytes() {
-    checkSize(file.size)
-    return new Uint8Array(await file.arrayBuffer())
+    checkSize(content.size)
+    return new Uint8Array(await content.arrayBuffer())
   },
 })
 
-const packed = (path: string, entry: FileEntry, zip: Blob): Source => ({
-  path,
+const packed = (entry: FileEntry, zip: Blob) => ({
+  path: entry.filename,
   size: entry.uncompressedSize,
   changedAt: entry.lastModDate,
   comment: entry.comment,
+  isLocked: entry.encrypted,
   read: () => contentOf(entry, zip),
   async bytes() {
     checkSize(entry.uncompressedSize)
@@ -80,12 +108,12 @@ const isClutter = (path: string) => /(?:^|\/)(?:\._|__MACOSX\/|Thumbs\.db$|deskt
 const isHidden = (path: string) => /(?:^|\/)(?:\.|logseq\/(?:bak|version-files)\/)/.test(path)
 
 /**
- * The folder that a zip file stands for. If all is in one folder inside, that is it, as if it had been
+ * The folder that an archive stands for. If all is in one folder inside, that is it, as if it had been
  * chosen itself. A copy has the same: `notes (1).zip`.
  */
-function rootOf(path: string, entries: Entry[]): string {
-  const outermost = new Set(entries.map(({ filename }) => /^[^/\\]*[/\\]|/.exec(filename)![0]).filter((folder) => !isClutter(folder) && !isHidden(folder)))
-  return folderOf(path) + (outermost.size === 1 && !outermost.has('') ? '' : `${stemOf(path).replace(/ ?\(\d+\)$/, '')}/`)
+function rootOf(path: string, entries: Source[]): string {
+  const outermost = new Set(entries.map((entry) => /^[^/\\]*[/\\]|/.exec(entry.path)![0]).filter((folder) => !isClutter(folder) && !isHidden(folder)))
+  return folderOf(path) + (outermost.size === 1 && !outermost.has('') ? '' : `${nameOf(path).replace(archiveEnding, '').replace(/ ?\(\d+\)$/, '')}/`)
 }
 
 /** The path of an entry; undefined if it leaves the zip file. */

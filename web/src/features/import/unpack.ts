@@ -24,3 +24,14 @@ export const contentOf: Unpack<Blob> = async (entry) => {
   const [content] = await Promise.all([new Response(readable).blob(), entry.getData(writable)])
   return content
 }
+
+/** Unpacks a gzip file. It ends soon after `most` bytes. */
+export function gunzipped(content: Blob, most: number): Promise<Blob> {
+  const limited = new TransformStream<Uint8Array, Uint8Array>({
+    transform(part, to) {
+      to.enqueue(part)
+      if ((most -= part.length) < 0) to.terminate()
+    },
+  })
+  return new Response(content.stream().pipeThrough(new DecompressionStream('gzip')).pipeThrough(limited)).blob()
+}

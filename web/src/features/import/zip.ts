@@ -13,7 +13,8 @@ const perEntry = 1 << 10
 
 /** Lists a zip file and the zip files in it, while all of them together are no zip bomb. */
 export class ZipLister {
-  private allowed: number
+  /** Bytes that may still be unpacked. */
+  allowed: number
 
   /** `size` is that of the outermost file. */
   constructor(size: number) {
@@ -24,9 +25,13 @@ export class ZipLister {
   async entriesOf(zip: Blob): Promise<Entry[]> {
     // Otherwise one odd path would cost the whole file, and Docmost begins some with a slash.
     const entries = await new ZipReader(new InPieces(zip), { filenameValidation: 'tolerant' }).getEntries()
-    const size = entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize + perEntry, 0)
+    this.count(entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize + perEntry, 0))
+    return entries
+  }
+
+  /** Throws if so many more bytes are too many. */
+  count(size: number): void {
     if (size > this.allowed) throw new LeftOut('bomb')
     this.allowed -= size
-    return entries
   }
 }

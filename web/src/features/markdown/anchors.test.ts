@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { expect, it } from 'vitest'
-import { linkHeadings, nameIn, namesOf } from './anchors'
-import { outlineOf } from './headings'
+import { linkHeadings, nameIn } from './anchors'
+import { namesOf, outlineOf } from './headings'
 import { renderMarkdown } from './render'
 
 it.each([

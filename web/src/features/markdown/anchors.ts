@@ -1,19 +1,5 @@
 import { reveal } from './furnish'
-import { type Heading, outlineOf } from './headings'
-
-/**
- * The names by which links find headings, made as on GitHub: `[x](#what-is-new)`. The second heading
- * with the same words gets `-1`.
- */
-export function namesOf(headings: Heading[]): string[] {
-  const seen = new Map<string, number>()
-  return headings.map(({ text }) => {
-    const name = text.trim().toLowerCase().replace(/[^\p{L}\p{M}\p{Nd}\p{Pc}\- ]/gu, '').replaceAll(' ', '-')
-    const earlier = seen.get(name) ?? 0
-    seen.set(name, earlier + 1)
-    return earlier ? `${name}-${earlier}` : name
-  })
-}
+import { namesOf, outlineOf } from './headings'
 
 /** The name of a heading in the address of a link or a page; empty if there is none. */
 export function nameIn(hash: string): string {

@@ -23,3 +23,17 @@ function textOf(source: string): string {
   const pieces = markdown.parseInline(source, {})[0]?.children ?? []
   return pieces.map(({ type, content }) => (type === 'softbreak' ? ' ' : content)).join('')
 }
+
+/**
+ * The names by which links find headings, made as on GitHub: `[x](#what-is-new)`. The second heading
+ * with the same words gets `-1`.
+ */
+export function namesOf(headings: Pick<Heading, 'text'>[]): string[] {
+  const seen = new Map<string, number>()
+  return headings.map(({ text }) => {
+    const name = text.trim().toLowerCase().replace(/[^\p{L}\p{M}\p{Nd}\p{Pc}\- ]/gu, '').replaceAll(' ', '-')
+    const earlier = seen.get(name) ?? 0
+    seen.set(name, earlier + 1)
+    return earlier ? `${name}-${earlier}` : name
+  })
+}

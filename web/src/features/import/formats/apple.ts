@@ -1,6 +1,7 @@
 import { markdownOfText } from '../../paste/convert'
+import { dateOf } from '../dates'
 import type { Folders } from '../folders'
-import { dateOf, endingOf, folderOf, type Found, nameOf, paragraphs, plainly, stemOf } from '../found'
+import { endingOf, folderOf, type Found, nameOf, paragraphs, plainly, Rank, stemOf } from '../found'
 import { linkToFile } from '../links'
 import { LeftOut } from '../problem'
 import type { Source } from '../source'
@@ -12,25 +13,29 @@ const listName = 'Notes Details.csv'
 /** Stands in the text for a file, a drawing or a table. */
 const placeholder = '\ufffc'
 
-/** The dates of the notes by their titles. A title that several notes have gets none. */
-function datesIn(text: string): Map<string, (Date | undefined)[]> {
-  const [head, ...rows] = rowsOf(text)
+type Details = Pick<Found, 'createdAt' | 'updatedAt' | 'pinned'>
+
+/** What the list says of the notes, by their titles. A title that several notes have gets nothing. */
+function detailsIn(text: string): Map<string, Details> {
+  const [head, ...rows] = rowsOf(text, ',')
   if (head?.[1]?.trim() !== 'Created On') throw new Error('another table')
-  const dates = new Map<string, (Date | undefined)[]>()
-  for (const [title = '', ...times] of rows) dates.set(title.trim(), dates.has(title.trim()) ? [] : times.slice(0, 2).map(timeOf))
-  return dates
+  const details = new Map<string, Details>()
+  for (const [title = '', created = '', updated = '', pinned = ''] of rows) {
+    details.set(title.trim(), details.has(title.trim()) ? {} : { createdAt: timeOf(created), updatedAt: timeOf(updated), pinned: pinned.trim() === 'Yes' })
+  }
+  return details
 }
 
 /** 05-31-2019 10:00:00, without a time zone */
 const timeOf = (time: string) => dateOf(time.trim().replace(/^(\d\d)-(\d\d)-(\d{4}) (.*)$/, '$3-$1-$2T$4Z'))
 
-export const isAppleList = async (source: Source, folders: Folders): Promise<boolean> => nameOf(source.path) === listName && !!(await folders.once(source, datesIn))
+export const isAppleList = async (source: Source, folders: Folders): Promise<boolean> => nameOf(source.path) === listName && !!(await folders.once(source, detailsIn))
 
 /** Reads a note of Apple Notes; undefined if the file is something else. */
-export async function appleNote(path: string, text: string, folders: Folders, changedAt?: Date): Promise<Found | undefined> {
+export async function appleNote(path: string, text: string, folders: Folders): Promise<Found | undefined> {
   const list = folders.above(path, listName)
-  const dates = list && (await folders.once(list, datesIn))
-  if (!dates) return undefined
+  const details = list && (await folders.once(list, detailsIn))
+  if (!details) return undefined
   const [outermost, ...inside] = folderOf(path).slice(folderOf(list.path).length).split('/')
   if (outermost === 'Recently Deleted') throw new LeftOut('trashed')
 
@@ -44,14 +49,15 @@ export async function appleNote(path: string, text: string, folders: Folders, ch
   const isAlone = beside.length === files.length + 1
   const isComplete = places <= files.length
   const body = markdownOfLines(hasTitle ? rest : [first, ...rest]).replaceAll(placeholder, () => (isAlone && files.shift()) || '')
-  const [createdAt, updatedAt = changedAt] = dates.get(title) ?? dates.get(stemOf(path)) ?? []
   return {
+    ...(details.get(title) ?? details.get(stemOf(path))),
     path,
+    rank: Rank.exported,
+    parent: folderOf(list.path) + inside.slice(0, -2).map((folder) => `${folder}/`).join(''),
     title,
     body: paragraphs(body, ...files),
-    tags: [...(text.match(/(?<=(?:^|\s)#)\d*\p{L}[\p{L}\p{N}_-]*/gu) ?? []), ...inside.slice(0, -2)],
-    createdAt,
-    updatedAt,
+    tags: text.match(/(?<=(?:^|\s)#)\d*\p{L}[\p{L}\p{N}_-]*/gu) ?? [],
+    seen: { text, addresses: [], isSource: true },
     losses: isComplete ? [] : [{ why: 'partly' }],
   }
 }

@@ -1,6 +1,8 @@
 /** A note of an Evernote file. */
 export interface NoteElement {
   xml: Document
+  /** As it is in the file. */
+  source: string
   /** The base64 of its files. An element `data` with the attribute `at` has its text here. */
   data: string[]
   /** The file ends inside it. */
@@ -47,7 +49,7 @@ function parsed(whole: string): NoteElement {
   const { text, data } = withoutData(whole)
   const parse = (xml: string) => new DOMParser().parseFromString(xml, 'text/xml')
   const xml = parse(text)
-  return xml.querySelector('parsererror') ? { xml: parse(mended(text)), data, isDamaged: true } : { xml, data }
+  return xml.querySelector('parsererror') ? { xml: parse(mended(text)), source: whole, data, isDamaged: true } : { xml, source: whole, data }
 }
 
 /** Takes the files out of a note. The command's XML parser needs seconds for each megabyte. */

@@ -1,22 +1,44 @@
 import { md5 } from 'js-md5'
-import { styleOf } from '../../paste/dom'
+import { rename, styleOf } from '../../paste/dom'
 import { bytesOf } from '../base64'
-import { type Attachment, dateOf, type Found, type Loss, paragraphs } from '../found'
+import { seenIn } from '../check'
+import { dateOf } from '../dates'
+import { type Attachment, type Found, type Loss, paragraphs, plainly, Rank } from '../found'
 import { type NoteElement, noteElements } from './enex'
-import { bodyOf } from './html'
+import { bodyOf, parsed } from './html'
 import { asTask, boxIn } from './tasks'
 
 /** Reads an Evernote file note by note. Throws after the last one if its end is missing. */
 export async function* evernoteNotes(file: string, content: Blob): AsyncGenerator<Found> {
   let count = 0
-  for await (const note of noteElements(content)) yield noteOf(file, ++count, note)
+  for await (const note of noteElements(content)) {
+    const { xml, source, isCut } = note
+    const [title, created] = [textIn(xml, 'note > title'), textIn(xml, 'note > created')]
+    yield {
+      ...(await contentOf(note).catch((): Pick<Found, 'body' | 'losses'> => ({ body: '', losses: [{ why: 'unreadable' }] }))),
+      path: `${file}/${++count}`,
+      // A part of a note must not keep the whole one from being imported.
+      key: `${file} ${created} ${title}${isCut ? ' (cut)' : ''}`,
+      rank: Rank.exported,
+      aliases: [`evernote title:${plainly(title)}`],
+      position: count,
+      title,
+      tags: [...xml.querySelectorAll('note > tag')].map((tag) => tag.textContent),
+      createdAt: timeOf(created),
+      updatedAt: timeOf(textIn(xml, 'note > updated')) ?? timeOf(created),
+      original: () => ({ name: `${title || 'note'}.enex`, content: new Blob([`<?xml version="1.0" encoding="UTF-8"?>\n<en-export>${source}</en-export>\n`]) }),
+    }
+  }
 }
 
 const textIn = (parent: ParentNode, selector: string) => parent.querySelector(selector)?.textContent.trim() ?? ''
 
-function noteOf(file: string, count: number, { xml, data, isCut, isDamaged }: NoteElement): Found {
-  const [title, created] = [textIn(xml, 'note > title'), textIn(xml, 'note > created')]
-  const page = new DOMParser().parseFromString(textIn(xml, 'note > content').replace(/^.*?<en-note/s, '<en-note').replace(/<(en-todo|en-media)([^>]*)\/>/g, '<$1$2></$1>'), 'text/html')
+/** The text of a note is XML, in which any element may close itself. */
+const asHtml = (xml: string) =>
+  xml.slice(Math.max(xml.indexOf('<en-note'), 0)).replace(/<([a-z][\w:-]*)(\s[^<>]*)?\/>/gi, '<$1$2></$1>').replace(/<\/br>|<\/?en-note[^<>]*>/gi, '')
+
+async function contentOf({ xml, data, isDamaged }: NoteElement): Promise<Awaited<ReturnType<typeof bodyOf>>> {
+  const page = parsed(`<body>${asHtml(textIn(xml, 'note > content'))}`)
   const losses: Loss[] = isDamaged ? [{ why: 'damaged' }] : []
   placeTasks(page, xml)
   const attachments = placeFiles(page, xml, data, losses)
@@ -24,18 +46,19 @@ function noteOf(file: string, count: number, { xml, data, isCut, isDamaged }: No
     secret.remove()
     losses.push({ why: 'partly' })
   }
-  const text = bodyOf(page, attachments, losses)
-  return {
-    ...text,
-    path: `${file}/${count}`,
-    // A part of a note must not keep the whole one from being imported.
-    key: `${file} ${created} ${title}${isCut ? ' (cut)' : ''}`,
-    title,
-    body: paragraphs(text.body, textIn(xml, 'note-attributes > source-url')),
-    tags: [...xml.querySelectorAll('note > tag')].map((tag) => tag.textContent),
-    createdAt: timeOf(created),
-    updatedAt: timeOf(textIn(xml, 'note > updated')) ?? timeOf(created),
+  const seen = seenIn(page.body)
+  for (const block of page.querySelectorAll('[style*="-en-codeblock"]')) {
+    const language = styleOf(block, '--en-(?:codeblock|syntax)Language')
+    if (styleOf(block, '--?en-codeblock') === 'true') rename(block, 'pre').setAttribute('data-language', language ?? '')
   }
+  for (const marked of page.querySelectorAll('[style*="--en-highlight"], [style*="-evernote-highlight"]')) {
+    const mark = page.createElement('mark')
+    mark.append(...marked.childNodes)
+    marked.append(mark)
+  }
+  const base = textIn(xml, 'note-attributes > source-url')
+  const text = await bodyOf(page, seen, { attachments, losses, base })
+  return { ...text, body: paragraphs(text.body, base) }
 }
 
 /** Shows each file where the text names its hash, and the others below the text. */
@@ -92,7 +115,8 @@ function placeTasks(page: Document, xml: Document): void {
   }
   for (const task of xml.querySelectorAll('note > task')) {
     const list = groups.get(textIn(task, 'taskGroupNoteLevelID').toLowerCase()) ?? page.body
-    list.appendChild(page.createElement('li')).append(boxIn(page, textIn(task, 'taskStatus') === 'completed'), textIn(task, 'title'))
+    const due = textIn(task, 'dueDate').replace(/^(\d{4})(\d\d)(\d\d).*/, ' ($1-$2-$3)')
+    list.appendChild(page.createElement('li')).append(boxIn(page, textIn(task, 'taskStatus') === 'completed'), textIn(task, 'title') + due)
   }
 }
 

@@ -1,46 +1,94 @@
-import { parse, stringify } from 'yaml'
+import { isMap, isNode, parseDocument } from 'yaml'
 import { fenced } from '../../paste/code'
+import { paragraphs } from '../found'
+
+interface Field {
+  name: string
+  /** Texts as they were typed, in lists and objects. */
+  value: unknown
+  /** Where its lines are. */
+  from: number
+  to: number
+  /** The text after its name. */
+  typed: string
+  hasComment: boolean
+  isTaken?: boolean
+}
 
 /** The fields between two lines `---` at the start of a text. Without valid fields, all of it is text. */
 export class FrontMatter {
   /** The text below the fields. */
   readonly rest: string
-  private readonly fields: Record<string, unknown>
+  private readonly yaml: string
+  private readonly fields: Field[]
 
   constructor(text: string) {
-    const [all, yaml] = /^\uFEFF?---[ \t]*\n([^]*?)\n(?:---|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? []
-    const fields = yaml === undefined ? undefined : fieldsIn(yaml)
-    this.fields = fields ?? {}
-    this.rest = fields ? text.slice(all!.length) : text.replace(/^\uFEFF/, '')
+    const [all = '', yaml = ''] = /^\uFEFF?---[ \t]*\n([^]*?)\n(?:---|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? []
+    this.fields = fieldsIn(yaml)
+    this.yaml = this.fields.length ? yaml : ''
+    this.rest = this.fields.length ? text.slice(all.length) : text.replace(/^\uFEFF/, '')
   }
 
   has(...names: string[]): boolean {
-    return names.every((name) => name in this.fields)
+    return names.every((name) => this.fields.some((field) => field.name === name))
   }
 
-  /** Removes and returns the first of these fields that `read` understands. */
-  take<T>(read: (value: unknown) => T | undefined, ...names: string[]): T | undefined {
-    for (const name of names) {
-      const value = read(this.fields[name])
-      if (value === undefined) continue
-      this.fields[name] = undefined
-      return value
-    }
-    return undefined
+  /** Returns the first of these fields that `read` understands, and leaves it in the text. Names are in lower case. */
+  peek<T>(read: (value: unknown, typed: string) => T | undefined, ...names: string[]): T | undefined {
+    const field = this.find(read, names)
+    return field && read(field.value, field.typed)
   }
 
-  /** The fields that were not taken, as a block of code; empty if there are none. */
+  /** The same, but it is no longer in the text, unless it has a comment. */
+  take<T>(read: (value: unknown, typed: string) => T | undefined, ...names: string[]): T | undefined {
+    const field = this.find(read, names)
+    if (field) field.isTaken = !field.hasComment
+    return field && read(field.value, field.typed)
+  }
+
+  private find(read: (value: unknown, typed: string) => unknown, names: string[]): Field | undefined {
+    return names.flatMap((name) => this.fields.filter((field) => field.name.toLowerCase() === name)).find(({ value, typed }) => read(value, typed) !== undefined)
+  }
+
+  /** The fields that have one text as their value. */
+  texts(): [name: string, text: string][] {
+    return this.fields.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value] as [string, string]] : []))
+  }
+
+  /** The lines that were not taken. */
+  left(isLeft: (field: Field) => boolean = () => true): string {
+    const gone = this.fields.filter((field) => field.isTaken || !isLeft(field))
+    return [0, ...gone.map(({ to }) => to)].map((from, at) => this.yaml.slice(from, gone[at]?.from)).join('').replace(/^\n+/, '').trimEnd()
+  }
+
+  /** The same as Markdown: a block of code, and a list of the fields with links, which code cannot have. */
   others(): string {
-    const left = Object.entries(this.fields).filter(([, value]) => value !== undefined && value !== null)
-    return left.length ? fenced(stringify(Object.fromEntries(left), { lineWidth: 0 }).trimEnd(), 'yaml') : ''
+    const linked = this.fields.filter(({ value, isTaken, hasComment }) => !isTaken && !hasComment && textsOf(value)?.some((text) => /\[\[.+\]\]|\]\(.+\)/.test(text)))
+    const code = this.left((field) => !linked.includes(field))
+    return paragraphs(linked.map(({ name, value }) => `- ${name}: ${textsOf(value)!.join(', ')}`).join('\n'), code && fenced(code, 'yaml'))
   }
 }
 
-function fieldsIn(yaml: string): Record<string, unknown> | undefined {
+/** A text, or a list of texts. */
+export function textsOf(value: unknown): string[] | undefined {
+  const list: unknown[] = [value].flat(3)
+  return list.every((one) => typeof one === 'string') ? list : undefined
+}
+
+function fieldsIn(yaml: string): Field[] {
   try {
-    const fields: unknown = parse(yaml, { logLevel: 'error' })
-    return typeof fields === 'object' && fields !== null && !Array.isArray(fields) ? (fields as Record<string, unknown>) : undefined
+    // This schema has no numbers, so 007 stays 007.
+    const all = parseDocument(yaml, { schema: 'failsafe', uniqueKeys: false, logLevel: 'silent' })
+    if (all.errors.length || !isMap(all.contents) || all.contents.flow) return []
+    return all.contents.items.map(({ key, value }) => {
+      const [from, keyEnd] = key.range
+      const end = isNode(value) ? value.range[1] : keyEnd
+      const to = yaml.indexOf('\n', Math.max(end - 1, keyEnd)) + 1 || yaml.length
+      const typed = yaml.slice(keyEnd, to).replace(/^\s*:/, '').trim()
+      const hasComment = /(?:^|\s)#/.test(typed.replace(/"(?:[^"\\]|\\.)*"|'[^']*'/g, '""'))
+      return { name: String(key), value: isNode(value) ? (value.toJS(all) as unknown) : '', from, to, typed, hasComment }
+    })
   } catch {
-    return undefined
+    return []
   }
 }

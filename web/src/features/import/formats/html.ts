@@ -1,60 +1,119 @@
-import { markdownIn } from '../../paste/convert'
+import { formula, texOf } from '../../paste/blocks'
 import { unwrap } from '../../paste/dom'
+import { namesOf } from '../../markdown/headings'
 import { bytesOf } from '../base64'
-import { type Attachment, decoded, type Found, type Loss, nameOf, stemOf } from '../found'
-import { foldersOf, nameIn } from './markdown'
-import { normalizeNotion } from './notion'
+import { seenIn } from '../check'
+import { converted } from '../convert'
+import { type Attachment, decoded, type Found, type Loss, nameIn, nameOf, Rank, type Seen, stemOf } from '../found'
 
-/** Reads a web page, as Notion, Google Docs and many others export. */
-export function htmlNote(path: string, html: string, changedAt?: Date): Found {
-  const page = new DOMParser().parseFromString(html, 'text/html')
+export const parsed = (html: string): Document => new DOMParser().parseFromString(html, 'text/html')
+
+/** Reads a web page, as Google Docs and many others export. */
+export async function htmlNote(path: string, page: Document): Promise<Found> {
+  const seen = seenIn(page.body)
   const heading = page.querySelector('h1')
-  const title = page.title.trim() || heading?.textContent.trim()
-  if (heading && heading.textContent.trim() === title) heading.remove()
-  normalizeNotion(page)
-  return { path, title: title || nameIn(stemOf(path)), ...bodyOf(page), tags: foldersOf(path), updatedAt: changedAt }
+  const title = page.querySelector('head > title')?.textContent.trim() || heading?.textContent.trim()
+  if (heading && heading.textContent.trim() === title && !heading.querySelector('a, img')) heading.remove()
+  const base = page.querySelector('base[href], link[rel="canonical"]')?.getAttribute('href')
+  return { path, rank: Rank.page, title: title || nameIn(stemOf(path)), tags: [], ...(await bodyOf(page, seen, { base })) }
 }
 
-/** A relative address would be none for what is pasted. It keeps this host until the text is Markdown. */
+/** The converter drops addresses that this app cannot open. They keep this host until the text is Markdown. */
 const here = 'https://here.invalid/'
-const isRelative = (address: string) => !/^(?:(?!attachment:)[a-z][a-z0-9+.-]*:|#|\/\/)/i.test(address)
 
-/** Markdown of a page, and the pictures inside it. Links to other files stay relative. */
-export function bodyOf(page: Document, attachments: Attachment[] = [], losses: Loss[] = []): Pick<Found, 'body' | 'attachments' | 'losses'> {
+/** Markdown of a page, and the pictures inside it. `base` is the address of a page that was saved from the web. */
+export async function bodyOf(
+  page: Document,
+  seen: Seen,
+  { attachments = [], losses = [], base }: { attachments?: Attachment[]; losses?: Loss[]; base?: string | null } = {},
+): Promise<Pick<Found, 'body' | 'attachments' | 'losses' | 'anchors' | 'seen'>> {
   for (const picture of page.querySelectorAll('a > img')) {
-    if (picture.parentElement!.getAttribute('href') === picture.getAttribute('src')) unwrap(picture.parentElement!)
+    if (picture.parentElement!.localName === 'a' && picture.parentElement!.getAttribute('href') === picture.getAttribute('src')) unwrap(picture.parentElement!)
   }
   for (const picture of page.querySelectorAll('img[src^="data:"]')) {
     const name = picture.getAttribute('alt') || undefined
-    const content = dataIn(picture.getAttribute('src')!)
-    if (content) picture.setAttribute('src', `attachment:${attachments.push({ name: name ?? `picture.${content.type.slice(6)}`, content }) - 1}`)
+    const address = attached(picture.getAttribute('src')!, name, attachments)
+    if (address) picture.setAttribute('src', address)
     else losses.push({ what: name ?? 'img', why: 'unreadable' })
   }
-  for (const player of page.querySelectorAll('video, audio, iframe, embed')) asLink(player)
+  for (const player of page.querySelectorAll('video, audio, iframe, embed, object')) asLink(player)
+  for (const element of page.querySelectorAll('sup, sub')) markRaised(element)
+  if ([...page.querySelectorAll(formula)].some((one) => !texOf(one))) losses.push({ what: 'math', why: 'partly' })
+  const anchors = linkInside(page)
+  const site = /^https?:\/\/[^/?#]+/.exec(base ?? '')?.[0]
   for (const name of ['href', 'src']) {
     for (const link of page.querySelectorAll(`[${name}]`)) {
-      const address = link.getAttribute(name)!
-      if (isRelative(address)) link.setAttribute(name, here + address)
+      const address = link.getAttribute(name)!.trim()
+      if (address.startsWith('//')) link.setAttribute(name, `https:${address}`)
+      else if (site && address.startsWith('/')) link.setAttribute(name, site + address)
+      else if (!/^(?:(?:https?|mailto|tel|javascript|data):|#|$)/i.test(address)) link.setAttribute(name, here + address)
     }
   }
-  return { body: markdownIn(page).replaceAll(here, ''), attachments, losses }
+  const body = await converted(page)
+  if (body !== undefined) return { body: body.replaceAll(here, ''), attachments, losses, anchors, seen }
+  const lines = seen.text.split('\n').flatMap((line) => line.replace(/\s+/g, ' ').trim() || [])
+  return { body: lines.join('\n\n').replace(/[!-/:-@[-`{-~]/g, '\\$&'), attachments, losses: [...losses, { why: 'partly', cause: 'onlyText' }] }
+}
+
+/** Links inside a page lead to ids, and those in a note to the names of headings. Returns these by the ids. */
+function linkInside(page: Document): Record<string, string> {
+  const headings = [...page.querySelectorAll('h1, h2, h3, h4, h5, h6')].filter(({ textContent }) => textContent.trim())
+  const names = namesOf(headings.map(({ textContent }) => ({ text: textContent.replace(/\s+/g, ' ') })))
+  const anchors = new Map<string, string>()
+  for (const [at, heading] of headings.entries()) {
+    const before = heading.previousElementSibling
+    for (const place of [heading, ...heading.querySelectorAll('[id], a[name]'), ...(before?.localName === 'a' ? [before] : [])]) {
+      anchors.set(place.getAttribute('id') ?? place.getAttribute('name') ?? '', names[at]!)
+    }
+  }
+  anchors.delete('')
+  for (const link of page.querySelectorAll('a[href^="#"]')) {
+    const name = anchors.get(decoded(link.getAttribute('href')!.slice(1)))
+    if (name) link.setAttribute('href', `#${name}`)
+    else if (!link.closest('h1, h2, h3, h4, h5, h6')) link.replaceWith(...spaced(link))
+  }
+  return Object.fromEntries(anchors)
+}
+
+/** The content of a link that leads nowhere. A number in it must not join the one before it. */
+const spaced = (link: Element) => [...(/[\p{L}\p{N}]$/u.test(link.previousSibling?.textContent ?? '') ? [' '] : []), ...link.childNodes]
+
+/** Markdown has only digits above and below the line. Other text gets a sign: x^n. */
+function markRaised(element: Element): void {
+  const text = element.textContent.trim()
+  if (!/^[\p{L}\p{N}]/u.test(text) || /^(?:\d+|st|nd|rd|th|er|e)$/.test(text) && !element.firstElementChild) return
+  const isOne = /^[\p{L}\p{N}]+$/u.test(text) && !/^[\p{L}\p{N}]/u.test(element.nextSibling?.textContent ?? '')
+  element.before((element.localName === 'sup' ? '^' : '_') + (isOne ? '' : '('))
+  if (!isOne) element.after(')')
+  unwrap(element)
 }
 
 function asLink(player: Element): void {
-  const address = player.getAttribute('src') ?? player.querySelector('source')?.getAttribute('src')
-  if (!address || address.startsWith('data:')) return
+  const address = player.getAttribute('src') ?? player.getAttribute('data') ?? player.querySelector('source')?.getAttribute('src')
+  if (!address || /^(?:data|about):/.test(address)) return
   const link = player.ownerDocument.createElement('a')
   link.setAttribute('href', address)
-  link.textContent = isRelative(address) ? decoded(nameOf(address)) : address
-  player.replaceWith(link)
+  link.textContent = /^(?:https?:)?\/\//.test(address) ? address : decoded(nameOf(address))
+  player.before(link, ' ')
+  if (player.localName === 'iframe') player.remove()
 }
 
-/** The picture in a data: address. */
-function dataIn(address: string): Blob | undefined {
+/** Adds the picture in a data: address to the attachments. Returns its new address, unless it is broken. */
+export function attached(address: string, name: string | undefined, attachments: Attachment[]): string | undefined {
   const [, type, isBase64, data] = /^data:(image\/[\w.+-]+)[^,]*?(;base64)?,(.+)$/s.exec(address) ?? []
   try {
-    return data ? new Blob([isBase64 ? bytesOf(data) : decoded(data)], { type }) : undefined
+    const content = data && new Blob([isBase64 ? bytesOf(decoded(data)) : decoded(data)], { type })
+    return content ? `attachment:${attachments.push({ name: name || `picture.${type!.slice(6).replace('+xml', '')}`, content }) - 1}` : undefined
   } catch {
     return undefined
   }
+}
+
+/** Puts a callout in the place of an element, with the content of `inside`. */
+export function asCallout(element: Element, kind: string, title: string, inside: Element | null): void {
+  const quote = element.ownerDocument.createElement('blockquote')
+  quote.setAttribute('data-callout', kind)
+  quote.setAttribute('data-title', title)
+  quote.append(...(inside?.childNodes ?? []))
+  element.replaceWith(quote)
 }

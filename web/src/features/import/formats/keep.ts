@@ -1,6 +1,9 @@
 import { linkTo } from '../../markdown/links'
 import { markdownOfText } from '../../paste/convert'
-import { dateOf, type Found, stemOf } from '../found'
+import { destination } from '../../paste/links'
+import { dateOf } from '../dates'
+import { type Folders, tryRead } from '../folders'
+import { endingOf, type Found, nameOf, paragraphs, Rank, stemOf } from '../found'
 import { linkToFile } from '../links'
 import { LeftOut } from '../problem'
 
@@ -11,20 +14,29 @@ interface KeepNote {
   listContent?: { text: string; isChecked: boolean }[]
   labels?: { name: string }[]
   attachments?: { filePath: string; mimetype: string }[]
-  annotations?: { url?: string; title?: string }[]
+  annotations?: { url?: string; title?: string; description?: string }[]
+  isPinned?: boolean
+  isArchived?: boolean
   isTrashed?: boolean
   createdTimestampUsec?: number
   userEditedTimestampUsec?: number
 }
 
 /** Undefined if the text is something else. */
-export function keepRecord(text: string): KeepNote | undefined {
+function keepRecord(text: string): KeepNote | undefined {
   try {
     const note = JSON.parse(text) as KeepNote
     return 'userEditedTimestampUsec' in note ? note : undefined
   } catch {
     return undefined
   }
+}
+
+/** Google Takeout writes each note twice, and adds a list of labels and a page about itself. */
+export async function isTakeoutCopy(path: string, folders: Folders): Promise<boolean> {
+  if (/(?:^|\/)Takeout\/[^/]+\.html$/.test(path)) return true
+  if (nameOf(path) === 'Labels.txt') return !!(await tryRead(folders.beside(path).find((source) => endingOf(source.path) === 'json'), keepRecord))
+  return endingOf(path) === 'html' && !!(await tryRead(folders.twinOf(path, 'json'), keepRecord))
 }
 
 /** Reads a note of Google Keep; undefined if the file is something else. */
@@ -35,15 +47,21 @@ export function keepNote(path: string, text: string): Found | undefined {
   const parts = [
     note.textContent && markdownOfText(note.textContent),
     note.listContent?.map((item) => `- [${item.isChecked ? 'x' : ' '}] ${markdownOfText(item.text)}`).join('\n'),
-    note.annotations?.flatMap(({ url, title }) => (url ? linkTo(title || url, url) : [])).join('\n'),
+    note.annotations?.flatMap(({ url, title, description = '' }) => (url ? `${linkTo(title || url, destination(url))} ${markdownOfText(description)}`.trim() : [])).join('\n'),
     note.attachments?.map(({ filePath }) => linkToFile(filePath)).join('\n'),
   ]
   return {
     path,
+    rank: Rank.exported,
+    parent: path.replace(/(?:(?:Takeout\/)?[^/]*\/)?[^/]*$/, ''),
+    position: note.createdTimestampUsec,
     title: note.title || (note.textContent || note.listContent?.length ? '' : stemOf(path)),
-    body: parts.filter(Boolean).join('\n\n'),
+    body: paragraphs(...parts),
     tags: note.labels?.map(({ name }) => name) ?? [],
     createdAt: dateOf((note.createdTimestampUsec ?? 0) / 1000 || undefined),
     updatedAt: dateOf((note.userEditedTimestampUsec ?? 0) / 1000 || undefined),
+    pinned: note.isPinned,
+    archived: note.isArchived,
+    seen: { text: [note.textContent, ...(note.listContent ?? []).map((item) => item.text)].join('\n'), addresses: [] },
   }
 }

@@ -1,43 +1,114 @@
+import { calloutOf, quoted } from '../../paste/blocks'
+import { fenced } from '../../paste/code'
+import { dayAlias } from '../addresses'
+import { Masked } from '../code'
+import { dateOf } from '../dates'
 import type { Folders } from '../folders'
-import { dateOf, decoded, type Found, paragraphs, stemOf } from '../found'
+import { around, decoded, folderOf, type Found, paragraphs, stemOf } from '../found'
+import { FrontMatter } from './frontMatter'
 import { markdownNote } from './markdown'
+import { withoutTheirMarks } from './tags'
 
-/** Whether a file is in a graph of Logseq, or begins like a page of one. */
-export const isLogseq = (path: string, text: string, folders: Folders): boolean => /^(?:title|tags|alias):: /.test(text) || !!folders.above(path, 'logseq/config.edn')
+const inGraph = (path: string, folders: Folders) => !!folders.above(path, 'logseq/config.edn')
+
+/** Whether a file is a page in a graph of Logseq, or begins like one. */
+export const isLogseq = (path: string, text: string, folders: Folders): boolean =>
+  /^(?:title|tags|alias):: /.test(text) || (/(?:^|\/)(?:pages|journals)\//.test(path) && inGraph(path, folders))
+
+export const isLogseqSetting = (path: string, folders: Folders): boolean => /(?:^|\/)logseq\/[^/]+$/.test(path) && inGraph(path, folders)
+
+/** What only says how Logseq shows a block, and the marks of its parts. */
+const settings = /^[ \t]*(?:- )?(?:(?:id|collapsed|heading|background-color|(?:created|updated)[-_]at|(?:card|query)-[\w-]+|logseq\.[\w.-]+):: .*|:LOGBOOK:|:END:)$/
+const marks = new RegExp(`${settings.source}|#\\+(?:BEGIN|END)_\\w+|\\{:height \\d+, :width \\d+\\}|\\{\\{(?:embed|video|youtube|vimeo|bilibili|tweet|twitter|cloze) |- (?:TODO|LATER|DONE) |^(?:title|tags):: `, 'gim')
 
 /** Reads a page or a day of Logseq. Its first lines may be properties: `title:: Plan`. */
-export function logseqNote(path: string, text: string, changedAt?: Date): Found {
-  const [head] = /^(?:[\w-]+:: .*(?:\n|$))*/.exec(text)!
+export function logseqNote(path: string, text: string, folders: Folders): Found {
+  const { rest } = new FrontMatter(text)
+  const [head] = /^(?:[\w-]+:: .*(?:\n|$))*/.exec(rest)!
   const property = (name: string) => new RegExp(`^${name}:: (.*)`, 'm').exec(head)?.[1]?.trim()
-  const note = markdownNote(path, text.slice(head.length), changedAt)
+  const { body, blocks } = outlineOf(rest.slice(head.length))
+  const properties = head.split('\n').filter((line) => !/^(?:title|tags):: /.test(line) && !settings.test(line))
+  const note = markdownNote(path, text.slice(0, text.length - rest.length) + paragraphs(properties.join('\n'), body))
   const stem = stemOf(path)
   const day = /^\d{4}_\d\d_\d\d$/.test(stem) ? stem.replaceAll('_', '-') : undefined
   const title = property('title') || day || (note.title === stem ? decoded(stem.replaceAll('___', '/')) : note.title)
+  const folder = folderOf(path)
+  const namespace = folders.at(path.replace(/___(?:(?!___)[^/])+\.md$/, '.md'))?.path
   return {
     ...note,
     title,
-    aliases: [title, ...namesIn(property('alias'))],
-    body: paragraphs(head.replace(/^(?:title|tags):: .*\n?/gm, ''), plainMarkdown(note.body)),
-    tags: [...namesIn(property('tags')), ...note.tags.filter((folder) => folder !== 'pages')],
+    aliases: [title, ...namesIn(property('alias')), ...dayAlias(dateOf(day))],
+    parent: namespace !== path && namespace ? namespace : /(?:^|\/)pages\/$/.test(folder) ? around(folder) : undefined,
+    tags: [...namesIn(property('tags')), ...note.tags],
     createdAt: note.createdAt ?? dateOf(day && `${day}T12:00:00Z`),
+    blocks,
+    linksAreNames: true,
+    seen: { ...note.seen!, text: withoutTheirMarks(rest.replace(marks, ' ')) },
   }
 }
 
 /** a, [[b c]] [[d]], #e */
 const namesIn = (list = '') => [...list.matchAll(/\[\[(.*?)\]\]|[^,#[\s][^,#[]*/g)].map(([plain, linked]) => (linked ?? plain).trim())
 
-/** Writes tasks as boxes, and leaves out what only says how Logseq shows a block. */
-function plainMarkdown(body: string): string {
-  let inCode = false
-  const lines = body.split('\n').flatMap((line) => {
-    if (/^\s*(?:- )?```[^`]*$/.test(line)) inCode = !inCode
-    if (inCode) return line
-    if (/^\s*(?:collapsed:: \w+|id:: [0-9a-f-]{36})$/.test(line)) return []
-    return line
-      .replace(/^(\s*- )(?:TODO|LATER) /, '$1[ ] ')
-      .replace(/^(\s*- )DONE /, '$1[x] ')
-      .replace(/^(\s*- )(?=(?:DOING|NOW|WAITING) )/, '$1[ ] ')
-      .replace(/\)\{:height \d+, :width \d+\}/g, ')')
+interface Block {
+  /** Of its bullet, in columns; -1 without one. */
+  indent: number
+  lines: string[]
+}
+
+const widthOf = (space: string) => space.replaceAll('\t', '    ').length
+
+function blocksIn(text: string): Block[] {
+  const blocks: Block[] = []
+  let [inside, margin] = [false, /^/]
+  for (const line of text.split('\n')) {
+    const [, space, first = ''] = (!inside && /^(\s*)-(?: (.*)|$)/.exec(line)) || []
+    const last = blocks.at(-1)
+    if (space !== undefined) {
+      blocks.push({ indent: widthOf(space), lines: [first] })
+      margin = new RegExp(`^\\s{0,${space.length + 2}}`)
+    } else if (last && (inside || last.indent < 0 || !/^\S/.test(line))) last.lines.push(last.indent < 0 ? line : line.replace(margin, ''))
+    else blocks.push({ indent: -1, lines: [line] })
+    if (/^\s*(?:- )?(?:```[^`]*|#\+(?:BEGIN|END)_(?:SRC|EXAMPLE|QUERY).*)$/i.test(line)) inside = !inside
+  }
+  return blocks
+}
+
+/** Writes the outline as lists. Returns the first line of each block that has an id, too. */
+function outlineOf(text: string): { body: string; blocks: Record<string, string> } {
+  const blocks: Record<string, string> = {}
+  const open: { indent: number; margin: string; count: number }[] = []
+  const written = blocksIn(text).map(({ indent, lines }) => {
+    let before
+    while (open.length && open.at(-1)!.indent >= indent) before = open.pop()
+    const id = lines.map((line) => /^\s*id:: (\S+)/.exec(line)?.[1]).find(Boolean)
+    const count = lines.some((line) => line.includes('logseq.order-list-type:: number')) ? (before?.count ?? 0) + 1 : 0
+    const content = contentOf(lines)
+    if (id) blocks[id] = /^(?:#+ |\[.\] )?((?!```|>|\|).*)/.exec(content)?.[1] ?? ''
+    if (indent < 0) return `\n${content}\n`
+    const [margin, bullet] = [open.at(-1)?.margin ?? '', count ? `${count}. ` : '- ']
+    open.push({ indent, count, margin: margin + ' '.repeat(bullet.length) })
+    return (margin + bullet + content.replace(/\n(?!\n)/g, `\n${open.at(-1)!.margin}`)).trimEnd()
   })
-  return lines.join('\n')
+  return { body: written.join('\n').trim(), blocks }
+}
+
+function contentOf(lines: string[]): string {
+  const source = lines.join('\n').replace(/^ *#\+BEGIN_(\w+)(.*)\n([^]*?)\n? *#\+END_\1/gim, (_, kind: string, more: string, inside: string) => partOf(kind.toLowerCase(), more.trim(), inside))
+  const text = new Masked(source)
+  text.text = text.text.split('\n').filter((line) => !settings.test(line)).join('\n').trim()
+  text.replace(/^(?:(TODO|LATER)|(DONE)) |^(?=(?:DOING|NOW|WAITING|WAIT|IN-PROGRESS) )/, (_, _open, done) => (done ? '[x] ' : '[ ] '))
+  text.replace(/\{:height \d+, :width \d+\}/g, () => '')
+  text.replace(/\{{2,3}(?:embed|video|youtube|vimeo|bilibili|tweet|twitter|cloze) ([^{}\n]*)\}{2,3}/g, (_, inside) => inside.trim())
+  text.replace(/\{\{[^{}`\n]+\}\}/g, (macro) => text.hide(`\`${macro}\``)) // nothing here runs queries
+  text.replace(/\[([^[\]\n]+)\]\((?:\[\[([^[\]\n]+)\]\]|\(\(([0-9a-f-]{36})\)\))\)/g, (_, words, page, block) => `[[${page ?? `#^${block}`}|${words}]]`)
+  text.replace(/\^\^([^^\n]+)\^\^/g, (_, words) => `==${words}==`)
+  return text.shown()
+}
+
+/** What stands between `#+BEGIN_…` and `#+END_…`. */
+function partOf(kind: string, more: string, inside: string): string {
+  if (['src', 'example', 'query', 'export'].includes(kind)) return fenced(inside, more)
+  const text = paragraphs(more, inside)
+  return kind === 'quote' ? `${quoted(text)}\n` : kind === 'comment' ? `%%${text}%%` : ['center', 'verse'].includes(kind) ? text : `${calloutOf(kind, more, inside)}\n`
 }

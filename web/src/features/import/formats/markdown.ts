@@ -1,46 +1,83 @@
-import { dateOf, type Discussion, folderOf, type Found, paragraphs, plainly, stemOf } from '../found'
-import { FrontMatter } from './frontMatter'
-
-/** Notion puts a page's id behind its name. */
-const notionId = / [0-9a-f]{32}(?:_all)?$/
-
-/** The name of a file or folder without Notion's id, and with the signs that Outline writes as `%2F`. */
-export const nameIn = (stem: string): string => stem.replace(notionId, '').replace(/%(?:2F|5C|3A|2A|3F|22|3C|3E|7C)/g, decodeURIComponent)
+import { dateOf, hasOrder } from '../dates'
+import { around, type Discussion, folderOf, type Found, nameIn, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
+import { commonMarkdown } from './dialect'
+import { FrontMatter, textsOf } from './frontMatter'
+import { notionMarkdown } from './notion'
 
 /** HedgeDoc's line of tags. */
 const tagLine = /^###### tags:((?: *`[^`\n]+`,?)+) *$\n*/m
 
-/** Reads a Markdown file: of Obsidian, Joplin, HedgeDoc, Notion, Outline, Docmost, Noteworks or anybody. */
-export function markdownNote(path: string, text: string, changedAt?: Date): Found {
-  const front = new FrontMatter(text)
-  const ours = front.has('id', 'created', 'updated')
-  const stem = stemOf(path)
-  const name = nameIn(stem)
-  const given = front.take((value) => (value === '' ? value : textIn(value)), 'title') || undefined
-  const [line = '', tagsInLine = ''] = (!ours && tagLine.exec(front.rest)) || []
-  const rest = front.rest.replace(line, '')
-  const { heading, below = '' } = splitHeading(rest)
-  // The heading is the title if it says the same as the name, which has fewer characters, or a number for a second one.
-  const isTitle = heading !== undefined && given === undefined && (notionId.test(stem) || plainly(heading).startsWith(plainly(name.replace(/ \(\d+\)$/, ''))))
-  const createdAt = front.take(dateOf, 'created', 'date', 'created-at', 'created_at')
-  const note = {
-    path,
-    ...(ours ? exported(front) : {}),
-    title: given ?? (isTitle ? heading : name),
-    tags: [...(front.take(tagsIn, 'tags', 'tag', 'keywords') ?? []), ...tagsInLine.split('`').filter((_, at) => at % 2), ...(ours ? [] : foldersOf(path))],
-    createdAt,
-    updatedAt: front.take(dateOf, 'updated', 'modified', 'updated-at', 'updated_at') ?? changedAt ?? createdAt,
-  }
-  const body = (isTitle ? below : rest).replace(/^\n+/, '')
-  const others = front.others()
-  return { ...note, body: others ? paragraphs(body, others) : body }
+const dateFields = {
+  createdAt: ['created', 'date', 'created-at', 'created_at', 'createdat', 'date created', 'creation date'],
+  updatedAt: ['updated', 'modified', 'updated-at', 'updated_at', 'updatedat', 'date modified', 'lastmod'],
 }
 
-/** The fields that Noteworks writes. The note now belongs to the person who imports it. */
-function exported(front: FrontMatter): Pick<Found, 'id' | 'threads'> {
-  front.take(textIn, 'owner')
-  const isThread = (one: Partial<Discussion> | null) => Array.isArray(one?.said)
-  return { id: front.take(textIn, 'id'), threads: front.take((value) => (Array.isArray(value) && value.every(isThread) ? (value as Discussion[]) : undefined), 'comments') }
+/**
+ * Reads a Markdown file: of Obsidian, Joplin, HedgeDoc, Notion, Outline, Docmost, Noteworks or anybody.
+ * With `bundle`, the name of the file means nothing, and any heading at its start is the title.
+ */
+export function markdownNote(path: string, text: string, bundle?: string): Found {
+  const front = new FrontMatter(text)
+  const isOurs = front.has('id', 'created', 'updated') && !!front.peek(uuidIn, 'id')
+  const fields = {
+    tags: front.take(tagsIn, 'tags', 'tag', 'keywords') ?? [],
+    pinned: front.take(flagIn, 'pinned'),
+    archived: front.take(flagIn, 'archived'),
+    ...datesIn(front),
+  }
+  const given = front.take(titleIn, 'title')
+  if (isOurs) return { path, title: given ?? stemOf(path), ...fields, ...exported(path, front) }
+
+  const name = bundle ?? nameIn(stemOf(path))
+  const [line = '', tagsInLine = ''] = tagLine.exec(front.rest) ?? []
+  const rest = front.rest.replace(line, '')
+  const { heading, below = '' } = splitHeading(rest)
+  const isNotion = !!notionIdOf(path)
+  // The heading is the title if it says the same as the name, which has fewer characters, or a number for a second one.
+  const isTitle = heading !== undefined && !given && !/\]\(|\[\[/.test(heading) && (isNotion || !!bundle || plainly(heading).startsWith(plainly(name.replace(/ \(\d+\)$/, ''))))
+  const title = given || (isTitle ? heading : name)
+  const source = (isTitle ? below : rest).replace(/^\n+/, '')
+  const read = commonMarkdown(isNotion ? notionMarkdown(source) : source)
+  const others = front.others()
+  return {
+    ...read,
+    ...fields,
+    path,
+    rank: Rank.markdown,
+    aliases: [`title:${plainly(title)}`, ...(front.peek(textsOf, 'aliases', 'alias') ?? [])],
+    title,
+    body: others ? paragraphs(read.body, others) : read.body,
+    tags: [...fields.tags, ...tagsInLine.split('`').filter((_, at) => at % 2), ...(isNotion ? [] : read.tags)],
+    seen: { ...read.seen, text: paragraphs(read.seen.text, front.left()) },
+  }
+}
+
+/** A date that could mean two days stays in the text. The other dates of the export may decide it. */
+function datesIn(front: FrontMatter): Pick<Found, 'createdAt' | 'updatedAt' | 'typedDates'> {
+  const typedDates = Object.fromEntries(front.texts().filter(([, text]) => hasOrder(text)))
+  const [createdAt, updatedAt] = Object.entries(dateFields).map(([field, names]) => {
+    const date = front.take(pastIn, ...names)
+    const typed = !date && front.peek((value) => (typeof value === 'string' && hasOrder(value) ? value : undefined), ...names)
+    if (typed) typedDates[field] = typed
+    return date
+  })
+  return { createdAt, updatedAt, typedDates }
+}
+
+function pastIn(value: unknown): Date | undefined {
+  const [date, day] = [dateOf(value), 86_400_000]
+  return date && date.getTime() < Date.now() + day ? date : undefined
+}
+
+/** A note of Noteworks. It now belongs to the person who imports it. */
+function exported(path: string, front: FrontMatter): Pick<Found, 'id' | 'rank' | 'parent' | 'position' | 'threads' | 'body'> {
+  front.take(textsOf, 'owner')
+  const position = front.take((value) => Number(value) || undefined, 'position')
+  const [id, threads] = [front.take(uuidIn, 'id'), front.take(threadsIn, 'comments')]
+  const [body, others] = [front.rest.replace(/^\n/, ''), front.others()]
+  // Other people's notes are in a folder that is no note.
+  const parent = !position && /(?:^|\/)Shared\/$/.test(folderOf(path)) ? around(folderOf(path)) : undefined
+  return { id, rank: Rank.exported, parent, position, threads, body: others ? paragraphs(body, others) : body }
 }
 
 /** The heading that a text begins with, if there is one. */
@@ -49,12 +86,19 @@ export function splitHeading(text: string): { heading?: string; below?: string }
   return heading === undefined ? {} : { heading, below }
 }
 
-const textIn = (value: unknown): string | undefined => (typeof value === 'string' || typeof value === 'number' ? String(value).trim() || undefined : undefined)
+const uuidIn = (value: unknown) => /^[0-9a-f-]{36}$/.exec(String(value))?.[0]
+const flagIn = (value: unknown) => (value === 'true' || value === 'false' ? value === 'true' : undefined)
 
-function tagsIn(value: unknown): string[] | undefined {
-  const list: unknown = typeof value === 'string' ? value.split(value.includes(',') ? /,|\s(?=#)/ : /\s/) : value
-  return Array.isArray(list) ? list.flat(2).flatMap((tag) => textIn(tag)?.replace(/^#/, '') ?? []) : undefined
+/** YAML would end `Issue #5` before the number. */
+const titleIn = (value: unknown, typed: string) => (typeof value !== 'string' ? undefined : /^[^"'|>\n]+$/.test(typed) ? typed : value.trim())
+
+function threadsIn(value: unknown): Discussion[] | undefined {
+  const isThread = (one: Partial<Discussion> | null) => Array.isArray(one?.said)
+  return Array.isArray(value) && value.every(isThread) ? (value as Discussion[]).map((one) => ({ ...one, resolved: flagIn(one.resolved) })) : undefined
 }
 
-/** Folders become tags, except the outermost one, which holds everything. */
-export const foldersOf = (path: string): string[] => folderOf(path).split('/').slice(1, -1).map(nameIn).filter(Boolean)
+function tagsIn(value: unknown, typed: string): string[] | undefined {
+  const text = !value && typed.startsWith('#') ? typed : value
+  const list = typeof text === 'string' ? text.split(text.includes(',') ? /,|\s(?=#)/ : /\s/) : textsOf(text)
+  return list?.flatMap((tag) => tag.trim().replace(/^#|^\[\[|\]\]$/g, '') || [])
+}

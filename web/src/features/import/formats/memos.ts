@@ -1,8 +1,9 @@
 import { linkTo } from '../../markdown/links'
 import { markdownOfText } from '../../paste/convert'
 import { destination } from '../../paste/links'
+import { dateOf } from '../dates'
 import { type Folders, tryRead } from '../folders'
-import { dateOf, type Found, nameOf, paragraphs } from '../found'
+import { around, folderOf, type Found, nameOf, paragraphs, Rank } from '../found'
 import { linkToFile } from '../links'
 import type { Source } from '../source'
 import { splitHeading } from './markdown'
@@ -13,6 +14,8 @@ interface Memo {
   createTime?: string
   updateTime?: string
   tags?: string[]
+  pinned?: boolean
+  state?: string
   location?: { placeholder?: string; latitude?: number; longitude?: number }
   /** The memo that this one comments on. */
   parent?: string
@@ -41,10 +44,16 @@ export async function memoNote(path: string, text: string, folders: Folders): Pr
   const others = [memo.parent, ...(memo.relations ?? []).map((relation) => relation.memo)].map((uid) => uid && linkTo(uid, `${uid}.md`))
   return {
     path,
+    rank: Rank.exported,
+    parent: memo.parent ? `${folderOf(path)}${memo.parent}.md` : around(folderOf(path)),
+    position: dateOf(memo.createTime)?.getTime(),
+    isNoTag: true,
     title: heading,
     body: paragraphs(below, ...files, markdownOfText([placeholder, latitude, longitude].filter(Boolean).join(', ')), ...others),
     tags: memo.tags ?? [],
     createdAt: dateOf(memo.createTime),
     updatedAt: dateOf(memo.updateTime),
+    pinned: memo.pinned,
+    archived: memo.state === 'ARCHIVED',
   }
 }

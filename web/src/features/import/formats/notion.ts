@@ -1,16 +1,65 @@
-import { unwrap } from '../../paste/dom'
+import { calloutOf } from '../../paste/blocks'
+import { linkTo } from '../../markdown/links'
+import { markdownOfText } from '../../paste/convert'
+import { rename, styleOf, unwrap } from '../../paste/dom'
+import { seenIn } from '../check'
+import { type Folders, tryRead } from '../folders'
+import { decoded, endingOf, folderOf, type Found, nameIn, nameOf, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
+import { linkToFile } from '../links'
+import { asCallout, bodyOf } from './html'
+import { rowsOf, tableOf } from './table'
 import { boxIn } from './tasks'
 
+const beside = (path: string, folders: Folders, ending: string) => folders.at(path.replace(/(?:_all)?\.\w+$/, ending))
+
+/** The list of an export's pages, and the view of a database whose rows are all in another file. */
+export function isNotionCopy(path: string, folders: Folders): boolean {
+  if (nameOf(path) === 'index.html') return folders.beside(path).some((source) => notionIdOf(source.path))
+  return !!notionIdOf(path) && /(?<!_all)\.csv$/.test(path) && !!beside(path, folders, '_all.csv')
+}
+
+/** What all pages of Notion have, whatever their format. */
+export const asNotionPage = (note: Found): Found => ({ ...note, rank: Rank.exported, aliases: [...(note.aliases ?? []), `notion:${notionIdOf(note.path)}`] })
+
+export const isNotionHtml = (page: Document): boolean => !!page.querySelector('article.page > .page-body')
+
+export async function notionHtmlNote(path: string, page: Document, folders: Folders): Promise<Found> {
+  // Pictures that only decorate, and are on the web.
+  for (const icon of page.querySelectorAll('.property-icon, img.icon[src^="http"], .bookmark-image')) icon.remove()
+  for (const value of page.querySelectorAll('.selected-value')) if (value.previousElementSibling?.classList.contains('selected-value')) value.before(', ')
+  const seen = seenIn(page.body)
+  const heading = page.querySelector('h1.page-title')
+  heading?.remove()
+  normalize(page)
+  const text = await bodyOf(page, seen)
+  const rows = beside(path, folders, '_all.csv') ?? beside(path, folders, '.csv')
+  return { path, rank: Rank.page, title: heading?.textContent.trim() || nameIn(stemOf(path)), tags: [], ...text, body: paragraphs(text.body, rows && linkToFile(nameOf(rows.path))) }
+}
+
+/** The size of a toggle that is a heading, in em. */
+const headingSizes: Record<string, string> = { '1.875em': 'h1', '1.5em': 'h2', '1.25em': 'h3' }
+
 /** Rewrites what Notion's pages draw with their style sheet. */
-export function normalizeNotion(page: Document): void {
-  if (!page.querySelector('article.page > .page-body')) return
-  for (const icon of page.querySelectorAll('.property-icon')) icon.remove()
-  for (const wrapper of page.querySelectorAll('div[style="display:contents"], div.indented')) unwrap(wrapper)
+function normalize(page: Document): void {
+  for (const wrapper of page.querySelectorAll('div[style="display:contents"]')) unwrap(wrapper)
+  for (const callout of page.querySelectorAll('figure.callout')) {
+    const icon = callout.children.length > 1 ? callout.firstElementChild! : undefined
+    callout.lastElementChild?.prepend(...(icon?.querySelectorAll('img') ?? []))
+    asCallout(callout, 'note', icon?.textContent ?? '', callout.lastElementChild)
+  }
+  for (const summary of page.querySelectorAll('details > summary')) {
+    const [details, heading] = [summary.parentElement!, headingSizes[styleOf(summary, 'font-size') ?? '']]
+    if (!heading) continue
+    rename(summary, heading).setAttribute('id', details.getAttribute('id') ?? '')
+    unwrap(details)
+  }
+  for (const toggle of page.querySelectorAll('ul.toggle, ul.toggle > li, div.indented')) unwrap(toggle)
+  for (const colour of page.querySelectorAll('mark:not([class$="_background"]), mark.highlight-default_background')) unwrap(colour)
+  for (const code of page.querySelectorAll('code[class="language-Plain Text"]')) code.removeAttribute('class')
   for (const box of page.querySelectorAll('.checkbox-on, .checkbox-off')) {
     const checked = box.classList.contains('checkbox-on')
     box.replaceWith(box.closest('li') ? boxIn(page, checked) : checked ? '☑' : '☐')
   }
-  for (const value of page.querySelectorAll('.selected-value + .selected-value')) value.before(', ')
   // Each item has a list of its own.
   for (const list of page.querySelectorAll('.to-do-list, .bulleted-list, .numbered-list')) {
     const before = list.previousElementSibling
@@ -18,4 +67,50 @@ export function normalizeNotion(page: Document): void {
     before.append(...list.children)
     list.remove()
   }
+}
+
+/** A property that names another page: `Rose (Plants/Rose%20….md)`. */
+const relation = /(?<=^|: |, )([^\s,:][^\n,:]{0,300}?) \((\S*[0-9a-f]{32}(?:\.md|\.csv|\?\S*?)?)\)/gm
+
+/** Writes callouts and the properties that name pages as Markdown has them. */
+export function notionMarkdown(body: string): string {
+  const callouts = (text: string) =>
+    text.replace(/^( *)<aside>\n((?:(?!<aside>)[^])*?)\n *<\/aside>/gm, (_, indent: string, inside: string) => {
+      const [, icon = '', words = ''] = /^(?:<img src="http[^>]*>|(\p{Extended_Pictographic}\S*))?\s*([^]*)$/u.exec(inside.replace(new RegExp(`^${indent}`, 'gm'), '').trim())!
+      return calloutOf('note', icon, words).replace(/^/gm, indent)
+    })
+  return callouts(callouts(body)).replace(/^(?:.+: .+\n?)+/, (properties) => properties.replace(relation, '[$1]($2)'))
+}
+
+/** Reads a database: a table whose rows link to their pages. Beside its page as HTML, it is only a file. */
+export async function notionTableNote(path: string, text: string, folders: Folders): Promise<Found | undefined> {
+  if (beside(path, folders, '.html')) return undefined
+  const [head = [], ...rows] = rowsOf(text, ',')
+  const pages = await pagesOf(rows, path, folders)
+  const linked = rows.map((row, at) => row.map((cell, column) => (pages[at] && !column ? linkTo(cell.trim() || 'Untitled', `<${pages[at]}>`) : cellOf(cell, path, folders))))
+  return { path, rank: Rank.document, title: nameIn(stemOf(path)), tags: [], body: tableOf([head.map(markdownOfText), ...linked]) }
+}
+
+function cellOf(cell: string, path: string, folders: Folders): string {
+  const files = cell.split(', ').map(decoded)
+  if (files.every((file) => folders.at(folderOf(path) + file))) return files.map(linkToFile).join(' ')
+  return markdownOfText(cell.trim()).replace(relation, '[$1]($2)')
+}
+
+/** For each row, the address of its page. Notion shortens their names, and several rows may have one title. */
+async function pagesOf(rows: string[][], path: string, folders: Folders): Promise<(string | undefined)[]> {
+  const stem = stemOf(path).replace(/_all$/, '')
+  const files = [stem, nameIn(stem)].flatMap((name) => folders.beside(`${folderOf(path)}${name}/`)).filter((file) => notionIdOf(file.path) && endingOf(file.path) === 'md')
+  const byTitle = new Map<string, { path: string; text: string }[]>()
+  for (const file of files) {
+    const text = (await tryRead(file, (all) => all.slice(0, 4_000))) ?? ''
+    const title = plainly(/^# (.*)/.exec(text)?.[1] ?? '')
+    byTitle.set(title, [...(byTitle.get(title) ?? []), { path: file.path, text }])
+  }
+  return rows.map((row) => {
+    const pages = byTitle.get(plainly(row[0] || 'Untitled')) ?? []
+    const matches = pages.slice(0, 200).map(({ text }) => row.filter((cell) => cell && text.includes(`: ${cell}`)).length)
+    const [page] = pages.splice(matches.indexOf(Math.max(...matches)), 1)
+    return page?.path.slice(folderOf(path).length).split('/').map(encodeURIComponent).join('/')
+  })
 }

@@ -1,24 +1,34 @@
 import Papa from 'papaparse'
 import { markdownOfText } from '../../paste/convert'
-import { type Found, stemOf } from '../found'
-import { foldersOf, nameIn } from './markdown'
+import { type Found, nameIn, paragraphs, Rank, stemOf } from '../found'
+import { isTooLong } from '../limits'
 
-/** Reads a table, as Notion exports databases. It is as wide as its widest row. */
-export function tableNote(path: string, text: string, changedAt?: Date): Found {
-  const [head = [], ...rows] = rowsOf(text)
-  const columns = Array.from({ length: rows.reduce((width, { length }) => Math.max(width, length), head.length) })
-  const line = (cells: string[]) => `| ${columns.map((_, at) => markdownOfText((cells[at] ?? '').trim()).replaceAll('|', '\\|').replaceAll('\n', '<br>')).join(' | ')} |`
-  return {
-    path,
-    title: nameIn(stemOf(path)),
-    body: [line(head), `|${columns.map(() => ' --- |').join('')}`, ...rows.map(line)].join('\n'),
-    tags: foldersOf(path),
-    updatedAt: changedAt,
-  }
+/** Reads a table. Lines above its head, such as a title, stay text. */
+export function tableNote(path: string, text: string): Found {
+  const note = { path, rank: Rank.document, title: nameIn(stemOf(path)), tags: [] }
+  if (isTooLong(text)) return { ...note, body: text }
+  const [line = '', named] = /^"?sep=(.)"?\n/i.exec(text) ?? []
+  const rows = rowsOf(text.slice(line.length), named).map((row) => row.map((cell) => markdownOfText(cell.trim())))
+  const head = Math.max(rows.findIndex((row) => row.slice(1).some(Boolean)), 0)
+  return { ...note, body: paragraphs(...rows.slice(0, head).map(([title]) => title), tableOf(rows.slice(head))), seen: { text: rows.flat().join('\n'), addresses: [], isSource: true } }
 }
 
-/** The rows of a CSV file. Its first line tells the separator, since others may have decimal commas. */
-export function rowsOf(text: string): string[][] {
-  const { delimiter } = Papa.parse(text.split('\n', 1)[0]!, { delimitersToGuess: [',', ';', '\t'] }).meta
-  return Papa.parse<string[]>(text, { delimiter, newline: '\n', skipEmptyLines: true }).data
+/** A table of cells that are Markdown. It is as wide as its widest row. */
+export function tableOf([head = [], ...rows]: string[][]): string {
+  const columns = Array.from({ length: rows.reduce((width, { length }) => Math.max(width, length), head.length) })
+  const line = (cells: string[]) => `| ${columns.map((_, at) => (cells[at] ?? '').replace(/\\?\|/g, '\\|').replaceAll('\n', '<br>')).join(' | ')} |`
+  return columns.length ? [line(head), `|${columns.map(() => ' --- |').join('')}`, ...rows.map(line)].join('\n') : ''
+}
+
+export const rowsOf = (text: string, delimiter = separatorOf(text)): string[][] => Papa.parse<string[]>(text, { delimiter, newline: '\n', skipEmptyLines: true }).data
+
+/** The separator that gives the most rows of one width. The comma comes last, because numbers have it, too. */
+function separatorOf(text: string): string {
+  const isOneColumn = /^[^,;\t\n]*(?:\n-?[\d.]+(?:,\d+)?)+\n*$/.test(text.slice(0, 2_000).replace(/,$/, ''))
+  const separators = ['\t', ';', ',']
+  const scores = separators.map((delimiter) => {
+    const widths = Papa.parse<string[]>(text, { delimiter, newline: '\n', skipEmptyLines: true, preview: 50 }).data.map(({ length }) => length)
+    return Math.max(0, ...widths.map((width) => (width > 1 ? widths.filter((other) => other === width).length : 0)))
+  })
+  return isOneColumn ? ';' : separators[scores.indexOf(Math.max(...scores))]!
 }

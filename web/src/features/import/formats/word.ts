@@ -1,28 +1,56 @@
 import type JSZip from 'jszip'
-import { dateOf, type Found, type Loss, stemOf } from '../found'
+import { asMarkdown } from '../../paste/blocks'
+import { rename } from '../../paste/dom'
+import { dateOf } from '../dates'
+import { type Found, type Loss, Rank, stemOf } from '../found'
 import { LeftOut } from '../problem'
 import { ZipLister } from '../zip'
-import { bodyOf } from './html'
-import { foldersOf } from './markdown'
+import { bodyOf, parsed } from './html'
 import { asTask, boxIn } from './tasks'
+import { insertMark, prepare, seenInWord } from './wordXml'
 
-/** Reads a Word document. Its comments follow the text. */
-export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>, changedAt?: Date): Promise<Found> {
+const styleMap = ['comment-reference => sup', 'highlight => mark', "p[style-name='Title'] => h1:fresh", "p[style-name='Quote'] => blockquote:fresh"]
+
+/** Reads a Word document. Its comments become footnotes. */
+export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): Promise<Found> {
   const entries = await new ZipLister(content.length).entriesOf(new Blob([content])) // it is a zip file, and may be a bomb
   const [{ default: mammoth }, { default: Zip }] = await Promise.all([import('mammoth'), import('jszip')])
   const parts = await Zip.loadAsync(content)
   await checkSizes(parts, entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0))
-  const { value } = await mammoth.convertToHtml({ arrayBuffer: content.slice().buffer }, { styleMap: 'comment-reference => sup' })
-  const page = new DOMParser().parseFromString(value, 'text/html')
+  const { seen, pictures } = await seenInWord(parts)
+  const { inserts, isChanged } = await prepare(parts)
+  const arrayBuffer = isChanged ? await parts.generateAsync({ type: 'arraybuffer' }) : content.slice().buffer
+  const { value } = await mammoth.convertToHtml({ arrayBuffer }, { styleMap })
+  const page = parsed(value.replace(insertMark, (_, at: string) => inserts[Number(at)] ?? ''))
   markTasks(page)
+  markFootnotes(page)
+  const isLost = parts.file(/^word\/(?:charts|diagrams|embeddings)\//).length > 0 || page.querySelectorAll('img').length < pictures || inserts.includes('')
+  const losses: Loss[] = isLost ? [{ why: 'partly' }] : []
   const property = await propertiesOf(parts)
   return {
     path,
+    rank: Rank.document,
     title: stemOf(path),
-    ...bodyOf(page, [], await lossesOf(parts)),
-    tags: [...`${property('keywords')};${property('category')}`.split(/[,;]/), ...foldersOf(path)],
+    ...(await bodyOf(page, seen, { losses })),
+    tags: `${property('keywords')};${property('category')}`.split(/[,;]/),
     createdAt: dateOf(property('created')),
-    updatedAt: dateOf(property('modified')) ?? changedAt,
+    updatedAt: dateOf(property('modified')),
+  }
+}
+
+/** The converter writes footnotes, endnotes and comments as links to a list, and back. */
+function markFootnotes(page: Document): void {
+  const notes = new Map([...page.querySelectorAll('li[id], dt[id]')].map((note) => [`#${note.id}`, note]))
+  let count = 0
+  for (const link of page.querySelectorAll('a[id*="-ref-"]')) {
+    const note = notes.get(link.getAttribute('href')!)
+    if (!note?.parentNode) continue
+    const text = rename(note.localName === 'dt' ? note.nextElementSibling! : note, 'blockquote')
+    text.querySelector(`a[href="#${link.id}"]`)?.remove()
+    text.setAttribute('data-footnote', String(++count))
+    page.body.append(text)
+    note.remove()
+    link.replaceWith(asMarkdown(page, `[^${count}]`))
   }
 }
 
@@ -64,11 +92,4 @@ async function propertiesOf(parts: JSZip): Promise<(name: string) => string> {
   const xml = await parts.file('docProps/core.xml')?.async('string')
   const all = xml ? [...new DOMParser().parseFromString(xml, 'text/xml').documentElement.children] : []
   return (name) => all.find(({ nodeName }) => nodeName.split(':').at(-1) === name)?.textContent.trim() ?? ''
-}
-
-/** The converter reads no headers, footers, charts, diagrams, formulas and embedded files. */
-async function lossesOf(parts: JSZip): Promise<Loss[]> {
-  const has = async (name: RegExp, what: RegExp) => (await Promise.all(parts.file(name).map((part) => part.async('string')))).some((xml) => what.test(xml))
-  const isLost = parts.file(/^word\/(?:charts|diagrams|embeddings)\//).length || (await has(/^word\/(?:header|footer)\d*\.xml$/, /<w:t[ >]/)) || (await has(/^word\/document\.xml$/, /<m:oMath[ >]/))
-  return isLost ? [{ why: 'partly' }] : []
 }

@@ -1,5 +1,6 @@
 // Small exports, laid out as each program writes them.
 import { pixel } from './pixel'
+import { tarOf } from './tar'
 import { type Files, zipOf } from './zip'
 
 const [created, updated] = ['2019-05-01T10:00:00Z', '2021-06-02T11:00:00Z']
@@ -9,6 +10,52 @@ export const joplin: Files = {
     '---\ntitle: "Frogs: a list"\nupdated: 2021-06-02 11:00:00Z\ncreated: 2019-05-01 10:00:00Z\nsource: https://example.org/frogs\ntags:\n  - pond life\n---\n\n- [x] Count them\n\n![frog.png](../_resources/0a1b.png) [Toads](../Home/Toads.md)',
   'Home/Toads.md': '---\ntitle: Toads\n---\n\nDry.',
   '_resources/0a1b.png': pixel,
+}
+
+const id = (letter: string) => letter.repeat(32)
+const item = (letter: string, text: string, fields: object) => ({
+  [`${id(letter)}.md`]: `${text}\n\n${Object.entries({ id: id(letter), ...fields }).map(([name, value]) => `${name}: ${value}`).join('\n')}`,
+})
+
+export const jex: Files = {
+  'notes.jex': tarOf({
+    ...item('a', 'Pond', { type_: 2 }),
+    ...item('b', `Newts\n\n![newt.png](:/${id('d')}) [Snails](:/${id('c')})`, { parent_id: id('a'), order: 1, user_created_time: created, user_updated_time: updated, type_: 1 }),
+    ...item('c', 'Snails\n\n<b>Slow</b>', { parent_id: id('a'), order: 2, is_todo: 1, todo_completed: 1, markup_language: 2, type_: 1 }),
+    ...item('d', 'newt.png', { type_: 4 }),
+    ...item('e', 'wet', { type_: 5 }),
+    ...item('f', '', { note_id: id('b'), tag_id: id('e'), type_: 6 }),
+    [`resources/${id('d')}.png`]: pixel,
+  }),
+}
+
+const info = (more: object) => JSON.stringify({ 'net.shinyfrog.bear': { uniqueIdentifier: 'A1', creationDate: created, modificationDate: updated, ...more } })
+
+export const bear: Files = {
+  'Notes.bear2bk/Hedge.textbundle/text.md': '# Hedge\n[[Shears/Care]] #garden #next year#\n\n![](assets/hedge.png)<!-- {"width":80} -->',
+  'Notes.bear2bk/Hedge.textbundle/assets/hedge.png': pixel,
+  'Notes.bear2bk/Hedge.textbundle/info.json': info({ pinned: 1 }),
+  'Notes.bear2bk/2.textbundle/text.md': '# Shears\n## Care',
+  'Notes.bear2bk/2.textbundle/info.json': info({ archived: 1 }),
+}
+
+const wikiPage = (title: string, html: string) =>
+  `<div id="main-header"><ol id="breadcrumbs"><li><a href="index.html">Ops</a></li></ol><span id="title-text">Ops : ${title}</span></div><div id="content"><div id="main-content">${html}</div></div>`
+
+export const confluence: Files = {
+  'OPS/index.html':
+    '<div id="main-header"><span id="title-text">Space Details:</span></div><div id="content"><div id="main-content" class="pageSection"><table><tr><th>Key</th><td>OPS</td></tr><tr><th>Name</th><td>Ops</td></tr></table></div>' +
+    '<ul><li><a href="Rules_2.html">Rules</a></li><li><a href="Deploy_1.html">Deploy</a></li></ul></div>',
+  'OPS/Deploy_1.html': wikiPage(
+    'Deploy',
+    '<div class="confluence-information-macro confluence-information-macro-warning"><p class="title">Careful</p><div><p>Not on Fridays.</p></div></div>' +
+      '<pre data-syntaxhighlighter-params="brush: bash; gutter: false">make up</pre>' +
+      '<div class="expand-container"><div class="expand-control">Why</div><div><p>See <a href="Rules_2.html#Rules-Oldones">this</a>.</p></div></div>' +
+      '<img src="images/icons/bullet_blue.gif"><a href="attachments/1/7.txt">steps.txt</a>',
+  ),
+  'OPS/Rules_2.html': wikiPage('Rules', '<h2 id="Rules-Oldones">Old ones</h2>'),
+  'OPS/attachments/1/7.txt': 'first',
+  'OPS/styles/site.css': '',
 }
 
 export const logseq: Files = {

@@ -1,0 +1,40 @@
+import type { Token } from 'markdown-it'
+import { markdown } from '../markdown/render'
+
+/** Code in a line, and formulas. Neither goes on over an empty line. */
+const inline = /\\[\\`$]|(?<!`)(`+)(?!`)(?:[^\n]|\n(?!\n)){1,2000}?(?<!`)\1(?!`)|\$\$[^$]+\$\$|(?<![\w$])\$(?!\s)[^$\n]+(?<!\s)\$(?!\w)/g
+
+/** Markdown in which parts are hidden, so that no pattern finds anything in them. */
+export class Masked {
+  text: string
+  private readonly hidden: string[] = []
+
+  /** Hides code and formulas. */
+  constructor(source: string) {
+    this.text = this.withoutBlocks(source.replace(/[\ufdd2\ufdd3]/g, '')).replace(inline, (found) => (found.startsWith('\\') ? found : this.hide(found)))
+  }
+
+  /** Returns what stands for a part. */
+  hide(part: string): string {
+    return `\ufdd2${this.hidden.push(this.shown(part)) - 1}\ufdd3`
+  }
+
+  /** A text with all that is hidden in it. */
+  shown(text = this.text): string {
+    return text.replace(/\ufdd2(\d+)\ufdd3/g, (_, at: string) => this.hidden[Number(at)]!)
+  }
+
+  replace(pattern: RegExp, by: (found: string, ...groups: string[]) => string): void {
+    this.text = this.text.replace(pattern, by)
+  }
+
+  private withoutBlocks(source: string): string {
+    if (!/```|~~~|^(?: {4}|\t)/m.test(source)) return source
+    const [tokens, lines] = [[] as Token[], source.split('\n')]
+    markdown.block.parse(source, markdown, {}, tokens)
+    for (const { type, map } of tokens) {
+      if (type === 'fence' || type === 'code_block') for (let at = map![0]; at < map![1]; at++) lines[at] = this.hide(lines[at] ?? '')
+    }
+    return lines.join('\n')
+  }
+}

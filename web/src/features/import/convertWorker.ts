@@ -1,0 +1,16 @@
+import { DOMParser } from 'linkedom/worker'
+import { pageOf } from './dom'
+import { markdownIn } from '../paste/convert'
+import type { Piece } from './convert'
+
+// As much of a document as `markdown/entities.ts` uses.
+const createContextualFragment = (html: string) => new DOMParser().parseFromString(`<p>${html}</p>`, 'text/html').documentElement
+Object.assign(globalThis, { document: { createRange: () => ({ createContextualFragment }) } })
+
+onmessage = ({ data }: MessageEvent<Piece[]>) => {
+  try {
+    postMessage(markdownIn(pageOf(data)))
+  } catch {
+    postMessage(undefined)
+  }
+}

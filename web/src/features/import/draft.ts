@@ -1,0 +1,118 @@
+import { addressFor, markdownFor, type Shown } from '../files/link'
+import { nameFor } from '../files/name'
+import { sizeOfPicture } from '../files/picture'
+import { sizeInWords } from '../files/size'
+import { namesOf } from '../markdown/headings'
+import { linkTo } from '../markdown/links'
+import { markdownOfText } from '../paste/convert'
+import { hasScheme } from './addresses'
+import { type Attachment, endingOf, type Found, nameOf, paragraphs, placeOf } from './found'
+import { idFor } from './id'
+import { isTooLong } from './limits'
+import { type Link, linksIn, relink } from './links'
+import type { Plan, Planned } from './plan'
+import { type Problem, whyOf } from './problem'
+import { checkSize } from './size'
+import type { Source } from './source'
+import { typed } from './type'
+
+interface Attached extends Attachment {
+  id: string
+  shown: Shown
+}
+
+/** How deep a quoted paragraph may quote others. */
+const deepestQuote = 2
+
+/** The final text of a note: its links lead to the ids of notes and files. */
+export class Draft {
+  body = ''
+  /** By their paths, or by `attachment:<index>`. */
+  readonly files = new Map<string, Attached>()
+  readonly problems: Problem[] = []
+
+  constructor(
+    readonly found: Found,
+    readonly id: string,
+    private readonly plan: Plan,
+    private readonly idOf: (note: Planned) => string,
+  ) {}
+
+  /** `source` is the file that the note was found in. */
+  async write(source?: Source): Promise<this> {
+    const { found, plan } = this
+    for (const [at, file] of (found.attachments ?? []).entries()) await this.attach(`attachment:${at}`, file)
+    for (const link of linksIn(found.body)) await this.read(link, plan.finder.find(link, found.path))
+    const used = new Set<Attached>()
+    const text = relink(found.body, (link) => this.relinked(link, found.path, used, 0))
+    const isWhole = !isTooLong(text)
+    if (!isWhole) this.problems.push({ path: placeOf(found), why: 'asFile' })
+    if (source && (!isWhole || found.losses?.some(({ why }) => ['partly', 'damaged', 'unreadable'].includes(why)))) {
+      await this.attach('original', found.original?.() ?? { name: nameOf(source.path), content: await source.read() })
+    }
+    const unshown = [...this.files.values()].filter((file) => !isWhole || !used.has(file)).map(({ id, name, shown }) => markdownFor(id, name, shown))
+    this.body = unshown.length ? paragraphs(isWhole && text, ...unshown) : text
+    return this
+  }
+
+  private async read({ text, byName }: Link, path = ''): Promise<void> {
+    const file = this.plan.files.get(path)
+    if (!file || this.files.has(path)) return
+    try {
+      checkSize(file.size)
+      // Some programs number their files, and have the names in the text.
+      const words = text.replaceAll('\\', '')
+      const isName = !byName && !words.includes('/') && !!endingOf(words) && [endingOf(words), ''].includes(endingOf(path))
+      const name = isName ? words : nameOf(path)
+      await this.attach(path, { name, content: await file.read() })
+    } catch (err) {
+      this.problems.push({ path, why: whyOf(err) })
+    }
+  }
+
+  private async attach(key: string, { name, content: untyped }: Attachment): Promise<void> {
+    const content = typed(untyped, name)
+    const shown = (await sizeOfPicture(content)) ?? sizeInWords(content.size)
+    this.files.set(key, { id: idFor(`${this.id} ${key}`), name: nameFor(name), content, shown })
+  }
+
+  private relinked(link: Link, from: string, used: Set<Attached>, depth: number): string | undefined {
+    const { address, part, byName, text } = link
+    const isExact = !!this.found.id
+    if ((isExact && byName) || (!byName && address.startsWith('#'))) return undefined
+    const block = part.startsWith('^') ? this.plan.blocks.get(part) : undefined
+    const path = address.startsWith('attachment:') ? address : (block?.path ?? this.plan.finder.find(link, from) ?? '')
+    const [file, note] = [this.files.get(path), this.plan.notes.get(path)]
+    if (file) used.add(file)
+    if (isExact) {
+      const target = file ? `/files/${file.id}` : note && link.to && `/n/${this.idOf(note)}`
+      return target ? link.withAddress?.(target + (/#.*/.exec(address)?.[0] ?? '')) : undefined
+    }
+    if (file) return fileLink(link, file)
+    if (!note || (!link.to && !block && (!byName || (part.startsWith('^') && !this.plan.blocks.has(path + part))))) return this.withoutTarget(link)
+
+    const quoted = (block ?? this.plan.blocks.get(path + part))?.text
+    const anchor = part.startsWith('^') || !part ? '' : (note.anchors ? note.anchors[part] : namesOf([{ text: part }])[0])
+    const target = (path === this.found.path && anchor ? '' : `/n/${this.idOf(note)}`) + (anchor ? `#${anchor}` : '')
+    if (text && !byName) return `[${text}](${target})`
+    const name = link.to && byName ? link.to : note.title || nameOf(path)
+    const linked = linkTo(text || (anchor && byName ? [link.to, part].filter(Boolean).join(' › ') : name), target)
+    if (!quoted || !link.isPicture || text || depth >= deepestQuote) return linked
+    return `${relink(quoted, (inner) => this.relinked(inner, path, used, depth + 1))} (${linked})`
+  }
+
+  /** An address that this app cannot open stays readable. */
+  private withoutTarget({ address, to, text, byName, isPicture }: Link): string | undefined {
+    if (byName) return this.found.linksAreNames && to && !isPicture ? text || markdownOfText(address) : undefined
+    if (!hasScheme(address) || /^(?:https?|mailto|tel):/i.test(address)) return undefined
+    const shown = markdownOfText(address)
+    return text && text !== shown ? `${text} (${shown})` : shown
+  }
+}
+
+function fileLink({ text, byName, isPicture, width }: Link, { id, name, shown }: Attached): string {
+  if (typeof shown !== 'string' && isPicture && width) return `<img src="${addressFor(id, shown)}" width="${width}" alt="${(text || name).replace(/["<>|]/g, ' ')}">`
+  const seen = typeof shown === 'string' || isPicture ? shown : ''
+  const address = seen ? addressFor(id, seen) : `/files/${id}`
+  return (typeof seen === 'string' ? '' : '!') + (text && !byName ? `[${text}](${address})` : linkTo(text || name, address))
+}
