@@ -4,7 +4,7 @@ import { pictureAddressOf } from '../files/address'
 import { fileAt } from '../files/link'
 import { admit, playerFor, typeAt } from '../files/player'
 import { alert } from './dom'
-import { passOf } from './open'
+import { keyOf } from './open'
 import { t } from './words'
 
 const send = sender()
@@ -12,7 +12,7 @@ const send = sender()
 /** Shows the pictures in a note, plays its sound and films, and lets readers save its other files. */
 export function showFiles(content: ParentNode, secret: string): void {
   const read = (id: string) =>
-    send<Blob>('/api/v1/links/file', { method: 'POST', body: { secret, pass: passOf(secret), id }, file: true, timeout: 600_000 })
+    send<Blob>('/api/v1/links/file', { method: 'POST', body: { ...keyOf(secret), id }, file: true, timeout: 600_000 })
   for (const holder of content.querySelectorAll<HTMLElement>('[data-image^="/files/"]')) {
     const file = fileAt(holder.dataset.image!)
     if (!file) continue
@@ -33,7 +33,8 @@ export function showFiles(content: ParentNode, secret: string): void {
     let player: HTMLMediaElement | undefined
     const open = async () => {
       const path = `/api/v1/links/files/${file.id}`
-      const src = admit(path, `${secret}:${passOf(secret) ?? ''}`)
+      const { pass = '', noteId = '' } = keyOf(secret)
+      const src = admit(path, `${secret}:${pass}:${encodeURIComponent(noteId)}`)
       addEventListener('pagehide', () => admit(path))
       const kind = playerFor(await typeAt(send, path))
       if (!kind) return save()

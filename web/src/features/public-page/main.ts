@@ -8,6 +8,7 @@ import { furnish, unlink } from '../markdown/furnish'
 import { drawLate } from '../markdown/late'
 import { renderMarkdown } from '../markdown/render'
 import { button, element } from './dom'
+import { addNavigation, linkWithin } from './navigation'
 import { comment, openLink, type Refusal } from './open'
 import { language, t } from './words'
 
@@ -23,6 +24,7 @@ function showNote(note: LinkedNote): void {
   const body = element('article', 'prose', renderMarkdown(note.body))
   body.ariaLabel = t('reader.body')
   furnish(body, t, new Set())
+  if (note.navigation) linkWithin(body, note.navigation)
   unlink(body)
   linkHeadings(body, note.body, t('reader.heading'))
   const heading = element('h1', 'font-text text-xl font-bold tracking-tight [overflow-wrap:anywhere]', title)
@@ -33,6 +35,7 @@ function showNote(note: LinkedNote): void {
     element('p', 'mt-3 mb-7 text-s text-muted', before, time, after),
     note.body ? body : element('p', 'text-muted', t('reader.nothing')),
   )
+  if (note.navigation) addNavigation(page, note.navigation)
   followAnchors(body)
   void drawLate(body, t)
   if (note.body.includes('/files/')) void import('./files').then(({ showFiles }) => showFiles(body, secret))

@@ -31,6 +31,9 @@ export function addNavigation(page: HTMLElement, { above, children }: LinkNaviga
 /** Lets the links of a text lead to the notes that the public link shows, too. */
 export function linkWithin(body: HTMLElement, { linked }: LinkNavigation): void {
   for (const { id } of linked) {
-    for (const link of body.querySelectorAll<HTMLAnchorElement>(`a[href^="${base}/n/${id}"]`)) link.href = addressOf(id) + link.hash
+    for (const link of body.querySelectorAll<HTMLAnchorElement>(`a[href^="${base}/n/${id}"]`)) {
+      link.href = addressOf(id) + link.hash
+      link.removeAttribute('target') // this tab has the link's pass
+    }
   }
 }

@@ -18,21 +18,26 @@ const refusals: Record<string, Refusal> = {
 /** Where the tab keeps the pass that replaces a password. */
 const passAt = (secret: string) => `nw-pass-${secret}`
 
-export const passOf = (secret: string) => sessionStorage.getItem(passAt(secret)) ?? undefined
+/** What names the note on this page: the link, its pass, and for a note below the link's own, its id. */
+export const keyOf = (secret: string) => ({
+  secret,
+  pass: sessionStorage.getItem(passAt(secret)) ?? undefined,
+  noteId: new URLSearchParams(location.search).get('note') ?? undefined,
+})
 
 /** Reads the note of a link. */
 export async function openLink(secret: string, password?: string, send = sender()): Promise<LinkedNote | Refusal> {
-  const body: LinkKey = password ? { secret, password } : { secret, pass: passOf(secret) }
+  const body: LinkKey = password ? { ...keyOf(secret), pass: undefined, password } : keyOf(secret)
   const note = await answer(send<LinkedNote>('/api/v1/links/open', { method: 'POST', body }), 'gone')
   if (typeof note === 'object' && note.pass) sessionStorage.setItem(passAt(secret), note.pass)
   return note
 }
 
-export type Comment = Omit<GuestComment, 'secret' | 'pass'>
+export type Comment = Omit<GuestComment, 'secret' | 'pass' | 'noteId'>
 
 /** Comments on the note of a link, and returns the thread. A repeated id changes nothing. */
 export function comment(secret: string, draft: Comment, send = sender()): Promise<LinkedThread | Refusal> {
-  return answer(send<LinkedThread>('/api/v1/links/comments', { method: 'POST', body: { ...draft, secret, pass: passOf(secret) } }), 'away')
+  return answer(send<LinkedThread>('/api/v1/links/comments', { method: 'POST', body: { ...draft, ...keyOf(secret) } }), 'away')
 }
 
 async function answer<T>(response: Promise<T>, invalid: Refusal): Promise<T | Refusal> {
