@@ -147,7 +147,7 @@ defineExpose({
 </template>
 
 <style scoped>
-/* A click below the text goes to its end. The button for files lies on that space. */
+/* A click below the text goes to its end. The button for files, and what follows the editor, lie on that space. */
 .editor :deep(.cm-content) {
   padding-bottom: 40vh;
 }

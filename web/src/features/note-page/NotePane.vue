@@ -142,7 +142,7 @@ function reveal(heading: { line: number; index: number }) {
             @typed="typed"
           />
           <p v-else-if="!note?.hasChildren" class="text-muted">{{ $t('note.nothing') }}</p>
-          <NoteChildren v-if="note" :note="note" />
+          <NoteChildren v-if="note" :note="note" class="relative" />
         </div>
       </div>
       <RightRail v-if="modes.rightRail && note" :note="note" :session="session" @reveal="reveal" />
