@@ -67,7 +67,6 @@ it('the command imports the same notes as the browser, in both of its engines', 
   const annsToken = await tokenOf(ann)
   const file = await saved('all.zip', await everyFormat())
 
-  ann.mayComplain(/inline/) // styles in the web pages
   await ann.page.goto('./move')
   await ann.page.locator('input[type=file]').first().setInputFiles(file)
   await ann.page.getByRole('button', { name: 'Import', exact: true }).click()

@@ -49,7 +49,6 @@ async function secondsOf(work: () => Promise<unknown>): Promise<string> {
 
 it.each([200, 1_400])('measures the preview of a web clip of %i kB', { timeout: 900_000 }, async (kilobytes) => {
   const ann = await signedUp(0, 'Ann')
-  ann.mayComplain(/inline/)
   const [token, file] = [await tokenOf(ann), await saved('Clip.enex', webClip(kilobytes))]
   await ann.page.goto('./move')
   const input = ann.page.locator('input[type=file]').first()

@@ -1,8 +1,8 @@
-// The DOM for workers and the command, which have none.
+// The importer's DOM. It is the same in the page, in a worker and in the command.
 import { DOMParser, HTMLElement } from 'linkedom/worker'
 import type { Piece } from './convert'
 
-Object.assign(globalThis, { Node: { ELEMENT_NODE: 1, TEXT_NODE: 3 } })
+if (typeof Node === 'undefined') Object.assign(globalThis, { Node: { ELEMENT_NODE: 1, TEXT_NODE: 3 } })
 
 /** As in browsers, deeper elements stand beside each other. */
 const deepest = 512

@@ -78,7 +78,7 @@ export class Draft {
 
   private relinked(link: Link, from: string, used: Set<Attached>, depth: number): string | undefined {
     const { address, part, byName, text } = link
-    const isExact = !!this.found.id
+    const { isExact } = this.found
     if ((isExact && byName) || (!byName && address.startsWith('#'))) return undefined
     const block = part.startsWith('^') ? this.plan.blocks.get(part) : undefined
     const path = address.startsWith('attachment:') ? address : (block?.path ?? this.plan.finder.find(link, from) ?? '')

@@ -32,8 +32,10 @@ export interface Found {
   key?: string
   /** Other names by which links lead to it. */
   aliases?: string[]
-  /** Its id in the installation that it was exported from. Such a text is taken as it is. */
+  /** Its id in the installation that it was exported from. */
   id?: string
+  /** It is a note of Noteworks. Only the addresses of its links change. */
+  isExact?: boolean
   rank: number
   /** The path of the note above it, or that of a folder with its last slash. Default: its own folder. */
   parent?: string

@@ -110,7 +110,7 @@ function readOf(found: Found, source: Source, identities: Identities): Read {
   const { path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames } = found
   const identity = identities.of(found)
   const losses = !identity.isKnown ? (found.losses ?? []) : identities.differs(found, identity.flatId) ? [{ why: 'differs' as const }] : []
-  const links = linksIn(found.body).filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.id))
+  const links = linksIn(found.body).filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.isExact))
   return { ...identity, source, path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames, links, losses }
 }
 

@@ -65,7 +65,7 @@ async function noteIn({ path, bytes }: Source, folders: Folders): Promise<Found 
       return notionIdOf(path) ? notionTableNote(path, text, folders) : tableNote(path, text)
     case 'html':
     case 'htm': {
-      const page = parsed(text)
+      const page = await parsed(text)
       return (isNotionHtml(page) ? notionHtmlNote : isConfluence(page) ? confluenceNote : htmlNote)(path, page, folders)
     }
     case 'txt':

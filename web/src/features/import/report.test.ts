@@ -68,7 +68,7 @@ it('another text under a known name is named', async () => {
 })
 
 it('a copy of an exported note is a note of its own', async () => {
-  const front = '---\nid: 01a2a51f-51a3-7396-bec8-ec9676333896\nowner: Ben\ncreated: 2019-05-01\nupdated: 2019-05-01\n---\n'
+  const front = '---\nid: 01a2a51f-51a3-7396-bec8-ec9676333896\ntitle: "A"\nowner: Ben\ncreated: 2019-05-01\nupdated: 2019-05-01\n---\n'
   expect((await imported({ 'a.md': `${front}one`, 'b.md': `${front}two` })).notes).toMatchObject([{ body: 'one' }, { body: 'two' }])
 })
 
@@ -160,4 +160,12 @@ it('a note of Noteworks stays as it is', async () => {
   const text = (file: string) => `\n# A\n[[b]] #no %%a%% <u>b</u> ^abc [b](${file})\n`
   const front = '---\nid: 01a2a51f-51a3-7396-bec8-ec9676333896\ntitle: ""\ncreated: 2019-05-01\nupdated: 2019-05-01\n---\n\n'
   expect(await imported({ 'N/Untitled.md': front + text('files/b.md'), 'N/files/b.md': 'b' })).toMatchObject({ report: [], notes: [{ title: '', tags: [], body: text('file:b.md') }] })
+})
+
+it("another program's note is known by its id, and is converted", async () => {
+  const text = '---\nid: 01a2a51f-51a3-7396-bec8-ec9676333896\ncreated: 2019-05-01\nupdated: 2019-05-01\n---\n[[b]]'
+  const workspace = new Workspace()
+  await workspace.imports({ 'a.md': text, 'b.md': '' })
+  expect(workspace.note('a')?.body).toContain('[b](note:b)')
+  expect(await workspace.imports({ 'renamed.md': text })).toEqual({ made: 0, report: [] })
 })

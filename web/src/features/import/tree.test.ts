@@ -5,7 +5,7 @@ import { Workspace } from './testdata/workspace'
 import { type Files, zipOf } from './testdata/zip'
 
 const empty = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, '']))
-const ours = (title: string, position: number) => `---\nid: 01a2a51f-51a3-7396-bec8-ec967633389${position}\ntitle: ${title}\ncreated: 2019-05-01\nupdated: 2019-05-01\n${position ? `position: ${position}\n` : ''}---\n`
+const ours = (title: string, position: number) => `---\nid: 01a2a51f-51a3-7396-bec8-ec967633389${position}\ntitle: "${title}"\ncreated: 2019-05-01\nupdated: 2019-05-01\n${position ? `position: ${position}\n` : ''}---\n`
 const [a, b, c] = ['a', 'b', 'c'].map((letter) => letter.repeat(32))
 
 it.each<[string, Files, string[]]>([

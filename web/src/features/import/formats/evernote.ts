@@ -38,7 +38,7 @@ const asHtml = (xml: string) =>
   xml.slice(Math.max(xml.indexOf('<en-note'), 0)).replace(/<([a-z][\w:-]*)(\s[^<>]*)?\/>/gi, '<$1$2></$1>').replace(/<\/br>|<\/?en-note[^<>]*>/gi, '')
 
 async function contentOf({ xml, data, isDamaged }: NoteElement): Promise<Awaited<ReturnType<typeof bodyOf>>> {
-  const page = parsed(`<body>${asHtml(textIn(xml, 'note > content'))}`)
+  const page = await parsed(`<body>${asHtml(textIn(xml, 'note > content'))}`)
   const losses: Loss[] = isDamaged ? [{ why: 'damaged' }] : []
   placeTasks(page, xml)
   const attachments = placeFiles(page, xml, data, losses)

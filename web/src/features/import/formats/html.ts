@@ -6,7 +6,8 @@ import { seenIn } from '../check'
 import { converted } from '../convert'
 import { type Attachment, decoded, type Found, type Loss, nameIn, nameOf, Rank, type Seen, stemOf } from '../found'
 
-export const parsed = (html: string): Document => new DOMParser().parseFromString(html, 'text/html')
+/** The parser loads with the first page. */
+export const parsed = async (html: string): Promise<Document> => (await import('../parse')).parseHtml(html)
 
 /** Reads a web page, as Google Docs and many others export. */
 export async function htmlNote(path: string, page: Document): Promise<Found> {

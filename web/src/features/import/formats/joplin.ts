@@ -53,7 +53,7 @@ export async function joplinNote(path: string, all: string, folders: Folders): P
   const folder = folderOf(path)
   const { files, tagsOf } = await folders.memo(`joplin ${folder}`, () => indexOf(folder, folders))
   const text = item.text.replace(/(?<=[("' ]):\/([0-9a-f]{32})/g, (_, id: string) => files.get(id) ?? `${id}.md`)
-  const page = fields.markup_language === '2' && parsed(text)
+  const page = fields.markup_language === '2' && (await parsed(text))
   const read = page ? await bodyOf(page, seenIn(page.body), { base: fields.source_url }) : commonMarkdown(text)
   const task = Number(fields.is_todo) > 0 && `- [${Number(fields.todo_completed) ? 'x' : ' '}] ${markdownOfText(title)}`
   const found = {

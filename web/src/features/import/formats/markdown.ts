@@ -18,8 +18,10 @@ const dateFields = {
  */
 export function markdownNote(path: string, text: string, bundle?: string): Found {
   const front = new FrontMatter(text)
-  const isOurs = front.has('id', 'created', 'updated') && !!front.peek(uuidIn, 'id')
+  const id = front.has('id', 'created', 'updated') ? front.peek(textsOf, 'id')?.[0] : undefined
+  const isOurs = /^[0-9a-f-]{36}$/.test(id ?? '') && front.peek((_, typed) => typed.startsWith('"'), 'title')
   const fields = {
+    id,
     tags: front.take(tagsIn, 'tags', 'tag', 'keywords') ?? [],
     pinned: front.take(flagIn, 'pinned'),
     archived: front.take(flagIn, 'archived'),
@@ -70,14 +72,14 @@ function pastIn(value: unknown): Date | undefined {
 }
 
 /** A note of Noteworks. It now belongs to the person who imports it. */
-function exported(path: string, front: FrontMatter): Pick<Found, 'id' | 'rank' | 'parent' | 'position' | 'threads' | 'body'> {
-  front.take(textsOf, 'owner')
+function exported(path: string, front: FrontMatter): Pick<Found, 'isExact' | 'rank' | 'parent' | 'position' | 'threads' | 'body'> {
+  for (const name of ['id', 'owner']) front.take(textsOf, name)
   const position = front.take((value) => Number(value) || undefined, 'position')
-  const [id, threads] = [front.take(uuidIn, 'id'), front.take(threadsIn, 'comments')]
+  const threads = front.take(threadsIn, 'comments')
   const [body, others] = [front.rest.replace(/^\n/, ''), front.others()]
   // Other people's notes are in a folder that is no note.
   const parent = !position && /(?:^|\/)Shared\/$/.test(folderOf(path)) ? around(folderOf(path)) : undefined
-  return { id, rank: Rank.exported, parent, position, threads, body: others ? paragraphs(body, others) : body }
+  return { isExact: true, rank: Rank.exported, parent, position, threads, body: others ? paragraphs(body, others) : body }
 }
 
 /** The heading that a text begins with, if there is one. */
@@ -86,7 +88,6 @@ export function splitHeading(text: string): { heading?: string; below?: string }
   return heading === undefined ? {} : { heading, below }
 }
 
-const uuidIn = (value: unknown) => /^[0-9a-f-]{36}$/.exec(String(value))?.[0]
 const flagIn = (value: unknown) => (value === 'true' || value === 'false' ? value === 'true' : undefined)
 
 /** YAML would end `Issue #5` before the number. */

@@ -21,7 +21,7 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
   const { inserts, isChanged } = await prepare(parts)
   const arrayBuffer = isChanged ? await parts.generateAsync({ type: 'arraybuffer' }) : content.slice().buffer
   const { value } = await mammoth.convertToHtml({ arrayBuffer }, { styleMap })
-  const page = parsed(value.replace(insertMark, (_, at: string) => inserts[Number(at)] ?? ''))
+  const page = await parsed(value.replace(insertMark, (_, at: string) => inserts[Number(at)] ?? ''))
   markTasks(page)
   markFootnotes(page)
   const isLost = parts.file(/^word\/(?:charts|diagrams|embeddings)\//).length > 0 || page.querySelectorAll('img').length < pictures || inserts.includes('')

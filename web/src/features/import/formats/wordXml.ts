@@ -30,7 +30,7 @@ export async function seenInWord(parts: JSZip): Promise<{ seen: Seen; pictures: 
     addresses = (xml.match(/<w:hyperlink\s[^<>]*>/g) ?? []).flatMap((tag) => targets.get(attributeOf(tag, 'r:id') ?? '') ?? [])
     pictures = xml.match(/<a:blip\s|<v:imagedata\s/g)?.length ?? 0
   }
-  return { seen: { text: parsed(`<body>${texts.join('\n')}`).body.textContent, addresses }, pictures }
+  return { seen: { text: (await parsed(`<body>${texts.join('\n')}`)).body.textContent, addresses }, pictures }
 }
 
 /** Stands in the text for one of the `inserts` of `prepare`. */
