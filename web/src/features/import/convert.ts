@@ -1,7 +1,7 @@
 import { markdownIn } from '../paste/convert'
 import { isElement, walk } from '../paste/dom'
 
-/** Milliseconds for one page. A web clip of a megabyte takes about one second. */
+/** Milliseconds for one page. A web clip of a megabyte takes a few seconds. */
 const timeout = 20_000
 
 /** A page as a list: a text, the start of an element with its attributes, or 0 for its end. */

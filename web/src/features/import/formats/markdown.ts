@@ -85,7 +85,7 @@ function exported(path: string, front: FrontMatter): Pick<Found, 'isExact' | 'ra
 /** The heading that a text begins with, if there is one. */
 export function splitHeading(text: string): { heading?: string; below?: string } {
   const [, heading, below = ''] = /^\s*# +(.+?)(?: +#+)?(?:\n([^]*))?$/.exec(text) ?? []
-  return heading === undefined ? {} : { heading, below }
+  return heading === undefined ? {} : { heading: heading.trim(), below }
 }
 
 const flagIn = (value: unknown) => (value === 'true' || value === 'false' ? value === 'true' : undefined)

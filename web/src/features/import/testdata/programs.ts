@@ -35,7 +35,7 @@ export const bear: Files = {
   'Notes.bear2bk/Hedge.textbundle/text.md': '# Hedge\n[[Shears/Care]] #garden #next year#\n\n![](assets/hedge.png)<!-- {"width":80} -->',
   'Notes.bear2bk/Hedge.textbundle/assets/hedge.png': pixel,
   'Notes.bear2bk/Hedge.textbundle/info.json': info({ pinned: 1 }),
-  'Notes.bear2bk/2.textbundle/text.md': '# Shears\n## Care',
+  'Notes.bear2bk/2.textbundle/text.md': '# Shears \n## Care',
   'Notes.bear2bk/2.textbundle/info.json': info({ archived: 1 }),
 }
 
