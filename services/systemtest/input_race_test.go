@@ -89,7 +89,7 @@ func TestEveryChangeThatComesManyTimesAtOnceIsMadeOnce(t *testing.T) {
 	seen := 0
 	for _, x := range a.attempts() {
 		o := x.operation
-		if o.by != "accessToken" || o.method == http.MethodGet || o.takes("Idempotency-Key") {
+		if o.by != "accessToken" || o.method == http.MethodGet || o.takes("Idempotency-Key") || o.id == "checkMail" { // which changes nothing
 			continue
 		}
 		seen++

@@ -90,6 +90,7 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		"openLink":             {{"secret", ""}, {"password", password}, {"pass", "1.x"}},
 		"getLinkedFile":        {{"secret", ""}, {"pass", "1.x"}, {"id", threadID}},
 		"commentByLink":        {{"secret", ""}, {"pass", "1.x"}, {"id", threadID}, {"threadId", threadID}, {"name", "Lena"}, {"body", "Hm"}},
+		"checkSignIn":          {{"attempt", "x"}, {"answer", "code=x"}},
 		"createGroup":          {{"name", "Sales"}, {"source", ""}, {"members", []string{}}},
 		"updateGroup":          {{"name", "Renamed"}, {"source", ""}, {"add", []string{}}, {"remove", []string{}}},
 	}

@@ -106,3 +106,19 @@ it('without passwords, the sign-in page offers only the provider, and says when 
   await dana.page.getByRole('alert').filter({ hasText: 'Example' }).waitFor()
   await dana.expectAccessibleInLightAndDark('provider-only-and-away')
 })
+
+it('the owner tests the provider and the mail server, and is told what to change', async () => {
+  const owner = await at(0, { name: 'owner', ...own.stack.owner }, { baseURL: `${own.stack.url}/` })
+  const { page } = owner
+  const result = page.locator('[data-test=check]')
+  await owner.signsIn()
+  await page.goto('./settings')
+  await page.getByRole('button', { name: 'Test sign-in' }).click()
+  await page.getByLabel('Address').fill(ben.email)
+  await page.getByRole('button', { name: 'Continue' }).click()
+  await result.getByText('staff/design').waitFor()
+  await result.getByText('askConsent').waitFor() // this provider follows the standard
+  await owner.expectAccessibleInLightAndDark('settings-check')
+  await page.getByRole('button', { name: 'Send a test mail' }).click()
+  await result.getByText('A mail is on its way to you.').waitFor()
+})

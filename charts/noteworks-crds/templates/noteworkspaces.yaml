@@ -525,6 +525,9 @@ spec:
                   oidc:
                     description: Your identity provider (OpenID Connect).
                     properties:
+                      acceptUnverifiedEmail:
+                        description: Also accept addresses with email_verified false.
+                        type: boolean
                       allowedDomains:
                         description: 'Domains whose addresses may sign in. Default:
                           all.'
@@ -533,6 +536,10 @@ spec:
                         maxItems: 50
                         type: array
                         x-kubernetes-list-type: set
+                      askConsent:
+                        description: Send prompt=consent, without which some providers
+                          issue no refresh token.
+                        type: boolean
                       clientID:
                         description: The client's id.
                         maxLength: 253
@@ -554,6 +561,15 @@ spec:
                         maxLength: 253
                         pattern: ^https://[^?#\s]+$
                         type: string
+                      scopes:
+                        description: Scopes to ask for besides openid.
+                        items:
+                          maxLength: 253
+                          pattern: ^[!#-\[\]-~]+$
+                          type: string
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: set
                       trustEmail:
                         description: Accept addresses that come without email_verified.
                         type: boolean

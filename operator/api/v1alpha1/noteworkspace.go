@@ -269,6 +269,19 @@ type OIDC struct {
 	// Accept addresses that come without email_verified.
 	// +optional
 	TrustEmail bool `json:"trustEmail,omitempty"`
+	// Also accept addresses with email_verified false.
+	// +optional
+	AcceptUnverifiedEmail bool `json:"acceptUnverifiedEmail,omitempty"`
+	// Scopes to ask for besides openid. Default: email, profile, and offline_access and groups if the provider lists them.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=20
+	// +kubebuilder:validation:items:MaxLength=253
+	// +kubebuilder:validation:items:Pattern=`^[!#-\[\]-~]+$`
+	Scopes []string `json:"scopes,omitempty"`
+	// Send prompt=consent, without which some providers issue no refresh token.
+	// +optional
+	AskConsent bool `json:"askConsent,omitempty"`
 }
 
 // Limits are the limits of a workspace.

@@ -35,6 +35,7 @@ func (r *Reconciler) signIn(ctx context.Context, ws *v1alpha1.NoteWorkspace) (*w
 	secret, err := r.clientSecret(ctx, ws.Namespace, with.ClientSecretRef.Name)
 	m.IdentityProvider = &workspacev1.IdentityProvider{
 		Issuer: with.Issuer, ClientId: with.ClientID, ClientSecret: secret, AllowedDomains: with.AllowedDomains, TrustEmail: with.TrustEmail,
+		AcceptUnverifiedEmail: with.AcceptUnverifiedEmail, Scopes: with.Scopes, AskConsent: with.AskConsent,
 	}
 	return m, err
 }
@@ -60,5 +61,6 @@ func sameSignIn(have, want *workspacev1.SignIn) bool {
 	}
 	sum := sha256.Sum256([]byte(b.GetClientSecret()))
 	return b == nil || a.GetIssuer() == b.GetIssuer() && a.GetClientId() == b.GetClientId() && bytes.Equal(a.GetClientSecretSha256(), sum[:]) &&
-		slices.Equal(a.GetAllowedDomains(), b.GetAllowedDomains()) && a.GetTrustEmail() == b.GetTrustEmail()
+		slices.Equal(a.GetAllowedDomains(), b.GetAllowedDomains()) && a.GetTrustEmail() == b.GetTrustEmail() &&
+		a.GetAcceptUnverifiedEmail() == b.GetAcceptUnverifiedEmail() && slices.Equal(a.GetScopes(), b.GetScopes()) && a.GetAskConsent() == b.GetAskConsent()
 }

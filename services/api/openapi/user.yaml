@@ -112,6 +112,7 @@ paths:
         - { name: state, in: query, schema: { type: string } }
         - { name: iss, in: query, schema: { type: string } }
         - { name: error, in: query, schema: { type: string } }
+        - { name: error_description, in: query, schema: { type: string } }
       responses:
         "303":
           description: Signed in, and to the app; or for a browser (Accept text/html) after an error to /sign-in?error=CODE.
@@ -519,6 +520,29 @@ paths:
         "201":
           description: The thread with the comment.
           content: { application/json: { schema: { $ref: "#/components/schemas/LinkedThread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/checks/sign-in:
+    post:
+      operationId: checkSignIn
+      summary: Test the identity provider without signing anybody in (owner)
+      description: >-
+        An answer with a `url` means: keep `attempt`, and send the browser there. It comes back to `/settings#answer=…`. Send both to go on.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/SignInCheck" } } }
+      responses:
+        "200":
+          description: The next step, or the result.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Check" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/checks/mail:
+    post:
+      operationId: checkMail
+      summary: Send oneself a mail at once (owner)
+      responses:
+        "200":
+          description: The result.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Check" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/audit:
     get:
@@ -980,6 +1004,21 @@ components:
         threadId: { type: string, description: The thread to reply to. Without it the comment starts one about the whole note. }
         name: { type: string, minLength: 1, maxLength: 100, description: What the author wants to be called. }
         body: { type: string, minLength: 1, maxLength: 10000, description: Markdown. }
+    SignInCheck:
+      type: object
+      additionalProperties: false
+      properties:
+        attempt: { type: string }
+        answer: { type: string }
+    Check:
+      type: object
+      required: [works, said, changes]
+      properties:
+        works: { type: boolean }
+        said: { type: string, description: What the other side answered. }
+        changes: { type: array, items: { type: string }, description: "What to change, in English." }
+        url: { type: string }
+        attempt: { type: string }
     AuditEntry:
       description: Somebody did something. Names are as they were.
       type: object

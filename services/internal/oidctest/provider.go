@@ -36,6 +36,9 @@ type Provider struct {
 	// Account is who signs in next, or who cancels.
 	Account   Account
 	Cancelled bool
+	// Profile is the product that it answers like, and Request the last authorization request.
+	Profile Profile
+	Request url.Values
 	// Gone are the subjects that may not go on.
 	Gone     []string
 	requests map[string]*request // by id, code and refresh token
@@ -53,6 +56,7 @@ type Account struct {
 	Subject, Email, Name, Session string
 	Verified                      any
 	Groups                        []string
+	HostedDomain                  string
 }
 
 type key struct {
@@ -100,7 +104,7 @@ func Start(t *testing.T) *Provider {
 	if err != nil {
 		t.Fatal(err)
 	}
-	routes.Handle("/", product)
+	routes.Handle("/", p.profiled(product))
 	routes.HandleFunc("/login", p.login)
 	return p
 }
@@ -143,7 +147,7 @@ func (p *Provider) login(w http.ResponseWriter, r *http.Request) {
 	id := r.FormValue("id")
 	asked := p.requests[id]
 	if p.Cancelled {
-		http.Redirect(w, r, asked.RedirectURI+"?"+url.Values{"error": {"access_denied"}, "state": {asked.State}}.Encode(), http.StatusFound)
+		http.Redirect(w, r, asked.RedirectURI+"?"+url.Values{"error": {"access_denied"}, "error_description": {"The person is not assigned."}, "state": {asked.State}}.Encode(), http.StatusFound)
 		return
 	}
 	asked.account = &p.Account

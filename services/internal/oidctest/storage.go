@@ -147,25 +147,31 @@ func (p storage) AuthorizeClientIDSecret(_ context.Context, id, secret string) e
 	return nil
 }
 
-// SetUserinfoFromScopes fills the ID token, which contains no address.
+// SetUserinfoFromScopes fills the ID token.
 func (p storage) SetUserinfoFromScopes(_ context.Context, into *oidc.UserInfo, subject, _ string, _ []string) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	into.Subject = subject
 	into.AppendClaims("sid", p.Account.Session)
-	if p.Account.Groups != nil {
-		into.AppendClaims("groups", p.Account.Groups)
-	}
+	p.fill(into, p.Profile.IDToken, "groups")
 	return nil
+}
+
+// fill adds the claims that the profile names, or the usual ones.
+func (p storage) fill(into *oidc.UserInfo, names []string, usual ...string) {
+	if names == nil {
+		names = usual
+	}
+	for name, value := range p.claims(names) {
+		into.AppendClaims(name, value)
+	}
 }
 
 func (p storage) SetUserinfoFromToken(_ context.Context, into *oidc.UserInfo, _, subject, _ string) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	into.Subject, into.Email, into.Name = subject, p.Account.Email, p.Account.Name
-	if p.Account.Verified != nil {
-		into.AppendClaims("email_verified", p.Account.Verified)
-	}
+	into.Subject = subject
+	p.fill(into, p.Profile.UserInfo, "email", "email_verified")
 	return nil
 }
 

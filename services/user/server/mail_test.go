@@ -28,7 +28,10 @@ type postOffice struct {
 	letters chan letter
 }
 
-type letter struct{ to, subject, text string }
+type letter struct {
+	to, subject, text, greeting string
+	header                      netmail.Header
+}
 
 func startPostOffice(t *testing.T, address string) *postOffice {
 	t.Helper()
@@ -37,7 +40,7 @@ func startPostOffice(t *testing.T, address string) *postOffice {
 		t.Fatal(err)
 	}
 	o := &postOffice{t: t, address: l.Addr().String(), letters: make(chan letter, 100)}
-	s := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) { return &delivery{office: o}, nil }))
+	s := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) { return &delivery{office: o, greeting: c.Hostname()}, nil }))
 	s.Domain = "mail.test"
 	go func() { _ = s.Serve(l) }()
 	t.Cleanup(func() { _ = s.Close() })
@@ -63,8 +66,8 @@ func (o *postOffice) next() letter {
 }
 
 type delivery struct {
-	office *postOffice
-	to     string
+	office       *postOffice
+	to, greeting string
 }
 
 func (d *delivery) Reset()                               {}
@@ -74,6 +77,9 @@ func (d *delivery) Mail(string, *smtp.MailOptions) error { return nil }
 func (d *delivery) Rcpt(to string, _ *smtp.RcptOptions) error {
 	if strings.HasPrefix(to, "refused@") {
 		return &smtp.SMTPError{Code: 550, Message: "no such person"}
+	}
+	if strings.HasSuffix(to, "@elsewhere.example") {
+		return &smtp.SMTPError{Code: 554, EnhancedCode: smtp.EnhancedCode{5, 7, 1}, Message: "<" + to + ">: Relay access denied"}
 	}
 	d.to = to
 	return nil
@@ -89,7 +95,7 @@ func (d *delivery) Data(r io.Reader) error {
 		return err
 	}
 	subject, err := (&mime.WordDecoder{}).DecodeHeader(m.Header.Get("Subject"))
-	d.office.letters <- letter{d.to, subject, strings.ReplaceAll(string(text), "\r\n", "\n")}
+	d.office.letters <- letter{d.to, subject, strings.ReplaceAll(string(text), "\r\n", "\n"), d.greeting, m.Header}
 	return err
 }
 
@@ -272,5 +278,35 @@ func TestEachWrongMailSettingIsNamed(t *testing.T) {
 		if err := server.Run(t.Context(), config.Map(settings), io.Discard); err == nil || !strings.Contains(err.Error(), named) || strings.Contains(err.Error(), "secret-of-the-mail") {
 			t.Errorf("%s=%s: %v", wrong, value, err)
 		}
+	}
+}
+
+func TestMailThatTheServerDoesNotRelayIsKept(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, startPostOffice(t, "127.0.0.1:0").settings)
+	w.owner("default").post("/api/v1/invitations", map[string]string{"email": "ann@elsewhere.example"}).Want(http.StatusCreated)
+	servicetest.Eventually(t, "the reason in the log", func() bool { return strings.Contains(w.logs.String(), "5.7.1 <…>") })
+	if log := w.logs.String(); strings.Contains(log, "ann@elsewhere") || strings.Contains(log, "e-mail dropped") || !strings.Contains(log, "Relay access denied") {
+		t.Errorf("the log is %s", log)
+	}
+}
+
+func TestTheOwnerSendsATestMail(t *testing.T) {
+	t.Parallel()
+	office := startPostOffice(t, "127.0.0.1:0")
+	w := startWorld(t, office.settings)
+	w.signUp("Ann").post("/api/v1/checks/mail", nil).Problem(http.StatusForbidden, "owner-only")
+	var got check
+	if w.owner("default").post("/api/v1/checks/mail", nil).Want(http.StatusOK).Decode(&got); !got.Works {
+		t.Fatalf("%+v", got)
+	}
+	l := office.next()
+	if l.to != ownerEmail("default") || l.greeting != "example.org" || !strings.HasSuffix(l.header.Get("Message-ID"), "@example.org>") || l.header.Get("Auto-Submitted") == "" {
+		t.Errorf("%+v", l)
+	}
+
+	w = startWorld(t, office.settings, func(c *server.Config) { c.Mail.TLS = "starttls" })
+	if w.owner("default").post("/api/v1/checks/mail", nil).Want(http.StatusOK).Decode(&got); got.Works || !strings.Contains(got.Said, "STARTTLS") || !strings.Contains(got.Changes[0], "SMTP_TLS") {
+		t.Errorf("%+v", got)
 	}
 }

@@ -52,7 +52,11 @@ func (v *visit) carry(r *http.Request) {
 // back.
 func (v *visit) toProvider(p *provider, to string) string {
 	v.w.t.Helper()
-	at := v.open("/api/v1/auth/oidc/start?to=" + url.QueryEscape(to)).Want(http.StatusSeeOther).Header.Get("Location")
+	return v.through(p, v.open("/api/v1/auth/oidc/start?to="+url.QueryEscape(to)).Want(http.StatusSeeOther).Header.Get("Location"))
+}
+
+func (v *visit) through(p *provider, at string) string {
+	v.w.t.Helper()
 	for strings.HasPrefix(at, p.URL) {
 		a := servicetest.Send(v.w.t, v.w.http.Transport, servicetest.Request(v.w.t.Context(), v.w.t, http.MethodGet, at, nil))
 		next, err := url.Parse(at)
@@ -74,7 +78,11 @@ func (v *visit) toProvider(p *provider, to string) string {
 // signIn goes the whole way and returns the page of the app at its end.
 func (v *visit) signIn(p *provider) string {
 	v.w.t.Helper()
-	return v.open(v.toProvider(p, "")).Want(http.StatusSeeOther).Header.Get("Location")
+	at := v.open(v.toProvider(p, "")).Want(http.StatusSeeOther).Header.Get("Location")
+	for strings.HasPrefix(at, p.URL) { // with fewer scopes
+		at = v.open(v.through(p, at)).Want(http.StatusSeeOther).Header.Get("Location")
+	}
+	return at
 }
 
 func (v *visit) mustSignIn(p *provider) *visit {
@@ -569,7 +577,8 @@ func TestGroupsFollowThoseAtTheProvider(t *testing.T) {
 	belongs(1, "staff", "design-team")
 	belongs(0, "staff")
 	belongs(1, "design-team")
-	belongs(0)
+	belongs(1) // the claim is missing
+	belongs(0, []string{}...)
 	ann := w.browser("default").visit().mustSignIn(p)
 	owner.patch("/api/v1/groups/"+design.ID, map[string]any{"add": []string{ann.user.ID}}).Problem(http.StatusConflict, "group-managed")
 }

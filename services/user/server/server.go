@@ -162,6 +162,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		ByAddress: ratelimit.NewShared("address", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now),
 		ByAccount: ratelimit.NewShared("account", cfg.AccountPerMinute, cfg.AccountBurst, store, cfg.Now),
 		Letters:   ratelimit.NewShared("letter", lettersPerMinute, lettersAtOnce, store, cfg.Now), SendsMail: cfg.Mail.Host != "",
+		TryMail:   smtp.NewSender(cfg.Mail, store, nil, s.tel, cfg.Now).Try,
 		JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"),
 		Renewals:  ratelimit.NewShared("renewal", cfg.RenewalPerMinute, cfg.RenewalBurst, store, cfg.Now),
 	}

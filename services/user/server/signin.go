@@ -10,11 +10,14 @@ import (
 // SignIn contains the ways to sign in to all workspaces.
 type SignIn struct {
 	// Issuer identifies the identity provider (OpenID Connect); empty for none.
-	Issuer         string        `env:"OIDC_ISSUER"`
-	ClientID       string        `env:"OIDC_CLIENT_ID"`
-	ClientSecret   config.Secret `env:"OIDC_CLIENT_SECRET"`
-	AllowedDomains []string      `env:"OIDC_ALLOWED_DOMAINS"`
-	TrustEmail     bool          `env:"OIDC_TRUST_EMAIL" envDefault:"false" should:"true or false"`
+	Issuer           string        `env:"OIDC_ISSUER"`
+	ClientID         string        `env:"OIDC_CLIENT_ID"`
+	ClientSecret     config.Secret `env:"OIDC_CLIENT_SECRET"`
+	AllowedDomains   []string      `env:"OIDC_ALLOWED_DOMAINS"`
+	TrustEmail       bool          `env:"OIDC_TRUST_EMAIL" envDefault:"false" should:"true or false"`
+	AcceptUnverified bool          `env:"OIDC_ACCEPT_UNVERIFIED_EMAIL" envDefault:"false" should:"true or false"`
+	Scopes           []string      `env:"OIDC_SCOPES"`
+	AskConsent       bool          `env:"OIDC_ASK_CONSENT" envDefault:"false" should:"true or false"`
 	// Name is the provider's name on the sign-in page. Default: the issuer's host name.
 	Name     string `env:"OIDC_NAME"`
 	Password string `env:"PASSWORD_SIGN_IN" envDefault:"Enabled"`
@@ -28,10 +31,14 @@ func (s *SignIn) Validate() error {
 	check.FailIf(s.Issuer != "" && s.ClientID == "", "OIDC_CLIENT_ID", "is not set, and OIDC_ISSUER is", client)
 	check.FailIf(s.Issuer != "" && s.ClientSecret == "", "OIDC_CLIENT_SECRET", "is not set, and OIDC_ISSUER is", client)
 	check.FailIf(s.Issuer == "" && s.ClientID != "", "OIDC_ISSUER", "is not set, and OIDC_CLIENT_ID is", "the identity provider's URL")
+	check.FailIf(!identity.ValidScopes(s.scopes()), "OIDC_SCOPES", "is not a list of scopes", "up to 20, such as email,profile,groups")
 	check.FailIf(s.Password != "Enabled" && s.Password != "Disabled", "PASSWORD_SIGN_IN", "is neither Enabled nor Disabled", "Enabled or Disabled")
 	check.FailIf(s.Issuer == "" && s.Password == "Disabled", "PASSWORD_SIGN_IN", "is Disabled without OIDC_ISSUER, so nobody could sign in", "Enabled, or given with an identity provider")
 	return check.Err()
 }
+
+// scopes may also be separated by blanks, as OAuth writes them.
+func (s *SignIn) scopes() []string { return strings.Fields(strings.Join(s.Scopes, " ")) }
 
 // methods returns the ways to sign in to workspaces without settings of their own.
 func (s *SignIn) methods() identity.Methods {
@@ -41,6 +48,7 @@ func (s *SignIn) methods() identity.Methods {
 	}
 	m.Provider = &identity.Provider{
 		Issuer: s.Issuer, ClientID: s.ClientID, ClientSecret: identity.Secret(s.ClientSecret.Reveal()), Name: s.Name, TrustEmail: s.TrustEmail,
+		AcceptUnverified: s.AcceptUnverified, Scopes: s.scopes(), AskConsent: s.AskConsent,
 	}
 	for _, domain := range s.AllowedDomains {
 		m.Provider.AllowedDomains = append(m.Provider.AllowedDomains, strings.ToLower(strings.TrimSpace(domain)))

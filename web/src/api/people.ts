@@ -8,7 +8,9 @@ import type {
   ApiTokenList,
   ApiTokenWithSecret,
   AuditEntryList,
+  Check,
   GroupChange,
+  SignInCheck,
   GroupItem,
   GroupList,
   Invitation,
@@ -96,6 +98,8 @@ export function peopleApi(send: Send) {
     changeGroup: (id: string, change: GroupChange) => send<GroupItem>(group(id), { method: 'PATCH', body: change }),
     deleteGroup: (id: string) => send<void>(group(id), { method: 'DELETE' }),
     admission: (signal?: AbortSignal) => send<Admission>('/api/v1/admission', { signal }),
+    checkSignIn: (body: SignInCheck) => send<Check>('/api/v1/checks/sign-in', { method: 'POST', body }),
+    checkMail: () => send<Check>('/api/v1/checks/mail', { method: 'POST' }),
     setAdmission: (choice: AdmissionChoice) => send<Admission>('/api/v1/admission', { method: 'PUT', body: choice }),
     /** At most one, without its code. */
     joinLinks: (signal?: AbortSignal) => send<JoinLinkList>('/api/v1/join-links', { signal }).then((list) => list.items),

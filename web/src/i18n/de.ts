@@ -63,7 +63,7 @@ const de: typeof en = {
     provider: {
       link: 'Mit deiner E-Mail-Adresse gibt es hier schon ein Konto. Melde dich einmal mit seinem Passwort an; danach geht es auch mit {name}.',
       expired: 'Das hat zu lange gedauert oder wurde in einem anderen Fenster begonnen. Versuch es noch einmal.',
-      cancelled: 'Die Anmeldung wurde abgebrochen.',
+      cancelled: 'Die Anmeldung wurde abgebrochen, oder {name} erlaubt dir diese Anwendung nicht.',
       unavailable: '{name} antwortet nicht. Versuch es gleich noch einmal.',
       unverified: '{name} bestätigt deine E-Mail-Adresse nicht. Bitte frag dort die Administration.',
       domain: 'Mit deiner E-Mail-Adresse kann man sich in diesem Arbeitsbereich nicht anmelden.',

@@ -61,7 +61,7 @@ export default {
     provider: {
       link: 'Your e-mail address already has an account here. Sign in with its password once; from then on, {name} works too.',
       expired: 'That took too long, or it was started in another window. Try again.',
-      cancelled: 'The sign-in was cancelled.',
+      cancelled: 'The sign-in was cancelled, or {name} does not let you use this application.',
       unavailable: '{name} does not answer. Try again in a moment.',
       unverified: '{name} does not confirm your e-mail address. Ask its administrator.',
       domain: 'People with your e-mail address cannot sign in to this workspace.',

@@ -127,6 +127,12 @@ signIn:
     allowedDomains: []
     # Accept addresses of which the provider does not say whether they are verified, as Microsoft Entra.
     trustEmail: false
+    # Also those of which it says that they are not, as Authentik.
+    acceptUnverifiedEmail: false
+    # Scopes to ask for besides openid. Default: email, profile, and offline_access and groups if it lists them.
+    scopes: []
+    # Send prompt=consent, without which some providers issue no refresh token.
+    askConsent: false
 
 nats:
   # User name for NATS.

@@ -37,7 +37,7 @@ func scopeOf(method, route string) string {
 	case within("/api/v1/me"), strings.HasSuffix(route, "/password-reset"):
 		return ""
 	case within("/api/v1/admission"), within("/api/v1/invitations"), within("/api/v1/join-links"), within("/api/v1/audit"), route == "/api/v1/archive",
-		(within("/api/v1/users") || within("/api/v1/groups")) && !reads:
+		within("/api/v1/checks"), (within("/api/v1/users") || within("/api/v1/groups")) && !reads:
 		return "admin"
 	case reads:
 		return Read

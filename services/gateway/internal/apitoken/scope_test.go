@@ -20,6 +20,7 @@ func TestEveryOperationNeedsAScope(t *testing.T) {
 		"get /api/v1/me/tokens": "-", "post /api/v1/me/tokens": "-", "delete /api/v1/me/tokens/{tokenId}": "-",
 		"get /api/v1/me/push": "-", "put /api/v1/me/push": "-", "delete /api/v1/me/push": "-",
 		"get /api/v1/admission": "admin", "put /api/v1/admission": "admin",
+		"post /api/v1/checks/sign-in": "admin", "post /api/v1/checks/mail": "admin",
 		"get /api/v1/join-links": "admin", "post /api/v1/join-links": "admin", "delete /api/v1/join-links/{invitationId}": "admin",
 		"get /api/v1/invitations": "admin", "post /api/v1/invitations": "admin", "delete /api/v1/invitations/{invitationId}": "admin",
 		"get /api/v1/users": "read", "delete /api/v1/users/{userId}": "admin",

@@ -2,6 +2,8 @@ package identity
 
 import (
 	"crypto/subtle"
+	"errors"
+	"fmt"
 	"strings"
 	"time"
 
@@ -28,8 +30,11 @@ type Account struct {
 	ID            ID
 	Email, Name   string
 	EmailVerified Verification
-	// Groups are the person's groups at the provider, as far as it names them.
-	Groups []string
+	// Private means that the organisation of the address does not manage the account.
+	Private bool
+	// Groups are the person's groups at the provider; nil if it does not name them. TooManyGroups may be why.
+	Groups        []string
+	TooManyGroups bool
 	// Session is the provider's id of its own session; may be empty.
 	Session string
 	// Refresh is empty if the provider issues no refresh token.
@@ -55,15 +60,34 @@ const AttemptLife = 10 * time.Minute
 type Attempt struct {
 	Workspace              tenant.ID
 	State, Nonce, Verifier string
+	// Fewer is how many of the scopes groups and offline_access are left out, because the provider refused them.
+	Fewer int `json:",omitempty"`
+	// Test means that it is the owner's test. Its State begins with TestState.
+	Test bool `json:",omitempty"`
 }
 
+// TestState begins the state of a test, whose answer comes without a cookie.
+const TestState = "test."
+
+// Again returns the attempt that follows one whose Check has failed with err, if there is any. A provider may list a
+// scope that this client may not use.
+func (a Attempt) Again(at Provider, err error) *Attempt {
+	if !errors.Is(err, errScope) || len(at.Scopes) > 0 || a.Fewer < 0 || a.Fewer >= 2 {
+		return nil
+	}
+	a.Fewer++
+	return &a
+}
+
+var errScope = errors.New("a scope was refused")
+
 // Answer is what the provider sends back with the browser.
-type Answer struct{ Code, State, Issuer, Error string }
+type Answer struct{ Code, State, Issuer, Error, Description string }
 
 // Errors of an attempt.
 var (
 	ErrExpired     = errs.Forbidden("sign-in-expired", "This sign-in took too long, or it was started elsewhere. Please try again.")
-	ErrCancelled   = errs.Forbidden("sign-in-cancelled", "The sign-in was cancelled at the identity provider.")
+	ErrCancelled   = errs.Forbidden("sign-in-cancelled", "The sign-in was cancelled, or the identity provider does not let you use this application.")
 	ErrFailed      = errs.Forbidden("sign-in-failed", "The identity provider refused the sign-in. Please ask the workspace's administrator.")
 	ErrUnavailable = errs.Unavailable("identity-provider-unavailable", "The identity provider does not answer. Please try again.")
 	ErrDeactivated = errs.Forbidden("person-deactivated", "Your account in this workspace is deactivated. Please ask the workspace's owner.")
@@ -72,15 +96,18 @@ var (
 
 // Check returns an error unless the provider answered this attempt, in this workspace, with a code.
 func (a Attempt) Check(in tenant.ID, at Provider, got Answer) error {
+	said := fmt.Sprintf("The provider answered %.60q: %.300q.", got.Error, got.Description)
 	switch {
 	case a.State == "" || subtle.ConstantTimeCompare([]byte(a.State), []byte(got.State)) == 0 || a.Workspace != in:
 		return ErrExpired
 	case got.Issuer != "" && got.Issuer != at.Issuer: // RFC 9207
-		return ErrFailed
+		return ErrFailed.WithCause(Advice{fmt.Sprintf("The answer is from %.200q.", got.Issuer), "Check the issuer (OIDC_ISSUER)."})
 	case got.Error == "access_denied":
-		return ErrCancelled
+		return ErrCancelled.WithCause(Advice{said, "Unless the person cancelled, assign them to the application there."})
+	case got.Error == "invalid_scope":
+		return ErrFailed.WithCause(fmt.Errorf("%w: %w", errScope, Advice{said, "Allow the scope for the client there, or list the allowed ones in scopes (OIDC_SCOPES)."}))
 	case got.Error != "" || got.Code == "":
-		return ErrFailed
+		return ErrFailed.WithCause(Advice{said, "Check the client's registration there."})
 	}
 	return nil
 }

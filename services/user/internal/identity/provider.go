@@ -33,6 +33,12 @@ type Provider struct {
 	AllowedDomains []string
 	// TrustEmail accepts addresses of which the provider does not say whether they are verified.
 	TrustEmail bool
+	// AcceptUnverified also accepts those of which it says that they are not.
+	AcceptUnverified bool
+	// Scopes are asked for besides openid. Without any, they follow from what the provider lists.
+	Scopes []string
+	// AskConsent sends prompt=consent, without which some providers issue no refresh token.
+	AskConsent bool
 }
 
 // Methods are the ways to sign in to a workspace.
@@ -75,7 +81,13 @@ func (s Settings) Same(as Settings) bool {
 	}
 	a, b := *s.Provider, *as.Provider
 	return a.Issuer == b.Issuer && a.ClientID == b.ClientID && a.ClientSecret == b.ClientSecret && a.TrustEmail == b.TrustEmail &&
-		slices.Equal(a.AllowedDomains, b.AllowedDomains)
+		slices.Equal(a.AllowedDomains, b.AllowedDomains) && a.AcceptUnverified == b.AcceptUnverified && slices.Equal(a.Scopes, b.Scopes) && a.AskConsent == b.AskConsent
+}
+
+// ValidScopes reports whether all are names of scopes (RFC 6749, 3.3), and not too many.
+func ValidScopes(scopes []string) bool {
+	odd := func(r rune) bool { return r <= ' ' || r > '~' || r == '"' || r == '\\' }
+	return len(scopes) <= 20 && !slices.ContainsFunc(scopes, func(s string) bool { return s == "" || len(s) > 253 || strings.ContainsFunc(s, odd) })
 }
 
 // ValidIssuer reports whether s can identify a provider: an https URL without a query. For
@@ -130,13 +142,20 @@ func (p Provider) Admit(a Account) (person.Email, error) {
 	email, err := person.ParseEmail(a.Email)
 	switch {
 	case err != nil:
-		return "", ErrEmailNotVerified.WithCause(err)
-	case a.EmailVerified == Denied, a.EmailVerified == Unsaid && !p.TrustEmail:
-		return "", ErrEmailNotVerified
+		return "", ErrEmailNotVerified.WithCause(Advice{"The claim email is missing or no address.", "Have the provider send it, and give the person an address there."})
+	case a.EmailVerified == Denied && !p.AcceptUnverified:
+		return "", ErrEmailNotVerified.WithCause(Advice{"The claim email_verified is false.",
+			"Have the provider verify or trust addresses. If people cannot choose theirs there, set acceptUnverifiedEmail (OIDC_ACCEPT_UNVERIFIED_EMAIL)."})
+	case a.EmailVerified == Unsaid && !p.TrustEmail && !p.AcceptUnverified:
+		return "", ErrEmailNotVerified.WithCause(Advice{"The claim email_verified is missing.",
+			"If people cannot choose their address at the provider, set trustEmail (OIDC_TRUST_EMAIL)."})
 	}
-	_, domain, _ := strings.Cut(string(email), "@")
-	if len(p.AllowedDomains) > 0 && !slices.Contains(p.AllowedDomains, domain) {
-		return "", ErrDomain
+	switch _, domain, _ := strings.Cut(string(email), "@"); {
+	case len(p.AllowedDomains) == 0:
+	case !slices.Contains(p.AllowedDomains, domain):
+		return "", ErrDomain.WithCause(Advice{"The address is at " + domain + ".", "To let such people in, add it to allowedDomains (OIDC_ALLOWED_DOMAINS)."})
+	case a.Private:
+		return "", ErrDomain.WithCause(Advice{"It is a private Google account with an address at " + domain + ".", "Sign in with the organisation's account."})
 	}
 	return email, nil
 }
@@ -144,12 +163,13 @@ func (p Provider) Admit(a Account) (person.Email, error) {
 // Client speaks to identity providers. Its errors are those of this package.
 type Client interface {
 	// Begin returns the provider's address for signing in. The provider sends the browser back to
-	// callback.
-	Begin(ctx context.Context, at Provider, callback string) (string, Attempt, error)
+	// callback. It completes a with its secrets.
+	Begin(ctx context.Context, at Provider, callback string, a Attempt) (string, Attempt, error)
 	// Finish exchanges the code that the provider gave for the attempt.
 	Finish(ctx context.Context, at Provider, callback, code string, a Attempt) (Account, error)
-	// Renew replaces a refresh token. It returns ErrWithdrawn if the provider refuses the token.
-	Renew(ctx context.Context, at Provider, token Secret) (Secret, error)
+	// Renew replaces a refresh token. It returns ErrWithdrawn if the provider refuses the token. groups
+	// are as in Account.
+	Renew(ctx context.Context, at Provider, g Grant) (next Secret, groups []string, err error)
 	// Logout checks a logout token.
 	Logout(ctx context.Context, at Provider, token string) (Logout, error)
 }

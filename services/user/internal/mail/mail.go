@@ -25,6 +25,8 @@ type Message struct {
 	// Reminds is a person who has not read notifications, if the message is about these. It is sent only
 	// while that is so.
 	Reminds person.ID
+	// Unsubscribe is the page on which such messages are turned off, if they can be.
+	Unsubscribe string
 }
 
 // Quoting returns the message with a line for each text before its own.
@@ -82,9 +84,20 @@ func (p Post) Reset(who person.ID, code onetime.Code) (subject, text string) {
 		"With this link, you can choose a new password within 24 hours:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link)
 }
 
+// Test returns the text of the owner's test.
+func (p Post) Test() (subject, text string) {
+	if p.Language == German {
+		return "Test von Noteworks", "Die E-Mails von " + p.Origin + " kommen an.\n"
+	}
+	return "Test from Noteworks", "The e-mails of " + p.Origin + " arrive.\n"
+}
+
+// Settings returns the address of a person's settings.
+func (p Post) Settings() string { return p.Origin + "/settings" }
+
 // Unread returns the text for a person who has n notifications that they have not read.
 func (p Post) Unread(n int) (subject, text string) {
-	inbox, settings := p.Origin+"/inbox", p.Origin+"/settings"
+	inbox, settings := p.Origin+"/inbox", p.Settings()
 	if p.Language == German {
 		subject = "Eine ungelesene Benachrichtigung"
 		if n > 1 {

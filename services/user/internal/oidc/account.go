@@ -1,8 +1,11 @@
 package oidc
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
+	"strings"
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
@@ -17,13 +20,22 @@ type claims struct {
 	Name          string `json:"name"`
 	Session       string `json:"sid"`
 	Groups        any    `json:"groups"` // a list, or one name
+	// HostedDomain is Google's, for accounts that an organisation manages.
+	HostedDomain string `json:"hd"`
+	// Elsewhere names the claims that the provider only refers to, as Entra does with more than 200 groups.
+	Elsewhere map[string]any `json:"_claim_names"`
 }
 
-func (c claims) groups() (names []string) {
+// groups returns nil if the claim is missing.
+func (c claims) groups() []string {
+	if c.Groups == nil {
+		return nil
+	}
 	all, isList := c.Groups.([]any)
 	if !isList {
 		all = []any{c.Groups}
 	}
+	names := []string{}
 	for _, one := range all {
 		if name, ok := one.(string); ok {
 			names = append(names, name)
@@ -50,37 +62,45 @@ func (c *Client) Finish(ctx context.Context, at identity.Provider, callback, cod
 	if err != nil {
 		return identity.Account{}, err
 	}
-	token, err := p.client(at, callback).Exchange(ctx, code, oauth2.VerifierOption(a.Verifier))
+	token, err := p.client(at, callback, 0).Exchange(ctx, code, oauth2.VerifierOption(a.Verifier))
 	if err != nil {
 		return identity.Account{}, exchangeError(err)
 	}
-	id, err := c.verify(ctx, p, at, token, a.Nonce)
-	if err != nil {
-		return identity.Account{}, identity.ErrFailed.WithCause(brief(err))
+	id, err := c.verify(ctx, p, at, token)
+	if err == nil && id.Nonce != a.Nonce {
+		err = errors.New("the ID token is for another attempt")
 	}
-	said, err := claimsOf(ctx, p, id, token)
-	if err != nil {
-		return identity.Account{}, identity.ErrFailed.WithCause(brief(err))
+	var said claims
+	if err == nil {
+		err = id.Claims(&said)
 	}
+	if err == nil && (said.Email == "" || said.EmailVerified == nil || said.Groups == nil) {
+		err = said.complete(ctx, p, id.Subject, token)
+	}
+	if err != nil {
+		return identity.Account{}, identity.ErrFailed.WithCause(identity.Advice{Said: brief(err).Error(), Change: "Check the client's registration there, and the clocks."})
+	}
+	_, domain, _ := strings.Cut(strings.ToLower(said.Email), "@")
 	return identity.Account{
 		ID: identity.ID{Issuer: at.Issuer, Subject: id.Subject}, Email: said.Email, Name: said.Name, EmailVerified: said.verification(), Groups: said.groups(),
 		Session: said.Session, Refresh: identity.Secret(token.RefreshToken), Expires: id.Expiry,
+		Private:       p.google && said.HostedDomain == "" && !slices.Contains([]string{"gmail.com", "googlemail.com"}, domain),
+		TooManyGroups: said.Groups == nil && said.Elsewhere["groups"] != nil,
 	}, nil
 }
 
 func exchangeError(err error) error {
-	var refused *oauth2.RetrieveError
-	switch {
-	case refusedGrant(err): // the code was used or has expired
-		return identity.ErrExpired.WithCause(brief(err))
-	case errors.As(err, &refused) && refused.Response.StatusCode < 500:
-		return identity.ErrFailed.WithCause(brief(err))
+	switch refused, answered := errors.AsType[*oauth2.RetrieveError](err); {
+	case answered && refused.ErrorCode == "invalid_grant": // the code was used or has expired
+		return identity.ErrExpired.WithCause(identity.Advice{Said: brief(err).Error(), Change: "Try again."})
+	case answered && refused.Response.StatusCode < 500:
+		return identity.ErrFailed.WithCause(identity.Advice{Said: brief(err).Error(), Change: "Check the client's id and secret (OIDC_CLIENT_ID, OIDC_CLIENT_SECRET)."})
 	}
-	return identity.ErrUnavailable.WithCause(brief(err))
+	return unavailable(err)
 }
 
 // verify returns the ID token that came with token.
-func (c *Client) verify(ctx context.Context, p *provider, at identity.Provider, token *oauth2.Token, nonce string) (*oidc.IDToken, error) {
+func (c *Client) verify(ctx context.Context, p *provider, at identity.Provider, token *oauth2.Token) (*oidc.IDToken, error) {
 	raw, ok := token.Extra("id_token").(string)
 	if !ok {
 		return nil, errors.New("the provider issued no ID token")
@@ -89,32 +109,55 @@ func (c *Client) verify(ctx context.Context, p *provider, at identity.Provider, 
 	switch {
 	case err != nil:
 		return nil, err
-	case id.Nonce != nonce:
-		return nil, errors.New("the ID token is for another attempt")
 	case id.Subject == "":
 		return nil, errors.New("the ID token has no subject")
 	}
 	return id, nil
 }
 
-// claimsOf reads the ID token, and the user info if the token contains no address: providers may
-// give the claims of a scope only there.
-func claimsOf(ctx context.Context, p *provider, id *oidc.IDToken, token *oauth2.Token) (claims, error) {
-	var said claims
-	if err := id.Claims(&said); err != nil || said.Email != "" || p.UserInfoEndpoint() == "" {
-		return said, err
+// complete adds what the ID token lacks from the user info: providers may give the claims of a scope only there. It
+// returns an error only if there is no address without it.
+func (c *claims) complete(ctx context.Context, p *provider, subject string, token *oauth2.Token) error {
+	more, err := userInfo(ctx, p, subject, token)
+	if err != nil && c.Email == "" {
+		return err
+	}
+	if c.Email == "" || c.EmailVerified == nil && more.Email != "" && more.EmailVerified != nil { // both from the same answer
+		c.Email, c.EmailVerified = more.Email, more.EmailVerified
+	}
+	if c.Groups == nil {
+		c.Groups = more.Groups
+	}
+	c.Name, c.HostedDomain = cmp.Or(c.Name, more.Name), cmp.Or(c.HostedDomain, more.HostedDomain)
+	return nil
+}
+
+// userInfo returns no claims if the provider has no such address.
+func userInfo(ctx context.Context, p *provider, subject string, token *oauth2.Token) (said claims, err error) {
+	if p.UserInfoEndpoint() == "" {
+		return said, nil
 	}
 	info, err := p.UserInfo(ctx, oauth2.StaticTokenSource(token))
 	switch {
 	case err != nil:
 		return said, err
-	case info.Subject != id.Subject:
+	case info.Subject != subject:
 		return said, errors.New("the user info is about somebody else")
 	}
-	session := said.Session
-	err = info.Claims(&said)
-	said.Session = session
-	return said, err
+	if err := info.Claims(&said); err != nil {
+		return claims{}, err
+	}
+	return said, nil
+}
+
+// groupsAfterRenewal returns nil if neither a new ID token nor the user info names them.
+func (c *Client) groupsAfterRenewal(ctx context.Context, p *provider, at identity.Provider, subject string, token *oauth2.Token) []string {
+	var said claims
+	if id, err := c.verify(ctx, p, at, token); err == nil && id.Subject == subject && id.Claims(&said) == nil && said.Groups != nil {
+		return said.groups()
+	}
+	said, _ = userInfo(ctx, p, subject, token) // the session goes on without
+	return said.groups()
 }
 
 // Logout checks a logout token of back-channel logout.

@@ -14,6 +14,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	"golang.org/x/oauth2"
@@ -50,33 +51,36 @@ func New(plain string, now func() time.Time, tel *telemetry.Telemetry) *Client {
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
 // Begin returns the address at which the person signs in.
-func (c *Client) Begin(ctx context.Context, at identity.Provider, callback string) (string, identity.Attempt, error) {
+func (c *Client) Begin(ctx context.Context, at identity.Provider, callback string, a identity.Attempt) (string, identity.Attempt, error) {
 	ctx, cancel := c.call(ctx)
 	defer cancel()
 	p, err := c.provider(ctx, at.Issuer)
 	if err != nil {
 		return "", identity.Attempt{}, err
 	}
-	a := identity.Attempt{State: oauth2.GenerateVerifier(), Nonce: oauth2.GenerateVerifier(), Verifier: oauth2.GenerateVerifier()}
-	return p.client(at, callback).AuthCodeURL(a.State, p.options(a)...), a, nil
+	a.State, a.Nonce, a.Verifier = oauth2.GenerateVerifier(), oauth2.GenerateVerifier(), oauth2.GenerateVerifier()
+	if a.Test {
+		a.State = identity.TestState + a.State
+	}
+	return p.client(at, callback, a.Fewer).AuthCodeURL(a.State, p.options(at, a)...), a, nil
 }
 
 // Renew replaces a refresh token. Providers refuse it for people who were deactivated.
-func (c *Client) Renew(ctx context.Context, at identity.Provider, token identity.Secret) (identity.Secret, error) {
+func (c *Client) Renew(ctx context.Context, at identity.Provider, g identity.Grant) (identity.Secret, []string, error) {
 	ctx, cancel := c.call(ctx)
 	defer cancel()
 	p, err := c.provider(ctx, at.Issuer)
 	if err != nil {
-		return "", err
+		return "", nil, err
 	}
-	fresh, err := p.client(at, "").TokenSource(ctx, &oauth2.Token{RefreshToken: string(token)}).Token()
-	if refusedGrant(err) {
-		return "", errors.Join(identity.ErrWithdrawn, brief(err))
+	fresh, err := p.client(at, "", 0).TokenSource(ctx, &oauth2.Token{RefreshToken: string(g.Refresh)}).Token()
+	if withdrawn(err) {
+		return "", nil, errors.Join(identity.ErrWithdrawn, brief(err))
 	}
 	if err != nil {
-		return "", identity.ErrUnavailable.WithCause(brief(err))
+		return "", nil, unavailable(err)
 	}
-	return identity.Secret(fresh.RefreshToken), nil
+	return identity.Secret(fresh.RefreshToken), c.groupsAfterRenewal(ctx, p, at, g.ID.Subject, fresh), nil
 }
 
 // call returns ctx with the timeout of a call, and with the client for the libraries.
@@ -84,10 +88,16 @@ func (c *Client) call(ctx context.Context) (context.Context, context.CancelFunc)
 	return context.WithTimeout(context.WithValue(ctx, oauth2.HTTPClient, c.http), timeout)
 }
 
-// refusedGrant reports whether the provider definitely refused a code or refresh token.
-func refusedGrant(err error) bool {
-	var refused *oauth2.RetrieveError
-	return errors.As(err, &refused) && refused.ErrorCode == "invalid_grant"
+// withdrawn reports whether the provider definitely refused a refresh token. Dex says invalid_request, and Entra
+// interaction_required.
+func withdrawn(err error) bool {
+	refused, answered := errors.AsType[*oauth2.RetrieveError](err)
+	return answered && (refused.ErrorCode == "invalid_grant" ||
+		refused.Response.StatusCode == http.StatusBadRequest && slices.Contains([]string{"invalid_request", "interaction_required"}, refused.ErrorCode))
+}
+
+func unavailable(err error) error {
+	return identity.ErrUnavailable.WithCause(identity.Advice{Said: brief(err).Error(), Change: "Check the issuer (OIDC_ISSUER), and that the user service can reach and trust it."})
 }
 
 // brief shortens err, which may contain the provider's whole response.

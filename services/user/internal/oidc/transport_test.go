@@ -22,7 +22,7 @@ func TestOnlyTheDevelopmentProviderIsAskedWithoutTLS(t *testing.T) {
 	for issuer, want := range map[string]int32{"": 0, "https://login.example.org": 0, "http://127.0.0.1:1": 0, plain.URL: 1} {
 		asked.Store(0)
 		c := oidc.New(issuer, time.Now, telemetry.Discard())
-		_, _, err := c.Begin(t.Context(), identity.Provider{Issuer: plain.URL}, "http://localhost/callback")
+		_, _, err := c.Begin(t.Context(), identity.Provider{Issuer: plain.URL}, "http://localhost/callback", identity.Attempt{})
 		c.Close()
 		if !errors.Is(err, identity.ErrUnavailable) || asked.Load() != want {
 			t.Errorf("with the issuer %q: %v after %d requests", issuer, err, asked.Load())
@@ -44,7 +44,7 @@ func TestWhatAProviderAnswersDoesNotFillTheMemoryOrTheLog(t *testing.T) {
 	t.Cleanup(endless.Close)
 	c := oidc.New(endless.URL, time.Now, telemetry.Discard())
 	t.Cleanup(c.Close)
-	_, _, err := c.Begin(t.Context(), identity.Provider{Issuer: endless.URL}, "")
+	_, _, err := c.Begin(t.Context(), identity.Provider{Issuer: endless.URL}, "", identity.Attempt{})
 	cause := errors.Unwrap(err)
 	if cause == nil || len(cause.Error()) > 300 || sent.Load() > 64<<20 {
 		t.Errorf("%d bytes were sent, and the error is %.400v", sent.Load(), cause)

@@ -26,14 +26,14 @@ type mailRow struct {
 func (mailRow) TableName() string { return "mail" }
 
 type mailBody struct {
-	To, Subject, Text string
-	Reminds           string `json:",omitempty"`
+	To, Subject, Text    string
+	Reminds, Unsubscribe string `json:",omitempty"`
 }
 
 // addMail saves messages, to be sent after the commit.
 func (s *Store) addMail(tx *gorm.DB, messages ...mail.Message) error {
 	for _, m := range messages {
-		text, err := json.Marshal(mailBody{To: string(m.To), Subject: m.Subject, Text: m.Text, Reminds: string(m.Reminds)})
+		text, err := json.Marshal(mailBody{To: string(m.To), Subject: m.Subject, Text: m.Text, Reminds: string(m.Reminds), Unsubscribe: m.Unsubscribe})
 		if err != nil {
 			return fmt.Errorf("encode mail: %w", err)
 		}
@@ -78,7 +78,9 @@ func (s *Store) RemindUnread(tx *gorm.DB, in tenant.ID, who person.ID, n int, no
 		return fmt.Errorf("id of a mail: %w", err)
 	}
 	m := mail.Message{ID: id.String(), Workspace: in, To: person.Email(to[0].Email), CreatedAt: now, Reminds: who}
-	m.Subject, m.Text = mail.Post{Origin: to[0].Origin, Language: mail.Language(to[0].Language)}.Unread(n)
+	post := mail.Post{Origin: to[0].Origin, Language: mail.Language(to[0].Language)}
+	m.Subject, m.Text = post.Unread(n)
+	m.Unsubscribe = post.Settings()
 	return s.addMail(tx, m)
 }
 
@@ -100,7 +102,7 @@ func (s *Store) Mail(ctx context.Context, in tenant.ID, id string) (m mail.Messa
 	if err != nil {
 		return m, true, fmt.Errorf("read mail %s: %w", r.ID, err)
 	}
-	m.To, m.Subject, m.Text, m.Reminds = person.Email(body.To), body.Subject, body.Text, person.ID(body.Reminds)
+	m.To, m.Subject, m.Text, m.Reminds, m.Unsubscribe = person.Email(body.To), body.Subject, body.Text, person.ID(body.Reminds), body.Unsubscribe
 	return m, true, nil
 }
 

@@ -26,6 +26,7 @@ import (
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/link"
+	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/ratelimit"
@@ -60,6 +61,8 @@ type API struct {
 	PublicURL string
 	// SendsMail means that an SMTP server is set.
 	SendsMail bool
+	// TryMail sends a message at once. change is what to do about a failure.
+	TryMail func(context.Context, mail.Message) (said, change string)
 	// JaegerURL is where an owner's browser reaches Jaeger, or empty.
 	JaegerURL string
 }

@@ -158,6 +158,7 @@ func (a *API) Refresh(ctx context.Context, _ userrest.RefreshRequestObject) (use
 		a.ended(ctx, c, err)
 		return nil, err
 	}
+	a.followProvider(ctx, signed)
 	return userrest.Refresh200JSONResponse{
 		Body:    a.answer(c, signed),
 		Headers: userrest.Refresh200ResponseHeaders{SetCookie: a.setCookie(c, signed.Refresh.String(), signed.RefreshExpires)},

@@ -59,21 +59,21 @@ func (a *API) StartOidc(ctx context.Context, request userrest.StartOidcRequestOb
 	if err != nil {
 		return nil, err
 	}
-	address, begun, err := a.Sessions.BeginAtProvider(ctx, in, a.callback(c))
-	if err != nil {
-		return nil, err
-	}
-	kept := attempt{Attempt: begun}
+	var kept attempt
 	if to := request.Params.To; to != nil && len(*to) <= maxTo {
 		kept.To = *to
 	}
-	text, err := json.Marshal(kept)
-	if err != nil {
-		return nil, err
+	address, err := a.begin(ctx, c, in, kept)
+	return userrest.StartOidc303Response{Headers: userrest.StartOidc303ResponseHeaders{Location: &address}}, err
+}
+
+// begin returns the provider's address, and lets the browser keep the attempt.
+func (a *API) begin(ctx context.Context, c *gin.Context, in tenant.ID, kept attempt) (address string, err error) {
+	if address, kept.Attempt, err = a.Sessions.BeginAtProvider(ctx, in, a.callback(c), kept.Attempt); err == nil {
+		a.keepCookie(c, attemptCookie, oidcPath, kept.encode())
+		c.Header("Cache-Control", "no-store")
 	}
-	a.keepCookie(c, attemptCookie, oidcPath, base64.RawURLEncoding.EncodeToString(text))
-	c.Header("Cache-Control", "no-store")
-	return userrest.StartOidc303Response{Headers: userrest.StartOidc303ResponseHeaders{Location: &address}}, nil
+	return address, err
 }
 
 // callback returns the address to which the provider sends the browser back.
@@ -81,26 +81,32 @@ func (a *API) callback(c *gin.Context) string {
 	return a.address(c) + callbackPath
 }
 
-// followProvider updates the person's groups. It waits for groups that many people join at the same
-// moment, one after the other, but not as long as the request may take: the next sign-in tries again.
-func (a *API) followProvider(ctx context.Context, in tenant.ID, signed session.SignedIn) error {
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+// followProvider updates the person's groups, if the provider has named them. It waits for groups that many people
+// join at the same moment, but not as long as the request may take: the next renewal tries again.
+func (a *API) followProvider(ctx context.Context, signed session.SignedIn) {
+	if signed.Groups == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
 	policy := retry.Policy{MaxAttempts: 10, FirstPause: 50 * time.Millisecond, MaxPause: time.Second, Retryable: func(err error) bool {
 		return errs.KindOf(err) == errs.KindUnavailable
 	}}
-	return policy.Do(ctx, func() error { return a.Groups.FollowProvider(ctx, in, signed.Person.ID, signed.Groups) })
+	if err := policy.Do(ctx, func() error {
+		return a.Groups.FollowProvider(ctx, signed.Person.Workspace, signed.Person.ID, signed.Groups)
+	}); err != nil {
+		a.Telemetry.Log.WarnContext(ctx, "cannot update the person's groups", append(about(signed.Person), telemetry.Err(err))...)
+	}
 }
 
 // FinishOidc signs the person in and sends the browser to the app.
-func (a *API) FinishOidc(ctx context.Context, request userrest.FinishOidcRequestObject) (userrest.FinishOidcResponseObject, error) {
+func (a *API) FinishOidc(ctx context.Context, _ userrest.FinishOidcRequestObject) (userrest.FinishOidcResponseObject, error) {
 	c, ctx := incoming(ctx)
-	kept := attemptOf(c)
-	a.keepCookie(c, attemptCookie, oidcPath, "") // an attempt has one answer
-	invitation := onetime.Parse(onlyCookie(c, invitationCookie))
-	if invitation != onetime.None {
-		a.keepCookie(c, invitationCookie, oidcPath, "")
+	kept, got := attemptOf(c), answerOf(c.Request.URL.Query())
+	if strings.HasPrefix(got.State, identity.TestState) {
+		return toCheck(c), nil
 	}
+	a.keepCookie(c, attemptCookie, oidcPath, "") // an attempt has one answer
 	if err := admit(ctx, a.ByAddress, a.addressOf(c)); err != nil {
 		return nil, err
 	}
@@ -108,7 +114,15 @@ func (a *API) FinishOidc(ctx context.Context, request userrest.FinishOidcRequest
 	if err != nil {
 		return nil, err
 	}
-	signed, err := a.Sessions.FinishAtProvider(ctx, in, a.clientOf(c), a.callback(c), kept.Attempt, answerOf(request.Params), invitation)
+	invitation := onetime.Parse(onlyCookie(c, invitationCookie))
+	signed, err := a.Sessions.FinishAtProvider(ctx, in, a.clientOf(c), a.callback(c), kept.Attempt, got, invitation)
+	if again, is := errors.AsType[*session.AgainError](err); is {
+		address, err := a.begin(ctx, c, in, attempt{again.Next, kept.To})
+		return userrest.FinishOidc303Response{Headers: userrest.FinishOidc303ResponseHeaders{Location: &address}}, err
+	}
+	if invitation != onetime.None {
+		a.keepCookie(c, invitationCookie, oidcPath, "")
+	}
 	var link *session.LinkError
 	if errors.As(err, &link) {
 		a.keepCookie(c, linkCookie, cookiePath, string(link.Code))
@@ -117,9 +131,7 @@ func (a *API) FinishOidc(ctx context.Context, request userrest.FinishOidcRequest
 		return nil, err
 	}
 	a.Telemetry.Log.InfoContext(ctx, "person signed in with the identity provider", about(signed.Person)...)
-	if err := a.followProvider(ctx, in, signed); err != nil {
-		a.Telemetry.Log.WarnContext(ctx, "cannot update the person's groups", append(about(signed.Person), telemetry.Err(err))...)
-	}
+	a.followProvider(ctx, signed)
 	c.Writer.Header().Add("Set-Cookie", *a.setCookie(c, signed.Refresh.String(), signed.RefreshExpires))
 	c.Header("Cache-Control", "no-store")
 	query := toPage(kept.To)
@@ -128,19 +140,22 @@ func (a *API) FinishOidc(ctx context.Context, request userrest.FinishOidcRequest
 	return userrest.FinishOidc303Response{Headers: userrest.FinishOidc303ResponseHeaders{Location: &page}}, nil
 }
 
-func answerOf(p userrest.FinishOidcParams) identity.Answer {
-	text := func(s *string) string {
-		if s == nil {
-			return ""
-		}
-		return *s
+func answerOf(query url.Values) identity.Answer {
+	return identity.Answer{
+		Code: query.Get("code"), State: query.Get("state"), Issuer: query.Get("iss"), Error: query.Get("error"), Description: query.Get("error_description"),
 	}
-	return identity.Answer{Code: text(p.Code), State: text(p.State), Issuer: text(p.Iss), Error: text(p.Error)}
 }
 
-// attemptOf returns the attempt in the request's cookie, or a zero one, which no answer matches.
-func attemptOf(c *gin.Context) (kept attempt) {
-	text, err := base64.RawURLEncoding.DecodeString(onlyCookie(c, attemptCookie))
+func (a attempt) encode() string {
+	text, _ := json.Marshal(a) // texts and numbers
+	return base64.RawURLEncoding.EncodeToString(text)
+}
+
+func attemptOf(c *gin.Context) attempt { return decodeAttempt(onlyCookie(c, attemptCookie)) }
+
+// decodeAttempt returns a zero attempt for what it cannot read. No answer matches that.
+func decodeAttempt(encoded string) (kept attempt) {
+	text, err := base64.RawURLEncoding.DecodeString(encoded)
 	if err != nil || json.Unmarshal(text, &kept) != nil {
 		return attempt{}
 	}

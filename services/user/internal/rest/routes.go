@@ -43,7 +43,7 @@ func anonymous(route string) bool {
 //	GET    /api/v1/notes/{id}/links          POST /api/v1/notes/{id}/links
 //	DELETE /api/v1/notes/{id}/links/{linkId}
 //	GET    /api/v1/audit                     GET /api/v1/audit/download
-//	GET    /api/v1/archive
+//	GET    /api/v1/archive                   POST /api/v1/checks/{sign-in,mail}
 //
 // and the anonymous ones above.
 func (a *API) Handler() http.Handler {

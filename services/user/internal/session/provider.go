@@ -40,15 +40,21 @@ func (s *Sessions) Methods(ctx context.Context, in tenant.ID) (identity.Methods,
 	return s.cfg.Methods.With(own), err
 }
 
-// BeginAtProvider returns the provider's address for signing in to the workspace.
-func (s *Sessions) BeginAtProvider(ctx context.Context, in tenant.ID, callback string) (string, identity.Attempt, error) {
+// BeginAtProvider returns the provider's address for signing in to the workspace. a is zero, or follows an
+// AgainError.
+func (s *Sessions) BeginAtProvider(ctx context.Context, in tenant.ID, callback string, a identity.Attempt) (string, identity.Attempt, error) {
 	at, err := s.provider(ctx, in)
 	if err != nil {
 		return "", identity.Attempt{}, err
 	}
-	address, a, err := s.cfg.Providers.Begin(ctx, at, callback)
 	a.Workspace = in
-	return address, a, err
+	return s.cfg.Providers.Begin(ctx, at, callback, a)
+}
+
+// AgainError means that the provider has refused a scope, and that Next may work.
+type AgainError struct {
+	error
+	Next identity.Attempt
 }
 
 // FinishAtProvider signs in the person who has signed in at the provider. The first time, it
@@ -66,6 +72,9 @@ func (s *Sessions) FinishAtProvider(
 		return SignedIn{}, err
 	}
 	if err := a.Check(in, at, got); err != nil {
+		if next := a.Again(at, err); next != nil {
+			err = &AgainError{err, *next}
+		}
 		return SignedIn{}, err
 	}
 	account, err := s.cfg.Providers.Finish(ctx, at, callback, got.Code, a)
@@ -75,6 +84,9 @@ func (s *Sessions) FinishAtProvider(
 	email, err := at.Admit(account)
 	if err != nil {
 		return SignedIn{}, s.refuse(ctx, in, "", err)
+	}
+	for _, warning := range account.Warnings() {
+		s.cfg.Log.WarnContext(ctx, "identity provider needs attention", slog.String("workspace_id", string(in)), slog.String("advice", warning))
 	}
 	applied := admission.Application{Email: email, Code: invitation, Verified: true, At: s.cfg.Now()}
 	signed, err := s.enter(ctx, in, from, account, applied, methods.Password)
@@ -194,20 +206,20 @@ func (s *Session) bind(by identity.Account, now time.Time) {
 
 // keep returns ErrEnded, and ends the session, if the workspace or the provider no longer allows
 // it. With ask, it asks the provider. It finishes even if the browser has left: the provider may
-// have replaced the refresh token.
-func (s *Sessions) keep(ctx context.Context, on Session, ask bool) error {
+// have replaced the refresh token. groups are as in SignedIn.
+func (s *Sessions) keep(ctx context.Context, on Session, ask bool) (groups []string, err error) {
 	ctx = context.WithoutCancel(ctx)
 	methods, err := s.Methods(ctx, on.Workspace)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	allowed := on.Grant.Matches(methods)
 	if allowed && !ask {
-		return nil
+		return nil, nil
 	}
 	next, answer := identity.Secret(""), identity.ErrWithdrawn
 	if allowed {
-		next, answer = s.cfg.Providers.Renew(ctx, *methods.Provider, on.Grant.Refresh)
+		next, groups, answer = s.cfg.Providers.Renew(ctx, *methods.Provider, on.Grant)
 	}
 	goesOn := true
 	_, err = s.store.Change(ctx, on.Workspace, on.ID, func(have *Session) ([]person.Fact, error) {
@@ -221,7 +233,7 @@ func (s *Sessions) keep(ctx context.Context, on Session, ask bool) error {
 			slog.Bool("ended", !goesOn), slog.String("error", answer.Error()))
 	}
 	if err == nil && !goesOn {
-		return ErrEnded
+		return nil, ErrEnded
 	}
-	return err
+	return groups, err
 }

@@ -116,7 +116,7 @@ type SignedIn struct {
 	Access         Access
 	Refresh        Token
 	RefreshExpires time.Duration
-	// Groups are the person's groups at the identity provider, if they signed in there.
+	// Groups are the person's groups at the identity provider; nil unless it has just named them.
 	Groups []string
 }
 
@@ -303,10 +303,13 @@ func (s *Sessions) Refresh(ctx context.Context, in tenant.ID, from Client, cooki
 	if next == (Token{}) {
 		return SignedIn{}, ErrEnded.WithCause(ErrReused)
 	}
-	if err := s.keep(ctx, on, ask); err != nil {
+	groups, err := s.keep(ctx, on, ask)
+	if err != nil {
 		return SignedIn{}, err
 	}
-	return s.signed(ctx, p, &on, next)
+	signed, err := s.signed(ctx, p, &on, next)
+	signed.Groups = groups
+	return signed, err
 }
 
 // SignOut ends the session of a refresh token. An invalid token is no error.

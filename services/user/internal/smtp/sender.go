@@ -2,7 +2,6 @@ package smtp
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"time"
@@ -97,16 +96,13 @@ func (s *Sender) deliver(ctx context.Context, m mail.Message) error {
 	return err
 }
 
-// plain returns err without the recipient's address, for the log.
-func plain(err error) error {
-	if failure, ok := errors.AsType[*gomail.SendError](err); ok {
-		return fmt.Errorf("the mail server answered %d: %s", failure.ErrorCode(), failure.Reason)
+// Try sends a message at once, for the owner's test. change is empty if the server has accepted it.
+func (s *Sender) Try(ctx context.Context, m mail.Message) (said, change string) {
+	ctx, cancel := context.WithTimeout(ctx, tryWithin)
+	defer cancel()
+	m.CreatedAt = s.now()
+	if err := s.cfg.send(ctx, m, gomail.WithTimeout(tryWithin)); err != nil {
+		return explain(err)
 	}
-	return err
-}
-
-// rejected reports whether the server refused the recipient for good.
-func rejected(err error) bool {
-	failure, ok := errors.AsType[*gomail.SendError](err)
-	return ok && failure.Reason == gomail.ErrSMTPRcptTo && !failure.IsTemp()
+	return "The server has accepted the message.", ""
 }

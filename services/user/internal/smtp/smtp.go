@@ -4,7 +4,9 @@ package smtp
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	gomail "github.com/wneessen/go-mail"
@@ -13,8 +15,8 @@ import (
 	"noteworks.dev/services/user/internal/mail"
 )
 
-// sendWithin limits one attempt to send a message.
-const sendWithin = 15 * time.Second
+// sendWithin limits one attempt to send a message, and tryWithin one for which a request waits.
+const sendWithin, tryWithin = 15 * time.Second, 6 * time.Second
 
 // Config contains the settings for e-mail. Without Host, none is sent.
 type Config struct {
@@ -37,6 +39,7 @@ func (c *Config) Validate() error {
 	check.FailIf(c.Port < 1 || c.Port > 65535, "SMTP_PORT", "is no port", "a port, such as 587")
 	check.FailIf(gomail.NewMsg().From(c.From) != nil, "SMTP_FROM", "is no e-mail address", "one such as noteworks@example.org, with SMTP_HOST")
 	check.FailIf((c.User == "") != (c.Password == ""), "SMTP_PASSWORD", "and SMTP_USER do not go together", "given with the other, or not at all")
+	check.FailIf(c.User != "" && c.TLS == "none", "SMTP_TLS", "is none, so the password of SMTP_USER cannot be sent", "starttls or implicit; or none without a user")
 	_, known := security()[c.TLS]
 	check.FailIf(!known, "SMTP_TLS", "is not a valid value", "starttls, implicit or none")
 	return check.Err()
@@ -51,7 +54,7 @@ func security() map[string]gomail.Option {
 
 // send sends m. The message's id is always the same, so that mail servers can recognise one that is
 // sent again.
-func (c *Config) send(ctx context.Context, m mail.Message) error {
+func (c *Config) send(ctx context.Context, m mail.Message, more ...gomail.Option) error {
 	msg := gomail.NewMsg(gomail.WithNoDefaultUserAgent())
 	if err := msg.From(c.From); err != nil {
 		return fmt.Errorf("sender: %w", err)
@@ -60,13 +63,32 @@ func (c *Config) send(ctx context.Context, m mail.Message) error {
 		return fmt.Errorf("recipient: %w", err)
 	}
 	msg.Subject(m.Subject)
-	msg.SetMessageIDWithValue(m.ID + "@noteworks")
+	sender := msg.GetFrom()[0].Address
+	domain := sender[strings.LastIndexByte(sender, '@')+1:] // strict servers want a real one, also in the greeting
+	msg.SetMessageIDWithValue(m.ID + "@" + domain)
+	msg.SetGenHeader("Auto-Submitted", "auto-generated")
+	if m.Unsubscribe != "" {
+		msg.SetGenHeader(gomail.HeaderListUnsubscribe, "<"+m.Unsubscribe+">")
+	}
 	msg.SetDateWithValue(m.CreatedAt)
 	msg.SetBodyString(gomail.TypeTextPlain, m.Text)
-	options := []gomail.Option{gomail.WithPort(c.Port), gomail.WithTimeout(sendWithin), security()[c.TLS]}
-	if c.User != "" {
-		options = append(options, gomail.WithSMTPAuth(gomail.SMTPAuthAutoDiscover), gomail.WithUsername(c.User), gomail.WithPassword(c.Password.Reveal()))
+	options := append([]gomail.Option{gomail.WithPort(c.Port), gomail.WithTimeout(sendWithin), gomail.WithHELO(domain), security()[c.TLS]}, more...)
+	if c.User == "" {
+		return c.dialAndSend(ctx, msg, options...)
 	}
+	// Many servers offer other ways that they cannot do, so the plain ones come first. They are inside TLS.
+	options = append(options, gomail.WithUsername(c.User), gomail.WithPassword(c.Password.Reveal()))
+	err := c.dialAndSend(ctx, msg, append(options, gomail.WithSMTPAuth(gomail.SMTPAuthPlain))...)
+	if errors.Is(err, gomail.ErrPlainAuthNotSupported) {
+		err = c.dialAndSend(ctx, msg, append(options, gomail.WithSMTPAuth(gomail.SMTPAuthLogin))...)
+	}
+	if errors.Is(err, gomail.ErrLoginAuthNotSupported) {
+		err = c.dialAndSend(ctx, msg, append(options, gomail.WithSMTPAuth(gomail.SMTPAuthAutoDiscover))...)
+	}
+	return err
+}
+
+func (c *Config) dialAndSend(ctx context.Context, msg *gomail.Msg, options ...gomail.Option) error {
 	client, err := gomail.NewClient(c.Host, options...)
 	if err != nil {
 		return fmt.Errorf("SMTP client: %w", err)

@@ -21,6 +21,7 @@ func SignIn(s identity.Settings) *workspacev1.SignIn {
 		sum := sha256.Sum256([]byte(p.ClientSecret))
 		m.IdentityProvider = &workspacev1.IdentityProvider{
 			Issuer: p.Issuer, ClientId: p.ClientID, ClientSecretSha256: sum[:], AllowedDomains: p.AllowedDomains, TrustEmail: p.TrustEmail,
+			AcceptUnverifiedEmail: p.AcceptUnverified, Scopes: p.Scopes, AskConsent: p.AskConsent,
 		}
 	}
 	return m
@@ -41,6 +42,7 @@ func ParseSignIn(m *workspacev1.SignIn) identity.Settings {
 		s.Provider = &identity.Provider{
 			Issuer: p.GetIssuer(), ClientID: p.GetClientId(), ClientSecret: identity.Secret(p.GetClientSecret()),
 			AllowedDomains: p.GetAllowedDomains(), TrustEmail: p.GetTrustEmail(),
+			AcceptUnverified: p.GetAcceptUnverifiedEmail(), Scopes: p.GetScopes(), AskConsent: p.GetAskConsent(),
 		}
 	}
 	return s

@@ -22,6 +22,8 @@ func (w *Workspaces) checkSignIn(own identity.Settings) error {
 		return invalidSignIn("identity_provider.issuer", "%.200q is not an issuer such as https://login.example.org.", p.Issuer)
 	case p.ClientID == "" || p.ClientSecret == "":
 		return invalidSignIn("identity_provider", "The client's id or secret is missing.")
+	case !identity.ValidScopes(p.Scopes):
+		return invalidSignIn("identity_provider.scopes", "Give at most 20 scopes, each without blanks.")
 	case len(p.AllowedDomains) > maxDomains:
 		return invalidSignIn("identity_provider.allowed_domains", "There are %d domains, but at most %d are allowed.", len(p.AllowedDomains), maxDomains)
 	}

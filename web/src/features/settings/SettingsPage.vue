@@ -16,6 +16,7 @@ import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
 import PageFrame from '../layout/PageFrame.vue'
+import ConnectionChecks from './ConnectionChecks.vue'
 import SessionList from './SessionList.vue'
 import TokenList from './TokenList.vue'
 import { themes, useSettings, type Theme } from '../layout/settings'
@@ -86,6 +87,7 @@ function explained(error: ApiError | undefined): string {
 <template>
   <PageFrame :title="$t('settings.title')">
     <AdmissionSettings v-if="session.user?.role === 'owner'" />
+    <ConnectionChecks v-if="session.user?.role === 'owner'" />
 
     <section class="border-t border-line py-7">
       <h2 class="mb-4 text-l font-semibold">{{ $t('settings.profile') }}</h2>

@@ -160,6 +160,12 @@ const de: typeof en = {
     endOf: 'Token {name} beenden',
     ended: 'Der Token {name} ist beendet',
   },
+  checks: {
+    title: 'Anmeldung und E-Mail',
+    hint: 'Ein Test zeigt, was die andere Seite antwortet und welche Einstellung zu ändern ist.',
+    signIn: { run: 'Anmeldung testen', works: 'Die Antwort des Anbieters wird angenommen.', fails: 'Die Anmeldung funktioniert nicht.' },
+    mail: { run: 'Test-E-Mail senden', works: 'Eine E-Mail ist auf dem Weg zu dir.', fails: 'Die E-Mail wurde nicht gesendet.' },
+  },
   links: {
     title: 'Öffentlicher Link',
     new: 'Öffentlichen Link erstellen',

@@ -158,6 +158,12 @@ export default {
     endOf: 'End the token {name}',
     ended: 'The token {name} has ended',
   },
+  checks: {
+    title: 'Sign-in and mail',
+    hint: 'A test shows what the other side answers, and which setting to change.',
+    signIn: { run: 'Test sign-in', works: 'The provider’s answer is accepted.', fails: 'Signing in does not work.' },
+    mail: { run: 'Send a test mail', works: 'A mail is on its way to you.', fails: 'The mail was not sent.' },
+  },
   links: {
     title: 'Public link',
     new: 'Create public link',

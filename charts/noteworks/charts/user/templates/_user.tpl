@@ -25,6 +25,7 @@ SMTP_PORT: {{ .port | quote }}
 SMTP_TLS: {{ .tls | quote }}
 SMTP_FROM: {{ .from | quote }}
 {{- if .existingSecret }}
+{{- if eq .tls "none" }}{{ fail "smtp.user needs smtp.tls starttls or implicit, because the password is sent only inside TLS" }}{{ end }}
 SMTP_USER: {{ .user | quote }}
 SMTP_PASSWORD_FILE: /var/run/noteworks/smtp/password
 {{- end }}
@@ -52,6 +53,9 @@ OIDC_CLIENT_SECRET_FILE: /var/run/noteworks/oidc/secret
 OIDC_NAME: {{ $oidc.name | quote }}
 OIDC_ALLOWED_DOMAINS: {{ join "," $oidc.allowedDomains | quote }}
 OIDC_TRUST_EMAIL: {{ $oidc.trustEmail | quote }}
+OIDC_ACCEPT_UNVERIFIED_EMAIL: {{ $oidc.acceptUnverifiedEmail | default false | quote }}
+OIDC_SCOPES: {{ join "," $oidc.scopes | quote }}
+OIDC_ASK_CONSENT: {{ $oidc.askConsent | default false | quote }}
 {{- else if eq .Values.signIn.password "Disabled" }}
 {{- fail "signIn.password is Disabled without signIn.oidc.issuer, so nobody could sign in" }}
 {{- end }}

@@ -293,6 +293,19 @@ type AuditEntryList struct {
 	NextCursor *string      `json:"nextCursor"`
 }
 
+// Check defines model for Check.
+type Check struct {
+	Attempt *string `json:"attempt,omitempty"`
+
+	// Changes What to change, in English.
+	Changes []string `json:"changes"`
+
+	// Said What the other side answered.
+	Said  string  `json:"said"`
+	Url   *string `json:"url,omitempty"`
+	Works bool    `json:"works"`
+}
+
 // Credentials defines model for Credentials.
 type Credentials struct {
 	Email    string `json:"email"`
@@ -686,6 +699,12 @@ type Session struct {
 	User      User `json:"user"`
 }
 
+// SignInCheck defines model for SignInCheck.
+type SignInCheck struct {
+	Answer  *string `json:"answer,omitempty"`
+	Attempt *string `json:"attempt,omitempty"`
+}
+
 // SignUp Who can sign up: everybody, invited people, or nobody.
 type SignUp string
 
@@ -821,10 +840,11 @@ type DownloadAuditParamsFormat string
 
 // FinishOidcParams defines parameters for FinishOidc.
 type FinishOidcParams struct {
-	Code  *string `form:"code,omitempty" json:"code,omitempty"`
-	State *string `form:"state,omitempty" json:"state,omitempty"`
-	Iss   *string `form:"iss,omitempty" json:"iss,omitempty"`
-	Error *string `form:"error,omitempty" json:"error,omitempty"`
+	Code             *string `form:"code,omitempty" json:"code,omitempty"`
+	State            *string `form:"state,omitempty" json:"state,omitempty"`
+	Iss              *string `form:"iss,omitempty" json:"iss,omitempty"`
+	Error            *string `form:"error,omitempty" json:"error,omitempty"`
+	ErrorDescription *string `form:"error_description,omitempty" json:"error_description,omitempty"`
 }
 
 // LogoutOidcFormdataBody defines parameters for LogoutOidc.
@@ -885,6 +905,9 @@ type ResetPasswordJSONRequestBody = PasswordReset
 
 // SendPasswordResetJSONRequestBody defines body for SendPasswordReset for application/json ContentType.
 type SendPasswordResetJSONRequestBody = PasswordResetRequest
+
+// CheckSignInJSONRequestBody defines body for CheckSignIn for application/json ContentType.
+type CheckSignInJSONRequestBody = SignInCheck
 
 // CreateGroupJSONRequestBody defines body for CreateGroup for application/json ContentType.
 type CreateGroupJSONRequestBody = NewGroup
@@ -963,6 +986,12 @@ type ServerInterface interface {
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(c *gin.Context)
+	// CheckMail Send oneself a mail at once (owner)
+	// (POST /api/v1/checks/mail)
+	CheckMail(c *gin.Context)
+	// CheckSignIn Test the identity provider without signing anybody in (owner)
+	// (POST /api/v1/checks/sign-in)
+	CheckSignIn(c *gin.Context)
 	// ListGroups The groups of people in the workspace, by name
 	// (GET /api/v1/groups)
 	ListGroups(c *gin.Context)
@@ -1311,6 +1340,14 @@ func (siw *ServerInterfaceWrapper) FinishOidc(c *gin.Context) {
 		return
 	}
 
+	// ------------- Optional query parameter "error_description" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "error_description", c.Request.URL.Query(), &params.ErrorDescription, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter error_description: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -1411,6 +1448,32 @@ func (siw *ServerInterfaceWrapper) SendPasswordReset(c *gin.Context) {
 	}
 
 	siw.Handler.SendPasswordReset(c)
+}
+
+// CheckMail operation middleware
+func (siw *ServerInterfaceWrapper) CheckMail(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.CheckMail(c)
+}
+
+// CheckSignIn operation middleware
+func (siw *ServerInterfaceWrapper) CheckSignIn(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.CheckSignIn(c)
 }
 
 // ListGroups operation middleware
@@ -2206,6 +2269,8 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.POST(options.BaseURL+"/api/v1/links/file", wrapper.GetLinkedFile)
 	router.GET(options.BaseURL+"/api/v1/links/files/:fileId", wrapper.PlayLinkedFile)
 	router.POST(options.BaseURL+"/api/v1/links/comments", wrapper.CommentByLink)
+	router.POST(options.BaseURL+"/api/v1/checks/sign-in", wrapper.CheckSignIn)
+	router.POST(options.BaseURL+"/api/v1/checks/mail", wrapper.CheckMail)
 	router.GET(options.BaseURL+"/api/v1/audit", wrapper.ListAudit)
 	router.GET(options.BaseURL+"/api/v1/audit/download", wrapper.DownloadAudit)
 	router.GET(options.BaseURL+"/api/v1/archive", wrapper.DownloadArchive)
@@ -2831,6 +2896,83 @@ type SendPasswordResetdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response SendPasswordResetdefaultApplicationProblemPlusJSONResponse) VisitSendPasswordResetResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CheckMailRequestObject struct {
+}
+
+type CheckMailResponseObject interface {
+	VisitCheckMailResponse(w http.ResponseWriter) error
+}
+
+type CheckMail200JSONResponse Check
+
+func (response CheckMail200JSONResponse) VisitCheckMailResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CheckMaildefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response CheckMaildefaultApplicationProblemPlusJSONResponse) VisitCheckMailResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CheckSignInRequestObject struct {
+	Body *CheckSignInJSONRequestBody
+}
+
+type CheckSignInResponseObject interface {
+	VisitCheckSignInResponse(w http.ResponseWriter) error
+}
+
+type CheckSignIn200JSONResponse Check
+
+func (response CheckSignIn200JSONResponse) VisitCheckSignInResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CheckSignIndefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response CheckSignIndefaultApplicationProblemPlusJSONResponse) VisitCheckSignInResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -4185,6 +4327,12 @@ type StrictServerInterface interface {
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(ctx context.Context, request SendPasswordResetRequestObject) (SendPasswordResetResponseObject, error)
+	// CheckMail Send oneself a mail at once (owner)
+	// (POST /api/v1/checks/mail)
+	CheckMail(ctx context.Context, request CheckMailRequestObject) (CheckMailResponseObject, error)
+	// CheckSignIn Test the identity provider without signing anybody in (owner)
+	// (POST /api/v1/checks/sign-in)
+	CheckSignIn(ctx context.Context, request CheckSignInRequestObject) (CheckSignInResponseObject, error)
 	// ListGroups The groups of people in the workspace, by name
 	// (GET /api/v1/groups)
 	ListGroups(ctx context.Context, request ListGroupsRequestObject) (ListGroupsResponseObject, error)
@@ -4787,6 +4935,72 @@ func (sh *strictHandler) SendPasswordReset(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(SendPasswordResetResponseObject); ok {
 		if err := validResponse.VisitSendPasswordResetResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// CheckMail operation middleware
+func (sh *strictHandler) CheckMail(ctx *gin.Context) {
+	var request CheckMailRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.CheckMail(ctx, request.(CheckMailRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "CheckMail")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(CheckMailResponseObject); ok {
+		if err := validResponse.VisitCheckMailResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// CheckSignIn operation middleware
+func (sh *strictHandler) CheckSignIn(ctx *gin.Context) {
+	var request CheckSignInRequestObject
+
+	var body CheckSignInJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.CheckSignIn(ctx, request.(CheckSignInRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "CheckSignIn")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(CheckSignInResponseObject); ok {
+		if err := validResponse.VisitCheckSignInResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -261,7 +261,13 @@ type IdentityProvider struct {
 	// If not empty, only people with addresses at these domains can sign in.
 	AllowedDomains []string `protobuf:"bytes,5,rep,name=allowed_domains,json=allowedDomains,proto3" json:"allowed_domains,omitempty"`
 	// Accept addresses of which the provider does not say whether they are verified.
-	TrustEmail    bool `protobuf:"varint,6,opt,name=trust_email,json=trustEmail,proto3" json:"trust_email,omitempty"`
+	TrustEmail bool `protobuf:"varint,6,opt,name=trust_email,json=trustEmail,proto3" json:"trust_email,omitempty"`
+	// Also accept addresses of which it says that they are not.
+	AcceptUnverifiedEmail bool `protobuf:"varint,7,opt,name=accept_unverified_email,json=acceptUnverifiedEmail,proto3" json:"accept_unverified_email,omitempty"`
+	// The scopes to ask for besides openid. If empty, they follow from what the provider lists.
+	Scopes []string `protobuf:"bytes,8,rep,name=scopes,proto3" json:"scopes,omitempty"`
+	// Send prompt=consent.
+	AskConsent    bool `protobuf:"varint,9,opt,name=ask_consent,json=askConsent,proto3" json:"ask_consent,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -334,6 +340,27 @@ func (x *IdentityProvider) GetAllowedDomains() []string {
 func (x *IdentityProvider) GetTrustEmail() bool {
 	if x != nil {
 		return x.TrustEmail
+	}
+	return false
+}
+
+func (x *IdentityProvider) GetAcceptUnverifiedEmail() bool {
+	if x != nil {
+		return x.AcceptUnverifiedEmail
+	}
+	return false
+}
+
+func (x *IdentityProvider) GetScopes() []string {
+	if x != nil {
+		return x.Scopes
+	}
+	return nil
+}
+
+func (x *IdentityProvider) GetAskConsent() bool {
+	if x != nil {
+		return x.AskConsent
 	}
 	return false
 }
@@ -942,7 +969,7 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x14begins_by_invitation\x18\t \x01(\bR\x12beginsByInvitation\"\x8f\x01\n" +
 	"\x06SignIn\x128\n" +
 	"\bpassword\x18\x01 \x01(\x0e2\x1c.workspace.v1.PasswordSignInR\bpassword\x12K\n" +
-	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\"\xe8\x01\n" +
+	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\"\xd9\x02\n" +
 	"\x10IdentityProvider\x12\x16\n" +
 	"\x06issuer\x18\x01 \x01(\tR\x06issuer\x12\x1b\n" +
 	"\tclient_id\x18\x02 \x01(\tR\bclientId\x12#\n" +
@@ -950,7 +977,11 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x14client_secret_sha256\x18\x04 \x01(\fR\x12clientSecretSha256\x12'\n" +
 	"\x0fallowed_domains\x18\x05 \x03(\tR\x0eallowedDomains\x12\x1f\n" +
 	"\vtrust_email\x18\x06 \x01(\bR\n" +
-	"trustEmail\"\\\n" +
+	"trustEmail\x126\n" +
+	"\x17accept_unverified_email\x18\a \x01(\bR\x15acceptUnverifiedEmail\x12\x16\n" +
+	"\x06scopes\x18\b \x03(\tR\x06scopes\x12\x1f\n" +
+	"\vask_consent\x18\t \x01(\bR\n" +
+	"askConsent\"\\\n" +
 	"\x05Owner\x12\x14\n" +
 	"\x05email\x18\x01 \x01(\tR\x05email\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12)\n" +

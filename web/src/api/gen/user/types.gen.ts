@@ -526,6 +526,25 @@ export type GuestComment = {
     body: string;
 };
 
+export type SignInCheck = {
+    attempt?: string;
+    answer?: string;
+};
+
+export type Check = {
+    works: boolean;
+    /**
+     * What the other side answered.
+     */
+    said: string;
+    /**
+     * What to change, in English.
+     */
+    changes: Array<string>;
+    url?: string;
+    attempt?: string;
+};
+
 /**
  * Somebody did something. Names are as they were.
  */
@@ -857,6 +876,7 @@ export type FinishOidcData = {
         state?: string;
         iss?: string;
         error?: string;
+        error_description?: string;
     };
     url: '/api/v1/auth/oidc/callback';
 };
@@ -1868,6 +1888,56 @@ export type CommentByLinkResponses = {
 };
 
 export type CommentByLinkResponse = CommentByLinkResponses[keyof CommentByLinkResponses];
+
+export type CheckSignInData = {
+    body: SignInCheck;
+    path?: never;
+    query?: never;
+    url: '/api/v1/checks/sign-in';
+};
+
+export type CheckSignInErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type CheckSignInError = CheckSignInErrors[keyof CheckSignInErrors];
+
+export type CheckSignInResponses = {
+    /**
+     * The next step, or the result.
+     */
+    200: Check;
+};
+
+export type CheckSignInResponse = CheckSignInResponses[keyof CheckSignInResponses];
+
+export type CheckMailData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/checks/mail';
+};
+
+export type CheckMailErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type CheckMailError = CheckMailErrors[keyof CheckMailErrors];
+
+export type CheckMailResponses = {
+    /**
+     * The result.
+     */
+    200: Check;
+};
+
+export type CheckMailResponse = CheckMailResponses[keyof CheckMailResponses];
 
 export type ListAuditData = {
     body?: never;
