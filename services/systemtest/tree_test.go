@@ -18,7 +18,7 @@ import (
 	"noteworks.dev/test/client"
 )
 
-var treeSeeds = flag.Int("tree-seeds", 1, "how many seeds the random test of trees tries")
+var treeSeeds = flag.Int("tree-seeds", 1, "how many seeds the random test of trees tries") //nolint:gochecknoglobals // flags are parsed before tests run
 
 func TestEveryWayToReadFollowsTheRulesOfTrees(t *testing.T) {
 	t.Parallel()

@@ -30,10 +30,12 @@ func (l lister) siblings(args *postgres.Args) string {
 		return `select note_id, position from places where parent_id = ` + args.Add(l.Parent)
 	}
 	held := access.Any
-	if l.View == ViewMine {
+	switch l.View {
+	case ViewMine:
 		held = access.Owned
-	} else if l.View == ViewShared {
+	case ViewShared:
 		held = access.Shared
+	default:
 	}
 	return access.Tops(args.Add(l.person), held)
 }

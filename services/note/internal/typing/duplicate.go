@@ -36,34 +36,37 @@ func (q *Queue) Duplicate(ctx context.Context, actor note.Actor, id note.ID, how
 		return note.Access{}, err
 	}
 	n, _, err := q.create(ctx, first, func(ctx context.Context, first *creation) (*locked, error) {
-		return postgres.Get(ctx, q.db, actor.Workspace, func(tx *gorm.DB) (*locked, error) {
-			paths, err := access.LockTrees(tx, actor, id)
-			if err != nil {
-				return nil, err
-			}
-			if err := first.look(tx); err != nil || first.earlier() != "" {
-				return nil, err
-			}
-			originals, err := readOriginals(tx, actor, id, how.Below)
-			if err != nil {
-				return nil, err
-			}
-			if how.Title != nil {
-				originals[0].Title = *how.Title
-			}
-			if err := first.beside(tx, paths[0]); err != nil {
-				return nil, err
-			}
-			p := &plan{workspace: actor.Workspace, cause: ctx}
-			got, err := p.addCopies(*first, originals)
-			if err != nil {
-				return nil, err
-			}
-			got.HasChildren = len(originals) > 1
-			return got, q.commit(tx, p)
-		})
+		return postgres.Get(ctx, q.db, actor.Workspace, func(tx *gorm.DB) (*locked, error) { return q.writeCopies(ctx, tx, first, id, how) })
 	})
 	return n, err
+}
+
+// writeCopies writes first as the copy of the note id, and the others. It returns nil if first was created before.
+func (q *Queue) writeCopies(ctx context.Context, tx *gorm.DB, first *creation, id note.ID, how Copy) (*locked, error) {
+	paths, err := access.LockTrees(tx, first.actor, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := first.look(tx); err != nil || first.earlier() != "" {
+		return nil, err
+	}
+	originals, err := readOriginals(tx, first.actor, id, how.Below)
+	if err != nil {
+		return nil, err
+	}
+	if how.Title != nil {
+		originals[0].Title = *how.Title
+	}
+	if err := first.beside(tx, paths[0]); err != nil {
+		return nil, err
+	}
+	p := &plan{workspace: first.actor.Workspace, cause: ctx}
+	got, err := p.addCopies(*first, originals)
+	if err != nil {
+		return nil, err
+	}
+	got.HasChildren = len(originals) > 1
+	return got, q.commit(tx, p)
 }
 
 // beside places a new note after the first one of a path, if the actor may.
