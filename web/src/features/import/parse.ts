@@ -1,4 +1,4 @@
-import { type DefaultTreeAdapterTypes as Tree, parse } from 'parse5'
+import { type DefaultTreeAdapterTypes as Tree, defaultTreeAdapter, parse } from 'parse5'
 import type { Piece } from './convert'
 import { pageOf } from './dom'
 
@@ -8,9 +8,18 @@ import { pageOf } from './dom'
  */
 export const parseHtml = (html: string): Document => pageOf(piecesOf(html))
 
+/** For each element the parser may look at all that are open. This gives up on a page that is thousands deep. */
+function bounded(length: number): typeof defaultTreeAdapter {
+  let [depth, steps] = [0, 50_000_000 + 20 * length]
+  const onItemPush = () => {
+    if ((steps -= ++depth) < 0) throw new Error('the page is nested too deeply')
+  }
+  return { ...defaultTreeAdapter, onItemPush, onItemPop: () => depth-- }
+}
+
 function piecesOf(html: string): Piece[] {
   const pieces: Piece[] = []
-  const root = parse(html, { scriptingEnabled: false }).childNodes.find(({ nodeName }) => nodeName === 'html') as Tree.Element
+  const root = parse(html, { scriptingEnabled: false, treeAdapter: bounded(html.length) }).childNodes.find(({ nodeName }) => nodeName === 'html') as Tree.Element
   const left: (Tree.ChildNode | 0)[] = [...root.childNodes].reverse()
   for (let node = left.pop(); node !== undefined; node = left.pop()) {
     if (node === 0) pieces.push(0)

@@ -139,6 +139,13 @@ describe('the check of a note against its source', () => {
   })
 })
 
+it('a page that is nested without end costs no other note', async () => {
+  const deep = '<div>a'.repeat(200_000)
+  const { report, notes } = await imported({ 'a.html': deep, 'b.enex': enex(note('B', deep), note('C', 'c')) })
+  expect(report).toEqual(['a.html: unreadable', 'b.enex/1 (B): unreadable'])
+  expect(notes.map(({ body }) => body.trim())).toEqual(['[B.enex](file:B.enex)', 'c'])
+}, 60_000)
+
 it('links without a target and dates without an order are named', async () => {
   const link = '<a href="evernote:///view/1/s1/11111111-2222-3333-4444-555555555555/">Gone</a>'
   const { report, notes } = await imported({ 'a.md': '---\ncreated: 04/03/2021\n---\n[[Later]] [b](b.md)', 'c.enex': enex(note('C', link)) })
