@@ -7,6 +7,7 @@ import { LeftOut } from '../problem'
 import { ZipLister } from '../zip'
 import { bodyOf, parsed } from './html'
 import { asTask, boxIn } from './tasks'
+import { applyNumbers } from './wordLists'
 import { insertMark, prepare, seenInWord } from './wordXml'
 
 const styleMap = ['comment-reference => sup', 'highlight => mark', "p[style-name='Title'] => h1:fresh", "p[style-name='Quote'] => blockquote:fresh"]
@@ -22,6 +23,7 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
   const arrayBuffer = isChanged ? await parts.generateAsync({ type: 'arraybuffer' }) : content.slice().buffer
   const { value } = await mammoth.convertToHtml({ arrayBuffer }, { styleMap })
   const page = await parsed(value.replace(insertMark, (_, at: string) => inserts[Number(at)] ?? ''))
+  applyNumbers(page)
   markTasks(page)
   markFootnotes(page)
   const isLost = parts.file(/^word\/(?:charts|diagrams|embeddings)\//).length > 0 || page.querySelectorAll('img').length < pictures || inserts.includes('')

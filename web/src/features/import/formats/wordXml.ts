@@ -4,6 +4,7 @@ import type { Seen } from '../found'
 import { attributeOf } from '../links'
 import { textOf } from '../text'
 import { parsed } from './html'
+import { Numbering, numberMark } from './wordLists'
 
 const main = 'word/document.xml'
 const read = async (parts: JSZip, name: string) => (await parts.file(name)?.async('string')) ?? ''
@@ -38,7 +39,7 @@ export const insertMark = /\ufdd2(\d+)\ufdd3/g
 
 /** Rewrites the document so that the converter reads all of it. `inserts` are HTML; empty if a part cannot be read. */
 export async function prepare(parts: JSZip): Promise<{ inserts: string[]; isChanged: boolean }> {
-  const [source, targets, boxes] = [await read(parts, main), await targetsOf(parts), boxesOf(await read(parts, 'word/numbering.xml'))]
+  const [source, targets, numbering] = [await read(parts, main), await targetsOf(parts), new Numbering(await read(parts, 'word/numbering.xml'))]
   const inserts: Promise<string>[] = []
   const mark = (html: Promise<string>) => `\ufdd2${inserts.push(html) - 1}\ufdd3`
   const behind: string[] = []
@@ -52,32 +53,17 @@ export async function prepare(parts: JSZip): Promise<{ inserts: string[]; isChan
       return found
     })
     .replace(/<w:altChunk\s[^<>]*(?:\/>|>[^]*?<\/w:altChunk>)/g, (tag) => `<w:p>${run(mark(pageIn(parts, targets.get(attributeOf(tag, 'r:id')))))}</w:p>`)
-    .replace(/<w:numPr>(?:(?!<w:numPr>)[^])*?<\/w:pPr>/g, (found) => {
-      const box = boxes.get(`${valueOf(found, 'numId')} ${valueOf(found, 'ilvl') ?? 0}`)
-      return box ? found + run(box) : found
+    // A tracked change holds the earlier properties, which do not count.
+    .replace(/<w:pPr>((?:(?!<\/?w:pPr[>/])[^])*)(?:<w:pPr[>/][^]*?<\/w:pPrChange>)?<\/w:pPr>/g, (found, properties: string) => {
+      const before = numbering.next(properties)
+      return before ? found + run('box' in before ? before.box : mark(Promise.resolve(numberMark(before)))) : found
     })
   if (xml !== source) parts.file(main, xml)
   return { inserts: await Promise.all(inserts), isChanged: xml !== source }
 }
 
-const valueOf = (xml: string, element: string) => new RegExp(`<w:${element} w:val="([^"]*)"`).exec(xml)?.[1]
-
 /** A web page that is embedded in the document. */
 async function pageIn(parts: JSZip, target = ''): Promise<string> {
   const part = /\.x?html?$/i.test(target) && parts.file(target.startsWith('/') ? target.slice(1) : `word/${target}`)
   return part ? `<div>${textOf(await part.async('uint8array')).replace(/^[^]*?<body[^<>]*>|<\/body>[^]*$/gi, '')}</div>` : ''
-}
-
-/** The lists whose bullet is a box, by their number and level. The private characters are those of Wingdings. */
-function boxesOf(numbering: string): Map<string, string> {
-  const kinds = new Map(numbering.split('<w:abstractNum ').slice(1).map((kind) => [attributeOf(` ${kind}`, 'w:abstractNumId'), kind.split('<w:lvl ').slice(1)]))
-  const boxes = new Map<string, string>()
-  for (const list of numbering.split('<w:num ').slice(1)) {
-    for (const [level, format] of (kinds.get(valueOf(list, 'abstractNumId')) ?? []).entries()) {
-      const bullet = valueOf(format, 'lvlText') ?? ''
-      const box = /^[☐□❏\uf0a8\uf06f\uf071]$/.test(bullet) ? '☐' : /^[☑☒\uf0fd\uf0fe]$/.test(bullet) && '☑'
-      if (box) boxes.set(`${attributeOf(` ${list}`, 'w:numId')} ${level}`, box)
-    }
-  }
-  return boxes
 }
