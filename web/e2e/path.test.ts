@@ -31,9 +31,12 @@ it('people write together below a path, follow links there, and start the app wi
 
   await ben.page.goto(link)
   await ben.page.getByRole('heading', { name: 'Plan' }).waitFor()
-  expect(await ben.page.getByRole('link', { name: 'Target' }).getAttribute('href')).toBe(target.pathname)
+  await ben.page.getByText('One. Two. Target').waitFor()
+  expect(await ben.page.getByRole('link', { name: 'Target' }).count()).toBe(0) // a guest cannot open it
 
   const { page } = ann
+  await page.getByRole('button', { name: 'Read' }).click()
+  expect(await page.getByRole('article').getByRole('link', { name: 'Target' }).getAttribute('href')).toBe(target.pathname)
   ann.mayComplain(/ERR_INTERNET_DISCONNECTED|ERR_NETWORK|ERR_FAILED|WebSocket connection/)
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(`${own.stack.url}/`)
   await page.goto('./')
