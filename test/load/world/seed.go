@@ -29,7 +29,7 @@ const chunk = 50_000
 // document is the SQL for the search document of a note in lower case. It must equal the service's
 // own; the first note is used to check this.
 const document = `setweight(to_tsvector('simple', s.title), 'A') || setweight(to_tsvector('simple', s.tag), 'B') || setweight(to_tsvector('simple', s.body), 'C')
-	|| array_to_tsvector(array(select '#' || s.tag union select '~' || substr(word, i)
+	|| array_to_tsvector(array(select '#' || s.tag union select substr(s.tag, 2) union select '~' || substr(word, i)
 		from unnest(tsvector_to_array(to_tsvector('simple', s.title || ' ' || s.tag || ' ' || s.body))) word, generate_series(2, length(word) - 1) i))`
 
 // Fill creates the notes: the first through the API, the others by copying its rows in all tables,
