@@ -130,7 +130,9 @@ func (a *attacked) furnishedNote(owner *client.Client, title string) (map[string
 	file := a.do(owner, http.MethodPost, at+"/files?name=empty.txt", nil)
 	_, err = owner.Change(a.ctx(), n.ID, n.Version, "second [file](/files/"+file+")")
 	a.must(err)
-	thread := a.do(owner, http.MethodPost, at+"/threads", map[string]string{"body": "Hm"}) // its comment has the same id
+	thread := a.do(owner, http.MethodPost, at+"/threads", map[string]any{ // its comment has the same id
+		"body": "Hm", "anchor": map[string]int{"version": 2, "from": 0, "to": 6}, "replacement": "third",
+	})
 	link := a.publicLink(owner, n.ID, "commenter")
 	return map[string]string{"id": n.ID, "version": "1", "fileId": file, "threadId": thread, "commentId": thread, "linkId": link.ID}, link
 }

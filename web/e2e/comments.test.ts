@@ -38,6 +38,50 @@ const commented = ({ page }: Person) =>
     return [...words.values()]
   })
 
+async function suggests(person: Person, words: string, replacement: string) {
+  const { page } = person
+  await selects(person, words)
+  await page.locator('[data-test=suggest-on-selection]').click()
+  await page.getByRole('textbox', { name: 'Replace with' }).fill(replacement)
+  await page.getByRole('region', { name: 'New suggestion' }).getByRole('button', { name: 'Suggest' }).click()
+  await page.getByRole('region', { name: 'New suggestion' }).waitFor({ state: 'detached' })
+}
+
+describe('suggestions', () => {
+  it('show in the text with a name until an editor accepts or rejects them', async () => {
+    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const title = `Draft ${Date.now()}`
+    await ann.writes(title, 'We launch on Monday at nine, in the small room, with cake.')
+    await ann.shares(ben.account, 'can comment')
+    await ann.closesDialog()
+    await ben.opens(title)
+    await suggests(ben, 'on Monday', 'on Friday')
+    await suggests(ben, 'nine', 'nine sharp')
+    await suggests(ben, 'small', 'large')
+    await suggests(ben, 'cake', 'fruit')
+    const inserted = ({ page }: Person) => page.locator('.nw-suggested ins').allTextContents()
+    for (const person of [ann, ben]) await eventually(async () => expect(await inserted(person)).toEqual(['Friday', ' sharp', 'large', 'fruit']))
+    expect(await ann.page.locator('.nw-struck').allTextContents()).toEqual(['Monday', 'small', 'cake'])
+    expect(await ben.page.locator('article.prose').first().textContent()).toContain(`on MondayFriday${ben.account.name} at nine sharp`)
+    expect(await ben.page.getByRole('button', { name: 'Accept' }).count()).toBe(0)
+    await ben.expectAccessibleInLightAndDark('suggestions-read')
+
+    await selects(ann, 'small')
+    await ann.types('blue')
+    await ann.page.locator('.nw-suggested').first().click()
+    await thread(ann, 'large').getByText('Outdated').waitFor()
+    await ann.expectAccessibleInLightAndDark('suggestions')
+    await thread(ann, 'fruit').getByRole('button', { name: 'Reject' }).click()
+    await ann.page.getByText('3 suggestions').waitFor()
+    ann.mayComplain(/409.*accept/) // the outdated one
+    await ann.page.getByRole('button', { name: 'Accept all' }).click()
+    await eventually(async () => expect(await ben.page.locator('article.prose').first().innerText()).toBe('We launch on Friday at nine sharp, in the blue room, with cake.'))
+
+    await ann.page.getByRole('tab', { name: 'History' }).click()
+    await ann.page.getByText(`${ben.account.name} and ${ann.account.name}`).first().waitFor()
+  })
+})
+
 describe('comments', () => {
   it('stay with their words while others type, and go when they are resolved', async () => {
     const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])

@@ -15,7 +15,7 @@ import (
 // For texts with very many lines, or many equal ones, it keeps less than it could. That limits its
 // time and memory.
 func Between(before, after string) Change {
-	before, after = plainBreaks(before), plainBreaks(after)
+	before, after = PlainBreaks(before), PlainBreaks(after)
 	var d difference
 	// Most changes are in one place, and only the lines there are worth a closer look.
 	head := strings.LastIndexByte(before[:commonPrefix(before, after)], '\n') + 1

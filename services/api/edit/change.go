@@ -36,7 +36,7 @@ func Replace(length, from, to int, insert string) Change {
 	if from < 0 || to < from || length < to {
 		panic(fmt.Sprintf("edit: replace [%d:%d] in a text of %d units", from, to, length))
 	}
-	insert = plainBreaks(insert)
+	insert = PlainBreaks(insert)
 	s := make(sections, 0, 3)
 	s.add(section{length: from, insert: kept})
 	s.add(section{length: to - from, insert: Length(insert), bytes: len(insert)})
@@ -67,8 +67,8 @@ func (c Change) Empty() bool {
 	return len(c.sections) == 0 || len(c.sections) == 1 && c.sections[0].insert == kept
 }
 
-// plainBreaks returns text with "\n" for every line break.
-func plainBreaks(text string) string {
+// PlainBreaks returns text with "\n" for every line break.
+func PlainBreaks(text string) string {
 	if strings.IndexByte(text, '\r') < 0 {
 		return text
 	}

@@ -20,6 +20,8 @@ type Edit struct {
 	Key     string `json:"key"`
 	ActorID string `json:"actorId"`
 	Change  Change `json:"change"`
+	// Assistant means that the author's assistant made it.
+	Assistant bool `json:"assistant,omitempty"`
 }
 
 // Request asks the service to make a change. The change is for the text at Version; the service

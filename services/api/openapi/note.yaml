@@ -426,7 +426,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     post:
       operationId: createThread
-      summary: Comment on words of a note, or on the whole note (commenter)
+      summary: Comment on words of a note or on the whole note, or suggest other words (commenter)
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NewThread" } } }
@@ -464,6 +464,19 @@ paths:
       summary: Delete a thread (editor; commenter if all comments are one's own)
       responses:
         "204": { description: The thread and its comments are gone. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads/{threadId}/accept:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/ThreadId" }
+    post:
+      operationId: acceptSuggestion
+      summary: Make the edit that a thread suggests, and resolve the thread (editor)
+      description: A second request changes nothing. If the words have changed meanwhile, the answer is 409 `words-changed`.
+      responses:
+        "200":
+          description: The thread.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/threads/{threadId}/comments:
     parameters:
@@ -947,7 +960,7 @@ components:
         version: { type: integer, format: int32 }
         title: { type: string }
         author: { $ref: "common.yaml#/components/schemas/Who" }
-        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: The others who typed since the revision before. }
+        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: "The others who typed since the revision before, or who suggested the change." }
         createdAt: { type: string, format: date-time }
     Revision:
       type: object
@@ -958,7 +971,7 @@ components:
         body: { type: string }
         tags: { type: array, items: { type: string } }
         author: { $ref: "common.yaml#/components/schemas/Who" }
-        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: The others who typed since the revision before. }
+        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: "The others who typed since the revision before, or who suggested the change." }
         createdAt: { type: string, format: date-time }
         traceId: { type: string, description: "The trace of the request that made the version, if one was recorded." }
     Notification:
@@ -1047,6 +1060,7 @@ components:
             properties:
               key: { type: string, description: "As sent; empty if the text was replaced as a whole." }
               actorId: { type: string }
+              assistant: { type: boolean, description: "Present and true if the person's assistant made it." }
               change: { $ref: "#/components/schemas/TextChange" }
       x-go-type: edit.Version
       x-go-type-import: { path: noteworks.dev/services/api/edit }
@@ -1058,6 +1072,10 @@ components:
         revision: { type: integer, format: int32, description: Counts up with each change of the thread. }
         quote: { type: string, description: "The beginning of the words that the thread is about, at most 200 characters; empty for the whole note." }
         anchor: { $ref: "#/components/schemas/TextRange" }
+        replacement: { type: string, description: "Present, like the next three, if the thread suggests this text in place of its words." }
+        replaces: { type: string, description: "All of those words; empty if it suggests to insert." }
+        outdated: { type: boolean, description: "The words have changed, so it cannot be accepted." }
+        accepted: { type: boolean, description: "The edit was made. A suggestion that is resolved without it is rejected." }
         comments: { type: array, items: { $ref: "#/components/schemas/Comment" } }
         createdAt: { type: string, format: date-time }
         resolvedAt: { type: string, format: date-time, description: Missing if the thread is open. }
@@ -1070,13 +1088,21 @@ components:
     TextRange:
       description: >-
         Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words
-        are gone.
+        are gone. So does a suggestion to insert at the very beginning.
       type: object
       required: [version, from, to]
       properties:
         version: { type: integer, format: int32, minimum: 1 }
         from: { type: integer, minimum: 0 }
         to: { type: integer, minimum: 1 }
+    NewAnchor:
+      description: A TextRange. That of a suggestion may be empty.
+      type: object
+      required: [version, from, to]
+      properties:
+        version: { type: integer, format: int32, minimum: 1 }
+        from: { type: integer, minimum: 0 }
+        to: { type: integer, minimum: 0 }
     Comment:
       type: object
       required: [id, author, body, createdAt, reactions]
@@ -1096,12 +1122,12 @@ components:
         userIds: { type: array, items: { type: string } }
     NewThread:
       type: object
-      required: [body]
       additionalProperties: false
       properties:
-        body: { type: string, minLength: 1, maxLength: 10000, description: Markdown. }
+        body: { type: string, maxLength: 10000, description: Markdown. Only a suggestion needs none. }
+        replacement: { type: string, maxLength: 10000, description: "Suggests this text in place of the anchor's words. The anchor may then be empty, to insert." }
         id: { $ref: "#/components/schemas/NewId" }
-        anchor: { $ref: "#/components/schemas/TextRange" }
+        anchor: { $ref: "#/components/schemas/NewAnchor" }
     NewComment:
       type: object
       required: [body]

@@ -95,10 +95,11 @@ export function notesApi(send: Send) {
     threads: (id: string, signal?: AbortSignal) =>
       send<ThreadList>(`${at(id)}/threads`, { signal }).then((list): Thread[] => list.items),
     /** The same `id` again returns the thread as it is. */
-    startThread: (id: string, thread: { id: string; body: string; anchor?: TextRange }) =>
+    startThread: (id: string, thread: { id: string; body: string; anchor?: TextRange; replacement?: string }) =>
       send<Thread>(`${at(id)}/threads`, { method: 'POST', body: thread }),
     resolveThread: (id: string, thread: string, resolved: boolean) =>
       send<Thread>(`${at(id)}/threads/${thread}`, { method: 'PATCH', body: { resolved } }),
+    acceptSuggestion: (id: string, thread: string) => send<Thread>(`${at(id)}/threads/${thread}/accept`, { method: 'POST' }),
     deleteThread: (id: string, thread: string) => send<void>(`${at(id)}/threads/${thread}`, { method: 'DELETE' }),
     reply: (id: string, thread: string, comment: { id: string; body: string }) =>
       send<Thread>(`${at(id)}/threads/${thread}/comments`, { method: 'POST', body: comment }),

@@ -152,7 +152,7 @@ func (a Archive) dumpPages(ctx context.Context, workspace string, pages *export.
 		if err := a.DB.InWorkspace(ctx, workspace, func(tx *gorm.DB) (err error) {
 			all, err = postgres.Rows(tx, func(s postgres.Scanner) (page, error) { return readPage(s, names) }, `
 select n.id, n.title, n.body, n.tags, n.owner_id, n.created_at, n.updated_at, (
-	select json_agg(json_build_object('Quote', t.quote, 'ResolvedAt', t.resolved_at, 'Comments', t.comments::json) order by t.created_at, t.id)
+	select json_agg(json_build_object('Quote', t.quote, 'ResolvedAt', t.resolved_at, 'Comments', t.comments::json, 'Suggestion', t.suggestion::json) order by t.created_at, t.id)
 	from note_threads t where t.workspace_id = n.workspace_id and t.note_id = n.id)
 from notes n where n.id > $1 order by n.id limit $2`, last, atOnce)
 			return err

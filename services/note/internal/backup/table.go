@@ -11,7 +11,7 @@ func Archived() []pgcopy.Table {
 			Name: "notes",
 			Columns: []string{
 				"id", "owner_id", "title", "body", "tags", "version", "created_at", "updated_at", "updated_by", "trashed_at", "typing_since",
-				"co_authors", "created_by", "trashed_by", "trashed_with",
+				"co_authors", "created_by", "trashed_by", "trashed_with", "credit",
 			}, Order: "id", In: tags,
 		},
 		{Name: "places", Columns: []string{"note_id", "parent_id", "position", "restricted"}, Order: "note_id", In: map[string]string{"scope_id": "r.note_id"}},
@@ -21,7 +21,7 @@ func Archived() []pgcopy.Table {
 		},
 		{Name: "note_marks", Columns: []string{"note_id", "person_id", "pinned", "archived", "changed_at"}, Order: "note_id, person_id"},
 		{Name: "note_tags", Columns: []string{"note_id", "tag_key", "tag"}, Order: `note_id, tag_key collate "C"`},
-		{Name: "note_revisions", Columns: []string{"note_id", "version", "title", "body", "tags", "author_id", "created_at", "co_authors"}, Order: "note_id, version", In: tags},
+		{Name: "note_revisions", Columns: []string{"note_id", "version", "title", "body", "tags", "author_id", "created_at", "co_authors", "credit"}, Order: "note_id, version", In: tags},
 		{
 			Name: "note_edits", Columns: []string{"note_id", "version", "edits", "created_at"}, Order: "note_id, version",
 			Out: map[string]string{"edits": "nullif(edits, '')::json"}, In: map[string]string{"edits": "coalesce(r.edits, '')"},
@@ -29,8 +29,8 @@ func Archived() []pgcopy.Table {
 		{
 			Name: "note_threads", Columns: []string{
 				"note_id", "id", "revision", "quote", "anchor_version", "anchor_from", "anchor_to", "anchor_gone", "anchor_vacant", "anchor_words",
-				"comments", "created_at", "resolved_at", "resolved_by",
-			}, Order: "note_id, id", Out: map[string]string{"comments": "comments::json"},
+				"comments", "created_at", "resolved_at", "resolved_by", "suggestion",
+			}, Order: "note_id, id", Out: map[string]string{"comments": "comments::json", "suggestion": "suggestion::json"},
 			In: map[string]string{"anchor_vacant": "coalesce(r.anchor_vacant, false)", "anchor_words": "coalesce(r.anchor_words, '')"},
 		},
 		{

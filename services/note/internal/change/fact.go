@@ -85,10 +85,10 @@ type HandedOver struct{ To note.PersonID }
 // AccessRequested means that the viewer has no role, and asks for one.
 type AccessRequested struct{ At time.Time }
 
-// Discussed means that a thread of comments is new, has changed or is deleted. Notices are those of a new comment.
+// Discussed means that threads of comments are new, have changed or are deleted. Notices are those of a new comment.
 type Discussed struct {
-	Message proto.Message
-	Notices []notification.Notice
+	Messages []proto.Message
+	Notices  []notification.Notice
 }
 
 // outcome is what follows from a fact.
@@ -161,7 +161,10 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 		o.events = to(editors, &notev1.AccessRequested{NoteId: id, PersonId: actor, Title: n.Title})
 		o.notices = notice(n, f.At, notification.KindRequest, editors)
 	case Discussed:
-		o.events, o.notices = to(holders, f.Message), f.Notices
+		for _, m := range f.Messages {
+			o.events = append(o.events, to(holders, m)...)
+		}
+		o.notices = f.Notices
 	default:
 		err = errors.New("no such fact")
 	}

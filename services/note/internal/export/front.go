@@ -12,7 +12,8 @@ import (
 
 // discussion is a thread in the front matter.
 type discussion struct {
-	On       string    `json:"on,omitempty"` // the words that it is about
+	On       string    `json:"on,omitempty"`       // the words that it is about
+	Suggests *string   `json:"suggests,omitempty"` // in their place
 	Resolved bool      `json:"resolved,omitempty"`
 	Said     []comment `json:"said"`
 }
@@ -51,6 +52,9 @@ func frontMatter(n *note.Access, position int, threads []thread.Thread) string {
 	}
 	for _, t := range threads {
 		one := discussion{On: t.Quote, Resolved: !t.ResolvedAt.IsZero()}
+		if t.Suggestion != nil {
+			one.Suggests = &t.Suggestion.Replacement
+		}
 		for _, c := range t.Comments {
 			one.Said = append(one.Said, comment{By: t.AuthorOf(c), At: c.CreatedAt.UTC().Truncate(time.Second), Text: c.Body})
 		}

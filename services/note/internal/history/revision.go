@@ -5,6 +5,7 @@ package history
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 
@@ -25,7 +26,9 @@ type Revision struct {
 	Tags       []string
 	Author     note.PersonID
 	AuthorName string
-	// CoAuthors are the others who typed since the revision before, by name.
+	// Assistant means that the author's assistant made it.
+	Assistant bool
+	// CoAuthors are the others who typed since the revision before, by name, or who suggested the change.
 	CoAuthors []CoAuthor
 	CreatedAt time.Time
 	// Trace is the id of the trace that made the version; empty if none was recorded.
@@ -36,6 +39,19 @@ type Revision struct {
 type CoAuthor struct {
 	ID   note.PersonID
 	Name string
+	// Assistant means that it was their assistant.
+	Assistant bool
+}
+
+// Credit says who had a part in a version besides its author. Such a version is a revision of its own. The JSON is how
+// it is stored.
+type Credit struct {
+	Version int32 `json:"version"`
+	// Assistant means that the author's assistant made the version.
+	Assistant bool `json:"assistant,omitempty"`
+	// SuggestedBy is whose suggestion the author accepted.
+	SuggestedBy          note.PersonID `json:"suggestedBy,omitempty"`
+	SuggestedByAssistant bool          `json:"suggestedByAssistant,omitempty"`
 }
 
 // History reads and thins the history of notes.
@@ -45,22 +61,27 @@ type History struct{ DB *postgres.DB }
 // change. It may be kept already: the releases that write data format 3 or less keep a version when they
 // make it.
 const KeepRevision = `
-	insert into note_revisions (workspace_id, note_id, version, title, body, tags, author_id, created_at, trace_id, co_authors)
-	select n.workspace_id, n.id, n.version, n.title, n.body, n.tags, n.updated_by, n.updated_at, n.trace_id, ` + coAuthors
+	insert into note_revisions (workspace_id, note_id, version, title, body, tags, author_id, created_at, trace_id, co_authors, credit)
+	select n.workspace_id, n.id, n.version, n.title, n.body, n.tags, n.updated_by, n.updated_at, n.trace_id, ` + coAuthors + `, ` + credit
 
 // coAuthors are those of the present version of notes n. Only a typed version has some.
 const coAuthors = `case when n.typing_since is not null then n.co_authors end`
+
+// credit is that of the present version of notes n.
+const credit = `case when (n.credit ->> 'version')::int = n.version then n.credit end`
 
 // revisionColumns also selects the present version, which is kept as a revision when it changes.
 const revisionColumns = `
 select r.version, r.title, %s, r.tags, r.author_id, coalesce(p.name, ''), r.created_at, coalesce(replace(r.trace_id::text, '-', ''), ''), (
 	select coalesce(json_agg(json_build_object('id', a.id, 'name', coalesce(c.name, '')) order by c.name, a.id), '[]')
-	from unnest(r.co_authors) a (id) left join people c on c.workspace_id = r.workspace_id and c.id = a.id)
+	from unnest(r.co_authors) a (id) left join people c on c.workspace_id = r.workspace_id and c.id = a.id),
+	coalesce(r.credit, '{}'), coalesce((select name from people where id = (r.credit ->> 'suggestedBy')::uuid), '')
 from (
-	select workspace_id, id as note_id, version, title, body, tags, updated_by as author_id, updated_at as created_at, trace_id, ` + coAuthors + ` as co_authors
+	select workspace_id, id as note_id, version, title, body, tags, updated_by as author_id, updated_at as created_at, trace_id, ` + coAuthors + ` as co_authors,
+		` + credit + ` as credit
 	from notes n
 	union all
-	select r.workspace_id, r.note_id, r.version, r.title, r.body, r.tags, r.author_id, r.created_at, r.trace_id, r.co_authors
+	select r.workspace_id, r.note_id, r.version, r.title, r.body, r.tags, r.author_id, r.created_at, r.trace_id, r.co_authors, r.credit
 	from note_revisions r join notes n on n.workspace_id = r.workspace_id and n.id = r.note_id and n.version > r.version
 ) r left join people p on p.workspace_id = r.workspace_id and p.id = r.author_id
 where r.note_id = $1 and r.version `
@@ -108,14 +129,22 @@ func (s History) Revision(ctx context.Context, actor note.Actor, id note.ID, ver
 
 func readRevision(s postgres.Scanner) (r Revision, err error) {
 	var (
-		tags   postgres.Texts
-		others []byte
+		tags             postgres.Texts
+		others, credited []byte
+		suggester        string
+		c                Credit
 	)
-	if err := s.Scan(&r.Version, &r.Title, &r.Body, &tags, &r.Author, &r.AuthorName, &r.CreatedAt, &r.Trace, &others); err != nil {
+	if err := s.Scan(&r.Version, &r.Title, &r.Body, &tags, &r.Author, &r.AuthorName, &r.CreatedAt, &r.Trace, &others, &credited, &suggester); err != nil {
 		return r, err
 	}
-	r.Tags = tags
-	return r, json.Unmarshal(others, &r.CoAuthors)
+	if err := errors.Join(json.Unmarshal(others, &r.CoAuthors), json.Unmarshal(credited, &c)); err != nil {
+		return r, err
+	}
+	r.Tags, r.Assistant = tags, c.Assistant
+	if c.SuggestedBy != "" && (c.SuggestedBy != r.Author || c.SuggestedByAssistant != c.Assistant) {
+		r.CoAuthors = append(r.CoAuthors, CoAuthor{ID: c.SuggestedBy, Name: suggester, Assistant: c.SuggestedByAssistant})
+	}
+	return r, nil
 }
 
 // thinAfter is how long all revisions are kept before they are thinned. thinWithin is the age up to which
@@ -130,11 +159,12 @@ func (s History) Thin(ctx context.Context, in note.WorkspaceID) error {
 delete from note_revisions where (note_id, version) in (
 	select r.note_id, r.version
 	from note_revisions r, lateral (
-		select next.author_id, next.created_at, next.title from note_revisions next
+		select next.author_id, next.created_at, next.title, next.credit from note_revisions next
 		where next.workspace_id = r.workspace_id and next.note_id = r.note_id and next.version > r.version
 		order by next.version limit 1
 	) next
 	where r.created_at >= $1 and r.created_at < $2 and r.version > 1 and next.author_id = r.author_id and r.co_authors is null and next.title = r.title
+		and next.credit - 'version' is not distinct from r.credit - 'version'
 		and date_bin('5 minutes', next.created_at, 'epoch') = date_bin('5 minutes', r.created_at, 'epoch')
 	limit $3)`, s.DB.Now().Add(-thinWithin), s.DB.Now().Add(-thinAfter))
 }

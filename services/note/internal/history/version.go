@@ -25,10 +25,14 @@ func (v Versions) Since(version, present int32) (Versions, error) {
 	case missed == 0:
 		return nil, nil
 	case missed > len(v) || v[len(v)-missed].Version != int(version)+1 || v[len(v)-1].Version != int(present):
-		return nil, errs.Gone("changes-gone", "The edits after version %d are not kept any more. Load the note.", version)
+		return nil, errGone(version)
 	default:
 		return v[len(v)-missed:], nil
 	}
+}
+
+func errGone(version int32) error {
+	return errs.Gone("changes-gone", "The edits after version %d are not kept any more. Load the note.", version)
 }
 
 // With returns the versions up to the one with an edit that has this key, if there is one.

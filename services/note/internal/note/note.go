@@ -37,6 +37,8 @@ type Actor struct {
 	Session string
 	// Guest is set if somebody without an account comments by a public link that Person created.
 	Guest *Guest
+	// Assistant means that the person's assistant acts for them.
+	Assistant bool
 }
 
 // Guest is somebody without an account, who comments by a public link.

@@ -72,7 +72,7 @@ func (a *API) React(ctx context.Context, r noterest.ReactRequestObject) (noteres
 
 func commentJSON(c thread.Comment, author string) noterest.Comment {
 	comment := noterest.Comment{
-		Id: string(c.ID), Author: who(c.Author, author), Body: c.Body, CreatedAt: c.CreatedAt, EditedAt: when(c.EditedAt),
+		Id: string(c.ID), Author: writer(c.Author, author, c.Assistant), Body: c.Body, CreatedAt: c.CreatedAt, EditedAt: when(c.EditedAt),
 		Reactions: each(c.Reactions, func(r thread.Reaction) noterest.Reaction {
 			return noterest.Reaction{Emoji: r.Emoji, UserIds: each(r.By, func(p note.PersonID) string { return string(p) })}
 		}),

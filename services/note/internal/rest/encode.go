@@ -84,14 +84,14 @@ func shareJSON(actor note.Actor) func(share.Share) noterest.Share {
 }
 
 func revisionItemJSON(r history.Revision) noterest.RevisionItem {
-	return noterest.RevisionItem{Version: r.Version, Title: r.Title, Author: who(r.Author, r.AuthorName), CoAuthors: each(r.CoAuthors, coAuthorJSON), CreatedAt: r.CreatedAt}
+	return noterest.RevisionItem{Version: r.Version, Title: r.Title, Author: writer(r.Author, r.AuthorName, r.Assistant), CoAuthors: each(r.CoAuthors, coAuthorJSON), CreatedAt: r.CreatedAt}
 }
 
-func coAuthorJSON(a history.CoAuthor) commonrest.Who { return who(a.ID, a.Name) }
+func coAuthorJSON(a history.CoAuthor) commonrest.Who { return writer(a.ID, a.Name, a.Assistant) }
 
 func revisionJSON(r history.Revision) noterest.Revision {
 	answer := noterest.Revision{
-		Version: r.Version, Title: r.Title, Body: r.Body, Tags: notNull(r.Tags), Author: who(r.Author, r.AuthorName), CreatedAt: r.CreatedAt,
+		Version: r.Version, Title: r.Title, Body: r.Body, Tags: notNull(r.Tags), Author: writer(r.Author, r.AuthorName, r.Assistant), CreatedAt: r.CreatedAt,
 		CoAuthors: each(r.CoAuthors, coAuthorJSON),
 	}
 	if r.Trace != "" {
@@ -102,6 +102,15 @@ func revisionJSON(r history.Revision) noterest.Revision {
 
 func who(id note.PersonID, name string) commonrest.Who {
 	return commonrest.Who{Id: string(id), Name: name}
+}
+
+// writer is who, or their assistant.
+func writer(id note.PersonID, name string, assistant bool) commonrest.Who {
+	w := who(id, name)
+	if assistant {
+		w.Assistant = &assistant
+	}
+	return w
 }
 
 func when(t time.Time) *time.Time {

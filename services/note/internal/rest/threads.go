@@ -44,13 +44,45 @@ func (a *API) CreateThread(ctx context.Context, r noterest.CreateThreadRequestOb
 		}
 		anchor = &thread.Anchor{Version: at.Version, From: at.From, To: at.To}
 	}
-	t, err := a.Threads.Start(ctx, actor, id, thread.ID(threadID), anchor, r.Body.Body)
+	t, err := a.startThread(ctx, actor, id, thread.ID(threadID), anchor, r.Body)
 	if err != nil {
 		return nil, err
 	}
 	return noterest.CreateThread201JSONResponse{
 		Body: threadJSON(t), Headers: noterest.CreateThread201ResponseHeaders{Location: new(threadPath(id, t.ID))},
 	}, nil
+}
+
+func (a *API) startThread(ctx context.Context, actor note.Actor, id note.ID, threadID thread.ID, at *thread.Anchor, given *noterest.NewThread) (thread.Thread, error) {
+	var body string
+	if given.Body != nil {
+		body = *given.Body
+	}
+	switch {
+	case given.Replacement == nil:
+		return a.Threads.Start(ctx, actor, id, threadID, at, body)
+	case at == nil:
+		return thread.Thread{}, errs.Invalid("invalid-anchor", "A suggestion needs an anchor.").WithField("anchor")
+	}
+	all, err := a.Threads.Suggest(ctx, actor, id, at.Version, thread.Proposal{ID: threadID, From: at.From, To: at.To, Replacement: *given.Replacement, Body: body})
+	if err != nil {
+		return thread.Thread{}, err
+	}
+	return all[0], nil
+}
+
+// AcceptSuggestion is POST /api/v1/notes/{id}/threads/{threadId}/accept.
+func (a *API) AcceptSuggestion(ctx context.Context, r noterest.AcceptSuggestionRequestObject) (noterest.AcceptSuggestionResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	id, threadID, err := noteAndThread(r.Id, r.ThreadId)
+	if err != nil {
+		return nil, err
+	}
+	t, err := a.Threads.Accept(ctx, actor, id, threadID)
+	if err != nil {
+		return nil, err
+	}
+	return noterest.AcceptSuggestion200JSONResponse(threadJSON(t)), nil
 }
 
 // GetThread is GET /api/v1/notes/{id}/threads/{threadId}.
@@ -75,7 +107,7 @@ func (a *API) UpdateThread(ctx context.Context, r noterest.UpdateThreadRequestOb
 		return nil, err
 	}
 	if r.Body.Resolved == nil {
-		return nil, errs.Invalid("nothing-to-change", "Say whether the threadID is resolved.").WithField("resolved")
+		return nil, errs.Invalid("nothing-to-change", "Say whether the thread is resolved.").WithField("resolved")
 	}
 	t, err := a.Threads.Resolve(ctx, actor, id, threadID, *r.Body.Resolved)
 	if err != nil {
@@ -127,8 +159,11 @@ func threadJSON(t thread.Thread) noterest.Thread {
 		Id: string(t.ID), Revision: t.Revision, Quote: t.Quote, CreatedAt: t.CreatedAt, ResolvedAt: when(t.ResolvedAt),
 		Comments: each(t.Comments, func(c thread.Comment) noterest.Comment { return commentJSON(c, t.AuthorOf(c)) }),
 	}
-	if t.Anchor != nil && !t.Anchor.Gone {
+	if t.Anchor.Shown() {
 		answer.Anchor = &noterest.TextRange{Version: t.Anchor.Version, From: t.Anchor.From, To: t.Anchor.To}
+	}
+	if s := t.Suggestion; s != nil {
+		answer.Replacement, answer.Replaces, answer.Accepted, answer.Outdated = &s.Replacement, &s.Words, &s.Accepted, &s.Outdated
 	}
 	if t.ResolvedBy != "" {
 		answer.ResolvedBy = new(who(t.ResolvedBy, t.Names[t.ResolvedBy]))

@@ -56,6 +56,9 @@ func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, se
 	if err != nil {
 		return false, err
 	}
+	for n != nil && len(versions) > 0 && versions[len(versions)-1].Version > int(n.Version) {
+		versions = versions[:len(versions)-1] // typed since n was read
+	}
 	var moved movedAnchors
 	for i := range all {
 		t := &all[i]

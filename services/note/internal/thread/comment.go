@@ -24,7 +24,8 @@ type CommentID string
 type Comment struct {
 	ID        CommentID     `json:"id"`
 	Author    note.PersonID `json:"author"`
-	Guest     string        `json:"guest,omitempty"` // the name, if the author is a Guest
+	Guest     string        `json:"guest,omitempty"`     // the name, if the author is a Guest
+	Assistant bool          `json:"assistant,omitempty"` // the author's assistant wrote it
 	Body      string        `json:"body"`
 	CreatedAt time.Time     `json:"at"`
 	EditedAt  time.Time     `json:"edited,omitzero"`
@@ -39,7 +40,7 @@ type Reaction struct {
 
 // newComment returns a new comment of the actor.
 func newComment(a note.Actor, id CommentID, body string, now time.Time) Comment {
-	c := Comment{ID: id, Author: a.Person, Body: body, CreatedAt: now}
+	c := Comment{ID: id, Author: a.Person, Assistant: a.Assistant, Body: body, CreatedAt: now}
 	if a.Guest != nil {
 		c.Author, c.Guest = a.Guest.Link, a.Guest.Name
 	}
@@ -127,6 +128,9 @@ func (t *Thread) remove(a *note.Access, id CommentID) error {
 		return errNoComment()
 	case c.Author != a.Viewer && a.Role < note.RoleEditor:
 		return errs.Forbidden("role-too-low", "You can delete your own comments. Only editors can delete those of others.")
+	case t.Suggestion != nil && c == &t.Comments[0] && len(t.Comments) > 1:
+		c.Body = "" // it says whose suggestion this is
+		return nil
 	}
 	t.Comments = slices.DeleteFunc(t.Comments, func(c Comment) bool { return c.ID == id })
 	return nil

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"google.golang.org/protobuf/proto"
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
@@ -45,36 +46,68 @@ func (s Threads) Get(ctx context.Context, actor note.Actor, id note.ID, thread I
 // Start saves a thread with its first comment, which gets the same id. Without an anchor it is about the
 // whole note. The anchor may be of an earlier version; the result has the present one, and the quote. A
 // second call with the same id returns the thread as it is.
-func (s Threads) Start(ctx context.Context, actor note.Actor, id note.ID, thread ID, anchor *Anchor, body string) (t Thread, err error) {
+func (s Threads) Start(ctx context.Context, actor note.Actor, id note.ID, thread ID, anchor *Anchor, body string) (Thread, error) {
 	if err := checkComment(body); err != nil {
 		return Thread{}, err
 	}
 	if anchor != nil && (anchor.From < 0 || anchor.To <= anchor.From) {
 		return Thread{}, errInvalidAnchor()
 	}
+	all, err := s.startAll(ctx, actor, id, []Thread{s.newThread(actor, thread, anchor, body)})
+	if err != nil {
+		return Thread{}, err
+	}
+	return all[0], nil
+}
+
+func (s Threads) newThread(actor note.Actor, id ID, anchor *Anchor, body string) Thread {
+	now := s.DB.Now()
+	return Thread{ID: id, Revision: 1, Anchor: anchor, Comments: []Comment{newComment(actor, CommentID(id), body, now)}, CreatedAt: now}
+}
+
+// startAll saves all new threads or none. Only the first one notifies people.
+func (s Threads) startAll(ctx context.Context, actor note.Actor, id note.ID, threads []Thread) (all []Thread, err error) {
 	err = s.comment(ctx, actor, id, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
-		had, err := read(tx, &n.Note, thread)
-		if err != nil {
-			return nil, err
-		}
-		if len(had) > 0 {
-			t = had[0]
-			return nil, t.Repeats(n)
-		}
-		var kept history.Versions
-		if anchor != nil {
-			if kept, err = history.Kept(tx, id, anchor.Version); err != nil {
+		var fact change.Discussed
+		all = slices.Clone(threads)
+		for i := range all {
+			one, err := startOne(tx, actor.Workspace, n, &all[i])
+			if err != nil {
 				return nil, err
 			}
+			if fact.Messages == nil {
+				fact.Notices = one.Notices
+			}
+			fact.Messages = append(fact.Messages, one.Messages...)
 		}
-		now := s.DB.Now()
-		t = Thread{ID: thread, Revision: 1, Anchor: anchor, Comments: []Comment{newComment(actor, CommentID(thread), body, now)}, CreatedAt: now}
-		if err := t.start(n, kept); err != nil {
-			return nil, err
+		if fact.Messages == nil {
+			return nil, nil
 		}
-		return save(tx, actor.Workspace, n, nil, &t)
+		return fact, nil
 	})
-	return t, err
+	return all, err
+}
+
+// startOne saves a new thread, or replaces it by the one that has its id.
+func startOne(tx *gorm.DB, in note.WorkspaceID, n *note.Access, t *Thread) (nothing change.Discussed, err error) {
+	had, err := read(tx, &n.Note, t.ID)
+	if err != nil {
+		return nothing, err
+	}
+	if len(had) > 0 {
+		*t = had[0]
+		return nothing, t.Repeats(n)
+	}
+	var kept history.Versions
+	if t.Anchor != nil {
+		if kept, err = history.Kept(tx, n.ID, t.Anchor.Version); err != nil {
+			return nothing, err
+		}
+	}
+	if err := t.start(n, kept); err != nil {
+		return nothing, err
+	}
+	return save(tx, in, n, nil, t)
 }
 
 // Reply adds a comment to a thread, and reopens it. A second call with the same id changes nothing.
@@ -154,7 +187,7 @@ func (s Threads) comment(ctx context.Context, actor note.Actor, id note.ID, do c
 }
 
 // save saves a thread that had the comments before. It deletes one without comments.
-func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t *Thread) (change.Fact, error) {
+func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t *Thread) (change.Discussed, error) {
 	r := rowOf(in, n.ID, t)
 	if len(t.Comments) < len(before) {
 		left := make([]string, len(t.Comments))
@@ -162,31 +195,31 @@ func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t 
 			left[i] = string(c.ID)
 		}
 		if err := notification.ForgetComments(tx, n.ID, string(t.ID), left); err != nil {
-			return nil, err
+			return change.Discussed{}, err
 		}
 	}
 	if len(t.Comments) == 0 {
 		deleted := &notev1.ThreadDeleted{NoteId: string(n.ID), ActorId: string(n.Viewer), ThreadId: string(t.ID)}
-		return change.Discussed{Message: deleted}, tx.Delete(r).Error
+		return change.Discussed{Messages: []proto.Message{deleted}}, tx.Delete(r).Error
 	}
 	if len(r.Comments) > len(postgres.JSON(before)) {
 		if err := r.checkRoom(tx); err != nil {
-			return nil, err
+			return change.Discussed{}, err
 		}
 	}
 	err := tx.Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "workspace_id"}, {Name: "note_id"}, {Name: "id"}},
-		DoUpdates: clause.AssignmentColumns([]string{"revision", "comments", "resolved_at", "resolved_by"}),
+		DoUpdates: clause.AssignmentColumns([]string{"revision", "comments", "resolved_at", "resolved_by", "suggestion"}),
 	}).Create(r).Error
 	if err != nil {
-		return nil, fmt.Errorf("save thread %s: %w", t.ID, err)
+		return change.Discussed{}, fmt.Errorf("save thread %s: %w", t.ID, err)
 	}
 	m := &notev1.ThreadChanged{NoteId: string(n.ID), ActorId: string(n.Viewer), ThreadId: string(t.ID), Revision: t.Revision}
-	if len(r.Comments) <= change.MaxEventBody {
+	if r.size() <= change.MaxEventBody {
 		m.Thread = threadForEvent(t)
 	}
 	if len(t.Comments) <= len(before) {
-		return change.Discussed{Message: m}, nil
+		return change.Discussed{Messages: []proto.Message{m}}, nil
 	}
 	c, authors := t.Comments[len(before)], make([]note.PersonID, len(before))
 	for i, earlier := range before {
@@ -194,5 +227,5 @@ func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t 
 	}
 	cause := notification.Cause{Note: n.ID, Thread: string(t.ID), Comment: string(c.ID), By: c.Author, At: c.CreatedAt}
 	notice, err := notification.OfComment(tx, in, notification.Notice{Cause: cause, Guest: c.Guest}, c.Body, &n.Note, authors)
-	return change.Discussed{Message: m, Notices: []notification.Notice{notice}}, err
+	return change.Discussed{Messages: []proto.Message{m}, Notices: []notification.Notice{notice}}, err
 }

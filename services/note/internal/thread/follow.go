@@ -28,6 +28,9 @@ type Anchor struct {
 	Vacant bool
 }
 
+// Shown reports whether the API has the anchor, which may be nil. Clients expect that it ends after the text's beginning.
+func (a *Anchor) Shown() bool { return a != nil && !a.Gone && a.To > 0 }
+
 // follow moves the anchor over a change. quote is how its words began at first.
 func (a *Anchor) follow(c edit.Change, quote string) {
 	parts := c.Parts()

@@ -27,7 +27,8 @@ type row struct {
 	AnchorVersion, AnchorFrom, AnchorTo *int32
 	AnchorGone, AnchorVacant            bool
 	AnchorWords                         string
-	Comments                            string // JSON
+	Comments                            string  // JSON
+	Suggestion                          *string // JSON
 	CreatedAt                           time.Time
 	ResolvedAt                          sql.NullTime
 	ResolvedBy                          *note.PersonID
@@ -40,6 +41,9 @@ func rowOf(in note.WorkspaceID, id note.ID, t *Thread) *row {
 	r := &row{
 		WorkspaceID: in, NoteID: id, ID: t.ID, Revision: t.Revision, Quote: t.Quote, Comments: postgres.JSON(t.Comments),
 		CreatedAt: t.CreatedAt, ResolvedAt: postgres.NullTime(t.ResolvedAt), ResolvedBy: postgres.NullID(t.ResolvedBy),
+	}
+	if t.Suggestion != nil {
+		r.Suggestion = new(postgres.JSON(t.Suggestion))
 	}
 	r.AnchorVersion, r.AnchorFrom, r.AnchorTo = place(t.Anchor)
 	if a := t.Anchor; a != nil {
@@ -66,6 +70,11 @@ func load(tx *gorm.DB, id note.ID, thread ID) ([]Thread, error) {
 		if err := json.Unmarshal([]byte(r.Comments), &t.Comments); err != nil {
 			return nil, fmt.Errorf("comments of thread %s: %w", r.ID, err)
 		}
+		if r.Suggestion != nil {
+			if err := json.Unmarshal([]byte(*r.Suggestion), &t.Suggestion); err != nil {
+				return nil, fmt.Errorf("suggestion of thread %s: %w", r.ID, err)
+			}
+		}
 		all[i] = t
 	}
 	return all, nil
@@ -80,6 +89,7 @@ func read(tx *gorm.DB, n *note.Note, thread ID) ([]Thread, error) {
 	people := []note.PersonID{n.Owner} // without any, Names would read all
 	for i := range all {
 		people = append(people, all[i].people()...)
+		all[i].compare(n)
 	}
 	slices.Sort(people)
 	names, err := directory.Names(tx, slices.Compact(people)...)
@@ -103,12 +113,20 @@ func (r *row) checkRoom(tx *gorm.DB) error {
 		Threads int
 		Bytes   int64
 	}
-	err := tx.Model(&row{}).Select("count(*) as threads, coalesce(sum(octet_length(comments)), 0) as bytes").
+	err := tx.Model(&row{}).Select("count(*) as threads, coalesce(sum(octet_length(comments) + coalesce(octet_length(suggestion), 0)), 0) as bytes").
 		Where("note_id = ? and id <> ?", r.NoteID, r.ID).Scan(&others).Error
 	if err != nil {
 		return err
 	}
-	return checkLimits(others.Threads+1, others.Bytes+int64(len(r.Comments)))
+	return checkLimits(others.Threads+1, others.Bytes+int64(r.size()))
+}
+
+// size returns the bytes of what people wrote.
+func (r *row) size() int {
+	if r.Suggestion == nil {
+		return len(r.Comments)
+	}
+	return len(r.Comments) + len(*r.Suggestion)
 }
 
 func threadForEvent(t *Thread) *notev1.Thread {
@@ -116,12 +134,15 @@ func threadForEvent(t *Thread) *notev1.Thread {
 		Quote: t.Quote, CreatedAt: timestamppb.New(t.CreatedAt), ResolvedAt: timestamp(t.ResolvedAt),
 		ResolvedBy: string(t.ResolvedBy), ResolvedByName: t.Names[t.ResolvedBy],
 	}
-	if a := t.Anchor; a != nil && !a.Gone {
+	if a := t.Anchor; a.Shown() {
 		m.Anchor = &notev1.Thread_Anchor{Version: a.Version, From: int32(a.From), To: int32(a.To)} //nolint:gosec // a text has at most 1 MiB
+	}
+	if s := t.Suggestion; s != nil {
+		m.Replacement, m.Replaces, m.Accepted, m.Outdated = &s.Replacement, s.Words, s.Accepted, s.Outdated
 	}
 	for _, c := range t.Comments {
 		one := &notev1.Thread_Comment{
-			Id: string(c.ID), AuthorId: string(c.Author), AuthorName: t.AuthorOf(c), Guest: c.Guest != "", Body: c.Body,
+			Id: string(c.ID), AuthorId: string(c.Author), AuthorName: t.AuthorOf(c), Guest: c.Guest != "", Assistant: c.Assistant, Body: c.Body,
 			CreatedAt: timestamppb.New(c.CreatedAt), EditedAt: timestamp(c.EditedAt),
 		}
 		for _, r := range c.Reactions {

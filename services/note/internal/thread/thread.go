@@ -33,7 +33,9 @@ type Thread struct {
 	// Quote is the beginning of the words when the thread was started; empty for the whole note.
 	Quote string
 	// Anchor is where the words are or were; nil for the whole note.
-	Anchor     *Anchor
+	Anchor *Anchor
+	// Suggestion is nil if the thread only has comments.
+	Suggestion *Suggestion
 	Comments   []Comment
 	CreatedAt  time.Time
 	ResolvedAt time.Time // zero if the thread is open
@@ -63,7 +65,11 @@ func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
 		}
 		moved.Version++
 		for _, e := range v.Edits {
-			moved.follow(e.Change, t.Quote)
+			if t.Suggestion != nil {
+				moved.at(moved.passage(t.Suggestion.Words).Follow(e.Change))
+			} else {
+				moved.follow(e.Change, t.Quote)
+			}
 		}
 	}
 	if n != nil && moved.Version < n.Version {
@@ -77,7 +83,11 @@ func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
 // missing.
 func (t *Thread) Search(n *note.Note) {
 	t.Anchor = &Anchor{Version: n.Version, Gone: true}
-	t.Anchor.find([]edit.Part{{Text: n.Body}}, t.Quote)
+	if t.Suggestion == nil {
+		t.Anchor.find([]edit.Part{{Text: n.Body}}, t.Quote)
+		return
+	}
+	t.Anchor.at(t.Anchor.passage(t.Suggestion.Words).Follow(edit.Replace(0, 0, 0, n.Body)))
 }
 
 // start prepares a new thread of the viewer: it moves the anchor to the present text and quotes
@@ -96,6 +106,9 @@ func (t *Thread) start(a *note.Access, kept history.Versions) error {
 	}
 	if t.Anchor.To > lengthBefore(missed, a.Body) {
 		return errInvalidAnchor()
+	}
+	if t.Suggestion != nil {
+		return t.startSuggestion(a, missed)
 	}
 	if t.Follow(missed, nil); t.Anchor.Gone {
 		return errs.Conflict("words-gone", "Somebody has deleted these words. Comment on others, or on the whole note.").WithField("anchor")

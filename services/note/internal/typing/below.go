@@ -33,7 +33,7 @@ func (q *Queue) createBelow(ctx context.Context, c *creation, parent note.ID) (*
 		if err := c.decide(got, p); err != nil {
 			return nil, err
 		}
-		return got, q.commit(tx, p)
+		return got, p.commit(tx, q.db)
 	})
 }
 
@@ -63,12 +63,12 @@ func (l *locked) below(parent *locked, restricted bool) {
 }
 
 // commit ends an ordinary transaction with a plan, if the workspace has room for it.
-func (q *Queue) commit(tx *gorm.DB, p *plan) error {
+func (p *plan) commit(tx *gorm.DB, db *postgres.DB) error {
 	if err := usage.Check(tx, p.more); err != nil {
 		return err
 	}
 	if err := p.run(tx); err != nil {
 		return err
 	}
-	return q.db.Outbox.Append(tx, p.events...)
+	return db.Outbox.Append(tx, p.events...)
 }

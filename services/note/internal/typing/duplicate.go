@@ -66,7 +66,7 @@ func (q *Queue) writeCopies(ctx context.Context, tx *gorm.DB, first *creation, i
 		return nil, err
 	}
 	got.HasChildren = len(originals) > 1
-	return got, q.commit(tx, p)
+	return got, p.commit(tx, q.db)
 }
 
 // beside places a new note after the first one of a path, if the actor may.

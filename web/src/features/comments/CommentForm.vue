@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { nextTick, onMounted, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onMounted, ref, shallowRef, useId, useTemplateRef, watch } from 'vue'
 import type { Note } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
@@ -11,7 +11,11 @@ import MentionBadge from './MentionBadge.vue'
 import { useMentionable } from './mentionable'
 import { wantedName, withLinks, withNames, type Mentionable } from './mentions'
 
-const props = defineProps<{ note: Note; label: string; submit: string; busy: boolean; waits?: boolean; failure?: ApiError; focused?: boolean }>()
+/** `ready` says whether it can be sent, if that does not depend on the text. */
+const props = withDefaults(
+  defineProps<{ note: Note; label: string; submit: string; busy: boolean; waits?: boolean; failure?: ApiError; focused?: boolean; ready?: boolean }>(),
+  { ready: undefined, failure: undefined },
+)
 /** Markdown. The field shows names in place of links to people and groups. */
 const body = defineModel<string>({ required: true })
 const emit = defineEmits<{ send: []; cancel: [] }>()
@@ -67,8 +71,9 @@ function press(event: KeyboardEvent) {
   event.preventDefault()
   event.stopPropagation()
 }
+const canSend = computed(() => !props.busy && (props.ready ?? body.value.trim() !== ''))
 function send() {
-  if (body.value.trim() && !props.busy) emit('send')
+  if (canSend.value) emit('send')
 }
 
 onMounted(() => props.focused && field.value?.focus())
@@ -111,7 +116,7 @@ defineExpose({ focus: () => field.value?.focus() })
     <ErrorNote v-else-if="failure" :error="failure" />
     <div class="flex justify-end gap-2">
       <AppButton kind="quiet" @click="emit('cancel')">{{ $t('common.cancel') }}</AppButton>
-      <AppButton kind="primary" type="submit" :busy="busy" :disabled="busy || !body.trim()">{{ submit }}</AppButton>
+      <AppButton kind="primary" type="submit" :busy="busy" :disabled="!canSend">{{ submit }}</AppButton>
     </div>
   </form>
 </template>

@@ -8,20 +8,20 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import MarkdownView from '../reader/MarkdownView.vue'
-import { usePeople } from '../people/store'
+import { useWriterName } from '../people/writer'
 import { useSession } from '../session/store'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import ReactionBar from './ReactionBar.vue'
 
 const props = defineProps<{ note: Note; thread: Thread; comment: Comment }>()
-const people = usePeople()
+const nameOf = useWriterName()
 const session = useSession()
 const me = computed(() => session.user?.id ?? '')
 const { busy, failure, change, removeComment, removeThread } = useThreadActions(() => props.note.id)
 const changed = ref<string>()
 
-const name = computed(() => people.known(props.comment.author.id) || props.comment.author.name)
+const name = computed(() => nameOf(props.comment.author))
 const canComment = computed(() => props.note.role !== 'viewer')
 const isMine = computed(() => canComment.value && props.comment.author.id === me.value)
 const canDelete = computed(() => isMine.value || ['owner', 'editor'].includes(props.note.role))
@@ -47,7 +47,7 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
     <div class="flex items-center gap-2">
       <PersonBadge :id="comment.author.id" :name="name" small />
       <p class="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-2">
-        <bdi class="truncate font-medium">{{ name || $t('common.someone') }}</bdi>
+        <bdi class="truncate font-medium">{{ name }}</bdi>
         <span class="text-s text-muted"><template v-if="comment.guest">{{ $t('reader.guest') }} · </template><TimeAgo :date="comment.createdAt" /><template v-if="comment.editedAt">, {{ $t('comments.edited') }}</template></span>
       </p>
       <DropdownMenuRoot v-if="canDelete" :modal="false">
@@ -60,7 +60,7 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
         <DropdownMenuPortal>
           <DropdownMenuContent align="end" :side-offset="4" class="float z-60 w-40 rounded-lg bg-raised p-1 shadow-float outline-none">
             <DropdownMenuItem v-if="isMine" class="row menu-item" @select="changed = comment.body">{{ $t('common.edit') }}</DropdownMenuItem>
-            <DropdownMenuItem class="row menu-item text-danger" @select="removeComment(thread.id, comment.id)">{{ $t('comments.delete') }}</DropdownMenuItem>
+            <DropdownMenuItem v-if="!(isFirst && thread.replacement !== undefined)" class="row menu-item text-danger" @select="removeComment(thread.id, comment.id)">{{ $t('comments.delete') }}</DropdownMenuItem>
             <DropdownMenuItem v-if="canDeleteAll" class="row menu-item text-danger" @select="deleting = true">{{ $t('comments.deleteThread') }}</DropdownMenuItem>
           </DropdownMenuContent>
         </DropdownMenuPortal>
@@ -79,7 +79,7 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
       @cancel="changed = undefined"
     />
     <template v-else>
-      <MarkdownView class="comment-body" :source="comment.body" :label="$t('comments.by', { name: name || $t('common.someone') })" />
+      <MarkdownView v-if="comment.body" class="comment-body" :source="comment.body" :label="$t('comments.by', { name })" />
       <ReactionBar :reactions="comment.reactions" :me="me" :can-react="canComment" @react="react" />
       <ErrorNote v-if="failure && !deleting" :error="failure" />
     </template>

@@ -16,6 +16,8 @@ import { pageText, rangeOf, wordsIn } from './page'
 import { useThreads } from './queries'
 import SelectionButton from './SelectionButton.vue'
 import { useComments } from './store'
+import './suggested.css'
+import { insertedElement, isPending, type Suggested, useSuggested } from './suggestions'
 
 /** A note for reading. Words with comments are highlighted, and selected ones can get some. */
 const props = defineProps<{ session: EditSession; source: string; label: string; noteId?: string; canComment: boolean; canEdit: boolean }>()
@@ -25,6 +27,7 @@ const comments = useComments()
 const threads = useThreads(() => props.noteId).data
 const anchors = useAnchors(props.session, () => threads.value)
 const newThread = useNewThread(() => props.session)
+const suggested = useSuggested(() => threads.value, anchors)
 const view = useTemplateRef('view')
 const page = computed(() => view.value?.host ?? null)
 
@@ -37,9 +40,12 @@ function align() {
 
 let marked = new Map<string, Range>()
 function mark() {
-  const open = (threads.value ?? []).filter(({ anchor, resolvedAt }) => anchor && !resolvedAt)
+  const open = (threads.value ?? []).filter((thread) => thread.anchor && !thread.resolvedAt && !isPending(thread))
+  const suggestions = suggested()
+  const struck = new Map<string, Range>()
   marked = new Map()
-  if (page.value && open.length) {
+  page.value?.querySelectorAll('.nw-suggested').forEach((old) => old.remove())
+  if (page.value && open.length + suggestions.length) {
     const aligned = align()
     for (const { id } of open) {
       const place = anchors.placeOf(id)
@@ -47,10 +53,33 @@ function mark() {
       const range = words && rangeOf(aligned, words)
       if (range) marked.set(id, range)
     }
+    // Ranges follow the page when it changes, and `aligned` does not. So all are made first.
+    const places = suggestions.map((one) => {
+      const words = one.to > one.from ? aligned.words.inRendered(one) : undefined
+      const range = words && rangeOf(aligned, words)
+      if (range) struck.set(one.thread, range)
+      return placeAfter(aligned, one)
+    })
+    for (const [at, one] of suggestions.entries()) places[at]?.insertNode(insertedElement(one))
   }
   highlight('nw-comments', [...marked.values()])
+  highlight('nw-struck', [...struck.values()])
+  marked = new Map([...marked, ...struck])
   const active = marked.get(comments.active ?? '')
   highlight('nw-comment-active', active ? [active] : [])
+}
+
+/** Where the new words of a suggestion go. Spaces and punctuation count if the page has the same there. */
+function placeAfter(aligned: ReturnType<typeof align>, { to }: Suggested): Range | undefined {
+  const before = to ? aligned.words.inRendered({ from: 0, to }) : undefined
+  const end = before && aligned.words.inSource(before)?.to
+  const between = aligned.source.slice(end, to)
+  const startsLine = end === undefined || between.includes('\n')
+  const after = startsLine ? aligned.words.inRendered({ from: to, to: aligned.source.length }) : undefined
+  const words = after ?? (before && { ...before, to: before.to + (aligned.text.startsWith(between, before.to) ? between.length : 0) })
+  const range = words && rangeOf(aligned, words)
+  range?.collapse(after !== undefined)
+  return range
 }
 
 /** Highlights do not change the page's elements. Old browsers show none. */
@@ -74,19 +103,21 @@ usePrint(() => props.session.mine)
 watch([anchors.news, () => comments.active], mark, { flush: 'post' })
 watch(
   () => comments.shown,
-  () => reveal(marked.get(comments.active ?? '')?.startContainer.parentElement, 'center'),
+  () => reveal(page.value?.querySelector(`[data-thread="${comments.active}"]`) ?? marked.get(comments.active ?? '')?.startContainer.parentElement, 'center'),
   { flush: 'post' },
 )
-onBeforeUnmount(() => ['nw-comments', 'nw-comment-active'].forEach((name) => highlight(name, [])))
+onBeforeUnmount(() => ['nw-comments', 'nw-comment-active', 'nw-struck'].forEach((name) => highlight(name, [])))
 
-function open({ clientX: x, clientY: y }: MouseEvent) {
+function open({ clientX: x, clientY: y, target }: MouseEvent) {
   if (!getSelection()?.isCollapsed) return
+  const suggestion = (target as Element).closest<HTMLElement>('.nw-suggested')?.dataset.thread
+  if (suggestion) return comments.open(suggestion)
   const hit = [...marked].find(([, range]) => [...range.getClientRects()].some((box) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom))
   if (hit) comments.open(hit[0])
 }
 
-/** Comments on the selected words. Others may have changed the text since it was rendered. */
-function comment() {
+/** Comments on the selected words, or suggests others. Somebody may have changed the text since it was rendered. */
+function comment(suggests: boolean) {
   const selection = getSelection()
   const range = selection?.rangeCount ? selection.getRangeAt(0) : undefined
   const aligned = align()
@@ -96,13 +127,13 @@ function comment() {
     if (!words) return undefined
     const since = changeBetween(textOf(aligned.source), props.session.doc)
     return { from: since.mapPos(words.from, 1), to: since.mapPos(words.to, -1) }
-  })
+  }, suggests)
 }
 function press(event: KeyboardEvent) {
   const typing = (event.target as Element).closest('input, textarea, select')
   if (event.key !== 'Enter' || !event.altKey || !props.canComment || typing) return
   event.preventDefault()
-  comment()
+  comment(event.shiftKey)
 }
 onMounted(() => addEventListener('keydown', press))
 onBeforeUnmount(() => removeEventListener('keydown', press))

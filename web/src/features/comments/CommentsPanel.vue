@@ -8,10 +8,13 @@ import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import type { EditSession } from '../saving/session'
+import AllSuggestions from './AllSuggestions.vue'
 import { useAnchors } from './anchors'
+import NewSuggestion from './NewSuggestion.vue'
 import NewThread from './NewThread.vue'
 import { useThreads } from './queries'
 import { useComments } from './store'
+import { isPending } from './suggestions'
 import ThreadCard from './ThreadCard.vue'
 
 const props = defineProps<{ note: Note; session: EditSession }>()
@@ -22,11 +25,11 @@ const error = computed(() => (query.error.value instanceof ApiError ? query.erro
 const canComment = computed(() => props.note.role !== 'viewer')
 const draft = computed(() => (canComment.value ? comments.draftOf(props.note.id) : undefined))
 
-const isGone = (thread: Thread) => (void anchors.news.value, anchors.isGone(thread))
+const isGone = (thread: Thread) => (void anchors.news.value, thread.replacement === undefined ? anchors.isGone(thread) : anchors.isOutdated(thread))
 /** Threads about the whole note come first, then the others in the order of the text. */
 const sorted = computed(() => {
   void anchors.news.value
-  const places = new Map((query.data.value ?? []).map((thread) => [thread, thread.quote ? (anchors.placeOf(thread.id)?.from ?? Infinity) : -1]))
+  const places = new Map((query.data.value ?? []).map((thread) => [thread, thread.quote || thread.replacement ? (anchors.placeOf(thread.id)?.from ?? Infinity) : -1]))
   return [...places].sort(([, a], [, b]) => (a === b ? 0 : a - b)).map(([thread]) => thread)
 })
 const open = computed(() => sorted.value.filter(({ resolvedAt }) => !resolvedAt))
@@ -63,7 +66,7 @@ async function close() {
 
 <template>
   <div ref="list" class="flex flex-col gap-3 p-3" @keydown="move">
-    <NewThread v-if="draft" :key="comments.begun" :note="note" :draft="draft" @close="close" />
+    <component :is="draft.replacement === undefined ? NewThread : NewSuggestion" v-if="draft" :key="comments.begun" :note="note" :draft="draft" @close="close" />
     <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="query.refetch" />
     <SkeletonLines v-else-if="query.isPending.value" :rows="3" />
     <template v-else>
@@ -71,14 +74,15 @@ async function close() {
         <AppButton v-if="canComment" @click="comments.begin(note.id)">{{ $t('comments.onNote') }}</AppButton>
       </EmptyState>
       <AppButton v-else-if="canComment && !draft" kind="quiet" class="self-start" @click="comments.begin(note.id)">{{ $t('comments.onNote') }}</AppButton>
-      <ThreadCard v-for="thread in open.slice(0, limit)" :key="thread.id" :note="note" :thread="thread" :gone="isGone(thread)" />
+      <AllSuggestions v-if="['owner', 'editor'].includes(note.role)" :note="note" :session="session" :pending="open.filter(isPending)" />
+      <ThreadCard v-for="thread in open.slice(0, limit)" :key="thread.id" :note="note" :session="session" :thread="thread" :gone="isGone(thread)" />
       <AppButton v-if="open.length > limit" kind="quiet" @click="limit += step">{{ $t('common.more') }}</AppButton>
       <template v-if="resolved.length">
         <button type="button" class="row text-s text-muted" :aria-expanded="showResolved" @click="showResolved = !showResolved">
           <ChevronRight class="size-4 rtl:-scale-x-100" :class="{ 'rotate-90': showResolved }" aria-hidden="true" />{{ $t('comments.resolved', resolved.length) }}
         </button>
         <template v-if="showResolved">
-          <ThreadCard v-for="thread in resolved.slice(0, limit)" :key="thread.id" :note="note" :thread="thread" :gone="isGone(thread)" />
+          <ThreadCard v-for="thread in resolved.slice(0, limit)" :key="thread.id" :note="note" :session="session" :thread="thread" :gone="isGone(thread)" />
           <AppButton v-if="resolved.length > limit" kind="quiet" @click="limit += step">{{ $t('common.more') }}</AppButton>
         </template>
       </template>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
-import { MessageSquarePlus } from '@lucide/vue'
+import { MessageSquarePlus, PencilLine } from '@lucide/vue'
 import { onBeforeUnmount, onMounted, shallowRef } from 'vue'
 
-/** A button beside the text that is selected inside an element. */
+/** Buttons beside the text that is selected inside an element. */
 const props = defineProps<{ inside: HTMLElement | null }>()
-const emit = defineEmits<{ comment: [] }>()
+const emit = defineEmits<{ comment: [suggests: boolean] }>()
 const place = shallowRef<{ left: string; top: string }>()
 let pressed = false
 
-/** Pixels between the selection and the button, and the button's size with some room. */
-const [gap, width, height] = [6, 128, 52]
+/** Pixels between the selection and the buttons, and their size with some room. */
+const [gap, width, height] = [6, 272, 52]
 
 function update() {
   const selection = getSelection()
@@ -38,16 +38,12 @@ onBeforeUnmount(() => listeners.forEach(([type, listener]) => document.removeEve
 </script>
 
 <template>
-  <button
-    v-if="place"
-    type="button"
-    class="touch fixed z-20 inline-flex min-h-8 items-center gap-1.5 rounded-md border border-line bg-raised px-2.5 text-s font-medium shadow-float hover:bg-hover"
-    :style="place"
-    data-test="comment-on-selection"
-    @pointerdown.stop.prevent
-    @mousedown.prevent
-    @click="emit('comment')"
-  >
-    <MessageSquarePlus class="size-4" aria-hidden="true" />{{ $t('comments.comment') }}
-  </button>
+  <div v-if="place" class="fixed z-20 flex overflow-hidden rounded-md border border-line bg-raised text-s font-medium shadow-float" :style="place" @pointerdown.stop.prevent @mousedown.prevent>
+    <button type="button" class="touch inline-flex min-h-8 items-center gap-1.5 px-2.5 hover:bg-hover" data-test="comment-on-selection" @click="emit('comment', false)">
+      <MessageSquarePlus class="size-4" aria-hidden="true" />{{ $t('comments.comment') }}
+    </button>
+    <button type="button" class="touch inline-flex min-h-8 items-center gap-1.5 border-s border-line px-2.5 hover:bg-hover" data-test="suggest-on-selection" @click="emit('comment', true)">
+      <PencilLine class="size-4" aria-hidden="true" />{{ $t('suggestions.suggest') }}
+    </button>
+  </div>
 </template>

@@ -8,26 +8,33 @@ import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { oneLine } from '../markdown/plain'
+import type { EditSession } from '../saving/session'
 import { useSession } from '../session/store'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import CommentItem from './CommentItem.vue'
 import { useComments } from './store'
+import SuggestedWords from './SuggestedWords.vue'
+import { isPending } from './suggestions'
 
-const props = defineProps<{ note: Note; thread: Thread; gone: boolean }>()
+/** `gone` means of a suggestion that it is outdated. */
+const props = defineProps<{ note: Note; session: EditSession; thread: Thread; gone: boolean }>()
 const { t } = useI18n()
 const comments = useComments()
-const session = useSession()
+const account = useSession()
 const actions = useThreadActions(() => props.note.id)
 const resolving = useThreadActions(() => props.note.id)
 const form = useTemplateRef('form')
 const about = useId()
 
 const canComment = computed(() => props.note.role !== 'viewer')
-const canResolve = computed(
-  () => ['owner', 'editor'].includes(props.note.role) || (canComment.value && props.thread.comments[0]?.author.id === session.user?.id),
-)
+const canEdit = computed(() => ['owner', 'editor'].includes(props.note.role))
+const canResolve = computed(() => canEdit.value || (canComment.value && props.thread.comments[0]?.author.id === account.user?.id))
+const suggests = computed(() => props.thread.replacement !== undefined)
+const pending = computed(() => isPending(props.thread))
 const words = computed(() => {
+  if (pending.value) return t(props.gone ? 'suggestions.outdated' : 'suggestions.pending')
+  if (suggests.value) return t(props.thread.accepted ? 'suggestions.accepted' : 'suggestions.rejected')
   if (!props.thread.quote) return t('comments.whole')
   const quote = oneLine(props.thread.quote) || props.thread.quote
   return props.gone ? t('comments.gone', { quote }) : t('comments.on', { quote })
@@ -57,10 +64,14 @@ function cancel() {
   card.value?.focus()
 }
 /** The thread then leaves its list. The focus goes to the next one. */
-async function resolve() {
+async function resolve(accept = false) {
   const next = card.value?.nextElementSibling
   if (!canResolve.value) return
-  await resolving.change((api, id) => api.resolveThread(id, props.thread.id, !props.thread.resolvedAt))
+  await resolving.change(async (api, id) => {
+    if (!accept) return api.resolveThread(id, props.thread.id, !props.thread.resolvedAt)
+    await props.session.flush()
+    return api.acceptSuggestion(id, props.thread.id)
+  })
   await nextTick()
   if (document.activeElement === document.body && next instanceof HTMLElement) next.focus()
 }
@@ -101,17 +112,18 @@ watch(() => comments.active, show, { flush: 'post' })
       <button
         type="button"
         class="min-w-0 flex-1 border-s-2 ps-2 text-start text-s text-muted"
-        :class="gone || !thread.quote ? 'border-line' : 'border-accent hover:text-text'"
+        :class="gone || !(thread.quote || suggests) ? 'border-line' : 'border-accent hover:text-text'"
         @click="comments.choose(thread.id)"
       >
         <span :id="about" class="line-clamp-2 [overflow-wrap:anywhere]" dir="auto">{{ words }}</span>
+        <SuggestedWords v-if="suggests" :replaces="thread.replaces" :replacement="thread.replacement" />
       </button>
       <IconButton
-        v-if="canResolve"
+        v-if="canResolve && !pending"
         class="-my-1.5 -me-1"
         :label="$t(thread.resolvedAt ? 'comments.reopen' : 'comments.resolve')"
         :disabled="resolving.busy.value"
-        @click="resolve"
+        @click="resolve()"
       >
         <component :is="thread.resolvedAt ? RotateCcw : Check" class="size-4" aria-hidden="true" />
       </IconButton>
@@ -120,6 +132,10 @@ watch(() => comments.active, show, { flush: 'post' })
     <ol class="flex flex-col gap-4">
       <CommentItem v-for="comment in thread.comments" :key="comment.id" :note="note" :thread="thread" :comment="comment" />
     </ol>
+    <div v-if="pending && canResolve" class="flex flex-wrap gap-2">
+      <AppButton v-if="canEdit && !gone" kind="primary" :disabled="resolving.busy.value" @click="resolve(true)">{{ $t('suggestions.accept') }}</AppButton>
+      <AppButton :disabled="resolving.busy.value" @click="resolve()">{{ $t(canEdit ? 'suggestions.reject' : 'suggestions.withdraw') }}</AppButton>
+    </div>
     <CommentForm
       v-if="replying && canComment"
       ref="form"

@@ -11,6 +11,8 @@ interface Followed {
   version: number
   /** In the person's text; undefined if it is not known. */
   place?: Anchor
+  /** The words of a suggestion have changed. */
+  outdated?: boolean
 }
 
 /** Where the words of threads are in the text of a session. */
@@ -32,13 +34,21 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
       const place = anchor && session.place(anchor)
       changed ||= shapeOf(place) !== shapeOf(one.place)
       one.place = place
+      if (!place?.exact) continue
+      const differs = place.gone || session.doc.sliceString(place.from, place.to) !== place.quote
+      changed ||= differs !== one.outdated
+      one.outdated = differs
     }
     if (changed) news.value++
     if (outdated && session.id) refresh.stale(keys.threads(session.id))
   }
 
   /** The server does not say where words were that are gone. This page may still know it. */
-  function followedOf({ id, quote, anchor }: Thread): Followed {
+  function followedOf({ id, quote, anchor, replaces, replacement, accepted, outdated }: Thread): Followed {
+    if (replaces !== undefined) {
+      const { from = 0, to = 0, version = session.version } = anchor ?? {}
+      return { anchor: { from, to, quote: accepted ? replacement! : replaces, text: '', exact: true, gone: !anchor && (outdated || accepted) }, version }
+    }
     if (anchor) return { anchor: { from: anchor.from, to: anchor.to, quote, text: anchor.to - anchor.from === quote.length ? quote : '' }, version: anchor.version }
     const known = all.get(id)
     return known?.place ? known : { anchor: { from: 0, to: 0, quote, text: '', gone: true }, version: session.version }
@@ -49,7 +59,7 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
   watch(
     threads,
     (now = []) => {
-      all = new Map(now.filter(({ quote }) => quote).map((thread) => [thread.id, (seen.has(thread) && all.get(thread.id)) || followedOf(thread)]))
+      all = new Map(now.filter(({ quote, replacement }) => quote || replacement).map((thread) => [thread.id, (seen.has(thread) && all.get(thread.id)) || followedOf(thread)]))
       for (const thread of now) seen.add(thread)
       follow()
       news.value++
@@ -67,6 +77,8 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
       const place = anchor && session.place(anchor)
       return place && !place.gone ? { from: place.from, to: place.to } : undefined
     },
+    /** Whether a suggestion cannot be accepted, because its words have changed. */
+    isOutdated: ({ id, outdated, accepted }: Thread): boolean => !accepted && (all.get(id)?.outdated ?? outdated ?? false),
     /** Whether the words of a thread are not in the text any more. */
     isGone: ({ id }: Thread): boolean => all.get(id)?.place?.gone ?? false,
   }

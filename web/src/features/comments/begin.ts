@@ -6,18 +6,20 @@ import { useComments } from './store'
 
 /**
  * Returns a function that begins a thread about the selected words, or about the whole note. The
- * server must have the text first.
+ * server must have the text first. A suggestion without selected words inserts at the cursor.
  */
 export function useNewThread(session: () => EditSession) {
   const comments = useComments()
   const notices = useNotices()
   const { t } = useI18n()
-  return async (selected: () => Words | undefined): Promise<void> => {
+  return async (selected: () => Words | undefined, suggests = false): Promise<void> => {
     await session().flush()
     const { id, version, isTextSaved, doc } = session()
     if (!id || !isTextSaved) return notices.show(t('comments.textFirst'))
-    const { from, to } = selected() ?? { from: 0, to: 0 }
+    const words = selected()
+    const { from, to } = words ?? { from: 0, to: 0 }
     const text = doc.sliceString(from, to)
+    if (suggests) return words ? comments.begin(id, { version, from, to }, text, text) : notices.show(t('suggestions.selectFirst'))
     const start = from + text.length - text.trimStart().length
     const quote = text.trim()
     comments.begin(id, quote ? { version, from: start, to: start + quote.length } : undefined, quote)

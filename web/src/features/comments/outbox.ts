@@ -9,10 +9,10 @@ import { useRuntime } from '../runtime'
 import { type CommentDraft, newThread, useComments } from './store'
 
 /** Sends a comment. It may have arrived before, without an answer, and have been changed since. */
-export async function post(api: NotesApi, note: string, thread: string, { id, body, anchor }: CommentDraft): Promise<Thread> {
-  const answer = thread === newThread ? await api.startThread(note, { id, body, anchor }) : await api.reply(note, thread, { id, body })
+export async function post(api: NotesApi, note: string, thread: string, { id, body, anchor, replacement }: CommentDraft): Promise<Thread> {
+  const answer = thread === newThread ? await api.startThread(note, { id, body: body.trim() && body, anchor, replacement }) : await api.reply(note, thread, { id, body })
   const arrived = answer.comments.find((one) => one.id === id)
-  return arrived && arrived.body !== body ? api.changeComment(note, answer.id, id, body) : answer
+  return arrived && body.trim() && arrived.body !== body ? api.changeComment(note, answer.id, id, body) : answer
 }
 
 /** Sends the comments that wait, whenever there is a connection. */

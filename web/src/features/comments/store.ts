@@ -13,6 +13,8 @@ export interface CommentDraft {
   /** The words that a new thread is about; missing for the whole note. */
   anchor?: TextRange
   quote?: string
+  /** What a new thread suggests in place of `quote`. */
+  replacement?: string
   /** Is sent when there is a connection. */
   waits?: boolean
 }
@@ -61,8 +63,8 @@ export const useComments = defineStore('comments', () => {
   }
 
   /** Begins a thread about words of a note, or about the whole note, with the text written so far. */
-  function begin(note: string, anchor?: TextRange, quote = ''): void {
-    keep(note, newThread, { id: randomUUID(), body: draftOf(note)?.body ?? '', anchor, quote })
+  function begin(note: string, anchor?: TextRange, quote = '', replacement?: string): void {
+    keep(note, newThread, { id: randomUUID(), body: draftOf(note)?.body ?? '', anchor, quote, replacement })
     active.value = undefined
     modes.rightRail = 'comments'
     begun.value++

@@ -12,6 +12,8 @@ import { useMentionable } from '../comments/mentionable'
 import { useThreads } from '../comments/queries'
 import SelectionButton from '../comments/SelectionButton.vue'
 import { useComments } from '../comments/store'
+import { isPending, useSuggested } from '../comments/suggestions'
+import { assistantMark } from '../merging/client'
 import type { EditSession } from '../saving/session'
 import { useAttachments } from './attach'
 import AttachButton from '../files/AttachButton.vue'
@@ -19,7 +21,7 @@ import { mountFiles, unmountFiles } from '../files/mount'
 import { useLive } from '../live/store'
 import { forgetNames, showNames } from '../reader/names'
 import { usePrint } from '../reader/print'
-import { usePeople } from '../people/store'
+import { useWriterName } from '../people/writer'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useSettings } from '../layout/settings'
@@ -39,7 +41,7 @@ const emit = defineEmits<{ typed: [] }>()
 const { t, locale } = useI18n()
 const settings = useSettings()
 const account = useSession()
-const people = usePeople()
+const nameOf = useWriterName()
 const live = useLive()
 const { notes } = useRuntime()
 const host = useTemplateRef('host')
@@ -55,7 +57,8 @@ const discussion = useComments()
 const threads = useThreads(() => props.noteId).data
 const anchors = useAnchors(props.session, () => threads.value)
 const newThread = useNewThread(() => props.session)
-const comment = () => newThread(() => view?.state.selection.main)
+const comment = (suggests: boolean) => newThread(() => view?.state.selection.main, suggests)
+const suggested = useSuggested(() => threads.value, anchors)
 
 const mentionable = useMentionable(() => props.noteId)
 async function notesWith(words: string) {
@@ -78,8 +81,9 @@ const asOnThePage = showing.of({
 
 /** The words of open threads. */
 function commented(): Commented[] {
-  return (threads.value ?? []).flatMap(({ id, resolvedAt }) => {
-    const words = resolvedAt ? undefined : anchors.placeOf(id)
+  return (threads.value ?? []).flatMap((thread) => {
+    const { id } = thread
+    const words = thread.resolvedAt || isPending(thread) ? undefined : anchors.placeOf(id)
     return words ? [{ ...words, thread: id, active: id === discussion.active }] : []
   })
 }
@@ -97,7 +101,7 @@ onMounted(() => {
     placeholder: own.placeholder,
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
-    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, comments({ open: discussion.open, begin: () => void comment() }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
+    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
     typed: (change) => shared.typed(change),
     moved: () => exchange.move(),
   })
@@ -106,7 +110,10 @@ onMounted(() => {
       session.type(change)
       emit('typed')
     },
-    nameOf: (id) => people.known(id) || t('common.someone'),
+    nameOf(writer) {
+      const id = writer.replace(assistantMark, '')
+      return nameOf({ id, name: id === account.user?.id ? account.user.name : '', assistant: id !== writer })
+    },
   })
   const exchange = new CursorExchange(editor, shared, session, live.select)
   const stop = session.listen({
@@ -119,7 +126,7 @@ onMounted(() => {
     watch(() => settings.saved.markdown, (on) => showMarkdown(editor, on)),
     watch(() => (live.state === 'live' ? live.present : []), (present) => exchange.setPresent(present), { immediate: true }),
     watch(() => live.selections, (moved) => exchange.show(moved), { flush: 'sync' }),
-    watch([anchors.news, () => discussion.active], () => shared.whenShown(() => editor.dispatch({ effects: markComments.of(commented()) })), { immediate: true }),
+    watch([anchors.news, () => discussion.active], () => shared.whenShown(() => editor.dispatch({ effects: markComments.of([...commented(), ...suggested()]) })), { immediate: true }),
     watch(() => discussion.shown, () => shared.whenShown(() => showWords(editor)), { flush: 'post' }),
   ]
   close = () => {

@@ -1,5 +1,7 @@
 import { type Extension, StateEffect, StateField } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView, keymap } from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView, keymap, WidgetType } from '@codemirror/view'
+import '../comments/suggested.css'
+import { insertedElement, type Suggested } from '../comments/suggestions'
 import type { Words } from '../merging/words'
 
 export interface Commented extends Words {
@@ -7,8 +9,8 @@ export interface Commented extends Words {
   active: boolean
 }
 
-/** Marks the words that have comments. */
-export const markComments = StateEffect.define<readonly Commented[]>()
+/** Marks the words that have comments, and shows suggestions. */
+export const markComments = StateEffect.define<readonly (Commented | Suggested)[]>()
 
 const marks = StateField.define<DecorationSet>({
   create: () => Decoration.none,
@@ -17,16 +19,32 @@ const marks = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 })
 
-const drawn = (all: readonly Commented[]): DecorationSet =>
-  Decoration.set(
-    all.map(({ from, to, thread, active }) =>
-      Decoration.mark({ tagName: 'mark', class: active ? 'nw-comment nw-comment-active' : 'nw-comment', attributes: { 'data-thread': thread } }).range(from, to),
-    ),
-    true,
-  )
+class Inserted extends WidgetType {
+  constructor(private readonly one: Suggested) {
+    super()
+  }
+  override eq({ one }: Inserted) {
+    return one.thread === this.one.thread && one.name === this.one.name
+  }
+  override toDOM() {
+    return insertedElement(this.one)
+  }
+  override ignoreEvent() {
+    return false
+  }
+}
 
-/** Marks of comments; a click on one opens its thread, and Alt Enter comments on the selected text. */
-export function comments({ open, begin }: { open(thread: string): void; begin(): void }): Extension {
+function decorations(one: Commented | Suggested) {
+  const { from, to, thread } = one
+  const mark = (tagName: string, name: string) => (to > from ? [Decoration.mark({ tagName, class: name, attributes: { 'data-thread': thread } }).range(from, to)] : [])
+  if ('inserted' in one) return [...mark('del', 'nw-struck'), Decoration.widget({ widget: new Inserted(one), side: -1 }).range(to)]
+  return mark('mark', one.active ? 'nw-comment nw-comment-active' : 'nw-comment')
+}
+
+const drawn = (all: readonly (Commented | Suggested)[]): DecorationSet => Decoration.set(all.flatMap(decorations), true)
+
+/** Marks of comments; a click on one opens its thread, and Alt Enter comments on the selected text. With Shift, it suggests. */
+export function comments({ open, begin }: { open(thread: string): void; begin(suggests: boolean): void }): Extension {
   return [
     marks,
     EditorView.domEventHandlers({
@@ -39,7 +57,11 @@ export function comments({ open, begin }: { open(thread: string): void; begin():
       {
         key: 'Alt-Enter',
         run: () => {
-          begin()
+          begin(false)
+          return true
+        },
+        shift: () => {
+          begin(true)
           return true
         },
       },

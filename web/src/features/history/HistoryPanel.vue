@@ -16,7 +16,7 @@ import MarkdownView from '../reader/MarkdownView.vue'
 import type { EditSession } from '../saving/session'
 import { useNoteCache } from '../cache/cache'
 import { keys } from '../runtime/keys'
-import { usePeople } from '../people/store'
+import { useWriterName } from '../people/writer'
 import { useRuntime } from '../runtime'
 import { restoreRevision } from './restore'
 
@@ -24,7 +24,7 @@ const props = defineProps<{ note: Note; session: EditSession }>()
 const { notes } = useRuntime()
 const client = useQueryClient()
 const cache = useNoteCache()
-const people = usePeople()
+const nameOf = useWriterName()
 const notices = useNotices()
 const { t, locale } = useI18n()
 const chosen = ref<number>()
@@ -72,7 +72,7 @@ async function choose(version: number) {
 }
 
 function authorsOf({ author, coAuthors }: RevisionItem): string {
-  return new Intl.ListFormat(locale.value).format([...coAuthors, author].map(({ id, name }) => people.known(id) || name || t('common.someone')))
+  return new Intl.ListFormat(locale.value).format([...coAuthors, author].map(nameOf))
 }
 const tagsOf = ({ tags }: Revision) => t('history.tags', { tags: tags.join(', ') })
 const canRestore = computed(() => ['owner', 'editor'].includes(props.note.role) && chosen.value !== props.note.version)

@@ -20,6 +20,9 @@ interface Pending {
   sealed: boolean
 }
 
+/** Follows a person's id where their assistant is meant. */
+export const assistantMark = '/assistant'
+
 /** What somebody else did to the text. The change starts from this client's text. */
 export interface Theirs {
   change: ChangeSet
@@ -97,10 +100,10 @@ export class TextClient {
     const { length } = this.saved
     const news: Theirs[] = []
     for (const [i, change] of changes.entries()) {
-      const { key, actorId } = edits[i]!
+      const { key, actorId, assistant } = edits[i]!
       const mine = this.pending[0]?.key === key ? this.pending.shift()! : undefined
       const after = change.apply(this.saved)
-      if (!mine) news.push({ change: this.mapped(change), by: actorId })
+      if (!mine) news.push({ change: this.mapped(change), by: assistant ? actorId + assistantMark : actorId })
       else if (!mine.change.apply(this.saved).eq(after)) {
         // Sent again after a crash, with less text than the first time.
         news.push({ change: this.mapped(mine.change.invert(this.saved).compose(change)), by: actorId })

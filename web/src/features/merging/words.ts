@@ -19,6 +19,8 @@ export interface Anchor extends Words {
   vacant?: boolean
   /** How often the words were found in inserted text. */
   jumps?: number
+  /** They are those of a suggestion, and `quote` has all of them. */
+  exact?: boolean
 }
 
 /** Longer words are recognised by their quote. */
@@ -51,6 +53,7 @@ const jumped = (anchor: Anchor, from: number, text: string): Anchor => ({ ...pla
 export function followed(before: Anchor, change: ChangeSet): Anchor {
   const anchor = { ...before, from: Math.min(before.from, change.length), to: Math.min(before.to, change.length) }
   const { from, to, gone } = anchor
+  if (anchor.exact) return followedExactly(anchor, change)
   const over = partsOf(change).find((part) => part.from <= from && part.to >= to)
   if (!gone && !over) return edited(anchor, change)
   const back = found(anchor, partsOf(change))
@@ -61,6 +64,18 @@ export function followed(before: Anchor, change: ChangeSet): Anchor {
   if (text) return jumped(anchor, over!.at + line.length - text.length, text)
   const at = change.mapPos(from, -1)
   return { ...anchor, from: at, to: at, gone: true, vacant }
+}
+
+/** The rules of edit.Passage in the services; both are tested with its testdata/passages.json. */
+function followedExactly(anchor: Anchor, change: ChangeSet): Anchor {
+  const { quote } = anchor
+  const [from, to] = [change.mapPos(anchor.from, 1), change.mapPos(anchor.to, -1)]
+  if (!quote) return { ...anchor, from: to, to, gone: anchor.gone || partsOf(change).some((part) => part.from < anchor.from && part.to > anchor.to) }
+  for (const part of partsOf(change)) {
+    const at = part.from <= anchor.from && part.to >= anchor.to ? part.text.indexOf(quote) : -1
+    if (at >= 0 && at === part.text.lastIndexOf(quote)) return { ...anchor, from: part.at + at, to: part.at + at + quote.length, gone: false, jumps: (anchor.jumps ?? 0) + 1 }
+  }
+  return anchor.gone || to <= from ? { ...anchor, from: to, to, gone: true } : { ...anchor, from, to }
 }
 
 /**

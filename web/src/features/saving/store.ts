@@ -158,7 +158,7 @@ export const useEditing = defineStore('editing', () => {
       version,
       title,
       tags: tags && (tags.values ?? []),
-      edits: textStays ? [] : edits?.map(({ key = '', actorId = '', change = [] }) => ({ key, actorId, change })),
+      edits: textStays ? [] : edits?.map(({ key = '', actorId = '', change = [], assistant }) => ({ key, actorId, change, assistant })),
     }
     for (const session of findAll(noteId)) if (session.hear(news)) cacheText(session, data)
   }

@@ -30,6 +30,7 @@ const groups = [
       ['blocks', '/'],
       ['find', withCommand('F')],
       ['comment', isApple ? '⌥↩' : 'Alt Enter'],
+      ['suggest', isApple ? '⇧⌥↩' : 'Alt Shift Enter'],
       ['undo', isApple ? '⌘Z ⇧⌘Z' : 'Ctrl Z, Ctrl Y'],
       ['leaveEditor', 'Esc, Tab'],
     ],

@@ -273,7 +273,9 @@ type TextEdit struct {
 	Key     string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	ActorId string                 `protobuf:"bytes,2,opt,name=actor_id,json=actorId,proto3" json:"actor_id,omitempty"`
 	// As in the REST API.
-	Change        *structpb.ListValue `protobuf:"bytes,3,opt,name=change,proto3" json:"change,omitempty"`
+	Change *structpb.ListValue `protobuf:"bytes,3,opt,name=change,proto3" json:"change,omitempty"`
+	// The person's assistant made it.
+	Assistant     bool `protobuf:"varint,4,opt,name=assistant,proto3" json:"assistant,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -327,6 +329,13 @@ func (x *TextEdit) GetChange() *structpb.ListValue {
 		return x.Change
 	}
 	return nil
+}
+
+func (x *TextEdit) GetAssistant() bool {
+	if x != nil {
+		return x.Assistant
+	}
+	return false
 }
 
 type Tags struct {
@@ -1316,8 +1325,13 @@ type Thread struct {
 	ResolvedAt     *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=resolved_at,json=resolvedAt,proto3" json:"resolved_at,omitempty"`
 	ResolvedBy     string                 `protobuf:"bytes,6,opt,name=resolved_by,json=resolvedBy,proto3" json:"resolved_by,omitempty"`
 	ResolvedByName string                 `protobuf:"bytes,7,opt,name=resolved_by_name,json=resolvedByName,proto3" json:"resolved_by_name,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Set if the thread is a suggestion.
+	Replacement   *string `protobuf:"bytes,8,opt,name=replacement,proto3,oneof" json:"replacement,omitempty"`
+	Replaces      string  `protobuf:"bytes,9,opt,name=replaces,proto3" json:"replaces,omitempty"`
+	Outdated      bool    `protobuf:"varint,10,opt,name=outdated,proto3" json:"outdated,omitempty"`
+	Accepted      bool    `protobuf:"varint,11,opt,name=accepted,proto3" json:"accepted,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Thread) Reset() {
@@ -1397,6 +1411,34 @@ func (x *Thread) GetResolvedByName() string {
 		return x.ResolvedByName
 	}
 	return ""
+}
+
+func (x *Thread) GetReplacement() string {
+	if x != nil && x.Replacement != nil {
+		return *x.Replacement
+	}
+	return ""
+}
+
+func (x *Thread) GetReplaces() string {
+	if x != nil {
+		return x.Replaces
+	}
+	return ""
+}
+
+func (x *Thread) GetOutdated() bool {
+	if x != nil {
+		return x.Outdated
+	}
+	return false
+}
+
+func (x *Thread) GetAccepted() bool {
+	if x != nil {
+		return x.Accepted
+	}
+	return false
 }
 
 // A thread of comments was deleted. Audience: everyone who can see the note.
@@ -1990,7 +2032,9 @@ type Thread_Comment struct {
 	EditedAt   *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=edited_at,json=editedAt,proto3" json:"edited_at,omitempty"`
 	Reactions  []*Thread_Reaction     `protobuf:"bytes,7,rep,name=reactions,proto3" json:"reactions,omitempty"`
 	// The author has no account, and wrote it by a public link: author_id is the link's id.
-	Guest         bool `protobuf:"varint,8,opt,name=guest,proto3" json:"guest,omitempty"`
+	Guest bool `protobuf:"varint,8,opt,name=guest,proto3" json:"guest,omitempty"`
+	// The author's assistant wrote it.
+	Assistant     bool `protobuf:"varint,9,opt,name=assistant,proto3" json:"assistant,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2081,6 +2125,13 @@ func (x *Thread_Comment) GetGuest() bool {
 	return false
 }
 
+func (x *Thread_Comment) GetAssistant() bool {
+	if x != nil {
+		return x.Assistant
+	}
+	return false
+}
+
 type NotificationsAdded_Added struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	NotificationId string                 `protobuf:"bytes,1,opt,name=notification_id,json=notificationId,proto3" json:"notification_id,omitempty"`
@@ -2165,11 +2216,12 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\x05edits\x18\n" +
 	" \x03(\v2\x11.note.v1.TextEditR\x05editsB\b\n" +
 	"\x06_titleB\a\n" +
-	"\x05_body\"k\n" +
+	"\x05_body\"\x89\x01\n" +
 	"\bTextEdit\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x122\n" +
-	"\x06change\x18\x03 \x01(\v2\x1a.google.protobuf.ListValueR\x06change\"\x1e\n" +
+	"\x06change\x18\x03 \x01(\v2\x1a.google.protobuf.ListValueR\x06change\x12\x1c\n" +
+	"\tassistant\x18\x04 \x01(\bR\tassistant\"\x1e\n" +
 	"\x04Tags\x12\x16\n" +
 	"\x06values\x18\x01 \x03(\tR\x06values\"\x89\x03\n" +
 	"\x05Entry\x12\x14\n" +
@@ -2249,7 +2301,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x1b\n" +
 	"\tthread_id\x18\x03 \x01(\tR\bthreadId\x12\x1a\n" +
 	"\brevision\x18\x04 \x01(\x05R\brevision\x12'\n" +
-	"\x06thread\x18\x05 \x01(\v2\x0f.note.v1.ThreadR\x06thread\"\xfb\x05\n" +
+	"\x06thread\x18\x05 \x01(\v2\x0f.note.v1.ThreadR\x06thread\"\xa4\a\n" +
 	"\x06Thread\x12\x14\n" +
 	"\x05quote\x18\x01 \x01(\tR\x05quote\x12.\n" +
 	"\x06anchor\x18\x02 \x01(\v2\x16.note.v1.Thread.AnchorR\x06anchor\x123\n" +
@@ -2260,14 +2312,19 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"resolvedAt\x12\x1f\n" +
 	"\vresolved_by\x18\x06 \x01(\tR\n" +
 	"resolvedBy\x12(\n" +
-	"\x10resolved_by_name\x18\a \x01(\tR\x0eresolvedByName\x1aF\n" +
+	"\x10resolved_by_name\x18\a \x01(\tR\x0eresolvedByName\x12%\n" +
+	"\vreplacement\x18\b \x01(\tH\x00R\vreplacement\x88\x01\x01\x12\x1a\n" +
+	"\breplaces\x18\t \x01(\tR\breplaces\x12\x1a\n" +
+	"\boutdated\x18\n" +
+	" \x01(\bR\boutdated\x12\x1a\n" +
+	"\baccepted\x18\v \x01(\bR\baccepted\x1aF\n" +
 	"\x06Anchor\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x05R\aversion\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\x05R\x04from\x12\x0e\n" +
 	"\x02to\x18\x03 \x01(\x05R\x02to\x1a;\n" +
 	"\bReaction\x12\x14\n" +
 	"\x05emoji\x18\x01 \x01(\tR\x05emoji\x12\x19\n" +
-	"\buser_ids\x18\x02 \x03(\tR\auserIds\x1a\xad\x02\n" +
+	"\buser_ids\x18\x02 \x03(\tR\auserIds\x1a\xcb\x02\n" +
 	"\aComment\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
 	"\tauthor_id\x18\x02 \x01(\tR\bauthorId\x12\x1f\n" +
@@ -2278,7 +2335,9 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"created_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\x127\n" +
 	"\tedited_at\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\beditedAt\x126\n" +
 	"\treactions\x18\a \x03(\v2\x18.note.v1.Thread.ReactionR\treactions\x12\x14\n" +
-	"\x05guest\x18\b \x01(\bR\x05guest\"`\n" +
+	"\x05guest\x18\b \x01(\bR\x05guest\x12\x1c\n" +
+	"\tassistant\x18\t \x01(\bR\tassistantB\x0e\n" +
+	"\f_replacement\"`\n" +
 	"\rThreadDeleted\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x1b\n" +
@@ -2392,6 +2451,7 @@ func file_note_v1_events_proto_init() {
 		return
 	}
 	file_note_v1_events_proto_msgTypes[1].OneofWrappers = []any{}
+	file_note_v1_events_proto_msgTypes[17].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

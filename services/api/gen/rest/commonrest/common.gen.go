@@ -32,7 +32,9 @@ type Problem struct {
 
 // Who A person as others see them.
 type Who struct {
-	Id string `json:"id"`
+	// Assistant Present and true for the author of a comment or a revision that their assistant wrote.
+	Assistant *bool  `json:"assistant,omitempty"`
+	Id        string `json:"id"`
 
 	// Name Empty when the name is not known yet.
 	Name string `json:"name"`

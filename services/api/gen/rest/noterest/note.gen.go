@@ -280,6 +280,13 @@ type MovePreview struct {
 	Public bool `json:"public"`
 }
 
+// NewAnchor A TextRange. That of a suggestion may be empty.
+type NewAnchor struct {
+	From    int   `json:"from"`
+	To      int   `json:"to"`
+	Version int32 `json:"version"`
+}
+
 // NewComment defines model for NewComment.
 type NewComment struct {
 	// Body Markdown.
@@ -331,14 +338,17 @@ type NewNotes struct {
 
 // NewThread defines model for NewThread.
 type NewThread struct {
-	// Anchor Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone.
-	Anchor *TextRange `json:"anchor,omitempty"`
+	// Anchor A TextRange. That of a suggestion may be empty.
+	Anchor *NewAnchor `json:"anchor,omitempty"`
 
-	// Body Markdown.
-	Body string `json:"body"`
+	// Body Markdown. Only a suggestion needs none.
+	Body *string `json:"body,omitempty"`
 
 	// Id A new UUID in lower case. The same again creates nothing and returns the thread as it is, so repeat a request that got no answer.
 	Id *NewId `json:"id,omitempty"`
+
+	// Replacement Suggests this text in place of the anchor's words. The anchor may then be empty, to insert.
+	Replacement *string `json:"replacement,omitempty"`
 }
 
 // Note defines model for Note.
@@ -530,7 +540,7 @@ type Revision struct {
 	Author externalRef0.Who `json:"author"`
 	Body   string           `json:"body"`
 
-	// CoAuthors The others who typed since the revision before.
+	// CoAuthors The others who typed since the revision before, or who suggested the change.
 	CoAuthors []externalRef0.Who `json:"coAuthors"`
 	CreatedAt time.Time          `json:"createdAt"`
 	Tags      []string           `json:"tags"`
@@ -546,7 +556,7 @@ type RevisionItem struct {
 	// Author A person as others see them.
 	Author externalRef0.Who `json:"author"`
 
-	// CoAuthors The others who typed since the revision before.
+	// CoAuthors The others who typed since the revision before, or who suggested the change.
 	CoAuthors []externalRef0.Who `json:"coAuthors"`
 	CreatedAt time.Time          `json:"createdAt"`
 	Title     string             `json:"title"`
@@ -632,7 +642,7 @@ type TagNames = []string
 // TextChange A change of the whole text, as CodeMirror writes a ChangeSet: a number keeps so many UTF-16 units, `[3, "a", "b"]` replaces three by two lines. A line break is one unit.
 type TextChange = edit.Change
 
-// TextRange Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone.
+// TextRange Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone. So does a suggestion to insert at the very beginning.
 type TextRange struct {
 	From    int   `json:"from"`
 	To      int   `json:"to"`
@@ -644,14 +654,26 @@ type TextVersion = edit.Version
 
 // Thread defines model for Thread.
 type Thread struct {
-	// Anchor Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone.
+	// Accepted The edit was made. A suggestion that is resolved without it is rejected.
+	Accepted *bool `json:"accepted,omitempty"`
+
+	// Anchor Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone. So does a suggestion to insert at the very beginning.
 	Anchor    *TextRange `json:"anchor,omitempty"`
 	Comments  []Comment  `json:"comments"`
 	CreatedAt time.Time  `json:"createdAt"`
 	Id        string     `json:"id"`
 
+	// Outdated The words have changed, so it cannot be accepted.
+	Outdated *bool `json:"outdated,omitempty"`
+
 	// Quote The beginning of the words that the thread is about, at most 200 characters; empty for the whole note.
 	Quote string `json:"quote"`
+
+	// Replacement Present, like the next three, if the thread suggests this text in place of its words.
+	Replacement *string `json:"replacement,omitempty"`
+
+	// Replaces All of those words; empty if it suggests to insert.
+	Replaces *string `json:"replaces,omitempty"`
 
 	// ResolvedAt Missing if the thread is open.
 	ResolvedAt *time.Time `json:"resolvedAt,omitempty"`
@@ -1079,7 +1101,7 @@ type ServerInterface interface {
 	// ListThreads The comments on a note
 	// (GET /api/v1/notes/{id}/threads)
 	ListThreads(c *gin.Context, id NoteId)
-	// CreateThread Comment on words of a note, or on the whole note (commenter)
+	// CreateThread Comment on words of a note or on the whole note, or suggest other words (commenter)
 	// (POST /api/v1/notes/{id}/threads)
 	CreateThread(c *gin.Context, id NoteId)
 	// DeleteThread Delete a thread (editor; commenter if all comments are one's own)
@@ -1091,6 +1113,9 @@ type ServerInterface interface {
 	// UpdateThread Resolve or reopen a thread (editor; commenter for one's own)
 	// (PATCH /api/v1/notes/{id}/threads/{threadId})
 	UpdateThread(c *gin.Context, id NoteId, threadId ThreadId)
+	// AcceptSuggestion Make the edit that a thread suggests, and resolve the thread (editor)
+	// (POST /api/v1/notes/{id}/threads/{threadId}/accept)
+	AcceptSuggestion(c *gin.Context, id NoteId, threadId ThreadId)
 	// CreateComment Reply in a thread (commenter)
 	// (POST /api/v1/notes/{id}/threads/{threadId}/comments)
 	CreateComment(c *gin.Context, id NoteId, threadId ThreadId)
@@ -2655,6 +2680,40 @@ func (siw *ServerInterfaceWrapper) UpdateThread(c *gin.Context) {
 	siw.Handler.UpdateThread(c, id, threadId)
 }
 
+// AcceptSuggestion operation middleware
+func (siw *ServerInterfaceWrapper) AcceptSuggestion(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Path parameter "threadId" -------------
+	var threadId ThreadId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "threadId", c.Param("threadId"), &threadId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter threadId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.AcceptSuggestion(c, id, threadId)
+}
+
 // CreateComment operation middleware
 func (siw *ServerInterfaceWrapper) CreateComment(c *gin.Context) {
 
@@ -2968,6 +3027,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/threads/:threadId", wrapper.DeleteThread)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/threads/:threadId", wrapper.GetThread)
 	router.PATCH(options.BaseURL+"/api/v1/notes/:id/threads/:threadId", wrapper.UpdateThread)
+	router.POST(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/accept", wrapper.AcceptSuggestion)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/comments", wrapper.CreateComment)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/comments/:commentId", wrapper.DeleteComment)
 	router.PATCH(options.BaseURL+"/api/v1/notes/:id/threads/:threadId/comments/:commentId", wrapper.UpdateComment)
@@ -4785,6 +4845,46 @@ func (response UpdateThreaddefaultApplicationProblemPlusJSONResponse) VisitUpdat
 	return err
 }
 
+type AcceptSuggestionRequestObject struct {
+	Id       NoteId   `json:"id"`
+	ThreadId ThreadId `json:"threadId"`
+}
+
+type AcceptSuggestionResponseObject interface {
+	VisitAcceptSuggestionResponse(w http.ResponseWriter) error
+}
+
+type AcceptSuggestion200JSONResponse Thread
+
+func (response AcceptSuggestion200JSONResponse) VisitAcceptSuggestionResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type AcceptSuggestiondefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response AcceptSuggestiondefaultApplicationProblemPlusJSONResponse) VisitAcceptSuggestionResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type CreateCommentRequestObject struct {
 	Id       NoteId   `json:"id"`
 	ThreadId ThreadId `json:"threadId"`
@@ -5223,7 +5323,7 @@ type StrictServerInterface interface {
 	// ListThreads The comments on a note
 	// (GET /api/v1/notes/{id}/threads)
 	ListThreads(ctx context.Context, request ListThreadsRequestObject) (ListThreadsResponseObject, error)
-	// CreateThread Comment on words of a note, or on the whole note (commenter)
+	// CreateThread Comment on words of a note or on the whole note, or suggest other words (commenter)
 	// (POST /api/v1/notes/{id}/threads)
 	CreateThread(ctx context.Context, request CreateThreadRequestObject) (CreateThreadResponseObject, error)
 	// DeleteThread Delete a thread (editor; commenter if all comments are one's own)
@@ -5235,6 +5335,9 @@ type StrictServerInterface interface {
 	// UpdateThread Resolve or reopen a thread (editor; commenter for one's own)
 	// (PATCH /api/v1/notes/{id}/threads/{threadId})
 	UpdateThread(ctx context.Context, request UpdateThreadRequestObject) (UpdateThreadResponseObject, error)
+	// AcceptSuggestion Make the edit that a thread suggests, and resolve the thread (editor)
+	// (POST /api/v1/notes/{id}/threads/{threadId}/accept)
+	AcceptSuggestion(ctx context.Context, request AcceptSuggestionRequestObject) (AcceptSuggestionResponseObject, error)
 	// CreateComment Reply in a thread (commenter)
 	// (POST /api/v1/notes/{id}/threads/{threadId}/comments)
 	CreateComment(ctx context.Context, request CreateCommentRequestObject) (CreateCommentResponseObject, error)
@@ -6651,6 +6754,33 @@ func (sh *strictHandler) UpdateThread(ctx *gin.Context, id NoteId, threadId Thre
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(UpdateThreadResponseObject); ok {
 		if err := validResponse.VisitUpdateThreadResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// AcceptSuggestion operation middleware
+func (sh *strictHandler) AcceptSuggestion(ctx *gin.Context, id NoteId, threadId ThreadId) {
+	var request AcceptSuggestionRequestObject
+
+	request.Id = id
+	request.ThreadId = threadId
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.AcceptSuggestion(ctx, request.(AcceptSuggestionRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "AcceptSuggestion")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(AcceptSuggestionResponseObject); ok {
+		if err := validResponse.VisitAcceptSuggestionResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

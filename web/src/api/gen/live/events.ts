@@ -3,7 +3,7 @@
 /** The data of each event, by the event's type. */
 export interface LiveData {
   'note.v1.NoteCreated': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: string[]; updatedAt?: string; excerpt?: string; parentId?: string }
-  'note.v1.NoteChanged': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: { values?: string[] }; updatedAt?: string; excerpt?: string; edits?: { key?: string; actorId?: string; change?: unknown[] }[] }
+  'note.v1.NoteChanged': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: { values?: string[] }; updatedAt?: string; excerpt?: string; edits?: { key?: string; actorId?: string; change?: unknown[]; assistant?: boolean }[] }
   'note.v1.NoteTrashed': { noteId: string; version?: number; actorId?: string }
   'note.v1.NoteRestored': { noteId: string; version?: number; actorId?: string; entry?: { title?: string; excerpt?: string; tags?: string[]; ownerId?: string; ownerName?: string; createdAt?: string; updatedAt?: string; updatedBy?: string; updatedByName?: string; createdBy?: string; createdByName?: string } }
   'note.v1.NoteDeleted': { noteId: string; version?: number; actorId?: string }
@@ -15,7 +15,7 @@ export interface LiveData {
   'note.v1.NotePinned': { noteId: string; personId?: string; pinned?: boolean }
   'note.v1.NoteArchived': { noteId: string; personId?: string; archived?: boolean }
   'note.v1.AccessRequested': { noteId: string; personId?: string; title?: string }
-  'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string } }
+  'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean; assistant?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string; replacement?: string; replaces?: string; outdated?: boolean; accepted?: boolean } }
   'note.v1.ThreadDeleted': { noteId: string; actorId?: string; threadId?: string }
   'note.v1.NotificationsChanged': { workspaceId: string }
   'note.v1.NotificationsMissed': { personId: string; count?: number }

@@ -318,7 +318,7 @@ export type RevisionItem = {
     title: string;
     author: Who;
     /**
-     * The others who typed since the revision before.
+     * The others who typed since the revision before, or who suggested the change.
      */
     coAuthors: Array<Who>;
     createdAt: string;
@@ -331,7 +331,7 @@ export type Revision = {
     tags: Array<string>;
     author: Who;
     /**
-     * The others who typed since the revision before.
+     * The others who typed since the revision before, or who suggested the change.
      */
     coAuthors: Array<Who>;
     createdAt: string;
@@ -438,6 +438,10 @@ export type TextVersion = {
          */
         key: string;
         actorId: string;
+        /**
+         * Present and true if the person's assistant made it.
+         */
+        assistant?: boolean;
         change: TextChange;
     }>;
 };
@@ -453,6 +457,22 @@ export type Thread = {
      */
     quote: string;
     anchor?: TextRange;
+    /**
+     * Present, like the next three, if the thread suggests this text in place of its words.
+     */
+    replacement?: string;
+    /**
+     * All of those words; empty if it suggests to insert.
+     */
+    replaces?: string;
+    /**
+     * The words have changed, so it cannot be accepted.
+     */
+    outdated?: boolean;
+    /**
+     * The edit was made. A suggestion that is resolved without it is rejected.
+     */
+    accepted?: boolean;
     comments: Array<Comment>;
     createdAt: string;
     /**
@@ -467,9 +487,18 @@ export type ThreadList = {
 };
 
 /**
- * Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone.
+ * Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words are gone. So does a suggestion to insert at the very beginning.
  */
 export type TextRange = {
+    version: number;
+    from: number;
+    to: number;
+};
+
+/**
+ * A TextRange. That of a suggestion may be empty.
+ */
+export type NewAnchor = {
     version: number;
     from: number;
     to: number;
@@ -501,11 +530,15 @@ export type Reaction = {
 
 export type NewThread = {
     /**
-     * Markdown.
+     * Markdown. Only a suggestion needs none.
      */
-    body: string;
+    body?: string;
+    /**
+     * Suggests this text in place of the anchor's words. The anchor may then be empty, to insert.
+     */
+    replacement?: string;
     id?: NewId;
-    anchor?: TextRange;
+    anchor?: NewAnchor;
 };
 
 export type NewComment = {
@@ -593,6 +626,10 @@ export type Who = {
      * Empty when the name is not known yet.
      */
     name: string;
+    /**
+     * Present and true for the author of a comment or a revision that their assistant wrote.
+     */
+    assistant?: boolean;
 };
 
 export type NoteId = string;
@@ -1715,6 +1752,34 @@ export type UpdateThreadResponses = {
 };
 
 export type UpdateThreadResponse = UpdateThreadResponses[keyof UpdateThreadResponses];
+
+export type AcceptSuggestionData = {
+    body?: never;
+    path: {
+        id: string;
+        threadId: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/threads/{threadId}/accept';
+};
+
+export type AcceptSuggestionErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type AcceptSuggestionError = AcceptSuggestionErrors[keyof AcceptSuggestionErrors];
+
+export type AcceptSuggestionResponses = {
+    /**
+     * The thread.
+     */
+    200: Thread;
+};
+
+export type AcceptSuggestionResponse = AcceptSuggestionResponses[keyof AcceptSuggestionResponses];
 
 export type CreateCommentData = {
     body: NewComment;

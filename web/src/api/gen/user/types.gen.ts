@@ -629,6 +629,10 @@ export type Who = {
      * Empty when the name is not known yet.
      */
     name: string;
+    /**
+     * Present and true for the author of a comment or a revision that their assistant wrote.
+     */
+    assistant?: boolean;
 };
 
 export type NoteId = string;

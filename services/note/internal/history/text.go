@@ -1,0 +1,56 @@
+package history
+
+import (
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Text returns the text of any recent version, also of one that is no revision, if the actor may do want. Its line breaks
+// are "\n". The errors are those of Versions.Since.
+func (s History) Text(ctx context.Context, actor note.Actor, id note.ID, version int32, want note.Act) (string, error) {
+	text, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (string, error) {
+		n, err := access.Read(tx, actor, id, want)
+		if err != nil {
+			return "", err
+		}
+		if version < 1 || version >= n.Version {
+			_, err := Versions{}.Since(version, n.Version)
+			return n.Body, err
+		}
+		return rebuild(tx, id, version)
+	})
+	return edit.PlainBreaks(text), err
+}
+
+// rebuild applies the edits since the last revision before a version.
+func rebuild(tx *gorm.DB, id note.ID, version int32) (string, error) {
+	base, found, err := postgres.Row(tx, func(s postgres.Scanner) (r Revision, err error) { return r, s.Scan(&r.Version, &r.Body) },
+		`select version, body from note_revisions where note_id = $1 and version <= $2 order by version desc limit 1`, id, version)
+	if err != nil {
+		return "", fmt.Errorf("read the revision before version %d: %w", version, err)
+	}
+	kept, err := Kept(tx, id, base.Version)
+	if err != nil {
+		return "", err
+	}
+	missed := int(version - base.Version)
+	if !found || missed > len(kept) || missed > 0 && kept[missed-1].Version != int(version) {
+		return "", errGone(version)
+	}
+	all := edit.Replace(edit.Length(base.Body), 0, 0, "")
+	for _, v := range kept[:missed] {
+		for _, e := range v.Edits {
+			if all, err = all.Compose(e.Change); err != nil {
+				return "", fmt.Errorf("edits of version %d: %w", v.Version, err)
+			}
+		}
+	}
+	return all.Apply(base.Body)
+}

@@ -1,0 +1,145 @@
+package thread
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/typing"
+)
+
+// MaxSuggestion limits the words of a suggestion, and their replacement, in characters.
+const MaxSuggestion = 10_000
+
+// Suggestion proposes another text for the words of a thread. Resolving the thread rejects it. The JSON is how it is stored.
+type Suggestion struct {
+	// Words are those of the anchor when it was made; empty to insert.
+	Words       string `json:"words"`
+	Replacement string `json:"replacement"`
+	Accepted    bool   `json:"accepted,omitempty"`
+	// Outdated means that the text no longer has the words there.
+	Outdated bool `json:"-"`
+}
+
+// Proposal is a new suggestion for the units [From:To] of a text. Body may be empty.
+type Proposal struct {
+	ID                ID
+	From, To          int
+	Replacement, Body string
+}
+
+// ErrWordsChanged is the error for a change of words that somebody else has changed meanwhile.
+func ErrWordsChanged() error {
+	return errs.Conflict("words-changed", "Somebody has changed these words meanwhile.")
+}
+
+func (p Proposal) check() error {
+	switch {
+	case p.From < 0 || p.To < p.From:
+		return errInvalidAnchor()
+	case !utf8.ValidString(p.Replacement) || strings.ContainsRune(p.Replacement, 0):
+		return errs.Invalid("invalid-text", "The replacement is not valid text.").WithField("replacement")
+	case utf8.RuneCountInString(p.Replacement) > MaxSuggestion || p.To-p.From > MaxSuggestion:
+		return errs.Invalid("suggestion-too-long", "A suggestion replaces at most %d characters, by at most as many.", MaxSuggestion).WithField("replacement")
+	case p.Body != "":
+		return checkComment(p.Body)
+	}
+	return nil
+}
+
+// Suggest is Start for suggestions about the text of a version. It saves all or none.
+func (s Threads) Suggest(ctx context.Context, actor note.Actor, id note.ID, version int32, proposals ...Proposal) ([]Thread, error) {
+	text, err := history.History{DB: s.DB}.Text(ctx, actor, id, version, note.ToComment)
+	if errs.KindOf(err) == errs.KindUnprocessable {
+		return nil, errInvalidAnchor()
+	}
+	if err != nil {
+		return nil, err
+	}
+	threads := make([]Thread, len(proposals))
+	for i, p := range proposals {
+		if err := p.check(); err != nil {
+			return nil, err
+		}
+		words, err := edit.Slice(text, p.From, p.To)
+		if err != nil {
+			return nil, errInvalidAnchor()
+		}
+		threads[i] = s.newThread(actor, p.ID, &Anchor{Version: version, From: p.From, To: p.To}, p.Body)
+		threads[i].Suggestion = &Suggestion{Words: words, Replacement: edit.PlainBreaks(p.Replacement)}
+		if words == threads[i].Suggestion.Replacement {
+			return nil, errs.Invalid("nothing-to-change", "The replacement is what the text has already.").WithField("replacement")
+		}
+	}
+	return s.startAll(ctx, actor, id, threads)
+}
+
+func (t *Thread) startSuggestion(a *note.Access, missed history.Versions) error {
+	if t.Follow(missed, nil); !t.Anchor.passage(t.Suggestion.Words).Stands(a.Body) {
+		return ErrWordsChanged()
+	}
+	t.Quote = note.Beginning(t.Suggestion.Words, maxQuote)
+	return nil
+}
+
+// compare finds out whether a suggestion is outdated. An anchor can be newer than a note that is not locked.
+func (t *Thread) compare(n *note.Note) {
+	if s := t.Suggestion; s != nil && !s.Accepted {
+		s.Outdated = t.Anchor.Gone || t.Anchor.Version == n.Version && !t.Anchor.passage(s.Words).Stands(n.Body)
+	}
+}
+
+// Accept makes the edit that a thread suggests, and resolves the thread. A second call changes nothing.
+func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, thread ID) (t Thread, err error) {
+	_, err = typing.Amend(ctx, s.DB, actor, id, func(tx *gorm.DB, n *note.Access) (_ *typing.Amendment, err error) {
+		if t, err = readOne(tx, &n.Note, thread); err != nil {
+			return nil, err
+		}
+		switch {
+		case t.Suggestion == nil:
+			return nil, errs.Conflict("not-a-suggestion", "This thread suggests no change.")
+		case t.Suggestion.Accepted:
+			return nil, nil
+		case !t.ResolvedAt.IsZero():
+			return nil, errs.Conflict("suggestion-rejected", "This suggestion was rejected. Reopen it first.")
+		case t.Suggestion.Outdated:
+			return nil, ErrWordsChanged()
+		}
+		first := t.Comments[0]
+		a := &typing.Amendment{
+			Change: edit.Replacing(edit.Length(n.Body), edit.Replacement{Passage: t.Anchor.passage(t.Suggestion.Words), Text: t.Suggestion.Replacement}),
+			Key:    "accept-" + string(t.ID), Credit: history.Credit{SuggestedBy: first.Author, SuggestedByAssistant: first.Assistant},
+		}
+		if err := t.accepted(tx, n); err != nil {
+			return nil, err
+		}
+		t.ResolvedAt = s.DB.Now()
+		a.Also, err = save(tx, actor.Workspace, n, slices.Clone(t.Comments), &t)
+		return a, err
+	})
+	return t, err
+}
+
+// accepted gives the thread the new words, in the version that the viewer is about to make.
+func (t *Thread) accepted(tx *gorm.DB, n *note.Access) error {
+	t.Revision++
+	t.Suggestion.Accepted, t.ResolvedBy, t.Names[n.Viewer] = true, n.Viewer, n.ViewerName
+	t.Anchor = &Anchor{Version: n.Version + 1, From: t.Anchor.From, To: t.Anchor.From + edit.Length(t.Suggestion.Replacement)}
+	_, err := postgres.Exec(tx, `update note_threads set anchor_version = $3, anchor_from = $4, anchor_to = $5, anchor_gone = false where note_id = $1 and id = $2`,
+		n.ID, t.ID, t.Anchor.Version, t.Anchor.From, t.Anchor.To)
+	return err
+}
+
+func (a *Anchor) passage(words string) edit.Passage {
+	return edit.Passage{From: a.From, To: a.To, Words: words, Gone: a.Gone}
+}
+
+func (a *Anchor) at(p edit.Passage) { a.From, a.To, a.Gone = p.From, p.To, p.Gone }

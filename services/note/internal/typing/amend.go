@@ -1,0 +1,85 @@
+package typing
+
+import (
+	"context"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Amendment is an edit of the present text that nobody typed: an accepted suggestion, or an assistant's work.
+type Amendment struct {
+	Change edit.Change
+	Key    string
+	// Credit needs only whose suggestion it is.
+	Credit history.Credit
+	// Also is what else happened in the transaction, or nil.
+	Also change.Fact
+}
+
+// Amend is change.Do for an edit that depends on the present text. decide sees the locked note, and returns nil if
+// there is nothing to do. The edit is a version and a revision of its own.
+func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, decide func(*gorm.DB, *note.Access) (*Amendment, error)) (note.Access, error) {
+	return change.Do(ctx, db, actor, id, note.ToEdit, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+		a, err := decide(tx, n)
+		if err != nil || a == nil {
+			return nil, err
+		}
+		got, p := &locked{Access: *n, was: n.Usage()}, &plan{workspace: actor.Workspace, cause: ctx}
+		if got.holders, err = access.ReadHolders(tx, id); err != nil {
+			return nil, err
+		}
+		fact, err := got.amend(tx, actor, a)
+		if err != nil {
+			return nil, err
+		}
+		got.Touch(db.Now())
+		if err := p.add(actor, got, fact); err != nil {
+			return nil, err
+		}
+		a.Credit.Version, a.Credit.Assistant = got.Version, actor.Assistant
+		p.exec(`update notes set credit = $2::text::jsonb where id = $1`, id, postgres.JSON(a.Credit))
+		if a.Also != nil {
+			events, _, err := change.Consequences(actor, &got.Access, got.holders, a.Also)
+			if err != nil {
+				return nil, err
+			}
+			p.events = append(p.events, events...)
+		}
+		*n = got.Access
+		return nil, p.commit(tx, db) // the plan has the events
+	})
+}
+
+// amend changes the text.
+func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (fact change.Changed, err error) {
+	l.before.body = l.Body
+	if l.Body, err = a.Change.Apply(l.Body); err != nil {
+		return fact, invalidChange(err)
+	}
+	if len(l.Body) > note.MaxBody {
+		return fact, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
+	}
+	fact = change.Changed{
+		Body: &l.Body, Roles: map[note.PersonID]note.Role{},
+		Edits: []edit.Edit{{Key: a.Key, ActorID: string(actor.Person), Change: a.Change, Assistant: actor.Assistant}},
+	}
+	mentioned, _ := notification.Mentioned(actor.Workspace, a.Change.Inserted())
+	for _, person := range mentioned {
+		if _, known := fact.Roles[person]; known {
+			continue
+		}
+		if fact.Roles[person], err = access.ReadRole(tx, l.ID, person); err != nil {
+			return fact, err
+		}
+	}
+	return fact, nil
+}

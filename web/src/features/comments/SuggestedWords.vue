@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { difference } from './suggestions'
+
+/** A suggestion as struck and inserted words, with a few of those that stay. */
+const props = defineProps<{ replaces?: string; replacement?: string }>()
+const context = 40
+const parts = computed(() => {
+  const { head, tail, ...changed } = difference(props)
+  const [before, after] = [[...head], [...tail]]
+  return { ...changed, head: before.length > context ? `…${before.slice(-context).join('')}` : head, tail: after.length > context ? `${after.slice(0, context).join('')}…` : tail }
+})
+</script>
+
+<template>
+  <span class="block whitespace-pre-wrap text-m text-text [overflow-wrap:anywhere]" dir="auto"
+    >{{ parts.head }}<del v-if="parts.struck">{{ parts.struck }}</del><ins v-if="parts.inserted">{{ parts.inserted }}</ins>{{ parts.tail }}</span
+  >
+</template>
+
+<style scoped>
+del {
+  background: var(--danger-soft);
+  text-decoration: line-through var(--danger);
+}
+ins {
+  background: var(--ok-soft);
+  text-decoration: underline var(--ok);
+}
+</style>

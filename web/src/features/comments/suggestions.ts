@@ -1,0 +1,45 @@
+import type { Thread } from '@/api/gen/note'
+import { words } from '../merging/diff'
+import type { Words } from '../merging/words'
+import { useWriterName } from '../people/writer'
+import type { useAnchors } from './anchors'
+
+/** Whether a thread is a suggestion that nobody has accepted or rejected. */
+export const isPending = ({ replacement, accepted, resolvedAt }: Thread) => replacement !== undefined && !accepted && !resolvedAt
+
+/** A suggestion in parts: the words at its start and its end that stay, and those between that go and come. */
+export function difference({ replaces = '', replacement = '' }: Pick<Thread, 'replaces' | 'replacement'>) {
+  const [before, after] = [words(replaces), words(replacement)]
+  let [head, tail] = ['', '']
+  for (; before.length && before[0] === after[0]; after.shift()) head += before.shift()!
+  for (; before.length && before.at(-1) === after.at(-1); after.pop()) tail = before.pop()! + tail
+  return { head, struck: before.join(''), inserted: after.join(''), tail }
+}
+
+/** What a suggestion shows in the text: `from` to `to` is struck, and `inserted` follows. */
+export interface Suggested extends Words {
+  thread: string
+  inserted: string
+  name: string
+}
+
+/** Returns a function for the suggestions that can be accepted now. */
+export function useSuggested(threads: () => readonly Thread[] | undefined, anchors: ReturnType<typeof useAnchors>) {
+  const nameOf = useWriterName()
+  return (): Suggested[] =>
+    (threads() ?? []).filter(isPending).flatMap((thread) => {
+      const place = anchors.placeOf(thread.id)
+      if (!place || anchors.isOutdated(thread)) return []
+      const { head, tail, inserted } = difference(thread)
+      return [{ thread: thread.id, from: place.from + head.length, to: place.to - tail.length, inserted, name: nameOf(thread.comments[0]!.author) }]
+    })
+}
+
+/** The inserted words with their author's name. They are not part of the note. */
+export function insertedElement({ thread, inserted, name }: Suggested): HTMLElement {
+  const element = document.createElement('span')
+  element.className = 'nw-suggested'
+  element.dataset.thread = thread
+  element.append(Object.assign(document.createElement('ins'), { textContent: inserted }), Object.assign(document.createElement('bdi'), { textContent: name }))
+  return element
+}
