@@ -90,6 +90,7 @@ linters:
             - "!**/internal/accesstoken/**"
             - "!**/internal/argon2id/**"
             - "!**/internal/oidc/**"
+            - "!**/internal/scim/**"
             - "!**/internal/smtp/**"
             - "!**/internal/webpush/**"
             # What the adapters share of services/api/gen.

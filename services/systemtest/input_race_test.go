@@ -92,6 +92,9 @@ func TestEveryChangeThatComesManyTimesAtOnceIsMadeOnce(t *testing.T) {
 		if o.by != "accessToken" || o.method == http.MethodGet || o.takes("Idempotency-Key") || o.id == "checkMail" { // which changes nothing
 			continue
 		}
+		if o.id == "handOverWorkspace" || o.path == "/api/v1/me/email" { // TestTheOwnerHandsTheWorkspaceOver has the first; the others need mail
+			continue
+		}
 		seen++
 		by, ids := a.target(x, fmt.Sprintf("person-%d", seen))
 		done := 0
@@ -145,6 +148,9 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 	if x.how == byGroup && !x.discreet() {
 		a.shareWithGroup(a.ann, ids["id"], a.editors, "editor")
 	}
+	if x.how == asGuest {
+		a.must(a.ann.Share(a.ctx(), ids["id"], a.gwen.User().ID, "editor"))
+	}
 	switch {
 	case x.id == "declineAccess":
 		ids["userId"] = a.asks(name, ids["id"]).User().ID
@@ -166,6 +172,8 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 		a.must(a.ann.Share(a.ctx(), ids["id"], ids["userId"], "editor"))
 	case "unshareWithGroup":
 		a.shareWithGroup(a.ann, ids["id"], ids["groupId"], "viewer")
+	case "handOverSealedNotes":
+		a.tell(a.ann, http.MethodDelete, "/api/v1/users/"+ids["userId"]+"?successor="+a.gus.User().ID, nil)
 	case "reactivateUser":
 		a.tell(a.ann, http.MethodPost, "/api/v1/users/"+ids["userId"]+"/deactivate", nil)
 	case "updateMe", "endOtherSessions", "requestAccess": // the first two would end ann's other ways in

@@ -2,6 +2,7 @@ package systemtest
 
 import (
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +16,8 @@ const (
 	byToken    = "by API token"
 	byProvider = "by the identity provider"
 	byGroup    = "by a group's role"
+	asAdmin    = "as an administrator"
+	asGuest    = "as a guest"
 )
 
 // way is somebody who has come in, and how.
@@ -59,15 +62,25 @@ func (o operation) ofNote() bool {
 	return strings.HasPrefix(o.path, "/api/v1/notes/{id}") || strings.HasPrefix(o.path, "/api/v1/files/")
 }
 
+// opensNotes reports whether the operation can give somebody the private notes of others.
+func (o operation) opensNotes() bool {
+	return slices.Contains([]string{"allowPasswordReset", "handOverSealedNotes", "handOverWorkspace"}, o.id) || o.path == "/api/v1/scim-token"
+}
+
 // reaches reports whether a valid request for the operation is allowed this way.
 func (w way) reaches(o operation) bool {
 	switch {
 	case o.by != "accessToken": // the same for all
 		return w.how == byPassword
 	case w.how == byToken: // it cannot manage credentials
-		return o.id == "getMe" || o.path != "/api/v1/me" && !strings.HasPrefix(o.path, "/api/v1/me/") && o.id != "allowPasswordReset"
+		return o.id == "getMe" || o.path != "/api/v1/me" && !strings.HasPrefix(o.path, "/api/v1/me/") && !o.opensNotes()
 	case w.how == byGroup: // an editor, who is neither the note's owner nor the comment's author
-		return o.ofNote() && !slices.Contains([]string{"deleteNote", "restoreNote", "moveNote", "updateComment", "deleteComment", "deleteThread"}, o.id)
+		return o.ofNote() && !slices.Contains([]string{"deleteNote", "restoreNote", "moveNote", "setOwner", "updateComment", "deleteComment", "deleteThread"}, o.id)
+	case w.how == asGuest: // such an editor, who cannot share
+		shares := o.method != http.MethodGet && regexp.MustCompile(`/(shares|groups|links|restricted|access-requests)`).MatchString(o.path) || o.id == "listAccessRequests"
+		return o.id == "listUsers" || way{how: byGroup}.reaches(o) && !shares
+	case w.how == asAdmin:
+		return regexp.MustCompile(`^/api/v1/(users|groups|invitations|join-links|admission|audit|checks)`).MatchString(o.path) && !o.opensNotes() && o.id != "updateUser"
 	}
 	return true
 }

@@ -72,6 +72,9 @@ func attack(t *testing.T) *attacked {
 	a.bodies["openLink"] = a.bodies["openLink"].set("secret", a.secret)
 	a.bodies["getLinkedFile"] = a.bodies["getLinkedFile"].set("secret", a.secret).set("id", a.ids["fileId"])
 	a.bodies["commentByLink"] = a.bodies["commentByLink"].set("secret", a.secret).set("threadId", a.ids["threadId"])
+	for _, id := range []string{"handOverWorkspace", "handOverSealedNotes", "setOwner"} {
+		a.bodies[id] = a.bodies[id].set("userId", a.gus.User().ID)
+	}
 	trashed, err := a.ann.Create(a.ctx(), "Trashed", "gone")
 	a.must(err)
 	a.do(a.ann, http.MethodDelete, "/api/v1/notes/"+trashed.ID, nil)
@@ -91,7 +94,8 @@ type furniture struct {
 	secret  string            // of the note's public link, for commenters
 	editors string            // a group that may edit the note
 	gus     *client.Client    // its member
-	ways    []way             // the owner's, and gus
+	ways    []way             // the owner's, gus, an administrator and a guest
+	gwen    *client.Client    // the guest
 }
 
 // furnish gives the owner a note that member may edit, and everything else that has an id.
@@ -101,7 +105,8 @@ func (a *attacked) furnish(slug string, owner, member *client.Client) furniture 
 	a.must(f.gus.Register(a.ctx(), "gus@"+slug+".example", "Gus", password))
 	f.editors = a.group(owner, "Editors", f.gus)
 	_, ownersPassword := a.stack.Owner(slug)
-	f.ways = append(a.waysOf(owner, ownersPassword, "admin"), way{byGroup, f.gus})
+	f.gwen = a.guest(owner, "gwen@"+slug+".example", nil)
+	f.ways = append(a.waysOf(owner, ownersPassword, "admin"), way{byGroup, f.gus}, way{asAdmin, a.administrator(owner, "ada@"+slug+".example")}, way{asGuest, f.gwen})
 
 	n, link := a.furnishedNote(owner, "Plan of "+slug)
 	f.ids, f.version, f.secret = n, 2, link.secret()
@@ -111,6 +116,7 @@ func (a *attacked) furnish(slug string, owner, member *client.Client) furniture 
 	a.must(other.Login(a.ctx(), owner.User().Email, ownersPassword))
 	f.ids["sessionId"] = a.claims(other.Token()).SessionID
 	a.must(owner.Share(a.ctx(), n["id"], member.User().ID, "editor"))
+	a.must(owner.Share(a.ctx(), n["id"], f.gwen.User().ID, "editor"))
 	a.shareWithGroup(owner, n["id"], f.ids["groupId"], "viewer")
 	a.shareWithGroup(owner, n["id"], f.editors, "editor")
 	servicetest.Eventually(a.t, "gus sees the note", func() bool {

@@ -2,7 +2,6 @@ package systemtest
 
 import (
 	"cmp"
-	"errors"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -86,17 +85,6 @@ func (g *garden) gardeners() []*client.Client { return g.people[:4] }
 
 func (g *garden) client(id string) *client.Client {
 	return g.people[slices.IndexFunc(g.people, func(c *client.Client) bool { return c.User().ID == id })]
-}
-
-// code sends a request, and returns the code of its refusal, if any.
-func (g *garden) code(c *client.Client, method, path string, body, into any) string {
-	g.t.Helper()
-	_, err := c.Do(g.ctx(), method, path, nil, body, into)
-	if problem, refused := errors.AsType[*client.Problem](err); refused {
-		return problem.Code
-	}
-	g.must(err)
-	return ""
 }
 
 // tries sends a request that has to end as the rules say, and reports whether it is done.

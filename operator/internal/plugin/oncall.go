@@ -32,14 +32,15 @@ func (p *plugin) onCall(group, name string) *cobra.Command {
 	return c
 }
 
-func (p *plugin) resetPassword() *cobra.Command {
-	remote := cli.NewRemote(program, "reset-password")
-	workspace, url := remote.Flags.Lookup("workspace"), remote.Flags.Lookup("url").Value
+// aboutPerson returns a command of package cli that is about one person of a workspace.
+func (p *plugin) aboutPerson(name string) *cobra.Command {
+	remote := cli.NewRemote(program, name)
+	workspace := remote.Flags.Lookup("workspace")
 	workspace.Usage = "name of the NoteWorkspace; without one, the slug"
-	return p.remote("reset-password", remote, func(ctx context.Context) ([]cli.Server, error) {
+	return p.remote(name, remote, func(ctx context.Context) ([]cli.Server, error) {
 		s, address, err := p.enter(ctx, remote, workspace.Value.String())
-		if err == nil && url.String() == "" {
-			err = url.Set(address)
+		if url := remote.Flags.Lookup("url"); err == nil && url != nil && url.Value.String() == "" {
+			err = url.Value.Set(address)
 		}
 		if err != nil {
 			return nil, err

@@ -63,7 +63,7 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 
 func (p *plugin) commands() *cobra.Command {
 	root := group("kubectl-noteworks", "Inspect and administer Noteworks on a cluster",
-		p.status(), p.open(), p.backup(), p.restore(), p.resetPassword(), p.trace(), p.report(), p.roles(),
+		p.status(), p.open(), p.backup(), p.restore(), p.aboutPerson("reset-password"), p.aboutPerson("make-owner"), p.trace(), p.report(), p.roles(),
 		group("dlq", "Inspect and repair failed events",
 			p.onCall("dlq", "ls"), p.onCall("dlq", "show"), p.onCall("dlq", "replay"), p.onCall("dlq", "discard")),
 		group("outbox", "Inspect the outboxes", p.onCall("outbox", "status")),

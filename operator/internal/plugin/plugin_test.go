@@ -103,6 +103,7 @@ func TestARefusalNamesTheMissingRight(t *testing.T) {
 		"trace " + someTrace + " --as vera":                "create pods/portforward for prod-jaeger",
 		"outbox status --as bert":                          onCall,
 		"reset-password ann@example.org --as bert":         onCall,
+		"make-owner ann@example.org --as bert":             onCall,
 		"backup acme --as olga":                            `cannot create resource "noteworkspacebackups"`,
 		"backup acme --file unwritten.zip --as olga":       backup,
 		"restore copy acme/20261224T030000Z.zip --as olga": `cannot create resource "noteworkspaces"`,

@@ -23,8 +23,9 @@ type Group struct {
 
 // Set is a union of principals.
 type Set struct {
-	People    []string
-	Groups    []Group
+	People []string
+	Groups []Group
+	// Everybody is all people of the workspace but its guests.
 	Everybody bool
 }
 

@@ -30,6 +30,12 @@ components:
         field: { type: string, description: "The field at fault, as a path: `tags[3]`." }
         traceId: { type: string, description: Include it when you report the error. }
         traceRecorded: { type: boolean, description: "The server failed, and has recorded the trace." }
+    NewOwner:
+      type: object
+      required: [userId]
+      additionalProperties: false
+      properties:
+        userId: { type: string, description: An active person who is no guest. }
     NoteRef:
       type: object
       required: [id, title]

@@ -251,6 +251,19 @@ paths:
           description: One page, by when they were added.
           content: { application/json: { schema: { $ref: "#/components/schemas/ShareList" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/owner:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: setOwner
+      summary: Give a note at the top with all below it to another person, and stay an editor of all of it (owner)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "common.yaml#/components/schemas/NewOwner" } } }
+      responses:
+        "200":
+          description: The note.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/shares/{userId}:
     parameters:
       - { $ref: "#/components/parameters/NoteId" }

@@ -16,6 +16,16 @@ paths:
           description: The workspace.
           content: { application/json: { schema: { $ref: "#/components/schemas/Workspace" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/workspace/owner:
+    put:
+      operationId: handOverWorkspace
+      summary: Give the workspace to another person, and stay an administrator (owner)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "common.yaml#/components/schemas/NewOwner" } } }
+      responses:
+        "204": { description: They own the workspace. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/auth/register:
     post:
       operationId: register
@@ -151,6 +161,27 @@ paths:
           description: The person as changed. A new password ends all other sessions.
           content: { application/json: { schema: { $ref: "#/components/schemas/User" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/me/email:
+    post:
+      operationId: requestEmailChange
+      summary: Send a link to a new address of oneself
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/EmailChange" } } }
+      responses:
+        "202": { description: The link is on its way. It works for 24 hours. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    put:
+      operationId: confirmEmailChange
+      summary: Change one's address with the code of that link
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/EmailProof" } } }
+      responses:
+        "200":
+          description: The person as changed.
+          content: { application/json: { schema: { $ref: "#/components/schemas/User" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/me/sessions:
     get:
       operationId: listSessions
@@ -237,7 +268,7 @@ paths:
   /api/v1/admission:
     get:
       operationId: getAdmission
-      summary: Who can join (owner)
+      summary: Who can join (owner, administrator)
       responses:
         "200":
           description: The rules that hold.
@@ -245,7 +276,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     put:
       operationId: setAdmission
-      summary: Choose who can join (owner), unless the installation has fixed it
+      summary: Choose who can join (owner, administrator), unless the installation has fixed it
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/AdmissionChoice" } } }
@@ -257,7 +288,7 @@ paths:
   /api/v1/join-links:
     get:
       operationId: listJoinLinks
-      summary: The join link, if one works (owner)
+      summary: The join link, if one works (owner, administrator)
       responses:
         "200":
           description: At most one.
@@ -265,7 +296,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     post:
       operationId: createJoinLink
-      summary: Invite everybody who gets a link (owner); replaces an earlier one
+      summary: Invite everybody who gets a link (owner, administrator); replaces an earlier one
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/JoinLinkDraft" } } }
@@ -282,14 +313,14 @@ paths:
         schema: { type: string }
     delete:
       operationId: endJoinLink
-      summary: End the join link (owner)
+      summary: End the join link (owner, administrator)
       responses:
         "204": { description: Its code is worth nothing any more. People who have joined stay. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/invitations:
     get:
       operationId: listInvitations
-      summary: Invitations that are open (owner), newest first
+      summary: Invitations that are open (owner, administrator), newest first
       parameters:
         - { $ref: "common.yaml#/components/parameters/Cursor" }
         - { $ref: "common.yaml#/components/parameters/Limit" }
@@ -300,7 +331,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     post:
       operationId: createInvitation
-      summary: Invite somebody by e-mail address (owner); replaces an open invitation of the same address
+      summary: Invite somebody by e-mail address (owner, administrator); replaces an open invitation of the same address
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/InvitationDraft" } } }
@@ -317,7 +348,7 @@ paths:
         schema: { type: string }
     delete:
       operationId: deleteInvitation
-      summary: Take an invitation back (owner)
+      summary: Take an invitation back (owner, administrator)
       responses:
         "204": { description: Its code is worth nothing any more. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
@@ -325,6 +356,7 @@ paths:
     get:
       operationId: listUsers
       summary: Find people of the workspace
+      description: A guest finds only those with whom they share a note.
       parameters:
         - name: email
           in: query
@@ -351,17 +383,47 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/users/{userId}:
     parameters: [{ $ref: "#/components/parameters/UserId" }]
+    patch:
+      operationId: updateUser
+      summary: Make a person an administrator (owner), or say how long a guest stays (owner, administrator)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/UserChange" } } }
+      responses:
+        "200":
+          description: The person as changed.
+          content: { application/json: { schema: { $ref: "#/components/schemas/User" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
     delete:
       operationId: deleteUser
-      summary: Delete a person for good (owner); their notes become the owner's
+      summary: Let a person leave, or delete them for good (owner, administrator)
+      description: Without a successor, the person is deleted, and all their notes go to the workspace's owner.
+      parameters:
+        - name: successor
+          in: query
+          description: >-
+            The id of the member who gets the notes that the person shared. The person is deactivated and keeps their name.
+            Their private notes are sealed for 30 days, and then deleted.
+          schema: { type: string, maxLength: 36 }
       responses:
-        "204": { description: Deleted. }
+        "204": { description: The person is out. Their notes follow within seconds. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/users/{userId}/hand-over:
+    parameters: [{ $ref: "#/components/parameters/UserId" }]
+    post:
+      operationId: handOverSealedNotes
+      summary: Give the sealed notes of a person who has left to a member (owner)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "common.yaml#/components/schemas/NewOwner" } } }
+      responses:
+        "204": { description: It is in the audit log. The notes follow within seconds. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/users/{userId}/deactivate:
     parameters: [{ $ref: "#/components/parameters/UserId" }]
     post:
       operationId: deactivateUser
-      summary: Keep a person out (owner); their notes stay
+      summary: Keep a person out (owner, administrator); their notes stay
       responses:
         "204": { description: Deactivated; their sessions have ended. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
@@ -369,7 +431,7 @@ paths:
     parameters: [{ $ref: "#/components/parameters/UserId" }]
     post:
       operationId: reactivateUser
-      summary: Let a person in again (owner)
+      summary: Let a person in again (owner, administrator)
       responses:
         "204": { description: Active again. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
@@ -383,6 +445,29 @@ paths:
           description: A code for the person, once only. It replaces an earlier one. Nothing is sent; hand it over yourself.
           content: { application/json: { schema: { $ref: "#/components/schemas/PasswordResetCode" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/scim-token:
+    get:
+      operationId: getScimToken
+      summary: Whether an identity provider can manage people by SCIM (owner)
+      responses:
+        "200":
+          description: The state.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Scim" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: createScimToken
+      summary: Create the workspace's token for /scim/v2; it replaces an earlier one (owner)
+      responses:
+        "201":
+          description: The token, once only.
+          content: { application/json: { schema: { $ref: "#/components/schemas/ScimToken" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: endScimToken
+      summary: End that token (owner)
+      responses:
+        "204": { description: No token works. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/groups:
     get:
       operationId: listGroups
@@ -394,7 +479,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     post:
       operationId: createGroup
-      summary: Create a group (owner)
+      summary: Create a group (owner, administrator)
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NewGroup" } } }
@@ -419,7 +504,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     patch:
       operationId: updateGroup
-      summary: Rename a group, add and remove members (owner)
+      summary: Rename a group, add and remove members (owner, administrator)
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/GroupChange" } } }
@@ -430,7 +515,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     delete:
       operationId: deleteGroup
-      summary: Delete a group (owner); its members lose the notes that they see only through it
+      summary: Delete a group (owner, administrator); its members lose the notes that they see only through it
       responses:
         "204": { description: Deleted. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
@@ -524,7 +609,7 @@ paths:
   /api/v1/checks/sign-in:
     post:
       operationId: checkSignIn
-      summary: Test the identity provider without signing anybody in (owner)
+      summary: Test the identity provider without signing anybody in (owner, administrator)
       description: >-
         An answer with a `url` means: keep `attempt`, and send the browser there. It comes back to `/settings#answer=…`. Send both to go on.
       requestBody:
@@ -538,7 +623,7 @@ paths:
   /api/v1/checks/mail:
     post:
       operationId: checkMail
-      summary: Send oneself a mail at once (owner)
+      summary: Send oneself a mail at once (owner, administrator)
       responses:
         "200":
           description: The result.
@@ -547,7 +632,7 @@ paths:
   /api/v1/audit:
     get:
       operationId: listAudit
-      summary: The audit log (owner), newest first
+      summary: The audit log (owner, administrator), newest first
       parameters:
         - { $ref: "#/components/parameters/AuditFrom" }
         - { $ref: "#/components/parameters/AuditTo" }
@@ -563,7 +648,7 @@ paths:
   /api/v1/audit/download:
     get:
       operationId: downloadAudit
-      summary: All entries that match (owner), newest first, as a file
+      summary: All entries that match (owner, administrator), newest first, as a file
       parameters:
         - name: format
           in: query
@@ -721,7 +806,7 @@ components:
       additionalProperties: false
       properties:
         name: { type: string, minLength: 1, maxLength: 100 }
-        scope: { type: string, enum: [read, write, admin], description: "Each includes the one before. Only the owner can create one with admin." }
+        scope: { type: string, enum: [read, write, admin], description: "Each includes the one before. Only the owner and administrators can create one with admin." }
         expiresInDays: { type: integer, minimum: 1, maximum: 365 }
     ApiToken:
       type: object
@@ -755,6 +840,13 @@ components:
         role: { type: string, enum: [owner, member] }
         active: { type: boolean }
         createdAt: { type: string, format: date-time }
+        admin: { type: boolean, description: "A member who manages people, groups and settings." }
+        guest: { type: boolean, description: "Somebody from outside, who sees only what is shared with them." }
+        guestUntil: { type: string, format: date-time, description: "When a guest's access ends, if it does." }
+        leaving: { type: string, description: "`started`: their notes wait for a successor. `sealed`: their private notes wait. `done`: nothing waits. Missing for others." }
+        sealedUntil: { type: string, format: date-time, description: When their sealed notes are deleted. }
+        can: { type: array, items: { type: string }, description: "What they may do in the workspace, such as manage-people; docs/people.md lists all. Only in answers about oneself." }
+        actions: { type: array, items: { type: string }, description: "What the caller may do with this person now, such as deactivate; docs/people.md lists all. Missing if nothing." }
         hasPassword: { type: boolean, description: "Whether they can sign in with a password here. Only in answers about oneself." }
         notificationMail: { type: boolean, description: "Whether they get e-mails about unread notifications. Only in answers about oneself." }
         jaegerUrl: { type: string, description: "Where a browser reaches Jaeger, if that is set. Only in answers to an owner about themselves." }
@@ -767,6 +859,42 @@ components:
         currentPassword: { type: string, maxLength: 1024, description: Needed with newPassword. }
         newPassword: { type: string, minLength: 10, maxLength: 128 }
         notificationMail: { type: boolean, description: Whether to get e-mails about unread notifications. }
+    EmailChange:
+      type: object
+      required: [email]
+      additionalProperties: false
+      properties:
+        email: { type: string, maxLength: 254 }
+        currentPassword: { type: string, maxLength: 1024, description: Who has none must have signed in within ten minutes. }
+    EmailProof:
+      type: object
+      required: [code]
+      additionalProperties: false
+      properties:
+        code: { type: string, maxLength: 100, description: "The app's link is /settings#email=CODE." }
+    UserChange:
+      type: object
+      minProperties: 1
+      additionalProperties: false
+      properties:
+        admin: { type: boolean }
+        guestDays: { $ref: "#/components/schemas/GuestDays" }
+    GuestDays:
+      type: integer
+      minimum: 0
+      maximum: 365
+      description: "After so many days from now, a guest's access ends; 0: never."
+    Scim:
+      type: object
+      required: [url]
+      properties:
+        url: { type: string, description: The address to give to the identity provider. }
+        createdAt: { type: string, format: date-time, description: Of the token; missing if there is none. }
+    ScimToken:
+      type: object
+      required: [token]
+      properties:
+        token: { type: string }
     UserList:
       type: object
       required: [items, nextCursor]
@@ -824,10 +952,21 @@ components:
       additionalProperties: false
       properties:
         email: { type: string, maxLength: 254 }
+        guest: { type: boolean, description: The person joins as a guest. }
+        guestDays: { $ref: "#/components/schemas/GuestDays" }
+        share:
+          description: A note that the guest gets when they join, if the caller may still share it then. Those of the caller's earlier invitation of the address stay.
+          type: object
+          required: [noteId, role]
+          additionalProperties: false
+          properties:
+            noteId: { type: string }
+            role: { type: string, description: "`viewer`, `commenter` or `editor`." }
     Invitation:
       type: object
       required: [id, email, createdAt, expiresAt]
       properties:
+        guest: { type: boolean }
         id: { type: string }
         email: { type: string }
         createdAt: { type: string, format: date-time }
@@ -853,8 +992,18 @@ components:
         id: { type: string }
         name: { type: string }
         memberCount: { type: integer }
+        selfJoined:
+          description: Who has added themselves in the last 30 days, also if they left again. Only in the list, for the group's members.
+          type: array
+          items: { $ref: "#/components/schemas/SelfJoin" }
         source: { type: string, description: "The group at the identity provider that this one follows, if any." }
         createdAt: { type: string, format: date-time }
+    SelfJoin:
+      type: object
+      required: [userId, at]
+      properties:
+        userId: { type: string }
+        at: { type: string, format: date-time }
     GroupList:
       type: object
       required: [items]

@@ -32,6 +32,8 @@ type Claims struct {
 	// Scope is that of the API token for which this token was issued; empty for a person's session.
 	// SessionID is then the API token's id.
 	Scope string `json:"scope,omitempty"`
+	// Guest means that the person is not one of everybody, and cannot share.
+	Guest bool `json:"guest,omitempty"`
 }
 
 // NewClaims returns the claims of a new token for a person's session, valid from now for Lifetime.
@@ -65,7 +67,7 @@ func (c *Claims) Validate() error {
 }
 
 func (c *Claims) actor() Actor {
-	return Actor{PersonID: c.Subject, WorkspaceID: c.WorkspaceID, SessionID: c.SessionID, Scope: c.Scope, Expires: c.ExpiresAt.Time}
+	return Actor{PersonID: c.Subject, WorkspaceID: c.WorkspaceID, SessionID: c.SessionID, Scope: c.Scope, Guest: c.Guest, Expires: c.ExpiresAt.Time}
 }
 
 // canonicalUUID rejects other forms that uuid.Parse accepts: a person must have only one id.

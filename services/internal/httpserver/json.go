@@ -34,7 +34,7 @@ const (
 //
 // After an error, into may be partly filled.
 func DecodeJSON(body io.Reader, into any) error {
-	text, err := readBody(body)
+	text, err := ReadBody(body)
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,8 @@ func DecodeJSON(body io.Reader, into any) error {
 	return nil
 }
 
-func readBody(body io.Reader) ([]byte, error) {
+// ReadBody returns a body that is to be JSON, for a protocol that is less strict than DecodeJSON.
+func ReadBody(body io.Reader) ([]byte, error) {
 	text, err := io.ReadAll(io.LimitReader(body, hardLimit+1))
 	var over *http.MaxBytesError
 	switch {

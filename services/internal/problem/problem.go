@@ -51,6 +51,15 @@ func Write(w http.ResponseWriter, r *http.Request, err error) {
 	_, _ = w.Write(body) // a disconnected client is not our failure
 }
 
+// Public is Write for a protocol with errors of its own form: it logs err and sets the headers, and returns the part
+// that the caller may see.
+func Public(w http.ResponseWriter, r *http.Request, err error) *errs.Error {
+	e := publicError(r.Context(), err)
+	report(r, e, err)
+	header(w.Header(), e)
+	return e
+}
+
 // Redirect is Write for a route that browsers open as a page, where they would show a problem as
 // text. It leads them to page, and adds the code to query as the parameter error.
 func Redirect(w http.ResponseWriter, r *http.Request, page string, query url.Values, err error) {

@@ -14,6 +14,9 @@ import (
 // APIToken is the prefix of API tokens. Secret scanners know it, so it never changes.
 const APIToken = "nwt_"
 
+// SCIMToken is the prefix of the token with which an identity provider manages a workspace's people.
+const SCIMToken = "nws_"
+
 const (
 	randomSize   = 26 // characters with 5 bits each; at most what rand.Text returns
 	checksumSize = 7

@@ -34,6 +34,7 @@ import (
 	"noteworks.dev/services/note/internal/export"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/listen"
 	"noteworks.dev/services/note/internal/mark"
 	"noteworks.dev/services/note/internal/notification"
@@ -127,6 +128,8 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	job.Handle(s.jobs, job.Short, notifications.NotifyGroups)
 	job.Handle(s.jobs, job.Short, notifications.Remind)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.HandOver)
+	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.Keep)
+	job.Handle(s.jobs, job.Short, leaving.Leavers{DB: db}.Leave)
 	job.Handle(s.jobs, job.Short, access.Notes{DB: db}.ForgetGroup)
 	job.Handle(s.jobs, job.Short, search.Notes{DB: db}.Reindex)
 	job.Handle(s.jobs, job.Short, old.DeleteWorkspace)
@@ -160,6 +163,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.MountUsage(inner, usage.Meter{DB: db}, cfg.Now)
 	rpc.MountLinks(inner, api.Notes, api.Trees, api.Threads, files)
+	rpc.MountGuests(inner, api.Notes)
 	rpc.MountNotifications(inner, api.Notifications)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{s.people.Consumer(), s.groups.Consumer(), s.search.Consumer()}}, s.tel)
 	rpc.MountFiles(inner, contents, s.tel)

@@ -59,6 +59,8 @@ func (o operation) body() any {
 		return map[string]any{"version": 1, "change": []any{4, []any{0, "!"}}, "key": "k"}
 	case strings.HasSuffix(o.path, "/move"):
 		return map[string]any{"parentId": nil}
+	case strings.HasSuffix(o.path, "/owner"):
+		return map[string]any{"userId": newID()}
 	case strings.HasSuffix(o.path, "/duplicate"):
 		return map[string]any{"below": true}
 	case strings.HasSuffix(o.path, "/reactions"):

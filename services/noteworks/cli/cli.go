@@ -44,6 +44,7 @@ func commands() []command {
 		{"stream rebuild", "STREAM", "empty a stream (USER, NOTE) and fill it again from its outbox", nil, rebuild},
 		{"files move", "", "move the contents of files to where the setting FILES_URL says, while people go on", nil, moveFiles},
 		{"reset-password", "EMAIL", "print a link with which a person, also the owner, chooses a new password once", resetFlags, resetPassword},
+		{"make-owner", "EMAIL", "give a workspace whose owner is gone to one of its members", workspaceFlag, makeOwner},
 		{"import", "FILE...", "bring in notes from other programs: Markdown, Notion, Confluence, Evernote, Word and more; folders and zip files, too", importFlags, importNotes},
 		{"backup", "FILE", "write a workspace into an archive, while people go on", backupFlags, backup},
 		{"restore", "FILE", "fill a new workspace from an archive", restoreFlags, restore},

@@ -49,6 +49,7 @@ import (
 	"noteworks.dev/services/user/internal/ratelimit"
 	"noteworks.dev/services/user/internal/rest"
 	"noteworks.dev/services/user/internal/rpc"
+	"noteworks.dev/services/user/internal/scim"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/smtp"
 	"noteworks.dev/services/user/internal/tenant"
@@ -134,7 +135,11 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	added := s.push(store, jobs)
 	s.keys = keyring.New(postgres.NewKeys(s.db, cfg.keySecrets(), s.tel.Log), cfg.keys(), cfg.Now, s.tel.Log)
 	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
-	people := person.NewPeople(store, hasher)
+	people := person.NewPeople(store, hasher, s.notes.Acquaintances, cfg.Now)
+	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ postgres.EndOverdue) error {
+		return people.EndOverdue(ctx, in)
+	})
+	jobs.InEach(time.Hour, postgres.EndOverdue{}, store.WorkspaceIDs)
 	signer := accesstoken.NewSigner(s.keys, cfg.AccessTokenLife, cfg.Now)
 	providers := oidc.New(cfg.SignIn.Issuer, cfg.Now, s.tel)
 	sessions := session.NewSessions(store, hasher, signer, session.Config{
@@ -155,6 +160,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	api := rest.API{
 		Sessions: sessions, People: people, Invitations: invitations, Groups: groups, Audit: audit.NewLog(store), Workspaces: workspaces, APITokens: tokens, Links: links,
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
+		SCIM:      scim.New(store, scim.Config{Now: cfg.Now, NewID: newID}),
 		Devices:   push.NewDevices(store, cfg.pushServices()),
 		Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies, PublicURL: cfg.PublicURL,
 		Tokens:    auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
@@ -173,7 +179,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.Mount(inner, workspaces, sessions, people, groups, links, s.tel)
-	rpc.MountPeople(inner, workspaces, sessions, cfg.PublicURL, s.tel)
+	rpc.MountPeople(inner, workspaces, sessions, people, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now))
 	rpc.MountLinks(inner, links)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)

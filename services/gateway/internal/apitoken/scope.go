@@ -27,14 +27,15 @@ func Permit(scope, method, route string) error {
 	return nil
 }
 
-// scopeOf returns the scope that an operation needs, or "" if it manages the credentials of a person.
+// scopeOf returns the scope that an operation needs, or "" if it manages credentials or gives away private notes.
 func scopeOf(method, route string) string {
 	reads := method == http.MethodGet || method == http.MethodHead
 	within := func(path string) bool { return route == path || strings.HasPrefix(route, path+"/") }
 	switch {
 	case route == "/api/v1/me" && reads:
 		return Read
-	case within("/api/v1/me"), strings.HasSuffix(route, "/password-reset"):
+	case within("/api/v1/me"), strings.HasSuffix(route, "/password-reset"), strings.HasSuffix(route, "/hand-over"),
+		route == "/api/v1/workspace/owner", route == "/api/v1/scim-token":
 		return ""
 	case within("/api/v1/admission"), within("/api/v1/invitations"), within("/api/v1/join-links"), within("/api/v1/audit"), route == "/api/v1/archive",
 		within("/api/v1/checks"), (within("/api/v1/users") || within("/api/v1/groups")) && !reads:

@@ -72,7 +72,9 @@ func (d *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		problem.Write(w, r, errs.Invalid("path-too-long", "The address is too long."))
 		return
 	}
-	if !strings.HasPrefix(r.URL.Path, apiPrefix) && r.URL.Path != strings.TrimSuffix(apiPrefix, "/") {
+	if strings.HasPrefix(r.URL.Path, proxy.SCIMPath) {
+		path = strings.TrimSuffix(path, "/") // some providers ask for Users/
+	} else if !strings.HasPrefix(r.URL.Path, apiPrefix) && r.URL.Path != strings.TrimSuffix(apiPrefix, "/") {
 		d.page(w, r)
 		return
 	}
@@ -193,6 +195,9 @@ func (d *Handler) count(ctx context.Context, w tenant.Workspace) error {
 // identify accepts requests without a token, or with a valid one. The services decide what
 // anonymous requests may do. They get an access token in place of an API token.
 func (d *Handler) identify(r *http.Request, w tenant.Workspace) error {
+	if strings.HasPrefix(r.URL.Path, proxy.SCIMPath) {
+		return nil // the user service checks that token
+	}
 	if !takesToken(r.URL.Path) {
 		r.Header.Del("Authorization") // clients get a new token here and may send the expired one
 		return nil
@@ -299,5 +304,5 @@ func (d *Handler) accessAt(ctx context.Context, at socket.Visit, token string) (
 }
 
 func identity(a auth.Actor) live.Identity {
-	return live.Identity{Person: a.PersonID, Workspace: a.WorkspaceID, Session: a.SessionID, Scope: a.Scope, Expires: a.Expires}
+	return live.Identity{Person: a.PersonID, Workspace: a.WorkspaceID, Session: a.SessionID, Scope: a.Scope, Guest: a.Guest, Expires: a.Expires}
 }

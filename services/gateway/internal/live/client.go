@@ -13,6 +13,8 @@ type Identity struct {
 	Person, Workspace, Session string
 	// Scope is that of an API token; empty for a person's session.
 	Scope string
+	// Guest means that the person is not one of everybody.
+	Guest bool
 	// Expires is when the token expires.
 	Expires time.Time
 }

@@ -22,6 +22,7 @@ type member struct {
 	workspace, person string
 	clients           []*Client
 	groups            map[string]audience.Membership
+	guest             bool   // not one of everybody
 	loaded            bool   // groups is complete
 	changes           int    // counts the events that changed groups
 	round             uint64 // the last call of eachRecipient that has met them
@@ -64,7 +65,7 @@ func (h *Hub) member(who Identity) *member {
 	}
 	m := r.people[who.Person]
 	if m == nil {
-		m = &member{workspace: who.Workspace, person: who.Person}
+		m = &member{workspace: who.Workspace, person: who.Person, guest: who.Guest}
 		r.people[who.Person] = m
 	}
 	if len(m.clients) == 0 {
@@ -192,7 +193,7 @@ func (m *member) outdated(s audience.Set) bool {
 // in runs for each returning socket and each event that it may have missed.
 func (m *member) in(s audience.Set) bool {
 	_, named := slices.BinarySearch(s.People, m.person)
-	return named || s.Everybody || slices.ContainsFunc(s.Groups, func(g audience.Group) bool {
+	return named || s.Everybody && !m.guest || slices.ContainsFunc(s.Groups, func(g audience.Group) bool {
 		in, is := m.groups[g.ID]
 		return is && in.Since <= g.Revision
 	})

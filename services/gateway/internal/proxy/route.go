@@ -49,6 +49,8 @@ const (
 	LinkFilePath = apiBase + "/links/file"
 	// FilesPath begins the paths of files in notes.
 	FilesPath = apiBase + "/files/"
+	// SCIMPath begins the paths at which an identity provider manages people, with a token of its own.
+	SCIMPath = "/scim/v2/"
 )
 
 // place is part of the tree of the contracts' paths, which has one segment a level.
@@ -68,6 +70,9 @@ var contracts = sync.OnceValue(func() *place { //nolint:gochecknoglobals // cont
 			all.add(path[1], Upstream(upstream)) //nolint:gosec // one of the indexes above
 		}
 	}
+	for _, path := range []string{"Users/{id}", "Groups/{id}", "Schemas/{id}", "ResourceTypes/{id}", "ServiceProviderConfig"} {
+		all.add(SCIMPath+path, User)
+	}
 	return all
 })
 
@@ -81,7 +86,7 @@ func (p *place) add(path string, upstream Upstream) {
 			at.parameter = at.below[segment]
 		}
 		at = at.below[segment]
-		if strings.HasPrefix(at.name, apiBase+"/") {
+		if strings.HasPrefix(at.name, apiBase+"/") || strings.HasPrefix(at.name+"/", SCIMPath) {
 			at.upstream = upstream
 		}
 	}

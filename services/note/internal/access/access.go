@@ -53,7 +53,7 @@ func Principals(person string) string {
 }
 
 // belongs is the condition that the person who is one of everybody.
-const belongs = `who.name_version > 0 and not who.deleted`
+const belongs = `who.name_version > 0 and not who.deleted and not who.guest`
 
 // Held selects the roles for NotesOf.
 type Held string

@@ -109,6 +109,17 @@ update notes set owner_id = $2, created_by = coalesce(created_by, owner_id) wher
 	return b.derive()
 }
 
+// Give gives a whole tree another owner. The previous one gets an editor's grant wherever roles begin anew.
+func (b *Branch) Give(to note.PersonID) error {
+	_, err := postgres.Exec(b.tx, `insert into grants (workspace_id, note_id, principal_id, is_group, role, granted_by, granted_at)
+select $1, id, $3, false, $4, $3, $5 from unnest($2::uuid[]) id`,
+		b.in, IDs(slices.DeleteFunc(slices.Clone(b.Places), func(p Place) bool { return p.Parent != "" && !p.Restricted })), b.Owner, int16(note.RoleEditor), b.now)
+	if err != nil {
+		return fmt.Errorf("keep the owner of note %s as an editor: %w", b.First().ID, err)
+	}
+	return b.Put(*b.First(), to)
+}
+
 // Delete deletes the places and grants of notes that are deleted.
 func (b *Branch) Delete() error {
 	_, err := postgres.Exec(b.tx, `

@@ -99,6 +99,7 @@ func read(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act, body string)
 	if err != nil {
 		return note.Access{}, fmt.Errorf("read note %s: %w", id, err)
 	}
+	a.Outsider = actor.Outsider
 	if err := a.May(want); err != nil { // without a row there is no role
 		return note.Access{}, err
 	}
@@ -137,5 +138,19 @@ func (n Notes) MayShare(ctx context.Context, workspace note.WorkspaceID, id note
 			}
 			return err
 		}, `select p.id, `+Role("n.id", "p.id")+` from notes n, unnest($2::uuid[]) p (id) where n.id = $1 and n.trashed_at is null`, id, postgres.IDs(people))
+	})
+}
+
+// Acquaintances returns the people whom a guest may know of: those who see one of their notes, other than as one of
+// everybody, and who shared one with them.
+func (n Notes) Acquaintances(ctx context.Context, in note.WorkspaceID, guest note.PersonID) ([]string, error) {
+	const most = 10_000
+	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) ([]string, error) {
+		return postgres.Rows(tx, postgres.Value[string], `
+select granted_by from grants where principal_id = $1
+union select one.id from (
+	select distinct held.principal_id, held.is_group from scope_roles mine, lateral (select * from scope_roles where scope_id = mine.scope_id offset 0) held
+	where mine.principal_id = any(`+Principals("$1")+`) and held.principal_id <> held.workspace_id
+) holder, lateral (`+PeopleOf("holder.principal_id", "holder.is_group")+`) one limit $2`, guest, most)
 	})
 }

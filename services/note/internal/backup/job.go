@@ -13,6 +13,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
@@ -34,7 +35,7 @@ func dumpJobs(tx *gorm.DB, to io.Writer) error {
 	}, `
 select replace(json_build_object('kind', kind, 'args', args)::text, '"' || workspace_id || '"', 'null')
 from river_job where `+postgres.Own+`and finalized_at is null and kind = any($1::text[]) order by id`,
-		[]string{share.HandOver{}.Kind(), notification.Cause{}.Kind(), access.ForgetGroup{}.Kind()})
+		[]string{share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Promise{}.Kind(), notification.Cause{}.Kind(), access.ForgetGroup{}.Kind()})
 }
 
 // jobLine is a line of either entry.
@@ -75,6 +76,7 @@ func loadJobs(tx *gorm.DB, in note.WorkspaceID, from io.Reader) error {
 // job returns nil for work of an earlier release that is not needed any more.
 func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 	handOver, group := share.HandOver{Person: l.Person, Successor: l.Successor}, access.ForgetGroup{}
+	leave, promise := leaving.Leave{}, share.Promise{}
 	cause := notification.Cause{By: l.Person, At: l.At, Why: notification.KindMention, Groups: l.Groups}
 	args := func(into any) error {
 		if l.Args == nil {
@@ -86,6 +88,12 @@ func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 	case handOver.Kind():
 		err := args(&handOver)
 		return handOver, cmp.Or(err, uuid.Validate(string(handOver.Person)))
+	case leave.Kind():
+		err := args(&leave)
+		return leave, cmp.Or(err, uuid.Validate(string(leave.Person)), uuid.Validate(string(leave.Successor)))
+	case promise.Kind():
+		err := args(&promise)
+		return promise, cmp.Or(err, uuid.Validate(string(promise.Note)), uuid.Validate(string(promise.To)), uuid.Validate(string(promise.By)))
 	case group.Kind():
 		err := args(&group)
 		return group, cmp.Or(err, uuid.Validate(string(group.Group)))

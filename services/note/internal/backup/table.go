@@ -51,8 +51,9 @@ func Archived() []pgcopy.Table {
 func copied() []pgcopy.Table {
 	return []pgcopy.Table{
 		{Name: "people", Insert: `
-insert into people (workspace_id, id, name, name_version, active, active_version)
-select $1::uuid, r.id, r.name, r.version, r.active, r.version from json_to_recordset($2::json) as r (id uuid, name text, version int, active boolean)`},
+insert into people (workspace_id, id, name, name_version, active, active_version, guest)
+select $1::uuid, r.id, r.name, r.version, r.active, r.version, coalesce(r.guest, false)
+from json_to_recordset($2::json) as r (id uuid, name text, version int, active boolean, guest boolean)`},
 		{Name: "groups", Insert: `
 insert into groups (workspace_id, id, name, version, complete_version)
 select $1::uuid, r.id, r.name, r.version, r.version from json_to_recordset($2::json) as r (id uuid, name text, version int)`},

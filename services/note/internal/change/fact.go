@@ -79,7 +79,10 @@ type SharedWithGroup struct {
 	At            time.Time
 }
 
-// HandedOver means that the viewer was deleted. If they owned the note, To owns it now.
+// Given means that the viewer gave the note to its new owner.
+type Given struct{ At time.Time }
+
+// HandedOver means that the viewer was deleted or has left. If they owned the note, To owns it now.
 type HandedOver struct{ To note.PersonID }
 
 // AccessRequested means that the viewer has no role, and asks for one.
@@ -151,6 +154,10 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 		if f.Had == note.RoleNone && f.Group.ID != note.Everybody(in) { // what everybody sees is no personal news
 			o.notices = notice(n, f.At, notification.KindShare, group)
 		}
+	case Given:
+		o.events = to(holders, &notev1.NoteOwnerChanged{NoteId: id, Version: version, ActorId: actor, OwnerId: string(n.Owner)})
+		o.audit = &notev1.NoteAudited{Action: "note.given", PersonId: string(n.Owner)}
+		o.notices = notice(n, f.At, notification.KindShare, only(n.Owner))
 	case HandedOver:
 		o.events = to(holders.With(n.Viewer), roleMessage(n, n.Viewer, note.RoleNone))
 		if f.To != "" {
@@ -187,7 +194,7 @@ func (f Placed) outcome(in note.WorkspaceID, n *note.Access, holders access.Hold
 // are the other holders.
 func newRoles(in note.WorkspaceID, n *note.Access, group audience.Set, others access.Holders, f SharedWithGroup) (all []addressed) {
 	add := func(role note.Role, to, within audience.Set, unchangedFrom note.Role) {
-		if except := others.Between(unchangedFrom, note.RoleOwner).Set(in); !to.Empty() && !except.Everybody {
+		if except := others.Between(unchangedFrom, note.RoleOwner).Set(in); !to.Empty() {
 			all = append(all, addressed{roleMessage(n, "", role), audience.Audience{To: to, Within: within, Except: except}})
 		}
 	}

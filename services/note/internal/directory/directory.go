@@ -22,6 +22,8 @@ type Person struct {
 	Active        bool
 	ActiveVersion int32
 	Deleted       bool
+	// Guest means that they are not one of everybody. It never changes.
+	Guest bool
 }
 
 // Workspace is a workspace with its policy.
@@ -74,12 +76,12 @@ func Name(person string) string {
 // person stays deleted.
 func Save(tx *gorm.DB, p Person) error {
 	_, err := postgres.Exec(tx, `
-insert into people as p (workspace_id, id, name, name_version, active, active_version, deleted)
-select $1, $2, $3, $4, $5, $6, $7 where not exists (select from workspaces w where w.workspace_id = $1 and w.deleted)
-on conflict (workspace_id, id) do update set deleted = $7,
+insert into people as p (workspace_id, id, name, name_version, active, active_version, deleted, guest)
+select $1, $2, $3, $4, $5, $6, $7, $8 where not exists (select from workspaces w where w.workspace_id = $1 and w.deleted)
+on conflict (workspace_id, id) do update set deleted = $7, guest = p.guest or $8,
 	name = case when $7 or p.name_version < $4 then $3 else p.name end, name_version = greatest(p.name_version, $4),
 	active = case when $7 or p.active_version < $6 then $5 else p.active end, active_version = greatest(p.active_version, $6)
-where not p.deleted`, p.WorkspaceID, p.ID, p.Name, p.NameVersion, p.Active, p.ActiveVersion, p.Deleted)
+where not p.deleted`, p.WorkspaceID, p.ID, p.Name, p.NameVersion, p.Active, p.ActiveVersion, p.Deleted, p.Guest)
 	return err
 }
 

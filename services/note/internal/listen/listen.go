@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/share"
@@ -39,14 +40,19 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 			}
 			then.founder = who
 		}
-		err := save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true, ActiveVersion: e.GetVersion()})
-		if err == nil {
+		err := save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true, ActiveVersion: e.GetVersion(), Guest: e.GetGuest()})
+		if err == nil && !e.GetGuest() {
 			then.events, err = access.Registered(tx.DB, workspaceOf(tx), who)
+		}
+		for _, s := range e.GetShares() {
+			if err == nil {
+				err = job.Add(tx.DB, share.Promise{Note: note.ID(s.GetNoteId()), To: who, Role: s.GetRole(), By: note.PersonID(s.GetById())})
+			}
 		}
 		return then.gather(tx, db, err)
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserRenamed) error {
-		return save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true})
+		return save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true, Guest: e.GetGuest()})
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserDeactivated) error {
 		return save(tx, e.GetUserId(), directory.Person{ActiveVersion: e.GetVersion()})
@@ -59,6 +65,9 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 			return err
 		}
 		return forget(tx.DB, share.HandOver{Person: note.PersonID(e.GetUserId()), Successor: note.PersonID(e.GetSuccessorId())})
+	})
+	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserDeparted) error {
+		return job.Add(tx.DB, leaving.Leave{Person: note.PersonID(e.GetUserId()), Successor: note.PersonID(e.GetSuccessorId()), Private: e.GetPrivateNotes()})
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.GroupChanged) error {
 		return updateGroup(tx, db, access.GroupUpdate{

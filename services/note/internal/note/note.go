@@ -23,7 +23,7 @@ type PersonID string
 // GroupID is the id of a group of people.
 type GroupID string
 
-// Everybody returns the id of the group of all people in a workspace.
+// Everybody returns the id of the group of all people in a workspace but its guests.
 func Everybody(in WorkspaceID) GroupID { return GroupID(in) }
 
 // WorkspaceID is the id of a workspace.
@@ -35,6 +35,8 @@ type Actor struct {
 	Workspace WorkspaceID
 	// Session is the session or the API token of the request; empty for work without one.
 	Session string
+	// Outsider means that the person is a guest of the workspace.
+	Outsider bool
 	// Guest is set if somebody without an account comments by a public link that Person created.
 	Guest *Guest
 	// Assistant means that the person's assistant acts for them.
@@ -81,7 +83,9 @@ type Access struct {
 	Note
 	Viewer PersonID
 	Role   Role // RoleNone: the viewer cannot see the note
-	Marks  Marks
+	// Outsider means that the viewer is a guest of the workspace, who decides for nobody who sees a note.
+	Outsider bool
+	Marks    Marks
 	// Nested means that the note has a parent. Parent is that note, if the viewer sees it.
 	Nested bool
 	Parent ID

@@ -66,7 +66,9 @@ const (
 	ToRestore
 	// ToDestroy deletes the note permanently.
 	ToDestroy
-	// ToHandOver takes a deleted person out of the note, also if it is in the trash.
+	// ToGive gives the tree to another owner.
+	ToGive
+	// ToHandOver takes a person who is gone out of the note, also if it is in the trash.
 	ToHandOver
 )
 
@@ -83,7 +85,7 @@ func (a Act) needs(nested bool) Role {
 		if nested {
 			return RoleEditor
 		}
-	case ToDestroy:
+	case ToDestroy, ToGive:
 	}
 	return RoleOwner
 }
@@ -127,6 +129,8 @@ func (a *Access) May(want Act) error {
 		return ErrNotFound()
 	case want == ToRestore && a.Trashed():
 		return nil
+	case a.Outsider && (want == ToShare || want == ToMove || want == ToGive):
+		return errs.Forbidden("not-for-guests", "Guests cannot share or move notes.")
 	case a.Role < want.needs(a.Nested):
 		return errs.Forbidden("role-too-low", "%s", want.refusal(a.Nested))
 	case want.needsTrash() && !a.Trashed():

@@ -80,7 +80,7 @@ func incoming(ctx context.Context) (*gin.Context, context.Context, note.Actor) {
 	if !ok {
 		panic("rest: a route without authentication")
 	}
-	return c, c.Request.Context(), note.Actor{Person: note.PersonID(who.PersonID), Workspace: note.WorkspaceID(who.WorkspaceID), Session: who.SessionID}
+	return c, c.Request.Context(), note.Actor{Person: note.PersonID(who.PersonID), Workspace: note.WorkspaceID(who.WorkspaceID), Session: who.SessionID, Outsider: who.Guest}
 }
 
 // unreadable answers a request that the generated code could not parse.

@@ -28,6 +28,7 @@ const (
 //	PUT | DELETE /api/v1/notes/{id}/pin                                 PUT | DELETE /api/v1/notes/{id}/archive
 //	POST /api/v1/notes/{id}/move      PUT | DELETE …/restricted         GET …/path, …/public, POST …/duplicate
 //	GET  /api/v1/notes/{id}/shares    PUT | DELETE /api/v1/notes/{id}/shares/{userId}
+//	PUT  /api/v1/notes/{id}/owner
 //	GET  /api/v1/notes/{id}/groups    PUT | DELETE /api/v1/notes/{id}/groups/{groupId}
 //	GET  /api/v1/notes/{id}/access-requests                             POST, DELETE …/{userId}
 //	GET  /api/v1/notes/{id}/changes   POST

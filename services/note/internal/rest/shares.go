@@ -67,6 +67,20 @@ func (a *API) UnshareNote(ctx context.Context, r noterest.UnshareNoteRequestObje
 	return noterest.UnshareNote204Response{}, a.Shares.EndWithPerson(ctx, actor, id, person)
 }
 
+// SetOwner is PUT /api/v1/notes/{id}/owner.
+func (a *API) SetOwner(ctx context.Context, r noterest.SetOwnerRequestObject) (noterest.SetOwnerResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	id, person, err := noteAndPerson(r.Id, r.Body.UserId)
+	if err != nil {
+		return nil, err
+	}
+	n, err := a.Shares.Give(ctx, actor, id, person)
+	if err != nil {
+		return nil, err
+	}
+	return noterest.SetOwner200JSONResponse(noteJSON(&n)), nil
+}
+
 func noteAndPerson(id, userID string) (note.ID, note.PersonID, error) {
 	n, err := param.NoteID(id)
 	if err != nil {

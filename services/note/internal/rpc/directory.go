@@ -41,7 +41,9 @@ func (d Directory) Person(ctx context.Context, workspace note.WorkspaceID, id no
 		return directory.Person{}, err
 	}
 	p := res.Msg
-	return directory.Person{WorkspaceID: workspace, ID: id, Name: p.GetName(), NameVersion: p.GetVersion(), Active: p.GetActive(), ActiveVersion: p.GetVersion()}, nil
+	return directory.Person{
+		WorkspaceID: workspace, ID: id, Name: p.GetName(), NameVersion: p.GetVersion(), Active: p.GetActive(), ActiveVersion: p.GetVersion(), Guest: p.GetGuest(),
+	}, nil
 }
 
 // Publishers implements tree.Links.

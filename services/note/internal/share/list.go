@@ -72,6 +72,9 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 		if q.Own {
 			page += ` and not g.is_group`
 		}
+		if actor.Outsider {
+			page += ` and g.principal_id <> g.workspace_id` // a guest does not learn who everybody is
+		}
 		if q.Name != "" {
 			page += ` and one.id in (select id from people where name ~ ` + args.Add(anyCase(q.Name)) + `)`
 		}

@@ -1,5 +1,5 @@
 // Package share has the use cases that give and take roles: shares with people and with groups, requests
-// for access, and the hand-over of a deleted person's notes.
+// for access, giving a tree away, and the hand-over of a deleted person's notes.
 package share
 
 import (

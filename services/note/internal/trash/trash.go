@@ -94,7 +94,7 @@ func (t Trash) Destroy(ctx context.Context, actor note.Actor, id note.ID, base n
 		if err := base.Check(n); err != nil {
 			return nil, err
 		}
-		return change.Destroyed{}, destroy(tx, b.Branch)
+		return change.Destroyed{}, Erase(tx, b.Branch)
 	})
 	return err
 }
@@ -115,7 +115,7 @@ func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time)
 					return nil, nil // restored meanwhile
 				}
 				n.Viewer = "" // nobody did it
-				return change.Destroyed{}, destroy(tx, b.Branch)
+				return change.Destroyed{}, Erase(tx, b.Branch)
 			})
 			if errs.KindOf(failed) != errs.KindNotFound {
 				err = cmp.Or(err, failed)
@@ -125,19 +125,20 @@ func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time)
 	})
 }
 
-// destroy deletes notes with all that belongs to them.
-func destroy(tx *gorm.DB, b *access.Branch) error {
+// Erase deletes notes with all that belongs to them, also if they are not in the trash.
+func Erase(tx *gorm.DB, b *access.Branch) error {
 	id := b.First().ID
 	if err := b.Delete(); err != nil {
 		return fmt.Errorf("delete the grants of note %s: %w", id, err)
 	}
-	statement := "-- DELETE notes\nwith n as (delete from notes where id = any($1::uuid[]) returning workspace_id, octet_length(body) as bytes)"
+	statement := "-- DELETE notes\nwith n as (delete from notes where id = any($1::uuid[]) returning workspace_id, octet_length(body) as bytes, trashed_at)"
 	for _, table := range OfNotes() {
 		statement += `, ` + table + `_gone as (delete from ` + table + ` where note_id = any($1::uuid[]))`
 	}
 	_, err := postgres.Exec(tx, statement+`
-insert into note_usage as c (workspace_id, shard, notes, bytes) select workspace_id, $2, 0, -sum(bytes) from n group by workspace_id
-on conflict (workspace_id, shard) do update set bytes = c.bytes + excluded.bytes`, b.IDs(), usage.ShardOf(id))
+insert into note_usage as c (workspace_id, shard, notes, bytes)
+select workspace_id, $2, -count(*) filter (where trashed_at is null), -sum(bytes) from n group by workspace_id
+on conflict (workspace_id, shard) do update set notes = c.notes + excluded.notes, bytes = c.bytes + excluded.bytes`, b.IDs(), usage.ShardOf(id))
 	if err != nil {
 		return fmt.Errorf("delete note %s: %w", id, err)
 	}

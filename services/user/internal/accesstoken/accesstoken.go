@@ -32,7 +32,7 @@ func NewSigner(keys *keyring.Keyring, life time.Duration, now func() time.Time) 
 
 // Sign issues a token for p in the session id.
 func (s *Signer) Sign(ctx context.Context, p person.Person, id session.ID) (session.Access, error) {
-	return s.sign(ctx, auth.NewClaims(string(p.ID), string(p.Workspace), string(id), s.now()), s.life)
+	return s.sign(ctx, p, auth.NewClaims(string(p.ID), string(p.Workspace), string(id), s.now()), s.life)
 }
 
 // SignToken issues a token for a program that uses p's API token. It expires no later than t.
@@ -40,10 +40,16 @@ func (s *Signer) SignToken(ctx context.Context, p person.Person, t apitoken.Toke
 	now := s.now()
 	claims := auth.NewClaims(string(p.ID), string(p.Workspace), string(t.ID), now)
 	claims.Scope = string(t.Scope)
-	return s.sign(ctx, claims, min(s.life, t.ExpiresAt.Sub(now)))
+	return s.sign(ctx, p, claims, min(s.life, t.ExpiresAt.Sub(now)))
 }
 
-func (s *Signer) sign(ctx context.Context, claims auth.Claims, life time.Duration) (session.Access, error) {
+// sign lets no token outlive a guest's access.
+func (s *Signer) sign(ctx context.Context, p person.Person, claims auth.Claims, life time.Duration) (session.Access, error) {
+	if claims.Guest = p.Guest; p.Expired(s.now()) {
+		return session.Access{}, person.ErrGuestExpired
+	} else if !p.GuestUntil.IsZero() {
+		life = min(life, p.GuestUntil.Sub(claims.IssuedAt.Time))
+	}
 	key, err := s.keys.Signer(ctx)
 	if err != nil {
 		return session.Access{}, err

@@ -53,6 +53,8 @@ type Conditions struct {
 	// Invited means that there is an open invitation for this address, with this code unless the
 	// address is verified, or a join link with this code.
 	Invited bool
+	// Guest is set if that invitation is for a guest.
+	Guest *Guest
 }
 
 // Reasons to refuse an application.

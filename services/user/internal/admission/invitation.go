@@ -27,6 +27,10 @@ type Invitation struct {
 	CodeHash  []byte
 	CreatedAt time.Time
 	ExpiresAt time.Time
+	// Guest is nil for a member.
+	Guest *Guest
+	// By is who invites. It is not saved.
+	By person.ID
 }
 
 // Errors that callers distinguish.
@@ -57,7 +61,7 @@ type Config struct {
 	NewID func() (string, error)
 }
 
-// Invitations contains the owner's use cases for invitations.
+// Invitations contains the use cases for invitations.
 type Invitations struct {
 	store Store
 	cfg   Config
@@ -69,9 +73,9 @@ func NewInvitations(store Store, cfg Config) *Invitations {
 }
 
 // Invite creates an invitation for an address and replaces an earlier one. Only this call returns
-// the code, and post sends it to the address.
-func (s *Invitations) Invite(ctx context.Context, by person.Actor, address string, post mail.Post) (Invitation, onetime.Code, error) {
-	if err := by.RequireOwner(); err != nil {
+// the code, and post sends it to the address. as is nil for a member.
+func (s *Invitations) Invite(ctx context.Context, by person.Actor, address string, as *GuestDraft, post mail.Post) (Invitation, onetime.Code, error) {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return Invitation{}, onetime.None, err
 	}
 	email, err := person.ParseEmail(address)
@@ -81,6 +85,12 @@ func (s *Invitations) Invite(ctx context.Context, by person.Actor, address strin
 	made, code, err := s.draft(by, email, lifetime)
 	if err != nil {
 		return Invitation{}, onetime.None, err
+	}
+	if made.Guest, err = as.terms(by.ID, made.CreatedAt); err != nil {
+		return Invitation{}, onetime.None, err
+	}
+	if made.Guest != nil && !made.Guest.Until.IsZero() && made.Guest.Until.Before(made.ExpiresAt) {
+		made.ExpiresAt = made.Guest.Until
 	}
 	if !post.Enabled() {
 		return made, code, s.store.Invite(ctx, made)
@@ -98,7 +108,7 @@ func (s *Invitations) draft(by person.Actor, email person.Email, life time.Durat
 	}
 	code, err := onetime.New()
 	now := s.cfg.Now()
-	return Invitation{ID: ID(id), Workspace: by.Workspace, Email: email, CodeHash: code.Hash(), CreatedAt: now, ExpiresAt: now.Add(life)}, code, err
+	return Invitation{ID: ID(id), Workspace: by.Workspace, By: by.ID, Email: email, CodeHash: code.Hash(), CreatedAt: now, ExpiresAt: now.Add(life)}, code, err
 }
 
 // Page is a part of a list. Next is the position to continue from; empty at the end.
@@ -110,7 +120,7 @@ type Page struct {
 // List returns a page of the open invitations, newest first. An empty after starts at the
 // beginning.
 func (s *Invitations) List(ctx context.Context, by person.Actor, after ID, limit int) (Page, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return Page{}, err
 	}
 	found, err := s.store.Invitations(ctx, by.Workspace, s.cfg.Now(), after, limit+1)
@@ -122,7 +132,7 @@ func (s *Invitations) List(ctx context.Context, by person.Actor, after ID, limit
 
 // Revoke revokes an invitation or the join link.
 func (s *Invitations) Revoke(ctx context.Context, by person.Actor, id ID) error {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return err
 	}
 	return s.store.RevokeInvitation(ctx, by.Workspace, id)

@@ -18,7 +18,7 @@ const maxLinkDays = 30
 
 // CreateJoinLink replaces an earlier join link. Only this call returns the code.
 func (s *Invitations) CreateJoinLink(ctx context.Context, by person.Actor, days int) (Invitation, onetime.Code, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return Invitation{}, onetime.None, err
 	}
 	if days < 1 || days > maxLinkDays {
@@ -33,7 +33,7 @@ func (s *Invitations) CreateJoinLink(ctx context.Context, by person.Actor, days 
 
 // JoinLinks returns the join link if there is one that has not expired.
 func (s *Invitations) JoinLinks(ctx context.Context, by person.Actor) ([]Invitation, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return nil, err
 	}
 	return s.store.JoinLinks(ctx, by.Workspace, s.cfg.Now())

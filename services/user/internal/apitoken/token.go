@@ -72,7 +72,7 @@ func (d Draft) token(by person.Actor, now time.Time) (Token, error) {
 	switch Scope(d.Scope) {
 	case Read, Write:
 	case Admin:
-		if err := by.RequireOwner(); err != nil {
+		if err := by.Require(person.ManagePeople); err != nil {
 			return Token{}, err
 		}
 	default:

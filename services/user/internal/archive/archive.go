@@ -84,7 +84,7 @@ func (d *Downloads) Download(ctx context.Context, by person.Actor, to io.Writer)
 }
 
 func (d *Downloads) permit(ctx context.Context, by person.Actor) (workspace.Workspace, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.DownloadArchive); err != nil {
 		return workspace.Workspace{}, err
 	}
 	if d.write == nil {

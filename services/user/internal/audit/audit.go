@@ -1,4 +1,4 @@
-// Package audit keeps a log of who did what in a workspace, and from where, for its owner.
+// Package audit keeps a log of who did what in a workspace, and from where, for those who manage it.
 //
 // Entries are only added; they are deleted when they are old. They contain names, but never a
 // note's text or title, an e-mail address, a password or a token. Imports the standard library and
@@ -30,6 +30,16 @@ const (
 	PersonDeactivated Action = "person.deactivated"
 	PersonReactivated Action = "person.reactivated"
 	PersonDeleted     Action = "person.deleted"
+	PersonLeft        Action = "person.left" // with a successor
+	SealedHandedOver  Action = "sealed.handed-over"
+	SealedDeleted     Action = "sealed.deleted"
+	EmailChanged      Action = "email.changed"
+	AdminAppointed    Action = "admin.appointed"
+	AdminDismissed    Action = "admin.dismissed"
+	OwnerChanged      Action = "owner.changed"
+	GuestChanged      Action = "guest.changed" // when their access ends
+	SCIMTokenCreated  Action = "scim-token.created"
+	SCIMTokenEnded    Action = "scim-token.ended"
 	InvitationCreated Action = "invitation.created"
 	InvitationDeleted Action = "invitation.deleted"
 	GroupCreated      Action = "group.created"
@@ -46,6 +56,7 @@ const (
 	ArchiveFailed     Action = "archive.failed"     // the download ended early
 	NoteShared        Action = "note.shared"
 	NoteUnshared      Action = "note.unshared"
+	NoteGiven         Action = "note.given" // to a new owner
 	NoteMoved         Action = "note.moved"
 	NoteRestricted    Action = "note.restricted"
 	NoteUnrestricted  Action = "note.unrestricted"
@@ -63,6 +74,8 @@ func Actions() []Action {
 	return []Action{
 		SessionStarted, SessionRefused, SessionEnded, PasswordChanged, ResetAllowed, AccountLinked,
 		PersonJoined, PersonRenamed, PersonDeactivated, PersonReactivated, PersonDeleted, InvitationCreated, InvitationDeleted,
+		PersonLeft, SealedHandedOver, SealedDeleted, EmailChanged, AdminAppointed, AdminDismissed, OwnerChanged, GuestChanged, SCIMTokenCreated, SCIMTokenEnded,
+		NoteGiven, NoteMoved, NoteRestricted, NoteUnrestricted,
 		GroupCreated, GroupChanged, GroupDeleted, MemberAdded, MemberRemoved, TokenCreated, TokenEnded,
 		WorkspaceCreated, WorkspaceChanged, AuditDownloaded, ArchiveDownloaded, ArchiveFailed, NoteShared, NoteUnshared, NoteTrashed, NoteRestored, NoteDeleted,
 		NoteExported, NotesExported, LinkCreated, LinkEnded,
@@ -141,6 +154,8 @@ type Origin struct {
 	Actor          person.ID
 	Session        string
 	Address, Agent string
+	// Via names the way by which a program acts that is no person's; empty for others.
+	Via string
 }
 
 type originKey struct{}

@@ -49,7 +49,7 @@ type Page struct {
 
 // List returns a page of the log, newest first.
 func (l *Log) List(ctx context.Context, by person.Actor, q Query) (Page, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ReadAudit); err != nil {
 		return Page{}, err
 	}
 	return l.page(ctx, by.Workspace, q)
@@ -72,7 +72,7 @@ const downloadPage = 1000
 // Download returns a function that returns the next entries each time, newest first, and none at
 // the end. It records the download.
 func (l *Log) Download(ctx context.Context, by person.Actor, q Query, format string) (next func() ([]Entry, error), err error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ReadAudit); err != nil {
 		return nil, err
 	}
 	err = l.store.Audit(ctx, by.Workspace, Draft{

@@ -4,6 +4,7 @@
 package group
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +22,8 @@ const (
 	MaxMembers = 20_000
 	// maxSource is the maximum length of the name of a group at a provider, in characters.
 	maxSource = 250
+	// selfJoinShown is how long members are told that somebody added themselves.
+	selfJoinShown = 30 * 24 * time.Hour
 )
 
 // ID is a group's id, a UUID in canonical form.
@@ -35,6 +38,10 @@ type Group struct {
 	// Source is the name of a group at the identity provider; "" for none. Its members belong to this
 	// group when they sign in there, and nobody else.
 	Source string
+	// ExternalID is what an identity provider calls the group by SCIM.
+	ExternalID string
+	// SelfJoined says when people have added themselves.
+	SelfJoined map[person.ID]time.Time
 	// Version increases by one with each change.
 	Version   int32
 	CreatedAt time.Time
@@ -42,11 +49,15 @@ type Group struct {
 
 // Summary is a group in a list.
 type Summary struct {
-	ID        ID
-	Name      person.Name
-	Members   int
-	Source    string
-	CreatedAt time.Time
+	ID         ID
+	Name       person.Name
+	Members    int
+	Source     string
+	ExternalID string
+	// Member means that who asks is one. Otherwise SelfJoined is not for them.
+	Member     bool
+	SelfJoined map[person.ID]time.Time `gorm:"serializer:json"`
+	CreatedAt  time.Time
 }
 
 // Errors that callers distinguish.
@@ -61,11 +72,12 @@ var (
 type Change struct {
 	Name        *string
 	Source      *string
+	ExternalID  *string
 	Add, Remove []person.ID
 }
 
-// apply changes g. Without a difference the version stays.
-func (g *Group) apply(c Change) error {
+// Apply changes g. Without a difference the version stays.
+func (g *Group) Apply(c Change) error {
 	name := g.Name
 	if c.Name != nil {
 		parsed, err := person.ParseName(*c.Name)
@@ -88,8 +100,8 @@ func (g *Group) apply(c Change) error {
 	case source != "" && changed:
 		return ErrManaged
 	}
-	if name != g.Name || source != g.Source || changed {
-		g.Name, g.Source, g.Members = name, source, members
+	if external := *cmp.Or(c.ExternalID, &g.ExternalID); name != g.Name || source != g.Source || external != g.ExternalID || changed {
+		g.Name, g.Source, g.ExternalID, g.Members = name, source, external, members
 		g.Version++
 	}
 	return nil

@@ -38,13 +38,13 @@ func TestNobodyElseChangesAGroupThatFollows(t *testing.T) {
 	t.Parallel()
 	source, name := " design ", "Designers"
 	g := Group{Name: "Design", Members: []person.ID{"ann"}, Version: 1}
-	if err := g.apply(Change{Source: &source}); err != nil || g.Source != "design" || g.Version != 2 {
+	if err := g.Apply(Change{Source: &source}); err != nil || g.Source != "design" || g.Version != 2 {
 		t.Fatalf("%+v, %v", g, err)
 	}
-	if err := g.apply(Change{Add: []person.ID{"bob"}}); !errors.Is(err, ErrManaged) {
+	if err := g.Apply(Change{Add: []person.ID{"bob"}}); !errors.Is(err, ErrManaged) {
 		t.Errorf("adding bob: %v", err)
 	}
-	if err := g.apply(Change{Name: &name, Add: []person.ID{"ann"}}); err != nil || g.Name != "Designers" {
+	if err := g.Apply(Change{Name: &name, Add: []person.ID{"ann"}}); err != nil || g.Name != "Designers" {
 		t.Errorf("renaming: %v", err)
 	}
 }

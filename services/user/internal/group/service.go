@@ -2,6 +2,8 @@ package group
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"time"
 
 	"noteworks.dev/services/user/internal/person"
@@ -14,7 +16,7 @@ import (
 // workspace.
 type Store interface {
 	// Groups returns all groups, sorted by name.
-	Groups(ctx context.Context, in tenant.ID) ([]Summary, error)
+	Groups(ctx context.Context, in tenant.ID, viewer person.ID) ([]Summary, error)
 	// Group returns a group, and its members sorted by name.
 	Group(ctx context.Context, in tenant.ID, id ID) (Group, []person.Person, error)
 	// AddGroup returns ErrTooMany if the workspace has MaxGroups.
@@ -31,7 +33,7 @@ type Config struct {
 	NewID func() (string, error)
 }
 
-// Groups contains the use cases. All members can read groups; only the owner changes them.
+// Groups contains the use cases. All but guests can read groups.
 type Groups struct {
 	store Store
 	cfg   Config
@@ -40,9 +42,16 @@ type Groups struct {
 // NewGroups returns the use cases with this store.
 func NewGroups(store Store, cfg Config) *Groups { return &Groups{store: store, cfg: cfg} }
 
-// List returns the workspace's groups, sorted by name.
+// List returns the workspace's groups, sorted by name. A guest gets none.
 func (g *Groups) List(ctx context.Context, by person.Actor) ([]Summary, error) {
-	return g.store.Groups(ctx, by.Workspace)
+	if !by.Can(person.SeeEverybody) {
+		return nil, nil
+	}
+	all, err := g.store.Groups(ctx, by.Workspace, by.ID)
+	for _, one := range all {
+		maps.DeleteFunc(one.SelfJoined, func(_ person.ID, at time.Time) bool { return !one.Member || g.cfg.Now().Sub(at) > selfJoinShown })
+	}
+	return all, err
 }
 
 // Get returns a group, and its members sorted by name.
@@ -52,7 +61,7 @@ func (g *Groups) Get(ctx context.Context, in tenant.ID, id ID) (Group, []person.
 
 // Create creates a group. c must have a name.
 func (g *Groups) Create(ctx context.Context, by person.Actor, c Change) (Group, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return Group{}, err
 	}
 	id, err := g.cfg.NewID()
@@ -60,23 +69,36 @@ func (g *Groups) Create(ctx context.Context, by person.Actor, c Change) (Group, 
 		return Group{}, err
 	}
 	made := Group{ID: ID(id), Workspace: by.Workspace, CreatedAt: g.cfg.Now()}
-	if err := made.apply(c); err != nil {
+	if err := made.Apply(c); err != nil {
 		return Group{}, err
 	}
 	return made, g.store.AddGroup(ctx, made)
 }
 
-// Change renames a group, and adds and removes members. It can be repeated.
+// Change renames a group, and adds and removes members. It can be repeated. Nobody gets into a group unnoticed: its
+// members are told who has added themselves, and only the owner lets it follow another group of the identity provider.
 func (g *Groups) Change(ctx context.Context, by person.Actor, id ID, c Change) (Group, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return Group{}, err
 	}
-	return g.store.ChangeGroup(ctx, by.Workspace, id, func(have *Group) error { return have.apply(c) })
+	return g.store.ChangeGroup(ctx, by.Workspace, id, func(have *Group) error {
+		was := *have
+		if err := have.Apply(c); err != nil {
+			return err
+		}
+		if slices.Contains(have.Members, by.ID) && !slices.Contains(was.Members, by.ID) {
+			have.SelfJoined[by.ID] = g.cfg.Now()
+		}
+		if have.Source != was.Source && have.Source != "" {
+			return by.Require(person.Provision)
+		}
+		return nil
+	})
 }
 
 // Delete deletes a group. Its members lose the notes that they see only through it.
 func (g *Groups) Delete(ctx context.Context, by person.Actor, id ID) error {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManagePeople); err != nil {
 		return err
 	}
 	return g.store.DeleteGroup(ctx, by.Workspace, id)

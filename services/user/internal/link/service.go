@@ -87,7 +87,7 @@ func (l *Links) Create(ctx context.Context, by person.Actor, note NoteID, d Draf
 	if err := d.check(); err != nil {
 		return Link{}, "", err
 	}
-	if err := l.requireSharer(ctx, by, note); err != nil {
+	if err := l.RequireSharer(ctx, by, note); err != nil {
 		return Link{}, "", err
 	}
 	id, err := l.cfg.NewID()
@@ -110,7 +110,8 @@ func (l *Links) Create(ctx context.Context, by person.Actor, note NoteID, d Draf
 	return made, secret, l.store.AddLink(ctx, by, made)
 }
 
-func (l *Links) requireSharer(ctx context.Context, by person.Actor, note NoteID) error {
+// RequireSharer returns an error unless the actor may share the note.
+func (l *Links) RequireSharer(ctx context.Context, by person.Actor, note NoteID) error {
 	if l.notes == nil {
 		return ErrForbidden
 	}
@@ -124,7 +125,7 @@ func (l *Links) requireSharer(ctx context.Context, by person.Actor, note NoteID)
 	case !share:
 		return errRole
 	}
-	return nil
+	return by.Require(person.Share)
 }
 
 // List returns the links of a note that the actor can see, newest first. Expired ones stay until the
@@ -162,7 +163,7 @@ func (l *Links) Below(ctx context.Context, in tenant.ID, notes []string) ([]Link
 
 // End ends a link.
 func (l *Links) End(ctx context.Context, by person.Actor, note NoteID, id ID) error {
-	if err := l.requireSharer(ctx, by, note); err != nil {
+	if err := l.RequireSharer(ctx, by, note); err != nil {
 		return err
 	}
 	return l.store.EndLink(ctx, by.Workspace, note, id)

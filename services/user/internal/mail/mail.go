@@ -84,6 +84,25 @@ func (p Post) Reset(who person.ID, code onetime.Code) (subject, text string) {
 		"With this link, you can choose a new password within 24 hours:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link)
 }
 
+// NewAddress returns the text for an address that somebody wants for their account.
+func (p Post) NewAddress(code onetime.Code) (subject, text string) {
+	link := p.Settings() + "#email=" + string(code)
+	if p.Language == German {
+		return "Deine neue Adresse in Noteworks", fmt.Sprintf(
+			"Öffne diesen Link innerhalb von 24 Stunden, um dich künftig mit dieser Adresse anzumelden:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link)
+	}
+	return "Your new address in Noteworks", fmt.Sprintf(
+		"Open this link within 24 hours to sign in with this address from then on:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link)
+}
+
+// AddressChanged returns the text for the address that an account had before.
+func (p Post) AddressChanged() (subject, text string) {
+	if p.Language == German {
+		return "Deine Adresse in Noteworks wurde geändert", "Dein Konto bei " + p.Origin + " hat jetzt eine andere Adresse. Wenn du das nicht warst, sag sofort denen Bescheid, die den Arbeitsbereich verwalten.\n"
+	}
+	return "Your address in Noteworks has changed", "Your account at " + p.Origin + " has another address now. If that was not you, tell the workspace's owner at once.\n"
+}
+
 // Test returns the text of the owner's test.
 func (p Post) Test() (subject, text string) {
 	if p.Language == German {

@@ -2,6 +2,7 @@ package person
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,14 +16,22 @@ import (
 type Store interface {
 	Person(ctx context.Context, in tenant.ID, id ID) (Person, error)
 	PersonByEmail(ctx context.Context, in tenant.ID, email Email) (Person, error)
+	Owner(ctx context.Context, in tenant.ID) (Person, error)
+	// Overdue returns the active guests whose time is over, and the people whose notes have been sealed for theirs.
+	Overdue(ctx context.Context, in tenant.ID, now time.Time) ([]ID, error)
 	// List returns up to q.Limit people, sorted by name, starting after q.After.
 	List(ctx context.Context, in tenant.ID, q Query) ([]Person, error)
 	Update(ctx context.Context, in tenant.ID, id ID, change func(*Person) ([]Fact, error)) (Person, error)
+	// UpdateBoth is Update for two different people. It saves the first one first.
+	UpdateBoth(ctx context.Context, in tenant.ID, first, second ID, change func(first, second *Person) ([]Fact, error)) error
 	// Reactivate is Update for a change that may add an active person. The limit stays locked until
 	// the change is saved.
 	Reactivate(ctx context.Context, in tenant.ID, id ID, change func(*Person, MemberLimit) ([]Fact, error)) (Person, error)
 	Delete(ctx context.Context, in tenant.ID, id ID, change func(*Person) ([]Fact, error)) error
 }
+
+// Acquaintances returns the people with whom a guest shares a note.
+type Acquaintances func(ctx context.Context, in tenant.ID, guest ID) ([]ID, error)
 
 // Query selects people of a workspace; the zero Query selects all.
 type Query struct {
@@ -33,6 +42,8 @@ type Query struct {
 	// IDs selects some people, and Group the members of a group.
 	IDs   []string
 	Group string
+	// Among hides all other people, unless it is nil.
+	Among []ID
 	After Position
 	Limit int
 }
@@ -57,10 +68,14 @@ type Page struct {
 type People struct {
 	store  Store
 	hasher Hasher
+	known  Acquaintances
+	now    func() time.Time
 }
 
 // NewPeople returns the use cases with this store and hasher.
-func NewPeople(store Store, hasher Hasher) *People { return &People{store: store, hasher: hasher} }
+func NewPeople(store Store, hasher Hasher, known Acquaintances, now func() time.Time) *People {
+	return &People{store: store, hasher: hasher, known: known, now: now}
+}
 
 // Find returns the active person with this address; ErrNotFound if there is none.
 func (p *People) Find(ctx context.Context, in tenant.ID, address string) (Person, error) {
@@ -80,8 +95,15 @@ func (p *People) Get(ctx context.Context, in tenant.ID, id ID) (Person, error) {
 	return p.store.Person(ctx, in, id)
 }
 
-// List returns a page of people. All members may call it.
+// List returns a page of people. A guest sees only themselves and their acquaintances.
 func (p *People) List(ctx context.Context, by Actor, q Query) (Page, error) {
+	if !by.Can(SeeEverybody) {
+		known, err := p.known(ctx, by.Workspace, by.ID)
+		if err != nil {
+			return Page{}, err
+		}
+		q.Among = slices.Concat(known, []ID{by.ID})
+	}
 	limit := q.Limit
 	q.Limit++
 	found, err := p.store.List(ctx, by.Workspace, q)
@@ -165,24 +187,6 @@ func nameOf(me *Person, c Change, given Name) Name {
 		return me.Name
 	}
 	return given
-}
-
-// Deactivate deactivates a person. Only the owner may do this.
-func (p *People) Deactivate(ctx context.Context, by Actor, id ID) error {
-	_, err := p.store.Update(ctx, by.Workspace, id, func(who *Person) ([]Fact, error) { return who.Deactivate(by) })
-	return err
-}
-
-// Reactivate reactivates a person if the limit allows it. Only the owner may do this.
-func (p *People) Reactivate(ctx context.Context, by Actor, id ID) error {
-	_, err := p.store.Reactivate(ctx, by.Workspace, id, func(who *Person, limit MemberLimit) ([]Fact, error) { return who.Reactivate(by, limit) })
-	return err
-}
-
-// Delete permanently deletes a person. Only the owner may do this, and becomes the owner of the
-// person's notes.
-func (p *People) Delete(ctx context.Context, by Actor, id ID) error {
-	return p.store.Delete(ctx, by.Workspace, id, func(who *Person) ([]Fact, error) { return who.Delete(by) })
 }
 
 // Registration is the unchecked input of a person who wants to join.

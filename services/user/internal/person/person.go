@@ -1,5 +1,5 @@
-// Package person defines the people of a workspace: their names, addresses and passwords, and how
-// the owner administers them. It contains the rules and use cases, and knows neither HTTP nor SQL.
+// Package person defines the people of a workspace: their names, addresses and passwords, what each
+// may do, and how they leave. It contains the rules and use cases, and knows neither HTTP nor SQL.
 // Imports the standard library, errs and package tenant.
 package person
 
@@ -16,7 +16,7 @@ type ID string
 // Role is a person's role in the workspace.
 type Role string
 
-// Each workspace has one owner, who administers its people.
+// Each workspace has one owner. Administrators and guests are members.
 const (
 	Owner  Role = "owner"
 	Member Role = "member"
@@ -34,9 +34,37 @@ type Person struct {
 	Reset     Reset
 	// MailMuted means that the person gets no e-mails about notifications.
 	MailMuted bool
+	// Admin and Guest are never both set. Who joined as a guest stays one, until GuestUntil unless that is zero.
+	Admin, Guest bool
+	GuestUntil   time.Time
+	Leaving      Leaving
+	SealedUntil  time.Time
+	NextEmail    NextEmail
+	Provisioned  Provisioned
 	// Version increases by one with each change that is published.
 	Version   int32
 	CreatedAt time.Time
+}
+
+// NextEmail is an address that becomes a person's when they show the code that was sent there.
+type NextEmail struct {
+	Email Email
+	Hash  string // of the code
+	Until time.Time
+}
+
+// Provisioned is what an identity provider has said about a person by SCIM. Without a UserName, it has said nothing.
+type Provisioned struct {
+	UserName, ExternalID, GivenName, FamilyName string
+	// Unlisted means that it has deleted them.
+	Unlisted bool
+}
+
+// Promise is a share that a guest gets when they join.
+type Promise struct {
+	Note string `json:"note"`
+	Role string `json:"role"`
+	By   ID     `json:"by"`
 }
 
 // Actor is the person who sends the request, after authentication.
@@ -55,12 +83,15 @@ type (
 		ID      ID
 		Name    Name
 		Role    Role
+		Guest   bool
+		Shares  []Promise
 		Version int32
 	}
 	// Renamed: a person's name changed.
 	Renamed struct {
 		ID      ID
 		Name    Name
+		Guest   bool
 		Version int32
 	}
 	// Deactivated: a person can no longer sign in.
@@ -78,6 +109,26 @@ type (
 		ID, Actor, Successor ID
 		Version              int32
 	}
+	// Left: Successor gets the notes that a deactivated person shared.
+	Left struct {
+		ID, Successor ID
+		Private       Fate
+	}
+	// Appointed: a person is an administrator now, or no longer. It is not published, like the next three.
+	Appointed struct {
+		ID    ID
+		Admin bool
+	}
+	// BecameOwner: the workspace is this person's. The store ends all links for new passwords, which the previous
+	// owner may have made.
+	BecameOwner struct{ ID ID }
+	// Prolonged: a guest's access has another end, or none.
+	Prolonged struct {
+		ID    ID
+		Until time.Time
+	}
+	// Readdressed: a person has another e-mail address.
+	Readdressed struct{ ID ID }
 	// ResetAllowed: the owner, or without an Actor a command, let a person replace a forgotten
 	// password. It is not published.
 	ResetAllowed struct{ ID, Actor ID }
@@ -99,6 +150,11 @@ func (Renamed) fact()       {}
 func (Deactivated) fact()   {}
 func (Reactivated) fact()   {}
 func (Deleted) fact()       {}
+func (Left) fact()          {}
+func (Appointed) fact()     {}
+func (BecameOwner) fact()   {}
+func (Prolonged) fact()     {}
+func (Readdressed) fact()   {}
 func (ResetAllowed) fact()  {}
 func (TakenBack) fact()     {}
 func (SessionsEnded) fact() {}
@@ -126,7 +182,6 @@ func (e SessionsEnded) EndsTokens() bool { return e.Reason != PasswordChanged &&
 var (
 	ErrNotFound   = errs.NotFound("not-found", "This person does not exist.")
 	ErrEmailTaken = errs.Conflict("email-taken", "This e-mail address already has an account.").WithField("email")
-	ErrOwnerOnly  = errs.Forbidden("owner-only", "Only the workspace's owner may do this.")
 	ErrOwnerStays = errs.Conflict("owner-stays", "The owner cannot be deactivated or deleted.")
 	// ErrPasswordChanged means that the password has changed since it was verified.
 	ErrPasswordChanged = errs.Conflict("password-changed-meanwhile", "The password was changed at the same time. Please try again.")
@@ -134,8 +189,8 @@ var (
 )
 
 // Registered returns the fact that p joined.
-func (p *Person) Registered() Registered {
-	return Registered{ID: p.ID, Name: p.Name, Role: p.Role, Version: p.Version}
+func (p *Person) Registered(shares ...Promise) Registered {
+	return Registered{ID: p.ID, Name: p.Name, Role: p.Role, Guest: p.Guest, Shares: shares, Version: p.Version}
 }
 
 // Rename changes p's name. The same name is no change.
@@ -145,7 +200,16 @@ func (p *Person) Rename(to Name) []Fact {
 	}
 	p.Name = to
 	p.Version++
-	return []Fact{Renamed{ID: p.ID, Name: to, Version: p.Version}}
+	return []Fact{Renamed{ID: p.ID, Name: to, Guest: p.Guest, Version: p.Version}}
+}
+
+// Readdress changes p's address. Links that went to other addresses end. The same address is no change.
+func (p *Person) Readdress(to Email) []Fact {
+	if p.Email == to {
+		return nil
+	}
+	p.Email, p.Reset, p.NextEmail = to, Reset{}, NextEmail{}
+	return []Fact{Readdressed{ID: p.ID}}
 }
 
 // SetPassword replaces the verified password checked, and ends all sessions except keep.
@@ -153,62 +217,32 @@ func (p *Person) SetPassword(checked, next PasswordHash, keep string) ([]Fact, e
 	if p.Password != checked {
 		return nil, ErrPasswordChanged
 	}
-	p.Password, p.Reset = next, Reset{}
+	p.Password, p.Reset, p.NextEmail = next, Reset{}, NextEmail{}
 	return []Fact{SessionsEnded{ID: p.ID, Keep: keep, Reason: PasswordChanged}}, nil
 }
 
-// Deactivate deactivates p and ends their sessions. If p is already deactivated, nothing changes.
-func (p *Person) Deactivate(by Actor) ([]Fact, error) {
-	if err := by.mayAdminister(p); err != nil || !p.Active {
-		return nil, err
+// Deactivate deactivates p and ends their sessions. If p is already deactivated, nothing changes. by may be empty.
+func (p *Person) Deactivate(by ID) []Fact {
+	if !p.Active {
+		return nil
 	}
 	p.Active = false
 	p.Version++
 	return []Fact{
-		Deactivated{ID: p.ID, Actor: by.ID, Version: p.Version},
+		Deactivated{ID: p.ID, Actor: by, Version: p.Version},
 		SessionsEnded{ID: p.ID, Reason: WasDeactivated},
-	}, nil
+	}
 }
 
-// Reactivate reactivates p if the limit allows it.
-func (p *Person) Reactivate(by Actor, limit MemberLimit) ([]Fact, error) {
-	if err := by.mayAdminister(p); err != nil || p.Active {
-		return nil, err
+// Reactivate reactivates p if the limit allows it. by may be empty.
+func (p *Person) Reactivate(by ID, limit MemberLimit) ([]Fact, error) {
+	if p.Active {
+		return nil, nil
 	}
 	if err := limit.Check(); err != nil {
 		return nil, err
 	}
-	p.Active = true
+	p.Active, p.Leaving, p.SealedUntil = true, Staying, time.Time{}
 	p.Version++
-	return []Fact{Reactivated{ID: p.ID, Actor: by.ID, Version: p.Version}}, nil
-}
-
-// Delete returns the fact that p was deleted. by becomes the owner of p's notes.
-func (p *Person) Delete(by Actor) ([]Fact, error) {
-	if err := by.mayAdminister(p); err != nil {
-		return nil, err
-	}
-	p.Version++
-	return []Fact{
-		Deleted{ID: p.ID, Actor: by.ID, Successor: by.ID, Version: p.Version},
-		SessionsEnded{ID: p.ID, Reason: WasDeleted},
-	}, nil
-}
-
-// RequireOwner returns ErrOwnerOnly unless the actor owns the workspace.
-func (a Actor) RequireOwner() error {
-	if a.Role != Owner {
-		return ErrOwnerOnly
-	}
-	return nil
-}
-
-func (a Actor) mayAdminister(p *Person) error {
-	if err := a.RequireOwner(); err != nil {
-		return err
-	}
-	if p.Role == Owner {
-		return ErrOwnerStays
-	}
-	return nil
+	return []Fact{Reactivated{ID: p.ID, Actor: by, Version: p.Version}}, nil
 }

@@ -42,6 +42,6 @@ func (p *Person) ResetPassword(code onetime.Code, next PasswordHash, keep string
 	if err := p.MayReset(code, now); err != nil {
 		return nil, err
 	}
-	p.Password, p.Reset = next, Reset{}
+	p.Password, p.Reset, p.NextEmail = next, Reset{}, NextEmail{}
 	return []Fact{SessionsEnded{ID: p.ID, Keep: keep, Reason: PasswordChanged}}, nil
 }

@@ -113,58 +113,30 @@ func TestTheCommonestPasswordsAreRefused(t *testing.T) {
 	}
 }
 
-func reactivate(p *person.Person, by person.Actor) ([]person.Fact, error) {
-	return p.Reactivate(by, person.MemberLimit{})
-}
-
-func TestOnlyTheOwnerAdministersAndStays(t *testing.T) {
-	t.Parallel()
-	owner := person.Actor{Person: person.Person{ID: "o", Role: person.Owner, Active: true}}
-	member := person.Actor{Person: person.Person{ID: "m", Role: person.Member, Active: true}}
-	acts := map[string]func(*person.Person, person.Actor) ([]person.Fact, error){
-		"deactivate": (*person.Person).Deactivate,
-		"reactivate": reactivate,
-		"delete":     (*person.Person).Delete,
-	}
-	for name, act := range acts {
-		other := member.Person
-		if facts, err := act(&other, member); errs.CodeOf(err) != "owner-only" || facts != nil || other != member.Person {
-			t.Errorf("%s by a member: %v, %v", name, facts, err)
-		}
-		self := owner.Person
-		if facts, err := act(&self, owner); errs.CodeOf(err) != "owner-stays" || facts != nil || self != owner.Person {
-			t.Errorf("%s of the owner: %v, %v", name, facts, err)
-		}
-	}
-}
-
 func TestChangesWithoutADifferenceReturnNoFact(t *testing.T) {
 	t.Parallel()
-	owner := person.Actor{Person: person.Person{ID: "o", Role: person.Owner, Active: true}}
 	p := person.Person{ID: "m", Name: "Mia", Role: person.Member, Active: true, Version: 1}
 	if facts := p.Rename("Mia"); facts != nil {
 		t.Errorf("the same name again: %v", facts)
 	}
-	if facts, err := p.Reactivate(owner, person.MemberLimit{Max: 1, Active: 1}); err != nil || facts != nil {
+	if facts, err := p.Reactivate("o", person.MemberLimit{Max: 1, Active: 1}); err != nil || facts != nil {
 		t.Errorf("reactivating an active person: %v, %v", facts, err)
 	}
-	first, err := p.Deactivate(owner)
-	if err != nil || len(first) != 2 || p.Version != 2 {
-		t.Fatalf("deactivating: %v, %v, version %d", first, err, p.Version)
+	if first := p.Deactivate("o"); len(first) != 2 || p.Version != 2 {
+		t.Fatalf("deactivating: %v, version %d", first, p.Version)
 	}
-	if again, err := p.Deactivate(owner); err != nil || again != nil || p.Version != 2 {
-		t.Errorf("deactivating again: %v, %v, version %d", again, err, p.Version)
+	if again := p.Deactivate("o"); again != nil || p.Version != 2 {
+		t.Errorf("deactivating again: %v, version %d", again, p.Version)
 	}
 }
 
 func TestReactivatingRespectsTheMemberLimit(t *testing.T) {
 	t.Parallel()
-	owner := person.Actor{Person: person.Person{ID: "o", Role: person.Owner, Active: true}}
 	for limit, code := range map[person.MemberLimit]string{
 		{}: "", {Active: 7}: "", {Max: 8, Active: 7}: "", {Max: 7, Active: 7}: "members-limit-reached", {Max: 3, Active: 7}: "members-limit-reached",
 	} {
 		p := person.Person{ID: "m", Role: person.Member, Version: 1}
-		facts, err := p.Reactivate(owner, limit)
+		facts, err := p.Reactivate("o", limit)
 		if code == "" && (err != nil || len(facts) != 1 || !p.Active) || code != "" && (errs.CodeOf(err) != code || facts != nil || p.Active) {
 			t.Errorf("%+v: %v, %v, active %v; want %q", limit, facts, err, p.Active, code)
 		}

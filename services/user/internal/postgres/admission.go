@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -25,6 +26,7 @@ type invitationRow struct {
 	CodeHash    []byte
 	CreatedAt   time.Time
 	ExpiresAt   time.Time
+	Guest       *admission.Guest `gorm:"serializer:json"`
 }
 
 // TableName implements gorm's interface.
@@ -33,7 +35,7 @@ func (invitationRow) TableName() string { return "invitations" }
 func (r invitationRow) invitation() admission.Invitation {
 	return admission.Invitation{
 		ID: admission.ID(r.ID), Workspace: tenant.ID(r.WorkspaceID), Email: person.Email(r.Email), CodeHash: r.CodeHash,
-		CreatedAt: r.CreatedAt, ExpiresAt: r.ExpiresAt,
+		CreatedAt: r.CreatedAt, ExpiresAt: r.ExpiresAt, Guest: r.Guest,
 	}
 }
 
@@ -52,7 +54,7 @@ func (s *Store) AdmissionConditions(ctx context.Context, in tenant.ID, a admissi
 }
 
 // admit returns an error if a may not join. The result remains valid until the transaction ends.
-func admit(tx *gorm.DB, in tenant.ID, a admission.Application) error {
+func admit(tx *gorm.DB, in tenant.ID, a admission.Application, guest bool) error {
 	allowed, err := lockPolicy(tx, in)
 	if err != nil {
 		return err
@@ -61,7 +63,10 @@ func admit(tx *gorm.DB, in tenant.ID, a admission.Application) error {
 	if err != nil {
 		return err
 	}
-	return found.Admit(a)
+	if err := found.Admit(a); err != nil || guest == (found.Guest != nil) {
+		return err
+	}
+	return admission.ErrInvitationInvalid // it was replaced a moment ago
 }
 
 func conditions(tx *gorm.DB, allowed workspace.Policy, a admission.Application) (found admission.Conditions, err error) {
@@ -77,7 +82,9 @@ func conditions(tx *gorm.DB, allowed workspace.Policy, a admission.Application) 
 	if err != nil {
 		return found, fmt.Errorf("find the invitation: %w", err)
 	}
-	found.Invited = len(invitations) > 0
+	for _, i := range invitations {
+		found.Invited, found.Guest = true, cmp.Or(i.Guest, found.Guest)
+	}
 	return found, nil
 }
 
@@ -112,21 +119,38 @@ func (s *Store) Invite(ctx context.Context, i admission.Invitation, letters ...m
 		if members > 0 {
 			return admission.ErrMember
 		}
-		err = exec(tx, "forget old invitations", "delete from invitations where email = ? or expires_at <= ?", string(i.Email), i.CreatedAt)
-		if err != nil {
+		if err := replaceInvitation(tx, i); err != nil {
 			return err
 		}
 		row := invitationRow{
-			WorkspaceID: string(i.Workspace), ID: string(i.ID), Email: string(i.Email), CodeHash: i.CodeHash, CreatedAt: i.CreatedAt, ExpiresAt: i.ExpiresAt,
+			WorkspaceID: string(i.Workspace), ID: string(i.ID), Email: string(i.Email), CodeHash: i.CodeHash, CreatedAt: i.CreatedAt, ExpiresAt: i.ExpiresAt, Guest: i.Guest,
 		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("add invitation: %w", err)
 		}
-		if err := s.audit(tx, i.Workspace, invitationDraft(audit.InvitationCreated, i.ID, i.Email)); err != nil {
+		draft := invitationDraft(audit.InvitationCreated, i.ID, i.Email)
+		if i.Guest != nil {
+			draft.Details["kind"] = "guest"
+		}
+		if err := s.audit(tx, i.Workspace, draft); err != nil {
 			return err
 		}
 		return s.addMail(tx, letters...)
 	})
+}
+
+// replaceInvitation deletes the invitations that have expired, and the one that i replaces.
+func replaceInvitation(tx *gorm.DB, i admission.Invitation) error {
+	var old []invitationRow
+	if err := tx.Clauses(clause.Returning{}).Where("email = ? or expires_at <= ?", string(i.Email), i.CreatedAt).Delete(&old).Error; err != nil {
+		return fmt.Errorf("forget old invitations: %w", err)
+	}
+	for _, r := range old {
+		if r.ExpiresAt.After(i.CreatedAt) {
+			return i.Guest.Replace(r.Guest, i.By)
+		}
+	}
+	return nil
 }
 
 // Invitations returns the open invitations for addresses, newest first.

@@ -22,12 +22,26 @@ import (
 // Archived returns the tables that a workspace archive has, in the order in which they are loaded.
 func Archived() []pgcopy.Table {
 	return []pgcopy.Table{
-		{Name: "people", Columns: []string{"id", "email", "name", "sort_name", "role", "active", "password_hash", "mail_muted", "version", "created_at"}, Order: "id"},
+		{
+			Name: "people", Columns: []string{
+				"id", "email", "name", "sort_name", "role", "active", "password_hash", "mail_muted", "version", "created_at",
+				"admin", "guest", "guest_until", "leaving", "sealed_until", "user_name", "external_id", "given_name", "family_name", "unlisted",
+			}, Order: "id",
+			In: map[string]string{
+				"admin": "coalesce(r.admin, false)", "guest": "coalesce(r.guest, false)", "leaving": "coalesce(r.leaving, '')", "unlisted": "coalesce(r.unlisted, false)",
+				"user_name": "coalesce(r.user_name, '')", "external_id": "coalesce(r.external_id, '')", "given_name": "coalesce(r.given_name, '')", "family_name": "coalesce(r.family_name, '')",
+				// Somebody may restore an old archive for just these notes.
+				"sealed_until": "case when r.sealed_until is not null then greatest(r.sealed_until, now() + interval '7 days') end",
+			},
+		},
 		// An account that still waits for its person's password is left out.
 		{Name: "identities", Columns: []string{"issuer", "subject", "person_id"}, Where: "link_hash = ''", Order: "issuer, subject"},
-		{Name: "groups", Columns: []string{"id", "name", "sort_name", "source", "version", "created_at"}, Order: "id"},
+		{
+			Name: "groups", Columns: []string{"id", "name", "sort_name", "source", "version", "created_at", "external_id", "self_joined"}, Order: "id",
+			In: map[string]string{"external_id": "coalesce(r.external_id, '')", "self_joined": "coalesce(r.self_joined, '{}')"},
+		},
 		{Name: "group_members", Columns: []string{"group_id", "person_id"}, Order: "group_id, person_id"},
-		{Name: "invitations", Columns: []string{"id", "email", "code_hash", "created_at", "expires_at"}, Order: "id"},
+		{Name: "invitations", Columns: []string{"id", "email", "code_hash", "created_at", "expires_at", "guest"}, Order: "id"},
 		{
 			Name:    "links",
 			Columns: []string{"id", "note_id", "person_id", "hash", "password", "preview", "role", "created_at", "expires_at", "visits", "visited_at", "below"}, Order: "id",

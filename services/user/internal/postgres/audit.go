@@ -103,6 +103,9 @@ func entriesOf(ctx context.Context, at time.Time, drafts []audit.Draft) ([]audit
 		if d.Details == nil {
 			entries[i].Details = map[string]string{}
 		}
+		if from.Via != "" {
+			entries[i].Details["via"] = from.Via
+		}
 	}
 	return entries, nil
 }

@@ -22,6 +22,15 @@ func (DeleteOldAudit) Kind() string { return "delete-old-audit" }
 // Queue implements job.Job.
 func (DeleteOldAudit) Queue() string { return job.Default }
 
+// EndOverdue is the job that ends the access of guests and the time of sealed notes.
+type EndOverdue struct{}
+
+// Kind implements job.Job.
+func (EndOverdue) Kind() string { return "end-overdue" }
+
+// Queue implements job.Job.
+func (EndOverdue) Queue() string { return job.Default }
+
 // WorkspaceIDs returns the ids of all workspaces.
 func (s *Store) WorkspaceIDs(ctx context.Context) (all []string, err error) {
 	err = s.db.Tx(ctx, func(tx *gorm.DB) error { return tx.Table("slugs").Distinct().Pluck("workspace_id", &all).Error })

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/group"
@@ -23,7 +24,9 @@ func draftsOf(facts []person.Fact, from audit.Origin) []audit.Draft {
 		switch f := f.(type) {
 		case person.Registered:
 			d := joinDraft(f)
-			d.Actor = cmp.Or(from.Actor, f.ID)
+			if from.Via == "" {
+				d.Actor = cmp.Or(from.Actor, f.ID)
+			}
 			drafts = append(drafts, d)
 		case person.Renamed:
 			about(audit.PersonRenamed, f.ID, "", nil)
@@ -33,6 +36,16 @@ func draftsOf(facts []person.Fact, from audit.Origin) []audit.Draft {
 			about(audit.PersonReactivated, f.ID, f.Actor, nil)
 		case person.Deleted:
 			about(audit.PersonDeleted, f.ID, f.Actor, nil)
+		case person.Left:
+			drafts = append(drafts, leftDraft(f))
+		case person.Appointed:
+			about(map[bool]audit.Action{true: audit.AdminAppointed, false: audit.AdminDismissed}[f.Admin], f.ID, "", nil)
+		case person.BecameOwner:
+			about(audit.OwnerChanged, f.ID, "", nil)
+		case person.Prolonged:
+			about(audit.GuestChanged, f.ID, "", map[string]string{"until": map[bool]string{true: "never", false: f.Until.Format(time.RFC3339)}[f.Until.IsZero()]})
+		case person.Readdressed:
+			about(audit.EmailChanged, f.ID, "", nil)
 		case person.ResetAllowed:
 			about(audit.ResetAllowed, f.ID, f.Actor, nil)
 		case person.SessionsEnded:
@@ -43,7 +56,23 @@ func draftsOf(facts []person.Fact, from audit.Origin) []audit.Draft {
 }
 
 func joinDraft(f person.Registered) audit.Draft {
-	return audit.Draft{Action: audit.PersonJoined, Kind: audit.Person, ObjectID: string(f.ID), Details: map[string]string{"role": string(f.Role)}}
+	d := audit.Draft{Action: audit.PersonJoined, Kind: audit.Person, ObjectID: string(f.ID), Details: map[string]string{"role": string(f.Role)}}
+	if f.Guest {
+		d.Details["kind"] = "guest"
+	}
+	return d
+}
+
+func leftDraft(f person.Left) audit.Draft {
+	d := audit.Draft{Action: audit.PersonLeft, Kind: audit.Person, ObjectID: string(f.ID), Details: map[string]string{"person": string(f.Successor)}}
+	switch f.Private {
+	case person.HandedOver:
+		d.Action = audit.SealedHandedOver
+	case person.Erased:
+		d.Action, d.Details = audit.SealedDeleted, nil
+	case person.Kept:
+	}
+	return d
 }
 
 // settingsDraft is about a workspace that its administrator created or changed.

@@ -25,6 +25,8 @@ type groupRow struct {
 	Name        string
 	SortName    string
 	Source      string
+	ExternalID  string
+	SelfJoined  map[person.ID]time.Time `gorm:"serializer:json"`
 	Version     int32
 	CreatedAt   time.Time
 }
@@ -33,26 +35,30 @@ type groupRow struct {
 func (groupRow) TableName() string { return "groups" }
 
 func groupRowOf(g group.Group) groupRow {
+	if g.SelfJoined == nil {
+		g.SelfJoined = map[person.ID]time.Time{}
+	}
 	return groupRow{
 		WorkspaceID: string(g.Workspace), ID: string(g.ID), Name: string(g.Name), SortName: person.SortKey(g.Name),
-		Source: g.Source, Version: g.Version, CreatedAt: g.CreatedAt,
+		Source: g.Source, ExternalID: g.ExternalID, SelfJoined: g.SelfJoined, Version: g.Version, CreatedAt: g.CreatedAt,
 	}
 }
 
 func (r groupRow) group(members []person.ID) group.Group {
 	return group.Group{
 		ID: group.ID(r.ID), Workspace: tenant.ID(r.WorkspaceID), Name: person.Name(r.Name), Members: members,
-		Source: r.Source, Version: r.Version, CreatedAt: r.CreatedAt,
+		Source: r.Source, ExternalID: r.ExternalID, SelfJoined: r.SelfJoined, Version: r.Version, CreatedAt: r.CreatedAt,
 	}
 }
 
 // Groups returns all groups of the workspace, sorted by name.
-func (s *Store) Groups(ctx context.Context, in tenant.ID) ([]group.Summary, error) {
+func (s *Store) Groups(ctx context.Context, in tenant.ID, viewer person.ID) ([]group.Summary, error) {
 	var all []group.Summary
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
 		return tx.Raw(`
-select g.id, g.name, (select count(*) from group_members m where m.workspace_id = g.workspace_id and m.group_id = g.id) as members, g.source, g.created_at
-from groups g order by g.sort_name`).Scan(&all).Error
+select g.id, g.name, (select count(*) from group_members m where m.workspace_id = g.workspace_id and m.group_id = g.id) as members, g.source, g.created_at,
+	g.external_id, g.id in (select group_id from group_members where person_id = ?) as member, g.self_joined
+from groups g order by g.sort_name`, string(viewer)).Scan(&all).Error
 	})
 	if err != nil {
 		return nil, fmt.Errorf("list groups: %w", err)
@@ -150,9 +156,7 @@ func (s *Store) changeGroup(tx *gorm.DB, row groupRow, by person.ID, change func
 	if err := change(&changed); err != nil || changed.Version == row.Version {
 		return changed, err
 	}
-	row = groupRowOf(changed)
-	err := tx.Exec("update groups set name = ?, sort_name = ?, source = ?, version = ? where id = ?", row.Name, row.SortName, row.Source, row.Version, row.ID).Error
-	if err != nil {
+	if err := tx.Select("*").Omit("workspace_id", "id", "created_at").Updates(new(groupRowOf(changed))).Error; err != nil {
 		return changed, groupError("save group", err)
 	}
 	return changed, s.saveMembers(tx, was, changed, by)

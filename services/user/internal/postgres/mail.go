@@ -63,6 +63,17 @@ func (s *Store) SendReset(ctx context.Context, in tenant.ID, who person.ID, allo
 	})
 }
 
+// UpdateAndSend is Update in the workspace of a message, which it saves, too.
+func (s *Store) UpdateAndSend(ctx context.Context, id person.ID, m mail.Message, change func(*person.Person) ([]person.Fact, error)) (changed person.Person, err error) {
+	err = s.write(ctx, m.Workspace, func(tx *gorm.DB) (err error) {
+		if changed, err = s.update(tx, m.Workspace, id, change); err != nil {
+			return err
+		}
+		return s.addMail(tx, m)
+	})
+	return changed, err
+}
+
 // RemindUnread saves a message for a person who has n notifications that they have not read, in tx. It
 // writes to the address and in the language of their latest session. Without one, or if the person
 // wants no such messages, it does nothing.

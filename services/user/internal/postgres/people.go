@@ -15,19 +15,27 @@ import (
 )
 
 type personRow struct {
-	WorkspaceID  string `gorm:"primaryKey"`
-	ID           string `gorm:"primaryKey"`
-	Email        string
-	Name         string
-	SortName     string
-	Role         string
-	Active       bool
-	PasswordHash string
-	ResetHash    []byte
-	ResetUntil   time.Time
-	MailMuted    bool
-	Version      int32
-	CreatedAt    time.Time
+	WorkspaceID    string `gorm:"primaryKey"`
+	ID             string `gorm:"primaryKey"`
+	Email          string
+	Name           string
+	SortName       string
+	Role           string
+	Active         bool
+	PasswordHash   string
+	ResetHash      []byte
+	ResetUntil     time.Time
+	MailMuted      bool
+	Admin, Guest   bool
+	GuestUntil     *time.Time
+	Leaving        string
+	SealedUntil    *time.Time
+	NextEmail      string
+	NextEmailHash  []byte
+	NextEmailUntil *time.Time
+	Provisioned    person.Provisioned `gorm:"embedded"`
+	Version        int32
+	CreatedAt      time.Time
 }
 
 // TableName implements gorm's interface.
@@ -38,6 +46,8 @@ func personRowOf(p person.Person) personRow {
 		WorkspaceID: string(p.Workspace), ID: string(p.ID), Email: string(p.Email), Name: string(p.Name), SortName: person.SortKey(p.Name),
 		Role: string(p.Role), Active: p.Active, PasswordHash: string(p.Password),
 		ResetHash: []byte(p.Reset.Hash), ResetUntil: p.Reset.Until, MailMuted: p.MailMuted, Version: p.Version, CreatedAt: p.CreatedAt,
+		Admin: p.Admin, Guest: p.Guest, GuestUntil: unlessZero(p.GuestUntil), Leaving: string(p.Leaving), SealedUntil: unlessZero(p.SealedUntil),
+		NextEmail: string(p.NextEmail.Email), NextEmailHash: []byte(p.NextEmail.Hash), NextEmailUntil: unlessZero(p.NextEmail.Until), Provisioned: p.Provisioned,
 	}
 }
 
@@ -46,7 +56,16 @@ func (r personRow) person() person.Person {
 		ID: person.ID(r.ID), Workspace: tenant.ID(r.WorkspaceID), Email: person.Email(r.Email), Name: person.Name(r.Name),
 		Role: person.Role(r.Role), Active: r.Active, Password: person.PasswordHash(r.PasswordHash),
 		Reset: person.Reset{Hash: string(r.ResetHash), Until: r.ResetUntil}, MailMuted: r.MailMuted, Version: r.Version, CreatedAt: r.CreatedAt,
+		Admin: r.Admin, Guest: r.Guest, GuestUntil: orZero(r.GuestUntil), Leaving: person.Leaving(r.Leaving), SealedUntil: orZero(r.SealedUntil),
+		NextEmail: person.NextEmail{Email: person.Email(r.NextEmail), Hash: string(r.NextEmailHash), Until: orZero(r.NextEmailUntil)}, Provisioned: r.Provisioned,
 	}
+}
+
+func orZero(t *time.Time) time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	return *t
 }
 
 // Person returns a person of the workspace by id.
@@ -57,6 +76,19 @@ func (s *Store) Person(ctx context.Context, in tenant.ID, id person.ID) (person.
 // PersonByEmail returns a person of the workspace by e-mail address.
 func (s *Store) PersonByEmail(ctx context.Context, in tenant.ID, email person.Email) (person.Person, error) {
 	return s.findPerson(ctx, in, "email = ?", string(email))
+}
+
+// Owner returns the workspace's owner.
+func (s *Store) Owner(ctx context.Context, in tenant.ID) (person.Person, error) {
+	return s.findPerson(ctx, in, "role = ?", string(person.Owner))
+}
+
+// Overdue implements person.Store.
+func (s *Store) Overdue(ctx context.Context, in tenant.ID, now time.Time) (ids []person.ID, err error) {
+	err = s.in(ctx, in, func(tx *gorm.DB) error {
+		return tx.Model(&personRow{}).Where("active and guest_until <= ? or sealed_until <= ?", now, now).Pluck("id", &ids).Error
+	})
+	return ids, err
 }
 
 func (s *Store) findPerson(ctx context.Context, in tenant.ID, condition, value string) (person.Person, error) {
@@ -93,6 +125,9 @@ func narrow(tx *gorm.DB, q person.Query) *gorm.DB {
 	if len(q.IDs) > 0 {
 		tx = tx.Where("id in ?", q.IDs)
 	}
+	if q.Among != nil {
+		tx = tx.Where("id = any(?::uuid[])", array(q.Among))
+	}
 	if q.Group != "" {
 		tx = tx.Where("id in (select person_id from group_members where group_id = ?)", q.Group)
 	}
@@ -117,6 +152,30 @@ func (s *Store) Update(
 		return err
 	})
 	return changed, err
+}
+
+// UpdateBoth locks two people in the order of their ids, calls change, and saves them.
+func (s *Store) UpdateBoth(ctx context.Context, in tenant.ID, first, second person.ID, change func(first, second *person.Person) ([]person.Fact, error)) error {
+	return s.write(ctx, in, func(tx *gorm.DB) error {
+		locked := map[person.ID]*person.Person{}
+		for _, id := range []person.ID{min(first, second), max(first, second)} {
+			p, err := lockPerson(tx, id)
+			if err != nil {
+				return err
+			}
+			locked[id] = &p
+		}
+		facts, err := change(locked[first], locked[second])
+		if err != nil {
+			return err
+		}
+		for _, id := range []person.ID{first, second} {
+			if err := savePerson(tx, *locked[id]); err != nil {
+				return err
+			}
+		}
+		return s.conclude(tx, in, facts)
+	})
 }
 
 // Reactivate is Update with the workspace's policy locked, because it adds a member.
@@ -187,11 +246,14 @@ func (s *Store) conclude(tx *gorm.DB, in tenant.ID, facts []person.Fact) error {
 		return err
 	}
 	for _, f := range facts {
-		ended, ok := f.(person.SessionsEnded)
-		if !ok {
-			continue
+		var err error
+		switch f := f.(type) {
+		case person.SessionsEnded:
+			err = endSessions(tx, f)
+		case person.BecameOwner:
+			err = exec(tx, "end links for new passwords", "update people set reset_hash = '' where reset_hash <> ''")
 		}
-		if err := endSessions(tx, ended); err != nil {
+		if err != nil {
 			return err
 		}
 	}
@@ -205,19 +267,20 @@ func lockPerson(tx *gorm.DB, id person.ID) (person.Person, error) {
 }
 
 func addPerson(tx *gorm.DB, p person.Person) error {
-	row := personRowOf(p)
-	err := tx.Create(&row).Error
-	switch {
-	case err == nil:
-		return nil
-	case pg.IsUniqueViolation(err, "people_email"):
-		return person.ErrEmailTaken.WithCause(err)
-	}
-	return fmt.Errorf("add person: %w", err)
+	return personError("add person", tx.Create(new(personRowOf(p))).Error)
 }
 
 func savePerson(tx *gorm.DB, p person.Person) error {
-	r := personRowOf(p)
-	return exec(tx, "save person", "update people set name = ?, sort_name = ?, active = ?, password_hash = ?, reset_hash = ?, reset_until = ?, mail_muted = ?, version = ? where id = ?",
-		r.Name, r.SortName, r.Active, r.PasswordHash, r.ResetHash, r.ResetUntil, r.MailMuted, r.Version, r.ID)
+	return personError("save person", tx.Select("*").Omit("workspace_id", "id", "created_at").Updates(new(personRowOf(p))).Error)
+}
+
+// personError returns the domain's error for a violated constraint.
+func personError(what string, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case pg.IsUniqueViolation(err, "people_email"), pg.IsUniqueViolation(err, "people_user_name"):
+		return person.ErrEmailTaken.WithCause(err)
+	}
+	return fmt.Errorf("%s: %w", what, err)
 }

@@ -63,7 +63,7 @@ func (r sessionRow) session() session.Session {
 // invitation for their address, even if they did not need it.
 func (s *Store) Join(ctx context.Context, a admission.Application, p person.Person, opened session.Session, facts ...person.Fact) error {
 	return s.in(ctx, p.Workspace, func(tx *gorm.DB) error {
-		if err := admit(tx, p.Workspace, a); err != nil {
+		if err := admit(tx, p.Workspace, a, p.Guest); err != nil {
 			return err
 		}
 		if err := exec(tx, "use invitation", "delete from invitations where email = ?", string(p.Email)); err != nil {

@@ -328,9 +328,11 @@ func TestAChangeWithoutItsEventIsRolledBack(t *testing.T) {
 	for name, err := range map[string]error{
 		"rename": second(mute.Update(t.Context(), ours, ann.ID, func(p *person.Person) ([]person.Fact, error) { return p.Rename("Eve"), nil })),
 		"deactivate": second(mute.Update(t.Context(), ours, ann.ID, func(p *person.Person) ([]person.Fact, error) {
-			return p.Deactivate(owner)
+			return p.Deactivate(owner.ID), nil
 		})),
-		"delete": mute.Delete(t.Context(), ours, ann.ID, func(p *person.Person) ([]person.Fact, error) { return p.Delete(owner) }),
+		"delete": mute.Delete(t.Context(), ours, ann.ID, func(p *person.Person) ([]person.Fact, error) {
+			return []person.Fact{person.Deleted{ID: p.ID, Successor: owner.ID}}, nil
+		}),
 		"sign out": second(mute.Change(t.Context(), ours, on.ID, func(s *session.Session) ([]person.Fact, error) {
 			return []person.Fact{s.End(person.SignedOut)}, nil
 		})),
@@ -417,7 +419,7 @@ func TestConcurrentSignUpsDoNotExceedTheMembersLimit(t *testing.T) {
 	for _, id := range waiting {
 		all.Go(func() {
 			count(second(store.Reactivate(t.Context(), ours, id, func(p *person.Person, limit person.MemberLimit) ([]person.Fact, error) {
-				return p.Reactivate(owner, limit)
+				return p.Reactivate(owner.ID, limit)
 			})))
 		})
 	}

@@ -10,14 +10,15 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
-// GetAdmission tells the owner who can join.
+// GetAdmission tells who can join.
 func (a *API) GetAdmission(ctx context.Context, _ userrest.GetAdmissionRequestObject) (userrest.GetAdmissionResponseObject, error) {
 	c, ctx := incoming(ctx)
 	me := actor(ctx)
-	if err := me.RequireOwner(); err != nil {
+	if err := me.Require(person.ManageSettings); err != nil {
 		return nil, err
 	}
 	found, err := a.Workspaces.Get(ctx, me.Workspace)

@@ -30,6 +30,7 @@ import (
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/ratelimit"
+	"noteworks.dev/services/user/internal/scim"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
@@ -47,6 +48,7 @@ type API struct {
 	Links       *link.Links
 	Archives    *archive.Downloads
 	Devices     *push.Devices
+	SCIM        *scim.Service
 	Tokens      *auth.Verifier
 	Telemetry   *telemetry.Telemetry
 	// ByAddress and ByAccount limit attempts to sign in and to open a link with a password; for

@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/mail"
+	"noteworks.dev/services/user/internal/person"
 )
 
 // settingsPage is relative to oidcPath, like signInPage.
@@ -46,7 +47,7 @@ func toCheck(c *gin.Context) userrest.FinishOidcResponseObject {
 func (a *API) CheckMail(ctx context.Context, _ userrest.CheckMailRequestObject) (userrest.CheckMailResponseObject, error) {
 	c, ctx := incoming(ctx)
 	me := actor(ctx)
-	if err := me.RequireOwner(); err != nil {
+	if err := me.Require(person.ManageSettings); err != nil {
 		return nil, err
 	}
 	if !a.SendsMail {

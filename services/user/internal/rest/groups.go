@@ -3,9 +3,10 @@ package rest
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
-	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/person"
@@ -20,7 +21,13 @@ func (a *API) ListGroups(ctx context.Context, _ userrest.ListGroupsRequestObject
 	}
 	answer := userrest.ListGroups200JSONResponse{Items: make([]userrest.GroupItem, 0, len(all))}
 	for _, g := range all {
-		answer.Items = append(answer.Items, userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: g.Members, Source: source(g.Source), CreatedAt: g.CreatedAt.UTC()})
+		item := userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: g.Members, Source: unlessZero(g.Source), CreatedAt: g.CreatedAt.UTC()}
+		var joined []userrest.SelfJoin
+		for _, who := range slices.Sorted(maps.Keys(g.SelfJoined)) {
+			joined = append(joined, userrest.SelfJoin{UserId: string(who), At: g.SelfJoined[who].UTC()})
+			item.SelfJoined = &joined
+		}
+		answer.Items = append(answer.Items, item)
 	}
 	return answer, nil
 }
@@ -43,7 +50,7 @@ func (a *API) CreateGroup(ctx context.Context, request userrest.CreateGroupReque
 // GetGroup returns a group with its members.
 func (a *API) GetGroup(ctx context.Context, request userrest.GetGroupRequestObject) (userrest.GetGroupResponseObject, error) {
 	_, ctx = incoming(ctx)
-	if !isID(request.GroupId) {
+	if !isID(request.GroupId) || !actor(ctx).Can(person.SeeEverybody) {
 		return nil, group.ErrNotFound
 	}
 	g, members, err := a.Groups.Get(ctx, actor(ctx).Workspace, group.ID(request.GroupId))
@@ -51,7 +58,7 @@ func (a *API) GetGroup(ctx context.Context, request userrest.GetGroupRequestObje
 		return nil, err
 	}
 	answer := userrest.GetGroup200JSONResponse{
-		Id: string(g.ID), Name: string(g.Name), Source: source(g.Source), CreatedAt: g.CreatedAt.UTC(), Members: make([]userrest.User, 0, len(members)),
+		Id: string(g.ID), Name: string(g.Name), Source: unlessZero(g.Source), CreatedAt: g.CreatedAt.UTC(), Members: make([]userrest.User, 0, len(members)),
 	}
 	for _, p := range members {
 		answer.Members = append(answer.Members, userOf(p))
@@ -106,7 +113,7 @@ func peopleIDs(field string, given *userrest.UserIds) ([]person.ID, error) {
 	all := make([]person.ID, len(*given))
 	for i, id := range *given {
 		if !isID(id) {
-			return nil, errs.Invalid("invalid-user-id", "This is not a person's id.").WithField(fmt.Sprintf("%s[%d]", field, i))
+			return nil, errNoID(fmt.Sprintf("%s[%d]", field, i))
 		}
 		all[i] = person.ID(id)
 	}
@@ -114,13 +121,5 @@ func peopleIDs(field string, given *userrest.UserIds) ([]person.ID, error) {
 }
 
 func groupItem(g group.Group) userrest.GroupItem {
-	return userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: len(g.Members), Source: source(g.Source), CreatedAt: g.CreatedAt.UTC()}
-}
-
-// source returns nil for a group that does not follow the identity provider.
-func source(name string) *string {
-	if name == "" {
-		return nil
-	}
-	return &name
+	return userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: len(g.Members), Source: unlessZero(g.Source), CreatedAt: g.CreatedAt.UTC()}
 }

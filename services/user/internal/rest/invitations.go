@@ -1,11 +1,14 @@
 package rest
 
 import (
+	"cmp"
 	"context"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
+	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
 )
@@ -31,7 +34,7 @@ func (a *API) ListInvitations(ctx context.Context, request userrest.ListInvitati
 	}
 	answer := userrest.ListInvitations200JSONResponse{Items: make([]userrest.Invitation, 0, len(page.Invitations))}
 	for _, i := range page.Invitations {
-		answer.Items = append(answer.Items, userrest.Invitation{Id: string(i.ID), Email: string(i.Email), CreatedAt: i.CreatedAt.UTC(), ExpiresAt: i.ExpiresAt.UTC()})
+		answer.Items = append(answer.Items, userrest.Invitation{Id: string(i.ID), Email: string(i.Email), CreatedAt: i.CreatedAt.UTC(), ExpiresAt: i.ExpiresAt.UTC(), Guest: new(i.Guest != nil)})
 	}
 	if page.Next != "" {
 		next := bound.cursor(person.Position{ID: person.ID(page.Next)})
@@ -47,7 +50,11 @@ func invitationsOf(in tenant.ID) binding { return binding{workspace: in, list: "
 // CreateInvitation creates an invitation. Only this response contains the code.
 func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvitationRequestObject) (userrest.CreateInvitationResponseObject, error) {
 	c, ctx := incoming(ctx)
-	made, code, err := a.Invitations.Invite(ctx, actor(ctx), request.Body.Email, a.postOf(c))
+	as, err := a.guestOf(ctx, *request.Body)
+	if err != nil {
+		return nil, err
+	}
+	made, code, err := a.Invitations.Invite(ctx, actor(ctx), request.Body.Email, as, a.postOf(c))
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +62,26 @@ func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvit
 	c.Header("Cache-Control", "no-store")
 	return userrest.CreateInvitation201JSONResponse{
 		Id: string(made.ID), Email: string(made.Email), CreatedAt: made.CreatedAt.UTC(), ExpiresAt: made.ExpiresAt.UTC(), Code: string(code), Sent: &a.SendsMail,
+		Guest: new(as != nil),
 	}, nil
+}
+
+// guestOf returns nil for the invitation of a member.
+func (a *API) guestOf(ctx context.Context, d userrest.InvitationDraft) (as *admission.GuestDraft, err error) {
+	if d.Guest == nil || !*d.Guest {
+		if d.GuestDays != nil || d.Share != nil {
+			err = errs.Invalid("no-guest", "guestDays and share are only for guests.").WithField("guest")
+		}
+		return nil, err
+	}
+	as = &admission.GuestDraft{Days: *cmp.Or(d.GuestDays, new(0))}
+	if d.Share == nil {
+		return as, nil
+	}
+	if as.Note, as.Role = d.Share.NoteId, d.Share.Role; !isID(as.Note) {
+		return nil, link.ErrNoNote
+	}
+	return as, a.Links.RequireSharer(ctx, actor(ctx), link.NoteID(as.Note))
 }
 
 // DeleteInvitation deletes an invitation.

@@ -9,6 +9,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
+	"noteworks.dev/services/user/internal/scim"
 )
 
 // anonymous reports whether a route works without an access token. All others need one.
@@ -30,7 +31,10 @@ func anonymous(route string) bool {
 //	GET    /api/v1/me/tokens                 POST /api/v1/me/tokens
 //	DELETE /api/v1/me/tokens/{tokenId}
 //	GET    /api/v1/me/push                   PUT | DELETE
-//	GET    /api/v1/users                     DELETE /api/v1/users/{userId}
+//	POST   /api/v1/me/email                  PUT
+//	PUT    /api/v1/workspace/owner           GET | POST | DELETE /api/v1/scim-token
+//	GET    /api/v1/users                     PATCH | DELETE /api/v1/users/{userId}
+//	POST   /api/v1/users/{userId}/hand-over
 //	POST   /api/v1/users/{userId}/deactivate POST /api/v1/users/{userId}/reactivate
 //	POST   /api/v1/users/{userId}/password-reset
 //	GET    /api/v1/invitations               POST /api/v1/invitations
@@ -59,6 +63,7 @@ func (a *API) Handler() http.Handler {
 	}
 	engine.NoRoute(gin.WrapF(httpserver.NotFound))
 	engine.NoMethod(gin.WrapF(httpserver.MethodNotAllowed))
+	engine.Any(scim.Path+"/*resource", a.serveSCIM) // before the guards: it has a token, a media type and errors of its own
 	engine.Use(route, refuseOddRequests, a.refuseOtherOrigins, a.authenticate)
 	countLimits := problem.CountLimits(a.Telemetry, "members")
 	strict := userrest.NewStrictHandlerWithOptions(a, nil, userrest.StrictGinServerOptions{

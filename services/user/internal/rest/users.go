@@ -67,7 +67,7 @@ func (a *API) ListUsers(ctx context.Context, request userrest.ListUsersRequestOb
 	}
 	answer := userrest.ListUsers200JSONResponse{Items: make([]userrest.User, 0, len(page.People))}
 	for _, p := range page.People {
-		answer.Items = append(answer.Items, userOf(p))
+		answer.Items = append(answer.Items, userFor(me, p))
 	}
 	if page.Next != nil {
 		next := bound.cursor(*page.Next)
@@ -135,13 +135,13 @@ func (a *API) ReactivateUser(ctx context.Context, request userrest.ReactivateUse
 	return userrest.ReactivateUser204Response{}, nil
 }
 
-// DeleteUser deletes a person permanently.
+// DeleteUser lets a person leave, or without a successor deletes them permanently.
 func (a *API) DeleteUser(ctx context.Context, request userrest.DeleteUserRequestObject) (userrest.DeleteUserResponseObject, error) {
 	_, ctx = incoming(ctx)
-	if err := a.administer(ctx, request.UserId, "person deleted", a.People.Delete); err != nil {
-		return nil, err
+	if next := request.Params.Successor; next != nil {
+		return userrest.DeleteUser204Response{}, a.administerWith(ctx, request.UserId, "successor", *next, "person left", a.People.Leave)
 	}
-	return userrest.DeleteUser204Response{}, nil
+	return userrest.DeleteUser204Response{}, a.administer(ctx, request.UserId, "person deleted", a.People.Delete)
 }
 
 // administer calls do for the person with this id, and logs it as what. Only the canonical form of
@@ -165,14 +165,39 @@ func isID(text string) bool {
 func userOf(p person.Person) userrest.User {
 	return userrest.User{
 		Id: string(p.ID), Email: string(p.Email), Name: string(p.Name), Role: userrest.UserRole(p.Role), Active: p.Active, CreatedAt: p.CreatedAt.UTC(),
+		Admin: &p.Admin, Guest: &p.Guest,
 	}
+}
+
+// userFor is userOf with what only those who manage people need.
+func userFor(by person.Actor, p person.Person) userrest.User {
+	u := userOf(p)
+	if by.Can(person.ManagePeople) {
+		u.GuestUntil, u.Leaving, u.SealedUntil = unlessZero(p.GuestUntil.UTC()), unlessZero(string(p.Leaving)), unlessZero(p.SealedUntil.UTC())
+	}
+	if actions := by.Actions(p); actions != nil {
+		u.Actions = &actions
+	}
+	return u
+}
+
+func unlessZero[T comparable](value T) *T {
+	if value == *new(T) {
+		return nil
+	}
+	return &value
 }
 
 // selfOf is userOf for an answer to that person.
 func (a *API) selfOf(p person.Person) userrest.User {
 	u := userOf(p)
 	u.HasPassword, u.NotificationMail = new(p.Password != ""), new(!p.MailMuted)
-	if p.Role == person.Owner && a.JaegerURL != "" {
+	can := []string{}
+	for _, c := range p.Capabilities() {
+		can = append(can, string(c))
+	}
+	u.Can, u.GuestUntil = &can, unlessZero(p.GuestUntil.UTC())
+	if p.Can(person.SeeTraces) && a.JaegerURL != "" {
 		u.JaegerUrl = new(a.JaegerURL)
 	}
 	return u

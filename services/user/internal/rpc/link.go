@@ -27,6 +27,7 @@ const maxNote = 6 << 20
 type Notes struct {
 	links         notev1connect.LinkServiceClient
 	notifications notev1connect.NotificationServiceClient
+	guests        notev1connect.GuestServiceClient
 }
 
 // NewNotes returns a client for the note service at cfg.URL.
@@ -34,8 +35,24 @@ func NewNotes(cfg rpc.Config, tel *telemetry.Telemetry) *Notes {
 	client, options := rpc.NewClient(cfg, tel)
 	return &Notes{
 		notifications: notev1connect.NewNotificationServiceClient(client, cfg.URL, options...),
+		guests:        notev1connect.NewGuestServiceClient(client, cfg.URL, options...),
 		links:         notev1connect.NewLinkServiceClient(client, cfg.URL, append(options, connect.WithReadMaxBytes(maxNote))...),
 	}
+}
+
+// Acquaintances is a person.Acquaintances. Without a note service, which nil stands for, there are none.
+func (n *Notes) Acquaintances(ctx context.Context, in tenant.ID, guest person.ID) (all []person.ID, err error) {
+	if n == nil {
+		return nil, nil
+	}
+	res, err := n.guests.ListAcquaintances(ctx, connect.NewRequest(&notev1.ListAcquaintancesRequest{WorkspaceId: string(in), PersonId: string(guest)}))
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range res.Msg.GetPersonIds() {
+		all = append(all, person.ID(id))
+	}
+	return all, nil
 }
 
 // MayShare implements link.Notes.

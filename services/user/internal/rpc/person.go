@@ -14,21 +14,41 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/mail"
+	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
 // MountPeople adds the procedures of the on-call commands about people. publicURL may be empty.
-func MountPeople(s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, publicURL string, tel *telemetry.Telemetry) {
+func MountPeople(s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, publicURL string, tel *telemetry.Telemetry) {
 	options := append(s.Options(), connect.WithInterceptors(admin.Logged(tel)))
-	s.Mount(adminv1connect.NewPersonServiceHandler(personService{workspaces, sessions, publicURL}, options...))
-	admin.Allow(s, adminv1connect.PersonServiceAllowPasswordResetProcedure)
+	s.Mount(adminv1connect.NewPersonServiceHandler(personService{workspaces, sessions, people, publicURL}, options...))
+	admin.Allow(s, adminv1connect.PersonServiceAllowPasswordResetProcedure, adminv1connect.PersonServiceMakeOwnerProcedure)
 }
 
 type personService struct {
 	workspaces *workspace.Workspaces
 	sessions   *session.Sessions
+	people     *person.People
 	publicURL  string
+}
+
+// byCommand names a command and its caller in the audit log.
+func byCommand(ctx context.Context, name string) context.Context {
+	caller := rpc.CallerFrom(ctx)
+	return audit.From(ctx, audit.Origin{Agent: "noteworks " + name + " (" + cmp.Or(caller.Account, caller.Name) + ")"})
+}
+
+func (s personService) MakeOwner(ctx context.Context, req *connect.Request[adminv1.MakeOwnerRequest]) (*connect.Response[adminv1.MadeOwner], error) {
+	w, err := s.workspaces.OfSlug(ctx, req.Msg.GetWorkspace())
+	if err != nil {
+		return nil, err
+	}
+	p, err := s.people.MakeOwner(byCommand(ctx, "make-owner"), w.ID, req.Msg.GetEmail())
+	if err != nil {
+		return nil, err
+	}
+	return connect.NewResponse(&adminv1.MadeOwner{UserId: string(p.ID), Name: string(p.Name)}), nil
 }
 
 func (s personService) AllowPasswordReset(
@@ -38,9 +58,7 @@ func (s personService) AllowPasswordReset(
 	if err != nil {
 		return nil, err
 	}
-	caller := rpc.CallerFrom(ctx)
-	ctx = audit.From(ctx, audit.Origin{Agent: "noteworks reset-password (" + cmp.Or(caller.Account, caller.Name) + ")"})
-	p, code, err := s.sessions.AllowResetOf(ctx, w.ID, req.Msg.GetEmail())
+	p, code, err := s.sessions.AllowResetOf(byCommand(ctx, "reset-password"), w.ID, req.Msg.GetEmail())
 	if err != nil {
 		return nil, err
 	}

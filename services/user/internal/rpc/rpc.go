@@ -213,7 +213,7 @@ func personOf(p person.Person, err error) (*connect.Response[userv1.Person], err
 	if err != nil {
 		return nil, err
 	}
-	return connect.NewResponse(&userv1.Person{UserId: string(p.ID), Name: string(p.Name), Active: p.Active, Version: p.Version}), nil
+	return connect.NewResponse(&userv1.Person{UserId: string(p.ID), Name: string(p.Name), Active: p.Active, Guest: p.Guest, Version: p.Version}), nil
 }
 
 func (s *directoryService) GetGroup(ctx context.Context, req *connect.Request[userv1.GetGroupRequest]) (*connect.Response[userv1.Group], error) {

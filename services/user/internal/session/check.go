@@ -40,7 +40,7 @@ func (s *Sessions) FinishCheck(
 }
 
 func (s *Sessions) checked(ctx context.Context, by person.Actor) (identity.Provider, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManageSettings); err != nil {
 		return identity.Provider{}, err
 	}
 	return s.provider(ctx, by.Workspace)

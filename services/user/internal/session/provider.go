@@ -144,7 +144,7 @@ func (s *Sessions) joinWith(ctx context.Context, in tenant.ID, from Client, by i
 	p := person.Person{
 		ID: person.ID(id), Workspace: in, Email: applied.Email, Name: by.PersonName(applied.Email), Role: person.Member, Active: true, Version: 1, CreatedAt: applied.At,
 	}
-	return s.beginWith(ctx, p, from, &by, func(opened Session) error { return s.store.Join(ctx, applied, p, opened, p.Registered()) })
+	return s.admit(ctx, p, from, &by, applied)
 }
 
 // offerLink returns a LinkError.

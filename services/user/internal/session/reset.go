@@ -15,7 +15,7 @@ import (
 // AllowReset returns a code with which the person can replace a forgotten password once, until a
 // time. It replaces an earlier code. Only the owner may do this.
 func (s *Sessions) AllowReset(ctx context.Context, by person.Actor, id person.ID) (onetime.Code, time.Time, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ResetPasswords); err != nil {
 		return onetime.None, time.Time{}, err
 	}
 	p, code, err := s.allowReset(ctx, by.Workspace, id, by.ID)

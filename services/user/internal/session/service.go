@@ -45,6 +45,8 @@ type Store interface {
 	// SendReset saves a Reset for an active person, and the message about it. If there is no such
 	// person, it does the same work and returns no error.
 	SendReset(ctx context.Context, in tenant.ID, who person.ID, allowed person.Reset, m mail.Message) error
+	// UpdateAndSend is Update, and saves a message with the change.
+	UpdateAndSend(ctx context.Context, id person.ID, m mail.Message, change func(*person.Person) ([]person.Fact, error)) (person.Person, error)
 	// Opened returns all stored sessions of a person, including expired ones.
 	Opened(ctx context.Context, in tenant.ID, who person.ID) ([]Session, error)
 
@@ -151,7 +153,17 @@ func (s *Sessions) join(ctx context.Context, in tenant.ID, from Client, checked 
 	if err != nil {
 		return SignedIn{}, err
 	}
-	return s.begin(ctx, p, from, func(opened Session) error { return s.store.Join(ctx, applied, p, opened, p.Registered()) })
+	return s.admit(ctx, p, from, nil, applied)
+}
+
+// admit saves a new person, as a guest if their invitation says so, and signs them in. by is as for beginWith.
+func (s *Sessions) admit(ctx context.Context, p person.Person, from Client, by *identity.Account, applied admission.Application) (SignedIn, error) {
+	found, err := s.store.AdmissionConditions(ctx, p.Workspace, applied)
+	if err != nil {
+		return SignedIn{}, err
+	}
+	joined := found.Guest.Apply(&p)
+	return s.beginWith(ctx, p, from, by, func(opened Session) error { return s.store.Join(ctx, applied, p, opened, joined) })
 }
 
 // precheck avoids hashing a password for an application that would be refused. The store checks
@@ -258,6 +270,9 @@ func (s *Sessions) beginWith(ctx context.Context, p person.Person, from Client, 
 
 // open is beginWith for a session whose id is known already.
 func (s *Sessions) open(ctx context.Context, id ID, p person.Person, from Client, by *identity.Account, save func(Session) error) (SignedIn, error) {
+	if p.Expired(s.cfg.Now()) {
+		return SignedIn{}, s.refuse(ctx, p.Workspace, p.ID, person.ErrGuestExpired)
+	}
 	opened, token, err := New(id, p, s.cfg.Now(), s.cfg.Lifetimes)
 	if err != nil {
 		return SignedIn{}, err

@@ -17,7 +17,7 @@ var ErrAdmissionFixed = errs.Conflict("sign-up-fixed",
 
 // ChooseAdmission sets who can join, unless the administrator does. Only the owner may do this.
 func (w *Workspaces) ChooseAdmission(ctx context.Context, by person.Actor, rules admission.Rules) (Workspace, error) {
-	if err := by.RequireOwner(); err != nil {
+	if err := by.Require(person.ManageSettings); err != nil {
 		return Workspace{}, err
 	}
 	rules, err := checkedRules(rules, "signUp", "emailDomains")

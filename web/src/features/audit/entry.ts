@@ -3,10 +3,12 @@ import type { AuditEntry } from '@/api/gen/user'
 /** All actions of the audit log, in the order of the filter. */
 export const actions = [
   'session.started', 'session.refused', 'session.ended', 'password.changed', 'reset.allowed', 'account.linked',
-  'note.shared', 'note.unshared', 'note.moved', 'note.restricted', 'note.unrestricted',
+  'note.shared', 'note.unshared', 'note.given', 'note.moved', 'note.restricted', 'note.unrestricted',
   'note.trashed', 'note.restored', 'note.deleted', 'note.exported', 'notes.exported',
   'link.created', 'link.ended',
   'person.joined', 'person.renamed', 'person.deactivated', 'person.reactivated', 'person.deleted',
+  'person.left', 'sealed.handed-over', 'sealed.deleted', 'admin.appointed', 'admin.dismissed', 'owner.changed', 'guest.changed', 'email.changed',
+  'scim-token.created', 'scim-token.ended',
   'invitation.created', 'invitation.deleted',
   'group.created', 'group.changed', 'group.deleted', 'member.added', 'member.removed',
   'token.created', 'token.ended', 'workspace.created', 'workspace.changed', 'audit.downloaded',

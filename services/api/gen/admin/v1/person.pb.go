@@ -75,6 +75,111 @@ func (x *AllowPasswordResetRequest) GetEmail() string {
 	return ""
 }
 
+type MakeOwnerRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The workspace's slug.
+	Workspace     string `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	Email         string `protobuf:"bytes,2,opt,name=email,proto3" json:"email,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MakeOwnerRequest) Reset() {
+	*x = MakeOwnerRequest{}
+	mi := &file_admin_v1_person_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MakeOwnerRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MakeOwnerRequest) ProtoMessage() {}
+
+func (x *MakeOwnerRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_admin_v1_person_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MakeOwnerRequest.ProtoReflect.Descriptor instead.
+func (*MakeOwnerRequest) Descriptor() ([]byte, []int) {
+	return file_admin_v1_person_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *MakeOwnerRequest) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
+func (x *MakeOwnerRequest) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+type MadeOwner struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	UserId        string                 `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MadeOwner) Reset() {
+	*x = MadeOwner{}
+	mi := &file_admin_v1_person_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MadeOwner) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MadeOwner) ProtoMessage() {}
+
+func (x *MadeOwner) ProtoReflect() protoreflect.Message {
+	mi := &file_admin_v1_person_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MadeOwner.ProtoReflect.Descriptor instead.
+func (*MadeOwner) Descriptor() ([]byte, []int) {
+	return file_admin_v1_person_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *MadeOwner) GetUserId() string {
+	if x != nil {
+		return x.UserId
+	}
+	return ""
+}
+
+func (x *MadeOwner) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
 // PasswordResetLink is a link in two parts: the workspace's address, and path.
 type PasswordResetLink struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -90,7 +195,7 @@ type PasswordResetLink struct {
 
 func (x *PasswordResetLink) Reset() {
 	*x = PasswordResetLink{}
-	mi := &file_admin_v1_person_proto_msgTypes[1]
+	mi := &file_admin_v1_person_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -102,7 +207,7 @@ func (x *PasswordResetLink) String() string {
 func (*PasswordResetLink) ProtoMessage() {}
 
 func (x *PasswordResetLink) ProtoReflect() protoreflect.Message {
-	mi := &file_admin_v1_person_proto_msgTypes[1]
+	mi := &file_admin_v1_person_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -115,7 +220,7 @@ func (x *PasswordResetLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PasswordResetLink.ProtoReflect.Descriptor instead.
 func (*PasswordResetLink) Descriptor() ([]byte, []int) {
-	return file_admin_v1_person_proto_rawDescGZIP(), []int{1}
+	return file_admin_v1_person_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *PasswordResetLink) GetPublicUrl() string {
@@ -153,16 +258,23 @@ const file_admin_v1_person_proto_rawDesc = "" +
 	"\x15admin/v1/person.proto\x12\badmin.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"O\n" +
 	"\x19AllowPasswordResetRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x14\n" +
-	"\x05email\x18\x02 \x01(\tR\x05email\"\x95\x01\n" +
+	"\x05email\x18\x02 \x01(\tR\x05email\"F\n" +
+	"\x10MakeOwnerRequest\x12\x1c\n" +
+	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x14\n" +
+	"\x05email\x18\x02 \x01(\tR\x05email\"8\n" +
+	"\tMadeOwner\x12\x17\n" +
+	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\"\x95\x01\n" +
 	"\x11PasswordResetLink\x12\x1d\n" +
 	"\n" +
 	"public_url\x18\x01 \x01(\tR\tpublicUrl\x12\x12\n" +
 	"\x04host\x18\x02 \x01(\tR\x04host\x12\x12\n" +
 	"\x04path\x18\x03 \x01(\tR\x04path\x129\n" +
 	"\n" +
-	"expires_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt2g\n" +
+	"expires_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt2\xa5\x01\n" +
 	"\rPersonService\x12V\n" +
-	"\x12AllowPasswordReset\x12#.admin.v1.AllowPasswordResetRequest\x1a\x1b.admin.v1.PasswordResetLinkB1Z/noteworks.dev/services/api/gen/admin/v1;adminv1b\x06proto3"
+	"\x12AllowPasswordReset\x12#.admin.v1.AllowPasswordResetRequest\x1a\x1b.admin.v1.PasswordResetLink\x12<\n" +
+	"\tMakeOwner\x12\x1a.admin.v1.MakeOwnerRequest\x1a\x13.admin.v1.MadeOwnerB1Z/noteworks.dev/services/api/gen/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_admin_v1_person_proto_rawDescOnce sync.Once
@@ -176,18 +288,22 @@ func file_admin_v1_person_proto_rawDescGZIP() []byte {
 	return file_admin_v1_person_proto_rawDescData
 }
 
-var file_admin_v1_person_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
+var file_admin_v1_person_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
 var file_admin_v1_person_proto_goTypes = []any{
 	(*AllowPasswordResetRequest)(nil), // 0: admin.v1.AllowPasswordResetRequest
-	(*PasswordResetLink)(nil),         // 1: admin.v1.PasswordResetLink
-	(*timestamppb.Timestamp)(nil),     // 2: google.protobuf.Timestamp
+	(*MakeOwnerRequest)(nil),          // 1: admin.v1.MakeOwnerRequest
+	(*MadeOwner)(nil),                 // 2: admin.v1.MadeOwner
+	(*PasswordResetLink)(nil),         // 3: admin.v1.PasswordResetLink
+	(*timestamppb.Timestamp)(nil),     // 4: google.protobuf.Timestamp
 }
 var file_admin_v1_person_proto_depIdxs = []int32{
-	2, // 0: admin.v1.PasswordResetLink.expires_at:type_name -> google.protobuf.Timestamp
+	4, // 0: admin.v1.PasswordResetLink.expires_at:type_name -> google.protobuf.Timestamp
 	0, // 1: admin.v1.PersonService.AllowPasswordReset:input_type -> admin.v1.AllowPasswordResetRequest
-	1, // 2: admin.v1.PersonService.AllowPasswordReset:output_type -> admin.v1.PasswordResetLink
-	2, // [2:3] is the sub-list for method output_type
-	1, // [1:2] is the sub-list for method input_type
+	1, // 2: admin.v1.PersonService.MakeOwner:input_type -> admin.v1.MakeOwnerRequest
+	3, // 3: admin.v1.PersonService.AllowPasswordReset:output_type -> admin.v1.PasswordResetLink
+	2, // 4: admin.v1.PersonService.MakeOwner:output_type -> admin.v1.MadeOwner
+	3, // [3:5] is the sub-list for method output_type
+	1, // [1:3] is the sub-list for method input_type
 	1, // [1:1] is the sub-list for extension type_name
 	1, // [1:1] is the sub-list for extension extendee
 	0, // [0:1] is the sub-list for field type_name
@@ -204,7 +320,7 @@ func file_admin_v1_person_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_admin_v1_person_proto_rawDesc), len(file_admin_v1_person_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   2,
+			NumMessages:   4,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -983,8 +983,7 @@ func (x *NoteUnshared) GetPersonId() string {
 	return ""
 }
 
-// The note has a new owner, because the previous one was deleted. Audience: everyone who can see
-// the note.
+// The note has a new owner. Audience: everyone who can see the note, and the previous owner.
 type NoteOwnerChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`

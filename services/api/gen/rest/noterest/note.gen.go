@@ -899,6 +899,9 @@ type MoveNoteJSONRequestBody = Move
 // SetNotificationLevelJSONRequestBody defines body for SetNotificationLevel for application/json ContentType.
 type SetNotificationLevelJSONRequestBody = NotificationLevel
 
+// SetOwnerJSONRequestBody defines body for SetOwner for application/json ContentType.
+type SetOwnerJSONRequestBody = externalRef0.NewOwner
+
 // ShareNoteJSONRequestBody defines body for ShareNote for application/json ContentType.
 type ShareNoteJSONRequestBody = ShareChange
 
@@ -1059,6 +1062,9 @@ type ServerInterface interface {
 	// SetNotificationLevel Choose of which comments on the note one is notified
 	// (PUT /api/v1/notes/{id}/notifications)
 	SetNotificationLevel(c *gin.Context, id NoteId)
+	// SetOwner Give a note at the top with all below it to another person, and stay an editor of all of it (owner)
+	// (PUT /api/v1/notes/{id}/owner)
+	SetOwner(c *gin.Context, id NoteId)
 	// GetPath The notes above a note, as far as one sees them
 	// (GET /api/v1/notes/{id}/path)
 	GetPath(c *gin.Context, id NoteId)
@@ -2065,6 +2071,31 @@ func (siw *ServerInterfaceWrapper) SetNotificationLevel(c *gin.Context) {
 	siw.Handler.SetNotificationLevel(c, id)
 }
 
+// SetOwner operation middleware
+func (siw *ServerInterfaceWrapper) SetOwner(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.SetOwner(c, id)
+}
+
 // GetPath operation middleware
 func (siw *ServerInterfaceWrapper) GetPath(c *gin.Context) {
 
@@ -3009,6 +3040,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/archive", wrapper.UnarchiveNote)
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/archive", wrapper.ArchiveNote)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/shares", wrapper.ListShares)
+	router.PUT(options.BaseURL+"/api/v1/notes/:id/owner", wrapper.SetOwner)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/shares/:userId", wrapper.UnshareNote)
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/shares/:userId", wrapper.ShareNote)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/groups", wrapper.ListGroupShares)
@@ -4094,6 +4126,46 @@ type SetNotificationLeveldefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response SetNotificationLeveldefaultApplicationProblemPlusJSONResponse) VisitSetNotificationLevelResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type SetOwnerRequestObject struct {
+	Id   NoteId `json:"id"`
+	Body *SetOwnerJSONRequestBody
+}
+
+type SetOwnerResponseObject interface {
+	VisitSetOwnerResponse(w http.ResponseWriter) error
+}
+
+type SetOwner200JSONResponse Note
+
+func (response SetOwner200JSONResponse) VisitSetOwnerResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type SetOwnerdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response SetOwnerdefaultApplicationProblemPlusJSONResponse) VisitSetOwnerResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -5281,6 +5353,9 @@ type StrictServerInterface interface {
 	// SetNotificationLevel Choose of which comments on the note one is notified
 	// (PUT /api/v1/notes/{id}/notifications)
 	SetNotificationLevel(ctx context.Context, request SetNotificationLevelRequestObject) (SetNotificationLevelResponseObject, error)
+	// SetOwner Give a note at the top with all below it to another person, and stay an editor of all of it (owner)
+	// (PUT /api/v1/notes/{id}/owner)
+	SetOwner(ctx context.Context, request SetOwnerRequestObject) (SetOwnerResponseObject, error)
 	// GetPath The notes above a note, as far as one sees them
 	// (GET /api/v1/notes/{id}/path)
 	GetPath(ctx context.Context, request GetPathRequestObject) (GetPathResponseObject, error)
@@ -6221,6 +6296,50 @@ func (sh *strictHandler) SetNotificationLevel(ctx *gin.Context, id NoteId) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(SetNotificationLevelResponseObject); ok {
 		if err := validResponse.VisitSetNotificationLevelResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// SetOwner operation middleware
+func (sh *strictHandler) SetOwner(ctx *gin.Context, id NoteId) {
+	var request SetOwnerRequestObject
+
+	request.Id = id
+
+	var body SetOwnerJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SetOwner(ctx, request.(SetOwnerRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetOwner")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(SetOwnerResponseObject); ok {
+		if err := validResponse.VisitSetOwnerResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

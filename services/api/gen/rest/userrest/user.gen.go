@@ -223,11 +223,11 @@ type ApiTokenDraft struct {
 	ExpiresInDays int    `json:"expiresInDays"`
 	Name          string `json:"name"`
 
-	// Scope Each includes the one before. Only the owner can create one with admin.
+	// Scope Each includes the one before. Only the owner and administrators can create one with admin.
 	Scope ApiTokenDraftScope `json:"scope"`
 }
 
-// ApiTokenDraftScope Each includes the one before. Only the owner can create one with admin.
+// ApiTokenDraftScope Each includes the one before. Only the owner and administrators can create one with admin.
 type ApiTokenDraftScope string
 
 // ApiTokenList defines model for ApiTokenList.
@@ -312,6 +312,19 @@ type Credentials struct {
 	Password string `json:"password"`
 }
 
+// EmailChange defines model for EmailChange.
+type EmailChange struct {
+	// CurrentPassword Who has none must have signed in within ten minutes.
+	CurrentPassword *string `json:"currentPassword,omitempty"`
+	Email           string  `json:"email"`
+}
+
+// EmailProof defines model for EmailProof.
+type EmailProof struct {
+	// Code The app's link is /settings#email=CODE.
+	Code string `json:"code"`
+}
+
 // Group defines model for Group.
 type Group struct {
 	CreatedAt time.Time `json:"createdAt"`
@@ -337,6 +350,9 @@ type GroupItem struct {
 	Id          string    `json:"id"`
 	MemberCount int       `json:"memberCount"`
 	Name        string    `json:"name"`
+
+	// SelfJoined Who has added themselves in the last 30 days, also if they left again. Only in the list, for the group's members.
+	SelfJoined *[]SelfJoin `json:"selfJoined,omitempty"`
 
 	// Source The group at the identity provider that this one follows, if any.
 	Source *string `json:"source,omitempty"`
@@ -374,17 +390,35 @@ type GuestComment struct {
 	ThreadId *string `json:"threadId,omitempty"`
 }
 
+// GuestDays After so many days from now, a guest's access ends; 0: never.
+type GuestDays = int
+
 // Invitation defines model for Invitation.
 type Invitation struct {
 	CreatedAt time.Time `json:"createdAt"`
 	Email     string    `json:"email"`
 	ExpiresAt time.Time `json:"expiresAt"`
+	Guest     *bool     `json:"guest,omitempty"`
 	Id        string    `json:"id"`
 }
 
 // InvitationDraft defines model for InvitationDraft.
 type InvitationDraft struct {
 	Email string `json:"email"`
+
+	// Guest The person joins as a guest.
+	Guest *bool `json:"guest,omitempty"`
+
+	// GuestDays After so many days from now, a guest's access ends; 0: never.
+	GuestDays *GuestDays `json:"guestDays,omitempty"`
+
+	// Share A note that the guest gets when they join, if the caller may still share it then. Those of the caller's earlier invitation of the address stay.
+	Share *struct {
+		NoteId string `json:"noteId"`
+
+		// Role `viewer`, `commenter` or `editor`.
+		Role string `json:"role"`
+	} `json:"share,omitempty"`
 }
 
 // InvitationList defines model for InvitationList.
@@ -400,6 +434,7 @@ type InvitationWithCode struct {
 	CreatedAt time.Time `json:"createdAt"`
 	Email     string    `json:"email"`
 	ExpiresAt time.Time `json:"expiresAt"`
+	Guest     *bool     `json:"guest,omitempty"`
 	Id        string    `json:"id"`
 
 	// Sent The invitation also goes out by e-mail.
@@ -690,6 +725,26 @@ type Registration struct {
 	Password string `json:"password"`
 }
 
+// Scim defines model for Scim.
+type Scim struct {
+	// CreatedAt Of the token; missing if there is none.
+	CreatedAt *time.Time `json:"createdAt,omitempty"`
+
+	// Url The address to give to the identity provider.
+	Url string `json:"url"`
+}
+
+// ScimToken defines model for ScimToken.
+type ScimToken struct {
+	Token string `json:"token"`
+}
+
+// SelfJoin defines model for SelfJoin.
+type SelfJoin struct {
+	At     time.Time `json:"at"`
+	UserId string    `json:"userId"`
+}
+
 // Session defines model for Session.
 type Session struct {
 	AccessToken string `json:"accessToken"`
@@ -710,9 +765,23 @@ type SignUp string
 
 // User defines model for User.
 type User struct {
-	Active    bool      `json:"active"`
+	// Actions What the caller may do with this person now, such as deactivate; docs/people.md lists all. Missing if nothing.
+	Actions *[]string `json:"actions,omitempty"`
+	Active  bool      `json:"active"`
+
+	// Admin A member who manages people, groups and settings.
+	Admin *bool `json:"admin,omitempty"`
+
+	// Can What they may do in the workspace, such as manage-people; docs/people.md lists all. Only in answers about oneself.
+	Can       *[]string `json:"can,omitempty"`
 	CreatedAt time.Time `json:"createdAt"`
 	Email     string    `json:"email"`
+
+	// Guest Somebody from outside, who sees only what is shared with them.
+	Guest *bool `json:"guest,omitempty"`
+
+	// GuestUntil When a guest's access ends, if it does.
+	GuestUntil *time.Time `json:"guestUntil,omitempty"`
 
 	// HasPassword Whether they can sign in with a password here. Only in answers about oneself.
 	HasPassword *bool  `json:"hasPassword,omitempty"`
@@ -720,15 +789,29 @@ type User struct {
 
 	// JaegerUrl Where a browser reaches Jaeger, if that is set. Only in answers to an owner about themselves.
 	JaegerUrl *string `json:"jaegerUrl,omitempty"`
-	Name      string  `json:"name"`
+
+	// Leaving `started`: their notes wait for a successor. `sealed`: their private notes wait. `done`: nothing waits. Missing for others.
+	Leaving *string `json:"leaving,omitempty"`
+	Name    string  `json:"name"`
 
 	// NotificationMail Whether they get e-mails about unread notifications. Only in answers about oneself.
 	NotificationMail *bool    `json:"notificationMail,omitempty"`
 	Role             UserRole `json:"role"`
+
+	// SealedUntil When their sealed notes are deleted.
+	SealedUntil *time.Time `json:"sealedUntil,omitempty"`
 }
 
 // UserRole defines model for User.Role.
 type UserRole string
+
+// UserChange defines model for UserChange.
+type UserChange struct {
+	Admin *bool `json:"admin,omitempty"`
+
+	// GuestDays After so many days from now, a guest's access ends; 0: never.
+	GuestDays *GuestDays `json:"guestDays,omitempty"`
+}
 
 // UserIds defines model for UserIds.
 type UserIds = []string
@@ -888,6 +971,12 @@ type ListUsersParams struct {
 	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
 }
 
+// DeleteUserParams defines parameters for DeleteUser.
+type DeleteUserParams struct {
+	// Successor The id of the member who gets the notes that the person shared. The person is deactivated and keeps their name. Their private notes are sealed for 30 days, and then deleted.
+	Successor *string `form:"successor,omitempty" json:"successor,omitempty"`
+}
+
 // SetAdmissionJSONRequestBody defines body for SetAdmission for application/json ContentType.
 type SetAdmissionJSONRequestBody = AdmissionChoice
 
@@ -933,6 +1022,12 @@ type OpenLinkJSONRequestBody = LinkKey
 // UpdateMeJSONRequestBody defines body for UpdateMe for application/json ContentType.
 type UpdateMeJSONRequestBody = ProfileChange
 
+// RequestEmailChangeJSONRequestBody defines body for RequestEmailChange for application/json ContentType.
+type RequestEmailChangeJSONRequestBody = EmailChange
+
+// ConfirmEmailChangeJSONRequestBody defines body for ConfirmEmailChange for application/json ContentType.
+type ConfirmEmailChangeJSONRequestBody = EmailProof
+
 // SubscribeJSONRequestBody defines body for Subscribe for application/json ContentType.
 type SubscribeJSONRequestBody = PushSubscription
 
@@ -942,21 +1037,30 @@ type CreateTokenJSONRequestBody = ApiTokenDraft
 // CreateLinkJSONRequestBody defines body for CreateLink for application/json ContentType.
 type CreateLinkJSONRequestBody = LinkDraft
 
+// UpdateUserJSONRequestBody defines body for UpdateUser for application/json ContentType.
+type UpdateUserJSONRequestBody = UserChange
+
+// HandOverSealedNotesJSONRequestBody defines body for HandOverSealedNotes for application/json ContentType.
+type HandOverSealedNotesJSONRequestBody = externalRef0.NewOwner
+
+// HandOverWorkspaceJSONRequestBody defines body for HandOverWorkspace for application/json ContentType.
+type HandOverWorkspaceJSONRequestBody = externalRef0.NewOwner
+
 // ServerInterface represents all server handlers.
 type ServerInterface interface {
-	// GetAdmission Who can join (owner)
+	// GetAdmission Who can join (owner, administrator)
 	// (GET /api/v1/admission)
 	GetAdmission(c *gin.Context)
-	// SetAdmission Choose who can join (owner), unless the installation has fixed it
+	// SetAdmission Choose who can join (owner, administrator), unless the installation has fixed it
 	// (PUT /api/v1/admission)
 	SetAdmission(c *gin.Context)
 	// DownloadArchive The whole workspace as a zip file (owner)
 	// (GET /api/v1/archive)
 	DownloadArchive(c *gin.Context)
-	// ListAudit The audit log (owner), newest first
+	// ListAudit The audit log (owner, administrator), newest first
 	// (GET /api/v1/audit)
 	ListAudit(c *gin.Context, params ListAuditParams)
-	// DownloadAudit All entries that match (owner), newest first, as a file
+	// DownloadAudit All entries that match (owner, administrator), newest first, as a file
 	// (GET /api/v1/audit/download)
 	DownloadAudit(c *gin.Context, params DownloadAuditParams)
 	// Login Sign in
@@ -986,43 +1090,43 @@ type ServerInterface interface {
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(c *gin.Context)
-	// CheckMail Send oneself a mail at once (owner)
+	// CheckMail Send oneself a mail at once (owner, administrator)
 	// (POST /api/v1/checks/mail)
 	CheckMail(c *gin.Context)
-	// CheckSignIn Test the identity provider without signing anybody in (owner)
+	// CheckSignIn Test the identity provider without signing anybody in (owner, administrator)
 	// (POST /api/v1/checks/sign-in)
 	CheckSignIn(c *gin.Context)
 	// ListGroups The groups of people in the workspace, by name
 	// (GET /api/v1/groups)
 	ListGroups(c *gin.Context)
-	// CreateGroup Create a group (owner)
+	// CreateGroup Create a group (owner, administrator)
 	// (POST /api/v1/groups)
 	CreateGroup(c *gin.Context)
-	// DeleteGroup Delete a group (owner); its members lose the notes that they see only through it
+	// DeleteGroup Delete a group (owner, administrator); its members lose the notes that they see only through it
 	// (DELETE /api/v1/groups/{groupId})
 	DeleteGroup(c *gin.Context, groupId string)
 	// GetGroup A group with all its members; `GET /api/v1/users?group=` returns them in pages
 	// (GET /api/v1/groups/{groupId})
 	GetGroup(c *gin.Context, groupId string)
-	// UpdateGroup Rename a group, add and remove members (owner)
+	// UpdateGroup Rename a group, add and remove members (owner, administrator)
 	// (PATCH /api/v1/groups/{groupId})
 	UpdateGroup(c *gin.Context, groupId string)
-	// ListInvitations Invitations that are open (owner), newest first
+	// ListInvitations Invitations that are open (owner, administrator), newest first
 	// (GET /api/v1/invitations)
 	ListInvitations(c *gin.Context, params ListInvitationsParams)
-	// CreateInvitation Invite somebody by e-mail address (owner); replaces an open invitation of the same address
+	// CreateInvitation Invite somebody by e-mail address (owner, administrator); replaces an open invitation of the same address
 	// (POST /api/v1/invitations)
 	CreateInvitation(c *gin.Context)
-	// DeleteInvitation Take an invitation back (owner)
+	// DeleteInvitation Take an invitation back (owner, administrator)
 	// (DELETE /api/v1/invitations/{invitationId})
 	DeleteInvitation(c *gin.Context, invitationId string)
-	// ListJoinLinks The join link, if one works (owner)
+	// ListJoinLinks The join link, if one works (owner, administrator)
 	// (GET /api/v1/join-links)
 	ListJoinLinks(c *gin.Context)
-	// CreateJoinLink Invite everybody who gets a link (owner); replaces an earlier one
+	// CreateJoinLink Invite everybody who gets a link (owner, administrator); replaces an earlier one
 	// (POST /api/v1/join-links)
 	CreateJoinLink(c *gin.Context)
-	// EndJoinLink End the join link (owner)
+	// EndJoinLink End the join link (owner, administrator)
 	// (DELETE /api/v1/join-links/{invitationId})
 	EndJoinLink(c *gin.Context, invitationId string)
 	// CommentByLink Comment on a note by its public link, without an account
@@ -1043,6 +1147,12 @@ type ServerInterface interface {
 	// UpdateMe Change one's name, password or e-mails
 	// (PATCH /api/v1/me)
 	UpdateMe(c *gin.Context)
+	// RequestEmailChange Send a link to a new address of oneself
+	// (POST /api/v1/me/email)
+	RequestEmailChange(c *gin.Context)
+	// ConfirmEmailChange Change one's address with the code of that link
+	// (PUT /api/v1/me/email)
+	ConfirmEmailChange(c *gin.Context)
 	// Unsubscribe Do not tell this browser any more
 	// (DELETE /api/v1/me/push)
 	Unsubscribe(c *gin.Context)
@@ -1079,24 +1189,42 @@ type ServerInterface interface {
 	// EndLink End a public link (owner, editor)
 	// (DELETE /api/v1/notes/{id}/links/{linkId})
 	EndLink(c *gin.Context, id NoteId, linkId string)
+	// EndScimToken End that token (owner)
+	// (DELETE /api/v1/scim-token)
+	EndScimToken(c *gin.Context)
+	// GetScimToken Whether an identity provider can manage people by SCIM (owner)
+	// (GET /api/v1/scim-token)
+	GetScimToken(c *gin.Context)
+	// CreateScimToken Create the workspace's token for /scim/v2; it replaces an earlier one (owner)
+	// (POST /api/v1/scim-token)
+	CreateScimToken(c *gin.Context)
 	// ListUsers Find people of the workspace
 	// (GET /api/v1/users)
 	ListUsers(c *gin.Context, params ListUsersParams)
-	// DeleteUser Delete a person for good (owner); their notes become the owner's
+	// DeleteUser Let a person leave, or delete them for good (owner, administrator)
 	// (DELETE /api/v1/users/{userId})
-	DeleteUser(c *gin.Context, userId UserId)
-	// DeactivateUser Keep a person out (owner); their notes stay
+	DeleteUser(c *gin.Context, userId UserId, params DeleteUserParams)
+	// UpdateUser Make a person an administrator (owner), or say how long a guest stays (owner, administrator)
+	// (PATCH /api/v1/users/{userId})
+	UpdateUser(c *gin.Context, userId UserId)
+	// DeactivateUser Keep a person out (owner, administrator); their notes stay
 	// (POST /api/v1/users/{userId}/deactivate)
 	DeactivateUser(c *gin.Context, userId UserId)
+	// HandOverSealedNotes Give the sealed notes of a person who has left to a member (owner)
+	// (POST /api/v1/users/{userId}/hand-over)
+	HandOverSealedNotes(c *gin.Context, userId UserId)
 	// AllowPasswordReset Let a person replace a forgotten password (owner)
 	// (POST /api/v1/users/{userId}/password-reset)
 	AllowPasswordReset(c *gin.Context, userId UserId)
-	// ReactivateUser Let a person in again (owner)
+	// ReactivateUser Let a person in again (owner, administrator)
 	// (POST /api/v1/users/{userId}/reactivate)
 	ReactivateUser(c *gin.Context, userId UserId)
 	// GetWorkspace The workspace of this host, for the sign-in page
 	// (GET /api/v1/workspace)
 	GetWorkspace(c *gin.Context)
+	// HandOverWorkspace Give the workspace to another person, and stay an administrator (owner)
+	// (PUT /api/v1/workspace/owner)
+	HandOverWorkspace(c *gin.Context)
 }
 
 // ServerInterfaceWrapper converts contexts to parameters.
@@ -1791,6 +1919,32 @@ func (siw *ServerInterfaceWrapper) UpdateMe(c *gin.Context) {
 	siw.Handler.UpdateMe(c)
 }
 
+// RequestEmailChange operation middleware
+func (siw *ServerInterfaceWrapper) RequestEmailChange(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.RequestEmailChange(c)
+}
+
+// ConfirmEmailChange operation middleware
+func (siw *ServerInterfaceWrapper) ConfirmEmailChange(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ConfirmEmailChange(c)
+}
+
 // Unsubscribe operation middleware
 func (siw *ServerInterfaceWrapper) Unsubscribe(c *gin.Context) {
 
@@ -2016,6 +2170,45 @@ func (siw *ServerInterfaceWrapper) EndLink(c *gin.Context) {
 	siw.Handler.EndLink(c, id, linkId)
 }
 
+// EndScimToken operation middleware
+func (siw *ServerInterfaceWrapper) EndScimToken(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.EndScimToken(c)
+}
+
+// GetScimToken operation middleware
+func (siw *ServerInterfaceWrapper) GetScimToken(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.GetScimToken(c)
+}
+
+// CreateScimToken operation middleware
+func (siw *ServerInterfaceWrapper) CreateScimToken(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.CreateScimToken(c)
+}
+
 // ListUsers operation middleware
 func (siw *ServerInterfaceWrapper) ListUsers(c *gin.Context) {
 
@@ -2098,6 +2291,17 @@ func (siw *ServerInterfaceWrapper) DeleteUser(c *gin.Context) {
 		return
 	}
 
+	// Parameter object where we will unmarshal all parameters from the context
+	var params DeleteUserParams
+
+	// ------------- Optional query parameter "successor" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "successor", c.Request.URL.Query(), &params.Successor, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter successor: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -2105,7 +2309,32 @@ func (siw *ServerInterfaceWrapper) DeleteUser(c *gin.Context) {
 		}
 	}
 
-	siw.Handler.DeleteUser(c, userId)
+	siw.Handler.DeleteUser(c, userId, params)
+}
+
+// UpdateUser operation middleware
+func (siw *ServerInterfaceWrapper) UpdateUser(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "userId" -------------
+	var userId UserId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "userId", c.Param("userId"), &userId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter userId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.UpdateUser(c, userId)
 }
 
 // DeactivateUser operation middleware
@@ -2131,6 +2360,31 @@ func (siw *ServerInterfaceWrapper) DeactivateUser(c *gin.Context) {
 	}
 
 	siw.Handler.DeactivateUser(c, userId)
+}
+
+// HandOverSealedNotes operation middleware
+func (siw *ServerInterfaceWrapper) HandOverSealedNotes(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "userId" -------------
+	var userId UserId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "userId", c.Param("userId"), &userId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter userId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.HandOverSealedNotes(c, userId)
 }
 
 // AllowPasswordReset operation middleware
@@ -2196,6 +2450,19 @@ func (siw *ServerInterfaceWrapper) GetWorkspace(c *gin.Context) {
 	siw.Handler.GetWorkspace(c)
 }
 
+// HandOverWorkspace operation middleware
+func (siw *ServerInterfaceWrapper) HandOverWorkspace(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.HandOverWorkspace(c)
+}
+
 // GinServerOptions provides options for the Gin server.
 type GinServerOptions struct {
 	BaseURL      string
@@ -2224,6 +2491,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	}
 
 	router.GET(options.BaseURL+"/api/v1/workspace", wrapper.GetWorkspace)
+	router.PUT(options.BaseURL+"/api/v1/workspace/owner", wrapper.HandOverWorkspace)
 	router.POST(options.BaseURL+"/api/v1/auth/register", wrapper.Register)
 	router.POST(options.BaseURL+"/api/v1/auth/login", wrapper.Login)
 	router.POST(options.BaseURL+"/api/v1/auth/reset-password", wrapper.ResetPassword)
@@ -2235,6 +2503,8 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.POST(options.BaseURL+"/api/v1/auth/oidc/logout", wrapper.LogoutOidc)
 	router.GET(options.BaseURL+"/api/v1/me", wrapper.GetMe)
 	router.PATCH(options.BaseURL+"/api/v1/me", wrapper.UpdateMe)
+	router.POST(options.BaseURL+"/api/v1/me/email", wrapper.RequestEmailChange)
+	router.PUT(options.BaseURL+"/api/v1/me/email", wrapper.ConfirmEmailChange)
 	router.DELETE(options.BaseURL+"/api/v1/me/sessions", wrapper.EndOtherSessions)
 	router.GET(options.BaseURL+"/api/v1/me/sessions", wrapper.ListSessions)
 	router.DELETE(options.BaseURL+"/api/v1/me/sessions/:sessionId", wrapper.EndSession)
@@ -2254,9 +2524,14 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.DELETE(options.BaseURL+"/api/v1/invitations/:invitationId", wrapper.DeleteInvitation)
 	router.GET(options.BaseURL+"/api/v1/users", wrapper.ListUsers)
 	router.DELETE(options.BaseURL+"/api/v1/users/:userId", wrapper.DeleteUser)
+	router.PATCH(options.BaseURL+"/api/v1/users/:userId", wrapper.UpdateUser)
+	router.POST(options.BaseURL+"/api/v1/users/:userId/hand-over", wrapper.HandOverSealedNotes)
 	router.POST(options.BaseURL+"/api/v1/users/:userId/deactivate", wrapper.DeactivateUser)
 	router.POST(options.BaseURL+"/api/v1/users/:userId/reactivate", wrapper.ReactivateUser)
 	router.POST(options.BaseURL+"/api/v1/users/:userId/password-reset", wrapper.AllowPasswordReset)
+	router.DELETE(options.BaseURL+"/api/v1/scim-token", wrapper.EndScimToken)
+	router.GET(options.BaseURL+"/api/v1/scim-token", wrapper.GetScimToken)
+	router.POST(options.BaseURL+"/api/v1/scim-token", wrapper.CreateScimToken)
 	router.GET(options.BaseURL+"/api/v1/groups", wrapper.ListGroups)
 	router.POST(options.BaseURL+"/api/v1/groups", wrapper.CreateGroup)
 	router.DELETE(options.BaseURL+"/api/v1/groups/:groupId", wrapper.DeleteGroup)
@@ -3639,6 +3914,78 @@ func (response UpdateMedefaultApplicationProblemPlusJSONResponse) VisitUpdateMeR
 	return err
 }
 
+type RequestEmailChangeRequestObject struct {
+	Body *RequestEmailChangeJSONRequestBody
+}
+
+type RequestEmailChangeResponseObject interface {
+	VisitRequestEmailChangeResponse(w http.ResponseWriter) error
+}
+
+type RequestEmailChange202Response struct {
+}
+
+func (response RequestEmailChange202Response) VisitRequestEmailChangeResponse(w http.ResponseWriter) error {
+	w.WriteHeader(202)
+	return nil
+}
+
+type RequestEmailChangedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response RequestEmailChangedefaultApplicationProblemPlusJSONResponse) VisitRequestEmailChangeResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ConfirmEmailChangeRequestObject struct {
+	Body *ConfirmEmailChangeJSONRequestBody
+}
+
+type ConfirmEmailChangeResponseObject interface {
+	VisitConfirmEmailChangeResponse(w http.ResponseWriter) error
+}
+
+type ConfirmEmailChange200JSONResponse User
+
+func (response ConfirmEmailChange200JSONResponse) VisitConfirmEmailChangeResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ConfirmEmailChangedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ConfirmEmailChangedefaultApplicationProblemPlusJSONResponse) VisitConfirmEmailChangeResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type UnsubscribeRequestObject struct {
 }
 
@@ -4068,6 +4415,114 @@ func (response EndLinkdefaultApplicationProblemPlusJSONResponse) VisitEndLinkRes
 	return err
 }
 
+type EndScimTokenRequestObject struct {
+}
+
+type EndScimTokenResponseObject interface {
+	VisitEndScimTokenResponse(w http.ResponseWriter) error
+}
+
+type EndScimToken204Response struct {
+}
+
+func (response EndScimToken204Response) VisitEndScimTokenResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type EndScimTokendefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response EndScimTokendefaultApplicationProblemPlusJSONResponse) VisitEndScimTokenResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetScimTokenRequestObject struct {
+}
+
+type GetScimTokenResponseObject interface {
+	VisitGetScimTokenResponse(w http.ResponseWriter) error
+}
+
+type GetScimToken200JSONResponse Scim
+
+func (response GetScimToken200JSONResponse) VisitGetScimTokenResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetScimTokendefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response GetScimTokendefaultApplicationProblemPlusJSONResponse) VisitGetScimTokenResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CreateScimTokenRequestObject struct {
+}
+
+type CreateScimTokenResponseObject interface {
+	VisitCreateScimTokenResponse(w http.ResponseWriter) error
+}
+
+type CreateScimToken201JSONResponse ScimToken
+
+func (response CreateScimToken201JSONResponse) VisitCreateScimTokenResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(201)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type CreateScimTokendefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response CreateScimTokendefaultApplicationProblemPlusJSONResponse) VisitCreateScimTokenResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListUsersRequestObject struct {
 	Params ListUsersParams
 }
@@ -4109,6 +4564,7 @@ func (response ListUsersdefaultApplicationProblemPlusJSONResponse) VisitListUser
 
 type DeleteUserRequestObject struct {
 	UserId UserId `json:"userId"`
+	Params DeleteUserParams
 }
 
 type DeleteUserResponseObject interface {
@@ -4129,6 +4585,46 @@ type DeleteUserdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response DeleteUserdefaultApplicationProblemPlusJSONResponse) VisitDeleteUserResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type UpdateUserRequestObject struct {
+	UserId UserId `json:"userId"`
+	Body   *UpdateUserJSONRequestBody
+}
+
+type UpdateUserResponseObject interface {
+	VisitUpdateUserResponse(w http.ResponseWriter) error
+}
+
+type UpdateUser200JSONResponse User
+
+func (response UpdateUser200JSONResponse) VisitUpdateUserResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type UpdateUserdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response UpdateUserdefaultApplicationProblemPlusJSONResponse) VisitUpdateUserResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -4162,6 +4658,40 @@ type DeactivateUserdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response DeactivateUserdefaultApplicationProblemPlusJSONResponse) VisitDeactivateUserResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type HandOverSealedNotesRequestObject struct {
+	UserId UserId `json:"userId"`
+	Body   *HandOverSealedNotesJSONRequestBody
+}
+
+type HandOverSealedNotesResponseObject interface {
+	VisitHandOverSealedNotesResponse(w http.ResponseWriter) error
+}
+
+type HandOverSealedNotes204Response struct {
+}
+
+func (response HandOverSealedNotes204Response) VisitHandOverSealedNotesResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type HandOverSealedNotesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response HandOverSealedNotesdefaultApplicationProblemPlusJSONResponse) VisitHandOverSealedNotesResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -4283,21 +4813,54 @@ func (response GetWorkspacedefaultApplicationProblemPlusJSONResponse) VisitGetWo
 	return err
 }
 
+type HandOverWorkspaceRequestObject struct {
+	Body *HandOverWorkspaceJSONRequestBody
+}
+
+type HandOverWorkspaceResponseObject interface {
+	VisitHandOverWorkspaceResponse(w http.ResponseWriter) error
+}
+
+type HandOverWorkspace204Response struct {
+}
+
+func (response HandOverWorkspace204Response) VisitHandOverWorkspaceResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type HandOverWorkspacedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response HandOverWorkspacedefaultApplicationProblemPlusJSONResponse) VisitHandOverWorkspaceResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 // StrictServerInterface represents all server handlers.
 type StrictServerInterface interface {
-	// GetAdmission Who can join (owner)
+	// GetAdmission Who can join (owner, administrator)
 	// (GET /api/v1/admission)
 	GetAdmission(ctx context.Context, request GetAdmissionRequestObject) (GetAdmissionResponseObject, error)
-	// SetAdmission Choose who can join (owner), unless the installation has fixed it
+	// SetAdmission Choose who can join (owner, administrator), unless the installation has fixed it
 	// (PUT /api/v1/admission)
 	SetAdmission(ctx context.Context, request SetAdmissionRequestObject) (SetAdmissionResponseObject, error)
 	// DownloadArchive The whole workspace as a zip file (owner)
 	// (GET /api/v1/archive)
 	DownloadArchive(ctx context.Context, request DownloadArchiveRequestObject) (DownloadArchiveResponseObject, error)
-	// ListAudit The audit log (owner), newest first
+	// ListAudit The audit log (owner, administrator), newest first
 	// (GET /api/v1/audit)
 	ListAudit(ctx context.Context, request ListAuditRequestObject) (ListAuditResponseObject, error)
-	// DownloadAudit All entries that match (owner), newest first, as a file
+	// DownloadAudit All entries that match (owner, administrator), newest first, as a file
 	// (GET /api/v1/audit/download)
 	DownloadAudit(ctx context.Context, request DownloadAuditRequestObject) (DownloadAuditResponseObject, error)
 	// Login Sign in
@@ -4327,43 +4890,43 @@ type StrictServerInterface interface {
 	// SendPasswordReset Get a link for a new password by e-mail, where the workspace sends any
 	// (POST /api/v1/auth/send-password-reset)
 	SendPasswordReset(ctx context.Context, request SendPasswordResetRequestObject) (SendPasswordResetResponseObject, error)
-	// CheckMail Send oneself a mail at once (owner)
+	// CheckMail Send oneself a mail at once (owner, administrator)
 	// (POST /api/v1/checks/mail)
 	CheckMail(ctx context.Context, request CheckMailRequestObject) (CheckMailResponseObject, error)
-	// CheckSignIn Test the identity provider without signing anybody in (owner)
+	// CheckSignIn Test the identity provider without signing anybody in (owner, administrator)
 	// (POST /api/v1/checks/sign-in)
 	CheckSignIn(ctx context.Context, request CheckSignInRequestObject) (CheckSignInResponseObject, error)
 	// ListGroups The groups of people in the workspace, by name
 	// (GET /api/v1/groups)
 	ListGroups(ctx context.Context, request ListGroupsRequestObject) (ListGroupsResponseObject, error)
-	// CreateGroup Create a group (owner)
+	// CreateGroup Create a group (owner, administrator)
 	// (POST /api/v1/groups)
 	CreateGroup(ctx context.Context, request CreateGroupRequestObject) (CreateGroupResponseObject, error)
-	// DeleteGroup Delete a group (owner); its members lose the notes that they see only through it
+	// DeleteGroup Delete a group (owner, administrator); its members lose the notes that they see only through it
 	// (DELETE /api/v1/groups/{groupId})
 	DeleteGroup(ctx context.Context, request DeleteGroupRequestObject) (DeleteGroupResponseObject, error)
 	// GetGroup A group with all its members; `GET /api/v1/users?group=` returns them in pages
 	// (GET /api/v1/groups/{groupId})
 	GetGroup(ctx context.Context, request GetGroupRequestObject) (GetGroupResponseObject, error)
-	// UpdateGroup Rename a group, add and remove members (owner)
+	// UpdateGroup Rename a group, add and remove members (owner, administrator)
 	// (PATCH /api/v1/groups/{groupId})
 	UpdateGroup(ctx context.Context, request UpdateGroupRequestObject) (UpdateGroupResponseObject, error)
-	// ListInvitations Invitations that are open (owner), newest first
+	// ListInvitations Invitations that are open (owner, administrator), newest first
 	// (GET /api/v1/invitations)
 	ListInvitations(ctx context.Context, request ListInvitationsRequestObject) (ListInvitationsResponseObject, error)
-	// CreateInvitation Invite somebody by e-mail address (owner); replaces an open invitation of the same address
+	// CreateInvitation Invite somebody by e-mail address (owner, administrator); replaces an open invitation of the same address
 	// (POST /api/v1/invitations)
 	CreateInvitation(ctx context.Context, request CreateInvitationRequestObject) (CreateInvitationResponseObject, error)
-	// DeleteInvitation Take an invitation back (owner)
+	// DeleteInvitation Take an invitation back (owner, administrator)
 	// (DELETE /api/v1/invitations/{invitationId})
 	DeleteInvitation(ctx context.Context, request DeleteInvitationRequestObject) (DeleteInvitationResponseObject, error)
-	// ListJoinLinks The join link, if one works (owner)
+	// ListJoinLinks The join link, if one works (owner, administrator)
 	// (GET /api/v1/join-links)
 	ListJoinLinks(ctx context.Context, request ListJoinLinksRequestObject) (ListJoinLinksResponseObject, error)
-	// CreateJoinLink Invite everybody who gets a link (owner); replaces an earlier one
+	// CreateJoinLink Invite everybody who gets a link (owner, administrator); replaces an earlier one
 	// (POST /api/v1/join-links)
 	CreateJoinLink(ctx context.Context, request CreateJoinLinkRequestObject) (CreateJoinLinkResponseObject, error)
-	// EndJoinLink End the join link (owner)
+	// EndJoinLink End the join link (owner, administrator)
 	// (DELETE /api/v1/join-links/{invitationId})
 	EndJoinLink(ctx context.Context, request EndJoinLinkRequestObject) (EndJoinLinkResponseObject, error)
 	// CommentByLink Comment on a note by its public link, without an account
@@ -4384,6 +4947,12 @@ type StrictServerInterface interface {
 	// UpdateMe Change one's name, password or e-mails
 	// (PATCH /api/v1/me)
 	UpdateMe(ctx context.Context, request UpdateMeRequestObject) (UpdateMeResponseObject, error)
+	// RequestEmailChange Send a link to a new address of oneself
+	// (POST /api/v1/me/email)
+	RequestEmailChange(ctx context.Context, request RequestEmailChangeRequestObject) (RequestEmailChangeResponseObject, error)
+	// ConfirmEmailChange Change one's address with the code of that link
+	// (PUT /api/v1/me/email)
+	ConfirmEmailChange(ctx context.Context, request ConfirmEmailChangeRequestObject) (ConfirmEmailChangeResponseObject, error)
 	// Unsubscribe Do not tell this browser any more
 	// (DELETE /api/v1/me/push)
 	Unsubscribe(ctx context.Context, request UnsubscribeRequestObject) (UnsubscribeResponseObject, error)
@@ -4420,24 +4989,42 @@ type StrictServerInterface interface {
 	// EndLink End a public link (owner, editor)
 	// (DELETE /api/v1/notes/{id}/links/{linkId})
 	EndLink(ctx context.Context, request EndLinkRequestObject) (EndLinkResponseObject, error)
+	// EndScimToken End that token (owner)
+	// (DELETE /api/v1/scim-token)
+	EndScimToken(ctx context.Context, request EndScimTokenRequestObject) (EndScimTokenResponseObject, error)
+	// GetScimToken Whether an identity provider can manage people by SCIM (owner)
+	// (GET /api/v1/scim-token)
+	GetScimToken(ctx context.Context, request GetScimTokenRequestObject) (GetScimTokenResponseObject, error)
+	// CreateScimToken Create the workspace's token for /scim/v2; it replaces an earlier one (owner)
+	// (POST /api/v1/scim-token)
+	CreateScimToken(ctx context.Context, request CreateScimTokenRequestObject) (CreateScimTokenResponseObject, error)
 	// ListUsers Find people of the workspace
 	// (GET /api/v1/users)
 	ListUsers(ctx context.Context, request ListUsersRequestObject) (ListUsersResponseObject, error)
-	// DeleteUser Delete a person for good (owner); their notes become the owner's
+	// DeleteUser Let a person leave, or delete them for good (owner, administrator)
 	// (DELETE /api/v1/users/{userId})
 	DeleteUser(ctx context.Context, request DeleteUserRequestObject) (DeleteUserResponseObject, error)
-	// DeactivateUser Keep a person out (owner); their notes stay
+	// UpdateUser Make a person an administrator (owner), or say how long a guest stays (owner, administrator)
+	// (PATCH /api/v1/users/{userId})
+	UpdateUser(ctx context.Context, request UpdateUserRequestObject) (UpdateUserResponseObject, error)
+	// DeactivateUser Keep a person out (owner, administrator); their notes stay
 	// (POST /api/v1/users/{userId}/deactivate)
 	DeactivateUser(ctx context.Context, request DeactivateUserRequestObject) (DeactivateUserResponseObject, error)
+	// HandOverSealedNotes Give the sealed notes of a person who has left to a member (owner)
+	// (POST /api/v1/users/{userId}/hand-over)
+	HandOverSealedNotes(ctx context.Context, request HandOverSealedNotesRequestObject) (HandOverSealedNotesResponseObject, error)
 	// AllowPasswordReset Let a person replace a forgotten password (owner)
 	// (POST /api/v1/users/{userId}/password-reset)
 	AllowPasswordReset(ctx context.Context, request AllowPasswordResetRequestObject) (AllowPasswordResetResponseObject, error)
-	// ReactivateUser Let a person in again (owner)
+	// ReactivateUser Let a person in again (owner, administrator)
 	// (POST /api/v1/users/{userId}/reactivate)
 	ReactivateUser(ctx context.Context, request ReactivateUserRequestObject) (ReactivateUserResponseObject, error)
 	// GetWorkspace The workspace of this host, for the sign-in page
 	// (GET /api/v1/workspace)
 	GetWorkspace(ctx context.Context, request GetWorkspaceRequestObject) (GetWorkspaceResponseObject, error)
+	// HandOverWorkspace Give the workspace to another person, and stay an administrator (owner)
+	// (PUT /api/v1/workspace/owner)
+	HandOverWorkspace(ctx context.Context, request HandOverWorkspaceRequestObject) (HandOverWorkspaceResponseObject, error)
 }
 
 type StrictHandlerFunc func(ctx *gin.Context, request any) (any, error)
@@ -5574,6 +6161,90 @@ func (sh *strictHandler) UpdateMe(ctx *gin.Context) {
 	}
 }
 
+// RequestEmailChange operation middleware
+func (sh *strictHandler) RequestEmailChange(ctx *gin.Context) {
+	var request RequestEmailChangeRequestObject
+
+	var body RequestEmailChangeJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RequestEmailChange(ctx, request.(RequestEmailChangeRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RequestEmailChange")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(RequestEmailChangeResponseObject); ok {
+		if err := validResponse.VisitRequestEmailChangeResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ConfirmEmailChange operation middleware
+func (sh *strictHandler) ConfirmEmailChange(ctx *gin.Context) {
+	var request ConfirmEmailChangeRequestObject
+
+	var body ConfirmEmailChangeJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ConfirmEmailChange(ctx, request.(ConfirmEmailChangeRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ConfirmEmailChange")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ConfirmEmailChangeResponseObject); ok {
+		if err := validResponse.VisitConfirmEmailChangeResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // Unsubscribe operation middleware
 func (sh *strictHandler) Unsubscribe(ctx *gin.Context) {
 	var request UnsubscribeRequestObject
@@ -5927,6 +6598,78 @@ func (sh *strictHandler) EndLink(ctx *gin.Context, id NoteId, linkId string) {
 	}
 }
 
+// EndScimToken operation middleware
+func (sh *strictHandler) EndScimToken(ctx *gin.Context) {
+	var request EndScimTokenRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.EndScimToken(ctx, request.(EndScimTokenRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "EndScimToken")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(EndScimTokenResponseObject); ok {
+		if err := validResponse.VisitEndScimTokenResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// GetScimToken operation middleware
+func (sh *strictHandler) GetScimToken(ctx *gin.Context) {
+	var request GetScimTokenRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetScimToken(ctx, request.(GetScimTokenRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetScimToken")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(GetScimTokenResponseObject); ok {
+		if err := validResponse.VisitGetScimTokenResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// CreateScimToken operation middleware
+func (sh *strictHandler) CreateScimToken(ctx *gin.Context) {
+	var request CreateScimTokenRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.CreateScimToken(ctx, request.(CreateScimTokenRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "CreateScimToken")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(CreateScimTokenResponseObject); ok {
+		if err := validResponse.VisitCreateScimTokenResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // ListUsers operation middleware
 func (sh *strictHandler) ListUsers(ctx *gin.Context, params ListUsersParams) {
 	var request ListUsersRequestObject
@@ -5954,10 +6697,11 @@ func (sh *strictHandler) ListUsers(ctx *gin.Context, params ListUsersParams) {
 }
 
 // DeleteUser operation middleware
-func (sh *strictHandler) DeleteUser(ctx *gin.Context, userId UserId) {
+func (sh *strictHandler) DeleteUser(ctx *gin.Context, userId UserId, params DeleteUserParams) {
 	var request DeleteUserRequestObject
 
 	request.UserId = userId
+	request.Params = params
 
 	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
 		return sh.ssi.DeleteUser(ctx, request.(DeleteUserRequestObject))
@@ -5972,6 +6716,50 @@ func (sh *strictHandler) DeleteUser(ctx *gin.Context, userId UserId) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(DeleteUserResponseObject); ok {
 		if err := validResponse.VisitDeleteUserResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// UpdateUser operation middleware
+func (sh *strictHandler) UpdateUser(ctx *gin.Context, userId UserId) {
+	var request UpdateUserRequestObject
+
+	request.UserId = userId
+
+	var body UpdateUserJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.UpdateUser(ctx, request.(UpdateUserRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "UpdateUser")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(UpdateUserResponseObject); ok {
+		if err := validResponse.VisitUpdateUserResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {
@@ -5998,6 +6786,50 @@ func (sh *strictHandler) DeactivateUser(ctx *gin.Context, userId UserId) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(DeactivateUserResponseObject); ok {
 		if err := validResponse.VisitDeactivateUserResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// HandOverSealedNotes operation middleware
+func (sh *strictHandler) HandOverSealedNotes(ctx *gin.Context, userId UserId) {
+	var request HandOverSealedNotesRequestObject
+
+	request.UserId = userId
+
+	var body HandOverSealedNotesJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.HandOverSealedNotes(ctx, request.(HandOverSealedNotesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "HandOverSealedNotes")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(HandOverSealedNotesResponseObject); ok {
+		if err := validResponse.VisitHandOverSealedNotesResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {
@@ -6074,6 +6906,48 @@ func (sh *strictHandler) GetWorkspace(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(GetWorkspaceResponseObject); ok {
 		if err := validResponse.VisitGetWorkspaceResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// HandOverWorkspace operation middleware
+func (sh *strictHandler) HandOverWorkspace(ctx *gin.Context) {
+	var request HandOverWorkspaceRequestObject
+
+	var body HandOverWorkspaceJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.HandOverWorkspace(ctx, request.(HandOverWorkspaceRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "HandOverWorkspace")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(HandOverWorkspaceResponseObject); ok {
+		if err := validResponse.VisitHandOverWorkspaceResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -33,7 +33,11 @@ type UserRegistered struct {
 	Role string `protobuf:"bytes,3,opt,name=role,proto3" json:"role,omitempty"`
 	// Increases by one with each change of the person. Ignore an event with an older version than the
 	// stored one.
-	Version       int32 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	Version int32 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	// A guest is not one of everybody. That never changes.
+	Guest bool `protobuf:"varint,5,opt,name=guest,proto3" json:"guest,omitempty"`
+	// What a guest was invited to.
+	Shares        []*UserRegistered_PromisedShare `protobuf:"bytes,6,rep,name=shares,proto3" json:"shares,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -96,12 +100,28 @@ func (x *UserRegistered) GetVersion() int32 {
 	return 0
 }
 
+func (x *UserRegistered) GetGuest() bool {
+	if x != nil {
+		return x.Guest
+	}
+	return false
+}
+
+func (x *UserRegistered) GetShares() []*UserRegistered_PromisedShare {
+	if x != nil {
+		return x.Shares
+	}
+	return nil
+}
+
 // A person's name changed.
 type UserRenamed struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	UserId        string                 `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Version       int32                  `protobuf:"varint,3,opt,name=version,proto3" json:"version,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	UserId  string                 `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	Name    string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Version int32                  `protobuf:"varint,3,opt,name=version,proto3" json:"version,omitempty"`
+	// As in UserRegistered, which may arrive later.
+	Guest         bool `protobuf:"varint,4,opt,name=guest,proto3" json:"guest,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -155,6 +175,13 @@ func (x *UserRenamed) GetVersion() int32 {
 		return x.Version
 	}
 	return 0
+}
+
+func (x *UserRenamed) GetGuest() bool {
+	if x != nil {
+		return x.Guest
+	}
+	return false
 }
 
 // A person was deactivated and can no longer sign in. Their notes stay.
@@ -348,6 +375,69 @@ func (x *UserDeleted) GetVersion() int32 {
 	return 0
 }
 
+// A deactivated person has left, or their private notes need not wait any longer. The notes that they own
+// and others see go to successor_id.
+type UserDeparted struct {
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	UserId      string                 `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
+	SuccessorId string                 `protobuf:"bytes,2,opt,name=successor_id,json=successorId,proto3" json:"successor_id,omitempty"`
+	// What happens to the notes that nobody else sees: "keep", "hand-over" or "delete".
+	PrivateNotes  string `protobuf:"bytes,3,opt,name=private_notes,json=privateNotes,proto3" json:"private_notes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UserDeparted) Reset() {
+	*x = UserDeparted{}
+	mi := &file_user_v1_events_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UserDeparted) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UserDeparted) ProtoMessage() {}
+
+func (x *UserDeparted) ProtoReflect() protoreflect.Message {
+	mi := &file_user_v1_events_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UserDeparted.ProtoReflect.Descriptor instead.
+func (*UserDeparted) Descriptor() ([]byte, []int) {
+	return file_user_v1_events_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *UserDeparted) GetUserId() string {
+	if x != nil {
+		return x.UserId
+	}
+	return ""
+}
+
+func (x *UserDeparted) GetSuccessorId() string {
+	if x != nil {
+		return x.SuccessorId
+	}
+	return ""
+}
+
+func (x *UserDeparted) GetPrivateNotes() string {
+	if x != nil {
+		return x.PrivateNotes
+	}
+	return ""
+}
+
 // Sessions ended. Their access tokens are no longer valid, and their sockets are closed.
 type SessionsRevoked struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -364,7 +454,7 @@ type SessionsRevoked struct {
 
 func (x *SessionsRevoked) Reset() {
 	*x = SessionsRevoked{}
-	mi := &file_user_v1_events_proto_msgTypes[5]
+	mi := &file_user_v1_events_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -376,7 +466,7 @@ func (x *SessionsRevoked) String() string {
 func (*SessionsRevoked) ProtoMessage() {}
 
 func (x *SessionsRevoked) ProtoReflect() protoreflect.Message {
-	mi := &file_user_v1_events_proto_msgTypes[5]
+	mi := &file_user_v1_events_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -389,7 +479,7 @@ func (x *SessionsRevoked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SessionsRevoked.ProtoReflect.Descriptor instead.
 func (*SessionsRevoked) Descriptor() ([]byte, []int) {
-	return file_user_v1_events_proto_rawDescGZIP(), []int{5}
+	return file_user_v1_events_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *SessionsRevoked) GetUserId() string {
@@ -435,7 +525,7 @@ type GroupChanged struct {
 
 func (x *GroupChanged) Reset() {
 	*x = GroupChanged{}
-	mi := &file_user_v1_events_proto_msgTypes[6]
+	mi := &file_user_v1_events_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -447,7 +537,7 @@ func (x *GroupChanged) String() string {
 func (*GroupChanged) ProtoMessage() {}
 
 func (x *GroupChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_user_v1_events_proto_msgTypes[6]
+	mi := &file_user_v1_events_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -460,7 +550,7 @@ func (x *GroupChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupChanged.ProtoReflect.Descriptor instead.
 func (*GroupChanged) Descriptor() ([]byte, []int) {
-	return file_user_v1_events_proto_rawDescGZIP(), []int{6}
+	return file_user_v1_events_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *GroupChanged) GetGroupId() string {
@@ -507,7 +597,7 @@ type GroupUpdated struct {
 
 func (x *GroupUpdated) Reset() {
 	*x = GroupUpdated{}
-	mi := &file_user_v1_events_proto_msgTypes[7]
+	mi := &file_user_v1_events_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -519,7 +609,7 @@ func (x *GroupUpdated) String() string {
 func (*GroupUpdated) ProtoMessage() {}
 
 func (x *GroupUpdated) ProtoReflect() protoreflect.Message {
-	mi := &file_user_v1_events_proto_msgTypes[7]
+	mi := &file_user_v1_events_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -532,7 +622,7 @@ func (x *GroupUpdated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupUpdated.ProtoReflect.Descriptor instead.
 func (*GroupUpdated) Descriptor() ([]byte, []int) {
-	return file_user_v1_events_proto_rawDescGZIP(), []int{7}
+	return file_user_v1_events_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *GroupUpdated) GetVersion() int32 {
@@ -580,7 +670,7 @@ type GroupDeleted struct {
 
 func (x *GroupDeleted) Reset() {
 	*x = GroupDeleted{}
-	mi := &file_user_v1_events_proto_msgTypes[8]
+	mi := &file_user_v1_events_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -592,7 +682,7 @@ func (x *GroupDeleted) String() string {
 func (*GroupDeleted) ProtoMessage() {}
 
 func (x *GroupDeleted) ProtoReflect() protoreflect.Message {
-	mi := &file_user_v1_events_proto_msgTypes[8]
+	mi := &file_user_v1_events_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -605,7 +695,7 @@ func (x *GroupDeleted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GroupDeleted.ProtoReflect.Descriptor instead.
 func (*GroupDeleted) Descriptor() ([]byte, []int) {
-	return file_user_v1_events_proto_rawDescGZIP(), []int{8}
+	return file_user_v1_events_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *GroupDeleted) GetGroupId() string {
@@ -615,20 +705,89 @@ func (x *GroupDeleted) GetGroupId() string {
 	return ""
 }
 
+// A share that by_id gives, if they may.
+type UserRegistered_PromisedShare struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	NoteId string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	// "viewer", "commenter" or "editor".
+	Role          string `protobuf:"bytes,2,opt,name=role,proto3" json:"role,omitempty"`
+	ById          string `protobuf:"bytes,3,opt,name=by_id,json=byId,proto3" json:"by_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UserRegistered_PromisedShare) Reset() {
+	*x = UserRegistered_PromisedShare{}
+	mi := &file_user_v1_events_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UserRegistered_PromisedShare) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UserRegistered_PromisedShare) ProtoMessage() {}
+
+func (x *UserRegistered_PromisedShare) ProtoReflect() protoreflect.Message {
+	mi := &file_user_v1_events_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UserRegistered_PromisedShare.ProtoReflect.Descriptor instead.
+func (*UserRegistered_PromisedShare) Descriptor() ([]byte, []int) {
+	return file_user_v1_events_proto_rawDescGZIP(), []int{0, 0}
+}
+
+func (x *UserRegistered_PromisedShare) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
+func (x *UserRegistered_PromisedShare) GetRole() string {
+	if x != nil {
+		return x.Role
+	}
+	return ""
+}
+
+func (x *UserRegistered_PromisedShare) GetById() string {
+	if x != nil {
+		return x.ById
+	}
+	return ""
+}
+
 var File_user_v1_events_proto protoreflect.FileDescriptor
 
 const file_user_v1_events_proto_rawDesc = "" +
 	"\n" +
-	"\x14user/v1/events.proto\x12\auser.v1\"k\n" +
+	"\x14user/v1/events.proto\x12\auser.v1\"\x93\x02\n" +
 	"\x0eUserRegistered\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
 	"\x04role\x18\x03 \x01(\tR\x04role\x12\x18\n" +
-	"\aversion\x18\x04 \x01(\x05R\aversion\"T\n" +
+	"\aversion\x18\x04 \x01(\x05R\aversion\x12\x14\n" +
+	"\x05guest\x18\x05 \x01(\bR\x05guest\x12=\n" +
+	"\x06shares\x18\x06 \x03(\v2%.user.v1.UserRegistered.PromisedShareR\x06shares\x1aQ\n" +
+	"\rPromisedShare\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x12\n" +
+	"\x04role\x18\x02 \x01(\tR\x04role\x12\x13\n" +
+	"\x05by_id\x18\x03 \x01(\tR\x04byId\"j\n" +
 	"\vUserRenamed\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
-	"\aversion\x18\x03 \x01(\x05R\aversion\"_\n" +
+	"\aversion\x18\x03 \x01(\x05R\aversion\x12\x14\n" +
+	"\x05guest\x18\x04 \x01(\bR\x05guest\"_\n" +
 	"\x0fUserDeactivated\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x18\n" +
@@ -641,7 +800,11 @@ const file_user_v1_events_proto_rawDesc = "" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12!\n" +
 	"\fsuccessor_id\x18\x03 \x01(\tR\vsuccessorId\x12\x18\n" +
-	"\aversion\x18\x04 \x01(\x05R\aversion\"\x8b\x01\n" +
+	"\aversion\x18\x04 \x01(\x05R\aversion\"o\n" +
+	"\fUserDeparted\x12\x17\n" +
+	"\auser_id\x18\x01 \x01(\tR\x06userId\x12!\n" +
+	"\fsuccessor_id\x18\x02 \x01(\tR\vsuccessorId\x12#\n" +
+	"\rprivate_notes\x18\x03 \x01(\tR\fprivateNotes\"\x8b\x01\n" +
 	"\x0fSessionsRevoked\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x1f\n" +
 	"\vsession_ids\x18\x02 \x03(\tR\n" +
@@ -676,24 +839,27 @@ func file_user_v1_events_proto_rawDescGZIP() []byte {
 	return file_user_v1_events_proto_rawDescData
 }
 
-var file_user_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_user_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_user_v1_events_proto_goTypes = []any{
-	(*UserRegistered)(nil),  // 0: user.v1.UserRegistered
-	(*UserRenamed)(nil),     // 1: user.v1.UserRenamed
-	(*UserDeactivated)(nil), // 2: user.v1.UserDeactivated
-	(*UserReactivated)(nil), // 3: user.v1.UserReactivated
-	(*UserDeleted)(nil),     // 4: user.v1.UserDeleted
-	(*SessionsRevoked)(nil), // 5: user.v1.SessionsRevoked
-	(*GroupChanged)(nil),    // 6: user.v1.GroupChanged
-	(*GroupUpdated)(nil),    // 7: user.v1.GroupUpdated
-	(*GroupDeleted)(nil),    // 8: user.v1.GroupDeleted
+	(*UserRegistered)(nil),               // 0: user.v1.UserRegistered
+	(*UserRenamed)(nil),                  // 1: user.v1.UserRenamed
+	(*UserDeactivated)(nil),              // 2: user.v1.UserDeactivated
+	(*UserReactivated)(nil),              // 3: user.v1.UserReactivated
+	(*UserDeleted)(nil),                  // 4: user.v1.UserDeleted
+	(*UserDeparted)(nil),                 // 5: user.v1.UserDeparted
+	(*SessionsRevoked)(nil),              // 6: user.v1.SessionsRevoked
+	(*GroupChanged)(nil),                 // 7: user.v1.GroupChanged
+	(*GroupUpdated)(nil),                 // 8: user.v1.GroupUpdated
+	(*GroupDeleted)(nil),                 // 9: user.v1.GroupDeleted
+	(*UserRegistered_PromisedShare)(nil), // 10: user.v1.UserRegistered.PromisedShare
 }
 var file_user_v1_events_proto_depIdxs = []int32{
-	0, // [0:0] is the sub-list for method output_type
-	0, // [0:0] is the sub-list for method input_type
-	0, // [0:0] is the sub-list for extension type_name
-	0, // [0:0] is the sub-list for extension extendee
-	0, // [0:0] is the sub-list for field type_name
+	10, // 0: user.v1.UserRegistered.shares:type_name -> user.v1.UserRegistered.PromisedShare
+	1,  // [1:1] is the sub-list for method output_type
+	1,  // [1:1] is the sub-list for method input_type
+	1,  // [1:1] is the sub-list for extension type_name
+	1,  // [1:1] is the sub-list for extension extendee
+	0,  // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_user_v1_events_proto_init() }
@@ -707,7 +873,7 @@ func file_user_v1_events_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_user_v1_events_proto_rawDesc), len(file_user_v1_events_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -22,11 +22,12 @@ export interface LiveData {
   'note.v1.AccessChanged': { workspaceId: string }
   'note.v1.NoteAudited': { noteId: string; action?: string; actorId?: string; sessionId?: string; personId?: string; groupId?: string; role?: string }
   'note.v1.WorkspaceCleared': { workspaceId: string }
-  'user.v1.UserRegistered': { userId: string; name?: string; role?: string; version?: number }
-  'user.v1.UserRenamed': { userId: string; name?: string; version?: number }
+  'user.v1.UserRegistered': { userId: string; name?: string; role?: string; version?: number; guest?: boolean; shares?: { noteId?: string; role?: string; byId?: string }[] }
+  'user.v1.UserRenamed': { userId: string; name?: string; version?: number; guest?: boolean }
   'user.v1.UserDeactivated': { userId: string; actorId?: string; version?: number }
   'user.v1.UserReactivated': { userId: string; actorId?: string; version?: number }
   'user.v1.UserDeleted': { userId: string; actorId?: string; successorId?: string; version?: number }
+  'user.v1.UserDeparted': { userId: string; successorId?: string; privateNotes?: string }
   'user.v1.SessionsRevoked': { userId: string; sessionIds?: string[]; keepSessionId?: string; reason?: string }
   'user.v1.GroupChanged': { groupId: string; name?: string; memberIds?: string[]; version?: number }
   'user.v1.GroupDeleted': { groupId: string }
@@ -58,6 +59,7 @@ export const liveTypes: readonly string[] = [
   'user.v1.UserDeactivated',
   'user.v1.UserReactivated',
   'user.v1.UserDeleted',
+  'user.v1.UserDeparted',
   'user.v1.SessionsRevoked',
   'user.v1.GroupChanged',
   'user.v1.GroupDeleted',

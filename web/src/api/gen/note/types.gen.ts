@@ -589,6 +589,13 @@ export type StaleProblem = {
     current: Note;
 };
 
+export type NewOwner = {
+    /**
+     * An active person who is no guest.
+     */
+    userId: string;
+};
+
 export type NoteRef = {
     id: string;
     title: string;
@@ -1223,6 +1230,33 @@ export type ListSharesResponses = {
 };
 
 export type ListSharesResponse = ListSharesResponses[keyof ListSharesResponses];
+
+export type SetOwnerData = {
+    body: NewOwner;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/owner';
+};
+
+export type SetOwnerErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SetOwnerError = SetOwnerErrors[keyof SetOwnerErrors];
+
+export type SetOwnerResponses = {
+    /**
+     * The note.
+     */
+    200: Note;
+};
+
+export type SetOwnerResponse = SetOwnerResponses[keyof SetOwnerResponses];
 
 export type UnshareNoteData = {
     body?: never;

@@ -146,7 +146,7 @@ export type PushSubscription = {
 export type ApiTokenDraft = {
     name: string;
     /**
-     * Each includes the one before. Only the owner can create one with admin.
+     * Each includes the one before. Only the owner and administrators can create one with admin.
      */
     scope: 'read' | 'write' | 'admin';
     expiresInDays: number;
@@ -183,6 +183,34 @@ export type User = {
     active: boolean;
     createdAt: string;
     /**
+     * A member who manages people, groups and settings.
+     */
+    admin?: boolean;
+    /**
+     * Somebody from outside, who sees only what is shared with them.
+     */
+    guest?: boolean;
+    /**
+     * When a guest's access ends, if it does.
+     */
+    guestUntil?: string;
+    /**
+     * `started`: their notes wait for a successor. `sealed`: their private notes wait. `done`: nothing waits. Missing for others.
+     */
+    leaving?: string;
+    /**
+     * When their sealed notes are deleted.
+     */
+    sealedUntil?: string;
+    /**
+     * What they may do in the workspace, such as manage-people; docs/people.md lists all. Only in answers about oneself.
+     */
+    can?: Array<string>;
+    /**
+     * What the caller may do with this person now, such as deactivate; docs/people.md lists all. Missing if nothing.
+     */
+    actions?: Array<string>;
+    /**
      * Whether they can sign in with a password here. Only in answers about oneself.
      */
     hasPassword?: boolean;
@@ -207,6 +235,46 @@ export type ProfileChange = {
      * Whether to get e-mails about unread notifications.
      */
     notificationMail?: boolean;
+};
+
+export type EmailChange = {
+    email: string;
+    /**
+     * Who has none must have signed in within ten minutes.
+     */
+    currentPassword?: string;
+};
+
+export type EmailProof = {
+    /**
+     * The app's link is /settings#email=CODE.
+     */
+    code: string;
+};
+
+export type UserChange = {
+    admin?: boolean;
+    guestDays?: GuestDays;
+};
+
+/**
+ * After so many days from now, a guest's access ends; 0: never.
+ */
+export type GuestDays = number;
+
+export type Scim = {
+    /**
+     * The address to give to the identity provider.
+     */
+    url: string;
+    /**
+     * Of the token; missing if there is none.
+     */
+    createdAt?: string;
+};
+
+export type ScimToken = {
+    token: string;
 };
 
 export type UserList = {
@@ -267,9 +335,25 @@ export type JoinLinkList = {
 
 export type InvitationDraft = {
     email: string;
+    /**
+     * The person joins as a guest.
+     */
+    guest?: boolean;
+    guestDays?: GuestDays;
+    /**
+     * A note that the guest gets when they join, if the caller may still share it then. Those of the caller's earlier invitation of the address stay.
+     */
+    share?: {
+        noteId: string;
+        /**
+         * `viewer`, `commenter` or `editor`.
+         */
+        role: string;
+    };
 };
 
 export type Invitation = {
+    guest?: boolean;
     id: string;
     email: string;
     createdAt: string;
@@ -297,10 +381,19 @@ export type GroupItem = {
     name: string;
     memberCount: number;
     /**
+     * Who has added themselves in the last 30 days, also if they left again. Only in the list, for the group's members.
+     */
+    selfJoined?: Array<SelfJoin>;
+    /**
      * The group at the identity provider that this one follows, if any.
      */
     source?: string;
     createdAt: string;
+};
+
+export type SelfJoin = {
+    userId: string;
+    at: string;
 };
 
 export type GroupList = {
@@ -592,6 +685,13 @@ export type AuditEntryList = {
     nextCursor: string | null;
 };
 
+export type NewOwner = {
+    /**
+     * An active person who is no guest.
+     */
+    userId: string;
+};
+
 export type NoteRef = {
     id: string;
     title: string;
@@ -693,6 +793,31 @@ export type GetWorkspaceResponses = {
 };
 
 export type GetWorkspaceResponse = GetWorkspaceResponses[keyof GetWorkspaceResponses];
+
+export type HandOverWorkspaceData = {
+    body: NewOwner;
+    path?: never;
+    query?: never;
+    url: '/api/v1/workspace/owner';
+};
+
+export type HandOverWorkspaceErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type HandOverWorkspaceError = HandOverWorkspaceErrors[keyof HandOverWorkspaceErrors];
+
+export type HandOverWorkspaceResponses = {
+    /**
+     * They own the workspace.
+     */
+    204: void;
+};
+
+export type HandOverWorkspaceResponse = HandOverWorkspaceResponses[keyof HandOverWorkspaceResponses];
 
 export type RegisterData = {
     body: Registration;
@@ -977,6 +1102,54 @@ export type UpdateMeResponses = {
 };
 
 export type UpdateMeResponse = UpdateMeResponses[keyof UpdateMeResponses];
+
+export type RequestEmailChangeData = {
+    body: EmailChange;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/email';
+};
+
+export type RequestEmailChangeErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type RequestEmailChangeError = RequestEmailChangeErrors[keyof RequestEmailChangeErrors];
+
+export type RequestEmailChangeResponses = {
+    /**
+     * The link is on its way. It works for 24 hours.
+     */
+    202: unknown;
+};
+
+export type ConfirmEmailChangeData = {
+    body: EmailProof;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/email';
+};
+
+export type ConfirmEmailChangeErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ConfirmEmailChangeError = ConfirmEmailChangeErrors[keyof ConfirmEmailChangeErrors];
+
+export type ConfirmEmailChangeResponses = {
+    /**
+     * The person as changed.
+     */
+    200: User;
+};
+
+export type ConfirmEmailChangeResponse = ConfirmEmailChangeResponses[keyof ConfirmEmailChangeResponses];
 
 export type EndOtherSessionsData = {
     body?: never;
@@ -1475,7 +1648,12 @@ export type DeleteUserData = {
     path: {
         userId: string;
     };
-    query?: never;
+    query?: {
+        /**
+         * The id of the member who gets the notes that the person shared. The person is deactivated and keeps their name. Their private notes are sealed for 30 days, and then deleted.
+         */
+        successor?: string;
+    };
     url: '/api/v1/users/{userId}';
 };
 
@@ -1490,12 +1668,66 @@ export type DeleteUserError = DeleteUserErrors[keyof DeleteUserErrors];
 
 export type DeleteUserResponses = {
     /**
-     * Deleted.
+     * The person is out. Their notes follow within seconds.
      */
     204: void;
 };
 
 export type DeleteUserResponse = DeleteUserResponses[keyof DeleteUserResponses];
+
+export type UpdateUserData = {
+    body: UserChange;
+    path: {
+        userId: string;
+    };
+    query?: never;
+    url: '/api/v1/users/{userId}';
+};
+
+export type UpdateUserErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type UpdateUserError = UpdateUserErrors[keyof UpdateUserErrors];
+
+export type UpdateUserResponses = {
+    /**
+     * The person as changed.
+     */
+    200: User;
+};
+
+export type UpdateUserResponse = UpdateUserResponses[keyof UpdateUserResponses];
+
+export type HandOverSealedNotesData = {
+    body: NewOwner;
+    path: {
+        userId: string;
+    };
+    query?: never;
+    url: '/api/v1/users/{userId}/hand-over';
+};
+
+export type HandOverSealedNotesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type HandOverSealedNotesError = HandOverSealedNotesErrors[keyof HandOverSealedNotesErrors];
+
+export type HandOverSealedNotesResponses = {
+    /**
+     * It is in the audit log. The notes follow within seconds.
+     */
+    204: void;
+};
+
+export type HandOverSealedNotesResponse = HandOverSealedNotesResponses[keyof HandOverSealedNotesResponses];
 
 export type DeactivateUserData = {
     body?: never;
@@ -1577,6 +1809,81 @@ export type AllowPasswordResetResponses = {
 };
 
 export type AllowPasswordResetResponse = AllowPasswordResetResponses[keyof AllowPasswordResetResponses];
+
+export type EndScimTokenData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/scim-token';
+};
+
+export type EndScimTokenErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type EndScimTokenError = EndScimTokenErrors[keyof EndScimTokenErrors];
+
+export type EndScimTokenResponses = {
+    /**
+     * No token works.
+     */
+    204: void;
+};
+
+export type EndScimTokenResponse = EndScimTokenResponses[keyof EndScimTokenResponses];
+
+export type GetScimTokenData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/scim-token';
+};
+
+export type GetScimTokenErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type GetScimTokenError = GetScimTokenErrors[keyof GetScimTokenErrors];
+
+export type GetScimTokenResponses = {
+    /**
+     * The state.
+     */
+    200: Scim;
+};
+
+export type GetScimTokenResponse = GetScimTokenResponses[keyof GetScimTokenResponses];
+
+export type CreateScimTokenData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/scim-token';
+};
+
+export type CreateScimTokenErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type CreateScimTokenError = CreateScimTokenErrors[keyof CreateScimTokenErrors];
+
+export type CreateScimTokenResponses = {
+    /**
+     * The token, once only.
+     */
+    201: ScimToken;
+};
+
+export type CreateScimTokenResponse = CreateScimTokenResponses[keyof CreateScimTokenResponses];
 
 export type ListGroupsData = {
     body?: never;

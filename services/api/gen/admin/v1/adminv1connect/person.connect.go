@@ -36,6 +36,8 @@ const (
 	// PersonServiceAllowPasswordResetProcedure is the fully-qualified name of the PersonService's
 	// AllowPasswordReset RPC.
 	PersonServiceAllowPasswordResetProcedure = "/admin.v1.PersonService/AllowPasswordReset"
+	// PersonServiceMakeOwnerProcedure is the fully-qualified name of the PersonService's MakeOwner RPC.
+	PersonServiceMakeOwnerProcedure = "/admin.v1.PersonService/MakeOwner"
 )
 
 // PersonServiceClient is a client for the admin.v1.PersonService service.
@@ -43,6 +45,9 @@ type PersonServiceClient interface {
 	// Lets a person replace a forgotten password once, also the owner. It replaces an earlier link,
 	// and is in the workspace's audit log. NOT_FOUND without such a workspace or active person.
 	AllowPasswordReset(context.Context, *connect.Request[v1.AllowPasswordResetRequest]) (*connect.Response[v1.PasswordResetLink], error)
+	// Gives the workspace to an active member. The previous owner becomes an ordinary member. It is in the
+	// workspace's audit log. NOT_FOUND without such a workspace or person.
+	MakeOwner(context.Context, *connect.Request[v1.MakeOwnerRequest]) (*connect.Response[v1.MadeOwner], error)
 }
 
 // NewPersonServiceClient constructs a client for the admin.v1.PersonService service. By default, it
@@ -62,12 +67,19 @@ func NewPersonServiceClient(httpClient connect.HTTPClient, baseURL string, opts 
 			connect.WithSchema(personServiceMethods.ByName("AllowPasswordReset")),
 			connect.WithClientOptions(opts...),
 		),
+		makeOwner: connect.NewClient[v1.MakeOwnerRequest, v1.MadeOwner](
+			httpClient,
+			baseURL+PersonServiceMakeOwnerProcedure,
+			connect.WithSchema(personServiceMethods.ByName("MakeOwner")),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
 // personServiceClient implements PersonServiceClient.
 type personServiceClient struct {
 	allowPasswordReset *connect.Client[v1.AllowPasswordResetRequest, v1.PasswordResetLink]
+	makeOwner          *connect.Client[v1.MakeOwnerRequest, v1.MadeOwner]
 }
 
 // AllowPasswordReset calls admin.v1.PersonService.AllowPasswordReset.
@@ -75,11 +87,19 @@ func (c *personServiceClient) AllowPasswordReset(ctx context.Context, req *conne
 	return c.allowPasswordReset.CallUnary(ctx, req)
 }
 
+// MakeOwner calls admin.v1.PersonService.MakeOwner.
+func (c *personServiceClient) MakeOwner(ctx context.Context, req *connect.Request[v1.MakeOwnerRequest]) (*connect.Response[v1.MadeOwner], error) {
+	return c.makeOwner.CallUnary(ctx, req)
+}
+
 // PersonServiceHandler is an implementation of the admin.v1.PersonService service.
 type PersonServiceHandler interface {
 	// Lets a person replace a forgotten password once, also the owner. It replaces an earlier link,
 	// and is in the workspace's audit log. NOT_FOUND without such a workspace or active person.
 	AllowPasswordReset(context.Context, *connect.Request[v1.AllowPasswordResetRequest]) (*connect.Response[v1.PasswordResetLink], error)
+	// Gives the workspace to an active member. The previous owner becomes an ordinary member. It is in the
+	// workspace's audit log. NOT_FOUND without such a workspace or person.
+	MakeOwner(context.Context, *connect.Request[v1.MakeOwnerRequest]) (*connect.Response[v1.MadeOwner], error)
 }
 
 // NewPersonServiceHandler builds an HTTP handler from the service implementation. It returns the
@@ -95,10 +115,18 @@ func NewPersonServiceHandler(svc PersonServiceHandler, opts ...connect.HandlerOp
 		connect.WithSchema(personServiceMethods.ByName("AllowPasswordReset")),
 		connect.WithHandlerOptions(opts...),
 	)
+	personServiceMakeOwnerHandler := connect.NewUnaryHandler(
+		PersonServiceMakeOwnerProcedure,
+		svc.MakeOwner,
+		connect.WithSchema(personServiceMethods.ByName("MakeOwner")),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/admin.v1.PersonService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case PersonServiceAllowPasswordResetProcedure:
 			personServiceAllowPasswordResetHandler.ServeHTTP(w, r)
+		case PersonServiceMakeOwnerProcedure:
+			personServiceMakeOwnerHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -110,4 +138,8 @@ type UnimplementedPersonServiceHandler struct{}
 
 func (UnimplementedPersonServiceHandler) AllowPasswordReset(context.Context, *connect.Request[v1.AllowPasswordResetRequest]) (*connect.Response[v1.PasswordResetLink], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("admin.v1.PersonService.AllowPasswordReset is not implemented"))
+}
+
+func (UnimplementedPersonServiceHandler) MakeOwner(context.Context, *connect.Request[v1.MakeOwnerRequest]) (*connect.Response[v1.MadeOwner], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("admin.v1.PersonService.MakeOwner is not implemented"))
 }

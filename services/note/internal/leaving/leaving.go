@@ -1,0 +1,106 @@
+// Package leaving deals with the notes of a person who has left. Those that others see go to a successor. The private
+// ones wait, also if they are in the middle of a shared tree, and nobody gets them by accident.
+package leaving
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/job"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/trash"
+)
+
+// Leave is the job. It can be repeated, and stops if the person comes back.
+type Leave struct {
+	Person    note.PersonID `json:"person"`
+	Successor note.PersonID `json:"successor"`
+	// Private says what happens to the private notes: HandOver, Delete, or else nothing.
+	Private string `json:"private"`
+}
+
+// What can happen to private notes, in the words of the event UserDeparted.
+const (
+	HandOver = "hand-over"
+	Delete   = "delete"
+)
+
+// Kind implements job.Job.
+func (Leave) Kind() string { return "leave" }
+
+// Queue implements job.Job.
+func (Leave) Queue() string { return postgres.SlowQueue }
+
+// Leavers runs the job.
+type Leavers struct{ DB *postgres.DB }
+
+// Leave first cuts the person's trees where shared and private notes meet. Then each tree is of one kind.
+func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error {
+	who := note.Actor{Workspace: in, Person: j.Person}
+	shared := access.IsShared("p.note_id")
+	if err := l.each(ctx, who, `p.parent_id is not null and `+shared+` <> `+access.IsShared("p.parent_id"), cut); err != nil {
+		return err
+	}
+	handOver := func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Fact, error) {
+		if to, _, err := directory.Find(tx, j.Successor); err != nil || to.Deleted {
+			return nil, err
+		}
+		return change.HandedOver{To: j.Successor}, b.Put(*b.First(), j.Successor)
+	}
+	if j.Private == HandOver {
+		return l.each(ctx, who, `p.parent_id is null`, handOver)
+	}
+	if err := l.each(ctx, who, `p.parent_id is null and `+shared, handOver); err != nil || j.Private != Delete {
+		return err
+	}
+	return l.each(ctx, who, `p.parent_id is null and not `+shared, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+		n.Viewer, n.TrashedBy = "", n.Owner // nobody did it
+		return change.Destroyed{}, trash.Erase(tx, b.Branch)
+	})
+}
+
+// cut moves a note to the top, which changes nobody's role. If it went to the trash with a note above, it now is there
+// by itself.
+func cut(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	at := *b.First()
+	at.Parent, at.Restricted, n.Viewer = "", false, ""
+	_, err := postgres.Exec(tx, `update notes set trashed_with = nullif($1::uuid, id)
+where id = any($2::uuid[]) and trashed_with = (select trashed_with from notes where id = $1)`, at.ID, b.IDs())
+	if err != nil {
+		return nil, err
+	}
+	return change.Moved{Placed: change.Placed{Had: b.Holders}}, b.Put(at, n.Owner)
+}
+
+// each changes the person's notes that begin a scope and whose place p meets a condition, also under the lock.
+func (l Leavers) each(ctx context.Context, who note.Actor, condition string, do change.BranchCase) error {
+	matching := `select p.note_id from scope_roles own, lateral (select * from places where note_id = own.scope_id offset 0) p
+where own.principal_id = $1 and own.role = 4 and not exists (select from people where id = $1 and active) and ` + condition
+	return job.Repeat(ctx, func() (more bool, err error) {
+		ids, err := postgres.Get(ctx, l.DB, who.Workspace, func(tx *gorm.DB) ([]note.ID, error) {
+			return postgres.Rows(tx, postgres.Value[note.ID], matching+` limit $2`, who.Person, postgres.Batch)
+		})
+		for _, id := range ids {
+			_, failed := change.DoBranch(ctx, l.DB, who, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+				if _, still, err := postgres.Row(tx, postgres.Value[note.ID], matching+` and own.scope_id = $2`, who.Person, id); err != nil || !still {
+					return nil, err
+				}
+				fact, err := do(tx, n, b)
+				more = more || fact != nil
+				return fact, err
+			})
+			if failed != nil && errs.KindOf(failed) != errs.KindNotFound { // it may be gone meanwhile
+				err = cmp.Or(err, fmt.Errorf("note %s: %w", id, failed))
+			}
+		}
+		return more, err
+	})
+}

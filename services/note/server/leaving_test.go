@@ -1,0 +1,40 @@
+package server_test
+
+import (
+	"net/http"
+	"testing"
+
+	userv1 "noteworks.dev/services/api/gen/user/v1"
+	"noteworks.dev/services/internal/servicetest"
+)
+
+func TestOnlyThePrivateNotesOfSomebodyWhoHasLeftAreDeleted(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	user := w.userEvents()
+	ann, bob, back := w.person("Ann"), w.person("Bob"), w.person("Back")
+	below := func(parent string) string {
+		return read[struct{ ID string }](bob.do("POST", notes, map[string]any{"parentId": parent}).Want(http.StatusCreated)).ID
+	}
+	diary, old, kept := bob.writes("Diary", "dear").Id, bob.writes("Old", "").Id, back.writes("Kept", "").Id
+	minutes, oldMinutes := below(diary), below(old)
+	bob.shares(minutes, ann, "viewer")
+	bob.shares(oldMinutes, ann, "viewer")
+	bob.do("PUT", notes+"/"+below(minutes)+"/restricted", nil).Want(http.StatusNoContent)
+	bob.do("DELETE", notes+"/"+old, nil).Want(http.StatusNoContent)
+
+	user.say(bob.id, &userv1.UserDeparted{UserId: back.id, SuccessorId: ann.id, PrivateNotes: "delete"}, // late: they are active
+		&userv1.UserDeactivated{UserId: bob.id, Version: 2}, &userv1.UserDeparted{UserId: bob.id, SuccessorId: ann.id, PrivateNotes: "delete"})
+	servicetest.Eventually(t, "his notes are gone", func() bool { return w.db.Count(t, "select count(*) from notes where owner_id = $1", bob.id) == 0 })
+	w.noJobs()
+	back.reads(kept)
+	if got := ann.reads(minutes); got.Owner.Id != ann.id || got.HasChildren {
+		t.Errorf("the shared note is %+v", got)
+	}
+	if w.db.Count(t, "select count(*) from notes") != 3 || w.db.Count(t, "select sum(notes) from note_usage") != 2 {
+		t.Error("other notes are there or counted than Kept, the minutes and the trashed minutes")
+	}
+	if w.db.Count(t, "select count(*) from notes where id = $1 and trashed_at is not null and trashed_with is null", oldMinutes) != 1 {
+		t.Error("the shared note in a trashed tree is not in the trash by itself")
+	}
+}

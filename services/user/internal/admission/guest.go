@@ -1,0 +1,66 @@
+package admission
+
+import (
+	"slices"
+	"time"
+
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/person"
+)
+
+// maxPromises limits the notes of one invitation.
+const maxPromises = 50
+
+// Guest has the terms on which somebody joins as a guest.
+type Guest struct {
+	// Until is when their access ends; zero for never.
+	Until  time.Time        `json:"until,omitzero"`
+	Shares []person.Promise `json:"shares,omitempty"`
+}
+
+// Replace takes over the shares that by promised in an earlier invitation. Those of others end: by has the new code, and
+// could join with it.
+func (g *Guest) Replace(earlier *Guest, by person.ID) error {
+	if g == nil || earlier == nil {
+		return nil
+	}
+	for _, had := range earlier.Shares {
+		if had.By == by && !slices.ContainsFunc(g.Shares, func(p person.Promise) bool { return p.Note == had.Note }) {
+			g.Shares = append(g.Shares, had)
+		}
+	}
+	if len(g.Shares) > maxPromises {
+		return errs.Conflict("too-many-shares", "An invitation has at most %d notes. Share more when the guest has joined.", maxPromises)
+	}
+	return nil
+}
+
+// Apply makes a new person a guest on these terms, and returns the fact that they joined. With nil, they are a member.
+func (g *Guest) Apply(p *person.Person) person.Registered {
+	if g == nil {
+		return p.Registered()
+	}
+	p.Guest, p.GuestUntil = true, g.Until
+	return p.Registered(g.Shares...)
+}
+
+// GuestDraft is the unchecked input for Guest.
+type GuestDraft struct {
+	Days int
+	// Note and Role are empty without a share. The caller checks that the actor may share the note.
+	Note, Role string
+}
+
+func (d *GuestDraft) terms(by person.ID, now time.Time) (*Guest, error) {
+	if d == nil {
+		return nil, nil //nolint:nilnil // a member has none
+	}
+	until, err := person.GuestEnd(now, d.Days)
+	switch {
+	case err != nil || d.Note == "":
+		return &Guest{Until: until}, err
+	case !slices.Contains([]string{"viewer", "commenter", "editor"}, d.Role):
+		return nil, errs.Invalid("invalid-role", "A role is viewer, commenter or editor.").WithField("share.role")
+	}
+	return &Guest{Until: until, Shares: []person.Promise{{Note: d.Note, Role: d.Role, By: by}}}, nil
+}

@@ -1,0 +1,42 @@
+package rest
+
+import (
+	"cmp"
+	"context"
+
+	"noteworks.dev/services/api/gen/rest/userrest"
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/onetime"
+	"noteworks.dev/services/user/internal/person"
+)
+
+// RequestEmailChange sends a link to the address that the signed-in person wants.
+func (a *API) RequestEmailChange(ctx context.Context, request userrest.RequestEmailChangeRequestObject) (userrest.RequestEmailChangeResponseObject, error) {
+	c, ctx := incoming(ctx)
+	me := actor(ctx)
+	to, err := person.ParseEmail(request.Body.Email)
+	switch {
+	case err != nil:
+		return nil, err
+	case to == me.Email:
+		return nil, person.ErrEmailTaken
+	case !a.SendsMail:
+		return nil, errs.Conflict("no-mail", "Noteworks sends no e-mail here, so you cannot prove that an address is yours.")
+	}
+	if err := admit(ctx, a.Letters, string(me.ID)); err != nil { // it also limits guessing the password
+		return nil, err
+	}
+	password := cmp.Or(request.Body.CurrentPassword, new(""))
+	return userrest.RequestEmailChange202Response{}, a.Sessions.RequestAddress(ctx, me, to, *password, a.postOf(c))
+}
+
+// ConfirmEmailChange changes the address of the signed-in person.
+func (a *API) ConfirmEmailChange(ctx context.Context, request userrest.ConfirmEmailChangeRequestObject) (userrest.ConfirmEmailChangeResponseObject, error) {
+	c, ctx := incoming(ctx)
+	code := onetime.Parse(request.Body.Code)
+	if code == onetime.None || len(code) > 100 {
+		return nil, errs.Invalid("invalid-code", "This is no code for a new address. Please open the whole link.").WithField("code")
+	}
+	changed, err := a.Sessions.ConfirmAddress(ctx, actor(ctx), code, a.postOf(c))
+	return userrest.ConfirmEmailChange200JSONResponse(a.selfOf(changed)), err
+}

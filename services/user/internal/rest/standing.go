@@ -1,0 +1,49 @@
+package rest
+
+import (
+	"context"
+
+	"noteworks.dev/services/api/gen/rest/userrest"
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/person"
+)
+
+// UpdateUser appoints or dismisses an administrator, or says how long a guest stays.
+func (a *API) UpdateUser(ctx context.Context, request userrest.UpdateUserRequestObject) (userrest.UpdateUserResponseObject, error) {
+	_, ctx = incoming(ctx)
+	var changed person.Person
+	err := a.administer(ctx, request.UserId, "person changed", func(ctx context.Context, by person.Actor, id person.ID) (err error) {
+		changed, err = a.People.SetStanding(ctx, by, id, person.Standing{Admin: request.Body.Admin, GuestDays: request.Body.GuestDays})
+		return err
+	})
+	return userrest.UpdateUser200JSONResponse(userFor(actor(ctx), changed)), err
+}
+
+// HandOverWorkspace gives the workspace another owner.
+func (a *API) HandOverWorkspace(ctx context.Context, request userrest.HandOverWorkspaceRequestObject) (userrest.HandOverWorkspaceResponseObject, error) {
+	_, ctx = incoming(ctx)
+	if !isID(request.Body.UserId) {
+		return nil, errNoID("userId")
+	}
+	return userrest.HandOverWorkspace204Response{}, a.administer(ctx, request.Body.UserId, "workspace handed over", a.People.HandOver)
+}
+
+// HandOverSealedNotes gives the private notes of somebody who has left to a member.
+func (a *API) HandOverSealedNotes(ctx context.Context, request userrest.HandOverSealedNotesRequestObject) (userrest.HandOverSealedNotesResponseObject, error) {
+	_, ctx = incoming(ctx)
+	return userrest.HandOverSealedNotes204Response{}, a.administerWith(ctx, request.UserId, "userId", request.Body.UserId, "sealed notes handed over", a.People.Unseal)
+}
+
+// administerWith is administer with a second person, whom a field names.
+func (a *API) administerWith(ctx context.Context, id, field, other, what string, do func(ctx context.Context, by person.Actor, id, other person.ID) error) error {
+	if !isID(other) {
+		return errNoID(field)
+	}
+	return a.administer(ctx, id, what, func(ctx context.Context, by person.Actor, id person.ID) error {
+		return do(ctx, by, id, person.ID(other))
+	})
+}
+
+func errNoID(field string) error {
+	return errs.Invalid("invalid-user-id", "This is not a person's id.").WithField(field)
+}

@@ -1,0 +1,176 @@
+package server_test
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+)
+
+const scimUsers, scimGroups = "/scim/v2/Users", "/scim/v2/Groups"
+
+// provisioner is an identity provider with the workspace's token.
+type provisioner struct{ *browser }
+
+func (w *world) provisioner(owner *browser) provisioner {
+	b := w.browser("default")
+	b.token = read[struct{ Token string }](owner.post("/api/v1/scim-token", nil).Want(http.StatusCreated)).Token
+	return provisioner{b}
+}
+
+type resource struct {
+	ID, UserName, DisplayName, ExternalID, ScimType string
+	Active                                          bool
+	Emails, Members                                 []struct{ Value string }
+	TotalResults                                    int
+	Resources                                       []resource
+}
+
+func (p provisioner) send(method, path, body string, status int) resource {
+	p.w.t.Helper()
+	var content any
+	if body != "" {
+		content = body
+	}
+	got := p.do(method, path, content, func(r *http.Request) { r.Header.Set("Content-Type", "application/scim+json; charset=utf-8") }).Want(status)
+	if status == http.StatusNoContent {
+		return resource{}
+	}
+	return read[resource](got)
+}
+
+func (p provisioner) change(path, operations string, status int) resource {
+	p.w.t.Helper()
+	return p.send(http.MethodPatch, path, `{"schemas":["urn:ietf:params:scim:api:messages:2.0:PatchOp"],"Operations":[`+operations+`]}`, status)
+}
+
+func (p provisioner) find(path, filter string) []resource {
+	p.w.t.Helper()
+	return p.send(http.MethodGet, path+"?startIndex=1&count=100&filter="+url.QueryEscape(filter), "", http.StatusOK).Resources
+}
+
+func (p provisioner) requireMembers(group string, want ...string) {
+	p.w.t.Helper()
+	var got []string
+	for _, m := range p.send(http.MethodGet, group, "", http.StatusOK).Members {
+		got = append(got, m.Value)
+	}
+	if strings.Join(got, " ") != strings.Join(want, " ") {
+		p.w.t.Errorf("the members are %v, not %v", got, want)
+	}
+}
+
+func TestEntraProvisionsPeopleAndGroups(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner, bob := w.owner("default"), w.signUp("Bob")
+	entra := w.provisioner(owner)
+	if got := entra.find(scimUsers, `userName eq "9a1d0c5e-7b1f-4c0e-8d53-0f6a3b2c1d4e"`); got == nil || len(got) > 0 { // its test of the connection
+		t.Fatalf("found %v", got)
+	}
+	ann := entra.send(http.MethodPost, scimUsers, `{"schemas":["urn:ietf:params:scim:schemas:core:2.0:User","urn:ietf:params:scim:schemas:extension:enterprise:2.0:User"],
+		"externalId":"ann","userName":"CORP\\Ann_Ü","active":true,"emails":[{"type":"other","value":"home@example.org"},{"primary":"True","type":"work","value":"Ann@example.org"}],
+		"meta":{"resourceType":"User"},"name":{"formatted":"Ann Lee","familyName":"Lee","givenName":"Ann"},"roles":[],"title":null,
+		"urn:ietf:params:scim:schemas:extension:enterprise:2.0:User":{"department":"Sales"}}`, http.StatusCreated)
+	for filter, id := range map[string]string{
+		`userName eq "corp\\ann_Ü"`: ann.ID, `externalId eq "ann"`: ann.ID, `emails[type eq "work"].value eq "ann@example.org"`: ann.ID, `UserName Eq "BOB@example.org"`: bob.user.ID,
+	} {
+		if got := entra.find(scimUsers, filter); len(got) != 1 || got[0].ID != id {
+			t.Errorf("%s finds %+v", filter, got)
+		}
+	}
+	ann = entra.change(scimUsers+"/"+ann.ID, `{"op":"Add","path":"emails[type eq \"work\"].value","value":"poe@example.org"},{"op":"Replace","path":"name.familyName","value":"Poe"},
+		{"op":"Add","path":"emails[type eq \"home\"].value","value":"home@example.org"},
+		{"op":"Add","path":"urn:ietf:params:scim:schemas:extension:enterprise:2.0:User:manager","value":"x"}`, http.StatusOK)
+	if ann.DisplayName != "Ann Poe" || ann.Emails[0].Value != "poe@example.org" || ann.UserName != `CORP\Ann_Ü` {
+		t.Errorf("changed to %+v", ann)
+	}
+
+	id := entra.send(http.MethodPost, scimGroups, `{"externalId":"8aa1","displayName":"Sales","members":[],"meta":{"resourceType":"Group"}}`, http.StatusCreated).ID
+	sales := scimGroups + "/" + id
+	entra.change(sales, `{"op":"Add","path":"members","value":[{"$ref":null,"value":"`+ann.ID+`"},{"$ref":null,"value":"`+bob.user.ID+`"}]}`, http.StatusNoContent)
+	entra.change(sales, `{"op":"Remove","path":"members","value":[{"$ref":null,"value":"`+ann.ID+`"}]},{"op":"Remove","path":"members","value":[]}`, http.StatusNoContent)
+	entra.requireMembers(sales, bob.user.ID)
+	if len(entra.find(scimGroups, `id eq "`+id+`" and members eq "`+bob.user.ID+`"`)) != 1 || len(entra.find(scimGroups, `members[value eq "`+ann.ID+`"]`)) != 0 {
+		t.Error("a filter does not know the members")
+	}
+	if got := entra.send(http.MethodGet, sales+"?excludedAttributes=members", "", http.StatusOK); got.Members != nil || got.ExternalID != "8aa1" {
+		t.Errorf("without members: %+v", got)
+	}
+
+	requireTypes(t, w.since(func() {
+		entra.change(scimUsers+"/"+bob.user.ID, `{"op":"Replace","path":"active","value":"False"}`, http.StatusOK)
+	}), "user.v1.UserDeactivated user.v1.SessionsRevoked")
+	bob.get("/api/v1/me").Problem(http.StatusUnauthorized, "session-ended")
+	entra.send(http.MethodDelete, sales, "", http.StatusNoContent)
+	entra.change(sales, `{"op":"Replace","path":"displayName","value":"Gone"}`, http.StatusNotFound)
+}
+
+func TestOktaProvisionsPeopleAndGroups(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner := w.owner("default")
+	okta := w.provisioner(owner)
+	person := func(family string) string {
+		return `{"schemas":["urn:ietf:params:scim:schemas:core:2.0:User"],"userName":"ann@example.org","name":{"givenName":"Ann","familyName":"` + family + `"},
+			"emails":[{"primary":true,"value":"ann@example.org","type":"work"}],"locale":"en-US","externalId":"00u1","groups":[],"password":"` + password + `","active":true}`
+	}
+	id := okta.send(http.MethodPost, scimUsers, person("Lee"), http.StatusCreated).ID
+	ann := scimUsers + "/" + id
+	if got := okta.send(http.MethodPost, scimUsers, person("Lee"), http.StatusConflict); got.ScimType != "uniqueness" {
+		t.Errorf("a second time: %+v", got)
+	}
+	if got := okta.send(http.MethodPut, ann, person("Poe"), http.StatusOK); got.DisplayName != "Ann Poe" {
+		t.Errorf("replaced by %+v", got)
+	}
+	w.browser("default").login("ann@example.org", password).Problem(http.StatusUnauthorized, "wrong-credentials")
+	if got := okta.send(http.MethodGet, scimUsers+"?startIndex=2&count=1", "", http.StatusOK); got.TotalResults != 2 || len(got.Resources) != 1 || got.Resources[0].ID != id {
+		t.Errorf("the second page is %+v", got)
+	}
+
+	group := okta.send(http.MethodPost, scimGroups, `{"displayName":"Sales","members":null}`, http.StatusCreated).ID
+	sales := scimGroups + "/" + group
+	okta.change(sales, `{"op":"replace","value":{"id":"`+group+`","displayName":"Trade"}},{"op":"add","path":"members","value":[{"value":"`+id+`","display":"ann"}]}`, http.StatusNoContent)
+	okta.change(sales, `{"op":"remove","path":"members[value eq \"`+id+`\"]"},{"op":"add","path":"members","value":[{"value":"`+owner.user.ID+`"}]}`, http.StatusNoContent)
+	okta.requireMembers(sales, owner.user.ID)
+	okta.send(http.MethodPut, sales, `{"displayName":"Trade","members":[{"value":"`+id+`"}]}`, http.StatusOK)
+	okta.requireMembers(sales, id)
+
+	if okta.change(ann, `{"op":"replace","value":{"active":false}}`, http.StatusOK).Active || !okta.send(http.MethodPut, ann, person("Poe"), http.StatusOK).Active {
+		t.Error("active does not follow")
+	}
+	owner.do(http.MethodDelete, "/api/v1/users/"+id+"?successor="+owner.user.ID, nil).Want(http.StatusNoContent)
+	if okta.send(http.MethodPut, ann, person("Ray"), http.StatusOK).Active {
+		t.Error("a change of the name has let somebody in who has left")
+	}
+}
+
+func TestDeletingBySCIMStartsTheLeavingAndDestroysNothing(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner := w.owner("default")
+	p := w.provisioner(owner)
+	const ann = `{"userName":"ann@example.org","externalId":"1"}`
+	id := p.send(http.MethodPost, scimUsers, ann, http.StatusCreated).ID
+	requireTypes(t, w.since(func() { p.send(http.MethodDelete, scimUsers+"/"+id, "", http.StatusNoContent) }), "user.v1.UserDeactivated user.v1.SessionsRevoked")
+	p.send(http.MethodGet, scimUsers+"/"+id, "", http.StatusNotFound)
+	if got := owner.standingOf(id); got.Leaving != "started" || got.SealedUntil != "" {
+		t.Errorf("she is %+v", got)
+	}
+	p.send(http.MethodPost, scimUsers, `{"userName":"ann@example.org","externalId":"another"}`, http.StatusConflict)
+	if got := p.send(http.MethodPost, scimUsers, ann, http.StatusCreated); got.ID != id || !got.Active || owner.standingOf(id).Leaving != "" {
+		t.Errorf("she is back as %+v", got)
+	}
+
+	theOwner := scimUsers + "/" + owner.user.ID
+	p.send(http.MethodDelete, theOwner, "", http.StatusConflict)
+	p.change(theOwner, `{"op":"replace","path":"active","value":false}`, http.StatusConflict)
+	p.change(theOwner, `{"op":"replace","path":"userName","value":"thief@example.org"}`, http.StatusConflict)
+	for _, path := range []string{"ServiceProviderConfig", "ResourceTypes", "ResourceTypes/User", "Schemas", "Schemas/urn:ietf:params:scim:schemas:core:2.0:Group"} {
+		p.send(http.MethodGet, "/scim/v2/"+path, "", http.StatusOK)
+	}
+	next := w.provisioner(owner)
+	p.send(http.MethodGet, scimUsers, "", http.StatusUnauthorized)
+	owner.do(http.MethodDelete, "/api/v1/scim-token", nil).Want(http.StatusNoContent)
+	next.send(http.MethodGet, scimUsers, "", http.StatusUnauthorized)
+}
