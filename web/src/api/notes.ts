@@ -79,6 +79,8 @@ export function notesApi(send: Send) {
       send<Share>(`${at(id)}/shares/${encodeURIComponent(person)}`, { method: 'PUT', body: { role } }),
     unshare: (id: string, person: string) =>
       send<void>(`${at(id)}/shares/${encodeURIComponent(person)}`, { method: 'DELETE' }),
+    /** Gives a note at the top to another person, with all below it. */
+    setOwner: (id: string, userId: string) => send<Note>(`${at(id)}/owner`, { method: 'PUT', body: { userId } }),
     groupShares: (id: string, signal?: AbortSignal) =>
       send<GroupShareList>(`${at(id)}/groups`, { signal }).then((list): GroupShare[] => list.items),
     /** The group `everybody` is all people of the workspace. */

@@ -9,11 +9,13 @@ import type {
   ApiTokenWithSecret,
   AuditEntryList,
   Check,
+  EmailChange,
   GroupChange,
   SignInCheck,
   GroupItem,
   GroupList,
   Invitation,
+  InvitationDraft,
   InvitationList,
   InvitationWithCode,
   JoinLinkList,
@@ -29,7 +31,10 @@ import type {
   ProfileChange,
   Push,
   PushSubscription,
+  Scim,
+  ScimToken,
   User,
+  UserChange,
   UserList,
   Workspace,
 } from './gen/user'
@@ -61,6 +66,10 @@ export type PeopleApi = ReturnType<typeof peopleApi>
 export function peopleApi(send: Send) {
   return {
     updateMe: (change: ProfileChange) => send<User>('/api/v1/me', { method: 'PATCH', body: change }),
+    /** Sends a link to the new address. */
+    requestEmail: (body: EmailChange) => send<void>('/api/v1/me/email', { method: 'POST', body }),
+    confirmEmail: (code: string) => send<User>('/api/v1/me/email', { method: 'PUT', body: { code } }),
+    me: () => send<User>('/api/v1/me'),
     /** Where this person is signed in, the latest used first. */
     sessions: (signal?: AbortSignal) => send<OpenSessionList>('/api/v1/me/sessions', { signal }).then((list): OpenSession[] => list.items),
     endSession: (id: string) => send<void>(`/api/v1/me/sessions/${encodeURIComponent(id)}`, { method: 'DELETE' }),
@@ -93,6 +102,15 @@ export function peopleApi(send: Send) {
     /** Returns a code with which the person can replace a forgotten password. */
     allowPasswordReset: (id: string) => send<PasswordResetCode>(`${at(id)}/password-reset`, { method: 'POST' }),
     remove: (id: string) => send<void>(at(id), { method: 'DELETE' }),
+    change: (id: string, body: UserChange) => send<User>(at(id), { method: 'PATCH', body }),
+    /** The successor gets the notes that the person shared. The others are sealed. */
+    leave: (id: string, successor: string) => send<void>(at(id), { method: 'DELETE', query: { successor } }),
+    handOverSealed: (id: string, userId: string) => send<void>(`${at(id)}/hand-over`, { method: 'POST', body: { userId } }),
+    handOverWorkspace: (userId: string) => send<void>('/api/v1/workspace/owner', { method: 'PUT', body: { userId } }),
+    scim: (signal?: AbortSignal) => send<Scim>('/api/v1/scim-token', { signal }),
+    /** Replaces an earlier one. */
+    createScimToken: () => send<ScimToken>('/api/v1/scim-token', { method: 'POST' }),
+    endScimToken: () => send<void>('/api/v1/scim-token', { method: 'DELETE' }),
     groups: (signal?: AbortSignal) => send<GroupList>('/api/v1/groups', { signal }).then((list): GroupItem[] => list.items),
     createGroup: (group: NewGroup) => send<GroupItem>('/api/v1/groups', { method: 'POST', body: group }),
     changeGroup: (id: string, change: GroupChange) => send<GroupItem>(group(id), { method: 'PATCH', body: change }),
@@ -110,7 +128,7 @@ export function peopleApi(send: Send) {
     invitations: (signal?: AbortSignal) => everyPage<Invitation>((cursor) =>
       send<InvitationList>('/api/v1/invitations', { query: { cursor, limit: 100 }, signal })),
     /** Replaces an open invitation for the same address. */
-    invite: (email: string) => send<InvitationWithCode>('/api/v1/invitations', { method: 'POST', body: { email } }),
+    invite: (body: InvitationDraft) => send<InvitationWithCode>('/api/v1/invitations', { method: 'POST', body }),
     /** A page of the audit log, newest first. */
     audit: (filter: AuditFilter, cursor?: string, signal?: AbortSignal) =>
       send<AuditEntryList>('/api/v1/audit', { query: { ...filter, cursor }, signal }),

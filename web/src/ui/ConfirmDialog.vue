@@ -6,7 +6,7 @@ import AppDialog from './AppDialog.vue'
 import ErrorNote from './ErrorNote.vue'
 import { apiErrorOf } from './failure'
 
-const props = defineProps<{ title: string; body: string; confirm: string; action: () => Promise<unknown> }>()
+const props = defineProps<{ title: string; body: string; confirm: string; incomplete?: boolean; harmless?: boolean; action: () => Promise<unknown> }>()
 const open = defineModel<boolean>('open', { required: true })
 const busy = ref(false)
 const failure = ref<ApiError>()
@@ -27,10 +27,11 @@ async function run() {
 
 <template>
   <AppDialog v-model:open="open" :title="title" :description="body">
+    <div v-if="$slots.default" class="scroll flex min-h-0 flex-col gap-3 px-5 pb-4"><slot /></div>
     <ErrorNote v-if="failure" :error="failure" class="mx-5 mb-3" />
     <footer class="flex justify-end gap-2 border-t border-line px-5 py-3">
       <AppButton kind="quiet" @click="open = false">{{ $t('common.cancel') }}</AppButton>
-      <AppButton kind="danger" :busy="busy" :disabled="busy" @click="run">{{ confirm }}</AppButton>
+      <AppButton :kind="harmless ? 'primary' : 'danger'" :busy="busy" :disabled="busy || incomplete" @click="run">{{ confirm }}</AppButton>
     </footer>
   </AppDialog>
 </template>

@@ -5,7 +5,7 @@ import { hueOf, hues } from './hue'
 const props = defineProps<{ name: string; id: string; small?: boolean }>()
 
 const initials = computed(() => {
-  const parts = props.name.trim().split(/\s+/)
+  const parts = props.name.replace(/\s\(.*\)$/, '').trim().split(/\s+/)
   const letter = (part = '') => [...part][0]?.toLocaleUpperCase() ?? ''
   return letter(parts[0]) + (parts.length > 1 ? letter(parts.at(-1)) : '')
 })

@@ -23,7 +23,7 @@ import { actions, periodOf } from './entry'
 const { people } = useRuntime()
 const session = useSession()
 const attempt = useAttempt()
-const isOwner = computed(() => session.user?.role === 'owner')
+const allowed = computed(() => session.can('read-audit'))
 
 const action = ref('')
 const person = ref('')
@@ -38,7 +38,7 @@ const list = useInfiniteQuery({
   initialPageParam: undefined as string | undefined,
   getNextPageParam: (page) => page.nextCursor ?? undefined,
   placeholderData: keepPreviousData,
-  enabled: isOwner,
+  enabled: allowed,
   staleTime: 0,
 })
 const entries = computed(() => list.data.value?.pages.flatMap((page) => page.items) ?? [])
@@ -47,7 +47,7 @@ const error = computed(() => (list.error.value instanceof ApiError ? list.error.
 /** The chosen person may be missing in the list: it has one page, and nobody who was deleted. */
 const chosen = ref<{ id: string; name: string }>()
 const name = ref('')
-const { list: everybody, found } = usePeopleList(() => ({ q: name.value }), () => isOwner.value)
+const { list: everybody, found } = usePeopleList(() => ({ q: name.value }), () => allowed.value)
 watch(person, (id) => (chosen.value = choices.value.find((one) => one.id === id)))
 const choices = computed(() => {
   const all = found.value.map(({ id, name }) => ({ id, name }))
@@ -73,7 +73,7 @@ async function download(format: 'csv' | 'jsonl') {
 
 <template>
   <PageFrame :title="$t('rail.audit')">
-    <p v-if="!isOwner" class="text-muted">{{ $t('audit.ownerOnly') }}</p>
+    <p v-if="!allowed" class="text-muted">{{ $t('audit.ownerOnly') }}</p>
     <template v-else>
       <p class="mb-6 text-muted">{{ $t('audit.intro') }}</p>
       <form class="mb-4 grid grid-cols-2 gap-3" @submit.prevent>

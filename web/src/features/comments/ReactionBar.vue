@@ -1,21 +1,18 @@
 <script setup lang="ts">
 import { SmilePlus } from '@lucide/vue'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
-import { computed, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { computed } from 'vue'
 import type { Reaction } from '@/api/gen/note'
 import { usePeople } from '../people/store'
 
 const props = defineProps<{ reactions: Reaction[]; me: string; canReact: boolean }>()
 const emit = defineEmits<{ react: [emojis: string[]] }>()
 const people = usePeople()
-const { t } = useI18n()
 const choices = ['👍', '👎', '😄', '🎉', '😕', '❤️', '🚀', '👀']
 
 const mine = computed(() => props.reactions.filter(({ userIds }) => userIds.includes(props.me)).map(({ emoji }) => emoji))
 const toggle = (emoji: string) => emit('react', mine.value.includes(emoji) ? mine.value.filter((one) => one !== emoji) : [...mine.value, emoji])
-watch(() => props.reactions, (all) => all.forEach(({ userIds }) => userIds.forEach((id) => void people.nameOf(id))), { immediate: true })
-const names = ({ userIds }: Reaction) => userIds.map((id) => people.known(id) || t('common.someone')).join(', ')
+const names = ({ userIds }: Reaction) => userIds.map((id) => people.label({ id })).join(', ')
 </script>
 
 <template>

@@ -35,6 +35,6 @@ async function download() {
       <p class="mb-4 text-muted">{{ words.exportHint }}</p>
       <AppButton :busy="busy" :disabled="busy" @click="download"><Download class="size-4" aria-hidden="true" />{{ words.exportAll }}</AppButton>
     </section>
-    <WholeWorkspace v-if="session.user?.role === 'owner'" :words="words" />
+    <WholeWorkspace v-if="session.can('download-archive')" :words="words" />
   </PageFrame>
 </template>

@@ -11,7 +11,7 @@ import { usePeople } from '../people/store'
 const props = defineProps<{ notification: Notification }>()
 const emit = defineEmits<{ open: [] }>()
 const people = usePeople()
-const name = computed(() => people.known(props.notification.actor.id) || props.notification.actor.name)
+const name = computed(() => people.label(props.notification.actor))
 </script>
 
 <template>
@@ -23,7 +23,7 @@ const name = computed(() => people.known(props.notification.actor.id) || props.n
     <PersonBadge :id="notification.actor.id" :name="name" />
     <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
       <I18nT scope="global" tag="span" class="block" :class="!notification.readAt && 'font-medium'" :keypath="`inbox.kind.${notification.kind}`">
-        <template #name><bdi>{{ name || $t('common.someone') }}</bdi></template>
+        <template #name><bdi>{{ name }}</bdi></template>
         <template #title><bdi>{{ notification.noteTitle || $t('common.untitled') }}</bdi></template>
       </I18nT>
       <span v-if="notification.excerpt" class="line-clamp-2 text-muted" dir="auto">{{ oneLine(notification.excerpt) }}</span>

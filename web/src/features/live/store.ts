@@ -188,7 +188,7 @@ export const useLive = defineStore('live', () => {
     if (!online.value) return 'offline'
     if (suspension.on) return 'suspended'
     if (overdue.value) return 'waiting'
-    return lacking.value && session.user?.role === 'owner' ? 'slow' : undefined
+    return lacking.value && session.can('manage-settings') ? 'slow' : undefined
   })
 
   return { state, trouble, nudge, note, present, selections, showNote, select: (selection: Selection) => socket.select(selection) }

@@ -8,7 +8,7 @@ import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { domainsIn } from './addresses'
-import { useAdmission } from './admission'
+import { useAdmission } from '../session/admission'
 
 const { query, choose } = useAdmission()
 const admission = query.data

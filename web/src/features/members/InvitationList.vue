@@ -62,6 +62,7 @@ async function takeBack({ id, email }: Invitation) {
         <div class="min-w-0 flex-1">
           <p class="font-medium [overflow-wrap:anywhere]"><bdi>{{ invitation.email }}</bdi></p>
           <p class="text-s text-muted">
+            <template v-if="invitation.guest">{{ $t('members.guest') }} · </template>
             <time :datetime="invitation.expiresAt">{{ $t('invitations.ends', { when: fullDate(invitation.expiresAt, locale) }) }}</time>
           </p>
         </div>

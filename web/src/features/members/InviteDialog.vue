@@ -13,8 +13,9 @@ import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import { useRuntime } from '../runtime'
 import { useWorkspace } from '../session/workspace'
+import GuestDays from '../sharing/GuestDays.vue'
 import { addressesIn } from './addresses'
-import { useAdmission } from './admission'
+import { useAdmission } from '../session/admission'
 import HandOver from '@/ui/HandOver.vue'
 
 const emit = defineEmits<{ invited: [] }>()
@@ -27,6 +28,8 @@ const { data: workspace } = useWorkspace()
 
 const text = ref('')
 const addresses = computed(() => addressesIn(text.value))
+const guest = ref(false)
+const days = ref(30)
 const busy = ref(false)
 const failure = ref<ApiError>()
 /** The server returns each code only once; they are kept while the dialog is open. */
@@ -67,7 +70,7 @@ async function submit() {
 
 async function invite(email: string) {
   try {
-    made.value.push(await people.invite(email))
+    made.value.push(await people.invite(guest.value ? { email, guest: true, guestDays: days.value } : { email }))
   } catch (err) {
     const { code, field } = apiErrorOf(err)
     if (field !== 'email') throw err
@@ -106,6 +109,11 @@ async function copy() {
           aria-describedby="invite-hint"
         />
         <p id="invite-hint" class="text-s text-muted">{{ $t(workspace?.sendsMail ? 'invitations.hintSent' : 'invitations.hint') }}</p>
+        <label class="touch flex cursor-pointer items-start gap-3">
+          <input v-model="guest" type="checkbox" class="mt-1 size-4 accent-(--accent)" />
+          <span><span class="font-medium">{{ $t('guests.as') }}</span><span class="block text-s text-muted">{{ $t('guests.hint') }}</span></span>
+        </label>
+        <GuestDays v-if="guest" v-model="days" />
         <ErrorNote v-if="failure" :error="failure" />
         <AppButton type="submit" kind="primary" class="min-h-10 w-fit" :busy="busy" :disabled="busy">{{ $t('invitations.make', addresses.length || 1) }}</AppButton>
       </form>

@@ -13,7 +13,7 @@ import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
-import { useAdmission } from './admission'
+import { useAdmission } from '../session/admission'
 import HandOver from '@/ui/HandOver.vue'
 
 const { people } = useRuntime()

@@ -1,10 +1,8 @@
 <script setup lang="ts">
 import '@/i18n/pages'
-import { Ellipsis } from '@lucide/vue'
 import { useQueryClient } from '@tanstack/vue-query'
-import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
-import { computed, ref } from 'vue'
-import { I18nT, useI18n } from 'vue-i18n'
+import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { addressOf } from '@/api/base'
 import type { PasswordResetCode, User } from '@/api/gen/user'
@@ -13,69 +11,70 @@ import { useAttempt } from '@/ui/attempt'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useNotices } from '@/ui/notices'
-import PersonBadge from '@/ui/PersonBadge.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
-import TimeAgo from '@/ui/TimeAgo.vue'
 import { keys } from '../runtime/keys'
 import { usePeopleList } from '../people/list'
+import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
 import PageFrame from '../layout/PageFrame.vue'
+import GuestDays from '../sharing/GuestDays.vue'
+import { type Action, actions, type Choices } from './actions'
 import GroupList from './GroupList.vue'
 import InvitationList from './InvitationList.vue'
 import JoinLink from './JoinLink.vue'
+import MemberPicker from './MemberPicker.vue'
+import PersonRow from './PersonRow.vue'
 import ResetDialog from './ResetDialog.vue'
 
 const { people } = useRuntime()
 const client = useQueryClient()
 const session = useSession()
+const names = usePeople()
 const workspace = useWorkspace()
 const notices = useNotices()
 const attempt = useAttempt()
 const { t } = useI18n()
 
-const isOwner = computed(() => session.user?.role === 'owner')
+const allowed = computed(() => session.can('manage-people'))
 const filter = ref('')
-const { list, found: shown, error } = usePeopleList(() => ({ q: filter.value }), () => isOwner.value)
+const { list, found: shown, error } = usePeopleList(() => ({ q: filter.value }), () => allowed.value)
 const signUp = computed(() => workspace.data.value?.signUp)
 const signUpAt = addressOf('/sign-up')
 
 const asking = ref(false)
-const question = ref<{ kind: 'deactivate' | 'remove'; person: User }>()
-
-function ask(kind: 'deactivate' | 'remove', person: User) {
-  question.value = { kind, person }
-  asking.value = true
-}
-
-async function answer() {
-  const { kind, person } = question.value!
-  await people[kind](person.id)
-  notices.show(t(kind === 'remove' ? 'members.removed' : 'members.deactivated', { name: person.name }))
-  await client.invalidateQueries({ queryKey: keys.people })
-}
-
+const question = ref<{ action: Action; person: User }>()
+const chosen = ref<Choices>({ successor: '', days: 30 })
+const needsSuccessor = computed(() => question.value?.action === 'leave' || question.value?.action === 'hand-over')
 const resetting = ref(false)
 const reset = ref<{ person: User; made: PasswordResetCode }>()
 
-async function allowReset(person: User) {
-  await attempt(async () => {
-    reset.value = { person, made: await people.allowPasswordReset(person.id) }
-    resetting.value = true
-  })
+watch(shown, (all) => all.forEach(names.update))
+
+async function choose(action: Action, person: User) {
+  if (action === 'reset-password') {
+    resetting.value = await attempt(async () => (reset.value = { person, made: await actions[action](people, person.id) }))
+  } else if (action === 'reactivate' || action === 'end-admin') {
+    await attempt(() => run(action, person))
+  } else {
+    question.value = { action, person }
+    chosen.value = { successor: '', days: 30 }
+    asking.value = true
+  }
 }
 
-async function reactivate(person: User) {
-  if (!(await attempt(() => people.reactivate(person.id)))) return
-  notices.show(t('members.reactivated', { name: person.name }))
+async function run(action: Action, person: User) {
+  await actions[action](people, person.id, chosen.value)
+  notices.show(t(`members.do.${action}.done`, { name: person.name }))
+  if (action === 'make-owner') session.user = await people.me()
   await client.invalidateQueries({ queryKey: keys.people })
 }
 </script>
 
 <template>
   <PageFrame :title="$t('members.title')">
-    <p v-if="!isOwner" class="text-muted">{{ $t('members.ownerOnly') }}</p>
+    <p v-if="!allowed" class="text-muted">{{ $t('members.ownerOnly') }}</p>
     <template v-else>
       <p class="mb-6 text-muted">
         {{ $t('members.intro', { workspace: workspace.data.value?.title ?? '' }) }}
@@ -93,35 +92,7 @@ async function reactivate(person: User) {
       <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="list.refetch" />
       <SkeletonLines v-else-if="list.isPending.value" :rows="4" />
       <ul v-else>
-        <li v-for="person in shown" :key="person.id" class="flex items-center gap-3 border-b border-line py-3" data-test="member">
-          <PersonBadge :id="person.id" :name="person.name" />
-          <div class="min-w-0 flex-1">
-            <p class="flex flex-wrap items-center gap-x-2">
-              <bdi class="font-medium">{{ person.name }}</bdi>
-              <span v-if="person.id === session.user?.id" class="text-muted">({{ $t('common.you') }})</span>
-              <span v-if="!person.active" class="rounded-full bg-danger-soft px-2 text-s text-danger">{{ $t('members.inactive') }}</span>
-            </p>
-            <p class="truncate text-s text-muted">{{ person.email }}</p>
-          </div>
-          <p class="text-end text-s text-muted max-md:hidden">
-            {{ $t(`members.${person.role}`) }}<br />
-            <I18nT scope="global" keypath="members.since"><template #when><TimeAgo :date="person.createdAt" /></template></I18nT>
-          </p>
-          <DropdownMenuRoot v-if="person.role !== 'owner'" :modal="false">
-            <DropdownMenuTrigger class="touch-square inline-flex size-8 items-center justify-center rounded-md text-muted hover:bg-hover" :aria-label="$t('members.actions', { name: person.name })">
-              <Ellipsis class="size-5" aria-hidden="true" />
-            </DropdownMenuTrigger>
-            <DropdownMenuPortal>
-              <DropdownMenuContent align="end" class="float z-60 w-52 rounded-lg bg-raised p-1 shadow-float outline-none">
-                <DropdownMenuItem v-if="person.active" class="row menu-item" @select="allowReset(person)">{{ $t('reset.allow') }}</DropdownMenuItem>
-                <DropdownMenuItem v-if="person.active" class="row menu-item" @select="ask('deactivate', person)">{{ $t('members.deactivate') }}</DropdownMenuItem>
-                <DropdownMenuItem v-else class="row menu-item" @select="reactivate(person)">{{ $t('members.reactivate') }}</DropdownMenuItem>
-                <DropdownMenuItem class="row menu-item text-danger" @select="ask('remove', person)">{{ $t('members.remove') }}</DropdownMenuItem>
-              </DropdownMenuContent>
-            </DropdownMenuPortal>
-          </DropdownMenuRoot>
-          <span v-else class="size-8" />
-        </li>
+        <PersonRow v-for="person in shown" :key="person.id" :person="person" @choose="choose($event, person)" />
       </ul>
       <AppButton v-if="list.hasNextPage.value" class="mt-4" :busy="list.isFetchingNextPage.value" @click="list.fetchNextPage()">{{ $t('common.more') }}</AppButton>
     </template>
@@ -129,10 +100,17 @@ async function reactivate(person: User) {
     <ConfirmDialog
       v-if="question"
       v-model:open="asking"
-      :title="t(question.kind === 'remove' ? 'members.removeTitle' : 'members.deactivateTitle', { name: question.person.name })"
-      :body="t(question.kind === 'remove' ? 'members.removeBody' : 'members.deactivateBody', { name: question.person.name })"
-      :confirm="t(question.kind === 'remove' ? 'members.remove' : 'members.deactivate')"
-      :action="answer"
-    />
+      :title="t(`members.do.${question.action}.title`, { name: question.person.name })"
+      :body="t(`members.do.${question.action}.body`, { name: question.person.name })"
+      :confirm="t(`members.do.${question.action}.confirm`)"
+      :harmless="question.action === 'make-admin' || question.action === 'set-guest-days'"
+      :incomplete="needsSuccessor && !chosen.successor"
+      :action="() => run(question!.action, question!.person)"
+    >
+      <template v-if="needsSuccessor" #default>
+        <MemberPicker v-model="chosen.successor" :except="[question.person.id, session.can('unseal') ? '' : session.user!.id]" />
+      </template>
+      <template v-else-if="question.action === 'set-guest-days'" #default><GuestDays v-model="chosen.days" /></template>
+    </ConfirmDialog>
   </PageFrame>
 </template>

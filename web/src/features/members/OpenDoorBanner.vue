@@ -5,7 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
-import { useAdmission } from './admission'
+import { useAdmission } from '../session/admission'
 
 const { query: { data: admission }, choose } = useAdmission()
 const attempt = useAttempt()

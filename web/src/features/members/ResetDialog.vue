@@ -3,7 +3,7 @@ import { useI18n } from 'vue-i18n'
 import type { PasswordResetCode, User } from '@/api/gen/user'
 import AppDialog from '@/ui/AppDialog.vue'
 import { fullDate } from '@/ui/dates'
-import { useAdmission } from './admission'
+import { useAdmission } from '../session/admission'
 import HandOver from '@/ui/HandOver.vue'
 
 defineProps<{ person: User; made: PasswordResetCode }>()

@@ -13,8 +13,8 @@ const session = useSession()
 const people = usePeople()
 
 const author = computed(() => {
-  const { id, name } = props.item.updatedBy
-  return id === session.user?.id ? '' : people.known(id) || name
+  const by = props.item.updatedBy
+  return by.id === session.user?.id || !(by.name || people.known(by.id)) ? '' : people.label(by)
 })
 const excerpt = computed(() => preview(props.item))
 </script>

@@ -13,7 +13,7 @@ const people = usePeople()
   <div role="alert" class="flex flex-wrap items-center gap-3 rounded-lg bg-warn-soft px-3 py-2.5">
     <GitMerge class="size-5 shrink-0 text-warn" aria-hidden="true" />
     <p class="min-w-48 flex-1">
-      {{ $t('conflict.notice', { name: people.known(conflict.theirs.updatedBy.id) || conflict.theirs.updatedBy.name || $t('common.someone') }) }}
+      {{ $t('conflict.notice', { name: people.label(conflict.theirs.updatedBy) }) }}
     </p>
     <AppButton kind="primary" @click="$emit('compare')">{{ $t('conflict.compare') }}</AppButton>
   </div>

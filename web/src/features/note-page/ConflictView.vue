@@ -19,7 +19,7 @@ const notices = useNotices()
 
 const name = computed(() => {
   const by = props.conflict.theirs.updatedBy
-  return people.known(by.id) || by.name || t('common.someone')
+  return people.label(by)
 })
 const theirs = computed(() => contentOf(props.conflict.theirs))
 const propose = (change: Partial<Content>) => props.session.want({ ...props.conflict.proposal, ...change })

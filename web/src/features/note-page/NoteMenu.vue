@@ -10,12 +10,14 @@ import { useNoteActions } from '../actions/note'
 import { useModes } from '../layout/modes'
 import { useCreating } from '../tree/creating'
 import { useMoving } from '../tree/moving'
+import { useSession } from '../session/store'
 import { canEdit, canPlace } from '../tree/queries'
 import { isTemplate, marked } from '../tree/template'
 
 defineProps<{ note: Note; content: Content }>()
 const emit = defineEmits<{ tags: [tags: string[]] }>()
 const creating = useCreating()
+const session = useSession()
 const moving = useMoving()
 const actions = useNoteActions()
 const modes = useModes()
@@ -50,7 +52,7 @@ const { saved } = useSettings()
           <span class="size-4.5"><Check v-if="saved.markdown" class="size-4.5" aria-hidden="true" /></span>{{ $t('note.markdown') }}
         </DropdownMenuItem>
         <DropdownMenuSeparator class="my-1 h-px bg-line" />
-        <DropdownMenuItem v-if="canPlace(note)" class="row menu-item" @select="moving.choosing = [note]">
+        <DropdownMenuItem v-if="canPlace(note) && session.can('share')" class="row menu-item" @select="moving.choosing = [note]">
           <FolderInput class="size-4.5 text-muted" aria-hidden="true" />{{ $t('tree.moveTo') }}
         </DropdownMenuItem>
         <DropdownMenuItem class="row menu-item" @select="creating.duplicate(note, false)">

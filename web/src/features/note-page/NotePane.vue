@@ -68,7 +68,7 @@ onBeforeUnmount(() => props.session.setCompany(false))
 const editedBy = computed(() => {
   const by = props.note?.updatedBy
   if (!by) return ''
-  return by.id === account.user?.id ? 'you' : people.known(by.id) || by.name || t('common.someone')
+  return by.id === account.user?.id ? 'you' : people.label(by)
 })
 
 /** The editor gets the focus as soon as it has loaded. */

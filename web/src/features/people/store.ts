@@ -1,5 +1,7 @@
 import { defineStore } from 'pinia'
 import { reactive } from 'vue'
+import type { User } from '@/api/gen/user'
+import { i18n } from '@/i18n'
 import { useRuntime } from '../runtime'
 
 /** How many names one request asks for. */
@@ -9,6 +11,7 @@ const atOnce = 100
 export const usePeople = defineStore('people', () => {
   const { people } = useRuntime()
   const names = reactive(new Map<string, string>())
+  const deactivated = reactive(new Set<string>())
   /** Nobody is asked for twice: they may be deleted, or a guest. */
   const asked = new Map<string, Promise<void>>()
   /** The request that is sent when the present task ends. */
@@ -16,6 +19,20 @@ export const usePeople = defineStore('people', () => {
 
   function remember(id: string, name: string): void {
     if (id && name) names.set(id, name)
+  }
+
+  function update({ id, name, active }: User): void {
+    remember(id, name)
+    if (active) deactivated.delete(id)
+    else deactivated.add(id)
+  }
+
+  /** The name to show, with a mark if the person is deactivated. It asks the server about that once. */
+  function label({ id, name = '' }: { id: string; name?: string }): string {
+    if (id && !asked.has(id)) void ask(id)
+    const { t } = i18n.global
+    const plain = known(id) || name || t('common.someone')
+    return deactivated.has(id) ? t('common.deactivated', { name: plain }) : plain
   }
 
   /** The cached name; empty if unknown. */
@@ -40,11 +57,11 @@ export const usePeople = defineStore('people', () => {
   async function load(ids: string[]): Promise<void> {
     next = undefined
     try {
-      for (const person of await people.withIds(ids)) remember(person.id, person.name)
+      for (const person of await people.withIds(ids)) update(person)
     } catch {
       for (const id of ids) asked.delete(id) // until the next attempt, the text says "someone"
     }
   }
 
-  return { remember, known, nameOf }
+  return { remember, update, known, label, nameOf }
 })

@@ -6,7 +6,7 @@ export function useWriterName() {
   const people = usePeople()
   const { t } = useI18n()
   return ({ id, name, assistant }: { id: string; name?: string; assistant?: boolean }): string => {
-    const person = people.known(id) || name || t('common.someone')
+    const person = people.label({ id, name })
     return assistant ? t('common.assistant', { name: person }) : person
   }
 }

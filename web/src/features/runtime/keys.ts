@@ -45,6 +45,7 @@ export const keys = {
   invitations: ['invitations'] as const,
   joinLinks: ['join-links'] as const,
   admission: ['admission'] as const,
+  scim: ['scim'] as const,
   sessions: ['sessions'] as const,
   tokens: ['tokens'] as const,
   audit: (filter: AuditFilter) => ['audit', filter] as const,

@@ -43,7 +43,7 @@ export function useCommands() {
     { id: 'rail', label: t('commands.rail'), icon: PanelLeft, run: shell.toggleRail },
     { id: 'shortcuts', label: t('commands.shortcuts'), icon: Keyboard, run: () => (shell.shortcuts = true) },
     { id: 'settings', label: t('commands.settings'), icon: Settings, run: () => router.push({ name: 'settings' }) },
-    ...(session.user?.role === 'owner'
+    ...(session.can('manage-people')
       ? [
           { id: 'members', label: t('commands.members'), icon: UsersRound, run: () => router.push({ name: 'members' }) },
           { id: 'audit', label: t('rail.audit'), icon: ScrollText, run: () => router.push({ name: 'audit' }) },

@@ -85,7 +85,7 @@ watch(joining, () => {
   void nextTick(() => emailField.value?.focus())
 })
 
-const wrong = computed(() => failure.value?.status === 401)
+const wrong = computed(() => failure.value?.status === 401 && failure.value.code !== 'guest-expired')
 const taken = computed(() => failure.value?.status === 409)
 /** Texts for the server's reasons to refuse a sign-up, by error code. */
 const refusals: Record<string, string> = {

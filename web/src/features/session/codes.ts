@@ -1,7 +1,7 @@
 import { base } from '@/api/base'
 
-/** What a code that the owner hands over is for, and the page that takes it. */
-const pages = { invitation: '/sign-up', reset: '/reset-password' }
+/** What a code in a link is for, and the page that takes it. */
+const pages = { invitation: '/sign-up', reset: '/reset-password', email: '/settings' }
 export type CodeKind = keyof typeof pages
 
 /**

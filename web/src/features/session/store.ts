@@ -8,6 +8,9 @@ import { useRuntime } from '../runtime'
 
 export type Phase = 'starting' | 'anonymous' | 'signed-in' | 'unreachable'
 
+/** See docs/people.md. */
+export type Capability = 'share' | 'manage-people' | 'manage-settings' | 'read-audit' | 'download-archive' | 'unseal' | 'provision'
+
 /**
  * Marks that this browser may have a refresh cookie. It is no secret; it saves a request that would
  * fail with 401.
@@ -104,5 +107,8 @@ export const useSession = defineStore('session', () => {
     phase.value = 'anonymous'
   }
 
-  return { phase, user, lastUserId, reason, failure, start, signIn, signUp, resetPassword, signOut, end }
+  /** What the server says that the person may do in the workspace. */
+  const can = (what: Capability): boolean => !!user.value?.can?.includes(what)
+
+  return { phase, user, can, lastUserId, reason, failure, start, signIn, signUp, resetPassword, signOut, end }
 })

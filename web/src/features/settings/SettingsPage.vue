@@ -16,7 +16,9 @@ import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
 import PageFrame from '../layout/PageFrame.vue'
+import AddressChange from './AddressChange.vue'
 import ConnectionChecks from './ConnectionChecks.vue'
+import ScimSettings from './ScimSettings.vue'
 import SessionList from './SessionList.vue'
 import TokenList from './TokenList.vue'
 import { themes, useSettings, type Theme } from '../layout/settings'
@@ -86,8 +88,9 @@ function explained(error: ApiError | undefined): string {
 
 <template>
   <PageFrame :title="$t('settings.title')">
-    <AdmissionSettings v-if="session.user?.role === 'owner'" />
-    <ConnectionChecks v-if="session.user?.role === 'owner'" />
+    <AdmissionSettings v-if="session.can('manage-settings')" />
+    <ConnectionChecks v-if="session.can('manage-settings')" />
+    <ScimSettings v-if="session.can('provision')" />
 
     <section class="border-t border-line py-7">
       <h2 class="mb-4 text-l font-semibold">{{ $t('settings.profile') }}</h2>
@@ -95,6 +98,7 @@ function explained(error: ApiError | undefined): string {
         <div class="flex flex-col gap-1">
           <span class="font-medium">{{ $t('settings.email') }}</span>
           <span class="text-muted [overflow-wrap:anywhere]">{{ session.user?.email }}</span>
+          <AddressChange v-if="workspace.data.value?.sendsMail" />
         </div>
         <div class="flex flex-col gap-1">
           <label for="profile-name" class="font-medium">{{ $t('settings.name') }}</label>

@@ -25,7 +25,7 @@ const busy = ref(false)
 const failure = ref<ApiError>()
 /** The server returns the token only once; it is kept while the dialog is open. */
 const made = ref<ApiTokenWithSecret>()
-const scopes = computed(() => (session.user?.role === 'owner' ? (['read', 'write', 'admin'] as const) : (['read', 'write'] as const)))
+const scopes = computed(() => (session.can('manage-people') ? (['read', 'write', 'admin'] as const) : (['read', 'write'] as const)))
 
 watch(open, (now) => {
   if (now) return

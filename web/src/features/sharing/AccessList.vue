@@ -19,7 +19,8 @@ import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import GroupRow from './GroupRow.vue'
 import LinkList from './LinkList.vue'
-import { useGroupName, useGroupShares, useLinks, usePublicAbove, useReaders, useShares } from './queries'
+import MakeOwner from './MakeOwner.vue'
+import { useCanShare, useGroupName, useGroupShares, useLinks, usePublicAbove, useReaders, useShares } from './queries'
 import RoleSelect from './RoleSelect.vue'
 import ShareReason from './ShareReason.vue'
 
@@ -43,8 +44,8 @@ const readers = useReaders(() => props.note, () => showMembers.value)
 const members = computed(() => readers.data.value?.pages.flatMap((page) => page.items).filter(({ userId }) => !shares.data.value?.some((own) => own.userId === userId)) ?? [])
 const nobody = computed(() => shares.data.value?.length === 0 && groups.data.value?.length === 0)
 const failure = ref<ApiError>()
-const canShare = computed(() => ['owner', 'editor'].includes(props.note.role))
-const nameOf = (id: string, name: string) => people.known(id) || name || t('common.someone')
+const canShare = useCanShare(() => props.note)
+const nameOf = (id: string, name: string) => people.label({ id, name })
 const isMe = (id: string) => id === account.user?.id
 
 const set = (change: (shares: Share[]) => Share[]) =>
@@ -141,6 +142,7 @@ async function attempt(action: () => Promise<void>) {
             @update:model-value="changeRole(share, $event)"
           />
           <span v-else class="px-2 text-s text-muted">{{ $t(`share.can.${share.role}`) }}</span>
+          <MakeOwner v-if="canShare && isMe(note.owner.id) && !note.parentId" :note="note" :to="share.userId" :name="nameOf(share.userId, share.name)" />
           <IconButton
             v-if="share.ownRole && (canShare || isMe(share.userId))"
             :label="isMe(share.userId) ? $t('share.leave') : $t('share.remove', { name: nameOf(share.userId, share.name) })"

@@ -18,12 +18,14 @@ import { useNoteCache } from '../cache/cache'
 import { keys } from '../runtime/keys'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
+import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
 import AccessList from './AccessList.vue'
 import AccessRequests from './AccessRequests.vue'
+import GuestInvite from './GuestInvite.vue'
 import LinkForm from './LinkForm.vue'
-import { usePersonSearch } from './search'
-import { everybody, useGroupName, useGroups, useGroupShares, useShares } from './queries'
+import { isAddress, usePersonSearch } from './search'
+import { everybody, useCanShare, useGroupName, useGroups, useGroupShares, useShares } from './queries'
 import RestrictSwitch from './RestrictSwitch.vue'
 import RoleSelect from './RoleSelect.vue'
 
@@ -51,8 +53,9 @@ const role = ref<ShareRole>('editor')
 const busy = ref(false)
 const failure = ref<ApiError>()
 const search = usePersonSearch(text)
-const canShare = computed(() => ['owner', 'editor'].includes(props.note.role))
+const canShare = useCanShare(() => props.note)
 const workspace = useWorkspace()
+const session = useSession()
 /** How a person who has no account can join. */
 const joinable = computed(() => {
   const { signUp } = workspace.data.value ?? {}
@@ -83,6 +86,12 @@ const results = computed<Recipient[]>(() => {
 })
 const { active, onKey } = useChoice(results, (one) => !hasAccess(one) && pick(one))
 const nobody = computed(() => search.done.value && !results.value.length && !picked.value)
+
+/** An address without an account, which the person may invite. */
+const stranger = computed(() => {
+  const invitable = session.can('manage-people') && workspace.data.value?.signUp !== 'closed'
+  return invitable && nobody.value && !search.found.value.length && isAddress(text.value.trim()) ? text.value.trim() : ''
+})
 
 function pick(one: Recipient) {
   picked.value = one
@@ -192,10 +201,11 @@ async function submit() {
         >
           <Users class="size-4" aria-hidden="true" />{{ $t('share.withEverybody', { name: wholeWorkspace.name }) }}
         </button>
-        <p v-if="nobody" class="mt-2 text-s text-muted" role="status">{{ $t('share.nobody') }} {{ joinable }}</p>
+        <GuestInvite v-if="stranger" :key="stranger" :email="stranger" :note-id="note.id" :role="role" />
+        <p v-else-if="nobody" class="mt-2 text-s text-muted" role="status">{{ $t('share.nobody') }} {{ joinable }}</p>
         <ErrorNote v-if="failure ?? search.failure.value" :error="(failure ?? search.failure.value)!" class="mt-3" />
       </form>
-      <p v-else class="mb-4 text-muted">{{ $t('share.readOnly') }}</p>
+      <p v-else class="mb-4 text-muted">{{ $t(session.can('share') ? 'share.readOnly' : 'guests.cannotShare') }}</p>
       <AccessRequests :note="note" :share="shareWithPerson" />
       <RestrictSwitch v-if="canShare && (note.parentId || note.restricted)" :note="note" />
       <p v-if="note.hasChildren" class="mb-4 text-s text-muted">{{ $t('share.below') }}</p>

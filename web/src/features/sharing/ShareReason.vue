@@ -25,7 +25,7 @@ const why = computed(() => {
   <p class="text-s text-muted">
     <bdi v-if="why">{{ why }}</bdi>
     <I18nT v-else scope="global" keypath="share.why.sharedBy">
-      <template #name><bdi>{{ people.known(share.sharedBy.id) || share.sharedBy.name || $t('common.someone') }}</bdi></template>
+      <template #name><bdi>{{ people.label(share.sharedBy) }}</bdi></template>
       <template #when><TimeAgo :date="share.createdAt" /></template>
     </I18nT>
   </p>

@@ -5,6 +5,7 @@ import type { Note } from '@/api/gen/note'
 import { keys } from '../runtime/keys'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
+import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
 
 /** The id of the group of all people in the workspace. */
@@ -45,7 +46,7 @@ export function useAccessRequests(note: () => Note) {
   return useQuery({
     queryKey: computed(() => keys.accessRequests(note().id)),
     queryFn: ({ signal }) => notes.accessRequests(note().id, signal),
-    enabled: computed(() => ['owner', 'editor'].includes(note().role)),
+    enabled: useCanShare(note),
   })
 }
 
@@ -90,4 +91,10 @@ export function useShares(note: () => Note) {
     },
     refetchOnMount: () => !!note().parentId && 'always',
   })
+}
+
+/** Whether the person may share the note. A guest never may. */
+export function useCanShare(note: () => Note) {
+  const session = useSession()
+  return computed(() => session.can('share') && ['owner', 'editor'].includes(note().role))
 }

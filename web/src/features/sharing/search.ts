@@ -5,6 +5,8 @@ import { useRuntime } from '../runtime'
 
 const pause = 150
 
+export const isAddress = (text: string): boolean => /^\S+@\S+\.\S+$/.test(text)
+
 /** Finds people by part of their name or by their e-mail address while somebody types. */
 export function usePersonSearch(text: Ref<string>) {
   const { people } = useRuntime()
@@ -32,8 +34,7 @@ export function usePersonSearch(text: Ref<string>) {
   async function search(wanted: string): Promise<void> {
     const mine = (request = new AbortController())
     try {
-      const isAddress = /^\S+@\S+\.\S+$/.test(wanted)
-      const answer = isAddress ? await people.withEmail(wanted, mine.signal) : await people.find(wanted, mine.signal)
+      const answer = isAddress(wanted) ? await people.withEmail(wanted, mine.signal) : await people.find(wanted, mine.signal)
       if (mine.signal.aborted) return
       found.value = answer
       done.value = true

@@ -44,10 +44,10 @@ const themeIcons = { system: Monitor, light: Sun, dark: Moon }
           <DropdownMenuItem class="row menu-item" @select="router.push({ name: 'moving' })">
             <ArrowDownUp class="size-4.5 text-muted" aria-hidden="true" />{{ $t('rail.moving') }}
           </DropdownMenuItem>
-          <DropdownMenuItem v-if="session.user?.role === 'owner'" class="row menu-item" @select="router.push({ name: 'members' })">
+          <DropdownMenuItem v-if="session.can('manage-people')" class="row menu-item" @select="router.push({ name: 'members' })">
             <Users class="size-4.5 text-muted" aria-hidden="true" />{{ $t('rail.members') }}
           </DropdownMenuItem>
-          <DropdownMenuItem v-if="session.user?.role === 'owner'" class="row menu-item" @select="router.push({ name: 'audit' })">
+          <DropdownMenuItem v-if="session.can('read-audit')" class="row menu-item" @select="router.push({ name: 'audit' })">
             <ScrollText class="size-4.5 text-muted" aria-hidden="true" />{{ $t('rail.audit') }}
           </DropdownMenuItem>
           <DropdownMenuItem class="row menu-item" @select="shell.shortcuts = true">

@@ -23,6 +23,7 @@ import SignOutDialog from './SignOutDialog.vue'
 import { useShell } from '../layout/panels'
 
 const OpenDoorBanner = defineAsyncComponent(() => import('../members/OpenDoorBanner.vue'))
+const SelfJoinBanner = defineAsyncComponent(() => import('../members/SelfJoinBanner.vue'))
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
 const shell = useShell()
@@ -75,7 +76,8 @@ function follow(event: MouseEvent) {
       <RouterView />
     </div>
     <!-- At the bottom, so that the text above does not move. -->
-    <OpenDoorBanner v-if="session.user?.role === 'owner' && workspace.data.value?.signUp === 'open'" />
+    <OpenDoorBanner v-if="session.can('manage-settings') && workspace.data.value?.signUp === 'open'" />
+    <SelfJoinBanner v-if="session.can('share')" />
     <NetworkBanner />
     <SearchPalette v-model:open="shell.palette" />
     <ShortcutList v-if="shortcutsAsked" v-model:open="shell.shortcuts" />

@@ -3,12 +3,14 @@ import { Plus } from '@lucide/vue'
 import { computed, defineAsyncComponent, provide, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
+import { useSession } from '../session/store'
 import { treeUse } from './context'
 import { useExpanded } from './expanded'
 import NoteTree from './NoteTree.vue'
 import { useOpening } from './opening'
 
 const SpaceDialog = defineAsyncComponent(() => import('./SpaceDialog.vue'))
+const session = useSession()
 const route = useRoute()
 const { isOpen, setOpen } = useExpanded()
 const open = useOpening()
@@ -19,7 +21,7 @@ provide(treeUse, { rail: true, current: computed(() => (route.name === 'note' ? 
 <template>
   <NoteTree>
     <template #spaces>
-      <IconButton :label="$t('tree.space.new')" @click="naming = true"><Plus class="size-4" aria-hidden="true" /></IconButton>
+      <IconButton v-if="session.can('share')" :label="$t('tree.space.new')" @click="naming = true"><Plus class="size-4" aria-hidden="true" /></IconButton>
     </template>
   </NoteTree>
   <SpaceDialog v-if="naming" @close="naming = false" />

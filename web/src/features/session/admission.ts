@@ -2,9 +2,9 @@ import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import type { AdmissionChoice } from '@/api/gen/user'
 import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
-import { codeLink, type CodeKind } from '../session/codes'
+import { codeLink, type CodeKind } from './codes'
 
-/** Who can join the workspace. Only for its owner. */
+/** Who can join the workspace. Only for those who manage it. */
 export function useAdmission() {
   const { people } = useRuntime()
   const client = useQueryClient()

@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { useQueryClient } from '@tanstack/vue-query'
+import { ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { ShareRole } from '@/api/gen/note'
+import type { InvitationWithCode } from '@/api/gen/user'
+import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
+import { fullDate } from '@/ui/dates'
+import HandOver from '@/ui/HandOver.vue'
+import { useRuntime } from '../runtime'
+import { keys } from '../runtime/keys'
+import { useAdmission } from '../session/admission'
+import GuestDays from './GuestDays.vue'
+
+const props = defineProps<{ email: string; noteId: string; role: ShareRole }>()
+const { people } = useRuntime()
+const client = useQueryClient()
+const { linkFor } = useAdmission()
+const attempt = useAttempt()
+const { locale } = useI18n()
+const days = ref(30)
+const busy = ref(false)
+const made = ref<InvitationWithCode>()
+
+async function invite() {
+  const { email, noteId, role } = props
+  busy.value = true
+  await attempt(async () => (made.value = await people.invite({ email, guest: true, guestDays: days.value, share: { noteId, role } })))
+  busy.value = false
+  await client.invalidateQueries({ queryKey: keys.invitations })
+}
+</script>
+
+<template>
+  <div class="mt-2 rounded-lg border border-line pt-3">
+    <HandOver
+      v-if="made"
+      :link="linkFor('invitation', made.code)"
+      :label="$t('invitations.link')"
+      :hint="$t(made.sent ? 'invitations.sent' : 'invitations.handOver')"
+      :ends="$t('invitations.ends', { when: fullDate(made.expiresAt, locale) })"
+    />
+    <div v-else class="flex flex-col gap-3 px-3 pb-3">
+      <p class="text-s text-muted" role="status">{{ $t('share.nobody') }} {{ $t('guests.hint') }}</p>
+      <div class="flex flex-wrap items-center justify-between gap-2">
+        <GuestDays v-model="days" />
+        <AppButton kind="primary" class="min-h-10" :busy="busy" :disabled="busy" @click="invite">{{ $t('guests.invite') }}</AppButton>
+      </div>
+    </div>
+  </div>
+</template>
