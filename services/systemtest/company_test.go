@@ -48,7 +48,7 @@ func (w *world) titles(c *client.Client, view string) string {
 	w.must(err)
 	var all []string
 	for _, n := range notes {
-		if !strings.HasPrefix(n.Title, "Welcome") {
+		if !strings.HasPrefix(n.Title, "Try this") {
 			all = append(all, n.Title)
 		}
 	}
@@ -123,7 +123,7 @@ func TestAnAdministratorHasNoWayToAPrivateNote(t *testing.T) {
 	w.refused(ada, "already-member", http.MethodPost, "/api/v1/invitations", fields{"email": "bob@example.com"})
 	w.refused(ada, "not-found", http.MethodPost, "/api/v1/invitations", fields{"email": "x@example.com", "guest": true, "share": fields{"noteId": secrets[1], "role": "viewer"}})
 	w.refused(ada, "not-found", http.MethodPut, noteAt(secrets[1], "/owner"), herself)
-	w.refused(ada, "not-found", http.MethodPost, noteAt(secrets[1], "/links"), fields{})
+	w.refused(ada, "not-found", http.MethodPost, noteAt(secrets[1], "/links"), fields{"role": "viewer"})
 	w.refused(ada, "owner-stays", http.MethodDelete, userAt(ann), nil)
 	w.refused(ada, "owner-stays", http.MethodDelete, userAt(ann, "?successor=", puppet.User().ID), nil)
 	w.refused(ada, "own-successor", http.MethodDelete, userAt(bob, "?successor=", ada.User().ID), nil)
@@ -201,7 +201,7 @@ func TestAGuestSeesWhatIsSharedWithThemAndNobodyElse(t *testing.T) {
 		for _, id := range []string{offer, own} {
 			w.refused(gwen, "not-for-guests", http.MethodPut, noteAt(id, "/shares/", bob.User().ID), fields{"role": "viewer"})
 			w.refused(gwen, "not-for-guests", http.MethodPut, noteAt(id, "/groups/everybody"), fields{"role": "viewer"})
-			w.refused(gwen, "not-for-guests", http.MethodPost, noteAt(id, "/links"), fields{})
+			w.refused(gwen, "not-for-guests", http.MethodPost, noteAt(id, "/links"), fields{"role": "viewer"})
 			w.refused(gwen, "not-for-guests", http.MethodPut, noteAt(id, "/owner"), fields{"userId": ada.User().ID})
 			w.refused(gwen.WithToken(w.apiToken(gwen, "write").Token), "not-for-guests", http.MethodPost, noteAt(id, "/move"), fields{"parentId": offer})
 		}

@@ -70,7 +70,7 @@ func refusals(o operation, what string) []int {
 		if what == "without secret" || what == "secret as a text that is too long" || what == "without id" {
 			return []int{http.StatusNotFound}
 		}
-	case "register", "updateMe":
+	case "register", "updateMe", "requestEmailChange":
 		return []int{http.StatusBadRequest, http.StatusForbidden}
 	}
 	return []int{http.StatusBadRequest}

@@ -70,6 +70,9 @@ func (a *API) UnshareNote(ctx context.Context, r noterest.UnshareNoteRequestObje
 // SetOwner is PUT /api/v1/notes/{id}/owner.
 func (a *API) SetOwner(ctx context.Context, r noterest.SetOwnerRequestObject) (noterest.SetOwnerResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
+	if r.Body.UserId == "" {
+		return nil, errs.Invalid("invalid-user-id", "Name the new owner.").WithField("userId")
+	}
 	id, person, err := noteAndPerson(r.Id, r.Body.UserId)
 	if err != nil {
 		return nil, err

@@ -74,7 +74,7 @@ func (p *People) SetStanding(ctx context.Context, by Actor, id ID, s Standing) (
 			return facts, nil
 		}
 		if who.GuestUntil, err = GuestEnd(p.now(), *s.GuestDays); err == nil && !who.Guest {
-			err = errs.Conflict("no-guest", "Only a guest's access ends by itself.").WithField("guestDays")
+			err = errs.Invalid("no-guest", "Only a guest's access ends by itself.").WithField("guestDays")
 		}
 		return append(facts, Prolonged{ID: id, Until: who.GuestUntil}), err
 	})

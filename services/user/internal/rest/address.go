@@ -14,10 +14,13 @@ import (
 func (a *API) RequestEmailChange(ctx context.Context, request userrest.RequestEmailChangeRequestObject) (userrest.RequestEmailChangeResponseObject, error) {
 	c, ctx := incoming(ctx)
 	me := actor(ctx)
+	password := *cmp.Or(request.Body.CurrentPassword, new(""))
 	to, err := person.ParseEmail(request.Body.Email)
 	switch {
 	case err != nil:
 		return nil, err
+	case len(password) > 1024:
+		return nil, person.ErrWrongPassword
 	case to == me.Email:
 		return nil, person.ErrEmailTaken
 	case !a.SendsMail:
@@ -26,8 +29,7 @@ func (a *API) RequestEmailChange(ctx context.Context, request userrest.RequestEm
 	if err := admit(ctx, a.Letters, string(me.ID)); err != nil { // it also limits guessing the password
 		return nil, err
 	}
-	password := cmp.Or(request.Body.CurrentPassword, new(""))
-	return userrest.RequestEmailChange202Response{}, a.Sessions.RequestAddress(ctx, me, to, *password, a.postOf(c))
+	return userrest.RequestEmailChange202Response{}, a.Sessions.RequestAddress(ctx, me, to, password, a.postOf(c))
 }
 
 // ConfirmEmailChange changes the address of the signed-in person.
