@@ -166,7 +166,7 @@ func TestDeletingBySCIMStartsTheLeavingAndDestroysNothing(t *testing.T) {
 	p.send(http.MethodDelete, theOwner, "", http.StatusConflict)
 	p.change(theOwner, `{"op":"replace","path":"active","value":false}`, http.StatusConflict)
 	p.change(theOwner, `{"op":"replace","path":"userName","value":"thief@example.org"}`, http.StatusConflict)
-	for _, path := range []string{"ServiceProviderConfig", "ResourceTypes", "ResourceTypes/User", "Schemas", "Schemas/urn:ietf:params:scim:schemas:core:2.0:Group"} {
+	for _, path := range []string{"users/", "ServiceProviderConfig", "ResourceTypes", "ResourceTypes/User", "Schemas", "Schemas/urn:ietf:params:scim:schemas:core:2.0:Group"} {
 		p.send(http.MethodGet, "/scim/v2/"+path, "", http.StatusOK)
 	}
 	next := w.provisioner(owner)

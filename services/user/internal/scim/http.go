@@ -56,6 +56,9 @@ func (s *Service) answer(r request) (object, error) {
 		return nil, err
 	}
 	route, id, _ := strings.Cut(strings.Trim(strings.TrimPrefix(r.URL.Path, Path), "/"), "/")
+	if route != "" {
+		route = strings.ToUpper(route[:1]) + route[1:] // some ask for users
+	}
 	if parsed, err := uuid.Parse(id); err == nil {
 		id = parsed.String()
 	} else if id != "" && (route == "Users" || route == "Groups") {
@@ -130,6 +133,7 @@ func (r request) wants(attribute string) bool {
 	names := func(parameter string) (given, found bool) {
 		list := r.URL.Query().Get(parameter)
 		for one := range strings.SplitSeq(list, ",") {
+			one, _, _ = strings.Cut(one, "[")
 			name, _, _ := strings.Cut(strings.TrimSpace(one[strings.LastIndex(one, ":")+1:]), ".")
 			found = found || strings.EqualFold(name, attribute)
 		}
