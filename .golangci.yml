@@ -89,6 +89,7 @@ linters:
             # Adapters, too: named by their technology, each behind an interface of the domain.
             - "!**/internal/accesstoken/**"
             - "!**/internal/argon2id/**"
+            - "!**/internal/authenticator/**"
             - "!**/internal/oidc/**"
             - "!**/internal/scim/**"
             - "!**/internal/smtp/**"

@@ -574,6 +574,13 @@ spec:
                     - Enabled
                     - Disabled
                     type: string
+                  secondFactor:
+                    description: 'Required: a password is not enough. Default: the
+                      workspace chooses.'
+                    enum:
+                    - Optional
+                    - Required
+                    type: string
                 type: object
               slug:
                 description: |-

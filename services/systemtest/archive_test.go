@@ -73,6 +73,7 @@ func live(w *world) *lived {
 	_, err = dora.Do(w.ctx(), http.MethodPost, "/api/v1/notes/"+secret.ID+"/access-requests", nil, nil, nil)
 	w.must(err)
 	l.token, l.link, l.invited = w.apiToken(l.ann, "write"), w.publicLink(l.ann, l.plan.ID, "viewer"), w.invite(l.ann, "eve@example.com")
+	w.addApp(dora)
 	w.tell(l.ann, http.MethodPost, "/api/v1/users/"+dora.User().ID+"/deactivate", nil)
 	return l
 }

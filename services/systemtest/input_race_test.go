@@ -176,6 +176,8 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 		a.tell(a.ann, http.MethodDelete, "/api/v1/users/"+ids["userId"]+"?successor="+a.gus.User().ID, nil)
 	case "reactivateUser":
 		a.tell(a.ann, http.MethodPost, "/api/v1/users/"+ids["userId"]+"/deactivate", nil)
+	case "offerFactor", "addFactor", "removeFactor", "renewRecoveryCodes":
+		return a.factorTarget(x, name)
 	case "updateMe", "endOtherSessions", "requestAccess": // the first two would end ann's other ways in
 		for _, w := range a.waysOf(a.signUp(name), password, "write") {
 			if w.how == x.how {

@@ -237,7 +237,20 @@ type SignIn struct {
 	// Your identity provider (OpenID Connect).
 	// +optional
 	OIDC *OIDC `json:"oidc,omitempty"`
+	// Required: a password is not enough. Default: the workspace chooses.
+	// +optional
+	SecondFactor SecondFactor `json:"secondFactor,omitempty"`
 }
+
+// SecondFactor says whether people who sign in with a password also need a passkey or a code.
+// +kubebuilder:validation:Enum=Optional;Required
+type SecondFactor string
+
+// Values of SecondFactor.
+const (
+	SecondFactorOptional SecondFactor = "Optional"
+	SecondFactorRequired SecondFactor = "Required"
+)
 
 // PasswordSignIn says whether people can sign in with a password.
 // +kubebuilder:validation:Enum=Enabled;Disabled

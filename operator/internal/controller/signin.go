@@ -21,7 +21,7 @@ const keyClientSecret = "client-secret"
 
 // signIn returns the wanted ways to sign in, with the client's secret.
 func (r *Reconciler) signIn(ctx context.Context, ws *v1alpha1.NoteWorkspace) (*workspacev1.SignIn, error) {
-	m := &workspacev1.SignIn{}
+	m := &workspacev1.SignIn{SecondFactorRequired: ws.Spec.SignIn.SecondFactor == v1alpha1.SecondFactorRequired}
 	switch ws.Spec.SignIn.Password {
 	case v1alpha1.PasswordEnabled:
 		m.Password = workspacev1.PasswordSignIn_PASSWORD_SIGN_IN_ENABLED
@@ -56,7 +56,7 @@ func (r *Reconciler) clientSecret(ctx context.Context, namespace, name string) (
 // with the wanted ones.
 func sameSignIn(have, want *workspacev1.SignIn) bool {
 	a, b := have.GetIdentityProvider(), want.GetIdentityProvider()
-	if have.GetPassword() != want.GetPassword() || (a == nil) != (b == nil) {
+	if have.GetPassword() != want.GetPassword() || have.GetSecondFactorRequired() != want.GetSecondFactorRequired() || (a == nil) != (b == nil) {
 		return false
 	}
 	sum := sha256.Sum256([]byte(b.GetClientSecret()))

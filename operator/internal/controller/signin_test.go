@@ -18,7 +18,7 @@ func TestTheIdentityProviderIsRegisteredWithItsSecret(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, controller.RouteNone)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) {
-		ws.Spec.SignIn = v1alpha1.SignIn{Password: v1alpha1.PasswordDisabled, OIDC: &v1alpha1.OIDC{
+		ws.Spec.SignIn = v1alpha1.SignIn{Password: v1alpha1.PasswordDisabled, SecondFactor: v1alpha1.SecondFactorRequired, OIDC: &v1alpha1.OIDC{
 			Issuer: "https://login.example.org", ClientID: "noteworks", ClientSecretRef: v1alpha1.SecretReference{Name: "login"}, AllowedDomains: []string{"example.org"},
 		}}
 	})
@@ -36,7 +36,7 @@ func TestTheIdentityProviderIsRegisteredWithItsSecret(t *testing.T) {
 		r := rows[string(ws.UID)]
 		version = r.GetVersion()
 		p := r.GetSignIn().GetIdentityProvider()
-		if r.GetSignIn().GetPassword() != workspacev1.PasswordSignIn_PASSWORD_SIGN_IN_DISABLED || p.GetIssuer() != "https://login.example.org" || p.GetClientId() != "noteworks" {
+		if !r.GetSignIn().GetSecondFactorRequired() || r.GetSignIn().GetPassword() != workspacev1.PasswordSignIn_PASSWORD_SIGN_IN_DISABLED || p.GetIssuer() != "https://login.example.org" || p.GetClientId() != "noteworks" {
 			t.Errorf("registered %v", r.GetSignIn())
 		}
 	})

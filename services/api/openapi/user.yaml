@@ -182,6 +182,71 @@ paths:
           description: The person as changed.
           content: { application/json: { schema: { $ref: "#/components/schemas/User" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/me/factors:
+    get:
+      operationId: listFactors
+      summary: One's passkeys and apps that show codes
+      responses:
+        "200":
+          description: At most 20.
+          content: { application/json: { schema: { $ref: "#/components/schemas/FactorList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: addFactor
+      summary: Add the passkey or the app that answers the last offer
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewFactor" } } }
+      responses:
+        "201":
+          description: Added. Only the first one comes with recovery codes.
+          content: { application/json: { schema: { $ref: "#/components/schemas/RecoveryCodes" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/me/factors/offer:
+    post:
+      operationId: offerFactor
+      summary: Begin to add a passkey or an app
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/Confirmation" } } }
+      responses:
+        "200":
+          description: It lasts 15 minutes and replaces an earlier one.
+          content: { application/json: { schema: { $ref: "#/components/schemas/FactorOffer" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/me/factors/{factorId}/remove:
+    parameters: [{ name: factorId, in: path, required: true, schema: { type: string } }]
+    post:
+      operationId: removeFactor
+      summary: Remove a passkey or an app
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/Confirmation" } } }
+      responses:
+        "204": { description: Removed. The recovery codes end with the last one. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/me/recovery-codes:
+    post:
+      operationId: renewRecoveryCodes
+      summary: Replace one's recovery codes
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/Confirmation" } } }
+      responses:
+        "200":
+          description: The new codes, once only.
+          content: { application/json: { schema: { $ref: "#/components/schemas/RecoveryCodes" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/second-factor:
+    put:
+      operationId: setFactorRule
+      summary: Choose whether signing in with a password needs a second factor (owner, administrator)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/FactorRule" } } }
+      responses:
+        "204": { description: It holds from each person's next sign-in. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/me/sessions:
     get:
       operationId: listSessions
@@ -744,6 +809,8 @@ components:
       properties:
         email: { type: string, maxLength: 254 }
         password: { type: string, maxLength: 1024 }
+        factorCode: { type: string, maxLength: 100, description: "A code from an app, or a recovery code." }
+        passkey: { type: string, maxLength: 16384, description: "The browser's PublicKeyCredential, as JSON." }
     PasswordReset:
       type: object
       required: [code, password]
@@ -752,6 +819,8 @@ components:
         code: { type: string, maxLength: 100 }
         password: { type: string, minLength: 10, maxLength: 128 }
         endTokensAndLinks: { type: boolean, description: "Also end the person's API tokens and public links, because somebody else may have made them." }
+        factorCode: { type: string, maxLength: 100, description: "A code from an app, or a recovery code." }
+        passkey: { type: string, maxLength: 16384, description: "The browser's PublicKeyCredential, as JSON." }
     PasswordResetRequest:
       type: object
       required: [email]
@@ -771,6 +840,65 @@ components:
         user: { $ref: "#/components/schemas/User" }
         accessToken: { type: string }
         expiresIn: { type: integer, description: Seconds. }
+        recoveryCodes: { type: array, items: { type: string }, description: "Once only, if this sign-in has set up a second factor." }
+    FactorQuestion:
+      description: The member `secondFactor` of the problems `second-factor-needed` and `second-factor-setup-needed`.
+      type: object
+      properties:
+        app: { type: boolean, description: A code from an app works. }
+        passkey: { type: string, description: "PublicKeyCredentialRequestOptions as JSON, if the person has a passkey for this host." }
+        offer: { $ref: "#/components/schemas/FactorOffer" }
+    FactorOffer:
+      type: object
+      required: [secret, url, picture]
+      properties:
+        secret: { type: string, description: "For an app, in base32." }
+        url: { type: string, description: "The same as an otpauth address." }
+        picture: { type: string, description: "The same as a QR code, in a data URL." }
+        passkey: { type: string, description: "PublicKeyCredentialCreationOptions as JSON, unless the host is an IP address." }
+    NewFactor:
+      type: object
+      additionalProperties: false
+      properties:
+        name: { type: string, maxLength: 100 }
+        factorCode: { type: string, maxLength: 100, description: The app's present code. }
+        passkey: { type: string, maxLength: 16384, description: "The browser's PublicKeyCredential, as JSON." }
+    Factor:
+      type: object
+      required: [id, kind, name, unreadable, createdAt]
+      properties:
+        id: { type: string }
+        kind: { type: string, examples: [passkey, app] }
+        name: { type: string, description: May be empty. }
+        host: { type: string, description: The host name at which a passkey works. }
+        unreadable: { type: boolean, description: "The app's codes do not work, because its secret was encrypted in another installation." }
+        createdAt: { type: string, format: date-time }
+        usedAt: { type: string, format: date-time }
+    FactorList:
+      type: object
+      required: [items, recoveryCodesLeft, required, fixed]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Factor" } }
+        recoveryCodesLeft: { type: integer }
+        required: { type: boolean, description: The workspace requires a second factor. }
+        fixed: { type: boolean, description: "The NoteWorkspace says so, and the app cannot change it." }
+    FactorRule:
+      type: object
+      required: [rule]
+      additionalProperties: false
+      properties:
+        rule: { type: string, enum: [optional, required] }
+    RecoveryCodes:
+      type: object
+      required: [recoveryCodes]
+      properties:
+        recoveryCodes: { type: array, items: { type: string } }
+    Confirmation:
+      type: object
+      required: [currentPassword]
+      additionalProperties: false
+      properties:
+        currentPassword: { type: string, minLength: 1, maxLength: 1024 }
     OpenSession:
       type: object
       required: [id, agent, address, createdAt, usedAt, current]

@@ -21,6 +21,8 @@ type options struct {
 	payload  bool
 	all      bool
 
+	removeFactor bool
+
 	workspace           string
 	keep                int
 	ifNew, compare      bool

@@ -14,6 +14,7 @@ import (
 
 func resetFlags(o *options, f *flag.FlagSet) {
 	workspaceFlag(o, f)
+	f.BoolVar(&o.removeFactor, "remove-second-factor", false, "also remove the person's passkeys, apps and recovery codes")
 	f.StringVar(&o.url, "url", "", "address at which people reach the workspace, if the link has another one")
 }
 
@@ -26,14 +27,19 @@ func resetPassword(ctx context.Context, s *session) error {
 		return misused("--url %q: it should be the address of the workspace, such as https://team.example.org", s.url)
 	}
 	made, err := askOne(s, func(t target) (*adminv1.PasswordResetLink, error) {
-		return message(t.people.AllowPasswordReset(ctx, connect.NewRequest(&adminv1.AllowPasswordResetRequest{Workspace: s.workspace, Email: s.words[0]})))
+		return message(t.people.AllowPasswordReset(ctx, connect.NewRequest(&adminv1.AllowPasswordResetRequest{
+			Workspace: s.workspace, Email: s.words[0], RemoveSecondFactor: s.removeFactor,
+		})))
 	})
 	if err != nil {
 		return err
 	}
 	link := strings.TrimSuffix(cmp.Or(s.url, made.GetPublicUrl(), s.localURLs[s.workspace], usualURL(made.GetHost())), "/") + made.GetPath()
 	if s.format == "json" {
-		return indented(s.out, map[string]any{"url": link, "expiresAt": made.GetExpiresAt().AsTime()})
+		return indented(s.out, map[string]any{"url": link, "expiresAt": made.GetExpiresAt().AsTime(), "factorsRemoved": made.GetFactorsRemoved()})
+	}
+	if s.removeFactor {
+		say(s.out, "Passkeys and apps removed: %d.\n", made.GetFactorsRemoved())
 	}
 	say(s.out, "With this link, %s can choose a new password once, until %s:\n\n  %s\n", printable(s.words[0]), clock(made.GetExpiresAt()), link)
 	return nil

@@ -142,8 +142,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	jobs.InEach(time.Hour, postgres.EndOverdue{}, store.WorkspaceIDs)
 	signer := accesstoken.NewSigner(s.keys, cfg.AccessTokenLife, cfg.Now)
 	providers := oidc.New(cfg.SignIn.Issuer, cfg.Now, s.tel)
+	factors := s.factors(store, hasher, jobs)
 	sessions := session.NewSessions(store, hasher, signer, session.Config{
-		Lifetimes: cfg.lifetimes(), Now: cfg.Now, NewID: newID, Methods: cfg.SignIn.methods(), Providers: providers, Log: s.tel.Log,
+		Lifetimes: cfg.lifetimes(), Now: cfg.Now, NewID: newID, Methods: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
 		Refusals: ratelimit.NewShared("refusal", refusalsPerMinute, refusalsAtOnce, store, cfg.Now),
 	})
 	workspaces := workspace.NewWorkspaces(store, hasher, s.meter(), workspace.Config{
@@ -161,6 +162,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		Sessions: sessions, People: people, Invitations: invitations, Groups: groups, Audit: audit.NewLog(store), Workspaces: workspaces, APITokens: tokens, Links: links,
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
 		SCIM:      scim.New(store, scim.Config{Now: cfg.Now, NewID: newID}),
+		Factors:   factors,
 		Devices:   push.NewDevices(store, cfg.pushServices()),
 		Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies, PublicURL: cfg.PublicURL,
 		Tokens:    auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
@@ -179,7 +181,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.Mount(inner, workspaces, sessions, people, groups, links, s.tel)
-	rpc.MountPeople(inner, workspaces, sessions, people, cfg.PublicURL, s.tel)
+	rpc.MountPeople(inner, workspaces, sessions, people, factors, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now))
 	rpc.MountLinks(inner, links)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)

@@ -1,4 +1,5 @@
 import type { Note, Problem } from './gen/note'
+import type { FactorQuestion } from './gen/user'
 
 /** A failed request: an error response, or no response at all. */
 export class ApiError extends Error {
@@ -6,6 +7,8 @@ export class ApiError extends Error {
   readonly field?: string
   /** The current note, if the change was based on an old version. */
   readonly current?: Note
+  /** What to answer, if a password is not enough. */
+  readonly secondFactor?: FactorQuestion
   /** Milliseconds the server asks to wait. */
   readonly retryAfter?: number
   /** How many bytes of a file have arrived, if a part of it began elsewhere. */
@@ -22,7 +25,7 @@ export class ApiError extends Error {
     readonly code: string,
     readonly detail: string,
     readonly traceId: string,
-    more: Pick<ApiError, 'field' | 'current' | 'retryAfter' | 'received' | 'tooLargeFor' | 'recordedTrace'> = {},
+    more: Pick<ApiError, 'field' | 'current' | 'secondFactor' | 'retryAfter' | 'received' | 'tooLargeFor' | 'recordedTrace'> = {},
   ) {
     super(detail || code)
     Object.assign(this, more)
@@ -52,6 +55,7 @@ export async function problemOf(answer: Response, traceId: string, sent?: unknow
   return new ApiError(answer.status, body.code ?? `http-${answer.status}`, body.detail ?? '', body.traceId ?? traceId, {
     field: body.field,
     current: body.current,
+    secondFactor: body.secondFactor,
     retryAfter: Number.isFinite(wait) && wait > 0 ? wait * 1000 : undefined,
     received: body.received,
     recordedTrace: body.traceRecorded ? body.traceId : undefined,
@@ -59,7 +63,7 @@ export async function problemOf(answer: Response, traceId: string, sent?: unknow
   })
 }
 
-async function problemBody(answer: Response): Promise<Partial<Problem> & { current?: Note; received?: number }> {
+async function problemBody(answer: Response): Promise<Partial<Problem> & { current?: Note; secondFactor?: FactorQuestion; received?: number }> {
   if (!answer.headers.get('Content-Type')?.includes('json')) return {}
   try {
     const body: unknown = await answer.json()

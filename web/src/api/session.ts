@@ -53,10 +53,10 @@ export class SessionKeeper {
    * While many others sign in, it calls `queued` and waits for its turn for up to two minutes. Its pauses
    * vary, so that not all come back at once.
    */
-  async signIn(credentials: Credentials, queued?: () => void): Promise<User> {
+  async signIn(credentials: Credentials, queued?: () => void): Promise<Session> {
     for (const until = this.now() + 120_000; ; ) {
       try {
-        return this.accept(await this.send<Session>('/api/v1/auth/login', { method: 'POST', body: credentials })).user
+        return this.accept(await this.send<Session>('/api/v1/auth/login', { method: 'POST', body: credentials }))
       } catch (err) {
         if (!(err instanceof ApiError) || err.code !== 'busy' || this.now() >= until) throw err
         queued?.()
@@ -70,8 +70,8 @@ export class SessionKeeper {
   }
 
   /** Replaces a forgotten password, and signs in. */
-  async resetPassword(reset: PasswordReset): Promise<User> {
-    return this.accept(await this.send<Session>('/api/v1/auth/reset-password', { method: 'POST', body: reset })).user
+  async resetPassword(reset: PasswordReset): Promise<Session> {
+    return this.accept(await this.send<Session>('/api/v1/auth/reset-password', { method: 'POST', body: reset }))
   }
 
   /** Restores the session from the refresh cookie. Throws 401 session-ended if there is none. */

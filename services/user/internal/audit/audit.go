@@ -24,6 +24,10 @@ const (
 	SessionEnded      Action = "session.ended"
 	PasswordChanged   Action = "password.changed"
 	ResetAllowed      Action = "reset.allowed" // the owner made a link for a forgotten password
+	FactorAdded       Action = "factor.added"
+	FactorRemoved     Action = "factor.removed"
+	RecoveryUsed      Action = "recovery.used"
+	RecoveryRenewed   Action = "recovery.renewed"
 	AccountLinked     Action = "account.linked"
 	PersonJoined      Action = "person.joined"
 	PersonRenamed     Action = "person.renamed"
@@ -73,6 +77,7 @@ const (
 func Actions() []Action {
 	return []Action{
 		SessionStarted, SessionRefused, SessionEnded, PasswordChanged, ResetAllowed, AccountLinked,
+		FactorAdded, FactorRemoved, RecoveryUsed, RecoveryRenewed,
 		PersonJoined, PersonRenamed, PersonDeactivated, PersonReactivated, PersonDeleted, InvitationCreated, InvitationDeleted,
 		PersonLeft, SealedHandedOver, SealedDeleted, EmailChanged, AdminAppointed, AdminDismissed, OwnerChanged, GuestChanged, SCIMTokenCreated, SCIMTokenEnded,
 		NoteGiven, NoteMoved, NoteRestricted, NoteUnrestricted,

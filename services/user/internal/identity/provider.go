@@ -51,6 +51,8 @@ type Methods struct {
 type Settings struct {
 	Password PasswordSignIn
 	Provider *Provider
+	// SecondFactor means that a password is not enough.
+	SecondFactor bool
 }
 
 // PasswordSignIn says whether people can sign in with a password.
@@ -76,6 +78,9 @@ func (m Methods) With(own Settings) Methods {
 
 // Same reports whether both settings are equal.
 func (s Settings) Same(as Settings) bool {
+	if s.SecondFactor != as.SecondFactor {
+		return false
+	}
 	if s.Password != as.Password || s.Provider == nil || as.Provider == nil {
 		return s.Password == as.Password && s.Provider == as.Provider
 	}

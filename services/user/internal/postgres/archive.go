@@ -36,6 +36,8 @@ func Archived() []pgcopy.Table {
 		},
 		// An account that still waits for its person's password is left out.
 		{Name: "identities", Columns: []string{"issuer", "subject", "person_id"}, Where: "link_hash = ''", Order: "issuer, subject"},
+		// The secrets of apps stay encrypted. Without the installation's secret, recovery codes still work.
+		{Name: "factors", Columns: []string{"id", "person_id", "kind", "name", "host", "verifier", "secret", "step", "created_at", "used_at"}, Order: "id"},
 		{
 			Name: "groups", Columns: []string{"id", "name", "sort_name", "source", "version", "created_at", "external_id", "self_joined"}, Order: "id",
 			In: map[string]string{"external_id": "coalesce(r.external_id, '')", "self_joined": "coalesce(r.self_joined, '{}')"},

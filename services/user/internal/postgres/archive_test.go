@@ -24,6 +24,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"slugs":                   "likewise",
 		"sessions":                "people sign in again",
 		"push_subscriptions":      "they belong to sessions",
+		"factor_attempts":         "they last for minutes",
 		"river_job":               "e-mails and pushes would come twice",
 		"river_leader":            "River's own",
 		"river_queue":             "likewise",

@@ -75,8 +75,10 @@ func (s *Store) Join(ctx context.Context, a admission.Application, p person.Pers
 		if err := s.auditFacts(tx, p.Workspace, facts); err != nil {
 			return err
 		}
-		if err := s.addSession(tx, opened); err != nil {
-			return err
+		if opened.ID != "" {
+			if err := s.addSession(tx, opened); err != nil {
+				return err
+			}
 		}
 		return s.appendEvents(tx, p.Workspace, messages(facts)...)
 	})

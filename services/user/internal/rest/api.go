@@ -24,6 +24,7 @@ import (
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/mail"
@@ -39,6 +40,7 @@ import (
 // API handles requests. All fields must be set, except TrustedProxies, SendsMail and the URLs.
 type API struct {
 	Sessions    *session.Sessions
+	Factors     *factor.Factors
 	People      *person.People
 	Invitations *admission.Invitations
 	Groups      *group.Groups

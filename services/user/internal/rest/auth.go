@@ -76,7 +76,7 @@ func (a *API) Register(ctx context.Context, request userrest.RegisterRequestObje
 		Email: request.Body.Email, Name: request.Body.Name, Password: request.Body.Password,
 	}, codeOf(request.Body.Invitation))
 	if err != nil {
-		return nil, err
+		return nil, asking(err)
 	}
 	a.Telemetry.Log.InfoContext(ctx, "person signed up", about(signed.Person)...)
 	return userrest.Register201JSONResponse{
@@ -112,9 +112,9 @@ func (a *API) Login(ctx context.Context, request userrest.LoginRequestObject) (u
 	if err != nil {
 		return nil, err
 	}
-	signed, err := a.Sessions.SignIn(ctx, in, a.clientOf(c), request.Body.Email, request.Body.Password)
+	signed, err := a.Sessions.SignIn(ctx, in, a.clientOf(c), request.Body.Email, request.Body.Password, proofOf(request.Body.FactorCode, request.Body.Passkey))
 	if err != nil {
-		return nil, err
+		return nil, asking(err)
 	}
 	a.link(ctx, c, signed)
 	a.Telemetry.Log.InfoContext(ctx, "person signed in", about(signed.Person)...)
@@ -197,9 +197,13 @@ func (a *API) answer(c *gin.Context, signed session.SignedIn) userrest.Session {
 	telemetry.Tag(c.Request.Context(), telemetry.WorkspaceTag, signed.Person.Workspace)
 	telemetry.Tag(c.Request.Context(), telemetry.PersonTag, signed.Person.ID)
 	c.Header("Cache-Control", "no-store")
-	return userrest.Session{
+	answer := userrest.Session{
 		User: a.selfOf(signed.Person), AccessToken: signed.Access.Token, ExpiresIn: int(signed.Access.Expires / time.Second),
 	}
+	if signed.RecoveryCodes != nil {
+		answer.RecoveryCodes = &signed.RecoveryCodes
+	}
+	return answer
 }
 
 func about(p person.Person) []any {

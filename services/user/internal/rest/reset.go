@@ -38,9 +38,9 @@ func (a *API) ResetPassword(ctx context.Context, request userrest.ResetPasswordR
 		return nil, err
 	}
 	takeBack := request.Body.EndTokensAndLinks != nil && *request.Body.EndTokensAndLinks
-	signed, err := a.Sessions.Reset(ctx, in, a.clientOf(c), id, code, request.Body.Password, takeBack)
+	signed, err := a.Sessions.Reset(ctx, in, a.clientOf(c), id, code, request.Body.Password, takeBack, proofOf(request.Body.FactorCode, request.Body.Passkey))
 	if err != nil {
-		return nil, err
+		return nil, asking(err)
 	}
 	a.Telemetry.Log.InfoContext(ctx, "password reset", about(signed.Person)...)
 	return userrest.ResetPassword200JSONResponse{

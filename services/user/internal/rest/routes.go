@@ -28,6 +28,8 @@ func anonymous(route string) bool {
 //	GET    /api/v1/me                        PATCH /api/v1/me
 //	GET    /api/v1/me/sessions               DELETE /api/v1/me/sessions
 //	DELETE /api/v1/me/sessions/{sessionId}
+//	GET    /api/v1/me/factors                POST /api/v1/me/factors, …/offer, …/{factorId}/remove
+//	POST   /api/v1/me/recovery-codes         PUT  /api/v1/second-factor
 //	GET    /api/v1/me/tokens                 POST /api/v1/me/tokens
 //	DELETE /api/v1/me/tokens/{tokenId}
 //	GET    /api/v1/me/push                   PUT | DELETE

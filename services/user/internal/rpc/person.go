@@ -13,6 +13,7 @@ import (
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
@@ -20,9 +21,11 @@ import (
 )
 
 // MountPeople adds the procedures of the on-call commands about people. publicURL may be empty.
-func MountPeople(s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, publicURL string, tel *telemetry.Telemetry) {
+func MountPeople(
+	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, factors *factor.Factors, publicURL string, tel *telemetry.Telemetry,
+) {
 	options := append(s.Options(), connect.WithInterceptors(admin.Logged(tel)))
-	s.Mount(adminv1connect.NewPersonServiceHandler(personService{workspaces, sessions, people, publicURL}, options...))
+	s.Mount(adminv1connect.NewPersonServiceHandler(personService{workspaces, sessions, people, factors, publicURL}, options...))
 	admin.Allow(s, adminv1connect.PersonServiceAllowPasswordResetProcedure, adminv1connect.PersonServiceMakeOwnerProcedure)
 }
 
@@ -30,6 +33,7 @@ type personService struct {
 	workspaces *workspace.Workspaces
 	sessions   *session.Sessions
 	people     *person.People
+	factors    *factor.Factors
 	publicURL  string
 }
 
@@ -62,7 +66,14 @@ func (s personService) AllowPasswordReset(
 	if err != nil {
 		return nil, err
 	}
+	removed := 0
+	if req.Msg.GetRemoveSecondFactor() {
+		if removed, err = s.factors.RemoveAll(byCommand(ctx, "reset-password"), p); err != nil {
+			return nil, err
+		}
+	}
 	return connect.NewResponse(&adminv1.PasswordResetLink{
-		PublicUrl: s.publicURL, Host: s.workspaces.HostOf(w), Path: mail.ResetPath(p.ID, code), ExpiresAt: timestamppb.New(p.Reset.Until),
+		FactorsRemoved: int32(removed),
+		PublicUrl:      s.publicURL, Host: s.workspaces.HostOf(w), Path: mail.ResetPath(p.ID, code), ExpiresAt: timestamppb.New(p.Reset.Until),
 	}), nil
 }

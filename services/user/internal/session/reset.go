@@ -1,11 +1,13 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
@@ -87,9 +89,11 @@ func (s *Sessions) SendReset(ctx context.Context, in tenant.ID, address string, 
 
 // Reset replaces the person's password, ends all their sessions and signs them in. With takeBack, it
 // also ends their API tokens and public links. It returns person.ErrResetInvalid for a code that
-// AllowReset did not return, or that is no longer valid.
-func (s *Sessions) Reset(ctx context.Context, in tenant.ID, from Client, id person.ID, code onetime.Code, password string, takeBack bool) (SignedIn, error) {
-	if err := person.CheckPassword("password", password, "", ""); err != nil { // also for an unknown code
+// AllowReset did not return, or that is no longer valid. Nothing changes before the second factor is proved.
+func (s *Sessions) Reset(
+	ctx context.Context, in tenant.ID, from Client, id person.ID, code onetime.Code, password string, takeBack bool, proof factor.Proof,
+) (SignedIn, error) {
+	if err := cmp.Or(person.CheckPassword("password", password, "", ""), proof.Check()); err != nil { // also for an unknown code
 		return SignedIn{}, err
 	}
 	if err := s.requirePassword(ctx, in); err != nil {
@@ -112,6 +116,10 @@ func (s *Sessions) Reset(ctx context.Context, in tenant.ID, from Client, id pers
 	if err != nil {
 		return SignedIn{}, err
 	}
+	codes, err := s.secondStep(ctx, p, from, proof)
+	if err != nil {
+		return SignedIn{}, err
+	}
 	// The new session is spared by its id: it may begin in the millisecond in which the others end.
 	keep, err := s.cfg.NewID()
 	if err != nil {
@@ -127,5 +135,7 @@ func (s *Sessions) Reset(ctx context.Context, in tenant.ID, from Client, id pers
 	if err != nil {
 		return SignedIn{}, err
 	}
-	return s.open(ctx, ID(keep), p, from, nil, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
+	signed, err := s.open(ctx, ID(keep), p, from, nil, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
+	signed.RecoveryCodes = codes
+	return signed, err
 }

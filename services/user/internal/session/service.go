@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/onetime"
@@ -24,9 +25,9 @@ type Store interface {
 	PersonByEmail(ctx context.Context, in tenant.ID, email person.Email) (person.Person, error)
 	// AdmissionConditions returns the state of the workspace that decides about a.
 	AdmissionConditions(ctx context.Context, in tenant.ID, a admission.Application) (admission.Conditions, error)
-	// Join checks a again, saves the new person and their first session, and deletes an invitation
-	// for the address. The checked state is locked until then. It returns person.ErrEmailTaken if
-	// the address has an account.
+	// Join checks a again, saves the new person and their first session, unless it is zero, and
+	// deletes an invitation for the address. The checked state is locked until then. It returns
+	// person.ErrEmailTaken if the address has an account.
 	Join(ctx context.Context, a admission.Application, p person.Person, s Session, facts ...person.Fact) error
 	// Open saves a new session of p, and the new password hash if rehashed is set. It returns
 	// ErrWrongCredentials if p was deactivated or changed the password meanwhile.
@@ -87,6 +88,7 @@ type Config struct {
 	// Methods are for workspaces without settings of their own.
 	Methods   identity.Methods
 	Providers identity.Client
+	Factors   Factors
 	// Refusals limits the entries about failed sign-ins in a workspace's audit log, so that
 	// strangers cannot fill the disk. Take returns 0 if there may be another one.
 	Refusals interface {
@@ -120,10 +122,13 @@ type SignedIn struct {
 	RefreshExpires time.Duration
 	// Groups are the person's groups at the identity provider; nil unless it has just named them.
 	Groups []string
+	// RecoveryCodes are set if the person has just added their first second factor.
+	RecoveryCodes []string
 }
 
 // SignUp creates a member and signs them in, if the workspace's rules or the invitation's code
-// allow it.
+// allow it. Where a second factor is required, it creates the member and returns a factor.NeededError
+// for SignIn.
 func (s *Sessions) SignUp(ctx context.Context, in tenant.ID, from Client, r person.Registration, code onetime.Code) (SignedIn, error) {
 	checked, err := r.Check()
 	if err != nil {
@@ -163,7 +168,17 @@ func (s *Sessions) admit(ctx context.Context, p person.Person, from Client, by *
 		return SignedIn{}, err
 	}
 	joined := found.Guest.Apply(&p)
-	return s.beginWith(ctx, p, from, by, func(opened Session) error { return s.store.Join(ctx, applied, p, opened, joined) })
+	needed, err := s.cfg.Factors.Needed(ctx, p)
+	if err != nil {
+		return SignedIn{}, err
+	}
+	if !needed || by != nil {
+		return s.beginWith(ctx, p, from, by, func(opened Session) error { return s.store.Join(ctx, applied, p, opened, joined) })
+	}
+	if err := s.store.Join(ctx, applied, p, Session{}, joined); err != nil {
+		return SignedIn{}, err
+	}
+	return s.afterPassword(ctx, p, from, factor.Proof{}, "")
 }
 
 // precheck avoids hashing a password for an application that would be refused. The store checks
@@ -193,8 +208,11 @@ func (s *Sessions) requireFree(ctx context.Context, in tenant.ID, email person.E
 }
 
 // SignIn returns ErrWrongCredentials for an unknown address, a wrong password and a deactivated
-// person, after the same work.
-func (s *Sessions) SignIn(ctx context.Context, in tenant.ID, from Client, address, password string) (SignedIn, error) {
+// person, after the same work. Only after the right password does it look at the second factor.
+func (s *Sessions) SignIn(ctx context.Context, in tenant.ID, from Client, address, password string, proof factor.Proof) (SignedIn, error) {
+	if err := proof.Check(); err != nil {
+		return SignedIn{}, err
+	}
 	if err := s.requirePassword(ctx, in); err != nil {
 		return SignedIn{}, err
 	}
@@ -215,7 +233,18 @@ func (s *Sessions) SignIn(ctx context.Context, in tenant.ID, from Client, addres
 			return SignedIn{}, err
 		}
 	}
-	return s.begin(ctx, p, from, func(opened Session) error { return s.store.Open(ctx, p, opened, rehashed) })
+	return s.afterPassword(ctx, p, from, proof, rehashed)
+}
+
+// afterPassword opens a session for p, whose password is right, if they pass the second step.
+func (s *Sessions) afterPassword(ctx context.Context, p person.Person, from Client, proof factor.Proof, rehashed person.PasswordHash) (SignedIn, error) {
+	codes, err := s.secondStep(ctx, p, from, proof)
+	if err != nil {
+		return SignedIn{}, err
+	}
+	signed, err := s.begin(ctx, p, from, func(opened Session) error { return s.store.Open(ctx, p, opened, rehashed) })
+	signed.RecoveryCodes = codes
+	return signed, err
 }
 
 // PasswordWorks returns a person, and whether password is theirs. It records nothing and has no

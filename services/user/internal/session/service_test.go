@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
@@ -96,6 +97,7 @@ func (signer) Sign(context.Context, person.Person, session.ID) (session.Access, 
 
 func sessions(m *memory, w *work) *session.Sessions {
 	return session.NewSessions(m, w, signer{}, session.Config{
+		Factors:   noFactors{},
 		Lifetimes: lifetimes(), Now: time.Now, NewID: func() (string, error) { return id, nil },
 		Methods: identity.Methods{Password: true}, Refusals: ratelimit.NewShared("refusal", 1, 10, m, time.Now),
 	})
@@ -128,7 +130,7 @@ func TestEveryFailedSignInTakesTheSameWork(t *testing.T) {
 		"nobody, nothing": {"nobody@example.org", ""},
 	} {
 		m, w := people(), &work{}
-		_, err := sessions(m, w).SignIn(t.Context(), "w", session.Client{}, c.address, c.password)
+		_, err := sessions(m, w).SignIn(t.Context(), "w", session.Client{}, c.address, c.password, factor.Proof{})
 		if !errors.Is(err, session.ErrWrongCredentials) || w.verify != 1 || w.hashed != 0 || len(m.audited) != 1 {
 			t.Errorf("%s: %v after %d verifications, %d hashes and %d entries in the audit log; want one, none and one", name, err, w.verify, w.hashed, len(m.audited))
 		}
@@ -140,7 +142,7 @@ func TestStrangersCannotFillTheAuditLog(t *testing.T) {
 	m := people()
 	all := sessions(m, &work{})
 	for range 25 {
-		if _, err := all.SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "wrong"); !errors.Is(err, session.ErrWrongCredentials) {
+		if _, err := all.SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "wrong", factor.Proof{}); !errors.Is(err, session.ErrWrongCredentials) {
 			t.Fatal(err)
 		}
 	}
@@ -152,7 +154,7 @@ func TestStrangersCannotFillTheAuditLog(t *testing.T) {
 func TestASignInReplacesAnOutdatedHash(t *testing.T) {
 	t.Parallel()
 	m, w := people(), &work{outdated: true}
-	if _, err := sessions(m, w).SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "right"); err != nil {
+	if _, err := sessions(m, w).SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "right", factor.Proof{}); err != nil {
 		t.Fatal(err)
 	}
 	if m.rehashed == "" || w.hashed != 1 {
@@ -165,7 +167,7 @@ func TestAFailureOfTheStoreIsNotAWrongPassword(t *testing.T) {
 	m := people()
 	m.away = errs.Unavailable("away", "")
 	s := sessions(m, &work{})
-	if _, err := s.SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "right"); errs.CodeOf(err) != "away" {
+	if _, err := s.SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "right", factor.Proof{}); errs.CodeOf(err) != "away" {
 		t.Errorf("signing in: %v", err)
 	}
 	if _, err := s.SignUp(t.Context(), "w", session.Client{}, person.Registration{Email: "bob@example.org", Name: "Bob", Password: "the owl of minerva"}, onetime.None); errs.CodeOf(err) != "away" {
@@ -196,4 +198,13 @@ func TestManySignUpsOfOneAddressHashOnce(t *testing.T) {
 	if won != 1 || w.hashed != 1 {
 		t.Errorf("%d won with %d hashes, want one with one", won, w.hashed)
 	}
+}
+
+// noFactors is a workspace in which passwords are enough.
+type noFactors struct{}
+
+func (noFactors) Needed(context.Context, person.Person) (bool, error) { return false, nil }
+
+func (noFactors) Pass(context.Context, person.Person, factor.Site, factor.Proof) ([]string, error) {
+	return nil, nil
 }

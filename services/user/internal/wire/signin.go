@@ -9,7 +9,7 @@ import (
 
 // SignIn converts s to its message, with a hash in place of the client's secret.
 func SignIn(s identity.Settings) *workspacev1.SignIn {
-	m := &workspacev1.SignIn{}
+	m := &workspacev1.SignIn{SecondFactorRequired: s.SecondFactor}
 	switch s.Password {
 	case identity.Inherited:
 	case identity.Enabled:
@@ -30,7 +30,7 @@ func SignIn(s identity.Settings) *workspacev1.SignIn {
 // ParseSignIn converts m without checking it. An unknown value of password, from a newer version,
 // disables passwords.
 func ParseSignIn(m *workspacev1.SignIn) identity.Settings {
-	var s identity.Settings
+	s := identity.Settings{SecondFactor: m.GetSecondFactorRequired()}
 	switch m.GetPassword() {
 	case workspacev1.PasswordSignIn_PASSWORD_SIGN_IN_UNSPECIFIED:
 	case workspacev1.PasswordSignIn_PASSWORD_SIGN_IN_ENABLED:

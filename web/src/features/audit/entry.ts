@@ -3,6 +3,7 @@ import type { AuditEntry } from '@/api/gen/user'
 /** All actions of the audit log, in the order of the filter. */
 export const actions = [
   'session.started', 'session.refused', 'session.ended', 'password.changed', 'reset.allowed', 'account.linked',
+  'factor.added', 'factor.removed', 'recovery.used', 'recovery.renewed',
   'note.shared', 'note.unshared', 'note.given', 'note.moved', 'note.restricted', 'note.unrestricted',
   'note.trashed', 'note.restored', 'note.deleted', 'note.exported', 'notes.exported',
   'link.created', 'link.ended',

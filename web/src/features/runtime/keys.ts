@@ -47,6 +47,7 @@ export const keys = {
   admission: ['admission'] as const,
   scim: ['scim'] as const,
   sessions: ['sessions'] as const,
+  factors: ['factors'] as const,
   tokens: ['tokens'] as const,
   audit: (filter: AuditFilter) => ['audit', filter] as const,
   workspace: ['workspace'] as const,

@@ -2,12 +2,15 @@
 import { computed, ref, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
+import type { FactorProof } from '@/api/factors'
+import type { FactorQuestion } from '@/api/gen/user'
 import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { codeIn } from './codes'
 import PasswordField from './PasswordField.vue'
+import SecondStep from './SecondStep.vue'
 import { useSession } from './store'
 
 const { t } = useI18n()
@@ -27,15 +30,22 @@ const failure = ref<ApiError>()
 const useless = computed(() => !code.value || failure.value?.field === 'code')
 const weak = computed(() => failure.value?.field === 'password')
 
+const question = ref<FactorQuestion>()
+
+async function reset(proof?: FactorProof) {
+  await session.resetPassword({ code: code.value, password: password.value, endTokensAndLinks: endTokensAndLinks.value, ...proof })
+  await router.replace('/')
+}
+
 async function submit() {
   if (busy.value) return
   busy.value = true
   failure.value = undefined
   try {
-    await session.resetPassword({ code: code.value, password: password.value, endTokensAndLinks: endTokensAndLinks.value })
-    await router.replace('/')
+    await reset()
   } catch (err) {
-    failure.value = apiErrorOf(err)
+    question.value = apiErrorOf(err).secondFactor
+    if (!question.value) failure.value = apiErrorOf(err)
   } finally {
     busy.value = false
   }
@@ -43,7 +53,8 @@ async function submit() {
 </script>
 
 <template>
-  <main class="scroll grid h-full place-items-center px-5 py-10">
+  <SecondStep v-if="question" v-model="question" :answer="reset" @back="question = undefined" />
+  <main v-else class="scroll grid h-full place-items-center px-5 py-10">
     <div class="w-full max-w-88">
       <p class="mb-8 flex items-center gap-2.5 text-s font-medium text-muted">
         <img src="/icon.svg" alt="" width="24" height="24" />{{ $t('app.name') }}

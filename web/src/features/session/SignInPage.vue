@@ -1,7 +1,9 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
+import type { FactorProof } from '@/api/factors'
+import type { FactorQuestion } from '@/api/gen/user'
 import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -14,6 +16,8 @@ import ProviderSignIn from './ProviderSignIn.vue'
 import { useSession } from './store'
 import { isMissing, useWorkspace } from './workspace'
 import WorkspaceMissing from './WorkspaceMissing.vue'
+
+const SecondStep = defineAsyncComponent(() => import('./SecondStep.vue'))
 
 const { t, locale } = useI18n()
 const route = useRoute()
@@ -109,15 +113,25 @@ const explained = computed(() => {
   return badField.value ? t(`error.field.${badField.value}`) : ''
 })
 
+const question = ref<FactorQuestion>()
+const signIn = (proof?: FactorProof) => session.signIn({ email: email.value.trim(), password: password.value, ...proof }, () => (queued.value = true))
+
+/** Somebody who has just signed up has an account by now. */
+function back() {
+  question.value = undefined
+  void router.replace({ name: 'sign-in', query: route.query })
+}
+
 async function submit() {
   if (busy.value) return
   busy.value = true
   failure.value = undefined
   try {
     if (joining.value) await session.signUp({ email: email.value.trim(), name: name.value.trim(), password: password.value, invitation: invitation.value || undefined })
-    else await session.signIn({ email: email.value.trim(), password: password.value }, () => (queued.value = true))
+    else await signIn()
   } catch (err) {
-    failure.value = apiErrorOf(err)
+    question.value = apiErrorOf(err).secondFactor
+    if (!question.value) failure.value = apiErrorOf(err)
     if (badAddress.value) emailField.value?.focus()
     if (refusal.value) void workspace.refetch() // the workspace's rules have changed since the page loaded
   } finally {
@@ -128,6 +142,7 @@ async function submit() {
 
 <template>
   <WorkspaceMissing v-if="isMissing(workspace.error.value)" />
+  <SecondStep v-else-if="question" v-model="question" :answer="signIn" @back="back" />
   <main v-else class="scroll grid h-full place-items-center px-5 py-10">
     <div class="w-full max-w-88">
       <p class="mb-8 flex items-center gap-2.5 text-s font-medium text-muted">

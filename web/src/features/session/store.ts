@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/vue-query'
 import { defineStore } from 'pinia'
 import { ref } from 'vue'
 import { ours } from '@/api/base'
-import type { Credentials, PasswordReset, Registration, User } from '@/api/gen/user'
+import type { Credentials, PasswordReset, Registration, Session, User } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import { useRuntime } from '../runtime'
 
@@ -30,6 +30,8 @@ export const useSession = defineStore('session', () => {
   const failure = ref<ApiError>()
   /** The last person who was signed in; their drafts may be on this device. */
   const lastUserId = ref('')
+  /** From setting up a second factor while signing in. The app shows them once. */
+  const recoveryCodes = ref<string[]>()
   const tabs = new BroadcastChannel(ours('nw-session'))
 
   keeper.subscribe({ renewed: () => undefined, ended: () => end('ended') })
@@ -70,7 +72,7 @@ export const useSession = defineStore('session', () => {
   }
 
   async function signIn(credentials: Credentials, queued?: () => void): Promise<void> {
-    enter(await keeper.signIn(credentials, queued), true)
+    welcome(await keeper.signIn(credentials, queued))
   }
 
   async function signUp(registration: Registration): Promise<void> {
@@ -78,7 +80,12 @@ export const useSession = defineStore('session', () => {
   }
 
   async function resetPassword(reset: PasswordReset): Promise<void> {
-    enter(await keeper.resetPassword(reset), true)
+    welcome(await keeper.resetPassword(reset))
+  }
+
+  function welcome(session: Session): void {
+    recoveryCodes.value = session.recoveryCodes
+    enter(session.user, true)
   }
 
   async function signOut(): Promise<void> {
@@ -103,12 +110,12 @@ export const useSession = defineStore('session', () => {
     localStorage.removeItem(signedInKey)
     localStorage.removeItem(userKey)
     reason.value = user.value || why === 'signed-out' ? why : 'none'
-    user.value = undefined
+    user.value = recoveryCodes.value = undefined
     phase.value = 'anonymous'
   }
 
   /** What the server says that the person may do in the workspace. */
   const can = (what: Capability): boolean => !!user.value?.can?.includes(what)
 
-  return { phase, user, can, lastUserId, reason, failure, start, signIn, signUp, resetPassword, signOut, end }
+  return { phase, user, can, lastUserId, reason, failure, recoveryCodes, start, signIn, signUp, resetPassword, signOut, end }
 })

@@ -19,6 +19,7 @@ import PageFrame from '../layout/PageFrame.vue'
 import AddressChange from './AddressChange.vue'
 import ConnectionChecks from './ConnectionChecks.vue'
 import ScimSettings from './ScimSettings.vue'
+import FactorList from './FactorList.vue'
 import SessionList from './SessionList.vue'
 import TokenList from './TokenList.vue'
 import { themes, useSettings, type Theme } from '../layout/settings'
@@ -139,6 +140,7 @@ function explained(error: ApiError | undefined): string {
       </form>
     </section>
 
+    <FactorList v-if="workspace.data.value?.passwordSignIn !== false" :has-password="!withProvider" />
     <SessionList />
     <TokenList />
 

@@ -25,10 +25,12 @@ const (
 type AllowPasswordResetRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The workspace's slug.
-	Workspace     string `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
-	Email         string `protobuf:"bytes,2,opt,name=email,proto3" json:"email,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Workspace string `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	Email     string `protobuf:"bytes,2,opt,name=email,proto3" json:"email,omitempty"`
+	// Also remove the person's passkeys, apps and recovery codes, which is in the audit log.
+	RemoveSecondFactor bool `protobuf:"varint,3,opt,name=remove_second_factor,json=removeSecondFactor,proto3" json:"remove_second_factor,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *AllowPasswordResetRequest) Reset() {
@@ -73,6 +75,13 @@ func (x *AllowPasswordResetRequest) GetEmail() string {
 		return x.Email
 	}
 	return ""
+}
+
+func (x *AllowPasswordResetRequest) GetRemoveSecondFactor() bool {
+	if x != nil {
+		return x.RemoveSecondFactor
+	}
+	return false
 }
 
 type MakeOwnerRequest struct {
@@ -187,10 +196,12 @@ type PasswordResetLink struct {
 	PublicUrl string `protobuf:"bytes,1,opt,name=public_url,json=publicUrl,proto3" json:"public_url,omitempty"`
 	Host      string `protobuf:"bytes,2,opt,name=host,proto3" json:"host,omitempty"`
 	// It contains the secret code.
-	Path          string                 `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
-	ExpiresAt     *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Path      string                 `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
+	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
+	// The number of passkeys and apps that were removed.
+	FactorsRemoved int32 `protobuf:"varint,5,opt,name=factors_removed,json=factorsRemoved,proto3" json:"factors_removed,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *PasswordResetLink) Reset() {
@@ -251,27 +262,36 @@ func (x *PasswordResetLink) GetExpiresAt() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *PasswordResetLink) GetFactorsRemoved() int32 {
+	if x != nil {
+		return x.FactorsRemoved
+	}
+	return 0
+}
+
 var File_admin_v1_person_proto protoreflect.FileDescriptor
 
 const file_admin_v1_person_proto_rawDesc = "" +
 	"\n" +
-	"\x15admin/v1/person.proto\x12\badmin.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"O\n" +
+	"\x15admin/v1/person.proto\x12\badmin.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"\x81\x01\n" +
 	"\x19AllowPasswordResetRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x14\n" +
-	"\x05email\x18\x02 \x01(\tR\x05email\"F\n" +
+	"\x05email\x18\x02 \x01(\tR\x05email\x120\n" +
+	"\x14remove_second_factor\x18\x03 \x01(\bR\x12removeSecondFactor\"F\n" +
 	"\x10MakeOwnerRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\"8\n" +
 	"\tMadeOwner\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\"\x95\x01\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\"\xbe\x01\n" +
 	"\x11PasswordResetLink\x12\x1d\n" +
 	"\n" +
 	"public_url\x18\x01 \x01(\tR\tpublicUrl\x12\x12\n" +
 	"\x04host\x18\x02 \x01(\tR\x04host\x12\x12\n" +
 	"\x04path\x18\x03 \x01(\tR\x04path\x129\n" +
 	"\n" +
-	"expires_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt2\xa5\x01\n" +
+	"expires_at\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12'\n" +
+	"\x0ffactors_removed\x18\x05 \x01(\x05R\x0efactorsRemoved2\xa5\x01\n" +
 	"\rPersonService\x12V\n" +
 	"\x12AllowPasswordReset\x12#.admin.v1.AllowPasswordResetRequest\x1a\x1b.admin.v1.PasswordResetLink\x12<\n" +
 	"\tMakeOwner\x12\x1a.admin.v1.MakeOwnerRequest\x1a\x13.admin.v1.MadeOwnerB1Z/noteworks.dev/services/api/gen/admin/v1;adminv1b\x06proto3"

@@ -81,6 +81,24 @@ func (e ApiTokenWithSecretScope) Valid() bool {
 	}
 }
 
+// Defines values for FactorRuleRule.
+const (
+	Optional FactorRuleRule = "optional"
+	Required FactorRuleRule = "required"
+)
+
+// Valid indicates whether the value is a known member of the FactorRuleRule enum.
+func (e FactorRuleRule) Valid() bool {
+	switch e {
+	case Optional:
+		return true
+	case Required:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for LinkRole.
 const (
 	Commenter LinkRole = "commenter"
@@ -306,10 +324,21 @@ type Check struct {
 	Works bool    `json:"works"`
 }
 
+// Confirmation defines model for Confirmation.
+type Confirmation struct {
+	CurrentPassword string `json:"currentPassword"`
+}
+
 // Credentials defines model for Credentials.
 type Credentials struct {
-	Email    string `json:"email"`
-	Password string `json:"password"`
+	Email string `json:"email"`
+
+	// FactorCode A code from an app, or a recovery code.
+	FactorCode *string `json:"factorCode,omitempty"`
+
+	// Passkey The browser's PublicKeyCredential, as JSON.
+	Passkey  *string `json:"passkey,omitempty"`
+	Password string  `json:"password"`
 }
 
 // EmailChange defines model for EmailChange.
@@ -324,6 +353,69 @@ type EmailProof struct {
 	// Code The app's link is /settings#email=CODE.
 	Code string `json:"code"`
 }
+
+// Factor defines model for Factor.
+type Factor struct {
+	CreatedAt time.Time `json:"createdAt"`
+
+	// Host The host name at which a passkey works.
+	Host *string `json:"host,omitempty"`
+	Id   string  `json:"id"`
+
+	// Kind Examples: passkey, app
+	Kind string `json:"kind"`
+
+	// Name May be empty.
+	Name string `json:"name"`
+
+	// Unreadable The app's codes do not work, because its secret was encrypted in another installation.
+	Unreadable bool       `json:"unreadable"`
+	UsedAt     *time.Time `json:"usedAt,omitempty"`
+}
+
+// FactorList defines model for FactorList.
+type FactorList struct {
+	// Fixed The NoteWorkspace says so, and the app cannot change it.
+	Fixed             bool     `json:"fixed"`
+	Items             []Factor `json:"items"`
+	RecoveryCodesLeft int      `json:"recoveryCodesLeft"`
+
+	// Required The workspace requires a second factor.
+	Required bool `json:"required"`
+}
+
+// FactorOffer defines model for FactorOffer.
+type FactorOffer struct {
+	// Passkey PublicKeyCredentialCreationOptions as JSON, unless the host is an IP address.
+	Passkey *string `json:"passkey,omitempty"`
+
+	// Picture The same as a QR code, in a data URL.
+	Picture string `json:"picture"`
+
+	// Secret For an app, in base32.
+	Secret string `json:"secret"`
+
+	// Url The same as an otpauth address.
+	Url string `json:"url"`
+}
+
+// FactorQuestion The member `secondFactor` of the problems `second-factor-needed` and `second-factor-setup-needed`.
+type FactorQuestion struct {
+	// App A code from an app works.
+	App   *bool        `json:"app,omitempty"`
+	Offer *FactorOffer `json:"offer,omitempty"`
+
+	// Passkey PublicKeyCredentialRequestOptions as JSON, if the person has a passkey for this host.
+	Passkey *string `json:"passkey,omitempty"`
+}
+
+// FactorRule defines model for FactorRule.
+type FactorRule struct {
+	Rule FactorRuleRule `json:"rule"`
+}
+
+// FactorRuleRule defines model for FactorRule.Rule.
+type FactorRuleRule string
 
 // Group defines model for Group.
 type Group struct {
@@ -633,6 +725,16 @@ type LinkedThread struct {
 	Quote string `json:"quote"`
 }
 
+// NewFactor defines model for NewFactor.
+type NewFactor struct {
+	// FactorCode The app's present code.
+	FactorCode *string `json:"factorCode,omitempty"`
+	Name       *string `json:"name,omitempty"`
+
+	// Passkey The browser's PublicKeyCredential, as JSON.
+	Passkey *string `json:"passkey,omitempty"`
+}
+
 // NewGroup defines model for NewGroup.
 type NewGroup struct {
 	Members *UserIds `json:"members,omitempty"`
@@ -669,8 +771,14 @@ type PasswordReset struct {
 	Code string `json:"code"`
 
 	// EndTokensAndLinks Also end the person's API tokens and public links, because somebody else may have made them.
-	EndTokensAndLinks *bool  `json:"endTokensAndLinks,omitempty"`
-	Password          string `json:"password"`
+	EndTokensAndLinks *bool `json:"endTokensAndLinks,omitempty"`
+
+	// FactorCode A code from an app, or a recovery code.
+	FactorCode *string `json:"factorCode,omitempty"`
+
+	// Passkey The browser's PublicKeyCredential, as JSON.
+	Passkey  *string `json:"passkey,omitempty"`
+	Password string  `json:"password"`
 }
 
 // PasswordResetCode defines model for PasswordResetCode.
@@ -713,6 +821,11 @@ type PushSubscription struct {
 	P256dh string `json:"p256dh"`
 }
 
+// RecoveryCodes defines model for RecoveryCodes.
+type RecoveryCodes struct {
+	RecoveryCodes []string `json:"recoveryCodes"`
+}
+
 // Registration defines model for Registration.
 type Registration struct {
 	Email string `json:"email"`
@@ -750,8 +863,11 @@ type Session struct {
 	AccessToken string `json:"accessToken"`
 
 	// ExpiresIn Seconds.
-	ExpiresIn int  `json:"expiresIn"`
-	User      User `json:"user"`
+	ExpiresIn int `json:"expiresIn"`
+
+	// RecoveryCodes Once only, if this sign-in has set up a second factor.
+	RecoveryCodes *[]string `json:"recoveryCodes,omitempty"`
+	User          User      `json:"user"`
 }
 
 // SignInCheck defines model for SignInCheck.
@@ -1028,14 +1144,29 @@ type RequestEmailChangeJSONRequestBody = EmailChange
 // ConfirmEmailChangeJSONRequestBody defines body for ConfirmEmailChange for application/json ContentType.
 type ConfirmEmailChangeJSONRequestBody = EmailProof
 
+// AddFactorJSONRequestBody defines body for AddFactor for application/json ContentType.
+type AddFactorJSONRequestBody = NewFactor
+
+// OfferFactorJSONRequestBody defines body for OfferFactor for application/json ContentType.
+type OfferFactorJSONRequestBody = Confirmation
+
+// RemoveFactorJSONRequestBody defines body for RemoveFactor for application/json ContentType.
+type RemoveFactorJSONRequestBody = Confirmation
+
 // SubscribeJSONRequestBody defines body for Subscribe for application/json ContentType.
 type SubscribeJSONRequestBody = PushSubscription
+
+// RenewRecoveryCodesJSONRequestBody defines body for RenewRecoveryCodes for application/json ContentType.
+type RenewRecoveryCodesJSONRequestBody = Confirmation
 
 // CreateTokenJSONRequestBody defines body for CreateToken for application/json ContentType.
 type CreateTokenJSONRequestBody = ApiTokenDraft
 
 // CreateLinkJSONRequestBody defines body for CreateLink for application/json ContentType.
 type CreateLinkJSONRequestBody = LinkDraft
+
+// SetFactorRuleJSONRequestBody defines body for SetFactorRule for application/json ContentType.
+type SetFactorRuleJSONRequestBody = FactorRule
 
 // UpdateUserJSONRequestBody defines body for UpdateUser for application/json ContentType.
 type UpdateUserJSONRequestBody = UserChange
@@ -1153,6 +1284,18 @@ type ServerInterface interface {
 	// ConfirmEmailChange Change one's address with the code of that link
 	// (PUT /api/v1/me/email)
 	ConfirmEmailChange(c *gin.Context)
+	// ListFactors One's passkeys and apps that show codes
+	// (GET /api/v1/me/factors)
+	ListFactors(c *gin.Context)
+	// AddFactor Add the passkey or the app that answers the last offer
+	// (POST /api/v1/me/factors)
+	AddFactor(c *gin.Context)
+	// OfferFactor Begin to add a passkey or an app
+	// (POST /api/v1/me/factors/offer)
+	OfferFactor(c *gin.Context)
+	// RemoveFactor Remove a passkey or an app
+	// (POST /api/v1/me/factors/{factorId}/remove)
+	RemoveFactor(c *gin.Context, factorId string)
 	// Unsubscribe Do not tell this browser any more
 	// (DELETE /api/v1/me/push)
 	Unsubscribe(c *gin.Context)
@@ -1162,6 +1305,9 @@ type ServerInterface interface {
 	// Subscribe Tell this browser of new notifications, as long as the session lasts
 	// (PUT /api/v1/me/push)
 	Subscribe(c *gin.Context)
+	// RenewRecoveryCodes Replace one's recovery codes
+	// (POST /api/v1/me/recovery-codes)
+	RenewRecoveryCodes(c *gin.Context)
 	// EndOtherSessions Sign out everywhere else
 	// (DELETE /api/v1/me/sessions)
 	EndOtherSessions(c *gin.Context)
@@ -1198,6 +1344,9 @@ type ServerInterface interface {
 	// CreateScimToken Create the workspace's token for /scim/v2; it replaces an earlier one (owner)
 	// (POST /api/v1/scim-token)
 	CreateScimToken(c *gin.Context)
+	// SetFactorRule Choose whether signing in with a password needs a second factor (owner, administrator)
+	// (PUT /api/v1/second-factor)
+	SetFactorRule(c *gin.Context)
 	// ListUsers Find people of the workspace
 	// (GET /api/v1/users)
 	ListUsers(c *gin.Context, params ListUsersParams)
@@ -1945,6 +2094,70 @@ func (siw *ServerInterfaceWrapper) ConfirmEmailChange(c *gin.Context) {
 	siw.Handler.ConfirmEmailChange(c)
 }
 
+// ListFactors operation middleware
+func (siw *ServerInterfaceWrapper) ListFactors(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListFactors(c)
+}
+
+// AddFactor operation middleware
+func (siw *ServerInterfaceWrapper) AddFactor(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.AddFactor(c)
+}
+
+// OfferFactor operation middleware
+func (siw *ServerInterfaceWrapper) OfferFactor(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.OfferFactor(c)
+}
+
+// RemoveFactor operation middleware
+func (siw *ServerInterfaceWrapper) RemoveFactor(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "factorId" -------------
+	var factorId string
+
+	err = runtime.BindStyledParameterWithOptions("simple", "factorId", c.Param("factorId"), &factorId, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter factorId: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.RemoveFactor(c, factorId)
+}
+
 // Unsubscribe operation middleware
 func (siw *ServerInterfaceWrapper) Unsubscribe(c *gin.Context) {
 
@@ -1982,6 +2195,19 @@ func (siw *ServerInterfaceWrapper) Subscribe(c *gin.Context) {
 	}
 
 	siw.Handler.Subscribe(c)
+}
+
+// RenewRecoveryCodes operation middleware
+func (siw *ServerInterfaceWrapper) RenewRecoveryCodes(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.RenewRecoveryCodes(c)
 }
 
 // EndOtherSessions operation middleware
@@ -2207,6 +2433,19 @@ func (siw *ServerInterfaceWrapper) CreateScimToken(c *gin.Context) {
 	}
 
 	siw.Handler.CreateScimToken(c)
+}
+
+// SetFactorRule operation middleware
+func (siw *ServerInterfaceWrapper) SetFactorRule(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.SetFactorRule(c)
 }
 
 // ListUsers operation middleware
@@ -2505,6 +2744,12 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.PATCH(options.BaseURL+"/api/v1/me", wrapper.UpdateMe)
 	router.POST(options.BaseURL+"/api/v1/me/email", wrapper.RequestEmailChange)
 	router.PUT(options.BaseURL+"/api/v1/me/email", wrapper.ConfirmEmailChange)
+	router.GET(options.BaseURL+"/api/v1/me/factors", wrapper.ListFactors)
+	router.POST(options.BaseURL+"/api/v1/me/factors", wrapper.AddFactor)
+	router.POST(options.BaseURL+"/api/v1/me/factors/offer", wrapper.OfferFactor)
+	router.POST(options.BaseURL+"/api/v1/me/factors/:factorId/remove", wrapper.RemoveFactor)
+	router.POST(options.BaseURL+"/api/v1/me/recovery-codes", wrapper.RenewRecoveryCodes)
+	router.PUT(options.BaseURL+"/api/v1/second-factor", wrapper.SetFactorRule)
 	router.DELETE(options.BaseURL+"/api/v1/me/sessions", wrapper.EndOtherSessions)
 	router.GET(options.BaseURL+"/api/v1/me/sessions", wrapper.ListSessions)
 	router.DELETE(options.BaseURL+"/api/v1/me/sessions/:sessionId", wrapper.EndSession)
@@ -3986,6 +4231,156 @@ func (response ConfirmEmailChangedefaultApplicationProblemPlusJSONResponse) Visi
 	return err
 }
 
+type ListFactorsRequestObject struct {
+}
+
+type ListFactorsResponseObject interface {
+	VisitListFactorsResponse(w http.ResponseWriter) error
+}
+
+type ListFactors200JSONResponse FactorList
+
+func (response ListFactors200JSONResponse) VisitListFactorsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListFactorsdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListFactorsdefaultApplicationProblemPlusJSONResponse) VisitListFactorsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type AddFactorRequestObject struct {
+	Body *AddFactorJSONRequestBody
+}
+
+type AddFactorResponseObject interface {
+	VisitAddFactorResponse(w http.ResponseWriter) error
+}
+
+type AddFactor201JSONResponse RecoveryCodes
+
+func (response AddFactor201JSONResponse) VisitAddFactorResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(201)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type AddFactordefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response AddFactordefaultApplicationProblemPlusJSONResponse) VisitAddFactorResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type OfferFactorRequestObject struct {
+	Body *OfferFactorJSONRequestBody
+}
+
+type OfferFactorResponseObject interface {
+	VisitOfferFactorResponse(w http.ResponseWriter) error
+}
+
+type OfferFactor200JSONResponse FactorOffer
+
+func (response OfferFactor200JSONResponse) VisitOfferFactorResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type OfferFactordefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response OfferFactordefaultApplicationProblemPlusJSONResponse) VisitOfferFactorResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RemoveFactorRequestObject struct {
+	FactorId string `json:"factorId"`
+	Body     *RemoveFactorJSONRequestBody
+}
+
+type RemoveFactorResponseObject interface {
+	VisitRemoveFactorResponse(w http.ResponseWriter) error
+}
+
+type RemoveFactor204Response struct {
+}
+
+func (response RemoveFactor204Response) VisitRemoveFactorResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type RemoveFactordefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response RemoveFactordefaultApplicationProblemPlusJSONResponse) VisitRemoveFactorResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type UnsubscribeRequestObject struct {
 }
 
@@ -4078,6 +4473,45 @@ type SubscribedefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response SubscribedefaultApplicationProblemPlusJSONResponse) VisitSubscribeResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RenewRecoveryCodesRequestObject struct {
+	Body *RenewRecoveryCodesJSONRequestBody
+}
+
+type RenewRecoveryCodesResponseObject interface {
+	VisitRenewRecoveryCodesResponse(w http.ResponseWriter) error
+}
+
+type RenewRecoveryCodes200JSONResponse RecoveryCodes
+
+func (response RenewRecoveryCodes200JSONResponse) VisitRenewRecoveryCodesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RenewRecoveryCodesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response RenewRecoveryCodesdefaultApplicationProblemPlusJSONResponse) VisitRenewRecoveryCodesResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -4523,6 +4957,39 @@ func (response CreateScimTokendefaultApplicationProblemPlusJSONResponse) VisitCr
 	return err
 }
 
+type SetFactorRuleRequestObject struct {
+	Body *SetFactorRuleJSONRequestBody
+}
+
+type SetFactorRuleResponseObject interface {
+	VisitSetFactorRuleResponse(w http.ResponseWriter) error
+}
+
+type SetFactorRule204Response struct {
+}
+
+func (response SetFactorRule204Response) VisitSetFactorRuleResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type SetFactorRuledefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response SetFactorRuledefaultApplicationProblemPlusJSONResponse) VisitSetFactorRuleResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListUsersRequestObject struct {
 	Params ListUsersParams
 }
@@ -4953,6 +5420,18 @@ type StrictServerInterface interface {
 	// ConfirmEmailChange Change one's address with the code of that link
 	// (PUT /api/v1/me/email)
 	ConfirmEmailChange(ctx context.Context, request ConfirmEmailChangeRequestObject) (ConfirmEmailChangeResponseObject, error)
+	// ListFactors One's passkeys and apps that show codes
+	// (GET /api/v1/me/factors)
+	ListFactors(ctx context.Context, request ListFactorsRequestObject) (ListFactorsResponseObject, error)
+	// AddFactor Add the passkey or the app that answers the last offer
+	// (POST /api/v1/me/factors)
+	AddFactor(ctx context.Context, request AddFactorRequestObject) (AddFactorResponseObject, error)
+	// OfferFactor Begin to add a passkey or an app
+	// (POST /api/v1/me/factors/offer)
+	OfferFactor(ctx context.Context, request OfferFactorRequestObject) (OfferFactorResponseObject, error)
+	// RemoveFactor Remove a passkey or an app
+	// (POST /api/v1/me/factors/{factorId}/remove)
+	RemoveFactor(ctx context.Context, request RemoveFactorRequestObject) (RemoveFactorResponseObject, error)
 	// Unsubscribe Do not tell this browser any more
 	// (DELETE /api/v1/me/push)
 	Unsubscribe(ctx context.Context, request UnsubscribeRequestObject) (UnsubscribeResponseObject, error)
@@ -4962,6 +5441,9 @@ type StrictServerInterface interface {
 	// Subscribe Tell this browser of new notifications, as long as the session lasts
 	// (PUT /api/v1/me/push)
 	Subscribe(ctx context.Context, request SubscribeRequestObject) (SubscribeResponseObject, error)
+	// RenewRecoveryCodes Replace one's recovery codes
+	// (POST /api/v1/me/recovery-codes)
+	RenewRecoveryCodes(ctx context.Context, request RenewRecoveryCodesRequestObject) (RenewRecoveryCodesResponseObject, error)
 	// EndOtherSessions Sign out everywhere else
 	// (DELETE /api/v1/me/sessions)
 	EndOtherSessions(ctx context.Context, request EndOtherSessionsRequestObject) (EndOtherSessionsResponseObject, error)
@@ -4998,6 +5480,9 @@ type StrictServerInterface interface {
 	// CreateScimToken Create the workspace's token for /scim/v2; it replaces an earlier one (owner)
 	// (POST /api/v1/scim-token)
 	CreateScimToken(ctx context.Context, request CreateScimTokenRequestObject) (CreateScimTokenResponseObject, error)
+	// SetFactorRule Choose whether signing in with a password needs a second factor (owner, administrator)
+	// (PUT /api/v1/second-factor)
+	SetFactorRule(ctx context.Context, request SetFactorRuleRequestObject) (SetFactorRuleResponseObject, error)
 	// ListUsers Find people of the workspace
 	// (GET /api/v1/users)
 	ListUsers(ctx context.Context, request ListUsersRequestObject) (ListUsersResponseObject, error)
@@ -6245,6 +6730,158 @@ func (sh *strictHandler) ConfirmEmailChange(ctx *gin.Context) {
 	}
 }
 
+// ListFactors operation middleware
+func (sh *strictHandler) ListFactors(ctx *gin.Context) {
+	var request ListFactorsRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListFactors(ctx, request.(ListFactorsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListFactors")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListFactorsResponseObject); ok {
+		if err := validResponse.VisitListFactorsResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// AddFactor operation middleware
+func (sh *strictHandler) AddFactor(ctx *gin.Context) {
+	var request AddFactorRequestObject
+
+	var body AddFactorJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.AddFactor(ctx, request.(AddFactorRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "AddFactor")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(AddFactorResponseObject); ok {
+		if err := validResponse.VisitAddFactorResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// OfferFactor operation middleware
+func (sh *strictHandler) OfferFactor(ctx *gin.Context) {
+	var request OfferFactorRequestObject
+
+	var body OfferFactorJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.OfferFactor(ctx, request.(OfferFactorRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "OfferFactor")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(OfferFactorResponseObject); ok {
+		if err := validResponse.VisitOfferFactorResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// RemoveFactor operation middleware
+func (sh *strictHandler) RemoveFactor(ctx *gin.Context, factorId string) {
+	var request RemoveFactorRequestObject
+
+	request.FactorId = factorId
+
+	var body RemoveFactorJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RemoveFactor(ctx, request.(RemoveFactorRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RemoveFactor")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(RemoveFactorResponseObject); ok {
+		if err := validResponse.VisitRemoveFactorResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // Unsubscribe operation middleware
 func (sh *strictHandler) Unsubscribe(ctx *gin.Context) {
 	var request UnsubscribeRequestObject
@@ -6328,6 +6965,48 @@ func (sh *strictHandler) Subscribe(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(SubscribeResponseObject); ok {
 		if err := validResponse.VisitSubscribeResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// RenewRecoveryCodes operation middleware
+func (sh *strictHandler) RenewRecoveryCodes(ctx *gin.Context) {
+	var request RenewRecoveryCodesRequestObject
+
+	var body RenewRecoveryCodesJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RenewRecoveryCodes(ctx, request.(RenewRecoveryCodesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RenewRecoveryCodes")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(RenewRecoveryCodesResponseObject); ok {
+		if err := validResponse.VisitRenewRecoveryCodesResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {
@@ -6663,6 +7342,48 @@ func (sh *strictHandler) CreateScimToken(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(CreateScimTokenResponseObject); ok {
 		if err := validResponse.VisitCreateScimTokenResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// SetFactorRule operation middleware
+func (sh *strictHandler) SetFactorRule(ctx *gin.Context) {
+	var request SetFactorRuleRequestObject
+
+	var body SetFactorRuleJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SetFactorRule(ctx, request.(SetFactorRuleRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetFactorRule")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(SetFactorRuleResponseObject); ok {
+		if err := validResponse.VisitSetFactorRuleResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -201,8 +201,10 @@ type SignIn struct {
 	Password PasswordSignIn `protobuf:"varint,1,opt,name=password,proto3,enum=workspace.v1.PasswordSignIn" json:"password,omitempty"`
 	// Not set: as the settings of the user service say.
 	IdentityProvider *IdentityProvider `protobuf:"bytes,2,opt,name=identity_provider,json=identityProvider,proto3" json:"identity_provider,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// A password is not enough. Not set: the workspace chooses in the app.
+	SecondFactorRequired bool `protobuf:"varint,3,opt,name=second_factor_required,json=secondFactorRequired,proto3" json:"second_factor_required,omitempty"`
+	unknownFields        protoimpl.UnknownFields
+	sizeCache            protoimpl.SizeCache
 }
 
 func (x *SignIn) Reset() {
@@ -247,6 +249,13 @@ func (x *SignIn) GetIdentityProvider() *IdentityProvider {
 		return x.IdentityProvider
 	}
 	return nil
+}
+
+func (x *SignIn) GetSecondFactorRequired() bool {
+	if x != nil {
+		return x.SecondFactorRequired
+	}
+	return false
 }
 
 // An identity provider (OpenID Connect), and the client that is registered there.
@@ -966,10 +975,11 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\radministrator\x18\x06 \x01(\tR\radministrator\x12,\n" +
 	"\x06policy\x18\a \x01(\v2\x14.workspace.v1.PolicyR\x06policy\x12-\n" +
 	"\asign_in\x18\b \x01(\v2\x14.workspace.v1.SignInR\x06signIn\x120\n" +
-	"\x14begins_by_invitation\x18\t \x01(\bR\x12beginsByInvitation\"\x8f\x01\n" +
+	"\x14begins_by_invitation\x18\t \x01(\bR\x12beginsByInvitation\"\xc5\x01\n" +
 	"\x06SignIn\x128\n" +
 	"\bpassword\x18\x01 \x01(\x0e2\x1c.workspace.v1.PasswordSignInR\bpassword\x12K\n" +
-	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\"\xd9\x02\n" +
+	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\x124\n" +
+	"\x16second_factor_required\x18\x03 \x01(\bR\x14secondFactorRequired\"\xd9\x02\n" +
 	"\x10IdentityProvider\x12\x16\n" +
 	"\x06issuer\x18\x01 \x01(\tR\x06issuer\x12\x1b\n" +
 	"\tclient_id\x18\x02 \x01(\tR\bclientId\x12#\n" +

@@ -66,6 +66,14 @@ export type Registration = {
 export type Credentials = {
     email: string;
     password: string;
+    /**
+     * A code from an app, or a recovery code.
+     */
+    factorCode?: string;
+    /**
+     * The browser's PublicKeyCredential, as JSON.
+     */
+    passkey?: string;
 };
 
 export type PasswordReset = {
@@ -75,6 +83,14 @@ export type PasswordReset = {
      * Also end the person's API tokens and public links, because somebody else may have made them.
      */
     endTokensAndLinks?: boolean;
+    /**
+     * A code from an app, or a recovery code.
+     */
+    factorCode?: string;
+    /**
+     * The browser's PublicKeyCredential, as JSON.
+     */
+    passkey?: string;
 };
 
 export type PasswordResetRequest = {
@@ -96,6 +112,100 @@ export type Session = {
      * Seconds.
      */
     expiresIn: number;
+    /**
+     * Once only, if this sign-in has set up a second factor.
+     */
+    recoveryCodes?: Array<string>;
+};
+
+/**
+ * The member `secondFactor` of the problems `second-factor-needed` and `second-factor-setup-needed`.
+ */
+export type FactorQuestion = {
+    /**
+     * A code from an app works.
+     */
+    app?: boolean;
+    /**
+     * PublicKeyCredentialRequestOptions as JSON, if the person has a passkey for this host.
+     */
+    passkey?: string;
+    offer?: FactorOffer;
+};
+
+export type FactorOffer = {
+    /**
+     * For an app, in base32.
+     */
+    secret: string;
+    /**
+     * The same as an otpauth address.
+     */
+    url: string;
+    /**
+     * The same as a QR code, in a data URL.
+     */
+    picture: string;
+    /**
+     * PublicKeyCredentialCreationOptions as JSON, unless the host is an IP address.
+     */
+    passkey?: string;
+};
+
+export type NewFactor = {
+    name?: string;
+    /**
+     * The app's present code.
+     */
+    factorCode?: string;
+    /**
+     * The browser's PublicKeyCredential, as JSON.
+     */
+    passkey?: string;
+};
+
+export type Factor = {
+    id: string;
+    kind: string;
+    /**
+     * May be empty.
+     */
+    name: string;
+    /**
+     * The host name at which a passkey works.
+     */
+    host?: string;
+    /**
+     * The app's codes do not work, because its secret was encrypted in another installation.
+     */
+    unreadable: boolean;
+    createdAt: string;
+    usedAt?: string;
+};
+
+export type FactorList = {
+    items: Array<Factor>;
+    recoveryCodesLeft: number;
+    /**
+     * The workspace requires a second factor.
+     */
+    required: boolean;
+    /**
+     * The NoteWorkspace says so, and the app cannot change it.
+     */
+    fixed: boolean;
+};
+
+export type FactorRule = {
+    rule: 'optional' | 'required';
+};
+
+export type RecoveryCodes = {
+    recoveryCodes: Array<string>;
+};
+
+export type Confirmation = {
+    currentPassword: string;
 };
 
 export type OpenSession = {
@@ -1150,6 +1260,158 @@ export type ConfirmEmailChangeResponses = {
 };
 
 export type ConfirmEmailChangeResponse = ConfirmEmailChangeResponses[keyof ConfirmEmailChangeResponses];
+
+export type ListFactorsData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/factors';
+};
+
+export type ListFactorsErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListFactorsError = ListFactorsErrors[keyof ListFactorsErrors];
+
+export type ListFactorsResponses = {
+    /**
+     * At most 20.
+     */
+    200: FactorList;
+};
+
+export type ListFactorsResponse = ListFactorsResponses[keyof ListFactorsResponses];
+
+export type AddFactorData = {
+    body: NewFactor;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/factors';
+};
+
+export type AddFactorErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type AddFactorError = AddFactorErrors[keyof AddFactorErrors];
+
+export type AddFactorResponses = {
+    /**
+     * Added. Only the first one comes with recovery codes.
+     */
+    201: RecoveryCodes;
+};
+
+export type AddFactorResponse = AddFactorResponses[keyof AddFactorResponses];
+
+export type OfferFactorData = {
+    body: Confirmation;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/factors/offer';
+};
+
+export type OfferFactorErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type OfferFactorError = OfferFactorErrors[keyof OfferFactorErrors];
+
+export type OfferFactorResponses = {
+    /**
+     * It lasts 15 minutes and replaces an earlier one.
+     */
+    200: FactorOffer;
+};
+
+export type OfferFactorResponse = OfferFactorResponses[keyof OfferFactorResponses];
+
+export type RemoveFactorData = {
+    body: Confirmation;
+    path: {
+        factorId: string;
+    };
+    query?: never;
+    url: '/api/v1/me/factors/{factorId}/remove';
+};
+
+export type RemoveFactorErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type RemoveFactorError = RemoveFactorErrors[keyof RemoveFactorErrors];
+
+export type RemoveFactorResponses = {
+    /**
+     * Removed. The recovery codes end with the last one.
+     */
+    204: void;
+};
+
+export type RemoveFactorResponse = RemoveFactorResponses[keyof RemoveFactorResponses];
+
+export type RenewRecoveryCodesData = {
+    body: Confirmation;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/recovery-codes';
+};
+
+export type RenewRecoveryCodesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type RenewRecoveryCodesError = RenewRecoveryCodesErrors[keyof RenewRecoveryCodesErrors];
+
+export type RenewRecoveryCodesResponses = {
+    /**
+     * The new codes, once only.
+     */
+    200: RecoveryCodes;
+};
+
+export type RenewRecoveryCodesResponse = RenewRecoveryCodesResponses[keyof RenewRecoveryCodesResponses];
+
+export type SetFactorRuleData = {
+    body: FactorRule;
+    path?: never;
+    query?: never;
+    url: '/api/v1/second-factor';
+};
+
+export type SetFactorRuleErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SetFactorRuleError = SetFactorRuleErrors[keyof SetFactorRuleErrors];
+
+export type SetFactorRuleResponses = {
+    /**
+     * It holds from each person's next sign-in.
+     */
+    204: void;
+};
+
+export type SetFactorRuleResponse = SetFactorRuleResponses[keyof SetFactorRuleResponses];
 
 export type EndOtherSessionsData = {
     body?: never;

@@ -1,0 +1,216 @@
+package factor
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/tenant"
+)
+
+// Store saves factors. It encrypts Factor.Secret and Set.Pending.
+type Store interface {
+	// Factors returns a person's Set with only Rule and Factors.
+	Factors(ctx context.Context, in tenant.ID, who person.ID) (Set, error)
+	// ChangeFactors locks the person, and saves the changed Set and the entries of the audit log.
+	ChangeFactors(ctx context.Context, in tenant.ID, who person.ID, change func(*Set) ([]audit.Draft, error)) error
+	// ChooseFactorRule saves Rule.Chosen. A change is in the audit log.
+	ChooseFactorRule(ctx context.Context, in tenant.ID, required bool) error
+}
+
+// Apps speaks with apps that show codes (TOTP).
+type Apps interface {
+	// Offer returns a new secret, without Offer.Passkey.
+	Offer(at Site, p person.Person) (Offer, error)
+	// Step returns the interval near now whose code this is, or 0.
+	Step(secret, code string, now time.Time) int64
+}
+
+// Passkeys speaks with browsers (WebAuthn). Each ceremony has options for the browser and a state to keep.
+type Passkeys interface {
+	// BeginCreation returns no options for a site that cannot have passkeys.
+	BeginCreation(at Site, p person.Person, have []Factor) (options string, state []byte, err error)
+	FinishCreation(at Site, p person.Person, state []byte, answer string) (verifier []byte, err error)
+	BeginAssertion(at Site, p person.Person, have []Factor) (options string, state []byte, err error)
+	// FinishAssertion returns the one of have that answered, with its new counter.
+	FinishAssertion(at Site, p person.Person, have []Factor, state []byte, answer string) (Factor, error)
+}
+
+// Config contains the clock, the generator of ids and the two protocols.
+type Config struct {
+	Now      func() time.Time
+	NewID    func() (string, error)
+	Apps     Apps
+	Passkeys Passkeys
+}
+
+// Factors contains the use cases for second factors.
+type Factors struct {
+	store  Store
+	hasher person.Hasher
+	cfg    Config
+}
+
+// NewFactors returns the use cases with this store.
+func NewFactors(store Store, hasher person.Hasher, cfg Config) *Factors {
+	return &Factors{store: store, hasher: hasher, cfg: cfg}
+}
+
+// Of returns the actor's factors and the workspace's rule.
+func (f *Factors) Of(ctx context.Context, by person.Actor) (Set, error) {
+	return f.store.Factors(ctx, by.Workspace, by.ID)
+}
+
+// Offer begins to add a factor. It needs the password, so that a stolen session cannot.
+func (f *Factors) Offer(ctx context.Context, by person.Actor, at Site, password string) (made Offer, err error) {
+	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Draft, error) {
+		if len(s.Of(Passkey, App)) >= maxFactors {
+			return nil, errTooMany
+		}
+		made, err = f.offer(s, at, by.Person)
+		return nil, err
+	})
+	return made, err
+}
+
+// Add adds the factor that answers the last offer. With the first one, it returns recovery codes.
+func (f *Factors) Add(ctx context.Context, by person.Actor, at Site, name string, proof Proof) (codes []string, err error) {
+	if name, err = parseName(name); err != nil {
+		return nil, err
+	}
+	if err := proof.Check(); err != nil {
+		return nil, err
+	}
+	if proof == (Proof{}) {
+		return nil, errs.Invalid("invalid-second-factor", "Send the app's code or the passkey's answer.").WithField("factorCode")
+	}
+	err = f.store.ChangeFactors(ctx, by.Workspace, by.ID, func(s *Set) (drafts []audit.Draft, err error) {
+		if !f.offered(s) {
+			return nil, errNoOffer
+		}
+		codes, drafts, err = f.accept(s, at, by.Person, name, proof)
+		return drafts, err
+	})
+	return codes, err
+}
+
+// Remove removes a passkey or an app, and with the last one the recovery codes.
+func (f *Factors) Remove(ctx context.Context, by person.Actor, id, password string) error {
+	have, err := f.Of(ctx, by)
+	if err != nil {
+		return err
+	}
+	named := func(one Factor) bool { return one.ID == id && one.Kind != Recovery }
+	if !slices.ContainsFunc(have.Factors, named) { // hashing is expensive
+		return ErrNotFound
+	}
+	return f.withPassword(ctx, by, password, func(s *Set) ([]audit.Draft, error) {
+		i := slices.IndexFunc(s.Factors, named)
+		if i < 0 {
+			return nil, ErrNotFound
+		}
+		removed := entry(audit.FactorRemoved, by.ID, by.ID, s.Factors[i].Kind)
+		if s.remove(named); !s.protected() {
+			if s.Rule.Required() {
+				return nil, errLast
+			}
+			*s = Set{}
+		}
+		return removed, nil
+	})
+}
+
+// RenewRecovery replaces the actor's recovery codes.
+func (f *Factors) RenewRecovery(ctx context.Context, by person.Actor, password string) (codes []string, err error) {
+	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Draft, error) {
+		if !s.protected() {
+			return nil, errNoFactor
+		}
+		codes, err = f.renewRecovery(s)
+		return entry(audit.RecoveryRenewed, by.ID, by.ID, Recovery), err
+	})
+	return codes, err
+}
+
+// RemoveAll is for those who run the installation. It returns the number of passkeys and apps.
+func (f *Factors) RemoveAll(ctx context.Context, p person.Person) (removed int, err error) {
+	err = f.store.ChangeFactors(ctx, p.Workspace, p.ID, func(s *Set) (drafts []audit.Draft, _ error) {
+		for _, one := range s.Of(Passkey, App) {
+			drafts = append(drafts, entry(audit.FactorRemoved, "", p.ID, one.Kind)...)
+		}
+		*s, removed = Set{}, len(drafts)
+		return drafts, nil
+	})
+	return removed, err
+}
+
+// Choose sets whether the workspace requires a second factor. It holds from each person's next sign-in.
+func (f *Factors) Choose(ctx context.Context, by person.Actor, required bool) error {
+	if err := by.Require(person.ManageSettings); err != nil {
+		return err
+	}
+	have, err := f.Of(ctx, by)
+	if err != nil {
+		return err
+	}
+	if have.Rule.Fixed {
+		return errFixed
+	}
+	return f.store.ChooseFactorRule(ctx, by.Workspace, required)
+}
+
+func (f *Factors) withPassword(ctx context.Context, by person.Actor, password string, change func(*Set) ([]audit.Draft, error)) error {
+	ok, _, err := f.hasher.Verify(ctx, by.Password, password)
+	if err != nil {
+		return err
+	}
+	if !ok {
+		return person.ErrWrongPassword
+	}
+	return f.store.ChangeFactors(ctx, by.Workspace, by.ID, change)
+}
+
+func (f *Factors) offer(s *Set, at Site, p person.Person) (Offer, error) {
+	made, err := f.cfg.Apps.Offer(at, p)
+	if err != nil {
+		return Offer{}, err
+	}
+	s.Pending = Pending{Secret: made.Secret, Until: f.cfg.Now().Add(pendingLife)}
+	made.Passkey, s.Pending.Creation, err = f.cfg.Passkeys.BeginCreation(at, p, s.passkeysAt(at))
+	return made, err
+}
+
+func (f *Factors) offered(s *Set) bool {
+	return s.Pending.Secret != "" && f.cfg.Now().Before(s.Pending.Until)
+}
+
+// accept adds the factor with which proof answers the pending offer.
+func (f *Factors) accept(s *Set, at Site, p person.Person, name string, proof Proof) (codes []string, _ []audit.Draft, err error) {
+	added := Factor{Name: name, CreatedAt: f.cfg.Now()}
+	if proof.Passkey != "" {
+		added.Kind, added.Host = Passkey, at.Host
+		if added.Verifier, err = f.cfg.Passkeys.FinishCreation(at, p, s.Pending.Creation, proof.Passkey); err != nil {
+			return nil, nil, ErrWrong.WithCause(err)
+		}
+	} else {
+		added.Kind, added.Secret = App, s.Pending.Secret
+		if added.Step = f.cfg.Apps.Step(added.Secret, bare(proof.Code), added.CreatedAt); added.Step == 0 {
+			return nil, nil, ErrWrong
+		}
+	}
+	if added.ID, err = f.cfg.NewID(); err != nil {
+		return nil, nil, err
+	}
+	if !s.protected() {
+		codes, err = f.renewRecovery(s)
+	}
+	s.Factors, s.Pending = append(s.Factors, added), Pending{}
+	return codes, entry(audit.FactorAdded, p.ID, p.ID, added.Kind), err
+}
+
+func entry(action audit.Action, by, about person.ID, kind Kind) []audit.Draft {
+	return []audit.Draft{{Action: action, Actor: by, Kind: audit.Person, ObjectID: string(about), Details: map[string]string{"kind": string(kind)}}}
+}

@@ -1,0 +1,29 @@
+package server
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"noteworks.dev/services/internal/job"
+	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/user/internal/authenticator"
+	"noteworks.dev/services/user/internal/factor"
+	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/tenant"
+)
+
+// factors returns the use cases for second factors, and adds their job.
+func (s *Server) factors(store *postgres.Store, hasher person.Hasher, jobs *job.Runner) *factor.Factors {
+	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ postgres.EncryptFactors) error {
+		lost, err := store.EncryptFactors(ctx, in)
+		if lost > 0 {
+			s.tel.Log.WarnContext(ctx, "codes of some apps do not work: SIGNING_KEYS_SECRET is not the one that they were stored with",
+				telemetry.WorkspaceID(in), slog.Int("apps", lost))
+		}
+		return err
+	})
+	jobs.InEach(time.Hour, postgres.EncryptFactors{}, store.WorkspaceIDs)
+	return factor.NewFactors(store, hasher, factor.Config{Now: s.cfg.Now, NewID: newID, Apps: authenticator.Apps{}, Passkeys: authenticator.Passkeys{}})
+}
