@@ -117,6 +117,7 @@ func (w *world) teamWorks(public, elsewhere string, transport http.RoundTripper)
 	w.must(err)
 	w.must(ann.Share(w.ctx(), n.ID, bob.User().ID, "viewer"))
 	w.waitFor(live, "note.v1.NoteShared", n.ID)
+	w.assistantAt(public, transport, w.apiToken(ann, "read").Token).calls("read_note", args{"id": n.ID})
 }
 
 // hearsOfANote lets the owner sign in at an address, and write a note that a live socket tells of.

@@ -50,3 +50,15 @@ func TestAPassageFollowsEditsAndNeverJumps(t *testing.T) {
 		}
 	}
 }
+
+func TestAppendedTextBeginsAParagraphOrContinuesAList(t *testing.T) {
+	t.Parallel()
+	for _, c := range [][3]string{
+		{"", "New", "New"}, {"Old", "New", "Old\n\nNew"}, {"Old\r\n", "New", "Old\r\n\nNew"}, {"Old", "\n\nNew", "Old\n\nNew"},
+		{"- one", "- two", "- one\n- two"}, {"| a |\n", "| b |", "| a |\n| b |"}, {"- one", "Done", "- one\n\nDone"},
+	} {
+		if got, err := edit.Appending(c[0], c[1]).Apply(c[0]); err != nil || got != c[2] {
+			t.Errorf("%q and %q make %q, %v", c[0], c[1], got, err)
+		}
+	}
+}

@@ -49,7 +49,7 @@ components:
       properties:
         id: { type: string }
         name: { type: string, description: Empty when the name is not known yet. }
-        assistant: { type: boolean, description: "Present and true for the author of a comment or a revision that their assistant wrote." }
+        assistant: { type: boolean, description: "Present and true for the author of a comment or a version that their assistant wrote." }
   responses:
     Problem:
       description: The request was refused or failed.

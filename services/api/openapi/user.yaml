@@ -936,6 +936,9 @@ components:
         name: { type: string, minLength: 1, maxLength: 100 }
         scope: { type: string, enum: [read, write, admin], description: "Each includes the one before. Only the owner and administrators can create one with admin." }
         expiresInDays: { type: integer, minimum: 1, maximum: 365 }
+        below: { type: string, description: "The id of a note. The token sees only this note and those below it." }
+        onlySuggest: { type: boolean, description: "It can comment and suggest, and change nothing else." }
+        noSharing: { type: boolean, description: "It can give nobody access to a note." }
     ApiToken:
       type: object
       required: [id, name, scope, createdAt, expiresAt]
@@ -946,6 +949,9 @@ components:
         createdAt: { type: string, format: date-time }
         expiresAt: { type: string, format: date-time }
         usedAt: { type: string, format: date-time, description: "The last use, up to five minutes late; missing if there was none." }
+        below: { type: string, description: "The id of a note. The token sees only this note and those below it." }
+        onlySuggest: { type: boolean, description: "It can comment and suggest, and change nothing else." }
+        noSharing: { type: boolean, description: "It can give nobody access to a note." }
     ApiTokenWithSecret:
       allOf:
         - { $ref: "#/components/schemas/ApiToken" }

@@ -20,7 +20,8 @@ import (
 type Actor struct {
 	PersonID, WorkspaceID, SessionID string
 	// Scope limits what an API token may do; it is empty for a person's session.
-	Scope string
+	Scope  string
+	Limits Limits
 	// Guest means that the person is not one of everybody, and cannot share.
 	Guest   bool
 	Expires time.Time

@@ -32,6 +32,8 @@ type Claims struct {
 	// Scope is that of the API token for which this token was issued; empty for a person's session.
 	// SessionID is then the API token's id.
 	Scope string `json:"scope,omitempty"`
+	// Limits are those of that API token.
+	Limits Limits `json:"limits,omitzero"`
 	// Guest means that the person is not one of everybody, and cannot share.
 	Guest bool `json:"guest,omitempty"`
 }
@@ -67,7 +69,7 @@ func (c *Claims) Validate() error {
 }
 
 func (c *Claims) actor() Actor {
-	return Actor{PersonID: c.Subject, WorkspaceID: c.WorkspaceID, SessionID: c.SessionID, Scope: c.Scope, Guest: c.Guest, Expires: c.ExpiresAt.Time}
+	return Actor{PersonID: c.Subject, WorkspaceID: c.WorkspaceID, SessionID: c.SessionID, Scope: c.Scope, Limits: c.Limits, Guest: c.Guest, Expires: c.ExpiresAt.Time}
 }
 
 // canonicalUUID rejects other forms that uuid.Parse accepts: a person must have only one id.

@@ -37,9 +37,11 @@ import (
 	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/listen"
 	"noteworks.dev/services/note/internal/mark"
+	"noteworks.dev/services/note/internal/mcp"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/rest"
+	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/rpc"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
@@ -155,6 +157,10 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now), Export: &export.Exporter{DB: db, Files: files},
 		Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 	}
+	api.MCP = (&mcp.Tools{
+		Notes: api.Notes, Typing: api.Typing, Rewrite: rewrite.Notes{DB: db}, Search: api.Search, History: api.History,
+		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Telemetry: s.tel,
+	}).Handler()
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, api.Handler(), s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return strings.HasPrefix(r.URL.Path, rest.FilesPath) || r.URL.Path == rest.ExportPath

@@ -32,7 +32,7 @@ func scopeOf(method, route string) string {
 	reads := method == http.MethodGet || method == http.MethodHead
 	within := func(path string) bool { return route == path || strings.HasPrefix(route, path+"/") }
 	switch {
-	case route == "/api/v1/me" && reads:
+	case route == "/api/v1/me" && reads, route == mcpRoute:
 		return Read
 	case within("/api/v1/me"), strings.HasSuffix(route, "/password-reset"), strings.HasSuffix(route, "/hand-over"),
 		route == "/api/v1/workspace/owner", route == "/api/v1/scim-token":

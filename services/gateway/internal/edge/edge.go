@@ -13,6 +13,7 @@
 package edge
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"net/http"
@@ -70,6 +71,10 @@ func (d *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	path, _, _ := strings.Cut(r.RequestURI, "?")
 	if len(r.RequestURI) > maxTarget || len(path) > maxPath {
 		problem.Write(w, r, errs.Invalid("path-too-long", "The address is too long."))
+		return
+	}
+	if path == proxy.MCPPath {
+		d.mcp(w, r)
 		return
 	}
 	if strings.HasPrefix(r.URL.Path, proxy.SCIMPath) {
@@ -222,7 +227,8 @@ func (d *Handler) identify(r *http.Request, w tenant.Workspace) error {
 		return err
 	}
 	r.Header.Set("Authorization", "Bearer "+token)
-	return apitoken.Permit(actor.Scope, r.Method, proxy.Template(r.URL.Path))
+	route := proxy.Template(r.URL.Path)
+	return cmp.Or(apitoken.Permit(actor.Scope, r.Method, route), apitoken.PermitNarrowed(actor.Limits, r.Method, route))
 }
 
 // tokenOfPlayer takes the token from a cookie when a file is read: a browser's player asks for ranges by
@@ -273,6 +279,9 @@ func (d *Handler) Verify(ctx context.Context, at socket.Visit, token string) (li
 		return live.Identity{}, err
 	}
 	actor, err := d.Verifier.Verify(ctx, access)
+	if actor.Limits.Below != "" { // events do not say where their note is
+		return live.Identity{}, apitoken.ErrOnlyBelow()
+	}
 	return identity(actor), err
 }
 

@@ -12,7 +12,7 @@ import (
 // IsRoutine reports whether a browser sends r by itself: it loads the app, listens for changes or
 // renews its session.
 func IsRoutine(r *http.Request) bool {
-	return !strings.HasPrefix(r.URL.Path, apiPrefix) ||
+	return !strings.HasPrefix(r.URL.Path, apiPrefix) && r.URL.Path != proxy.MCPPath ||
 		slices.Contains([]string{proxy.LivePath, proxy.PollPath, workspacePath, "/api/v1/auth/refresh"}, r.URL.Path)
 }
 

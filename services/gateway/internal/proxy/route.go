@@ -39,6 +39,8 @@ const (
 	LivePath = apiBase + "/live"
 	// PollPath takes its place where no WebSocket passes.
 	PollPath = LivePath + "/poll"
+	// MCPPath is where assistants speak the Model Context Protocol.
+	MCPPath = "/mcp"
 	// AuditDownloadPath answers with a file of any size.
 	AuditDownloadPath = apiBase + "/audit/download"
 	// ArchivePath answers with a whole workspace.
@@ -65,6 +67,7 @@ type place struct {
 var contracts = sync.OnceValue(func() *place { //nolint:gochecknoglobals // contracts do not change while a program runs
 	all, key := &place{below: map[string]*place{}}, regexp.MustCompile(`(?m)^  (/\S+):$`)
 	all.add(PollPath, None)
+	all.below[MCPPath[1:]] = &place{name: MCPPath, upstream: Note}
 	for upstream, contract := range [...]string{User: openapi.User, Note: openapi.Note} {
 		for _, path := range key.FindAllStringSubmatch(contract, -1) {
 			all.add(path[1], Upstream(upstream)) //nolint:gosec // one of the indexes above

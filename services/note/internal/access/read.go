@@ -44,14 +44,15 @@ func ViewColumns(person string) string {
 	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `,
 	` + place(`case when here.parent_id is not null and `+Shown("here.parent_id", person)+` then here.parent_id end`) + `,
 	coalesce((select true from places child where child.parent_id = n.id and ` + Shown("child.note_id", person) + ` and (
-		select it.trashed_at is null or n.trashed_at is not null and it.trashed_with is not null from notes it where it.id = child.note_id) limit 1), false)`
+		select it.trashed_at is null or n.trashed_at is not null and it.trashed_with is not null from notes it where it.id = child.note_id) limit 1), false),
+	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false)`
 }
 
 // ViewFields returns where to scan ViewColumns.
 func ViewFields(a *note.Access) []any {
 	return []any{
 		&a.Viewer, &a.Role, &a.Marks.Pinned, &a.Marks.Archived, zeroTime{&a.SeenAt}, &a.OwnerName, &a.UpdatedByName, &a.ViewerName, &a.CreatedByName,
-		&a.Nested, &a.Restricted, zeroID{&a.Parent}, &a.HasChildren,
+		&a.Nested, &a.Restricted, zeroID{&a.Parent}, &a.HasChildren, &a.UpdatedByAssistant,
 	}
 }
 
@@ -94,12 +95,17 @@ func Check(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act) error {
 }
 
 func read(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act, body string) (note.Access, error) {
-	a, _, err := postgres.Row(tx, func(s postgres.Scanner) (a note.Access, err error) { return a, Scan(s, &a) },
+	a, found, err := postgres.Row(tx, func(s postgres.Scanner) (a note.Access, err error) { return a, Scan(s, &a) },
 		`select `+NoteColumns(body)+`, `+ViewColumns("$2")+` from notes n where n.id = $1 and `+Sees("$1", "$2"), id, actor.Person)
 	if err != nil {
 		return note.Access{}, fmt.Errorf("read note %s: %w", id, err)
 	}
 	a.Outsider = actor.Outsider
+	if found {
+		if err := narrow(tx, actor.Limits, &a, want); err != nil {
+			return note.Access{}, err
+		}
+	}
 	if err := a.May(want); err != nil { // without a row there is no role
 		return note.Access{}, err
 	}
@@ -121,7 +127,7 @@ func (n Notes) Above(ctx context.Context, actor note.Actor, id note.ID) ([]Title
 			return nil, err
 		}
 		all, err := Titles(tx, actor.Person, string(id))
-		return all[id], err
+		return TitlesWithin(actor.Limits, id, all[id]), err
 	})
 }
 

@@ -86,6 +86,9 @@ func Consequences(actor note.Actor, n *note.Access, holders access.Holders, fact
 		}
 		events = append(events, e)
 	}
+	if actor.Assistant && o.audit == nil {
+		o.audit = ofAssistant(fact)
+	}
 	if o.audit == nil {
 		return events, o.notices, nil
 	}
@@ -113,5 +116,6 @@ func Exported(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID
 // reads only those few, and no browser learns the sessions that they name.
 func auditEvent(actor note.Actor, id note.ID, entry *notev1.NoteAudited) (event.Event, error) {
 	entry.NoteId, entry.ActorId, entry.SessionId = string(id), string(actor.Person), actor.Session
+	entry.Assistant = actor.Assistant
 	return event.New(string(actor.Workspace), cmp.Or(string(id), string(actor.Person)), entry)
 }

@@ -178,6 +178,19 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 	return o, err
 }
 
+// ofAssistant returns the entries of the audit log that only an assistant's work gets, or nil.
+func ofAssistant(fact Fact) *notev1.NoteAudited {
+	switch fact.(type) {
+	case Created:
+		return &notev1.NoteAudited{Action: "note.created"}
+	case Changed:
+		return &notev1.NoteAudited{Action: "note.edited"}
+	case Discussed:
+		return &notev1.NoteAudited{Action: "note.commented"}
+	}
+	return nil
+}
+
 // outcome tells those who see the note of its new place, and the others who saw it that they lost it.
 func (f Placed) outcome(in note.WorkspaceID, n *note.Access, holders access.Holders, m proto.Message, action string) outcome {
 	o := outcome{events: []addressed{{m, audience.Audience{To: holders.Set(in)}}}, audit: &notev1.NoteAudited{Action: action}}

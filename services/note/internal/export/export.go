@@ -43,6 +43,9 @@ type Archive struct {
 
 // All returns an archive of all notes that the actor sees.
 func (e *Exporter) All(ctx context.Context, actor note.Actor) (*Archive, error) {
+	if top := actor.Limits.Below; top != "" {
+		return e.One(ctx, actor, top)
+	}
 	return e.archive(ctx, actor, "", access.NotesOf("$1", access.Any))
 }
 

@@ -36,12 +36,15 @@ func rebuild(tx *gorm.DB, id note.ID, version int32) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("read the revision before version %d: %w", version, err)
 	}
+	if base.Version == version {
+		return base.Body, nil
+	}
 	kept, err := Kept(tx, id, base.Version)
 	if err != nil {
 		return "", err
 	}
 	missed := int(version - base.Version)
-	if !found || missed > len(kept) || missed > 0 && kept[missed-1].Version != int(version) {
+	if !found || missed > len(kept) || kept[missed-1].Version != int(version) {
 		return "", errGone(version)
 	}
 	all := edit.Replace(edit.Length(base.Body), 0, 0, "")

@@ -19,12 +19,16 @@ type Title struct {
 
 // Titles returns those of the notes that the actor sees outside of the trash.
 func (s History) Titles(ctx context.Context, actor note.Actor, ids []note.ID) ([]Title, error) {
+	args, seen := postgres.Args{postgres.IDs(ids), actor.Person}, access.Sees("n.id", "$2::uuid")
+	if top := actor.Limits.Below; top != "" {
+		seen += ` and ` + access.Within("n.id", args.Add(top))
+	}
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]Title, error) {
 		return postgres.Rows(tx, readTitle, `
 select n.id, n.title, to_jsonb(array(
 	select r.title from note_revisions r where r.workspace_id = n.workspace_id and r.note_id = n.id and r.title <> n.title
 	group by r.title order by max(r.version) desc limit 100))
-from notes n where n.id = any($1::uuid[]) and n.trashed_at is null and `+access.Sees("n.id", "$2::uuid")+` order by n.id`, postgres.IDs(ids), actor.Person)
+from notes n where n.id = any($1::uuid[]) and n.trashed_at is null and `+seen+` order by n.id`, args...)
 	})
 }
 

@@ -35,6 +35,14 @@ func errGone(version int32) error {
 	return errs.Gone("changes-gone", "The edits after version %d are not kept any more. Load the note.", version)
 }
 
+// Until leaves out the versions after one. Unless a note is locked, some may be newer than what was read of it.
+func (v Versions) Until(version int32) Versions {
+	for len(v) > 0 && v[len(v)-1].Version > int(version) {
+		v = v[:len(v)-1]
+	}
+	return v
+}
+
 // With returns the versions up to the one with an edit that has this key, if there is one.
 func (v Versions) With(key string) (Versions, bool) {
 	for i, version := range v {
@@ -90,11 +98,7 @@ func (s History) Versions(ctx context.Context, actor note.Actor, id note.ID, sin
 		if err != nil {
 			return nil, err
 		}
-		// The text may have changed between the two statements.
-		for len(kept) > 0 && kept[len(kept)-1].Version > int(n.Version) {
-			kept = kept[:len(kept)-1]
-		}
-		return kept.Since(since, n.Version)
+		return kept.Until(n.Version).Since(since, n.Version)
 	})
 }
 

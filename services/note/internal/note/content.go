@@ -156,5 +156,5 @@ func (a *Access) Touch(now time.Time) {
 		now = a.UpdatedAt.Add(time.Microsecond)
 	}
 	a.Version++
-	a.UpdatedAt, a.UpdatedBy, a.UpdatedByName = now, a.Viewer, a.ViewerName
+	a.UpdatedAt, a.UpdatedBy, a.UpdatedByName, a.UpdatedByAssistant = now, a.Viewer, a.ViewerName, false
 }

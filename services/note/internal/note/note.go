@@ -41,6 +41,8 @@ type Actor struct {
 	Guest *Guest
 	// Assistant means that the person's assistant acts for them.
 	Assistant bool
+	// Limits are those of the API token.
+	Limits Limits
 }
 
 // Guest is somebody without an account, who comments by a public link.
@@ -95,6 +97,8 @@ type Access struct {
 	HasChildren bool
 	// Names; empty if this service does not know them.
 	OwnerName, UpdatedByName, ViewerName, CreatedByName string
+	// UpdatedByAssistant means that the assistant of UpdatedBy made the present version.
+	UpdatedByAssistant bool
 	// SeenAt is the time of the last change for this viewer without a new version: a mark, a role
 	// or an owner.
 	SeenAt time.Time

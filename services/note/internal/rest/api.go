@@ -49,6 +49,7 @@ type API struct {
 	Files         file.Store
 	Uploads       *file.Receiver
 	Export        *export.Exporter
+	MCP           http.Handler
 	Tokens        *auth.Verifier
 	Telemetry     *telemetry.Telemetry
 }
@@ -80,7 +81,7 @@ func incoming(ctx context.Context) (*gin.Context, context.Context, note.Actor) {
 	if !ok {
 		panic("rest: a route without authentication")
 	}
-	return c, c.Request.Context(), note.Actor{Person: note.PersonID(who.PersonID), Workspace: note.WorkspaceID(who.WorkspaceID), Session: who.SessionID, Outsider: who.Guest}
+	return c, c.Request.Context(), param.Actor(who)
 }
 
 // unreadable answers a request that the generated code could not parse.

@@ -17,7 +17,7 @@ func noteJSON(a *note.Access) noterest.Note {
 		Id: string(a.ID), Title: a.Title, Body: a.Body, Tags: notNull(a.Tags), Version: a.Version,
 		Owner: who(a.Owner, a.OwnerName), Role: noterest.Role(a.Role.String()),
 		Pinned: a.Marks.Pinned, Archived: a.Marks.Archived,
-		CreatedAt: a.CreatedAt, UpdatedAt: a.UpdatedAt, UpdatedBy: who(a.UpdatedBy, a.UpdatedByName), TrashedAt: when(a.TrashedAt),
+		CreatedAt: a.CreatedAt, UpdatedAt: a.UpdatedAt, UpdatedBy: writer(a.UpdatedBy, a.UpdatedByName, a.UpdatedByAssistant), TrashedAt: when(a.TrashedAt),
 		ParentId: present(a.Parent), Restricted: a.Restricted, HasChildren: a.HasChildren, CreatedBy: who(a.CreatedBy, a.CreatedByName),
 	}
 }
@@ -27,7 +27,7 @@ func itemJSON(i search.Item) noterest.NoteItem {
 		Id: string(i.ID), Title: i.Title, Excerpt: i.Excerpt, Tags: notNull(i.Tags), Version: i.Version,
 		Owner: who(i.Owner, i.OwnerName), Role: noterest.Role(i.Role.String()),
 		Pinned: i.Marks.Pinned, Archived: i.Marks.Archived, Shared: i.Shared,
-		CreatedAt: i.CreatedAt, UpdatedAt: i.UpdatedAt, UpdatedBy: who(i.UpdatedBy, i.UpdatedByName), TrashedAt: when(i.TrashedAt),
+		CreatedAt: i.CreatedAt, UpdatedAt: i.UpdatedAt, UpdatedBy: writer(i.UpdatedBy, i.UpdatedByName, i.UpdatedByAssistant), TrashedAt: when(i.TrashedAt),
 		ParentId: present(i.Parent), Restricted: i.Restricted, HasChildren: i.HasChildren, CreatedBy: who(i.CreatedBy, i.CreatedByName),
 	}
 	if len(i.Path) > 0 {
@@ -48,7 +48,7 @@ func reasonJSON(actor note.Actor, r share.Reason) *noterest.Reason {
 	if r.Group != "" {
 		reason.GroupId, reason.GroupName = new(groupID(actor, r.Group)), &r.GroupName
 	}
-	if r.From.ID != "" {
+	if r.From.ID != "" && actor.Limits.Below == "" { // it may be outside
 		reason.Note = new(titleJSON(r.From))
 	}
 	return reason

@@ -52,6 +52,7 @@ func (a *API) Handler() http.Handler {
 	engine.NoMethod(gin.WrapF(httpserver.MethodNotAllowed))
 	engine.Use(route, a.authenticate, refuseOddRequests)
 	engine.GET(audience.MembershipsPath, a.memberships)
+	engine.POST("/mcp", gin.WrapH(a.MCP))
 
 	countLimits := problem.CountLimits(a.Telemetry, "notes", "storage")
 	strict := noterest.NewStrictHandlerWithOptions(a, nil, noterest.StrictGinServerOptions{

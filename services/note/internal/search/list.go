@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -60,7 +61,8 @@ func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (note.
 		return note.Page[Item]{}, nil // spaces only
 	}
 	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (note.Page[Item], error) {
-		l := lister{tx: tx, person: actor.Person, Selection: sel, words: words}
+		l := lister{tx: tx, person: actor.Person, limits: actor.Limits, Selection: sel, words: words}
+		l.Below = cmp.Or(l.Below, actor.Limits.Below)
 		if err := l.checkTree(actor); err != nil {
 			return note.Page[Item]{}, err
 		}
@@ -91,6 +93,7 @@ func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (note.
 type lister struct {
 	tx     *gorm.DB
 	person note.PersonID
+	limits note.Limits
 	Selection
 	words Query
 }
@@ -236,6 +239,7 @@ func (l lister) read(ids []string) ([]Item, error) {
 	}
 	items, err := postgres.Rows(l.tx, func(s postgres.Scanner) (i Item, err error) {
 		err = access.Scan(s, &i.Access, &i.Shared)
+		l.limits.Narrow(&i.Access)
 		if i.Excerpt, i.Body = i.Body, ""; !l.words.Empty() {
 			i.Excerpt = Excerpt(i.Excerpt, l.words, note.ExcerptLength)
 		}
@@ -260,11 +264,15 @@ const maxTagCounts = 1_000
 
 // Tags returns the number of visible notes for each tag.
 func (s Notes) Tags(ctx context.Context, actor note.Actor) ([]TagCount, error) {
+	args, seen := postgres.Args{actor.Person, maxTagCounts}, access.NotesOf("$1", access.Any)
+	if top := actor.Limits.Below; top != "" {
+		seen += ` intersect select note_id from (` + access.Below(args.Add(top), "$1") + `) below`
+	}
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]TagCount, error) {
 		return postgres.Rows(tx, func(r postgres.Scanner) (t TagCount, err error) { return t, r.Scan(&t.Tag, &t.Notes) }, `-- SELECT note_tags
 select min(t.tag), count(*)
-from (`+access.NotesOf("$1", access.Any)+` except `+marked("$1", "archived")+` except select id from notes where trashed_at is not null) n,
+from (`+seen+` except `+marked("$1", "archived")+` except select id from notes where trashed_at is not null) n,
 	lateral (select tag, tag_key from note_tags where note_id = n.id offset 0) t
-group by t.tag_key order by t.tag_key limit $2`, actor.Person, maxTagCounts)
+group by t.tag_key order by t.tag_key limit $2`, args...)
 	})
 }

@@ -56,8 +56,8 @@ func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, se
 	if err != nil {
 		return false, err
 	}
-	for n != nil && len(versions) > 0 && versions[len(versions)-1].Version > int(n.Version) {
-		versions = versions[:len(versions)-1] // typed since n was read
+	if n != nil {
+		versions = versions.Until(n.Version)
 	}
 	var moved movedAnchors
 	for i := range all {

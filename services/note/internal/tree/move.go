@@ -39,9 +39,15 @@ func (to Target) parents() []note.ID {
 
 // Move moves a note with all below it. Repeating it is no error.
 func (t Trees) Move(ctx context.Context, actor note.Actor, id note.ID, to Target) (note.Access, error) {
+	if err := t.checkNotPublished(ctx, actor, id, to); err != nil {
+		return note.Access{}, err
+	}
 	return change.DoBranch(ctx, t.DB, actor, id, note.ToMove, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
 		at, owner, err := to.check(tx, actor, n, b)
 		if err != nil {
+			return nil, err
+		}
+		if err := checkNotShared(tx, actor, b, at, owner); err != nil {
 			return nil, err
 		}
 		siblings := access.Siblings{Tx: tx, Parent: to.Parent, Person: actor.Person}
@@ -72,6 +78,8 @@ func (to Target) check(tx *gorm.DB, actor note.Actor, n *note.Access, b change.L
 		owner, leaves = parent.Owner, above.Top() != b.Paths[0].Top()
 	}
 	switch {
+	case to.Parent == "" && actor.Limits.Below != "":
+		return at, "", note.ErrOutside()
 	case leaves && n.Role != note.RoleOwner:
 		return at, "", errs.Forbidden("role-too-low", "Only the owner can move a note to the top or into another tree.")
 	case above.Has(n.ID):

@@ -45,8 +45,8 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 		if err := p.add(actor, got, fact); err != nil {
 			return nil, err
 		}
-		a.Credit.Version, a.Credit.Assistant = got.Version, actor.Assistant
-		p.exec(`update notes set credit = $2::text::jsonb where id = $1`, id, postgres.JSON(a.Credit))
+		a.Credit.Assistant = actor.Assistant
+		p.credit(got, a.Credit)
 		if a.Also != nil {
 			events, _, err := change.Consequences(actor, &got.Access, got.holders, a.Also)
 			if err != nil {
@@ -57,6 +57,12 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 		*n = got.Access
 		return nil, p.commit(tx, db) // the plan has the events
 	})
+}
+
+// credit adds who had a part in the version that was just added.
+func (p *plan) credit(got *locked, c history.Credit) {
+	c.Version = got.Version
+	p.exec(`update notes set credit = $2::text::jsonb where id = $1`, got.ID, postgres.JSON(c))
 }
 
 // amend changes the text.

@@ -2,6 +2,7 @@ package typing
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -91,7 +93,11 @@ func (c *creation) decide(got *locked, p *plan) error {
 	if c.above != nil {
 		got.below(c.above, c.at.Restricted)
 	}
-	return p.add(c.actor, got, change.Created{})
+	if err := p.add(c.actor, got, change.Created{}); err != nil || !c.actor.Assistant {
+		return err
+	}
+	p.credit(got, history.Credit{Assistant: true})
+	return nil
 }
 
 // look reads what decides about the note in an ordinary transaction.
@@ -112,6 +118,7 @@ type once struct {
 // draft it returns errs.Unprocessable. The same holds for a note with the draft's id that the actor sees;
 // if they do not, Create returns errs.Conflict.
 func (q *Queue) Create(ctx context.Context, actor note.Actor, d note.Draft, key string) (_ note.Access, replayed bool, err error) {
+	d.Parent = cmp.Or(d.Parent, actor.Limits.Below)
 	c, err := q.newCreation(actor, d, key)
 	if err != nil {
 		return note.Access{}, false, err
@@ -162,7 +169,7 @@ func (q *Queue) createAtTop(ctx context.Context, c *creation) (*locked, error) {
 
 func (q *Queue) newCreation(actor note.Actor, d note.Draft, key string) (*creation, error) {
 	d, err := d.Clean()
-	if err != nil {
+	if err := cmp.Or(actor.Limits.Permit(note.ToEdit), err); err != nil {
 		return nil, err
 	}
 	c := &creation{actor: actor, at: access.Place{Position: q.db.Now().UnixMicro()}}

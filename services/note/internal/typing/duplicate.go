@@ -60,6 +60,9 @@ func (q *Queue) writeCopies(ctx context.Context, tx *gorm.DB, first *creation, i
 	if err := first.beside(tx, paths[0]); err != nil {
 		return nil, err
 	}
+	if first.above == nil && first.actor.Limits.Below != "" {
+		return nil, note.ErrOutside()
+	}
 	p := &plan{workspace: first.actor.Workspace, cause: ctx}
 	got, err := p.addCopies(*first, originals)
 	if err != nil {

@@ -21,6 +21,8 @@ type locked struct {
 	holders access.Holders
 	// roles has those of the people who type, and of those whom the writers mention.
 	roles map[note.PersonID]note.Role
+	// limits has those of the writers who have some.
+	limits map[note.PersonID]note.Limits
 	// was is the note's usage before the change, and remaining what the limits still allow.
 	// remaining.Notes is set only for writes that add a note.
 	was       note.Usage
@@ -35,6 +37,16 @@ type locked struct {
 	place access.Place
 	// typingSince is when people began to type the present text; zero if they do not.
 	typingSince time.Time
+}
+
+func (l *locked) limit(writer note.Actor) {
+	if writer.Limits == (note.Limits{}) {
+		return
+	}
+	if l.limits == nil {
+		l.limits = map[note.PersonID]note.Limits{}
+	}
+	l.limits[writer.Person] = writer.Limits
 }
 
 // The statements take arrays with an element for each note, and return its place in them first. Roles

@@ -46,6 +46,7 @@ func (p *plan) add(actor note.Actor, got *locked, fact change.Fact) error {
 	}
 	p.more.Notes, p.more.Bytes, p.shard = p.more.Notes+more.Notes, p.more.Bytes+more.Bytes, usage.ShardOf(got.ID)
 	p.bytes += len(got.Body)
+	got.limit(actor)
 	p.keep(got, fact)
 	events, notices, err := change.Consequences(actor, &got.Access, got.holders, fact)
 	if err != nil {
@@ -93,12 +94,12 @@ func (p *plan) keepFiles(got *locked, edits []edit.Edit) {
 		return
 	}
 	if !slices.ContainsFunc(edits, func(e edit.Edit) bool { return e.ActorID != string(got.UpdatedBy) }) {
-		p.rows = append(p.rows, file.Use(p.workspace, got.ID, got.UpdatedBy, fresh))
+		p.rows = append(p.rows, file.Use(p.workspace, got.ID, got.UpdatedBy, got.limits[got.UpdatedBy], fresh))
 		return
 	}
 	for _, e := range edits {
 		if inserted := file.NewIn(e.Change.Inserted(), got.before.body); len(inserted) > 0 {
-			p.rows = append(p.rows, file.Use(p.workspace, got.ID, note.PersonID(e.ActorID), inserted))
+			p.rows = append(p.rows, file.Use(p.workspace, got.ID, note.PersonID(e.ActorID), got.limits[note.PersonID(e.ActorID)], inserted))
 		}
 	}
 }

@@ -174,6 +174,7 @@ func (n *noteWrites) merge(got *locked, p *plan) (ctx context.Context, err error
 		if v.err = one.Context.Err(); v.err != nil {
 			continue // nobody waits for it
 		}
+		got.limit(v.actor)
 		if v.err = m.Add(v.typing); v.err == nil && (ctx == nil || trace.SpanFromContext(one.Context).IsRecording()) {
 			ctx = one.Context
 		}

@@ -18,6 +18,7 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
@@ -37,6 +38,9 @@ func NewQueue(db *postgres.DB) *Queue { return &Queue{db: db, writes: newWrites(
 // Type merges an edit of an earlier version's text with everybody's later ones. It returns the versions
 // after that one, up to the one with the edit. A second call with the same key changes nothing.
 func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, version int32, c edit.Change, key string) (history.Versions, error) {
+	if err := (access.Notes{DB: q.db}).CheckLimits(ctx, actor, id, note.ToEdit); err != nil {
+		return nil, err
+	}
 	one := &write{actor: actor, id: id, typing: typed{By: actor.Person, At: q.db.Now(), Version: version, Change: c, Key: key}}
 	one.mentioned, _ = notification.Mentioned(actor.Workspace, c.Inserted())
 	if err := q.writes.do(ctx, one); err != nil {
@@ -55,9 +59,13 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 	if err != nil {
 		return note.Access{}, err
 	}
+	if err := (access.Notes{DB: q.db}).CheckLimits(ctx, actor, id, note.ToEdit); err != nil {
+		return note.Access{}, err
+	}
 	var after *locked
 	one := &write{actor: actor, id: id, decide: func(got *locked, p *plan) error {
 		after = got
+		actor.Limits.Narrow(&got.Access)
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access)); err != nil {
 			return err
 		}

@@ -40,6 +40,7 @@ type Token struct {
 	Person    person.ID
 	Name      person.Name
 	Scope     Scope
+	Limits    Limits
 	Hash      []byte
 	CreatedAt time.Time
 	ExpiresAt time.Time
@@ -61,6 +62,7 @@ var (
 type Draft struct {
 	Name, Scope string
 	Days        int // until it expires
+	Limits      Limits
 }
 
 // token checks d and returns a token of the person without id and hash.
@@ -78,11 +80,15 @@ func (d Draft) token(by person.Actor, now time.Time) (Token, error) {
 	default:
 		return Token{}, errs.Invalid("invalid-scope", "A scope is read, write or admin.").WithField("scope")
 	}
+	if err := d.Limits.Check(Scope(d.Scope)); err != nil {
+		return Token{}, err
+	}
 	if d.Days < 1 || d.Days > maxDays {
 		return Token{}, errs.Invalid("invalid-expiry", "An API token expires after 1 to %d days.", maxDays).WithField("expiresInDays")
 	}
 	return Token{
-		Workspace: by.Workspace, Person: by.ID, Name: name, Scope: Scope(d.Scope), CreatedAt: now, ExpiresAt: now.Add(time.Duration(d.Days) * day),
+		Workspace: by.Workspace, Person: by.ID, Name: name, Scope: Scope(d.Scope), Limits: d.Limits,
+		CreatedAt: now, ExpiresAt: now.Add(time.Duration(d.Days) * day),
 	}, nil
 }
 

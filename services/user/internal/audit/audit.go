@@ -58,6 +58,9 @@ const (
 	AuditDownloaded   Action = "audit.downloaded"
 	ArchiveDownloaded Action = "archive.downloaded" // recorded before the download begins
 	ArchiveFailed     Action = "archive.failed"     // the download ended early
+	NoteCreated       Action = "note.created"       // this and the next two only by an assistant
+	NoteEdited        Action = "note.edited"
+	NoteCommented     Action = "note.commented"
 	NoteShared        Action = "note.shared"
 	NoteUnshared      Action = "note.unshared"
 	NoteGiven         Action = "note.given" // to a new owner
@@ -83,6 +86,7 @@ func Actions() []Action {
 		NoteGiven, NoteMoved, NoteRestricted, NoteUnrestricted,
 		GroupCreated, GroupChanged, GroupDeleted, MemberAdded, MemberRemoved, TokenCreated, TokenEnded,
 		WorkspaceCreated, WorkspaceChanged, AuditDownloaded, ArchiveDownloaded, ArchiveFailed, NoteShared, NoteUnshared, NoteTrashed, NoteRestored, NoteDeleted,
+		NoteCreated, NoteEdited, NoteCommented,
 		NoteExported, NotesExported, LinkCreated, LinkEnded,
 	}
 }

@@ -57,6 +57,9 @@ func detailsOf(workspace string, e *notev1.NoteAudited) map[string]string {
 	default:
 		details["group"] = group
 	}
+	if e.GetAssistant() {
+		details["assistant"] = "true"
+	}
 	if e.GetRole() != "" {
 		details["role"] = e.GetRole()
 	}

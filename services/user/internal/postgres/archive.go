@@ -49,7 +49,11 @@ func Archived() []pgcopy.Table {
 			Columns: []string{"id", "note_id", "person_id", "hash", "password", "preview", "role", "created_at", "expires_at", "visits", "visited_at", "below"}, Order: "id",
 			In: map[string]string{"below": "coalesce(r.below, false)"},
 		},
-		{Name: "api_tokens", Columns: []string{"id", "person_id", "name", "scope", "hash", "created_at", "expires_at", "used_at", "address"}, Order: "id"},
+		{
+			Name: "api_tokens", Order: "id",
+			Columns: []string{"id", "person_id", "name", "scope", "hash", "created_at", "expires_at", "used_at", "address", "below", "only_suggest", "no_sharing"},
+			In:      map[string]string{"below": "coalesce(r.below, '')", "only_suggest": "coalesce(r.only_suggest, false)", "no_sharing": "coalesce(r.no_sharing, false)"},
+		},
 	}
 }
 

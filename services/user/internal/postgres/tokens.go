@@ -24,7 +24,8 @@ type tokenRow struct {
 	CreatedAt   time.Time
 	ExpiresAt   time.Time
 	UsedAt      *time.Time
-	Address     string // at the last use
+	Address     string          // at the last use
+	Limits      apitoken.Limits `gorm:"embedded"`
 }
 
 // TableName implements gorm's interface.
@@ -33,7 +34,7 @@ func (tokenRow) TableName() string { return "api_tokens" }
 func (r tokenRow) token() apitoken.Token {
 	t := apitoken.Token{
 		ID: apitoken.ID(r.ID), Workspace: tenant.ID(r.WorkspaceID), Person: person.ID(r.PersonID), Name: person.Name(r.Name),
-		Scope: apitoken.Scope(r.Scope), Hash: r.Hash, CreatedAt: r.CreatedAt, ExpiresAt: r.ExpiresAt,
+		Scope: apitoken.Scope(r.Scope), Limits: r.Limits, Hash: r.Hash, CreatedAt: r.CreatedAt, ExpiresAt: r.ExpiresAt,
 	}
 	if r.UsedAt != nil {
 		t.UsedAt = *r.UsedAt
@@ -62,15 +63,29 @@ func (s *Store) AddToken(ctx context.Context, by person.Actor, t apitoken.Token)
 		}
 		row := tokenRow{
 			WorkspaceID: string(t.Workspace), ID: string(t.ID), PersonID: string(t.Person), Name: string(t.Name), Scope: string(t.Scope),
-			Hash: t.Hash, CreatedAt: t.CreatedAt, ExpiresAt: t.ExpiresAt,
+			Limits: t.Limits, Hash: t.Hash, CreatedAt: t.CreatedAt, ExpiresAt: t.ExpiresAt,
 		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("add token: %w", err)
 		}
 		return s.audit(tx, t.Workspace, audit.Draft{
-			Action: audit.TokenCreated, Kind: audit.Token, ObjectID: string(t.ID), Details: map[string]string{"scope": string(t.Scope)},
+			Action: audit.TokenCreated, Kind: audit.Token, ObjectID: string(t.ID), Details: tokenDetails(t),
 		})
 	})
+}
+
+func tokenDetails(t apitoken.Token) map[string]string {
+	details := map[string]string{"scope": string(t.Scope)}
+	if t.Limits.Below != "" {
+		details["below"] = t.Limits.Below
+	}
+	if t.Limits.OnlySuggest {
+		details["onlySuggest"] = "true"
+	}
+	if t.Limits.NoSharing {
+		details["noSharing"] = "true"
+	}
+	return details
 }
 
 func requireTokens(tx *gorm.DB, in tenant.ID) error {

@@ -25,6 +25,15 @@ func tokenOf(t apitoken.Token) userrest.ApiToken {
 	answer := userrest.ApiToken{
 		Id: string(t.ID), Name: string(t.Name), Scope: userrest.ApiTokenScope(t.Scope), CreatedAt: t.CreatedAt.UTC(), ExpiresAt: t.ExpiresAt.UTC(),
 	}
+	if t.Limits.Below != "" {
+		answer.Below = &t.Limits.Below
+	}
+	if t.Limits.OnlySuggest {
+		answer.OnlySuggest = new(true)
+	}
+	if t.Limits.NoSharing {
+		answer.NoSharing = new(true)
+	}
 	if !t.UsedAt.IsZero() {
 		answer.UsedAt = new(t.UsedAt.UTC())
 	}
@@ -35,7 +44,13 @@ func tokenOf(t apitoken.Token) userrest.ApiToken {
 func (a *API) CreateToken(ctx context.Context, request userrest.CreateTokenRequestObject) (userrest.CreateTokenResponseObject, error) {
 	c, ctx := incoming(ctx)
 	me, body := actor(ctx), request.Body
-	made, secret, err := a.APITokens.Create(ctx, me, apitoken.Draft{Name: body.Name, Scope: string(body.Scope), Days: body.ExpiresInDays})
+	limits := apitoken.Limits{OnlySuggest: body.OnlySuggest != nil && *body.OnlySuggest, NoSharing: body.NoSharing != nil && *body.NoSharing}
+	if body.Below != nil {
+		if limits.Below = *body.Below; limits.Below == "" { // a script's empty variable must not widen the token
+			return nil, apitoken.ErrBelow
+		}
+	}
+	made, secret, err := a.APITokens.Create(ctx, me, apitoken.Draft{Name: body.Name, Scope: string(body.Scope), Days: body.ExpiresInDays, Limits: limits})
 	if err != nil {
 		return nil, err
 	}
@@ -44,6 +59,7 @@ func (a *API) CreateToken(ctx context.Context, request userrest.CreateTokenReque
 	shown := tokenOf(made)
 	return userrest.CreateToken201JSONResponse{
 		Id: shown.Id, Name: shown.Name, Scope: userrest.ApiTokenWithSecretScope(shown.Scope), CreatedAt: shown.CreatedAt, ExpiresAt: shown.ExpiresAt, Token: secret,
+		Below: shown.Below, OnlySuggest: shown.OnlySuggest, NoSharing: shown.NoSharing,
 	}, nil
 }
 

@@ -34,7 +34,7 @@ const more = computed(() => {
       <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
         <span class="block"><span class="font-medium">{{ action }}</span><template v-for="name in names" :key="name"> · <bdi>{{ name }}</bdi></template></span>
         <span class="block text-s text-muted">
-          <bdi>{{ entry.actorName || (entry.details.via === 'scim' ? 'SCIM' : $t('audit.nobody')) }}</bdi> · <time :datetime="entry.at">{{ exactDate(entry.at, locale) }}</time>
+          <bdi>{{ entry.details.assistant ? $t('common.assistant', { name: entry.actorName }) : entry.actorName || (entry.details.via === 'scim' ? 'SCIM' : $t('audit.nobody')) }}</bdi> · <time :datetime="entry.at">{{ exactDate(entry.at, locale) }}</time>
           <template v-if="device"> · <bdi>{{ device }}</bdi></template>
           <template v-if="entry.address"> · <bdi>{{ entry.address }}</bdi></template>
         </span>

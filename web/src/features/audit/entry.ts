@@ -6,6 +6,7 @@ export const actions = [
   'factor.added', 'factor.removed', 'recovery.used', 'recovery.renewed',
   'note.shared', 'note.unshared', 'note.given', 'note.moved', 'note.restricted', 'note.unrestricted',
   'note.trashed', 'note.restored', 'note.deleted', 'note.exported', 'notes.exported',
+  'note.created', 'note.edited', 'note.commented',
   'link.created', 'link.ended',
   'person.joined', 'person.renamed', 'person.deactivated', 'person.reactivated', 'person.deleted',
   'person.left', 'sealed.handed-over', 'sealed.deleted', 'admin.appointed', 'admin.dismissed', 'owner.changed', 'guest.changed', 'email.changed',

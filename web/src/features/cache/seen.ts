@@ -43,7 +43,7 @@ export const useSeen = defineStore('seen', () => {
   }
 
   function isNew(item: NoteItem): boolean {
-    if (item.updatedBy.id === session.user?.id) return false
+    if (item.updatedBy.id === session.user?.id && !item.updatedBy.assistant) return false
     const version = seen.value.versions[item.id]
     return version === undefined ? item.updatedAt > seen.value.since : item.version > version
   }

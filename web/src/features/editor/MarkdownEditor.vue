@@ -13,7 +13,6 @@ import { useThreads } from '../comments/queries'
 import SelectionButton from '../comments/SelectionButton.vue'
 import { useComments } from '../comments/store'
 import { isPending, useSuggested } from '../comments/suggestions'
-import { assistantMark } from '../merging/client'
 import type { EditSession } from '../saving/session'
 import { useAttachments } from './attach'
 import AttachButton from '../files/AttachButton.vue'
@@ -21,7 +20,7 @@ import { mountFiles, unmountFiles } from '../files/mount'
 import { useLive } from '../live/store'
 import { forgetNames, showNames } from '../reader/names'
 import { usePrint } from '../reader/print'
-import { useWriterName } from '../people/writer'
+import { useWriterName, writerOf } from '../people/writer'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import { useSettings } from '../layout/settings'
@@ -110,10 +109,7 @@ onMounted(() => {
       session.type(change)
       emit('typed')
     },
-    nameOf(writer) {
-      const id = writer.replace(assistantMark, '')
-      return nameOf({ id, name: id === account.user?.id ? account.user.name : '', assistant: id !== writer })
-    },
+    nameOf: (by) => nameOf(writerOf(by)),
   })
   const exchange = new CursorExchange(editor, shared, session, live.select)
   const stop = session.listen({

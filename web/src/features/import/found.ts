@@ -73,6 +73,8 @@ export interface Found {
 export interface Discussion {
   /** The words that it is about; missing for the whole note. */
   on?: string
+  /** What a suggestion would put in their place. */
+  suggests?: string
   resolved?: boolean
   said: { by: string; at: string; text: string }[]
 }

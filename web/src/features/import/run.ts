@@ -206,11 +206,12 @@ export class Import {
   }
 
   /** Comments are now this person's, and say who wrote them. */
-  private async discuss(note: string, body: string, thread: string, { on, resolved, said }: Discussion): Promise<void> {
+  private async discuss(note: string, body: string, thread: string, { on, suggests, resolved, said }: Discussion): Promise<void> {
     const threads = `/api/v1/notes/${note}/threads`
     const from = on ? body.indexOf(on) : -1
     for (const [at, { by, at: when, text }] of said.entries()) {
-      const comment = { id: at ? idFor(`${thread} ${at}`) : thread, body: `**${markdownOfText(by)}** (${when.slice(0, 10)}): ${text}`.slice(0, maxComment) }
+      const suggested = !at && typeof suggests === 'string' ? `→ “${markdownOfText(suggests)}” ` : ''
+      const comment = { id: at ? idFor(`${thread} ${at}`) : thread, body: `**${markdownOfText(by)}** (${when.slice(0, 10)}): ${suggested}${text}`.slice(0, maxComment) }
       if (at) await this.post(`${threads}/${thread}/comments`, comment)
       else await this.post(threads, from < 0 ? comment : { ...comment, anchor: { version: 1, from, to: from + on!.length } })
     }

@@ -160,13 +160,13 @@ function changeEntry(notes: NoteCache, refresh: Refresh, to: Audience, data: Liv
 }
 
 /** The new values of what a note and its entry have in common. */
-function newValues(to: Audience, { title, tags, version = 0, updatedAt, actorId = '' }: LiveData['note.v1.NoteChanged']) {
+function newValues(to: Audience, { title, tags, version = 0, updatedAt, actorId = '', edits }: LiveData['note.v1.NoteChanged']) {
   return {
     ...(title === undefined ? {} : { title }),
     ...(tags ? { tags: tags.values ?? [] } : {}),
     ...(updatedAt ? { updatedAt } : {}),
     version,
-    updatedBy: { id: actorId, name: to.nameOf(actorId) },
+    updatedBy: { id: actorId, name: to.nameOf(actorId), assistant: edits?.at(-1)?.assistant },
   }
 }
 

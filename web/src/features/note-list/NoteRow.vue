@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Pin, Users } from '@lucide/vue'
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import TimeAgo from '@/ui/TimeAgo.vue'
@@ -11,9 +12,11 @@ import { useSession } from '../session/store'
 const props = defineProps<{ item: NoteItem; current: boolean; unread: boolean; trash: boolean }>()
 const session = useSession()
 const people = usePeople()
+const { t } = useI18n()
 
 const author = computed(() => {
   const by = props.item.updatedBy
+  if (by.assistant) return t('common.assistant', { name: people.label(by) })
   return by.id === session.user?.id || !(by.name || people.known(by.id)) ? '' : people.label(by)
 })
 const excerpt = computed(() => preview(props.item))

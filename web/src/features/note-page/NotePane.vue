@@ -7,7 +7,7 @@ import TimeAgo from '@/ui/TimeAgo.vue'
 import type { Fields } from '../saving/fields'
 import type { EditSession } from '../saving/session'
 import { useLive } from '../live/store'
-import { usePeople } from '../people/store'
+import { useWriterName, writerOf } from '../people/writer'
 import { useSession } from '../session/store'
 import NoteChildren from '../tree/NoteChildren.vue'
 import NotePath from '../tree/NotePath.vue'
@@ -26,7 +26,7 @@ import { useSessionView } from './view'
 const props = defineProps<{ session: EditSession; note?: Note }>()
 const { t } = useI18n()
 const account = useSession()
-const people = usePeople()
+const nameOf = useWriterName()
 const live = useLive()
 const notices = useNotices()
 const modes = useModes()
@@ -54,7 +54,7 @@ const stop = props.session.listen({
   edited: (_, by) => {
     if (by === account.user?.id || Date.now() - (saidAt.get(by) ?? 0) < newsPause) return
     saidAt.set(by, Date.now())
-    notices.say(t('note.merged', { name: people.known(by) || t('common.someone') }))
+    notices.say(t('note.merged', { name: nameOf(writerOf(by)) }))
   },
 })
 onBeforeUnmount(stop)
@@ -68,7 +68,7 @@ onBeforeUnmount(() => props.session.setCompany(false))
 const editedBy = computed(() => {
   const by = props.note?.updatedBy
   if (!by) return ''
-  return by.id === account.user?.id ? 'you' : people.label(by)
+  return by.id === account.user?.id && !by.assistant ? 'you' : nameOf(by)
 })
 
 /** The editor gets the focus as soon as it has loaded. */

@@ -164,10 +164,10 @@ export const useEditing = defineStore('editing', () => {
   }
 
   /** Stores an open note's text in the cache if it is newer there. */
-  function cacheText(session: EditSession, { actorId = '', updatedAt = '' }: { actorId?: string; updatedAt?: string }): void {
+  function cacheText(session: EditSession, { actorId = '', updatedAt = '', edits }: Pick<LiveData['note.v1.NoteChanged'], 'actorId' | 'updatedAt' | 'edits'>): void {
     const cached = session.id && client.getQueryData<Note>(keys.note(session.id))
     if (!cached || cached.version >= session.version || !session.saved) return
-    const updatedBy = { id: actorId, name: people.known(actorId) }
+    const updatedBy = { id: actorId, name: people.known(actorId), assistant: edits?.at(-1)?.assistant }
     cache.store({ ...cached, ...session.saved, version: session.version, updatedAt, updatedBy })
   }
 

@@ -11,6 +11,7 @@ import { apiErrorOf } from '@/ui/failure'
 import HandOver from '@/ui/HandOver.vue'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
+import TokenLimits from './TokenLimits.vue'
 
 const emit = defineEmits<{ created: [] }>()
 const open = defineModel<boolean>('open', { required: true })
@@ -38,7 +39,9 @@ async function submit() {
   busy.value = true
   failure.value = undefined
   try {
-    made.value = await people.createToken({ ...draft.value, name: draft.value.name.trim() })
+    const { name, scope, expiresInDays, below, onlySuggest, noSharing } = draft.value
+    const limits = { read: { below }, write: { below, onlySuggest, noSharing }, admin: {} }[scope]
+    made.value = await people.createToken({ name: name.trim(), scope, expiresInDays, ...limits })
     emit('created')
   } catch (err) {
     failure.value = apiErrorOf(err)
@@ -59,7 +62,7 @@ async function submit() {
       :copy-label="$t('tokens.copy')"
       :copied="$t('tokens.copied')"
     />
-    <form v-else class="flex flex-col gap-4 px-5 pt-1 pb-5" @submit.prevent="submit">
+    <form v-else class="flex flex-col gap-4 overflow-y-auto px-5 pt-1 pb-5" @submit.prevent="submit">
       <div class="flex flex-col gap-1">
         <label for="token-name" class="font-medium">{{ $t('settings.name') }}</label>
         <input id="token-name" v-model="draft.name" class="field" required maxlength="100" autocomplete="off" aria-describedby="token-hint" />
@@ -71,6 +74,13 @@ async function submit() {
           <option v-for="scope in scopes" :key="scope" :value="scope">{{ $t(`tokens.scope.${scope}`) }}</option>
         </select>
       </div>
+      <TokenLimits
+        v-show="draft.scope !== 'admin'"
+        v-model:below="draft.below"
+        v-model:only-suggest="draft.onlySuggest"
+        v-model:no-sharing="draft.noSharing"
+        :writes="draft.scope === 'write'"
+      />
       <div class="flex flex-col gap-1">
         <label for="token-expiry" class="font-medium">{{ $t('tokens.expiry') }}</label>
         <select id="token-expiry" v-model="draft.expiresInDays" class="field">

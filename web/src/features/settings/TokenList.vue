@@ -3,6 +3,7 @@ import { KeyRound } from '@lucide/vue'
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { addressOf } from '@/api/base'
 import type { ApiToken } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
@@ -19,7 +20,7 @@ import { useRuntime } from '../runtime'
 import { useWorkspace } from '../session/workspace'
 import TokenDialog from './TokenDialog.vue'
 
-const { people } = useRuntime()
+const { people, notes } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
 const attempt = useAttempt()
@@ -32,6 +33,15 @@ const tokens = computed(() => list.data.value ?? [])
 const workspace = useWorkspace()
 const forbidden = computed(() => !!workspace.data.value?.apiTokensForbidden)
 const creating = ref(false)
+
+const tops = computed(() => tokens.value.flatMap(({ below }) => below ?? []))
+const titles = useQuery({ queryKey: computed(() => ['token-titles', tops.value]), queryFn: () => notes.titles(tops.value), enabled: computed(() => tops.value.length > 0), gcTime: 0 })
+function limitsOf({ below, onlySuggest, noSharing }: ApiToken): string[] {
+  const title = titles.data.value?.find(({ id }) => id === below)?.title
+  const notes = below ? [title ? t('tokens.below', { title }) : t('tokens.belowOne')] : []
+  return [...notes, ...(onlySuggest ? [t('tokens.onlySuggest')] : noSharing ? [t('tokens.noSharing')] : [])]
+}
+const assistantAddress = addressOf('/mcp')
 
 const expired = (token: ApiToken) => Date.parse(token.expiresAt) <= Math.max(now.value, Date.now())
 
@@ -58,6 +68,7 @@ async function end({ id, name }: ApiToken) {
       <AppButton v-if="tokens.length && !forbidden" ref="button" @click="creating = true">{{ $t('tokens.create') }}</AppButton>
     </div>
     <p v-if="forbidden" class="text-muted">{{ $t('error.tokensForbidden') }}</p>
+    <p v-else class="mb-2 text-s text-muted">{{ $t('tokens.assistants') }} <code class="select-all [overflow-wrap:anywhere]">{{ assistantAddress }}</code></p>
     <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="list.refetch" />
     <SkeletonLines v-else-if="list.isPending.value" :rows="1" />
     <EmptyState v-else-if="!tokens.length && !forbidden" :icon="KeyRound" :text="$t('tokens.empty')">
@@ -69,6 +80,7 @@ async function end({ id, name }: ApiToken) {
           <p class="font-medium [overflow-wrap:anywhere]"><bdi>{{ token.name }}</bdi></p>
           <p class="text-s text-muted">
             {{ $t(`tokens.scope.${token.scope}`) }} ·
+            <template v-for="limit in limitsOf(token)" :key="limit"><bdi>{{ limit }}</bdi> · </template>
             <template v-if="token.usedAt">{{ $t('sessions.used') }} <TimeAgo :date="token.usedAt" /></template>
             <template v-else>{{ $t('tokens.unused') }}</template>
           </p>

@@ -62,6 +62,7 @@ export default {
   'not-a-suggestion': 'Diese Diskussion schlägt keine Änderung vor.',
   'suggestion-rejected': 'Dieser Vorschlag wurde abgelehnt. Öffne ihn wieder, um ihn anzunehmen.',
   'suggestion-too-long': 'Ein Vorschlag ersetzt höchstens 10.000 Zeichen. Markiere weniger Wörter.',
+  'would-share': 'Dort könnten mehr Personen die Notiz sehen oder ändern. Dieser Token kann sie nicht dorthin verschieben.',
   'words-gone': 'Jemand hat diese Wörter gelöscht. Dein Kommentar gehört jetzt zur ganzen Notiz: Sende ihn noch einmal, oder markiere andere Wörter.',
   'revision-not-found': 'Diese Version ist nicht mehr vorhanden.',
   'not-trashed': 'Diese Notiz liegt nicht mehr im Papierkorb.',

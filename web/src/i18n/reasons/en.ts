@@ -61,6 +61,7 @@ export default {
   'not-a-suggestion': 'This thread suggests no change.',
   'suggestion-rejected': 'This suggestion was rejected. Reopen it to accept it.',
   'suggestion-too-long': 'A suggestion replaces at most 10,000 characters. Select fewer words.',
+  'would-share': 'There, more people could see or change the note. This token cannot move it there.',
   'words-gone': 'Somebody has deleted these words. Your comment is now on the whole note: send it again, or select other words.',
   'revision-not-found': 'This version is no longer kept.',
   'not-trashed': 'This note is no longer in the trash.',

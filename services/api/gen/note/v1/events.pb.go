@@ -1769,6 +1769,7 @@ type NoteAudited struct {
 	NoteId string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
 	// "note.shared", "note.unshared", "note.moved", "note.restricted", "note.unrestricted", "note.trashed",
 	// "note.restored", "note.deleted" or "note.exported"; or "notes.exported", without a note.
+	// For assistants, also "note.created", "note.edited" and "note.commented".
 	Action string `protobuf:"bytes,2,opt,name=action,proto3" json:"action,omitempty"`
 	// Empty for a note that was deleted because of its age in the trash.
 	ActorId string `protobuf:"bytes,3,opt,name=actor_id,json=actorId,proto3" json:"actor_id,omitempty"`
@@ -1779,7 +1780,9 @@ type NoteAudited struct {
 	PersonId string `protobuf:"bytes,5,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
 	GroupId  string `protobuf:"bytes,6,opt,name=group_id,json=groupId,proto3" json:"group_id,omitempty"`
 	// "viewer", "commenter" or "editor".
-	Role          string `protobuf:"bytes,7,opt,name=role,proto3" json:"role,omitempty"`
+	Role string `protobuf:"bytes,7,opt,name=role,proto3" json:"role,omitempty"`
+	// The actor's assistant did it.
+	Assistant     bool `protobuf:"varint,8,opt,name=assistant,proto3" json:"assistant,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1861,6 +1864,13 @@ func (x *NoteAudited) GetRole() string {
 		return x.Role
 	}
 	return ""
+}
+
+func (x *NoteAudited) GetAssistant() bool {
+	if x != nil {
+		return x.Assistant
+	}
+	return false
 }
 
 // The workspace was deleted, and the note service has deleted all of its data. This is the
@@ -2358,7 +2368,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\bgroup_id\x18\x02 \x01(\tR\agroupId\x12\x1d\n" +
 	"\n" +
 	"joined_ids\x18\x03 \x03(\tR\tjoinedIds\x12\x19\n" +
-	"\bleft_ids\x18\x04 \x03(\tR\aleftIds\"\xc4\x01\n" +
+	"\bleft_ids\x18\x04 \x03(\tR\aleftIds\"\xe2\x01\n" +
 	"\vNoteAudited\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x19\n" +
@@ -2367,7 +2377,8 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"session_id\x18\x04 \x01(\tR\tsessionId\x12\x1b\n" +
 	"\tperson_id\x18\x05 \x01(\tR\bpersonId\x12\x19\n" +
 	"\bgroup_id\x18\x06 \x01(\tR\agroupId\x12\x12\n" +
-	"\x04role\x18\a \x01(\tR\x04role\"5\n" +
+	"\x04role\x18\a \x01(\tR\x04role\x12\x1c\n" +
+	"\tassistant\x18\b \x01(\bR\tassistant\"5\n" +
 	"\x10WorkspaceCleared\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceIdB/Z-noteworks.dev/services/api/gen/note/v1;notev1b\x06proto3"
 

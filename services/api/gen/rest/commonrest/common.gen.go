@@ -38,7 +38,7 @@ type Problem struct {
 
 // Who A person as others see them.
 type Who struct {
-	// Assistant Present and true for the author of a comment or a revision that their assistant wrote.
+	// Assistant Present and true for the author of a comment or a version that their assistant wrote.
 	Assistant *bool  `json:"assistant,omitempty"`
 	Id        string `json:"id"`
 

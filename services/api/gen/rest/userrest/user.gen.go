@@ -223,11 +223,19 @@ type AdmissionChoice struct {
 
 // ApiToken defines model for ApiToken.
 type ApiToken struct {
-	CreatedAt time.Time     `json:"createdAt"`
-	ExpiresAt time.Time     `json:"expiresAt"`
-	Id        string        `json:"id"`
-	Name      string        `json:"name"`
-	Scope     ApiTokenScope `json:"scope"`
+	// Below The id of a note. The token sees only this note and those below it.
+	Below     *string   `json:"below,omitempty"`
+	CreatedAt time.Time `json:"createdAt"`
+	ExpiresAt time.Time `json:"expiresAt"`
+	Id        string    `json:"id"`
+	Name      string    `json:"name"`
+
+	// NoSharing It can give nobody access to a note.
+	NoSharing *bool `json:"noSharing,omitempty"`
+
+	// OnlySuggest It can comment and suggest, and change nothing else.
+	OnlySuggest *bool         `json:"onlySuggest,omitempty"`
+	Scope       ApiTokenScope `json:"scope"`
 
 	// UsedAt The last use, up to five minutes late; missing if there was none.
 	UsedAt *time.Time `json:"usedAt,omitempty"`
@@ -238,8 +246,16 @@ type ApiTokenScope string
 
 // ApiTokenDraft defines model for ApiTokenDraft.
 type ApiTokenDraft struct {
-	ExpiresInDays int    `json:"expiresInDays"`
-	Name          string `json:"name"`
+	// Below The id of a note. The token sees only this note and those below it.
+	Below         *string `json:"below,omitempty"`
+	ExpiresInDays int     `json:"expiresInDays"`
+	Name          string  `json:"name"`
+
+	// NoSharing It can give nobody access to a note.
+	NoSharing *bool `json:"noSharing,omitempty"`
+
+	// OnlySuggest It can comment and suggest, and change nothing else.
+	OnlySuggest *bool `json:"onlySuggest,omitempty"`
 
 	// Scope Each includes the one before. Only the owner and administrators can create one with admin.
 	Scope ApiTokenDraftScope `json:"scope"`
@@ -255,11 +271,19 @@ type ApiTokenList struct {
 
 // ApiTokenWithSecret defines model for ApiTokenWithSecret.
 type ApiTokenWithSecret struct {
-	CreatedAt time.Time               `json:"createdAt"`
-	ExpiresAt time.Time               `json:"expiresAt"`
-	Id        string                  `json:"id"`
-	Name      string                  `json:"name"`
-	Scope     ApiTokenWithSecretScope `json:"scope"`
+	// Below The id of a note. The token sees only this note and those below it.
+	Below     *string   `json:"below,omitempty"`
+	CreatedAt time.Time `json:"createdAt"`
+	ExpiresAt time.Time `json:"expiresAt"`
+	Id        string    `json:"id"`
+	Name      string    `json:"name"`
+
+	// NoSharing It can give nobody access to a note.
+	NoSharing *bool `json:"noSharing,omitempty"`
+
+	// OnlySuggest It can comment and suggest, and change nothing else.
+	OnlySuggest *bool                   `json:"onlySuggest,omitempty"`
+	Scope       ApiTokenWithSecretScope `json:"scope"`
 
 	// Token Send it as Authorization: Bearer TOKEN.
 	Token string `json:"token"`

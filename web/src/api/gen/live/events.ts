@@ -20,7 +20,7 @@ export interface LiveData {
   'note.v1.NotificationsChanged': { workspaceId: string }
   'note.v1.NotificationsMissed': { personId: string; count?: number }
   'note.v1.AccessChanged': { workspaceId: string }
-  'note.v1.NoteAudited': { noteId: string; action?: string; actorId?: string; sessionId?: string; personId?: string; groupId?: string; role?: string }
+  'note.v1.NoteAudited': { noteId: string; action?: string; actorId?: string; sessionId?: string; personId?: string; groupId?: string; role?: string; assistant?: boolean }
   'note.v1.WorkspaceCleared': { workspaceId: string }
   'user.v1.UserRegistered': { userId: string; name?: string; role?: string; version?: number; guest?: boolean; shares?: { noteId?: string; role?: string; byId?: string }[] }
   'user.v1.UserRenamed': { userId: string; name?: string; version?: number; guest?: boolean }

@@ -634,7 +634,7 @@ export type Who = {
      */
     name: string;
     /**
-     * Present and true for the author of a comment or a revision that their assistant wrote.
+     * Present and true for the author of a comment or a version that their assistant wrote.
      */
     assistant?: boolean;
 };

@@ -260,6 +260,18 @@ export type ApiTokenDraft = {
      */
     scope: 'read' | 'write' | 'admin';
     expiresInDays: number;
+    /**
+     * The id of a note. The token sees only this note and those below it.
+     */
+    below?: string;
+    /**
+     * It can comment and suggest, and change nothing else.
+     */
+    onlySuggest?: boolean;
+    /**
+     * It can give nobody access to a note.
+     */
+    noSharing?: boolean;
 };
 
 export type ApiToken = {
@@ -272,6 +284,18 @@ export type ApiToken = {
      * The last use, up to five minutes late; missing if there was none.
      */
     usedAt?: string;
+    /**
+     * The id of a note. The token sees only this note and those below it.
+     */
+    below?: string;
+    /**
+     * It can comment and suggest, and change nothing else.
+     */
+    onlySuggest?: boolean;
+    /**
+     * It can give nobody access to a note.
+     */
+    noSharing?: boolean;
 };
 
 export type ApiTokenWithSecret = ApiToken & {
@@ -840,7 +864,7 @@ export type Who = {
      */
     name: string;
     /**
-     * Present and true for the author of a comment or a revision that their assistant wrote.
+     * Present and true for the author of a comment or a version that their assistant wrote.
      */
     assistant?: boolean;
 };
