@@ -11,7 +11,7 @@ import ConflictView from './ConflictView.vue'
 
 const compose = vi.hoisted(() => vi.fn<(content: Content) => void>())
 vi.mock('../saving/store', () => ({ useEditing: () => ({ compose }) }))
-vi.mock('../people/store', () => ({ usePeople: () => ({ known: () => 'Bob' }) }))
+vi.mock('../people/store', () => ({ usePeople: () => ({ label: () => 'Bob' }) }))
 
 const content = (body: string): Content => ({ title: 'Plan', body, tags: [] })
 
