@@ -162,6 +162,13 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 		ids["invitationId"] = a.invite(a.ann, name+"@invited.example").ID
 	case needs("sessionId"):
 		ids["sessionId"] = a.elsewhere()
+	case needs("webhookId"):
+		owner := a.signUp(name) // ann has no room for more
+		if x.how == byProvider {
+			owner = a.throughProvider(owner, password)
+		}
+		ids["webhookId"], ids["deliveryId"] = a.webhook(owner)
+		return owner, ids
 	case needs("tokenId"):
 		ids["tokenId"] = a.apiToken(a.ann, "read").ID
 	}

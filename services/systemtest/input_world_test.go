@@ -112,6 +112,7 @@ func (a *attacked) furnish(slug string, owner, member *client.Client) furniture 
 	f.ids, f.version, f.secret = n, 2, link.secret()
 	f.ids["userId"], f.ids["groupId"] = member.User().ID, a.group(owner, "Design", owner)
 	f.ids["invitationId"], f.ids["tokenId"] = a.invite(owner, "dora@"+slug+".example").ID, a.apiToken(owner, "read").ID
+	f.ids["webhookId"], f.ids["deliveryId"] = a.webhook(owner)
 	fay := client.New(owner.Base(), nil) // the others sign in with a password alone
 	a.must(fay.Register(a.ctx(), "fay@"+slug+".example", "Fay", password))
 	f.ids["factorId"], _ = a.addApp(fay)

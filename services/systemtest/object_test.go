@@ -83,6 +83,7 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		"setAdmission":         {{"signUp", "open"}, {"emailDomains", []string{"example.com"}}},
 		"createJoinLink":       {{"expiresInDays", 7}},
 		"createNote":           {{"title", "New"}, {"body", "text"}, {"tags", []string{"a"}}},
+		"createWebhook":        {{"url", nowhere(t)}, {"format", "json"}, {"events", []string{"note.trashed"}}},
 		"importNotes":          {{"items", []map[string]any{{"title": "New", "body": "text"}}}},
 		"moveNote":             {{"parentId", nil}, {"after", nil}},
 		"duplicateNote":        {{"title", "Copy"}, {"below", true}},

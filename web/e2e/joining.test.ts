@@ -57,7 +57,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   owner = await at(0, owner.account, { baseURL: own.stack.url })
   await owner.page.goto(here(/https:\S+/.exec(stdout)![0]))
   await owner.page.getByLabel('New password', { exact: true }).fill('another quiet password')
-  await owner.page.getByLabel('Also end my API tokens and public links').check()
+  await owner.page.getByLabel('Also end my API tokens, webhooks and public links').check()
   await owner.screenshot('new password')
   await owner.page.getByRole('button', { name: 'Save and sign in' }).click()
   await owner.row('Beds').waitFor()

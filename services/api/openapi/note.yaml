@@ -672,6 +672,56 @@ paths:
       responses:
         "204": { description: They are read. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks:
+    get:
+      operationId: listWebhooks
+      summary: One's webhooks, oldest first
+      responses:
+        "200":
+          description: At most 10.
+          content: { application/json: { schema: { $ref: "#/components/schemas/WebhookList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: createWebhook
+      summary: Tell an address what happens in the notes that one sees
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/WebhookDraft" } } }
+      responses:
+        "201":
+          description: The webhook, and once only its secret.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Webhook" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks/{webhookId}:
+    parameters:
+      - { name: webhookId, in: path, required: true, schema: { type: string } }
+    delete:
+      operationId: deleteWebhook
+      summary: Delete a webhook with its log
+      responses:
+        "204": { description: Nothing more is sent. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks/{webhookId}/deliveries:
+    parameters:
+      - { name: webhookId, in: path, required: true, schema: { type: string } }
+    get:
+      operationId: listDeliveries
+      summary: The log of a webhook, newest first
+      responses:
+        "200":
+          description: At most 100, of the last week.
+          content: { application/json: { schema: { $ref: "#/components/schemas/DeliveryList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/send:
+    parameters:
+      - { name: webhookId, in: path, required: true, schema: { type: string } }
+      - { name: deliveryId, in: path, required: true, schema: { type: string } }
+    post:
+      operationId: sendAgain
+      summary: Send a delivery again, with the same id
+      responses:
+        "202": { description: It is due now. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/titles:
     get:
       operationId: listTitles
@@ -954,6 +1004,52 @@ components:
       properties:
         items: { type: array, items: { $ref: "#/components/schemas/Share" } }
         nextCursor: { type: [string, "null"] }
+    WebhookDraft:
+      type: object
+      required: [url, format, events]
+      additionalProperties: false
+      properties:
+        url: { type: string, maxLength: 2000 }
+        format: { type: string, enum: [json, slack, mattermost, teams] }
+        events: { type: array, minItems: 1, items: { type: string }, description: "Some of note.created, note.changed, note.commented, note.moved and note.trashed." }
+        noteId: { type: string, description: Only this note and those below it. }
+    Webhook:
+      type: object
+      required: [id, url, format, events, failing, createdAt]
+      properties:
+        id: { type: string }
+        url: { type: string }
+        format: { type: string }
+        events: { type: array, items: { type: string } }
+        noteId: { type: string }
+        noteTitle: { type: string, description: Missing if one no longer sees the note. }
+        failing: { type: boolean, description: The latest delivery has failed. }
+        createdAt: { type: string, format: date-time }
+        secret: { type: string, description: "For verifying signatures, as Standard Webhooks says. Only in the answer that creates it." }
+    WebhookList:
+      type: object
+      required: [items, disabled]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Webhook" } }
+        disabled: { type: boolean, description: The installation sends no webhooks. }
+    Delivery:
+      type: object
+      required: [id, event, noteId, at, attempts, status, failure]
+      properties:
+        id: { type: string, description: The header webhook-id. }
+        event: { type: string }
+        noteId: { type: string }
+        noteTitle: { type: string, description: Missing if one no longer sees the note. }
+        at: { type: string, format: date-time }
+        attempts: { type: integer }
+        status: { type: integer, description: "Of the last answer; 0 without one." }
+        failure: { type: string, description: "Why the last attempt failed: status, private-address, certificate, timeout or unreachable. Empty if none did." }
+        nextAttemptAt: { type: string, format: date-time, description: Missing if it is delivered or given up. }
+    DeliveryList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Delivery" } }
     TitleList:
       type: object
       required: [items]

@@ -49,12 +49,27 @@ const Default = river.QueueDefault
 const maxAttempts = 1_000
 
 // insert is SQL, because River's own inserts cannot be part of a pgx batch or of gorm's transaction.
-const insert = `
+const (
+	insert = `
 insert into river_job (kind, queue, args, max_attempts, metadata)
-select $1::text, $2::text, $3::text::jsonb, $4::smallint, $5::text::jsonb || jsonb_build_object('workspace', current_setting('noteworks.workspace_id'))`
+select ` + values
+	insertLater = `
+insert into river_job (kind, queue, args, max_attempts, metadata, scheduled_at)
+select ` + values + `, clock_timestamp() + make_interval(secs => $6)`
+	values = `$1::text, $2::text, $3::text::jsonb, $4::smallint, $5::text::jsonb || jsonb_build_object('workspace', current_setting('noteworks.workspace_id'))`
+)
 
 // Add inserts a job in tx, which must be a transaction of a workspace.
 func Add(tx *gorm.DB, j Job) error { return add(tx, j, "") }
+
+// AddAfter is Add for a job that does not run before a delay is over.
+func AddAfter(tx *gorm.DB, j Job, delay time.Duration) error {
+	_, args := Statement(tx.Statement.Context, j)
+	if _, err := tx.Statement.ConnPool.ExecContext(tx.Statement.Context, insertLater, append(args, delay.Seconds())...); err != nil {
+		return fmt.Errorf("add job %s: %w", j.Kind(), err)
+	}
+	return nil
+}
 
 // AddOnce is Add, unless the workspace has an equal job that is not finished. That one may be running,
 // so AddOnce is for periodic work.

@@ -8,6 +8,8 @@ import (
 	"golang.org/x/time/rate"
 
 	"noteworks.dev/services/internal/bucket"
+	"noteworks.dev/services/internal/httpserver"
+	"noteworks.dev/services/internal/outbound"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/rpc"
@@ -33,6 +35,12 @@ type Config struct {
 	// no limit.
 	UploadRate int `env:"UPLOAD_MB_PER_SECOND" envDefault:"20"`
 	BackupRate int `env:"BACKUP_MB_PER_SECOND" envDefault:"20"`
+	// Outbound says which private addresses webhooks may reach.
+	Outbound outbound.Config
+	// WebhooksDisabled means that nobody can create a webhook, and none is sent.
+	WebhooksDisabled bool `env:"WEBHOOKS_DISABLED" envDefault:"false"`
+	// PublicURL begins the links in webhooks; empty for the address at which each was created.
+	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
 	// TrashRetention is how long a note stays in the trash.
 	TrashRetention time.Duration `env:"TRASH_RETENTION" envDefault:"720h"`
 	// ShutdownGrace is the maximum duration of a stop.
@@ -46,6 +54,8 @@ func (c *Config) Validate() error {
 	check.FailIf(c.UploadRate < 0, "UPLOAD_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")
 	check.FailIf(c.BackupRate < 0, "BACKUP_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")
 	check.FailIf(c.User.URL != "" && c.User.Validate() != nil, "USER_RPC_URL", "is not a URL", "one such as http://user:8082")
+	_, _, reached := httpserver.SplitAddress(c.PublicURL)
+	check.FailIf(c.PublicURL != "" && !reached, "PUBLIC_URL", "is not a possible address", "one such as https://notes.example.org or https://example.org/notes")
 	if c.FilesURL != "" {
 		_, err := bucket.Open(context.Background(), c.FilesURL)
 		check.FailIf(err != nil, "FILES_URL", fmt.Sprintf("cannot be used (%v)", err), "s3://BUCKET?region=REGION, or file:// and the path of a folder")

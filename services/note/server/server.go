@@ -51,6 +51,7 @@ import (
 	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/usage"
+	"noteworks.dev/services/note/internal/webhook"
 )
 
 const name = "note"
@@ -58,21 +59,22 @@ const name = "note"
 // Server is the service. Its lifecycle is New, Start once, Stop.
 type Server struct {
 	*program.Parts
-	cfg     Config
-	tel     *telemetry.Telemetry
-	db      *pg.DB
-	bus     *event.Bus
-	client  *http.Client
-	keys    *auth.JWKS
-	outbox  *outbox.Outbox
-	people  *inbox.Inbox
-	search  *inbox.Inbox
-	groups  *inbox.Inbox
-	jobs    *job.Runner
-	public  *httpserver.Server
-	inner   *httpserver.Server
-	ops     *httpserver.Server
-	waiting *program.Waiting
+	cfg      Config
+	tel      *telemetry.Telemetry
+	db       *pg.DB
+	bus      *event.Bus
+	client   *http.Client
+	outbound *http.Client
+	keys     *auth.JWKS
+	outbox   *outbox.Outbox
+	people   *inbox.Inbox
+	search   *inbox.Inbox
+	groups   *inbox.Inbox
+	jobs     *job.Runner
+	public   *httpserver.Server
+	inner    *httpserver.Server
+	ops      *httpserver.Server
+	waiting  *program.Waiting
 }
 
 // Migrations returns the migrations of the service's database.
@@ -91,7 +93,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		return nil, err
 	}
 	client, options := kitrpc.NewClient(cfg.User, tel)
-	s := &Server{cfg: cfg, tel: tel, client: client, waiting: program.NewWaiting(tel.Log)}
+	s := &Server{cfg: cfg, tel: tel, client: client, outbound: cfg.Outbound.Client(webhook.Timeout), waiting: program.NewWaiting(tel.Log)}
 	if s.db, err = pg.Open(ctx, cfg.Database, tel); err != nil {
 		return nil, err
 	}
@@ -118,7 +120,11 @@ func (s *Server) listen(db *postgres.DB) {
 	s.search = inbox.New(s.db, s.bus, inbox.Config{
 		Consumer: "note-search", Stream: event.StreamNote, Linger: searchLinger, Batch: searchBatch, Idempotent: true, // handlers index the note's current state, so repeating them is safe
 	}, s.tel)
-	listen.RegisterSearch(s.search)
+	listen.RegisterSearch(s.search, s.webhooks(db))
+}
+
+func (s *Server) webhooks(db *postgres.DB) webhook.Webhooks {
+	return webhook.Webhooks{DB: db, Outbound: s.cfg.Outbound, Disabled: s.cfg.WebhooksDisabled}
 }
 
 // work connects the jobs with what runs them.
@@ -138,6 +144,9 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	job.Handle(s.jobs, job.Long, old.DeleteOld)
 	job.Handle(s.jobs, job.Long, contents.Move)
 	job.Handle(s.jobs, job.Short, contents.DeleteObjects)
+	sender := webhook.Sender{Webhooks: s.webhooks(db), Client: s.outbound, Tracer: s.tel.Tracer(), PublicURL: strings.TrimSuffix(s.cfg.PublicURL, "/")}
+	job.Handle(s.jobs, job.Short, sender.Send)
+	s.jobs.SetWorkers(webhook.Send{}.Queue(), webhook.AtOnce)
 
 	s.jobs.InEach(time.Minute, notification.Remind{}, notifications.ToRemind)
 	s.jobs.InEach(time.Hour, cleanup.DeleteOld{}, func(ctx context.Context) ([]string, error) { return directory.Workspaces(ctx, db) })
@@ -155,7 +164,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db},
 		Trees: tree.Trees{DB: db, Links: users}, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now), Export: &export.Exporter{DB: db, Files: files},
-		Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
+		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 	}
 	api.MCP = (&mcp.Tools{
 		Notes: api.Notes, Typing: api.Typing, Rewrite: rewrite.Notes{DB: db}, Search: api.Search, History: api.History,
@@ -183,7 +192,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 
 	s.Parts = program.NewParts("note service", s.waiting, cfg.ShutdownGrace,
 		s.ops, program.Database(s.db, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(s.client.CloseIdleConnections),
-		s.keys, s.outbox, s.jobs, s.people, s.groups, s.search, s.inner, s.public)
+		program.Closing(s.outbound.CloseIdleConnections), s.keys, s.outbox, s.jobs, s.people, s.groups, s.search, s.inner, s.public)
 }
 
 // ready requires the user service and NATS only until both have been reached once. Later, events

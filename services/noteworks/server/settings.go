@@ -61,6 +61,7 @@ func environments(a addresses, nats string, database func(name, role, password s
 			"RPC_CALLERS":          fmt.Sprintf("user=%s,admin=%s", s.Callers["user"], s.Callers["admin"]),
 			"USER_RPC_URL":         "http://" + a.userRPC,
 			"USER_RPC_TOKEN":       s.Callers["note"],
+			"PUBLIC_URL":           d.url(),
 		}),
 		of("gateway", map[string]string{
 			"HTTP_ADDR":       a.gateway,
@@ -113,7 +114,7 @@ func environment(own map[string]string, process config.LookupFunc) config.Lookup
 }
 
 func passesThrough(key string) bool {
-	for _, prefix := range []string{"OTEL_", "LOG_", "SMTP_", "PUSH_", "OIDC_", "PASSWORD_", "RATE_LIMIT_", "AUDIT_", "FILES_", "UPLOAD_", "BACKUP_", "JAEGER_"} {
+	for _, prefix := range []string{"OTEL_", "LOG_", "SMTP_", "PUSH_", "OIDC_", "PASSWORD_", "RATE_LIMIT_", "AUDIT_", "FILES_", "UPLOAD_", "BACKUP_", "JAEGER_", "OUTBOUND_", "WEBHOOKS_"} {
 		if len(key) > len(prefix) && key[:len(prefix)] == prefix {
 			return true
 		}

@@ -81,7 +81,7 @@ const de: typeof en = {
     title: 'Neues Passwort wählen',
     submit: 'Speichern und anmelden',
     useless: 'Dieser Link wurde benutzt oder ersetzt, oder er ist abgelaufen. Bitte die Leitung des Arbeitsbereichs um einen neuen.',
-    takeBack: 'Auch meine API-Tokens und öffentlichen Links beenden',
+    takeBack: 'Auch meine API-Tokens, Webhooks und öffentlichen Links beenden',
     takeBackHint: 'Tu das, wenn jemand anderes dein Konto benutzt haben könnte.',
     made: 'Neues Passwort für {name}',
     link: 'Link für ein neues Passwort',

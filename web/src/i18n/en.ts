@@ -79,7 +79,7 @@ export default {
     title: 'Choose a new password',
     submit: 'Save and sign in',
     useless: 'This link was used or replaced, or it has expired. Ask the workspace owner for a new one.',
-    takeBack: 'Also end my API tokens and public links',
+    takeBack: 'Also end my API tokens, webhooks and public links',
     takeBackHint: 'Do this if somebody else may have used your account.',
     made: 'New password for {name}',
     link: 'Link for a new password',

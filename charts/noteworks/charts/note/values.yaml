@@ -73,6 +73,13 @@ files:
   # ReadWriteMany.
   existingClaim: ""
 
+# Tells chats and programs what happens in notes (docs/webhooks.md).
+webhooks:
+  # Allows connections to port 443 of any address. The service itself refuses private ones.
+  enabled: false
+  # Private networks that webhooks may reach at any port, such as 10.1.2.0/24.
+  privateNetworks: []
+
 # The internal port accepts only tokens that Kubernetes issued for this audience and one of these
 # service accounts.
 rpc:

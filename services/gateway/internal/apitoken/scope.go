@@ -34,7 +34,7 @@ func scopeOf(method, route string) string {
 	switch {
 	case route == "/api/v1/me" && reads, route == mcpRoute:
 		return Read
-	case within("/api/v1/me"), strings.HasSuffix(route, "/password-reset"), strings.HasSuffix(route, "/hand-over"),
+	case within("/api/v1/me"), within("/api/v1/webhooks"), strings.HasSuffix(route, "/password-reset"), strings.HasSuffix(route, "/hand-over"),
 		route == "/api/v1/workspace/owner", route == "/api/v1/scim-token":
 		return ""
 	case within("/api/v1/admission"), within("/api/v1/invitations"), within("/api/v1/join-links"), within("/api/v1/audit"), route == "/api/v1/archive",

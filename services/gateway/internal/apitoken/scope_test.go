@@ -48,7 +48,11 @@ func TestEveryOperationNeedsAScope(t *testing.T) {
 		t.Errorf("there is no %v", want)
 	}
 	for _, o := range operations(openapi.Note) {
-		if got := needed(t, o); got != map[bool]string{true: "read", false: "write"}[strings.HasPrefix(o, "get ")] {
+		scope := map[bool]string{true: "read", false: "write"}[strings.HasPrefix(o, "get ")]
+		if strings.Contains(o, "/api/v1/webhooks") { // one would outlast the token that made it
+			scope = "-"
+		}
+		if got := needed(t, o); got != scope {
 			t.Errorf("%s needs %q", o, got)
 		}
 	}

@@ -31,6 +31,8 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"chores":                   "likewise",
 		"note_search":              "calculated again",
 		"note_usage":               "counted again",
+		"webhooks":                 "a restored copy must not send, and their addresses are secrets",
+		"webhook_deliveries":       "likewise",
 		"idempotency_keys":         "kept for a day, for requests that are repeated at the same address",
 		"file_pieces":              "they are the folder files",
 		"file_objects":             "likewise",

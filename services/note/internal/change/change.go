@@ -112,6 +112,11 @@ func Exported(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID
 	return db.In(ctx, actor.Workspace, func(tx *gorm.DB) error { return db.Outbox.Append(tx, e) })
 }
 
+// WebhookEntry returns the event that adds to the audit log that the actor has created or deleted a webhook.
+func WebhookEntry(actor note.Actor, action, host string) (event.Event, error) {
+	return auditEvent(actor, "", &notev1.NoteAudited{Action: action, Host: host})
+}
+
 // auditEvent completes an entry of the audit log. It is an event of its own, so that the user service
 // reads only those few, and no browser learns the sessions that they name.
 func auditEvent(actor note.Actor, id note.ID, entry *notev1.NoteAudited) (event.Event, error) {

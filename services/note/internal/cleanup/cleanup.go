@@ -28,6 +28,7 @@ import (
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/usage"
+	"noteworks.dev/services/note/internal/webhook"
 )
 
 // Cleanup runs the jobs.
@@ -61,6 +62,7 @@ func (c Cleanup) DeleteOld(ctx context.Context, in note.WorkspaceID, _ DeleteOld
 		notification.Notifications{DB: c.DB}.ForgetOld(ctx, in),
 		thread.Threads{DB: c.DB}.MoveAnchors(ctx, in),
 		past.ForgetEdits(ctx, in),
+		webhook.Webhooks{DB: c.DB}.ForgetOld(ctx, in),
 		file.Store{DB: c.DB}.ForgetUnused(ctx, in),
 		c.Storage.ForgetContents(ctx, in),
 		past.Thin(ctx, in),
@@ -99,7 +101,7 @@ func (DeleteWorkspace) Queue() string { return postgres.SlowQueue }
 
 // Tables returns the tables with a workspace's rows, except workspaces, file_objects and its jobs.
 func Tables() []string {
-	return slices.Concat([]string{"notes"}, trash.OfNotes(), access.Tables(), []string{"note_usage", "idempotency_keys", "people", "note_files", "file_uses", "file_pieces"})
+	return slices.Concat([]string{"notes"}, trash.OfNotes(), access.Tables(), []string{"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "note_files", "file_uses", "file_pieces"})
 }
 
 // DeleteWorkspace runs the job. It ends with the workspace's last event, which deletes the earlier ones.

@@ -23,6 +23,7 @@ import (
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/share"
 	"noteworks.dev/services/note/internal/typing"
+	"noteworks.dev/services/note/internal/webhook"
 )
 
 // RegisterPeople updates the copies of people, groups and workspaces from the user service's events. The
@@ -93,8 +94,14 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		}
 		return job.Add(tx.DB, cleanup.DeleteWorkspace{})
 	})
-	ignore[*userv1.GroupUpdated](in)    // see RegisterGroups
-	ignore[*userv1.SessionsRevoked](in) // only the gateway needs it
+	ignore[*userv1.GroupUpdated](in) // see RegisterGroups
+	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.SessionsRevoked) error {
+		if !e.GetTakenBack() {
+			return nil
+		}
+		events, err := webhook.End(tx.DB, note.Actor{Workspace: workspaceOf(tx), Person: note.PersonID(e.GetUserId())}, tx.Event.Time)
+		return last{events: events}.gather(tx, db, err)
+	})
 }
 
 // RegisterGroups applies the differences of groups. They need a consumer that earlier releases do not
@@ -114,7 +121,7 @@ func updateGroup(tx inbox.Tx, db *postgres.DB, u access.GroupUpdate) error {
 
 // forget deletes what a deleted person had for themselves, and leaves their notes to a job.
 func forget(tx *gorm.DB, j share.HandOver) error {
-	for _, table := range []string{"memberships", "note_marks", "access_requests", "notifications", "notification_levels"} {
+	for _, table := range []string{"memberships", "note_marks", "access_requests", "notifications", "notification_levels", "webhooks"} {
 		if _, err := postgres.Exec(tx, `delete from `+table+` where person_id = $1`, j.Person); err != nil {
 			return err
 		}

@@ -10,13 +10,16 @@ import (
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/search"
+	"noteworks.dev/services/note/internal/webhook"
 )
 
 // indexEvery is how often a note is indexed while people write in it.
 const indexEvery = 2 * time.Second
 
-// RegisterSearch updates the search index from the note service's own events.
-func RegisterSearch(in *inbox.Inbox) {
+// RegisterSearch updates the search index from the note service's own events, and passes them on to
+// webhooks. A consumer of their own would read every key press once more.
+func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
+	tell := teller(hooks)
 	index := func(tx inbox.Tx) search.Index { return search.IndexIn(tx.DB, workspaceOf(tx)) }
 	put := func(tx inbox.Tx, id string, version int32) error {
 		inbox.Gather(tx, document{note.ID(id), version}, func(tx inbox.Tx, all []document) error {
@@ -24,17 +27,22 @@ func RegisterSearch(in *inbox.Inbox) {
 		})
 		return nil
 	}
-	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.NoteCreated) error {
+	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteCreated) error {
+		tell(ctx, tx, e, webhook.Happening{Event: webhook.Created, Version: e.GetVersion()})
 		return put(tx, e.GetNoteId(), e.GetVersion())
 	})
-	inbox.OnLatest(in, indexEvery, func(_ context.Context, tx inbox.Tx, e *notev1.NoteChanged) error {
+	inbox.OnLatest(in, indexEvery, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteChanged) error {
+		tell(ctx, tx, e, webhook.Happening{Event: webhook.Changed, Version: e.GetVersion()})
 		return put(tx, e.GetNoteId(), e.GetVersion())
 	})
 	discussed := func(tx inbox.Tx, id string) error {
 		inbox.Gather(tx, note.ID(id), func(tx inbox.Tx, discussed []note.ID) error { return index(tx).Renew(discussed) })
 		return nil
 	}
-	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.ThreadChanged) error {
+	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.ThreadChanged) error {
+		if e.GetNewCommentId() != "" {
+			tell(ctx, tx, e, webhook.Happening{Event: webhook.Commented, Thread: e.GetThreadId(), Comment: e.GetNewCommentId()})
+		}
 		return discussed(tx, e.GetNoteId())
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.ThreadDeleted) error {
@@ -46,9 +54,15 @@ func RegisterSearch(in *inbox.Inbox) {
 	// Removes entries that were added while the workspace was being deleted.
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, _ *notev1.WorkspaceCleared) error { return index(tx).Clear() })
 	// These events do not change the index: it contains no access rights, places, marks or trash.
-	ignore[*notev1.NoteTrashed](in)
+	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteTrashed) error {
+		tell(ctx, tx, e, webhook.Happening{Event: webhook.Trashed, Version: e.GetVersion()})
+		return nil
+	})
+	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteMoved) error {
+		tell(ctx, tx, e, webhook.Happening{Event: webhook.Moved})
+		return nil
+	})
 	ignore[*notev1.NoteRestored](in)
-	ignore[*notev1.NoteMoved](in)
 	ignore[*notev1.NoteRestricted](in)
 	ignore[*notev1.NoteShared](in)
 	ignore[*notev1.NoteUnshared](in)

@@ -32,6 +32,7 @@ import (
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/typing"
+	"noteworks.dev/services/note/internal/webhook"
 )
 
 // API handles requests. All fields must be set.
@@ -50,6 +51,7 @@ type API struct {
 	Uploads       *file.Receiver
 	Export        *export.Exporter
 	MCP           http.Handler
+	Webhooks      webhook.Webhooks
 	Tokens        *auth.Verifier
 	Telemetry     *telemetry.Telemetry
 }

@@ -222,6 +222,7 @@ func save(tx *gorm.DB, in note.WorkspaceID, n *note.Access, before []Comment, t 
 		return change.Discussed{Messages: []proto.Message{m}}, nil
 	}
 	c, authors := t.Comments[len(before)], make([]note.PersonID, len(before))
+	m.NewCommentId = string(c.ID)
 	for i, earlier := range before {
 		authors[i] = earlier.Author
 	}

@@ -72,7 +72,9 @@ const (
 	NoteDeleted       Action = "note.deleted"
 	NoteExported      Action = "note.exported"
 	NotesExported     Action = "notes.exported" // all that the person sees
-	LinkCreated       Action = "link.created"   // a public link to a note
+	WebhookCreated    Action = "webhook.created"
+	WebhookDeleted    Action = "webhook.deleted"
+	LinkCreated       Action = "link.created" // a public link to a note
 	LinkEnded         Action = "link.ended"
 )
 
@@ -80,7 +82,7 @@ const (
 func Actions() []Action {
 	return []Action{
 		SessionStarted, SessionRefused, SessionEnded, PasswordChanged, ResetAllowed, AccountLinked,
-		FactorAdded, FactorRemoved, RecoveryUsed, RecoveryRenewed,
+		FactorAdded, FactorRemoved, RecoveryUsed, RecoveryRenewed, WebhookCreated, WebhookDeleted,
 		PersonJoined, PersonRenamed, PersonDeactivated, PersonReactivated, PersonDeleted, InvitationCreated, InvitationDeleted,
 		PersonLeft, SealedHandedOver, SealedDeleted, EmailChanged, AdminAppointed, AdminDismissed, OwnerChanged, GuestChanged, SCIMTokenCreated, SCIMTokenEnded,
 		NoteGiven, NoteMoved, NoteRestricted, NoteUnrestricted,

@@ -22,6 +22,9 @@ func RegisterAudit(in *inbox.Inbox, add func(inbox.Tx, audit.Draft) error) {
 		if draft.Action == audit.NotesExported {
 			draft.Kind, draft.ObjectID = audit.Workspace, tx.Event.WorkspaceID
 		}
+		if e.GetHost() != "" {
+			draft.Kind, draft.ObjectID, draft.Details["host"] = audit.Person, e.GetActorId(), e.GetHost()
+		}
 		return add(tx, draft)
 	})
 }

@@ -142,6 +142,8 @@ type (
 		Sessions []string
 		Keep     string
 		Reason   EndReason
+		// TakenBack tells the other services of a TakenBack in the same change. The store sets it.
+		TakenBack bool
 	}
 )
 

@@ -73,7 +73,7 @@ func message(f person.Fact) proto.Message {
 	case person.Left:
 		return &userv1.UserDeparted{UserId: string(f.ID), SuccessorId: string(f.Successor), PrivateNotes: string(f.Private)}
 	case person.SessionsEnded:
-		return &userv1.SessionsRevoked{UserId: string(f.ID), SessionIds: f.Sessions, KeepSessionId: f.Keep, Reason: string(f.Reason)}
+		return &userv1.SessionsRevoked{UserId: string(f.ID), SessionIds: f.Sessions, KeepSessionId: f.Keep, Reason: string(f.Reason), TakenBack: f.TakenBack}
 	}
 	panic(fmt.Sprintf("postgres: no message for %T", f)) // a new fact needs an event; without one, its tests fail here
 }

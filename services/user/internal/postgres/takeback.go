@@ -20,6 +20,12 @@ func (s *Store) takeBack(tx *gorm.DB, in tenant.ID, facts []person.Fact) ([]pers
 		if !is {
 			continue
 		}
+		for i, other := range facts {
+			if ended, is := other.(person.SessionsEnded); is {
+				ended.TakenBack = true
+				facts[i] = ended
+			}
+		}
 		if err := s.endLinksOf(tx, in, taken.ID); err != nil {
 			return nil, err
 		}

@@ -7,7 +7,7 @@ export const actions = [
   'note.shared', 'note.unshared', 'note.given', 'note.moved', 'note.restricted', 'note.unrestricted',
   'note.trashed', 'note.restored', 'note.deleted', 'note.exported', 'notes.exported',
   'note.created', 'note.edited', 'note.commented',
-  'link.created', 'link.ended',
+  'link.created', 'link.ended', 'webhook.created', 'webhook.deleted',
   'person.joined', 'person.renamed', 'person.deactivated', 'person.reactivated', 'person.deleted',
   'person.left', 'sealed.handed-over', 'sealed.deleted', 'admin.appointed', 'admin.dismissed', 'owner.changed', 'guest.changed', 'email.changed',
   'scim-token.created', 'scim-token.ended',
@@ -24,7 +24,7 @@ export const isKnown = (action: string): action is Action => (actions as readonl
 
 /** The people and groups that an entry is about, besides who did it. */
 export function namesIn({ actorId, objectId, objectName, details }: AuditEntry, everybody: string): string[] {
-  const names = [objectId === actorId ? '' : objectName, details.name, details.group === 'everybody' ? everybody : '']
+  const names = [objectId === actorId ? '' : objectName, details.name, details.host, details.group === 'everybody' ? everybody : '']
   return names.filter((name) => !!name) as string[]
 }
 

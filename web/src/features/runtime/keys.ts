@@ -48,6 +48,8 @@ export const keys = {
   scim: ['scim'] as const,
   sessions: ['sessions'] as const,
   factors: ['factors'] as const,
+  webhooks: ['webhooks'] as const,
+  deliveries: (id: string) => ['deliveries', id] as const,
   tokens: ['tokens'] as const,
   audit: (filter: AuditFilter) => ['audit', filter] as const,
   workspace: ['workspace'] as const,

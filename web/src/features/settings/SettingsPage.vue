@@ -22,6 +22,7 @@ import ScimSettings from './ScimSettings.vue'
 import FactorList from './FactorList.vue'
 import SessionList from './SessionList.vue'
 import TokenList from './TokenList.vue'
+import WebhookList from './WebhookList.vue'
 import { themes, useSettings, type Theme } from '../layout/settings'
 
 const { people } = useRuntime()
@@ -143,6 +144,7 @@ function explained(error: ApiError | undefined): string {
     <FactorList v-if="workspace.data.value?.passwordSignIn !== false" :has-password="!withProvider" />
     <SessionList />
     <TokenList />
+    <WebhookList v-if="session.can('share')" />
 
     <section class="border-t border-line py-7">
       <h2 class="mb-4 text-l font-semibold">{{ $t('settings.look') }}</h2>

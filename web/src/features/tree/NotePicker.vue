@@ -12,8 +12,9 @@ import { useExpanded } from './expanded'
 import NoteTree from './NoteTree.vue'
 import { canEdit } from './queries'
 
-/** Chooses a note that the person can edit, or null for the top. `hidden` notes are left out, with all below them. */
-const props = defineProps<{ hidden?: string[]; noTop?: boolean }>()
+/** Chooses a note that the person can edit, with `anyRole` any that they see, or null for the top. `hidden` notes are left out, with all below them. */
+const props = defineProps<{ hidden?: string[]; noTop?: boolean; anyRole?: boolean }>()
+const allowed = (item: NoteItem) => props.anyRole || canEdit(item)
 const chosen = defineModel<string | null>({ required: true })
 const { notes } = useRuntime()
 const inRail = useExpanded()
@@ -23,7 +24,7 @@ provide(treeUse, {
   isOpen: (id) => opened.get(id) ?? inRail.isOpen(id),
   setOpen: (id, open) => void opened.set(id, open),
   choose: ({ id }) => (chosen.value = id),
-  disabled: (item) => !canEdit(item),
+  disabled: (item) => !allowed(item),
   hidden: props.hidden,
 })
 
@@ -36,7 +37,7 @@ const search = useQuery<NoteItem[]>({
   placeholderData: keepPreviousData,
 })
 const isHidden = (item: NoteItem) => [item, ...(item.path ?? [])].some(({ id }) => props.hidden?.includes(id))
-const found = computed(() => (search.data.value ?? []).filter((item) => canEdit(item) && !isHidden(item)))
+const found = computed(() => (search.data.value ?? []).filter((item) => allowed(item) && !isHidden(item)))
 </script>
 
 <template>

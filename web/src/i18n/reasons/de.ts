@@ -13,6 +13,8 @@ export default {
   'second-factor-required': 'Dieser Arbeitsbereich verlangt einen zweiten Faktor. Füge zuerst einen anderen hinzu.',
   'no-second-factor': 'Notfallcodes brauchen einen Passkey oder eine App. Füge zuerst eins davon hinzu.',
   'second-factor-fixed': 'Die Installation verlangt einen zweiten Faktor. Bitte die Verwaltung, das zu ändern.',
+  'too-many-webhooks': 'Du hast 10 Webhooks. Lösche zuerst einen.',
+  'webhooks-disabled': 'Diese Installation sendet keine Webhooks. Bitte die Verwaltung, sie einzuschalten.',
   'role-too-low': 'Deine Berechtigung für diese Notiz reicht dafür nicht. Bitte die Person, der sie gehört, um mehr.',
   'owner-only': 'Das kann nur die Leitung des Arbeitsbereichs.',
   'not-for-guests': 'Gäste können Notizen nicht teilen oder verschieben.',

@@ -12,6 +12,8 @@ export default {
   'second-factor-required': 'This workspace requires a second factor. Add another one first.',
   'no-second-factor': 'Recovery codes need a passkey or an app. Add one first.',
   'second-factor-fixed': 'The installation requires a second factor. Ask your administrator to change it.',
+  'too-many-webhooks': 'You have 10 webhooks. Delete one first.',
+  'webhooks-disabled': 'This installation sends no webhooks. Ask your administrator to turn them on.',
   'role-too-low': 'Your permission for this note is not enough for that. Ask its owner for more.',
   'owner-only': 'Only the owner of the workspace can do that.',
   'not-for-guests': 'Guests cannot share or move notes.',

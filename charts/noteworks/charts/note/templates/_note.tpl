@@ -14,6 +14,11 @@ RPC_TOKEN_AUDIENCE: {{ .Values.rpc.audience | quote }}
 USER_RPC_URL: {{ .Values.user.rpcUrl | default (printf "http://%s:8082" (include "kit.peer" (list . "user"))) | quote }}
 USER_RPC_TOKEN_FILE: /var/run/noteworks/rpc/token
 SHUTDOWN_GRACE: {{ printf "%ds" (int .Values.drain.graceSeconds) }}
+{{- $webhooks := .Values.webhooks | default dict }}
+WEBHOOKS_DISABLED: {{ not $webhooks.enabled | quote }}
+{{- with $webhooks.privateNetworks }}
+OUTBOUND_PRIVATE_NETWORKS: {{ join "," . | quote }}
+{{- end }}
 FILES_URL: {{ .Values.files.url | default (ternary "" "file:///var/lib/noteworks/files" (eq "" .Values.files.existingClaim)) | quote }}
 {{- end -}}
 

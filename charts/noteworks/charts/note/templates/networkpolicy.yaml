@@ -38,6 +38,15 @@ spec:
     # The bucket.
     {{- include "kit.toURL" (include "note.filesEndpoint" .) | nindent 4 }}
     {{- end }}
+    {{- if (.Values.webhooks).enabled }}
+    # The receivers of webhooks.
+    - ports:
+        - {port: 443, protocol: TCP}
+    {{- range .Values.webhooks.privateNetworks }}
+    - to:
+        - ipBlock: {cidr: {{ . | quote }}}
+    {{- end }}
+    {{- end }}
     {{- with .Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

@@ -1244,7 +1244,9 @@ type ThreadChanged struct {
 	// Counts up with each change of the thread.
 	Revision int32 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`
 	// Missing if it is larger than 64 KiB; load it instead.
-	Thread        *Thread `protobuf:"bytes,5,opt,name=thread,proto3" json:"thread,omitempty"`
+	Thread *Thread `protobuf:"bytes,5,opt,name=thread,proto3" json:"thread,omitempty"`
+	// Set if this change added a comment.
+	NewCommentId  string `protobuf:"bytes,6,opt,name=new_comment_id,json=newCommentId,proto3" json:"new_comment_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1312,6 +1314,13 @@ func (x *ThreadChanged) GetThread() *Thread {
 		return x.Thread
 	}
 	return nil
+}
+
+func (x *ThreadChanged) GetNewCommentId() string {
+	if x != nil {
+		return x.NewCommentId
+	}
+	return ""
 }
 
 // As in the REST API.
@@ -1782,7 +1791,9 @@ type NoteAudited struct {
 	// "viewer", "commenter" or "editor".
 	Role string `protobuf:"bytes,7,opt,name=role,proto3" json:"role,omitempty"`
 	// The actor's assistant did it.
-	Assistant     bool `protobuf:"varint,8,opt,name=assistant,proto3" json:"assistant,omitempty"`
+	Assistant bool `protobuf:"varint,8,opt,name=assistant,proto3" json:"assistant,omitempty"`
+	// For "webhook.created" and "webhook.deleted", which have no note: the host of its address.
+	Host          string `protobuf:"bytes,9,opt,name=host,proto3" json:"host,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1871,6 +1882,13 @@ func (x *NoteAudited) GetAssistant() bool {
 		return x.Assistant
 	}
 	return false
+}
+
+func (x *NoteAudited) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
 }
 
 // The workspace was deleted, and the note service has deleted all of its data. This is the
@@ -2304,13 +2322,14 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\x0fAccessRequested\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x1b\n" +
 	"\tperson_id\x18\x02 \x01(\tR\bpersonId\x12\x14\n" +
-	"\x05title\x18\x03 \x01(\tR\x05title\"\xa5\x01\n" +
+	"\x05title\x18\x03 \x01(\tR\x05title\"\xcb\x01\n" +
 	"\rThreadChanged\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x1b\n" +
 	"\tthread_id\x18\x03 \x01(\tR\bthreadId\x12\x1a\n" +
 	"\brevision\x18\x04 \x01(\x05R\brevision\x12'\n" +
-	"\x06thread\x18\x05 \x01(\v2\x0f.note.v1.ThreadR\x06thread\"\xa4\a\n" +
+	"\x06thread\x18\x05 \x01(\v2\x0f.note.v1.ThreadR\x06thread\x12$\n" +
+	"\x0enew_comment_id\x18\x06 \x01(\tR\fnewCommentId\"\xa4\a\n" +
 	"\x06Thread\x12\x14\n" +
 	"\x05quote\x18\x01 \x01(\tR\x05quote\x12.\n" +
 	"\x06anchor\x18\x02 \x01(\v2\x16.note.v1.Thread.AnchorR\x06anchor\x123\n" +
@@ -2368,7 +2387,7 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\bgroup_id\x18\x02 \x01(\tR\agroupId\x12\x1d\n" +
 	"\n" +
 	"joined_ids\x18\x03 \x03(\tR\tjoinedIds\x12\x19\n" +
-	"\bleft_ids\x18\x04 \x03(\tR\aleftIds\"\xe2\x01\n" +
+	"\bleft_ids\x18\x04 \x03(\tR\aleftIds\"\xf6\x01\n" +
 	"\vNoteAudited\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x19\n" +
@@ -2378,7 +2397,8 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\tperson_id\x18\x05 \x01(\tR\bpersonId\x12\x19\n" +
 	"\bgroup_id\x18\x06 \x01(\tR\agroupId\x12\x12\n" +
 	"\x04role\x18\a \x01(\tR\x04role\x12\x1c\n" +
-	"\tassistant\x18\b \x01(\bR\tassistant\"5\n" +
+	"\tassistant\x18\b \x01(\bR\tassistant\x12\x12\n" +
+	"\x04host\x18\t \x01(\tR\x04host\"5\n" +
 	"\x10WorkspaceCleared\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceIdB/Z-noteworks.dev/services/api/gen/note/v1;notev1b\x06proto3"
 

@@ -447,7 +447,10 @@ type SessionsRevoked struct {
 	SessionIds    []string `protobuf:"bytes,2,rep,name=session_ids,json=sessionIds,proto3" json:"session_ids,omitempty"`
 	KeepSessionId string   `protobuf:"bytes,3,opt,name=keep_session_id,json=keepSessionId,proto3" json:"keep_session_id,omitempty"`
 	// "signed-out", "password-changed", "reused-token", "token-ended", "deactivated" or "deleted".
-	Reason        string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	Reason string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Somebody else may have used the account. What it has set up ends too: the note service deletes
+	// the person's webhooks.
+	TakenBack     bool `protobuf:"varint,5,opt,name=taken_back,json=takenBack,proto3" json:"taken_back,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -508,6 +511,13 @@ func (x *SessionsRevoked) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+func (x *SessionsRevoked) GetTakenBack() bool {
+	if x != nil {
+		return x.TakenBack
+	}
+	return false
 }
 
 // A group is new, or its name or members changed. The event contains all members. Earlier releases
@@ -804,13 +814,15 @@ const file_user_v1_events_proto_rawDesc = "" +
 	"\fUserDeparted\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12!\n" +
 	"\fsuccessor_id\x18\x02 \x01(\tR\vsuccessorId\x12#\n" +
-	"\rprivate_notes\x18\x03 \x01(\tR\fprivateNotes\"\x8b\x01\n" +
+	"\rprivate_notes\x18\x03 \x01(\tR\fprivateNotes\"\xaa\x01\n" +
 	"\x0fSessionsRevoked\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x1f\n" +
 	"\vsession_ids\x18\x02 \x03(\tR\n" +
 	"sessionIds\x12&\n" +
 	"\x0fkeep_session_id\x18\x03 \x01(\tR\rkeepSessionId\x12\x16\n" +
-	"\x06reason\x18\x04 \x01(\tR\x06reason\"v\n" +
+	"\x06reason\x18\x04 \x01(\tR\x06reason\x12\x1d\n" +
+	"\n" +
+	"taken_back\x18\x05 \x01(\bR\ttakenBack\"v\n" +
 	"\fGroupChanged\x12\x19\n" +
 	"\bgroup_id\x18\x01 \x01(\tR\agroupId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1d\n" +

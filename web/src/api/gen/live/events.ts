@@ -15,12 +15,12 @@ export interface LiveData {
   'note.v1.NotePinned': { noteId: string; personId?: string; pinned?: boolean }
   'note.v1.NoteArchived': { noteId: string; personId?: string; archived?: boolean }
   'note.v1.AccessRequested': { noteId: string; personId?: string; title?: string }
-  'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean; assistant?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string; replacement?: string; replaces?: string; outdated?: boolean; accepted?: boolean } }
+  'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean; assistant?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string; replacement?: string; replaces?: string; outdated?: boolean; accepted?: boolean }; newCommentId?: string }
   'note.v1.ThreadDeleted': { noteId: string; actorId?: string; threadId?: string }
   'note.v1.NotificationsChanged': { workspaceId: string }
   'note.v1.NotificationsMissed': { personId: string; count?: number }
   'note.v1.AccessChanged': { workspaceId: string }
-  'note.v1.NoteAudited': { noteId: string; action?: string; actorId?: string; sessionId?: string; personId?: string; groupId?: string; role?: string; assistant?: boolean }
+  'note.v1.NoteAudited': { noteId: string; action?: string; actorId?: string; sessionId?: string; personId?: string; groupId?: string; role?: string; assistant?: boolean; host?: string }
   'note.v1.WorkspaceCleared': { workspaceId: string }
   'user.v1.UserRegistered': { userId: string; name?: string; role?: string; version?: number; guest?: boolean; shares?: { noteId?: string; role?: string; byId?: string }[] }
   'user.v1.UserRenamed': { userId: string; name?: string; version?: number; guest?: boolean }
@@ -28,7 +28,7 @@ export interface LiveData {
   'user.v1.UserReactivated': { userId: string; actorId?: string; version?: number }
   'user.v1.UserDeleted': { userId: string; actorId?: string; successorId?: string; version?: number }
   'user.v1.UserDeparted': { userId: string; successorId?: string; privateNotes?: string }
-  'user.v1.SessionsRevoked': { userId: string; sessionIds?: string[]; keepSessionId?: string; reason?: string }
+  'user.v1.SessionsRevoked': { userId: string; sessionIds?: string[]; keepSessionId?: string; reason?: string; takenBack?: boolean }
   'user.v1.GroupChanged': { groupId: string; name?: string; memberIds?: string[]; version?: number }
   'user.v1.GroupDeleted': { groupId: string }
 }

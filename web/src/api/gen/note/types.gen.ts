@@ -300,6 +300,79 @@ export type ShareList = {
     nextCursor: string | null;
 };
 
+export type WebhookDraft = {
+    url: string;
+    format: 'json' | 'slack' | 'mattermost' | 'teams';
+    /**
+     * Some of note.created, note.changed, note.commented, note.moved and note.trashed.
+     */
+    events: Array<string>;
+    /**
+     * Only this note and those below it.
+     */
+    noteId?: string;
+};
+
+export type Webhook = {
+    id: string;
+    url: string;
+    format: string;
+    events: Array<string>;
+    noteId?: string;
+    /**
+     * Missing if one no longer sees the note.
+     */
+    noteTitle?: string;
+    /**
+     * The latest delivery has failed.
+     */
+    failing: boolean;
+    createdAt: string;
+    /**
+     * For verifying signatures, as Standard Webhooks says. Only in the answer that creates it.
+     */
+    secret?: string;
+};
+
+export type WebhookList = {
+    items: Array<Webhook>;
+    /**
+     * The installation sends no webhooks.
+     */
+    disabled: boolean;
+};
+
+export type Delivery = {
+    /**
+     * The header webhook-id.
+     */
+    id: string;
+    event: string;
+    noteId: string;
+    /**
+     * Missing if one no longer sees the note.
+     */
+    noteTitle?: string;
+    at: string;
+    attempts: number;
+    /**
+     * Of the last answer; 0 without one.
+     */
+    status: number;
+    /**
+     * Why the last attempt failed: status, private-address, certificate, timeout or unreachable. Empty if none did.
+     */
+    failure: string;
+    /**
+     * Missing if it is delivered or given up.
+     */
+    nextAttemptAt?: string;
+};
+
+export type DeliveryList = {
+    items: Array<Delivery>;
+};
+
 export type TitleList = {
     items: Array<NoteTitle>;
 };
@@ -2233,6 +2306,136 @@ export type ReadNotificationsResponses = {
 };
 
 export type ReadNotificationsResponse = ReadNotificationsResponses[keyof ReadNotificationsResponses];
+
+export type ListWebhooksData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/webhooks';
+};
+
+export type ListWebhooksErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListWebhooksError = ListWebhooksErrors[keyof ListWebhooksErrors];
+
+export type ListWebhooksResponses = {
+    /**
+     * At most 10.
+     */
+    200: WebhookList;
+};
+
+export type ListWebhooksResponse = ListWebhooksResponses[keyof ListWebhooksResponses];
+
+export type CreateWebhookData = {
+    body: WebhookDraft;
+    path?: never;
+    query?: never;
+    url: '/api/v1/webhooks';
+};
+
+export type CreateWebhookErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type CreateWebhookError = CreateWebhookErrors[keyof CreateWebhookErrors];
+
+export type CreateWebhookResponses = {
+    /**
+     * The webhook, and once only its secret.
+     */
+    201: Webhook;
+};
+
+export type CreateWebhookResponse = CreateWebhookResponses[keyof CreateWebhookResponses];
+
+export type DeleteWebhookData = {
+    body?: never;
+    path: {
+        webhookId: string;
+    };
+    query?: never;
+    url: '/api/v1/webhooks/{webhookId}';
+};
+
+export type DeleteWebhookErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type DeleteWebhookError = DeleteWebhookErrors[keyof DeleteWebhookErrors];
+
+export type DeleteWebhookResponses = {
+    /**
+     * Nothing more is sent.
+     */
+    204: void;
+};
+
+export type DeleteWebhookResponse = DeleteWebhookResponses[keyof DeleteWebhookResponses];
+
+export type ListDeliveriesData = {
+    body?: never;
+    path: {
+        webhookId: string;
+    };
+    query?: never;
+    url: '/api/v1/webhooks/{webhookId}/deliveries';
+};
+
+export type ListDeliveriesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListDeliveriesError = ListDeliveriesErrors[keyof ListDeliveriesErrors];
+
+export type ListDeliveriesResponses = {
+    /**
+     * At most 100, of the last week.
+     */
+    200: DeliveryList;
+};
+
+export type ListDeliveriesResponse = ListDeliveriesResponses[keyof ListDeliveriesResponses];
+
+export type SendAgainData = {
+    body?: never;
+    path: {
+        webhookId: string;
+        deliveryId: string;
+    };
+    query?: never;
+    url: '/api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/send';
+};
+
+export type SendAgainErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SendAgainError = SendAgainErrors[keyof SendAgainErrors];
+
+export type SendAgainResponses = {
+    /**
+     * It is due now.
+     */
+    202: unknown;
+};
 
 export type ListTitlesData = {
     body?: never;

@@ -1,0 +1,92 @@
+package webhook
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"crypto/tls"
+	"encoding/base64"
+	"errors"
+	"io"
+	"net/http"
+	"os"
+	"strconv"
+
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/codes"
+	"go.opentelemetry.io/otel/propagation"
+	"go.opentelemetry.io/otel/trace"
+
+	"noteworks.dev/services/internal/outbound"
+	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// outcome is how an attempt ended. It has nothing else of the answer, which may be that of an internal server.
+type outcome struct {
+	status int
+	// failure is empty, "status", "private-address", "certificate", "timeout" or "unreachable".
+	failure string
+}
+
+// post makes one attempt, in a span of the change's trace. The span names only the host, because the rest of
+// an address is often a secret.
+func (s Sender) post(ctx context.Context, d *due) (got outcome) {
+	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": d.traceparent})
+	ctx, span := s.Tracer.Start(ctx, "POST webhook", trace.WithSpanKind(trace.SpanKindClient), trace.WithAttributes(
+		telemetry.WorkspaceTag.String(string(d.Data.WorkspaceID)), telemetry.NoteTag.String(string(d.Data.NoteID)), attribute.Int("http.request.resend_count", d.attempts)))
+	defer func() {
+		if got.failure != "" {
+			span.SetStatus(codes.Error, got.failure)
+		}
+		span.End()
+	}()
+
+	d.Timestamp, d.Data.URL = d.Timestamp.UTC(), cmp.Or(s.PublicURL, d.origin)+"/n/"+string(d.Data.NoteID)
+	body := []byte(postgres.JSON(bodyFor(d.format)(d.message)))
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, d.url, bytes.NewReader(body))
+	if err != nil {
+		return outcome{failure: failureOf(err)}
+	}
+	span.SetAttributes(attribute.String("server.address", r.URL.Hostname()))
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("User-Agent", "Noteworks")
+	sign(r.Header, d.secret, d.id, s.DB.Now().Unix(), body)
+	propagation.TraceContext{}.Inject(ctx, propagation.HeaderCarrier(r.Header))
+	res, err := s.Client.Do(r)
+	if err != nil {
+		return outcome{failure: failureOf(err)}
+	}
+	defer func() { _ = res.Body.Close() }()
+	_, _ = io.CopyN(io.Discard, res.Body, 4<<10) // to use the connection again
+	span.SetAttributes(attribute.Int("http.response.status_code", res.StatusCode))
+	if res.StatusCode/100 != 2 {
+		return outcome{res.StatusCode, "status"}
+	}
+	return outcome{status: res.StatusCode}
+}
+
+// sign adds the headers of https://www.standardwebhooks.com.
+func sign(h http.Header, secret []byte, id string, now int64, body []byte) {
+	timestamp := strconv.FormatInt(now, 10)
+	mac := hmac.New(sha256.New, secret)
+	mac.Write([]byte(id + "." + timestamp + "."))
+	mac.Write(body)
+	h.Set("Webhook-Id", id)
+	h.Set("Webhook-Timestamp", timestamp)
+	h.Set("Webhook-Signature", "v1,"+base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+}
+
+func failureOf(err error) string {
+	switch _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); {
+	case errors.Is(err, outbound.ErrPrivate):
+		return "private-address"
+	case untrusted:
+		return "certificate"
+	case os.IsTimeout(err):
+		return "timeout"
+	}
+	return "unreachable"
+}

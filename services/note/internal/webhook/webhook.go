@@ -1,0 +1,190 @@
+// Package webhook tells other programs what happens in the notes that a person sees.
+//
+// It promises:
+//   - A delivery has ids, a title and a link, never a note's or a comment's text. It is sent only if the
+//     person is active and sees the note at that moment.
+//   - A delivery is sent at least once, always with the same id, and tried again for a day.
+//   - Each webhook has one job that sends, one delivery at a time. So a slow receiver holds one worker,
+//     however much waits for it.
+package webhook
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+	"net/netip"
+	"net/url"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/outbound"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/change"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// The events, as receivers get them.
+const (
+	Created   = "note.created"
+	Changed   = "note.changed"
+	Commented = "note.commented"
+	Moved     = "note.moved"
+	Trashed   = "note.trashed"
+)
+
+const (
+	maxWebhooks = 10 // of a person
+	maxURL      = 2000
+	secretSize  = 32
+)
+
+// Draft is what a person asks for.
+type Draft struct {
+	URL    string
+	Format string
+	Events []string
+	// Note is the top of a subtree; empty for all notes.
+	Note note.ID
+}
+
+// Webhook is a saved Draft.
+type Webhook struct {
+	Draft
+	ID string
+	// Title is that of Note; nil if the person no longer sees it.
+	Title     *string
+	CreatedAt time.Time
+	// Failing means that the last attempt failed.
+	Failing bool
+}
+
+// Webhooks has the use cases.
+type Webhooks struct {
+	DB       *postgres.DB
+	Outbound outbound.Config
+	// Disabled means that the installation sends none.
+	Disabled bool
+}
+
+// Create saves a webhook, and returns the secret that signs its deliveries. origin begins their links.
+func (w Webhooks) Create(ctx context.Context, actor note.Actor, d Draft, origin string) (made Webhook, secret string, err error) {
+	if actor.Outsider {
+		return made, "", errs.Forbidden("not-for-guests", "Guests cannot do this.")
+	}
+	host, err := w.check(d)
+	if err != nil {
+		return made, "", err
+	}
+	d.Events = slices.Compact(slices.Sorted(slices.Values(d.Events)))
+	made = Webhook{Draft: d, ID: uuid.Must(uuid.NewV7()).String(), CreatedAt: w.DB.Now()}
+	key := make([]byte, secretSize)
+	_, _ = rand.Read(key) // it never fails
+	err = w.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
+		if d.Note != "" {
+			top, err := access.Read(tx, actor, d.Note, note.ToRead)
+			if err != nil {
+				return err
+			}
+			made.Title = &top.Title
+		}
+		if _, err := postgres.Exec(tx, `select pg_advisory_xact_lock(hashtextextended('webhooks:' || $1, 0))`, string(actor.Person)); err != nil {
+			return err
+		}
+		saved, err := postgres.Exec(tx, `
+insert into webhooks (workspace_id, id, person_id, url, format, events, note_id, secret, origin, created_at)
+select $1, $2, $3, $4, $5, $6::text::jsonb, $7, $8, $9, $10 where (select count(*) from webhooks where person_id = $3) < $11`,
+			actor.Workspace, made.ID, actor.Person, d.URL, d.Format, postgres.JSON(d.Events), postgres.NullID(d.Note), key, origin, made.CreatedAt, maxWebhooks)
+		if err != nil {
+			return err
+		}
+		if saved == 0 {
+			return errs.Conflict("too-many-webhooks", "You can have %d webhooks. Delete one first.", maxWebhooks)
+		}
+		entry, err := change.WebhookEntry(actor, "webhook.created", host)
+		if err != nil {
+			return err
+		}
+		return w.DB.Outbox.Append(tx, entry)
+	})
+	return made, "whsec_" + base64.StdEncoding.EncodeToString(key), err
+}
+
+// check returns the host of a valid draft. A name is not looked up: only the connection shows where it leads.
+func (w Webhooks) check(d Draft) (host string, _ error) {
+	unknown := func(event string) bool {
+		return !slices.Contains([]string{Created, Changed, Commented, Moved, Trashed}, event)
+	}
+	u, err := url.Parse(d.URL)
+	switch {
+	case err != nil || len(d.URL) > maxURL || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "":
+		return "", errs.Invalid("invalid-webhook", "The address must begin with https:// or http://, and have at most %d characters.", maxURL).WithField("url")
+	case bodyFor(d.Format) == nil:
+		return "", errs.Invalid("invalid-webhook", "The format must be json, slack, mattermost or teams.").WithField("format")
+	case len(d.Events) == 0 || slices.ContainsFunc(d.Events, unknown):
+		return "", errs.Invalid("invalid-webhook", "Choose some of note.created, note.changed, note.commented, note.moved and note.trashed.").WithField("events")
+	case w.Disabled:
+		return "", errDisabled()
+	}
+	if ip, err := netip.ParseAddr(u.Hostname()); err == nil && !w.Outbound.Allows(ip) {
+		return "", errs.Invalid("private-address", "This address is private. The setting OUTBOUND_PRIVATE_NETWORKS can allow it.").WithField("url")
+	}
+	return u.Host, nil
+}
+
+// List returns the actor's webhooks, the oldest first.
+func (w Webhooks) List(ctx context.Context, actor note.Actor) ([]Webhook, error) {
+	return postgres.Get(ctx, w.DB, actor.Workspace, func(tx *gorm.DB) ([]Webhook, error) {
+		return postgres.Rows(tx, func(s postgres.Scanner) (h Webhook, err error) {
+			return h, s.Scan(&h.ID, &h.URL, &h.Format, (*postgres.Texts)(&h.Events), &h.Note, &h.Title, &h.CreatedAt, &h.Failing)
+		}, `-- SELECT webhooks
+select h.id, h.url, h.format, h.events, coalesce(h.note_id::text, ''), `+titleFor("h.note_id")+`, h.created_at,
+	coalesce((select d.failure <> '' from webhook_deliveries d where d.webhook_id = h.id and d.attempted_at is not null order by d.at desc limit 1), false)
+from webhooks h where h.person_id = $1 order by h.id`, actor.Person)
+	})
+}
+
+// titleFor returns SQL for the title of a note, which is null unless the person of the webhook h sees it.
+func titleFor(id string) string {
+	return `(select titled.title from notes titled where titled.id = ` + id + ` and ` + access.Shown(id, "h.person_id") + `)`
+}
+
+// Delete deletes one of the actor's webhooks with its log, and with what waits.
+func (w Webhooks) Delete(ctx context.Context, actor note.Actor, id string) error {
+	return w.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
+		entries, err := remove(tx, actor, `id = $2`, id)
+		if err != nil || len(entries) == 0 {
+			return cmp.Or(err, ErrNotFound())
+		}
+		return w.DB.Outbox.Append(tx, entries...)
+	})
+}
+
+// End deletes the webhooks that a person created before a time. The caller appends the returned events.
+func End(tx *gorm.DB, of note.Actor, before time.Time) ([]event.Event, error) {
+	return remove(tx, of, `created_at <= $2`, before)
+}
+
+func remove(tx *gorm.DB, actor note.Actor, condition string, value any) ([]event.Event, error) {
+	return postgres.Rows(tx, func(s postgres.Scanner) (event.Event, error) {
+		address, err := postgres.Value[string](s)
+		u, invalid := url.Parse(address)
+		if err := cmp.Or(err, invalid); err != nil {
+			return event.Event{}, err
+		}
+		return change.WebhookEntry(actor, "webhook.deleted", u.Host)
+	}, `delete from webhooks where person_id = $1 and `+condition+` returning url`, actor.Person, value)
+}
+
+// ErrNotFound means that the person has no such webhook or delivery.
+func ErrNotFound() error { return errs.NotFound("not-found", "There is no such webhook or delivery.") }
+
+func errDisabled() error {
+	return errs.Forbidden("webhooks-disabled", "This installation sends no webhooks.")
+}
