@@ -91,6 +91,7 @@ linters:
             - "!**/internal/argon2id/**"
             - "!**/internal/authenticator/**"
             - "!**/internal/oidc/**"
+            - "!**/internal/oauth/**"
             - "!**/internal/scim/**"
             - "!**/internal/smtp/**"
             - "!**/internal/webpush/**"
@@ -306,8 +307,12 @@ linters:
             - { pkg: noteworks.dev/services/internal/servicetest, desc: "test-only" }
             - { pkg: github.com/Shopify/toxiproxy, desc: "test-only" }
             - { pkg: github.com/anishathalye/porcupine, desc: "test-only" }
-            - { pkg: github.com/zitadel/oidc, desc: "test-only" }
             - { pkg: testing$, desc: "test-only" }
+        # The server's side of OAuth: for /mcp, and for the tests' identity provider.
+        zitadel:
+          files: [$all, "!$test", "!**/services/user/internal/oauth/**", "!**/services/internal/oidctest/**"]
+          deny:
+            - { pkg: github.com/zitadel/oidc, desc: "it is for the packages oauth and oidctest" }
         # OpenTelemetry's globals would mix the services of one process; the old packages have better successors.
         superseded:
           deny:

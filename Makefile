@@ -35,7 +35,7 @@ RACE ?= ./services/internal/... ./services/gateway/... ./services/note/... ./ser
 PKG ?= $$(go list ./services/... ./operator/... ./test/... | grep -vxF "$$(go list $(RACE))")
 GOTEST ?= -count=1 -timeout 20m
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= sharing trees typing comments assistant files link joining company signin factor nothing-lost
+STORIES ?= sharing trees typing comments assistant files link joining company signin factor oauth nothing-lost
 # The browser of the end-to-end tests
 CHROMIUM ?= $(firstword $(wildcard /usr/bin/chromium /usr/bin/chromium-browser /usr/bin/google-chrome))
 

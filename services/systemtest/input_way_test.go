@@ -80,7 +80,7 @@ func (w way) reaches(o operation) bool {
 		shares := o.method != http.MethodGet && regexp.MustCompile(`/(shares|groups|links|restricted|access-requests)`).MatchString(o.path) || o.id == "listAccessRequests"
 		return o.id == "listUsers" || way{how: byGroup}.reaches(o) && !shares
 	case w.how == asAdmin:
-		return regexp.MustCompile(`^/api/v1/(users|groups|invitations|join-links|admission|second-factor|audit|checks)`).MatchString(o.path) && !o.opensNotes() && o.id != "updateUser"
+		return regexp.MustCompile(`^/api/v1/(users|groups|invitations|join-links|admission|second-factor|connected-apps|audit|checks)`).MatchString(o.path) && !o.opensNotes() && o.id != "updateUser"
 	}
 	return true
 }

@@ -1,8 +1,10 @@
 package systemtest
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -72,6 +74,9 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		"removeFactor":         {{"currentPassword", password}},
 		"renewRecoveryCodes":   {{"currentPassword", password}},
 		"setFactorRule":        {{"rule", "optional"}},
+		"readAppRequest":       {{"request", appRequest()}},
+		"connectApp":           {{"request", appRequest()}, {"access", "read"}},
+		"setAppRule":           {{"rule", "allowed"}},
 		"subscribe":            {{"endpoint", "http://127.0.0.1:1/"}, {"p256dh", pointOnP256}, {"auth", "AAAAAAAAAAAAAAAAAAAAAA"}},
 		"requestEmailChange":   {{"email", "new@example.com"}, {"currentPassword", password}},
 		"confirmEmailChange":   {{"code", "code"}},
@@ -117,4 +122,13 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		}
 	}
 	return good
+}
+
+// appRequest returns the query of an app that has registered an address on the loopback interface.
+func appRequest() string {
+	const back = "http://127.0.0.1/back"
+	return url.Values{
+		"client_id": {"nwc_" + base64.RawURLEncoding.EncodeToString([]byte(`{"redirect_uris":["`+back+`"]}`))}, "redirect_uri": {back},
+		"response_type": {"code"}, "code_challenge_method": {"S256"}, "code_challenge": {strings.Repeat("A", 43)},
+	}.Encode()
 }

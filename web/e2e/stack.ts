@@ -1,4 +1,4 @@
-// Starts the whole program on a free port and fresh data, or uses the one at BASE_URL with OWNER_EMAIL and OWNER_PASSWORD.
+// Starts the whole program on fresh data, and on a free port unless one is given, or uses the one at BASE_URL with OWNER_EMAIL and OWNER_PASSWORD.
 import { spawn, type ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -34,10 +34,10 @@ export default async function setup(project: TestProject) {
 }
 
 /** Starts the whole program with these settings, on a free port and fresh data. */
-export async function startStack(settings: Record<string, string> = {}): Promise<{ stack: Stack; data: string; stop: () => Promise<void> }> {
+export async function startStack(settings: Record<string, string> = {}, { port = 0 } = {}): Promise<{ stack: Stack; data: string; stop: () => Promise<void> }> {
   const data = await mkdtemp(join(tmpdir(), 'noteworks-e2e-'))
   const [command, ...args] = existsSync(join(root, 'bin/noteworks')) ? ['bin/noteworks'] : ['go', 'run', './services/noteworks']
-  const program = spawn(command!, [...args, '--port', '0', '--data', data], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, PUSH_SERVICES: '127.0.0.1', ...settings } })
+  const program = spawn(command!, [...args, '--port', String(port), '--data', data], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, PUSH_SERVICES: '127.0.0.1', ...settings } })
   try {
     return { stack: await welcome(program), data, stop: () => stop(program, data) }
   } catch (err) {

@@ -25,6 +25,7 @@ const routes: RouteRecordRaw[] = [
   { path: '/sign-in', name: 'sign-in', component: () => import('./features/session/SignInPage.vue'), meta: { anonymous: true } },
   { path: '/sign-up', name: 'sign-up', component: () => import('./features/session/SignInPage.vue'), meta: { anonymous: true } },
   { path: '/reset-password', name: 'reset-password', component: () => import('./features/session/ResetPage.vue'), meta: { open: true } },
+  { path: '/connect', name: 'connect', component: () => import('./features/settings/ConnectPage.vue') },
   { path: '/', component: () => import('./features/shell/AppShell.vue'), children: inside },
   { path: '/:path(.*)*', name: 'missing', component: () => import('./features/shell/MissingPage.vue'), meta: { open: true } },
 ]

@@ -306,6 +306,48 @@ paths:
       responses:
         "204": { description: The token is not valid any more. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/me/apps:
+    get:
+      operationId: listApps
+      summary: The apps that one has connected by OAuth, newest first; each ends like an API token
+      responses:
+        "200":
+          description: They count among the 50 API tokens.
+          content: { application/json: { schema: { $ref: "#/components/schemas/AppList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: connectApp
+      summary: Give an app access
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/AppConsent" } } }
+      responses:
+        "201":
+          description: Where to send the browser, with the code.
+          content: { application/json: { schema: { $ref: "#/components/schemas/AppRedirect" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/me/apps/request:
+    post:
+      operationId: readAppRequest
+      summary: What an app asks for; changes nothing
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/AppRequest" } } }
+      responses:
+        "200":
+          description: What the consent page shows.
+          content: { application/json: { schema: { $ref: "#/components/schemas/AppQuestion" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/connected-apps:
+    put:
+      operationId: setAppRule
+      summary: Choose whether people can connect apps (owner, administrator)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/AppRule" } } }
+      responses:
+        "204": { description: Forbidding has ended all apps. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/me/push:
     get:
       operationId: getPush
@@ -928,6 +970,58 @@ components:
         endpoint: { type: string, maxLength: 2000 }
         p256dh: { type: string, maxLength: 100, description: In base64url. }
         auth: { type: string, maxLength: 100, description: In base64url. }
+    AppRequest:
+      type: object
+      required: [request]
+      additionalProperties: false
+      properties:
+        request: { type: string, maxLength: 8000, description: "The query with which the app has opened /connect." }
+    AppQuestion:
+      type: object
+      required: [name, host, accesses, refusalUrl]
+      properties:
+        name: { type: string, description: What the app calls itself. }
+        publisher: { type: string, description: "The host of its metadata document, if it has one." }
+        host: { type: string, description: "Where the access goes: a host name, localhost, or the scheme of an app with a colon." }
+        accesses: { type: array, items: { type: string }, description: "What can be granted, the lowest first." }
+        refusalUrl: { type: string, description: Where to send the browser if the person says no. }
+    AppConsent:
+      type: object
+      required: [request, access]
+      additionalProperties: false
+      properties:
+        request: { type: string, maxLength: 8000, description: "The query with which the app has opened /connect." }
+        access: { type: string, enum: [read, suggest, write] }
+        below: { type: string, description: "The id of a note. The app sees only this note and those below it." }
+    AppRedirect:
+      type: object
+      required: [url]
+      properties:
+        url: { type: string }
+    App:
+      type: object
+      required: [id, name, host, access, createdAt]
+      properties:
+        id: { type: string, description: The id of its API token. }
+        name: { type: string }
+        host: { type: string }
+        access: { type: string }
+        below: { type: string }
+        createdAt: { type: string, format: date-time }
+        usedAt: { type: string, format: date-time }
+    AppList:
+      type: object
+      required: [items, url, forbidden]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/App" } }
+        url: { type: string, description: The address to give to an assistant. }
+        forbidden: { type: boolean, description: The workspace has chosen to allow no apps. }
+    AppRule:
+      type: object
+      required: [rule]
+      additionalProperties: false
+      properties:
+        rule: { type: string, enum: [allowed, forbidden] }
     ApiTokenDraft:
       type: object
       required: [name, scope, expiresInDays]

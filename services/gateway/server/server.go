@@ -109,6 +109,7 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 		Quota:       s.quota,
 		API:         proxy.New(upstreams, s.tel.Propagator, s.cfg.TrustedProxies),
 		Site:        s.site,
+		PublicPath:  s.cfg.PublicPath,
 		Links:       userv1connect.NewLinkServiceClient(exchange, s.cfg.UserRPCURL, options...),
 		Trusted:     s.cfg.TrustedProxies,
 	}

@@ -132,7 +132,7 @@ func header(h http.Header, e *errs.Error) {
 	if wait := retryAfter(e); wait > 0 {
 		h.Set("Retry-After", strconv.Itoa(wait))
 	}
-	if e.Kind == errs.KindUnauthenticated {
+	if e.Kind == errs.KindUnauthenticated && h.Get("WWW-Authenticate") == "" {
 		h.Set("WWW-Authenticate", "Bearer")
 	}
 }

@@ -14,6 +14,9 @@ import (
 // APIToken is the prefix of API tokens. Secret scanners know it, so it never changes.
 const APIToken = "nwt_"
 
+// AppToken is the prefix of the tokens that apps get by OAuth, which work only at /mcp.
+const AppToken = "nwa_"
+
 // SCIMToken is the prefix of the token with which an identity provider manages a workspace's people.
 const SCIMToken = "nws_"
 

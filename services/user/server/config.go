@@ -1,6 +1,7 @@
 package server
 
 import (
+	"crypto/tls"
 	"net/netip"
 	"os"
 	"runtime"
@@ -11,6 +12,7 @@ import (
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/httpserver"
+	"noteworks.dev/services/internal/outbound"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/rpc"
@@ -87,6 +89,13 @@ type Config struct {
 	// one core each; 0 leaves one core for everything else.
 	PasswordParallel int `env:"PASSWORD_PARALLEL" envDefault:"0" should:"a whole number, 0 for all cores but one"`
 	PasswordQueue    int `env:"PASSWORD_QUEUE" envDefault:"128" should:"a whole number"`
+	// ClientDocuments lets apps name a metadata document in place of registering. Outbound says which private
+	// addresses it may have.
+	ClientDocuments bool `env:"OAUTH_CLIENT_DOCUMENTS" envDefault:"true"`
+	Outbound        outbound.Config
+
+	// documentsTLS is nil for the default. Only tests set it.
+	documentsTLS *tls.Config
 	// passwordCost is zero for the default. Only tests set it.
 	passwordCost argon2id.Params
 

@@ -163,6 +163,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
 		SCIM:      scim.New(store, scim.Config{Now: cfg.Now, NewID: newID}),
 		Factors:   factors,
+		OAuth:     s.oauth(tokens, store),
 		Devices:   push.NewDevices(store, cfg.pushServices()),
 		Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies, PublicURL: cfg.PublicURL,
 		Tokens:    auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),

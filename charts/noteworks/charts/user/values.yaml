@@ -102,6 +102,12 @@ webPush:
   # Allows connections to port 443 of any address: the push services of the browsers' makers.
   enabled: false
 
+# Assistants that connect by OAuth (docs/assistants.md).
+oauth:
+  # Lets them name a metadata document in place of registering. Allows connections to port 443 of any
+  # address; the service itself refuses private ones.
+  clientDocuments: false
+
 # The audit log of each workspace (docs/audit.md).
 audit:
   # Days after which an entry is deleted, at least 30.

@@ -58,11 +58,14 @@ func NewExchange(issuer userv1connect.TokenServiceClient, now func() time.Time) 
 // Is reports whether token is meant to be an API token.
 func Is(token string) bool { return strings.HasPrefix(token, secret.APIToken) }
 
+// IsOfApp reports whether token is meant to be one that an app got by OAuth. Access takes those too.
+func IsOfApp(token string) bool { return strings.HasPrefix(token, secret.AppToken) }
+
 // Access returns the access token for an API token that a client at the address from uses in
 // workspace. It returns errs.Unauthenticated "invalid-token" or "token-expired", and
 // errs.Unavailable if the user service is needed and down.
 func (x *Exchange) Access(ctx context.Context, workspace string, from netip.Addr, token string) (string, error) {
-	if !secret.Valid(secret.APIToken, token) {
+	if !secret.Valid(secret.APIToken, token) && !secret.Valid(secret.AppToken, token) {
 		return "", errs.Unauthenticated("invalid-token", "The API token is incomplete or mistyped.")
 	}
 	key, now := workspace+" "+token, x.now()

@@ -21,6 +21,7 @@ func TestEveryOperationNeedsAScope(t *testing.T) {
 		"get /api/v1/me/push": "-", "put /api/v1/me/push": "-", "delete /api/v1/me/push": "-",
 		"get /api/v1/me/factors": "-", "post /api/v1/me/factors": "-", "post /api/v1/me/factors/offer": "-", "post /api/v1/me/factors/{factorId}/remove": "-",
 		"post /api/v1/me/recovery-codes": "-", "put /api/v1/second-factor": "admin",
+		"get /api/v1/me/apps": "-", "post /api/v1/me/apps": "-", "post /api/v1/me/apps/request": "-", "put /api/v1/connected-apps": "admin",
 		"get /api/v1/admission": "admin", "put /api/v1/admission": "admin",
 		"post /api/v1/checks/sign-in": "admin", "post /api/v1/checks/mail": "admin",
 		"get /api/v1/join-links": "admin", "post /api/v1/join-links": "admin", "delete /api/v1/join-links/{invitationId}": "admin",

@@ -63,6 +63,8 @@ type Handler struct {
 	Site        *web.Site
 	Links       userv1connect.LinkServiceClient
 	Trusted     []netip.Prefix
+	// PublicPath is the path below which people reach the gateway, or empty.
+	PublicPath string
 }
 
 // ServeHTTP passes r to its handler.
@@ -75,6 +77,10 @@ func (d *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if path == proxy.MCPPath {
 		d.mcp(w, r)
+		return
+	}
+	if isOAuth(path) {
+		d.oauth(w, r, path)
 		return
 	}
 	if strings.HasPrefix(r.URL.Path, proxy.SCIMPath) {
@@ -214,6 +220,9 @@ func (d *Handler) identify(r *http.Request, w tenant.Workspace) error {
 	if err != nil {
 		return err
 	}
+	if apitoken.IsOfApp(given) && r.URL.Path != proxy.MCPPath {
+		return errs.Unauthenticated("invalid-token", "The token of a connected app works only at /mcp.")
+	}
 	token, err := d.access(r.Context(), w, httpserver.ClientIP(r, d.Trusted), given)
 	if err != nil {
 		return err
@@ -245,7 +254,7 @@ func tokenOfPlayer(r *http.Request) {
 // access returns the access token for an API token, and other tokens unchanged.
 func (d *Handler) access(ctx context.Context, w tenant.Workspace, from netip.Addr, token string) (string, error) {
 	switch {
-	case !apitoken.Is(token):
+	case !apitoken.Is(token) && !apitoken.IsOfApp(token):
 		return token, nil
 	case w.APITokensForbidden:
 		return "", errs.Forbidden(live.CodeTokensForbidden, "This workspace does not allow API tokens.")

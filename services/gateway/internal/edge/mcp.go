@@ -13,6 +13,9 @@ import (
 func (d *Handler) mcp(w http.ResponseWriter, r *http.Request) {
 	httpserver.SetRoute(r, proxy.MCPPath)
 	if err := d.admitAssistant(r); err != nil {
+		if errs.KindOf(err) == errs.KindUnauthenticated {
+			d.challenge(w, r)
+		}
 		problem.Write(w, r, err)
 		return
 	}
@@ -25,7 +28,7 @@ func (d *Handler) admitAssistant(r *http.Request) error {
 		return errs.Forbidden("foreign-origin", "Pages of other sites cannot use this address.")
 	}
 	if len(r.Header.Values("Authorization")) == 0 {
-		return errs.Unauthenticated("unauthenticated", "This address is for assistants (MCP). Send an API token as Authorization: Bearer TOKEN.")
+		return errs.Unauthenticated("unauthenticated", "This address is for assistants (MCP). Connect by OAuth, or send an API token as Authorization: Bearer TOKEN.")
 	}
 	return d.admit(r)
 }

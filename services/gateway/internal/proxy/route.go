@@ -68,6 +68,9 @@ var contracts = sync.OnceValue(func() *place { //nolint:gochecknoglobals // cont
 	all, key := &place{below: map[string]*place{}}, regexp.MustCompile(`(?m)^  (/\S+):$`)
 	all.add(PollPath, None)
 	all.below[MCPPath[1:]] = &place{name: MCPPath, upstream: Note}
+	for _, path := range []string{"/oauth/token", "/oauth/register", "/oauth/keys", "/.well-known/oauth-protected-resource", "/.well-known/oauth-authorization-server", "/.well-known/openid-configuration"} {
+		all.add(path, User).upstream = User
+	}
 	for upstream, contract := range [...]string{User: openapi.User, Note: openapi.Note} {
 		for _, path := range key.FindAllStringSubmatch(contract, -1) {
 			all.add(path[1], Upstream(upstream)) //nolint:gosec // one of the indexes above
@@ -79,7 +82,8 @@ var contracts = sync.OnceValue(func() *place { //nolint:gochecknoglobals // cont
 	return all
 })
 
-func (p *place) add(path string, upstream Upstream) {
+// add returns the path's place.
+func (p *place) add(path string, upstream Upstream) *place {
 	at := p
 	for segment := range strings.SplitSeq(path[1:], "/") {
 		if at.below[segment] == nil {
@@ -93,6 +97,7 @@ func (p *place) add(path string, upstream Upstream) {
 			at.upstream = upstream
 		}
 	}
+	return at
 }
 
 // find follows path as far as the contracts contain it. The name of an unknown rest is "{}".

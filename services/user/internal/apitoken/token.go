@@ -46,6 +46,8 @@ type Token struct {
 	ExpiresAt time.Time
 	// UsedAt is the last exchange for an access token; zero if there was none.
 	UsedAt time.Time
+	// App is nil unless an app got the token by OAuth.
+	App *App
 }
 
 // Errors that callers distinguish.

@@ -45,7 +45,7 @@ func (r tokenRow) token() apitoken.Token {
 // AddToken locks the person, so that parallel requests cannot exceed the limit.
 func (s *Store) AddToken(ctx context.Context, by person.Actor, t apitoken.Token) error {
 	return s.write(ctx, t.Workspace, func(tx *gorm.DB) error {
-		if err := requireTokens(tx, t.Workspace); err != nil {
+		if err := requireKindOf(tx, t); err != nil {
 			return err
 		}
 		if err := lockActor(tx, by); err != nil {
@@ -68,6 +68,9 @@ func (s *Store) AddToken(ctx context.Context, by person.Actor, t apitoken.Token)
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("add token: %w", err)
 		}
+		if err := addApp(tx, t); err != nil {
+			return err
+		}
 		return s.audit(tx, t.Workspace, audit.Draft{
 			Action: audit.TokenCreated, Kind: audit.Token, ObjectID: string(t.ID), Details: tokenDetails(t),
 		})
@@ -76,6 +79,9 @@ func (s *Store) AddToken(ctx context.Context, by person.Actor, t apitoken.Token)
 
 func tokenDetails(t apitoken.Token) map[string]string {
 	details := map[string]string{"scope": string(t.Scope)}
+	if t.App != nil {
+		details["host"] = t.App.Host
+	}
 	if t.Limits.Below != "" {
 		details["below"] = t.Limits.Below
 	}
@@ -96,11 +102,11 @@ func requireTokens(tx *gorm.DB, in tenant.ID) error {
 	return err
 }
 
-// TokensOf returns a person's tokens, newest first.
+// TokensOf returns a person's tokens but those of apps, newest first.
 func (s *Store) TokensOf(ctx context.Context, in tenant.ID, who person.ID) ([]apitoken.Token, error) {
 	var rows []tokenRow
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
-		if err := tx.Where("person_id = ?", string(who)).Order("id desc").Find(&rows).Error; err != nil {
+		if err := tx.Where("person_id = ? and "+ofNoApp, string(who)).Order("id desc").Find(&rows).Error; err != nil {
 			return fmt.Errorf("read tokens: %w", err)
 		}
 		return nil
@@ -138,6 +144,9 @@ func (s *Store) UseToken(ctx context.Context, in tenant.ID, hash []byte, from st
 			return err
 		}
 		if err := requireTokens(tx, in); err != nil {
+			return err
+		}
+		if err := limitToSecret(tx, &row); err != nil {
 			return err
 		}
 		if !now.Before(row.ExpiresAt) || row.UsedAt != nil && row.Address == from && now.Sub(*row.UsedAt) < time.Minute {

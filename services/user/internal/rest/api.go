@@ -28,6 +28,7 @@ import (
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/mail"
+	"noteworks.dev/services/user/internal/oauth"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/ratelimit"
@@ -41,6 +42,7 @@ import (
 type API struct {
 	Sessions    *session.Sessions
 	Factors     *factor.Factors
+	OAuth       oauth.Server
 	People      *person.People
 	Invitations *admission.Invitations
 	Groups      *group.Groups

@@ -30,6 +30,7 @@ func anonymous(route string) bool {
 //	DELETE /api/v1/me/sessions/{sessionId}
 //	GET    /api/v1/me/factors                POST /api/v1/me/factors, …/offer, …/{factorId}/remove
 //	POST   /api/v1/me/recovery-codes         PUT  /api/v1/second-factor
+//	GET    /api/v1/me/apps                   POST /api/v1/me/apps, …/request; PUT /api/v1/connected-apps
 //	GET    /api/v1/me/tokens                 POST /api/v1/me/tokens
 //	DELETE /api/v1/me/tokens/{tokenId}
 //	GET    /api/v1/me/push                   PUT | DELETE
@@ -66,6 +67,7 @@ func (a *API) Handler() http.Handler {
 	engine.NoRoute(gin.WrapF(httpserver.NotFound))
 	engine.NoMethod(gin.WrapF(httpserver.MethodNotAllowed))
 	engine.Any(scim.Path+"/*resource", a.serveSCIM) // before the guards: it has a token, a media type and errors of its own
+	a.mountOAuth(engine)
 	engine.Use(route, refuseOddRequests, a.refuseOtherOrigins, a.authenticate)
 	countLimits := problem.CountLimits(a.Telemetry, "members")
 	strict := userrest.NewStrictHandlerWithOptions(a, nil, userrest.StrictGinServerOptions{

@@ -48,6 +48,7 @@ export const keys = {
   scim: ['scim'] as const,
   sessions: ['sessions'] as const,
   factors: ['factors'] as const,
+  apps: ['apps'] as const,
   webhooks: ['webhooks'] as const,
   deliveries: (id: string) => ['deliveries', id] as const,
   tokens: ['tokens'] as const,

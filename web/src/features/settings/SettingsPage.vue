@@ -17,6 +17,7 @@ import { useSession } from '../session/store'
 import { useWorkspace } from '../session/workspace'
 import PageFrame from '../layout/PageFrame.vue'
 import AddressChange from './AddressChange.vue'
+import AppList from './AppList.vue'
 import ConnectionChecks from './ConnectionChecks.vue'
 import ScimSettings from './ScimSettings.vue'
 import FactorList from './FactorList.vue'
@@ -143,6 +144,7 @@ function explained(error: ApiError | undefined): string {
 
     <FactorList v-if="workspace.data.value?.passwordSignIn !== false" :has-password="!withProvider" />
     <SessionList />
+    <AppList v-if="!workspace.data.value?.apiTokensForbidden" />
     <TokenList />
     <WebhookList v-if="session.can('share')" />
 

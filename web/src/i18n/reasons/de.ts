@@ -15,6 +15,7 @@ export default {
   'second-factor-fixed': 'Die Installation verlangt einen zweiten Faktor. Bitte die Verwaltung, das zu ändern.',
   'too-many-webhooks': 'Du hast 10 Webhooks. Lösche zuerst einen.',
   'webhooks-disabled': 'Diese Installation sendet keine Webhooks. Bitte die Verwaltung, sie einzuschalten.',
+  'apps-forbidden': 'Dieser Arbeitsbereich erlaubt keine verbundenen Apps. Frag die Leitung.',
   'role-too-low': 'Deine Berechtigung für diese Notiz reicht dafür nicht. Bitte die Person, der sie gehört, um mehr.',
   'owner-only': 'Das kann nur die Leitung des Arbeitsbereichs.',
   'not-for-guests': 'Gäste können Notizen nicht teilen oder verschieben.',

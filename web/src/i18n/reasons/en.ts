@@ -14,6 +14,7 @@ export default {
   'second-factor-fixed': 'The installation requires a second factor. Ask your administrator to change it.',
   'too-many-webhooks': 'You have 10 webhooks. Delete one first.',
   'webhooks-disabled': 'This installation sends no webhooks. Ask your administrator to turn them on.',
+  'apps-forbidden': 'This workspace does not allow connected apps. Ask its owner.',
   'role-too-low': 'Your permission for this note is not enough for that. Ask its owner for more.',
   'owner-only': 'Only the owner of the workspace can do that.',
   'not-for-guests': 'Guests cannot share or move notes.',

@@ -32,6 +32,7 @@ SMTP_PASSWORD_FILE: /var/run/noteworks/smtp/password
 {{- end }}
 {{- end }}
 JAEGER_URL: {{ .Values.global.tracing.jaegerUrl | default "" | quote }}
+OAUTH_CLIENT_DOCUMENTS: {{ (.Values.oauth).clientDocuments | default false | quote }}
 {{- if not .Values.webPush.enabled }}
 PUSH_SERVICES: none
 {{- end }}

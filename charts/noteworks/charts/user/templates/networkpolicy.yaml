@@ -39,8 +39,8 @@ spec:
     - ports:
         - {port: {{ .Values.smtp.port }}, protocol: TCP}
     {{- end }}
-    {{- if .Values.webPush.enabled }}
-    # The push services of browsers.
+    {{- if or .Values.webPush.enabled (.Values.oauth).clientDocuments }}
+    # The push services of browsers, and the documents of OAuth clients.
     - ports:
         - {port: 443, protocol: TCP}
     {{- end }}

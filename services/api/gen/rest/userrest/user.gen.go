@@ -81,6 +81,45 @@ func (e ApiTokenWithSecretScope) Valid() bool {
 	}
 }
 
+// Defines values for AppConsentAccess.
+const (
+	AppConsentAccessRead    AppConsentAccess = "read"
+	AppConsentAccessSuggest AppConsentAccess = "suggest"
+	AppConsentAccessWrite   AppConsentAccess = "write"
+)
+
+// Valid indicates whether the value is a known member of the AppConsentAccess enum.
+func (e AppConsentAccess) Valid() bool {
+	switch e {
+	case AppConsentAccessRead:
+		return true
+	case AppConsentAccessSuggest:
+		return true
+	case AppConsentAccessWrite:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for AppRuleRule.
+const (
+	Allowed   AppRuleRule = "allowed"
+	Forbidden AppRuleRule = "forbidden"
+)
+
+// Valid indicates whether the value is a known member of the AppRuleRule enum.
+func (e AppRuleRule) Valid() bool {
+	switch e {
+	case Allowed:
+		return true
+	case Forbidden:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for FactorRuleRule.
 const (
 	Optional FactorRuleRule = "optional"
@@ -294,6 +333,80 @@ type ApiTokenWithSecret struct {
 
 // ApiTokenWithSecretScope defines model for ApiTokenWithSecret.Scope.
 type ApiTokenWithSecretScope string
+
+// App defines model for App.
+type App struct {
+	Access    string    `json:"access"`
+	Below     *string   `json:"below,omitempty"`
+	CreatedAt time.Time `json:"createdAt"`
+	Host      string    `json:"host"`
+
+	// Id The id of its API token.
+	Id     string     `json:"id"`
+	Name   string     `json:"name"`
+	UsedAt *time.Time `json:"usedAt,omitempty"`
+}
+
+// AppConsent defines model for AppConsent.
+type AppConsent struct {
+	Access AppConsentAccess `json:"access"`
+
+	// Below The id of a note. The app sees only this note and those below it.
+	Below *string `json:"below,omitempty"`
+
+	// Request The query with which the app has opened /connect.
+	Request string `json:"request"`
+}
+
+// AppConsentAccess defines model for AppConsent.Access.
+type AppConsentAccess string
+
+// AppList defines model for AppList.
+type AppList struct {
+	// Forbidden The workspace has chosen to allow no apps.
+	Forbidden bool  `json:"forbidden"`
+	Items     []App `json:"items"`
+
+	// Url The address to give to an assistant.
+	Url string `json:"url"`
+}
+
+// AppQuestion defines model for AppQuestion.
+type AppQuestion struct {
+	// Accesses What can be granted, the lowest first.
+	Accesses []string `json:"accesses"`
+
+	// Host Where the access goes: a host name, localhost, or the scheme of an app with a colon.
+	Host string `json:"host"`
+
+	// Name What the app calls itself.
+	Name string `json:"name"`
+
+	// Publisher The host of its metadata document, if it has one.
+	Publisher *string `json:"publisher,omitempty"`
+
+	// RefusalUrl Where to send the browser if the person says no.
+	RefusalUrl string `json:"refusalUrl"`
+}
+
+// AppRedirect defines model for AppRedirect.
+type AppRedirect struct {
+	Url string `json:"url"`
+}
+
+// AppRequest defines model for AppRequest.
+type AppRequest struct {
+	// Request The query with which the app has opened /connect.
+	Request string `json:"request"`
+}
+
+// AppRule defines model for AppRule.
+type AppRule struct {
+	Rule AppRuleRule `json:"rule"`
+}
+
+// AppRuleRule defines model for AppRule.Rule.
+type AppRuleRule string
 
 // AuditEntry Somebody did something. Names are as they were.
 type AuditEntry struct {
@@ -1138,6 +1251,9 @@ type SendPasswordResetJSONRequestBody = PasswordResetRequest
 // CheckSignInJSONRequestBody defines body for CheckSignIn for application/json ContentType.
 type CheckSignInJSONRequestBody = SignInCheck
 
+// SetAppRuleJSONRequestBody defines body for SetAppRule for application/json ContentType.
+type SetAppRuleJSONRequestBody = AppRule
+
 // CreateGroupJSONRequestBody defines body for CreateGroup for application/json ContentType.
 type CreateGroupJSONRequestBody = NewGroup
 
@@ -1161,6 +1277,12 @@ type OpenLinkJSONRequestBody = LinkKey
 
 // UpdateMeJSONRequestBody defines body for UpdateMe for application/json ContentType.
 type UpdateMeJSONRequestBody = ProfileChange
+
+// ConnectAppJSONRequestBody defines body for ConnectApp for application/json ContentType.
+type ConnectAppJSONRequestBody = AppConsent
+
+// ReadAppRequestJSONRequestBody defines body for ReadAppRequest for application/json ContentType.
+type ReadAppRequestJSONRequestBody = AppRequest
 
 // RequestEmailChangeJSONRequestBody defines body for RequestEmailChange for application/json ContentType.
 type RequestEmailChangeJSONRequestBody = EmailChange
@@ -1251,6 +1373,9 @@ type ServerInterface interface {
 	// CheckSignIn Test the identity provider without signing anybody in (owner, administrator)
 	// (POST /api/v1/checks/sign-in)
 	CheckSignIn(c *gin.Context)
+	// SetAppRule Choose whether people can connect apps (owner, administrator)
+	// (PUT /api/v1/connected-apps)
+	SetAppRule(c *gin.Context)
 	// ListGroups The groups of people in the workspace, by name
 	// (GET /api/v1/groups)
 	ListGroups(c *gin.Context)
@@ -1302,6 +1427,15 @@ type ServerInterface interface {
 	// UpdateMe Change one's name, password or e-mails
 	// (PATCH /api/v1/me)
 	UpdateMe(c *gin.Context)
+	// ListApps The apps that one has connected by OAuth, newest first; each ends like an API token
+	// (GET /api/v1/me/apps)
+	ListApps(c *gin.Context)
+	// ConnectApp Give an app access
+	// (POST /api/v1/me/apps)
+	ConnectApp(c *gin.Context)
+	// ReadAppRequest What an app asks for; changes nothing
+	// (POST /api/v1/me/apps/request)
+	ReadAppRequest(c *gin.Context)
 	// RequestEmailChange Send a link to a new address of oneself
 	// (POST /api/v1/me/email)
 	RequestEmailChange(c *gin.Context)
@@ -1777,6 +1911,19 @@ func (siw *ServerInterfaceWrapper) CheckSignIn(c *gin.Context) {
 	siw.Handler.CheckSignIn(c)
 }
 
+// SetAppRule operation middleware
+func (siw *ServerInterfaceWrapper) SetAppRule(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.SetAppRule(c)
+}
+
 // ListGroups operation middleware
 func (siw *ServerInterfaceWrapper) ListGroups(c *gin.Context) {
 
@@ -2090,6 +2237,45 @@ func (siw *ServerInterfaceWrapper) UpdateMe(c *gin.Context) {
 	}
 
 	siw.Handler.UpdateMe(c)
+}
+
+// ListApps operation middleware
+func (siw *ServerInterfaceWrapper) ListApps(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListApps(c)
+}
+
+// ConnectApp operation middleware
+func (siw *ServerInterfaceWrapper) ConnectApp(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ConnectApp(c)
+}
+
+// ReadAppRequest operation middleware
+func (siw *ServerInterfaceWrapper) ReadAppRequest(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ReadAppRequest(c)
 }
 
 // RequestEmailChange operation middleware
@@ -2780,6 +2966,10 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/me/tokens", wrapper.ListTokens)
 	router.POST(options.BaseURL+"/api/v1/me/tokens", wrapper.CreateToken)
 	router.DELETE(options.BaseURL+"/api/v1/me/tokens/:tokenId", wrapper.EndToken)
+	router.GET(options.BaseURL+"/api/v1/me/apps", wrapper.ListApps)
+	router.POST(options.BaseURL+"/api/v1/me/apps", wrapper.ConnectApp)
+	router.POST(options.BaseURL+"/api/v1/me/apps/request", wrapper.ReadAppRequest)
+	router.PUT(options.BaseURL+"/api/v1/connected-apps", wrapper.SetAppRule)
 	router.DELETE(options.BaseURL+"/api/v1/me/push", wrapper.Unsubscribe)
 	router.GET(options.BaseURL+"/api/v1/me/push", wrapper.GetPush)
 	router.PUT(options.BaseURL+"/api/v1/me/push", wrapper.Subscribe)
@@ -3528,6 +3718,39 @@ func (response CheckSignIndefaultApplicationProblemPlusJSONResponse) VisitCheckS
 	return err
 }
 
+type SetAppRuleRequestObject struct {
+	Body *SetAppRuleJSONRequestBody
+}
+
+type SetAppRuleResponseObject interface {
+	VisitSetAppRuleResponse(w http.ResponseWriter) error
+}
+
+type SetAppRule204Response struct {
+}
+
+func (response SetAppRule204Response) VisitSetAppRuleResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type SetAppRuledefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response SetAppRuledefaultApplicationProblemPlusJSONResponse) VisitSetAppRuleResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListGroupsRequestObject struct {
 }
 
@@ -4172,6 +4395,122 @@ type UpdateMedefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response UpdateMedefaultApplicationProblemPlusJSONResponse) VisitUpdateMeResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListAppsRequestObject struct {
+}
+
+type ListAppsResponseObject interface {
+	VisitListAppsResponse(w http.ResponseWriter) error
+}
+
+type ListApps200JSONResponse AppList
+
+func (response ListApps200JSONResponse) VisitListAppsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListAppsdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListAppsdefaultApplicationProblemPlusJSONResponse) VisitListAppsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ConnectAppRequestObject struct {
+	Body *ConnectAppJSONRequestBody
+}
+
+type ConnectAppResponseObject interface {
+	VisitConnectAppResponse(w http.ResponseWriter) error
+}
+
+type ConnectApp201JSONResponse AppRedirect
+
+func (response ConnectApp201JSONResponse) VisitConnectAppResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(201)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ConnectAppdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ConnectAppdefaultApplicationProblemPlusJSONResponse) VisitConnectAppResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ReadAppRequestRequestObject struct {
+	Body *ReadAppRequestJSONRequestBody
+}
+
+type ReadAppRequestResponseObject interface {
+	VisitReadAppRequestResponse(w http.ResponseWriter) error
+}
+
+type ReadAppRequest200JSONResponse AppQuestion
+
+func (response ReadAppRequest200JSONResponse) VisitReadAppRequestResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ReadAppRequestdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ReadAppRequestdefaultApplicationProblemPlusJSONResponse) VisitReadAppRequestResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -5387,6 +5726,9 @@ type StrictServerInterface interface {
 	// CheckSignIn Test the identity provider without signing anybody in (owner, administrator)
 	// (POST /api/v1/checks/sign-in)
 	CheckSignIn(ctx context.Context, request CheckSignInRequestObject) (CheckSignInResponseObject, error)
+	// SetAppRule Choose whether people can connect apps (owner, administrator)
+	// (PUT /api/v1/connected-apps)
+	SetAppRule(ctx context.Context, request SetAppRuleRequestObject) (SetAppRuleResponseObject, error)
 	// ListGroups The groups of people in the workspace, by name
 	// (GET /api/v1/groups)
 	ListGroups(ctx context.Context, request ListGroupsRequestObject) (ListGroupsResponseObject, error)
@@ -5438,6 +5780,15 @@ type StrictServerInterface interface {
 	// UpdateMe Change one's name, password or e-mails
 	// (PATCH /api/v1/me)
 	UpdateMe(ctx context.Context, request UpdateMeRequestObject) (UpdateMeResponseObject, error)
+	// ListApps The apps that one has connected by OAuth, newest first; each ends like an API token
+	// (GET /api/v1/me/apps)
+	ListApps(ctx context.Context, request ListAppsRequestObject) (ListAppsResponseObject, error)
+	// ConnectApp Give an app access
+	// (POST /api/v1/me/apps)
+	ConnectApp(ctx context.Context, request ConnectAppRequestObject) (ConnectAppResponseObject, error)
+	// ReadAppRequest What an app asks for; changes nothing
+	// (POST /api/v1/me/apps/request)
+	ReadAppRequest(ctx context.Context, request ReadAppRequestRequestObject) (ReadAppRequestResponseObject, error)
 	// RequestEmailChange Send a link to a new address of oneself
 	// (POST /api/v1/me/email)
 	RequestEmailChange(ctx context.Context, request RequestEmailChangeRequestObject) (RequestEmailChangeResponseObject, error)
@@ -6104,6 +6455,48 @@ func (sh *strictHandler) CheckSignIn(ctx *gin.Context) {
 	}
 }
 
+// SetAppRule operation middleware
+func (sh *strictHandler) SetAppRule(ctx *gin.Context) {
+	var request SetAppRuleRequestObject
+
+	var body SetAppRuleJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SetAppRule(ctx, request.(SetAppRuleRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetAppRule")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(SetAppRuleResponseObject); ok {
+		if err := validResponse.VisitSetAppRuleResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // ListGroups operation middleware
 func (sh *strictHandler) ListGroups(ctx *gin.Context) {
 	var request ListGroupsRequestObject
@@ -6663,6 +7056,114 @@ func (sh *strictHandler) UpdateMe(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(UpdateMeResponseObject); ok {
 		if err := validResponse.VisitUpdateMeResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListApps operation middleware
+func (sh *strictHandler) ListApps(ctx *gin.Context) {
+	var request ListAppsRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListApps(ctx, request.(ListAppsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListApps")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListAppsResponseObject); ok {
+		if err := validResponse.VisitListAppsResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ConnectApp operation middleware
+func (sh *strictHandler) ConnectApp(ctx *gin.Context) {
+	var request ConnectAppRequestObject
+
+	var body ConnectAppJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ConnectApp(ctx, request.(ConnectAppRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ConnectApp")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ConnectAppResponseObject); ok {
+		if err := validResponse.VisitConnectAppResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ReadAppRequest operation middleware
+func (sh *strictHandler) ReadAppRequest(ctx *gin.Context) {
+	var request ReadAppRequestRequestObject
+
+	var body ReadAppRequestJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ReadAppRequest(ctx, request.(ReadAppRequestRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ReadAppRequest")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ReadAppRequestResponseObject); ok {
+		if err := validResponse.VisitReadAppRequestResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

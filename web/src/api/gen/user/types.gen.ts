@@ -253,6 +253,81 @@ export type PushSubscription = {
     auth: string;
 };
 
+export type AppRequest = {
+    /**
+     * The query with which the app has opened /connect.
+     */
+    request: string;
+};
+
+export type AppQuestion = {
+    /**
+     * What the app calls itself.
+     */
+    name: string;
+    /**
+     * The host of its metadata document, if it has one.
+     */
+    publisher?: string;
+    /**
+     * Where the access goes: a host name, localhost, or the scheme of an app with a colon.
+     */
+    host: string;
+    /**
+     * What can be granted, the lowest first.
+     */
+    accesses: Array<string>;
+    /**
+     * Where to send the browser if the person says no.
+     */
+    refusalUrl: string;
+};
+
+export type AppConsent = {
+    /**
+     * The query with which the app has opened /connect.
+     */
+    request: string;
+    access: 'read' | 'suggest' | 'write';
+    /**
+     * The id of a note. The app sees only this note and those below it.
+     */
+    below?: string;
+};
+
+export type AppRedirect = {
+    url: string;
+};
+
+export type App = {
+    /**
+     * The id of its API token.
+     */
+    id: string;
+    name: string;
+    host: string;
+    access: string;
+    below?: string;
+    createdAt: string;
+    usedAt?: string;
+};
+
+export type AppList = {
+    items: Array<App>;
+    /**
+     * The address to give to an assistant.
+     */
+    url: string;
+    /**
+     * The workspace has chosen to allow no apps.
+     */
+    forbidden: boolean;
+};
+
+export type AppRule = {
+    rule: 'allowed' | 'forbidden';
+};
+
 export type ApiTokenDraft = {
     name: string;
     /**
@@ -1590,6 +1665,106 @@ export type EndTokenResponses = {
 };
 
 export type EndTokenResponse = EndTokenResponses[keyof EndTokenResponses];
+
+export type ListAppsData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/apps';
+};
+
+export type ListAppsErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListAppsError = ListAppsErrors[keyof ListAppsErrors];
+
+export type ListAppsResponses = {
+    /**
+     * They count among the 50 API tokens.
+     */
+    200: AppList;
+};
+
+export type ListAppsResponse = ListAppsResponses[keyof ListAppsResponses];
+
+export type ConnectAppData = {
+    body: AppConsent;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/apps';
+};
+
+export type ConnectAppErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ConnectAppError = ConnectAppErrors[keyof ConnectAppErrors];
+
+export type ConnectAppResponses = {
+    /**
+     * Where to send the browser, with the code.
+     */
+    201: AppRedirect;
+};
+
+export type ConnectAppResponse = ConnectAppResponses[keyof ConnectAppResponses];
+
+export type ReadAppRequestData = {
+    body: AppRequest;
+    path?: never;
+    query?: never;
+    url: '/api/v1/me/apps/request';
+};
+
+export type ReadAppRequestErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ReadAppRequestError = ReadAppRequestErrors[keyof ReadAppRequestErrors];
+
+export type ReadAppRequestResponses = {
+    /**
+     * What the consent page shows.
+     */
+    200: AppQuestion;
+};
+
+export type ReadAppRequestResponse = ReadAppRequestResponses[keyof ReadAppRequestResponses];
+
+export type SetAppRuleData = {
+    body: AppRule;
+    path?: never;
+    query?: never;
+    url: '/api/v1/connected-apps';
+};
+
+export type SetAppRuleErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SetAppRuleError = SetAppRuleErrors[keyof SetAppRuleErrors];
+
+export type SetAppRuleResponses = {
+    /**
+     * Forbidding has ended all apps.
+     */
+    204: void;
+};
+
+export type SetAppRuleResponse = SetAppRuleResponses[keyof SetAppRuleResponses];
 
 export type UnsubscribeData = {
     body?: never;

@@ -1,0 +1,24 @@
+package server
+
+import (
+	"net/http"
+	"time"
+
+	"noteworks.dev/services/internal/secret"
+	"noteworks.dev/services/user/internal/apitoken"
+	"noteworks.dev/services/user/internal/oauth"
+	"noteworks.dev/services/user/internal/postgres"
+)
+
+// oauth returns the authorization server.
+func (s *Server) oauth(tokens *apitoken.Tokens, store *postgres.Store) oauth.Server {
+	const timeout = 5 * time.Second
+	made := oauth.Server{Apps: apitoken.NewApps(tokens, store, func() string { return secret.New(secret.AppToken) })}
+	if s.cfg.ClientDocuments {
+		made.Documents = s.cfg.Outbound.Client(timeout)
+		if t, is := made.Documents.Transport.(*http.Transport); is {
+			t.TLSClientConfig, t.DisableKeepAlives = s.cfg.documentsTLS, true // they are rare, and nothing is left to close
+		}
+	}
+	return made
+}
