@@ -14,6 +14,7 @@ import { cspNonce } from './ui/nonce'
 import { useNotices } from './ui/notices'
 import { jaegerUrl } from './ui/traces'
 
+const RecoveryCodes = defineAsyncComponent(() => import('./features/session/RecoveryCodes.vue'))
 const SuspendedPage = defineAsyncComponent(() => import('./features/session/SuspendedPage.vue'))
 
 const session = useSession()
@@ -54,6 +55,7 @@ watch(
       {{ $t('app.starting') }}
     </p>
     <RouterView v-else-if="session.phase !== 'starting'" />
+    <RecoveryCodes v-if="session.recoveryCodes" :codes="session.recoveryCodes" @done="session.recoveryCodes = undefined" />
     <NoticeStack />
   </ConfigProvider>
 </template>

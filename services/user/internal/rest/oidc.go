@@ -39,7 +39,7 @@ const (
 	// signInPage is relative to oidcPath, because the app may be below a path.
 	signInPage = "../../../../sign-in"
 	// maxTo is the longest address of a page that fits into the cookie, in bytes.
-	maxTo = 1000
+	maxTo = 2000
 )
 
 // attempt is what the browser keeps in a cookie while the person signs in at the provider.

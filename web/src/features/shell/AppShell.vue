@@ -24,7 +24,6 @@ import { useShell } from '../layout/panels'
 
 const OpenDoorBanner = defineAsyncComponent(() => import('../members/OpenDoorBanner.vue'))
 const SelfJoinBanner = defineAsyncComponent(() => import('../members/SelfJoinBanner.vue'))
-const RecoveryCodes = defineAsyncComponent(() => import('../session/RecoveryCodes.vue'))
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
 const shell = useShell()
@@ -84,7 +83,6 @@ function follow(event: MouseEvent) {
     <ShortcutList v-if="shortcutsAsked" v-model:open="shell.shortcuts" />
     <MoveDialogs />
     <SignOutDialog />
-    <RecoveryCodes v-if="session.recoveryCodes" :codes="session.recoveryCodes" @done="session.recoveryCodes = undefined" />
   </div>
 </template>
 
