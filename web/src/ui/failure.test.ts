@@ -12,7 +12,7 @@ const told = (status: number, code: string, detail = '') => explain(new ApiError
 const elsewhere = `
   already-member email-domain-not-allowed email-taken group-name-taken invitation-invalid invitation-needed no-mail password-needed-once
   reset-invalid sign-up-closed password-sign-in-disabled link-not-found link-password-needed
-  second-factor-needed second-factor-setup-needed
+  second-factor-needed second-factor-setup-needed not-at-top section-not-found
   foreign-origin id-taken if-match-required insufficient-scope note-deleted offset-differs session-required not-found workspace-not-found`
   .trim().split(/\s+/)
 
