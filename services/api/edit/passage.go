@@ -60,13 +60,13 @@ type Replacement struct {
 }
 
 // Replacing returns the change of a text of length units that makes all replacements. Their passages stand in the
-// text, in order and without overlapping. Like Between, it keeps what the old and the new words share.
+// text, in order and without overlapping. Like BetweenWords, it keeps what the old and the new words share.
 func Replacing(length int, all ...Replacement) Change {
 	var d difference
 	at := 0
 	for _, r := range all {
 		d.sections.add(section{length: r.From - at, insert: kept})
-		inner := Between(r.Words, r.Text)
+		inner := BetweenWords(r.Words, r.Text)
 		for _, s := range inner.sections {
 			d.sections.add(s)
 		}

@@ -45,7 +45,7 @@ func commands() []command {
 		{"files move", "", "move the contents of files to where the setting FILES_URL says, while people go on", nil, moveFiles},
 		{"reset-password", "EMAIL", "print a link with which a person, also the owner, chooses a new password once", resetFlags, resetPassword},
 		{"make-owner", "EMAIL", "give a workspace whose owner is gone to one of its members", workspaceFlag, makeOwner},
-		{"import", "FILE...", "bring in notes from other programs: Markdown, Notion, Confluence, Evernote, Word and more; folders and zip files, too", importFlags, importNotes},
+		{"import", "FILE...", "bring in notes from Markdown, Notion, Confluence, Evernote, Word and more", importFlags, importNotes},
 		{"backup", "FILE", "write a workspace into an archive, while people go on", backupFlags, backup},
 		{"restore", "FILE", "fill a new workspace from an archive", restoreFlags, restore},
 		{"archive verify", "FILE", "check an archive; no Noteworks has to run", nil, verify},

@@ -35,15 +35,7 @@ type options struct {
 // parse accepts flags and arguments in any order.
 func (c command) parse(args []string, stderr io.Writer) (*options, error) {
 	o := &options{program: "noteworks"}
-	f := flag.NewFlagSet("noteworks "+c.name, flag.ContinueOnError)
-	f.SetOutput(io.Discard)
-	f.StringVar(&o.data, "data", "data", "data directory of the local Noteworks")
-	f.Func("server", "use this service's internal port instead, such as http://localhost:8082 (may be repeated)", appendTo(&o.servers))
-	f.Func("token-file", "file with the token for --server; the first one is for the first --server", appendTo(&o.tokenFiles))
-	f.StringVar(&o.format, "o", "table", "table or json")
-	if c.flags != nil {
-		c.flags(o, f)
-	}
+	f := c.flagSet(o)
 	f.Usage = func() {
 		f.SetOutput(stderr)
 		say(stderr, "noteworks %s %s: %s.\n\n", c.name, c.args, c.does)
@@ -66,6 +58,20 @@ func (c command) parse(args []string, stderr io.Writer) (*options, error) {
 		return nil, misused("--server requires --token-file: a file with a token for it, as kubectl create token creates one")
 	}
 	return o, c.check(o)
+}
+
+// flagSet returns the flags of a command, which fill in o.
+func (c command) flagSet(o *options) *flag.FlagSet {
+	f := flag.NewFlagSet("noteworks "+c.name, flag.ContinueOnError)
+	f.SetOutput(io.Discard)
+	f.StringVar(&o.data, "data", "data", "data directory of the local Noteworks")
+	f.Func("server", "use this service's internal port instead, such as http://localhost:8082 (may be repeated)", appendTo(&o.servers))
+	f.Func("token-file", "file with the token for --server; the first one is for the first --server", appendTo(&o.tokenFiles))
+	f.StringVar(&o.format, "o", "table", "table or json")
+	if c.flags != nil {
+		c.flags(o, f)
+	}
+	return f
 }
 
 func (c command) check(o *options) error {

@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/noteworks/terminal"
 )
 
 // Options say where the stack lives and what is in it.
@@ -94,15 +95,17 @@ func parse(args []string, lookup config.LookupFunc, out io.Writer) (Options, err
 		return nil
 	})
 	f.Usage = func() {
-		_, _ = fmt.Fprintf(out, "noteworks starts all of it, and stops it when it is told to.\n\n")
+		_, _ = fmt.Fprintf(out, "%s\nOptions of the server:\n\n", terminal.Help())
 		f.PrintDefaults()
-		_, _ = fmt.Fprintf(out, "\nOne that runs is administered with:\n\n%s\n--help after each of them lists its options.\n", cli.Help())
+	}
+	if len(args) == 1 && args[0] == "help" {
+		args = []string{"--help"}
 	}
 	if err := f.Parse(args); err != nil {
 		return o, err
 	}
 	if f.NArg() > 0 {
-		return o, fmt.Errorf("what is %q? Options begin with a dash: --help lists them", f.Arg(0))
+		return o, fmt.Errorf("what is %q? Options begin with a dash: --help lists them, and the commands", f.Arg(0))
 	}
 	o.URL = strings.TrimSuffix(o.URL, "/")
 	var err error

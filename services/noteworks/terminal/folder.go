@@ -1,0 +1,208 @@
+package terminal
+
+import (
+	"archive/zip"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"slices"
+	"strings"
+)
+
+// listFile says which files of a folder pull wrote. partFile is the one that is being written.
+const listFile, partFile = ".noteworks.json", ".noteworks.part"
+
+// folder is a copy of an export. Nothing outside of it can be reached, also not by a symbolic link. The JSON is listFile.
+type folder struct {
+	Source string   `json:"source"`
+	Files  []string `json:"files"`
+
+	root *os.Root
+}
+
+// pulled says what happened to the files.
+type pulled struct {
+	Added     []string `json:"added"`
+	Changed   []string `json:"changed"`
+	Deleted   []string `json:"deleted"`
+	Unchanged int      `json:"unchanged"`
+}
+
+func openFolder(dir, source string) (*folder, error) {
+	if err := os.MkdirAll(dir, 0o777); err != nil { //nolint:gosec // the person's umask decides
+		return nil, err
+	}
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil, err
+	}
+	f := &folder{Source: source, root: root}
+	switch text, unread := root.ReadFile(listFile); {
+	case errors.Is(unread, fs.ErrNotExist):
+	case unread != nil:
+		err = unread
+	case json.Unmarshal(text, f) != nil || slices.ContainsFunc(f.Files, hidden):
+		err = fmt.Errorf("%s is damaged. Pull into a new folder", path.Join(dir, listFile))
+	case f.Source != source:
+		err = fmt.Errorf("%s is a copy of %s. Pull into another folder", dir, f.Source)
+	}
+	if err != nil {
+		return nil, errors.Join(err, root.Close())
+	}
+	slices.Sort(f.Files)
+	return f, nil
+}
+
+// hidden reports whether a name leaves the folder or begins a part with a dot, as Git's files do. No export has one.
+func hidden(name string) bool { return !fs.ValidPath(name) || strings.Contains("/"+name, "/.") }
+
+// update makes the folder have these files in place of the earlier ones.
+func (f *folder) update(files []*zip.File) (pulled, error) {
+	done := pulled{Added: []string{}, Changed: []string{}, Deleted: []string{}}
+	names, wanted := []string{}, map[string]bool{}
+	for _, one := range files {
+		names, wanted[one.Name] = append(names, one.Name), true
+	}
+	if err := f.check(files); err != nil {
+		return done, err
+	}
+	earlier := f.Files
+	if err := f.list(slices.Concat(earlier, names)); err != nil { // a pull that ends early leaves no file that seems to be somebody else's
+		return done, err
+	}
+	for _, name := range earlier { // first, because a new name may differ only in its capitals
+		if wanted[name] {
+			continue
+		}
+		if err := f.remove(name); err != nil {
+			return done, err
+		}
+		done.Deleted = append(done.Deleted, name)
+	}
+	for _, one := range files {
+		if err := f.put(one, &done); err != nil {
+			return done, fmt.Errorf("%s: %w", one.Name, err)
+		}
+	}
+	return done, f.list(names)
+}
+
+// check returns an error if one of the files would replace one that pull did not write.
+func (f *folder) check(files []*zip.File) error {
+	ours := map[string]bool{}
+	for _, name := range f.Files {
+		ours[name] = true
+	}
+	for _, one := range files {
+		if hidden(one.Name) {
+			return fmt.Errorf("the download has the name %q, which no note has", one.Name)
+		}
+		if ours[one.Name] {
+			continue
+		}
+		there, same, err := f.has(one)
+		if err != nil {
+			return err
+		}
+		if there && !same && !f.isOursInOtherCapitals(one.Name) {
+			return fmt.Errorf("%s is not from an earlier pull, and a note has its name. Move it away; the folder is as it was", one.Name)
+		}
+	}
+	return nil
+}
+
+// isOursInOtherCapitals is for systems that do not tell capitals.
+func (f *folder) isOursInOtherCapitals(name string) bool {
+	this, err := f.root.Stat(name)
+	return err == nil && slices.ContainsFunc(f.Files, func(other string) bool {
+		if !strings.EqualFold(name, other) {
+			return false
+		}
+		that, err := f.root.Stat(other)
+		return err == nil && os.SameFile(this, that)
+	})
+}
+
+// has reports whether the folder has a file of that name, and whether it has the same content.
+func (f *folder) has(file *zip.File) (there, same bool, err error) {
+	ours, err := sumOf(f.root.Open(file.Name))
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, false, nil
+	}
+	if err != nil {
+		return true, false, err
+	}
+	theirs, err := sumOf(file.Open())
+	return true, ours == theirs, err
+}
+
+func sumOf(content io.ReadCloser, err error) (string, error) {
+	if err != nil {
+		return "", err
+	}
+	sum := sha256.New()
+	_, err = io.Copy(sum, content)
+	return string(sum.Sum(nil)), errors.Join(err, content.Close())
+}
+
+// put writes a file unless it is there as it is.
+func (f *folder) put(file *zip.File, done *pulled) error {
+	switch there, same, err := f.has(file); {
+	case err != nil:
+		return err
+	case same:
+		done.Unchanged++
+		return nil
+	case there:
+		done.Changed = append(done.Changed, file.Name)
+	default:
+		done.Added = append(done.Added, file.Name)
+	}
+	content, err := file.Open()
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.write(file.Name, content), content.Close())
+}
+
+// write replaces a file at once, so that readers never see a part of it.
+func (f *folder) write(name string, content io.Reader) error {
+	if err := f.root.MkdirAll(path.Dir(name), 0o777); err != nil {
+		return err
+	}
+	part, err := f.root.Create(partFile)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(part, content)
+	if err := errors.Join(err, part.Close()); err != nil {
+		return err
+	}
+	return f.root.Rename(partFile, name)
+}
+
+// remove deletes a file, and the folders above it that are empty then.
+func (f *folder) remove(name string) error {
+	if err := f.root.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for dir := path.Dir(name); dir != "." && f.root.Remove(dir) == nil; {
+		dir = path.Dir(dir)
+	}
+	return nil
+}
+
+// list saves which files are ours.
+func (f *folder) list(names []string) error {
+	f.Files = slices.Compact(slices.Sorted(slices.Values(names)))
+	text, err := json.MarshalIndent(f, "", "  ")
+	if err != nil {
+		return err
+	}
+	return f.write(listFile, strings.NewReader(string(text)+"\n"))
+}

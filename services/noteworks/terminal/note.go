@@ -1,0 +1,111 @@
+package terminal
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// note is a note or an entry of a list.
+type note struct {
+	ID, Title, Body, Excerpt, Role string
+	Version                        int
+	UpdatedAt                      time.Time
+	// all is what the API sent, which -o json prints.
+	all json.RawMessage
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (n *note) UnmarshalJSON(text []byte) error {
+	type fields note
+	n.all = slices.Clone(text)
+	return json.Unmarshal(text, (*fields)(n))
+}
+
+// MarshalJSON implements json.Marshaler.
+func (n *note) MarshalJSON() ([]byte, error) { return n.all, nil }
+
+// pageSize is the largest page of the API.
+const pageSize = 100
+
+// list returns up to most notes; 0 means all. Empty parameters are left out.
+func (a *api) list(ctx context.Context, query url.Values, most int) ([]*note, error) {
+	for name := range query {
+		if query.Get(name) == "" {
+			query.Del(name)
+		}
+	}
+	for all := []*note{}; ; {
+		size := pageSize
+		if most > 0 {
+			size = min(size, most-len(all))
+		}
+		query.Set("limit", strconv.Itoa(size))
+		var page struct {
+			Items      []*note
+			NextCursor string
+		}
+		if err := a.call(ctx, http.MethodGet, "notes?"+query.Encode(), nil, &page); err != nil {
+			return nil, err
+		}
+		if all = append(all, page.Items...); page.NextCursor == "" || most > 0 && len(all) >= most {
+			return all, nil
+		}
+		query.Set("cursor", page.NextCursor)
+	}
+}
+
+var idOrAddress = regexp.MustCompile(`(?:^|/n/)([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:$|[/?#])`)
+
+// idOf returns the id of the note with this id, address or whole title. A title that several notes have is an error.
+func (a *api) idOf(ctx context.Context, name string) (string, error) {
+	if found := idOrAddress.FindStringSubmatch(name); found != nil {
+		return found[1], nil
+	}
+	if strings.TrimSpace(name) == "" {
+		return "", misused("the name of a note is empty")
+	}
+	var ids []string
+	for _, query := range []url.Values{{"q": {name}}, {}} { // the search finds a new note only a moment later
+		found, err := a.list(ctx, query, pageSize)
+		if err != nil {
+			return "", err
+		}
+		for _, n := range found {
+			if strings.EqualFold(n.Title, name) && !slices.Contains(ids, n.ID) {
+				ids = append(ids, n.ID)
+			}
+		}
+	}
+	switch len(ids) {
+	case 0:
+		return "", fmt.Errorf("no note has the title %q. To find it: noteworks search WORDS", name)
+	case 1:
+		return ids[0], nil
+	}
+	return "", fmt.Errorf("%d notes have the title %q. Name one by its id: %s", len(ids), name, strings.Join(ids, " "))
+}
+
+// idOfFlag returns the empty id for a flag that is not set.
+func (a *api) idOfFlag(ctx context.Context, name string) (string, error) {
+	if name == "" {
+		return "", nil
+	}
+	return a.idOf(ctx, name)
+}
+
+func (a *api) read(ctx context.Context, name string) (*note, error) {
+	id, err := a.idOf(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	n := &note{}
+	return n, a.call(ctx, http.MethodGet, "notes/"+id, nil, n)
+}

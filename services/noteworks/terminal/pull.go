@@ -1,0 +1,67 @@
+package terminal
+
+import (
+	"archive/zip"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+
+	"github.com/spf13/cobra"
+)
+
+func (s *session) pull() *cobra.Command {
+	var below string
+	c := &cobra.Command{
+		Use: "pull FOLDER", Short: "bring a folder of Markdown up to date, one way, for Git or grep", Args: cobra.ExactArgs(1),
+		Long: "Bring a folder of Markdown up to date with your notes and their files. It replaces and deletes only files that it wrote itself, " +
+			"also if you have changed them. Nothing goes back to the workspace.",
+		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
+		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) error {
+			id, err := a.idOfFlag(ctx, below)
+			if err != nil {
+				return err
+			}
+			done, err := a.pull(ctx, id, args[0])
+			if err != nil {
+				return err
+			}
+			return s.result(done, fmt.Sprintf("New files: %d. Changed: %d. Deleted: %d. Unchanged: %d.\n", len(done.Added), len(done.Changed), len(done.Deleted), done.Unchanged))
+		}),
+	}
+	s.noteFlag(c, &below, "below", "only this note and those below it")
+	return c
+}
+
+// pull changes the folder only when the whole export has arrived.
+func (a *api) pull(ctx context.Context, below, dir string) (pulled, error) {
+	path, source := "export", a.URL
+	if below != "" {
+		path, source = path+"?note="+below, source+"/n/"+below
+	}
+	f, err := openFolder(dir, source)
+	if err != nil {
+		return pulled{}, err
+	}
+	defer func() { _ = f.root.Close() }() // it holds no data
+	export, err := a.open(ctx, http.MethodGet, path, nil)
+	if err != nil {
+		return pulled{}, err
+	}
+	defer func() { _ = export.Close() }() // it was only read
+	spool, err := os.CreateTemp("", "noteworks-*.zip")
+	if err != nil {
+		return pulled{}, err
+	}
+	defer func() { _, _ = spool.Close(), os.Remove(spool.Name()) }() // it is in the folder for temporary files
+	size, err := io.Copy(spool, export)
+	if err != nil {
+		return pulled{}, fmt.Errorf("the download broke off, and the folder is as it was: %w", err)
+	}
+	z, err := zip.NewReader(spool, size)
+	if err != nil {
+		return pulled{}, fmt.Errorf("read the download: %w", err)
+	}
+	return f.update(z.File)
+}

@@ -1,0 +1,117 @@
+package terminal
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"noteworks.dev/services/api/edit"
+)
+
+// listing has the flags of a list.
+type listing struct {
+	tag   string
+	limit int
+}
+
+func (l *listing) flags(c *cobra.Command) {
+	c.Flags().StringVar(&l.tag, "tag", "", "only notes with this tag")
+	c.Flags().IntVar(&l.limit, "limit", 50, "at most so many notes; 0 for all")
+}
+
+func (s *session) ls() *cobra.Command {
+	var (
+		l   listing
+		top bool
+	)
+	c := &cobra.Command{
+		Use: "ls [NOTE]", Short: "list the latest notes, or those below a note", Args: cobra.MaximumNArgs(1), ValidArgsFunction: s.completeNote,
+		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) (err error) {
+			var parent string
+			switch {
+			case top && len(args) > 0:
+				return misused("give --top or a note, not both")
+			case top:
+				parent = "none"
+			case len(args) > 0:
+				if parent, err = a.idOf(ctx, args[0]); err != nil {
+					return err
+				}
+			}
+			return s.list(ctx, a, url.Values{"parent": {parent}}, l)
+		}),
+	}
+	l.flags(c)
+	c.Flags().BoolVar(&top, "top", false, "list the notes at the top of your trees")
+	return c
+}
+
+func (s *session) search() *cobra.Command {
+	var (
+		l     listing
+		below string
+	)
+	c := &cobra.Command{
+		Use: "search WORD...", Short: "find notes, best first", Args: cobra.MinimumNArgs(1), ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) error {
+			words := strings.TrimSpace(strings.Join(args, " "))
+			if words == "" {
+				return misused("give words to search for")
+			}
+			id, err := a.idOfFlag(ctx, below)
+			if err != nil {
+				return err
+			}
+			return s.list(ctx, a, url.Values{"q": {words}, "below": {id}}, l)
+		}),
+	}
+	l.flags(c)
+	s.noteFlag(c, &below, "below", "only this note and those below it")
+	return c
+}
+
+// list prints a line for each note: its id, when it changed, and its title.
+func (s *session) list(ctx context.Context, a *api, query url.Values, l listing) error {
+	if l.limit < 0 {
+		return misused("--limit %d: it must be 0 or more", l.limit)
+	}
+	query.Set("tag", l.tag)
+	most := l.limit
+	if most > 0 {
+		most++ // shows whether there are more
+	}
+	found, err := a.list(ctx, query, most)
+	switch {
+	case err != nil:
+		return err
+	case len(found) == 0 && s.format != "json":
+		s.tell("No notes.")
+	case l.limit > 0 && len(found) > l.limit:
+		found = found[:l.limit]
+		defer s.tell("There are more. --limit 0 lists all.")
+	}
+	var lines strings.Builder
+	for _, n := range found {
+		fmt.Fprintf(&lines, "%s  %s  %s\n", printable(n.ID), n.UpdatedAt.Local().Format("2006-01-02 15:04"), printable(n.Title))
+	}
+	return s.result(found, lines.String())
+}
+
+func (s *session) cat() *cobra.Command {
+	return &cobra.Command{
+		Use: "cat NOTE", Short: "print a note's Markdown", Args: cobra.ExactArgs(1), ValidArgsFunction: s.completeNote,
+		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) error {
+			n, err := a.read(ctx, args[0])
+			if err != nil {
+				return err
+			}
+			if _, shown := terminalOf(s.Out); shown {
+				return s.result(n, strings.TrimSuffix(withoutControls(edit.PlainBreaks(n.Body), "\n\t"), "\n")+"\n")
+			}
+			return s.result(n, n.Body)
+		}),
+	}
+}
