@@ -132,6 +132,18 @@ func TestASuggestionStaysItsAuthorsWhenTheirCommentIsDeleted(t *testing.T) {
 	}
 }
 
+func TestASuggestedAddressGivesOnlyFilesThatItsAuthorMayRead(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann, bob := w.person("Ann"), w.person("Bob")
+	n := ann.writes("Plan", "Look.")
+	ann.shares(n.Id, bob, "commenter")
+	anns, bobs := ann.attaches(ann.writes("Private", ""), "a.txt", noise(10)), bob.attaches(bob.writes("Private", ""), "b.txt", noise(10))
+	ann.do("POST", bob.suggests(n, "Look", "[a](/files/"+anns.Id+") [b](/files/"+bobs.Id+")")+"/accept", nil).Want(http.StatusOK)
+	bob.do("GET", files+anns.Id, nil).Want(http.StatusNotFound)
+	ann.do("GET", files+bobs.Id, nil).Want(http.StatusOK)
+}
+
 func TestASuggestionThatCannotBeMadeIsRefused(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

@@ -33,7 +33,7 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 		if err != nil || a == nil {
 			return nil, err
 		}
-		got, p := &locked{Access: *n, was: n.Usage()}, &plan{workspace: actor.Workspace, cause: ctx}
+		got, p := &locked{Access: *n, was: n.Usage(), suggester: a.Credit.SuggestedBy}, &plan{workspace: actor.Workspace, cause: ctx}
 		if got.holders, err = access.ReadHolders(tx, id); err != nil {
 			return nil, err
 		}

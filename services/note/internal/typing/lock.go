@@ -21,6 +21,8 @@ type locked struct {
 	holders access.Holders
 	// roles has those of the people who type, and of those whom the writers mention.
 	roles map[note.PersonID]note.Role
+	// suggester wrote the text that the viewer accepts; empty for other changes.
+	suggester note.PersonID
 	// limits has those of the writers who have some.
 	limits map[note.PersonID]note.Limits
 	// was is the note's usage before the change, and remaining what the limits still allow.

@@ -1,6 +1,7 @@
 package typing
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -87,14 +88,14 @@ values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $11, $11, nullif($10, '')::uuid)`,
 }
 
 // keepFiles gives a note the files that are new in its text. Several people may have typed a version, so an address
-// counts for the one who inserted it. If it came in parts, it counts only in a version with one writer.
+// counts for the one who inserted or suggested it. If it came in parts, it counts only in a version with one writer.
 func (p *plan) keepFiles(got *locked, edits []edit.Edit) {
 	fresh := file.NewIn(got.Body, got.before.body)
 	if len(fresh) == 0 {
 		return
 	}
 	if !slices.ContainsFunc(edits, func(e edit.Edit) bool { return e.ActorID != string(got.UpdatedBy) }) {
-		p.rows = append(p.rows, file.Use(p.workspace, got.ID, got.UpdatedBy, got.limits[got.UpdatedBy], fresh))
+		p.rows = append(p.rows, file.Use(p.workspace, got.ID, cmp.Or(got.suggester, got.UpdatedBy), got.limits[got.UpdatedBy], fresh))
 		return
 	}
 	for _, e := range edits {
