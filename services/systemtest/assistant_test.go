@@ -95,6 +95,9 @@ func (a assistant) tools() (reading, writing []string) {
 	list, err := a.session.ListTools(a.ctx(), nil)
 	a.must(err)
 	for _, tool := range list.Tools {
+		if schema, _ := json.Marshal(tool.InputSchema); strings.Contains(string(schema), `"type":[`) {
+			a.t.Errorf("an argument of %s has several types: %s", tool.Name, schema)
+		}
 		if tool.Annotations.ReadOnlyHint {
 			reading = append(reading, tool.Name)
 		} else {

@@ -77,6 +77,18 @@ describe('suggestions', () => {
     await ann.page.getByRole('button', { name: 'Accept all' }).click()
     await eventually(async () => expect(await ben.page.locator('article.prose').first().innerText()).toBe('We launch on Friday at nine sharp, in the blue room, with cake.'))
 
+    await ann.cursorAfter('We ')
+    await ann.page.keyboard.press('Home')
+    await ann.page.keyboard.press('Alt+Shift+Enter')
+    await ann.page.getByRole('textbox', { name: 'Insert' }).fill('Today: ')
+    await ann.page.setViewportSize({ width: 375, height: 740 })
+    await ann.expectAccessibleInLightAndDark('new-suggestion-narrow')
+    await ann.page.setViewportSize({ width: 1440, height: 900 })
+    await ann.page.getByRole('textbox', { name: 'Insert' }).press('ControlOrMeta+Enter')
+    await eventually(async () => expect(await ben.page.locator('article.prose').first().textContent()).toMatch(/^Today: .*We launch/))
+    await thread(ann, 'Today').getByRole('button', { name: 'Accept' }).click()
+    await eventually(async () => expect(await ann.text()).toMatch(/^Today: We launch/))
+
     await ann.page.getByRole('tab', { name: 'History' }).click()
     await ann.page.getByText(`${ben.account.name} and ${ann.account.name}`).first().waitFor()
   })

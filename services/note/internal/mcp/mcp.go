@@ -125,7 +125,7 @@ func add[In, Out any](s *server, n need, name, description string, run func(cont
 		hint(says)
 	}
 	s.needs[name] = n
-	sdk.AddTool(s.Server, &sdk.Tool{Name: name, Description: description, Annotations: says},
+	sdk.AddTool(s.Server, &sdk.Tool{Name: name, Description: description, Annotations: says, InputSchema: inputSchema[In]()},
 		func(ctx context.Context, req *sdk.CallToolRequest, in In) (_ *sdk.CallToolResult, out Out, err error) {
 			ctx, cancel := context.WithTimeout(ctx, callTimeout)
 			defer cancel()
