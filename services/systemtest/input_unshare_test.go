@@ -105,8 +105,8 @@ func (a *attacked) unshareDuring(x attempt) map[string]string {
 			a.requireRefusal(x.String()+" while unshared", got, http.StatusForbidden, http.StatusNotFound, http.StatusConflict, http.StatusPreconditionFailed)
 		} else if x.takes("If-Match") {
 			saved++
-		} else if x.id == "changeText" {
-			saved = 1 // both have the same key
+		} else if x.id == "changeText" || x.id == "acceptSuggestion" {
+			saved = 1 // both have the same key, or the same suggestion
 		}
 	}
 	if now, err := a.ann.Note(a.ctx(), ids["id"]); err != nil || now.Version != a.version+saved {
