@@ -248,6 +248,7 @@ lint-api: $(TOOLS)/buf $(TOOLS)/oasdiff
 lint-web: $(WEB_MODULES)
 	@$(say) 'lint: web'
 	@npm run --prefix web --silent lint
+	@web/node_modules/.bin/eslint --config web/eslint.config.js --rule "no-console: off" test/peers
 
 .PHONY: lint-charts
 lint-charts: $(TOOLS)/helm
@@ -263,6 +264,19 @@ fuzz: need-go ## Look for input that a parser of outside bytes takes and should 
 bench: ready ## Measure a change's way to the other person's screen: BENCH='-rate 1000 -sockets 50', or other things: BENCH=rates
 	@go run ./test/load $(BENCH)
 	@$(if $(filter typing,$(BENCH)),$(MAKE) bench-screens)
+
+.PHONY: bench-peers
+bench-peers: ready test/peers/node_modules dist/first-release/noteworks ## Measure the same typing in ShareDB and Hocuspocus, about eight minutes: BENCH=-docs writes the table
+	@go run ./test/load $(BENCH) peers
+
+test/peers/node_modules: test/peers/package.json test/peers/package-lock.json
+	@$(call quietly,npm ci --prefix test/peers --no-audit --no-fund --loglevel=error)
+	@touch $@
+
+dist/first-release/noteworks:
+	@$(say) 'building the first release'
+	@mkdir -p $(@D) && git archive feb2916 go.mod go.sum services | tar -x -C $(@D)
+	@go build -C $(@D) -o noteworks ./services/allinone
 
 .PHONY: bench-trees
 bench-trees: $(POSTGRES) ## Measure moving, sharing, restricting and trashing 10,000 notes, and opening 5,000 children

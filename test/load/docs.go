@@ -17,12 +17,12 @@ func write(path string, results map[string]*measure.Result, began time.Time) err
 	if err != nil {
 		return err
 	}
-	m := measure.ThisMachine()
-	doc, err := report.Between(string(text), "machine", report.Wrapped(fmt.Sprintf(
-		"All figures are from one run of %.0f minutes on %s, on %d cores (%s) with %d GB of memory and %s. The program, PostgreSQL, NATS and the load generator share them.",
-		time.Since(began).Minutes(), began.UTC().Format(time.DateOnly), m.Cores, m.CPU, m.Memory>>30, m.Go)))
-	if err != nil {
-		return err
+	doc := string(text)
+	if len(results) > 1 {
+		said := fmt.Sprintf("Unless they say otherwise, the figures are from one run of %.0f minutes. %s", time.Since(began).Minutes(), machine())
+		if doc, err = report.Between(doc, "machine", report.Wrapped(said)); err != nil {
+			return err
+		}
 	}
 	for name, r := range results {
 		if doc, err = report.Between(doc, name, report.Wrapped(r.Title+". "+r.Text)+"\n"+report.Markdown(r)); err != nil {
@@ -30,4 +30,11 @@ func write(path string, results map[string]*measure.Result, began time.Time) err
 		}
 	}
 	return os.WriteFile(path, []byte(doc), 0o644)
+}
+
+// machine says when and where a run was.
+func machine() string {
+	m := measure.ThisMachine()
+	return fmt.Sprintf("Measured on %s, on %d cores (%s) with %d GB of memory and %s. The servers, PostgreSQL and the clients share them.",
+		time.Now().UTC().Format(time.DateOnly), m.Cores, m.CPU, m.Memory>>30, m.Go)
 }

@@ -35,7 +35,7 @@ type options struct {
 	warmup, duration          time.Duration
 	soak                      time.Duration
 	sampled                   float64
-	data                      string
+	data, only                string
 	verbose, docs             bool
 }
 
@@ -51,7 +51,8 @@ func main() {
 	flag.DurationVar(&o.soak, "soak", 30*time.Minute, "duration of the soak")
 	flag.Float64Var(&o.sampled, "sampled", 0.01, "share of changes that are traced and exported; negative: tracing is off")
 	flag.StringVar(&o.data, "data", "", "`directory` that keeps the seeded stack of sizes and groups for the next run; 1 million notes need 5 GB")
-	flag.BoolVar(&o.docs, "docs", false, "with all: write the results into "+document)
+	flag.StringVar(&o.only, "only", "", "of peers, only the rows and engines with this `text`, such as \"20 people in pairs Noteworks\"")
+	flag.BoolVar(&o.docs, "docs", false, "with all or peers: write the results into "+document)
 	flag.BoolVar(&o.verbose, "v", false, "print the stack's log")
 	flag.Usage = usage
 	flag.Parse()
@@ -86,8 +87,8 @@ type suite struct {
 }
 
 func run(ctx context.Context, o options, names []string) error {
-	if o.docs && !slices.Equal(names, []string{"all"}) {
-		return errors.New("the document shows one run: use -docs all")
+	if o.docs && (!slices.Equal(names, []string{"all"}) && !slices.Equal(names, []string{"peers"}) || o.only != "") {
+		return errors.New("the document shows whole runs: use -docs all or -docs peers")
 	}
 	chosen, err := choose(names)
 	if err != nil {

@@ -31,6 +31,7 @@ func documented() []workload {
 func others() []workload {
 	return []workload{
 		{"screen", "a change's way to the other person's screen at one rate, in detail (the default)", screen},
+		{"peers", "the same typing in ShareDB and Hocuspocus; `make bench-peers` prepares it", peers},
 		{"fanout", "one note with 1 to 5,000 viewers", fanout},
 		{"idle", "the memory of 18,000 idle sockets", idle},
 		{"groups", "lists, search, shares and edits with 10,000 people in 100 groups", groups},

@@ -2,10 +2,12 @@ package local
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os/exec"
+	"path/filepath"
 	"sync"
 )
 
@@ -19,6 +21,17 @@ type Postgres struct {
 	answers *bufio.Scanner
 	cmd     *exec.Cmd
 }
+
+// StartPostgres starts a server without databases, with its program and its data in dir.
+func StartPostgres(ctx context.Context, dir string, log io.Writer) (*Postgres, error) {
+	program := filepath.Join(dir, "run")
+	if out, err := exec.CommandContext(ctx, "go", "build", "-o", program, postgresPackage).CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("build %s: %w\n%s", postgresPackage, err, out)
+	}
+	return startPostgres(program, log, "-data", filepath.Join(dir, "postgres"))
+}
+
+const postgresPackage = "noteworks.dev/services/internal/embeddedpg/run"
 
 // startPostgres runs services/internal/embeddedpg/run, which defines these commands.
 func startPostgres(path string, log io.Writer, args ...string) (*Postgres, error) {
@@ -78,7 +91,11 @@ func (p *Postgres) Thaw() error { return p.do("thaw") }
 // AdminURL returns the URL for the superuser.
 func (p *Postgres) AdminURL() (string, error) { return p.order("admin") }
 
-func (p *Postgres) stop() {
+// PID returns the id of the process that has started the server.
+func (p *Postgres) PID() int { return p.cmd.Process.Pid }
+
+// Stop stops the server.
+func (p *Postgres) Stop() {
 	_ = p.orders.Close()
 	_ = p.cmd.Wait()
 }

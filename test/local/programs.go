@@ -15,7 +15,7 @@ type Programs struct{ dir string }
 func BuildPrograms(ctx context.Context, dir string) (Programs, error) {
 	for name, pkg := range map[string]string{
 		"user": "noteworks.dev/services/user", "note": "noteworks.dev/services/note", "gateway": "noteworks.dev/services/gateway",
-		"nats": "github.com/nats-io/nats-server/v2", "postgres": "noteworks.dev/services/internal/embeddedpg/run",
+		"nats": "github.com/nats-io/nats-server/v2", "postgres": postgresPackage,
 	} {
 		out, err := exec.CommandContext(ctx, "go", "build", "-o", filepath.Join(dir, name), pkg).CombinedOutput()
 		if err != nil {

@@ -262,6 +262,6 @@ func (s *Spread) Stop() {
 		}
 	}
 	if s.Postgres != nil {
-		s.Postgres.stop()
+		s.Postgres.Stop()
 	}
 }

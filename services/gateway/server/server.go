@@ -135,7 +135,7 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 		serving = append(serving, httpserver.WithTLS(s.cfg.TLS))
 	}
 	s.public = httpserver.New(name+" http", s.cfg.HTTPAddr, handler, s.tel, serving...)
-	s.ops = httpserver.NewOps(s.cfg.OpsAddr, s.ready, s.tel)
+	s.ops = httpserver.NewOps(s.cfg.OpsAddr, s.cfg.OpsPprof, s.ready, s.tel)
 
 	// The sockets come last, so that they are closed first, while requests are still answered.
 	s.Parts = program.NewParts(name, s.waiting, s.cfg.ShutdownGrace,

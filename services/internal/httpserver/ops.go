@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"net/http/pprof"
 	"strings"
 	"time"
 
@@ -19,10 +20,16 @@ const readyBudget = 2 * time.Second
 // NewOps returns the operations server. Its port must not be open to the internet. /livez reports
 // that the process runs, and checks nothing else. /readyz reports whether the process should get
 // requests: ready returns nil within 2 s, and the server is not draining. /metrics serves
-// Prometheus.
-func NewOps(addr string, ready func(context.Context) error, tel *telemetry.Telemetry) *Server {
+// Prometheus. With profiles, /debug/pprof/ has those of Go.
+func NewOps(addr string, profiles bool, ready func(context.Context) error, tel *telemetry.Telemetry) *Server {
 	mux := http.NewServeMux()
-	s := New("operations", addr, mux, tel)
+	const profilesPath = "/debug/pprof/"
+	s := New("operations", addr, mux, tel, WithStreams(func(r *http.Request) bool { return profiles && strings.HasPrefix(r.URL.Path, profilesPath) }))
+	if profiles { // not the command line, which may have a secret
+		mux.HandleFunc("GET "+profilesPath, pprof.Index)
+		mux.HandleFunc("GET "+profilesPath+"profile", pprof.Profile)
+		mux.HandleFunc("GET "+profilesPath+"trace", pprof.Trace)
+	}
 	mux.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { plain(w, http.StatusOK, "ok\n") })
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) { s.readyz(w, r, ready) })
 	mux.Handle("GET /metrics", tel.MetricsHandler())

@@ -20,7 +20,7 @@ func TestOperationsPort(t *testing.T) {
 	var unready error
 	hang := make(chan struct{})
 	t.Cleanup(func() { close(hang) })
-	s := httpserver.NewOps("127.0.0.1:0", func(context.Context) error {
+	s := httpserver.NewOps("127.0.0.1:0", false, func(context.Context) error {
 		mu.Lock()
 		err := unready
 		mu.Unlock()

@@ -10,7 +10,9 @@ import (
 // Config holds the settings that every service has. Embed it.
 type Config struct {
 	OpsAddr string `env:"OPS_ADDR" envDefault:":8083" should:"an address such as :8083"`
-	NATS    event.Config
+	// OpsPprof adds Go's profiles to that port.
+	OpsPprof bool `env:"OPS_PPROF" should:"true or false"`
+	NATS     event.Config
 	// ShutdownLinger is how long a stopping service keeps its ports open while clients reconnect
 	// elsewhere.
 	ShutdownLinger time.Duration `env:"SHUTDOWN_LINGER" envDefault:"2s"`

@@ -188,7 +188,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		return transfer.Streams(r) || rpc.MovesFiles(r)
 	}))
 
-	s.ops = httpserver.NewOps(cfg.OpsAddr, s.ready, s.tel)
+	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)
 
 	s.Parts = program.NewParts("note service", s.waiting, cfg.ShutdownGrace,
 		s.ops, program.Database(s.db, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(s.client.CloseIdleConnections),

@@ -114,7 +114,7 @@ func environment(own map[string]string, process config.LookupFunc) config.Lookup
 }
 
 func passesThrough(key string) bool {
-	for _, prefix := range []string{"OTEL_", "LOG_", "SMTP_", "PUSH_", "OIDC_", "PASSWORD_", "RATE_LIMIT_", "AUDIT_", "FILES_", "UPLOAD_", "BACKUP_", "JAEGER_", "OUTBOUND_", "OAUTH_", "WEBHOOKS_"} {
+	for _, prefix := range []string{"OTEL_", "LOG_", "SMTP_", "PUSH_", "OIDC_", "PASSWORD_", "RATE_LIMIT_", "AUDIT_", "FILES_", "UPLOAD_", "BACKUP_", "JAEGER_", "OPS_", "OUTBOUND_", "OAUTH_", "WEBHOOKS_"} {
 		if len(key) > len(prefix) && key[:len(prefix)] == prefix {
 			return true
 		}

@@ -190,7 +190,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	transfer.Mount(inner, name, postgres.Archive{Store: store}, s.tel)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(transfer.Streams))
 
-	s.ops = httpserver.NewOps(cfg.OpsAddr, s.ready, s.tel)
+	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)
 
 	s.Parts = program.NewParts("user service", s.waiting, cfg.ShutdownGrace,
 		s.ops, program.Database(s.db, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(providers.Close),
