@@ -81,7 +81,7 @@ type Config struct {
 	// PurgeInterval is the interval between deletions of old rows (1 h).
 	PurgeInterval time.Duration
 	// MeasureInterval is the interval between measurements of the consumer's lag, which also find
-	// settings that were changed by hand (1 s).
+	// settings that were changed by hand (10 s).
 	MeasureInterval time.Duration
 }
 
@@ -105,7 +105,7 @@ func (c Config) withDefaults() Config {
 		c.PurgeInterval = time.Hour
 	}
 	if c.MeasureInterval <= 0 {
-		c.MeasureInterval = time.Second
+		c.MeasureInterval = 10 * time.Second
 	}
 	return c
 }

@@ -34,7 +34,7 @@ func openJournal(ctx context.Context, db *pg.DB, silence time.Duration) (*journa
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
 	}
-	cfg.Tracer = queryTimeout(silence) // replaces the pool's tracer: a poll every 100 ms needs no span
+	cfg.Tracer = queryTimeout(silence) // replaces the pool's tracer: a poll needs no span
 	cfg.RuntimeParams["application_name"] = "outbox relay"
 	pg.SetInSession(cfg, map[string]string{
 		"noteworks.relay": "on",

@@ -44,7 +44,8 @@ type Config struct {
 	// replicas wake each other.
 	Source string
 
-	// PollInterval is the interval at which the relay reads the outbox without a wake-up (100 ms).
+	// PollInterval is the interval at which the relay reads the outbox without a wake-up (1 s). It only
+	// finds what a replica committed just before it crashed or lost NATS.
 	PollInterval time.Duration
 	// StandbyInterval is the interval at which a standby replica tries to become the relay (500
 	// ms).
@@ -68,7 +69,7 @@ func (c Config) withDefaults() Config {
 			*d = value
 		}
 	}
-	orDefault(&c.PollInterval, 100*time.Millisecond)
+	orDefault(&c.PollInterval, time.Second)
 	orDefault(&c.StandbyInterval, 500*time.Millisecond)
 	orDefault(&c.IdleTimeout, 20*time.Second)
 	orDefault(&c.AuditInterval, 10*time.Second)

@@ -15,6 +15,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -87,6 +88,7 @@ func Run(ctx context.Context, args []string, lookup config.LookupFunc, stdout, s
 		return err
 	}
 	s.welcome(stdout)
+	debug.FreeOSMemory() // the start has hashed passwords, and nothing else makes an idle program collect that
 	<-ctx.Done()
 	say(stdout, "\nstopping")
 	within, cancel := context.WithTimeout(context.Background(), stopTimeout)

@@ -12,8 +12,6 @@ import (
 )
 
 const (
-	// quotaEvery is the interval at which gateways tell each other how many requests have passed.
-	quotaEvery = 100 * time.Millisecond
 	// presenceEvery is the interval at which gateways exchange presence changes.
 	presenceEvery = time.Second
 	// presentAtOnce keeps a message below NATS's limit of 1 MB: each entry names at most a hundred
@@ -33,21 +31,19 @@ type message struct {
 // exchange sends changes of presence, moved cursors, and the requests that passed to the other
 // gateways until ctx ends. It uses a plain NATS subject and no events, because nobody needs them later.
 func (l *Listener) exchange(ctx context.Context) {
-	presence, requests, selections := time.NewTicker(presenceEvery), time.NewTicker(quotaEvery), time.NewTicker(live.SelectionsEvery)
-	defer selections.Stop()
+	presence := time.NewTicker(presenceEvery)
 	defer presence.Stop()
-	defer requests.Stop()
 	for {
 		select {
 		case <-presence.C:
 			for some := range slices.Chunk(l.hub.Present(), presentAtOnce) {
 				l.send(ctx, message{Gateway: l.id, Present: some})
 			}
-		case <-selections.C:
+		case <-l.hub.SelectionsDue():
 			for some := range slices.Chunk(l.hub.SendSelections(), presentAtOnce) {
 				l.send(ctx, message{Gateway: l.id, Selected: some})
 			}
-		case <-requests.C:
+		case <-l.quota.Due():
 			if used := l.quota.Used(); len(used) > 0 {
 				l.send(ctx, message{Gateway: l.id, Used: used})
 			}

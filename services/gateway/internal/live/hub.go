@@ -65,8 +65,10 @@ type Hub struct {
 	postponed map[topic]*postponed
 	// moving are the open notes with selections to send.
 	moving map[noteKey]*viewers
-	held   map[*Client]struct{} // clients that wait for ready
-	early  map[*Client]struct{} // clients ahead of this process
+	// selectionsDue runs while there are any.
+	selectionsDue *time.Timer
+	held          map[*Client]struct{} // clients that wait for ready
+	early         map[*Client]struct{} // clients ahead of this process
 	// suspended contains recently suspended workspaces. New sockets are checked by their host; this
 	// is for sockets that were already open.
 	suspended expiring[string, struct{}]
@@ -83,19 +85,20 @@ type counters struct {
 func NewHub(limits Limits, now func() time.Time) *Hub {
 	l := limits.withDefaults()
 	return &Hub{
-		limits:      l,
-		now:         now,
-		revocations: NewRevocations(now),
-		ring:        ring{maxCount: l.RingCount, maxBytes: l.RingBytes, maxAge: l.RingAge},
-		rooms:       make(map[string]*room),
-		open:        make(map[noteKey]*viewers),
-		absent:      make(map[*member]time.Time),
-		moving:      make(map[noteKey]*viewers),
-		postponed:   make(map[topic]*postponed),
-		held:        make(map[*Client]struct{}),
-		early:       make(map[*Client]struct{}),
-		holding:     true,
-		behind:      true,
+		limits:        l,
+		now:           now,
+		revocations:   NewRevocations(now),
+		ring:          ring{maxCount: l.RingCount, maxBytes: l.RingBytes, maxAge: l.RingAge},
+		rooms:         make(map[string]*room),
+		open:          make(map[noteKey]*viewers),
+		absent:        make(map[*member]time.Time),
+		moving:        make(map[noteKey]*viewers),
+		selectionsDue: time.NewTimer(SelectionsEvery),
+		postponed:     make(map[topic]*postponed),
+		held:          make(map[*Client]struct{}),
+		early:         make(map[*Client]struct{}),
+		holding:       true,
+		behind:        true,
 	}
 }
 

@@ -58,7 +58,7 @@ func (h *Hub) Select(c *Client, note string, s Selection) {
 	if len(v.elsewhere) > 0 {
 		v.movedHere = move(v.movedHere, s)
 	}
-	h.moving[at] = v
+	h.markMoving(at, v)
 }
 
 // SelectElsewhere handles selections from another gateway.
@@ -74,9 +74,19 @@ func (h *Hub) SelectElsewhere(all []NoteSelections) {
 		for _, s := range n.People {
 			v.moved = move(v.moved, s)
 		}
-		h.moving[at] = v
+		h.markMoving(at, v)
 	}
 }
+
+func (h *Hub) markMoving(at noteKey, v *viewers) {
+	if len(h.moving) == 0 {
+		h.selectionsDue.Reset(SelectionsEvery)
+	}
+	h.moving[at] = v
+}
+
+// SelectionsDue says when to call SendSelections. It is silent while no cursor moves.
+func (h *Hub) SelectionsDue() <-chan time.Time { return h.selectionsDue.C }
 
 // move puts s at the end, instead of the person's earlier one.
 func move(all []Selection, s Selection) []Selection {
@@ -85,7 +95,7 @@ func move(all []Selection, s Selection) []Selection {
 }
 
 // SendSelections sends the selections that have changed to the viewers of each note, and returns
-// those of this process's people for the other gateways. Call it every SelectionsEvery.
+// those of this process's people for the other gateways.
 func (h *Hub) SendSelections() []NoteSelections {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -105,6 +115,9 @@ func (h *Hub) SendSelections() []NoteSelections {
 		}
 		v.moved = nil
 		delete(h.moving, at)
+	}
+	if len(h.moving) > 0 {
+		h.selectionsDue.Reset(SelectionsEvery)
 	}
 	return others
 }

@@ -25,6 +25,8 @@ const (
 	// allows: an opening page sends about a dozen.
 	burstShare = 4
 	leastBurst = 30
+	// tellAfter is how long other gateways do not know of a request that has passed.
+	tellAfter = 100 * time.Millisecond
 	// repeatLogAfter is the minimum interval between two refusals of one workspace that are logged.
 	repeatLogAfter = time.Minute
 )
@@ -40,6 +42,7 @@ type Quota struct {
 	// full, the old one is dropped.
 	young, old map[string]bucket
 	used       map[string]Usage // since the last call of Used
+	due        *time.Timer      // runs while there is any
 }
 
 // Usage is a number of requests of one workspace.
@@ -56,7 +59,7 @@ type bucket struct {
 
 // New returns a quota without any used requests.
 func New(now func() time.Time) *Quota {
-	return &Quota{now: now, max: maxWorkspaces, young: map[string]bucket{}, used: map[string]Usage{}}
+	return &Quota{now: now, max: maxWorkspaces, young: map[string]bucket{}, used: map[string]Usage{}, due: time.NewTimer(tellAfter)}
 }
 
 // Refusal says why a request is rejected.
@@ -78,6 +81,9 @@ func (q *Quota) Take(workspace string, perMinute int) (why Refusal, ok bool) {
 	now := q.now()
 	b := q.find(workspace, perMinute)
 	if b.left.AllowN(now, 1) {
+		if len(q.used) == 0 {
+			q.due.Reset(tellAfter)
+		}
 		q.used[workspace] = Usage{PerMinute: perMinute, Requests: q.used[workspace].Requests + 1}
 		return Refusal{}, true
 	}
@@ -89,6 +95,9 @@ func (q *Quota) Take(workspace string, perMinute int) (why Refusal, ok bool) {
 	}
 	return why, false
 }
+
+// Due says when to call Used, and to tell the other gateways. It is silent while no limit counts requests.
+func (q *Quota) Due() <-chan time.Time { return q.due.C }
 
 // Used returns by workspace what has passed since the last call.
 func (q *Quota) Used() map[string]Usage {
