@@ -47,7 +47,7 @@ func TestOneRunWritesEveryTableOfTheDocument(t *testing.T) {
 		t.Fatal(err)
 	}
 	const table = "New. Figures.\n\n|  | p95 |\n| --- | ---: |\n| a row | 7 |\n"
-	places := len(regexp.MustCompile(`<!-- \w+ -->`).FindAll(text, -1)) - 1 // one is for the machine
+	places := len(regexp.MustCompile(`<!-- \w+ -->`).FindAll(text, -1)) - 2 // one is for the machine, and the peers have a run of their own
 	if got := strings.Count(string(text), table); got != places || got != len(results) {
 		t.Errorf("%d of %d places have a new table:\n%s", got, places, text)
 	}

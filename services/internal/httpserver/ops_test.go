@@ -13,6 +13,18 @@ import (
 	"noteworks.dev/services/internal/servicetest"
 )
 
+func TestProfilesAreThereOnRequest(t *testing.T) {
+	t.Parallel()
+	tel, _ := logged(t)
+	s := httpserver.NewOps("127.0.0.1:0", true, func(context.Context) error { return nil }, tel)
+	servicetest.Start(t, s)
+	for path, want := range map[string]int{"heap": 200, "profile?seconds=1": 200, "cmdline": 404} {
+		if got := do(t, http.MethodGet, "http://"+s.Addr()+"/debug/pprof/"+path, nil); got.StatusCode != want {
+			t.Errorf("%s answers %d, want %d", path, got.StatusCode, want)
+		}
+	}
+}
+
 func TestOperationsPort(t *testing.T) {
 	t.Parallel()
 	tel, log := logged(t)
