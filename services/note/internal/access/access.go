@@ -68,16 +68,22 @@ const (
 // NotesOf returns a query for the notes (id) in which a person has a role: Sees from the other end. A
 // note comes once for each of their principals.
 func NotesOf(person string, held Held) string {
-	return `select place.note_id as id from scope_roles held
-	cross join lateral (select note_id from places where scope_id = held.scope_id offset 0) place
-	where held.principal_id = any(` + Principals(person) + `) and ` + string(held)
+	return `select place.note_id as id from (` + ScopesOf(person, held) + `) held
+	cross join lateral (select note_id from places where scope_id = held.scope_id offset 0) place`
+}
+
+// ScopesOf returns a query for the scopes (scope_id) in which a person has a role. The order makes PostgreSQL use the
+// index by principal. In a small workspace, the primary key is as good, and that plan would serve the large ones, too.
+func ScopesOf(person string, held Held) string {
+	return `select held.scope_id from scope_roles held where held.principal_id = any(` + Principals(person) + `) and ` + string(held) + `
+	order by held.principal_id, held.scope_id offset 0`
 }
 
 // Tops returns a query for the places (note_id, position) of the notes in which a person has a role, and none in
 // the parent. Such a note begins a scope.
 func Tops(person string, held Held) string {
 	return `select top.note_id, top.position from (
-	select distinct held.scope_id from scope_roles held where held.principal_id = any(` + Principals(person) + `) and ` + string(held) + `
+	select distinct scope_id from (` + ScopesOf(person, held) + `) held
 ) scope, lateral (select note_id, parent_id, position from places where note_id = scope.scope_id offset 0) top
 where top.parent_id is null or not ` + Sees("top.parent_id", person)
 }
