@@ -9,12 +9,15 @@ import (
 	"noteworks.dev/test/local"
 )
 
-// firstRelease is the program of the first release. `make bench-peers` builds it.
-const firstRelease = "dist/first-release/noteworks"
+// firstRelease has the program of the first release. `make bench-peers` builds it.
+const firstRelease = "dist/first-release"
+
+// midway is when a server is killed, in seconds: between two saves of Hocuspocus, which are ten apart while people type.
+const midway = 14
 
 // peers does the same to Noteworks, to two other engines and to the first release, one after the other.
 func peers(ctx context.Context, s *suite) (*measure.Result, error) {
-	ours, first := s.noteworks("Noteworks", s.program), s.noteworks("`feb2916`", local.At(firstRelease))
+	ours, first := s.noteworks("Noteworks", s.program), s.noteworks("`feb2916`", local.At("./noteworks").In(firstRelease))
 	typing := []engine{ours, s.peer("ShareDB", "sharedb"), s.peer("Hocuspocus", "hocuspocus")}
 	r := &measure.Result{Title: "The same letters in three engines", Text: machine()}
 	for _, e := range append(typing, first) {
@@ -31,7 +34,7 @@ func peers(ctx context.Context, s *suite) (*measure.Result, error) {
 		{"200 people in pairs", typing, []task{{"what": "type", "notes": 100, "each": 2}}, typed},
 		{"20 people in one note", typing, []task{{"what": "type", "notes": 1, "each": 20}}, typed},
 		{"at rest", typing, []task{{"what": "rest"}}, []string{"core", "% of a core", "mb", "memory (MB)"}},
-		{"`kill -9`", typing, []task{{"what": "crash", "notes": 10, "each": 2, "seconds": 4}, {"what": "count"}}, []string{"seen", "letters that others had seen", "lost", "of these, lost"}},
+		{"`kill -9`", typing, []task{{"what": "crash", "notes": 10, "each": 2, "seconds": midway}, {"what": "count"}}, []string{"seen", "letters that others had seen", "lost", "of these, lost"}},
 		{"500 `PATCH` a second", []engine{ours, first}, []task{{"what": "replace", "notes": 100}}, []string{"p50", "median (ms)"}},
 	} {
 		for _, e := range step.engines {

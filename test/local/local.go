@@ -22,12 +22,15 @@ import (
 // Program is a built all-in-one program.
 type Program struct {
 	path string
+	dir  string
 	env  []string
 }
 
 // Command returns one of the program's commands, such as backup.
 func (p Program) Command(ctx context.Context, args ...string) *exec.Cmd {
-	return exec.CommandContext(ctx, p.path, args...)
+	cmd := exec.CommandContext(ctx, p.path, args...)
+	cmd.Dir = p.dir
+	return cmd
 }
 
 // Build compiles services/noteworks into dir. It works in any directory of the module.
@@ -45,7 +48,14 @@ func At(path string) Program { return Program{path: path} }
 
 // With returns the program with additional environment variables, each as NAME=value.
 func (p Program) With(env ...string) Program {
-	return Program{path: p.path, env: slices.Concat(p.env, env)}
+	p.env = slices.Concat(p.env, env)
+	return p
+}
+
+// In returns the program with a working directory. A relative path of the program starts there.
+func (p Program) In(dir string) Program {
+	p.dir = dir
+	return p
 }
 
 // Stack is a running all-in-one program.
@@ -66,7 +76,7 @@ func (p Program) Start(ctx context.Context, data string, log io.Writer, args ...
 	last := &tail{to: log}
 	log = last
 	s.cmd = exec.Command(p.path, append([]string{"--data", data, "--port", "0"}, args...)...)
-	s.cmd.Env = append(os.Environ(), p.env...)
+	s.cmd.Dir, s.cmd.Env = p.dir, append(os.Environ(), p.env...)
 	s.cmd.Stderr = log
 	stdout, err := s.cmd.StdoutPipe()
 	if err != nil {
