@@ -210,10 +210,10 @@ describe('the owner', () => {
     await eventually(async () => expect(await ben.row(`For ${name}`).count()).toBe(0))
   })
 
-  it('is the only one who sees the people page', async () => {
+  it('has a people page that a member does not see', async () => {
     const ann = await signedUp(0, 'Ann')
     await ann.page.goto('/people')
-    await ann.page.getByText('Only the workspace owner can see this page.').waitFor()
+    await ann.page.getByText('Only the workspace owner and administrators can see this page.').waitFor()
   })
 })
 
