@@ -4,10 +4,9 @@ import { Fingerprint } from '@lucide/vue'
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue'
 import type { FactorProof } from '@/api/factors'
 import type { FactorQuestion } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import { answerWithPasskey, canAnswer } from './passkey'
 
 /** Asks for a passkey or a code: to sign in with it, or with an offer, to add it. */
@@ -21,8 +20,7 @@ const asksCode = computed(() => !offer.value || !passkey.value || appChosen.valu
 const app = computed(() => !!offer.value || !!props.question.app)
 
 const code = ref('')
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 const refused = ref(false)
 
 const form = useTemplateRef('form')
@@ -36,20 +34,13 @@ async function chooseApp() {
 }
 
 async function send(proof: () => Promise<FactorProof | undefined>) {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  refused.value = false
-  try {
+  await run(async () => {
+    refused.value = false
     const given = await proof()
     if (given) await props.answer(given)
     else refused.value = true
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-    field.value?.select()
-  } finally {
-    busy.value = false
-  }
+  })
+  if (failure.value) field.value?.select()
 }
 
 const sendCode = () => send(() => Promise.resolve({ factorCode: code.value }))

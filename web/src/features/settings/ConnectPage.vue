@@ -5,10 +5,10 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute } from 'vue-router'
 import { appsApi } from '@/api/apps'
 import type { AppConsent, AppQuestion } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
@@ -24,11 +24,10 @@ watchEffect(() => (document.title = t('apps.connect')))
 
 const request = /\?([^#]*)/.exec(useRoute().fullPath)?.[1] ?? ''
 const question = ref<AppQuestion>()
-const failure = ref<ApiError>()
 const access = ref('read')
 const everywhere = ref(true)
 const top = ref<string | null>(null)
-const busy = ref(false)
+const { busy, failure, run } = useSubmit()
 const left = ref(false)
 const onDevice = computed(() => question.value?.host === 'localhost' || question.value?.host.endsWith(':'))
 
@@ -50,16 +49,9 @@ function leave(url: string) {
 }
 
 async function allow() {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
+  await run(async () => {
     leave((await api.connect({ request, access: access.value as AppConsent['access'], below: everywhere.value ? undefined : top.value! })).url)
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 

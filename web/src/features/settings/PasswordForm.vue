@@ -1,29 +1,16 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import PasswordField from '../session/PasswordField.vue'
 
 /** Asks for the current password, and does something with it. */
 const props = defineProps<{ label: string; action: (password: string) => Promise<unknown> }>()
 const password = ref('')
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 
-async function submit() {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
-    await props.action(password.value)
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
-}
+const submit = () => run(() => props.action(password.value))
 </script>
 
 <template>

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { WebhookDraft } from '@/api/gen/note'
-import type { ApiError } from '@/api/problem'
 import { webhooksApi } from '@/api/webhooks'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import HandOver from '@/ui/HandOver.vue'
 import { useRuntime } from '../runtime'
 import NotePicker from '../tree/NotePicker.vue'
@@ -21,25 +20,18 @@ const everywhere = ref(true)
 const top = ref<string | null>(null)
 const complete = computed(() => draft.value.events.length > 0 && (everywhere.value || !!top.value))
 
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 /** The server returns it only once. Chats do not check signatures. */
 const secret = ref<string>()
 
 async function submit() {
-  if (busy.value || !complete.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
+  if (!complete.value) return
+  await run(async () => {
     const made = await api.create({ ...draft.value, noteId: everywhere.value ? undefined : top.value! })
     emit('created')
     if (made.format === 'json') secret.value = made.secret
     else emit('close')
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
