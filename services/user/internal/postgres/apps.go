@@ -115,7 +115,7 @@ func (s *Store) ChangeApp(ctx context.Context, in tenant.ID, familyHash []byte, 
 			return err
 		}
 		if end {
-			return s.conclude(tx, in, []person.Fact{person.SessionsEnded{ID: t.Person, Sessions: []string{row.ID}, Reason: person.TokenEnded}})
+			return s.conclude(tx, in, []person.Fact{row.ended()})
 		}
 		if err := exec(tx, "renew token", "update api_tokens set hash = ?, expires_at = ? where id = ?", t.Hash, t.ExpiresAt, row.ID); err != nil {
 			return err
@@ -138,7 +138,7 @@ func (s *Store) ForbidApps(ctx context.Context, in tenant.ID, forbidden bool) er
 		}
 		ended := make([]person.Fact, len(tokens))
 		for i, t := range tokens {
-			ended[i] = person.SessionsEnded{ID: person.ID(t.PersonID), Sessions: []string{t.ID}, Reason: person.TokenEnded}
+			ended[i] = t.ended()
 		}
 		err := s.audit(tx, in, audit.Draft{
 			Action: audit.WorkspaceChanged, Kind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"settings": "connectedApps"},

@@ -94,6 +94,11 @@ func tokenDetails(t apitoken.Token) map[string]string {
 	return details
 }
 
+// ended is the fact that deletes the token, and makes gateways refuse it.
+func (r tokenRow) ended() person.Fact {
+	return person.SessionsEnded{ID: person.ID(r.PersonID), Sessions: []string{r.ID}, Reason: person.TokenEnded}
+}
+
 func requireTokens(tx *gorm.DB, in tenant.ID) error {
 	allowed, err := readPolicy(tx, in)
 	if err == nil && allowed.APITokensForbidden {
@@ -122,11 +127,12 @@ func (s *Store) TokensOf(ctx context.Context, in tenant.ID, who person.ID) ([]ap
 // requests, one finds it.
 func (s *Store) EndToken(ctx context.Context, in tenant.ID, who person.ID, id apitoken.ID) error {
 	return s.write(ctx, in, func(tx *gorm.DB) error {
+		var row tokenRow
 		locked := tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
-		if err := one(locked.Where("person_id = ? and id = ?", string(who), string(id)), &tokenRow{}, apitoken.ErrNotFound); err != nil {
+		if err := one(locked.Where("person_id = ? and id = ?", string(who), string(id)), &row, apitoken.ErrNotFound); err != nil {
 			return err
 		}
-		return s.conclude(tx, in, []person.Fact{person.SessionsEnded{ID: who, Sessions: []string{string(id)}, Reason: person.TokenEnded}})
+		return s.conclude(tx, in, []person.Fact{row.ended()})
 	})
 }
 
