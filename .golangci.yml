@@ -90,6 +90,7 @@ linters:
             - "!**/internal/accesstoken/**"
             - "!**/internal/argon2id/**"
             - "!**/internal/authenticator/**"
+            - "!**/internal/forward/**"
             - "!**/internal/oidc/**"
             - "!**/internal/oauth/**"
             - "!**/internal/scim/**"

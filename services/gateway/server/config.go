@@ -18,6 +18,8 @@ import (
 type Config struct {
 	program.Config
 	HTTPAddr string `env:"HTTP_ADDR" envDefault:":8080" should:"an address such as :8080"`
+	// ForwardedAddr is the port for requests that another stack's gateway forwards; empty for none.
+	ForwardedAddr string `env:"FORWARDED_ADDR" should:"an address such as :8084"`
 
 	// TLSCertificate and TLSKey are the files of a certificate, to serve https without a proxy.
 	TLSCertificate string `env:"TLS_CERTIFICATE" should:"a file with a certificate in PEM format"`

@@ -12,8 +12,10 @@ import (
 	"time"
 
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
+	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/gateway/internal/apitoken"
 	"noteworks.dev/services/gateway/internal/edge"
+	"noteworks.dev/services/gateway/internal/forward"
 	"noteworks.dev/services/gateway/internal/listen"
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/proxy"
@@ -43,14 +45,16 @@ type Server struct {
 	hub        *live.Hub
 	listener   *listen.Listener
 	workspaces *tenant.Directory
+	forwarder  *forward.Forwarder
 	quota      *quota.Quota
 	sockets    *socket.Server
 	site       *web.Site
 	upstreams  []*balance.Transport
 	issuer     *http.Client
-	exchange   *http.Client // of API tokens, and of links for their previews
+	exchange   *http.Client // for RPCs to the user service
 	keys       *auth.JWKS
 	public     *httpserver.Server
+	forwarded  *httpserver.Server // nil without FORWARDED_ADDR
 	ops        *httpserver.Server
 	waiting    *program.Waiting
 }
@@ -77,6 +81,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		return nil, errors.Join(err, s.site.Close())
 	}
 	s.workspaces = tenant.New(cfg.UserHTTPURL, user, cfg.Now)
+	s.forwarder = forward.New(ctx, s.workspaces, cfg.TrustedProxies)
 	s.listener = listen.New(s.bus, s.hub, s.quota, s.workspaces, tel)
 	s.build(map[proxy.Upstream]http.RoundTripper{proxy.User: user, proxy.Note: note})
 	if err := s.observe(); err != nil {
@@ -101,6 +106,7 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 	s.keys = auth.NewJWKS(strings.TrimSuffix(s.cfg.UserRPCURL, "/")+"/.well-known/jwks.json", s.issuer, s.cfg.Now)
 	exchange, options := rpc.NewClient(rpc.Config{URL: s.cfg.UserRPCURL}, s.tel) // API tokens and links are its credentials
 	s.exchange = exchange
+	s.workspaces.Forwards = workspacev1connect.NewForwardServiceClient(exchange, s.cfg.UserRPCURL, options...)
 	edgeHandler := &edge.Handler{
 		Workspaces:  s.workspaces,
 		Verifier:    auth.NewVerifier(s.keys, s.cfg.Now),
@@ -128,23 +134,28 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 			}, path) || strings.HasPrefix(path, proxy.FilesPath) || strings.HasPrefix(path, proxy.LinkFilePath)
 		}),
 	}
+	s.ops = httpserver.NewOps(s.cfg.OpsAddr, s.cfg.OpsPprof, s.ready, s.tel)
+	parts := []program.Part{s.ops, program.Closing(s.close), s.keys, s.listener}
+	if s.cfg.ForwardedAddr != "" {
+		s.forwarded = httpserver.New(name+" forwarded", s.cfg.ForwardedAddr, forward.Accept(handler), s.tel, serving...)
+		parts = append(parts, s.forwarded)
+	}
 	if s.cfg.TLSCertificate != "" {
 		serving = append(serving, httpserver.WithCertificate(s.cfg.TLSCertificate, s.cfg.TLSKey))
 	}
 	if s.cfg.TLS != nil {
 		serving = append(serving, httpserver.WithTLS(s.cfg.TLS))
 	}
-	s.public = httpserver.New(name+" http", s.cfg.HTTPAddr, handler, s.tel, serving...)
-	s.ops = httpserver.NewOps(s.cfg.OpsAddr, s.cfg.OpsPprof, s.ready, s.tel)
+	s.public = httpserver.New(name+" http", s.cfg.HTTPAddr, s.forwarder.Or(handler), s.tel, serving...)
 
 	// The sockets come last, so that they are closed first, while requests are still answered.
-	s.Parts = program.NewParts(name, s.waiting, s.cfg.ShutdownGrace,
-		s.ops, program.Closing(s.close), s.keys, s.listener, s.public, s.sockets)
+	s.Parts = program.NewParts(name, s.waiting, s.cfg.ShutdownGrace, append(parts, s.public, s.sockets)...)
 }
 
 // close releases the resources that all parts share.
 func (s *Server) close() {
 	s.bus.Close()
+	s.forwarder.Close()
 	s.workspaces.Close()
 	for _, t := range s.upstreams {
 		t.CloseIdleConnections()

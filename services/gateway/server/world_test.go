@@ -23,6 +23,7 @@ import (
 
 	"noteworks.dev/services/api/audience"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/natstest"
@@ -52,6 +53,7 @@ type world struct {
 	gateway    *Server
 	client     *http.Client
 	facts      *facts
+	forwards   forwards
 
 	mu     sync.Mutex
 	policy policy
@@ -76,6 +78,8 @@ func startWorld(t testing.TB, change ...func(*Config)) *world {
 	w.note.handlers[audience.MembershipsPath] = func(rw http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(rw, "[]") }
 	w.user.handle("/api/v1/workspace", w.workspace)
 	w.user.handle("/.well-known/jwks.json", w.jwks)
+	_, forwards := workspacev1connect.NewForwardServiceHandler(&w.forwards)
+	w.user.handle(workspacev1connect.ForwardServiceFindForwardProcedure, forwards.ServeHTTP)
 	w.facts = startFacts(t, w.nats, w.tel)
 	cfg := Config{
 		Config: program.Config{OpsAddr: "127.0.0.1:0", NATS: w.nats.Config("gateway")}, HTTPAddr: "127.0.0.1:0",
@@ -274,7 +278,11 @@ type seen struct {
 func startUpstream(t testing.TB) *upstream {
 	t.Helper()
 	u := &upstream{handlers: map[string]http.HandlerFunc{}}
-	u.srv = httptest.NewServer(u)
+	u.srv = httptest.NewUnstartedServer(u)
+	u.srv.Config.Protocols = new(http.Protocols)
+	u.srv.Config.Protocols.SetHTTP1(true)
+	u.srv.Config.Protocols.SetUnencryptedHTTP2(true) // for RPCs
+	u.srv.Start()
 	t.Cleanup(u.srv.Close)
 	return u
 }

@@ -87,7 +87,7 @@ func (s *Server) Allow(caller string, procedures ...string) {
 const anyone = "*"
 
 // AllowAnyone lets every caller use procedures, with a token of its own or without. Their messages
-// must contain a credential.
+// must contain a credential, or the response must hold no secret.
 func (s *Server) AllowAnyone(procedures ...string) { s.Allow(anyone, procedures...) }
 
 // Handle adds a plain HTTP handler that needs no authenticated caller, for the published key set.

@@ -37,6 +37,7 @@ import (
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/forward"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/keyring"
 	"noteworks.dev/services/user/internal/link"
@@ -185,6 +186,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	rpc.MountPeople(inner, workspaces, sessions, people, factors, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now))
 	rpc.MountLinks(inner, links)
+	rpc.MountForwards(inner, forward.Service{DB: s.db, Workspaces: workspaces})
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))
 	transfer.Mount(inner, name, postgres.Archive{Store: store}, s.tel)

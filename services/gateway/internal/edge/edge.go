@@ -46,14 +46,9 @@ const (
 	maxPath   = 2 << 10
 )
 
-// Workspaces finds the workspace of a host.
-type Workspaces interface {
-	Find(ctx context.Context, host string) (tenant.Workspace, error)
-}
-
 // Handler is the handler of the public port.
 type Handler struct {
-	Workspaces  Workspaces
+	Workspaces  *tenant.Directory
 	Verifier    *auth.Verifier
 	Tokens      *apitoken.Exchange
 	Revocations *live.Revocations
@@ -129,7 +124,7 @@ func (d *Handler) page(w http.ResponseWriter, r *http.Request) {
 	if strings.HasPrefix(r.URL.Path, linkPrefix) {
 		httpserver.SetSecretRoute(r, linkPrefix+"{secret}")
 	}
-	workspace, err := d.Workspaces.Find(r.Context(), r.Host)
+	workspace, err := d.find(r.Context(), r.Host)
 	switch {
 	case workspace.Suspended && web.IsNavigation(r):
 		web.Suspended(w, r)
@@ -148,7 +143,7 @@ func (d *Handler) page(w http.ResponseWriter, r *http.Request) {
 // as one of the workspace's requests. An API token in r's header must be valid; other tokens come in
 // the first frame.
 func (d *Handler) AuthorizeSocket(r *http.Request) (socket.Visit, error) {
-	w, err := d.Workspaces.Find(r.Context(), r.Host)
+	w, err := d.find(r.Context(), r.Host)
 	switch {
 	case err != nil:
 		return socket.Visit{}, err
@@ -173,7 +168,7 @@ func (d *Handler) AuthorizeSocket(r *http.Request) (socket.Visit, error) {
 // Requests with an invalid token do not count towards the workspace's limit: otherwise anyone could
 // use it up.
 func (d *Handler) admit(r *http.Request) error {
-	w, err := d.Workspaces.Find(r.Context(), r.Host)
+	w, err := d.find(r.Context(), r.Host)
 	telemetry.Tag(r.Context(), telemetry.WorkspaceTag, w.ID)
 	switch {
 	case err != nil:
@@ -187,6 +182,15 @@ func (d *Handler) admit(r *http.Request) error {
 		return err
 	}
 	return d.count(r.Context(), w)
+}
+
+// find returns the workspace of this stack at host.
+func (d *Handler) find(ctx context.Context, host string) (tenant.Workspace, error) {
+	w, err := d.Workspaces.Find(ctx, host)
+	if w.Forward != nil {
+		return tenant.Workspace{}, tenant.ErrUnknown()
+	}
+	return w, err
 }
 
 // count takes one request from w's limit.
@@ -314,7 +318,7 @@ func (d *Handler) accessAt(ctx context.Context, at socket.Visit, token string) (
 	if !apitoken.Is(token) {
 		return token, nil
 	}
-	w, err := d.Workspaces.Find(ctx, at.Host)
+	w, err := d.find(ctx, at.Host)
 	if err != nil {
 		return "", err
 	}

@@ -15,13 +15,17 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"connectrpc.com/connect"
 	"golang.org/x/sync/singleflight"
 
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/errs"
 )
 
@@ -36,6 +40,9 @@ type Workspace struct {
 	RequestsPerMinute int `json:"requestsPerMinute"`
 	// APITokensForbidden means that API tokens are not accepted.
 	APITokensForbidden bool `json:"apiTokensForbidden"`
+	// Forward is the gateway of another stack in which the workspace runs. The other fields are then
+	// empty.
+	Forward *url.URL `json:"-"`
 }
 
 const (
@@ -62,6 +69,9 @@ func ErrSuspended() *errs.Error {
 
 // Directory finds workspaces by host. Its methods are safe for concurrent use.
 type Directory struct {
+	// Forwards, if set before the first use, finds hosts whose workspace runs in another stack.
+	Forwards workspacev1connect.ForwardServiceClient
+
 	url    string
 	client *http.Client
 	now    func() time.Time
@@ -117,13 +127,13 @@ func (d *Directory) Find(ctx context.Context, host string) (Workspace, error) {
 	return d.lookup(ctx, name)
 }
 
-// Changed drops cached answers for a workspace and for hosts without one. It also makes running
-// requests discard their answers about them.
+// Changed drops cached answers for a workspace, and for hosts that it may have taken: forwarded ones and
+// those without a workspace. It also makes running requests discard their answers about them.
 func (d *Directory) Changed(id string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for name, e := range d.known {
-		if e.workspace.ID == id {
+		if e.workspace.ID == id || e.workspace.Forward != nil {
 			delete(d.known, name)
 		}
 	}
@@ -220,13 +230,16 @@ func (d *Directory) askAndKeep(ctx context.Context, name string) (Workspace, err
 	case d.places <- struct{}{}:
 		defer func() { <-d.places }()
 	default:
-		return Workspace{}, unavailable(errors.New("too many lookups at once"))
+		return Workspace{}, ErrUnavailable(errors.New("too many lookups at once"))
 	}
 	ctx, cancel := context.WithTimeout(ctx, lookupTime)
 	defer cancel()
 	for {
 		q := d.begin()
 		w, err := d.ask(ctx, name)
+		if w.Suspended || errs.KindOf(err) == errs.KindNotFound { // a released workspace is suspended, too
+			w, err = d.forwardOr(ctx, name, w, err)
+		}
 		if d.keep(name, q, w, err) {
 			return w, err
 		}
@@ -248,7 +261,7 @@ func (d *Directory) keep(name string, q *question, w Workspace, err error) bool 
 	defer d.mu.Unlock()
 	delete(d.asking, q)
 	switch {
-	case err == nil && slices.Contains(q.changed, w.ID), errs.KindOf(err) == errs.KindNotFound && len(q.changed) > 0:
+	case err == nil && slices.Contains(q.changed, w.ID), (w.Forward != nil || errs.KindOf(err) == errs.KindNotFound) && len(q.changed) > 0:
 		return false
 	case err == nil:
 		delete(d.unknown, name)
@@ -284,26 +297,48 @@ func (d *Directory) ask(ctx context.Context, name string) (Workspace, error) {
 	}
 	res, err := d.client.Do(req)
 	if err != nil {
-		return Workspace{}, unavailable(err)
+		return Workspace{}, ErrUnavailable(err)
 	}
 	defer func() { _ = res.Body.Close() }() // read completely, or not needed
 	switch {
 	case res.StatusCode == http.StatusNotFound:
 		return Workspace{}, ErrUnknown()
 	case res.StatusCode != http.StatusOK:
-		return Workspace{}, unavailable(fmt.Errorf("the user service returned %s", res.Status))
+		return Workspace{}, ErrUnavailable(fmt.Errorf("the user service returned %s", res.Status))
 	}
 	var w Workspace
 	if err := json.NewDecoder(io.LimitReader(res.Body, maxAnswer)).Decode(&w); err != nil {
-		return Workspace{}, unavailable(fmt.Errorf("the user service's workspace: %w", err))
+		return Workspace{}, ErrUnavailable(fmt.Errorf("the user service's workspace: %w", err))
 	}
 	if w.ID == "" {
-		return Workspace{}, unavailable(errors.New("the user service's workspace has no id"))
+		return Workspace{}, ErrUnavailable(errors.New("the user service's workspace has no id"))
 	}
 	return w, nil
 }
 
-func unavailable(cause error) error {
+// forwardOr returns the forward for name if there is one, and otherwise local and its error.
+func (d *Directory) forwardOr(ctx context.Context, name string, local Workspace, localErr error) (Workspace, error) {
+	if d.Forwards == nil {
+		return local, localErr
+	}
+	found, err := d.Forwards.FindForward(ctx, connect.NewRequest(&workspacev1.FindForwardRequest{Host: name}))
+	switch {
+	case connect.CodeOf(err) == connect.CodeUnimplemented: // an earlier release, during an upgrade
+		return local, localErr
+	case err != nil:
+		return Workspace{}, ErrUnavailable(err)
+	case found.Msg.GetTarget() == "":
+		return local, localErr
+	}
+	target, err := url.Parse(found.Msg.GetTarget())
+	if err != nil {
+		return Workspace{}, ErrUnavailable(err)
+	}
+	return Workspace{Forward: target}, nil
+}
+
+// ErrUnavailable returns errs.Unavailable "upstream-unavailable".
+func ErrUnavailable(cause error) error {
 	return errs.Unavailable("upstream-unavailable", "Part of the service is unavailable. Please try again.").
 		WithCause(cause).WithRetryAfter(time.Second)
 }

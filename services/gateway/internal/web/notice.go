@@ -15,6 +15,8 @@ var (
 	nowhere []byte
 	//go:embed suspended.html
 	suspended []byte
+	//go:embed unavailable.html
+	unavailable []byte
 )
 
 // Placeholders in the frame.
@@ -33,6 +35,14 @@ func Suspended(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Retry-After", "60")
 	w.Header().Set("Refresh", "60")
 	writeNotice(w, r, http.StatusServiceUnavailable, "Workspace suspended", suspended)
+}
+
+// Unavailable answers a browser at a workspace whose own stack does not respond. The page reloads every
+// ten seconds.
+func Unavailable(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Retry-After", "10")
+	w.Header().Set("Refresh", "10")
+	writeNotice(w, r, http.StatusServiceUnavailable, "Workspace unavailable", unavailable)
 }
 
 func writeNotice(w http.ResponseWriter, r *http.Request, status int, title string, main []byte) {

@@ -33,6 +33,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"mail":                    "it would come twice, and is encrypted with the installation's secret",
 		"audit_entries":           "they tell what happened in an installation, and nothing can change or replace them; they have a download of their own",
 		"signing_keys":            "they belong to the installation",
+		"forwards":                "likewise",
 		"push_key":                "likewise",
 		"tries":                   "likewise",
 		"people.next_email":       "a link to a new address leads to the old installation, and is soon invalid",

@@ -44,7 +44,7 @@ func parseHost(s, base string) (string, error) {
 	base = hostname(base)
 	switch {
 	case s == "":
-	case !complete(s):
+	case !IsHostName(s):
 		return "", errs.Invalid("invalid-host", "A host must be a complete domain name in lower case, such as notes.example.org.").WithField("host")
 	case base != "" && (s == base || strings.HasSuffix(s, "."+base)):
 		return "", errs.Invalid("host-reserved", "%s and its subdomains are reserved for the platform. Use a slug, or a host at another domain.", base).WithField("host")
@@ -52,8 +52,8 @@ func parseHost(s, base string) (string, error) {
 	return s, nil
 }
 
-// complete reports whether s is a domain name with several labels, and not an IP address.
-func complete(s string) bool {
+// IsHostName reports whether s is a domain name with several labels, and not an IP address.
+func IsHostName(s string) bool {
 	return domain(s) && strings.Contains(s, ".") && strings.ContainsFunc(s[strings.LastIndexByte(s, '.'):], func(r rune) bool { return r >= 'a' && r <= 'z' })
 }
 

@@ -104,7 +104,7 @@ func (w *Workspaces) OfHost(ctx context.Context, host string) (tenant.ID, error)
 		return w.store.Resolve(ctx, slug)
 	}
 	id, err := tenant.ID(""), error(ErrNotFound)
-	if host = hostname(host); complete(host) {
+	if host = hostname(host); IsHostName(host) {
 		id, err = w.store.ResolveHost(ctx, host)
 	}
 	if w.cfg.AnyHost && errors.Is(err, ErrNotFound) {
