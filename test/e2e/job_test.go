@@ -44,7 +44,7 @@ func TestTwoPeopleShareANoteLiveAndJaegerHasTheTrace(t *testing.T) {
 	sharing := s.requireInJaeger(t, share,
 		[]string{"gateway: GET", "user: GET /api/v1/users"},
 		[]string{"gateway: PUT", "note: PUT /api/v1/notes/{id}/shares/{userId}", "note: publish note.v1.NoteShared", "gateway: push note.v1.NoteShared"},
-		[]string{"note: publish note.v1.NoteShared", "note: process note.v1.NoteShared"},
+		[]string{"note: share.", "note: publish note.v1.NoteAudited", "user: process note.v1.NoteAudited"},
 	)
 	if got := sharing.Services(); !slices.Equal(got, []string{"gateway", "note", "user"}) {
 		t.Errorf("the services of the trace are %q", got)

@@ -26,6 +26,7 @@ import (
 type job struct {
 	event.Delivery
 	handle  handler // nil for an unknown type
+	ignored bool    // by Ignore
 	span    trace.Span
 	handled bool // by the current transaction
 }
@@ -47,7 +48,7 @@ func (w *worker) jobsOf(ctx context.Context, batch []event.Delivery) []*job {
 			w.fail(ctx, &job{Delivery: d}, Park(d.Err))
 			continue
 		}
-		jobs = append(jobs, &job{Delivery: d, handle: w.handlers[d.Event.Type]})
+		jobs = append(jobs, &job{Delivery: d, handle: w.handlers[d.Event.Type], ignored: w.ignored[d.Event.Type]})
 	}
 	return jobs
 }
@@ -90,7 +91,7 @@ func (w *worker) together(ctx context.Context, jobs []*job) error {
 		w.begin(j)
 	}
 	if len(jobs) == 1 { // the statements of a single job's transaction belong to its trace
-		ctx = trace.ContextWithSpan(ctx, jobs[0].span)
+		ctx = pg.InSpan(ctx, jobs[0].span)
 	}
 	err := w.transaction(ctx, jobs)
 	for _, j := range jobs {
@@ -211,7 +212,7 @@ func (w *worker) guard(ctx context.Context, do func() error, about ...slog.Attr)
 
 // begin starts the span of a job, and end ends it.
 func (w *worker) begin(j *job) {
-	if j.handle == nil {
+	if j.handle == nil || j.ignored {
 		j.span = trace.SpanFromContext(context.Background())
 		return
 	}

@@ -133,6 +133,7 @@ type Inbox struct {
 	meter    *meter
 	ledger   ledger
 	handlers map[string]handler
+	ignored  map[string]bool
 	// intervals are those of OnLatest, by event type.
 	intervals map[string]time.Duration
 
@@ -154,6 +155,7 @@ func New(db *pg.DB, bus *event.Bus, cfg Config, tel *telemetry.Telemetry) *Inbox
 		meter:     newMeter(tel, cfg.Consumer),
 		ledger:    ledger{db: db, consumer: cfg.Consumer, timeout: cfg.Timeout},
 		handlers:  map[string]handler{},
+		ignored:   map[string]bool{},
 		intervals: map[string]time.Duration{},
 		ack:       event.Delivery.Ack,
 	}
@@ -178,6 +180,12 @@ func On[M proto.Message](in *Inbox, handle func(ctx context.Context, tx Tx, m M)
 		}
 		return handle(ctx, tx, m)
 	}
+}
+
+// Ignore declares that M's events need no work. They get no span, and do not count as unknown.
+func Ignore[M proto.Message](in *Inbox) {
+	On(in, func(context.Context, Tx, M) error { return nil })
+	in.ignored[typeOf[M]()] = true
 }
 
 func typeOf[M proto.Message]() string {

@@ -8,6 +8,8 @@
 //     queue builds up. While it is only busy, they wait for their turn; if too many wait, the code
 //     is busy.
 //   - When a context ends, its query also ends on the server.
+//   - A transaction is one span, named after its use case. Its statements are events of that span,
+//     or spans if they fail or are slow.
 //   - Spans and logs never contain the parameters of a statement.
 //
 // Imports gorm, pgx and the internal packages errs, config and telemetry. Knows no table.
@@ -129,7 +131,7 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 	if err != nil {
 		return nil, fmt.Errorf("database pool: %w", err)
 	}
-	db := &DB{cfg: cfg, pool: pool, sql: openSQL(pool), tracer: tel.Tracers.Tracer("noteworks.dev/services/internal/pg"), log: tel.Log, health: newHealth(cfg.Now)}
+	db := &DB{cfg: cfg, pool: pool, sql: openSQL(pool), tracer: tel.Tracers.Tracer(scope), log: tel.Log, health: newHealth(cfg.Now)}
 	db.line = &line{timeout: cfg.AcquireTimeout, max: cfg.MaxConns * waitersPerConn, spare: &spare{config: db.ConnConfig}}
 	db.gorm, err = gorm.Open(postgres.New(postgres.Config{Conn: db.sql}), &gorm.Config{
 		SkipDefaultTransaction: true, // every statement already runs in a transaction
@@ -182,7 +184,7 @@ func configureConn(c *pgx.ConnConfig, tel *telemetry.Telemetry) {
 	const connectTimeout = 2 * time.Second // the attempt continues in the background; callers wait for AcquireTimeout
 	c.ConnectTimeout = connectTimeout
 	c.DialFunc = dial
-	c.Tracer = newTracer(tel, c.Database)
+	c.Tracer = newTracer(tel)
 	c.BuildContextWatcherHandler = func(conn *pgconn.PgConn) ctxwatch.Handler {
 		// The query is cancelled on the server. If the server does not react, the connection is
 		// closed.

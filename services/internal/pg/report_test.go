@@ -1,11 +1,14 @@
 package pg_test
 
 import (
+	"errors"
+	"fmt"
 	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
+	"go.opentelemetry.io/otel/codes"
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/config"
@@ -46,20 +49,14 @@ func TestSpansAndLogsNameStatementsWithoutTheirValues(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var seen []string
 	for _, s := range spans.Spans() {
-		seen = append(seen, s.Name())
-		for _, a := range s.Attributes() {
-			if strings.Contains(a.Value.String(), private) {
-				t.Errorf("span %q holds a value in %s", s.Name(), a.Key)
-			}
-		}
-		if s.SpanContext().TraceID() != span.SpanContext().TraceID() {
-			t.Errorf("span %q is in another trace", s.Name())
+		if said := fmt.Sprint(s.Attributes(), s.Events()); strings.Contains(said, private) {
+			t.Errorf("span %q holds a value: %s", s.Name(), said)
 		}
 	}
-	if got, want := strings.Join(seen, ", "), "BEGIN, INSERT things, SELECT things, COMMIT, request"; got != want {
-		t.Errorf("spans %s, want %s", got, want)
+	spans.RequirePath(t, "request", "pg_test.TestSpansAndLogsNameStatementsWithoutTheirValues")
+	if got, want := strings.Join(spantest.Statements(spans.Spans(), span.SpanContext().TraceID()), ", "), "BEGIN, INSERT things, SELECT things, COMMIT"; got != want {
+		t.Errorf("statements %s, want %s", got, want)
 	}
 	text := out.String()
 	if !strings.Contains(text, "slow query") || !strings.Contains(text, span.SpanContext().TraceID().String()) {
@@ -67,6 +64,20 @@ func TestSpansAndLogsNameStatementsWithoutTheirValues(t *testing.T) {
 	}
 	if strings.Contains(text, private) {
 		t.Errorf("the log holds a value: %s", text)
+	}
+}
+
+func TestAStatementThatIsSlowOrFailsIsASpan(t *testing.T) {
+	t.Parallel()
+	db, tel, spans, _ := reporting(t, pgtest.New(t, schema()))
+	ctx, span := tel.Tracer().Start(t.Context(), "request")
+	_ = db.Tx(ctx, func(tx *gorm.DB) error {
+		return errors.Join(tx.Exec("select pg_sleep(0.06)").Error, tx.Exec("select from nowhere").Error)
+	})
+	span.End()
+	spans.RequirePath(t, "request", "SELECT pg_sleep")
+	if failed := spans.RequirePath(t, "request", "SELECT nowhere")[1]; failed.Status().Code != codes.Error {
+		t.Errorf("the status is %v", failed.Status())
 	}
 }
 

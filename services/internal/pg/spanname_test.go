@@ -2,6 +2,15 @@ package pg
 
 import "testing"
 
+func TestAUseCaseIsNamedWithoutItsReceiverAndClosures(t *testing.T) {
+	t.Parallel()
+	for _, full := range []string{"noteworks.dev/a/share.Put", "noteworks.dev/a/share.(*Service).Put.func1.2", "noteworks.dev/a/share.Service.Put-fm", "noteworks.dev/a/share.Put[...].func3"} {
+		if pkg, function := splitFunction(full); pkg != "share" || function != "Put" {
+			t.Errorf("%s is called %s.%s", full, pkg, function)
+		}
+	}
+}
+
 func TestASpanNameSaysWhatTheStatementDoes(t *testing.T) {
 	t.Parallel()
 	for sql, want := range map[string]string{

@@ -55,21 +55,19 @@ func (db *DB) run(ctx context.Context, attempt func(context.Context) (*hooks, er
 	if _, nested := ctx.Value(hooksKey{}).(*hooks); nested {
 		return errors.New("a transaction inside another one would wait for a second connection: use the outer tx")
 	}
-	began, done := time.Now(), (*hooks)(nil)
+	ctx, endSpan := db.traceTransaction(ctx)
+	var done *hooks
 	again := retry.Policy{MaxAttempts: maxAttempts, FirstPause: firstBackoff, MaxPause: maxBackoff, Retryable: retryable}
 	err := again.Do(ctx, func() (err error) {
 		done, err = once(ctx, attempt)
 		return err
 	})
-	if err == nil {
-		done.run()
-		return nil
+	endSpan(err)
+	if err != nil {
+		return meaning(ctx, err)
 	}
-	told := meaning(ctx, err)
-	if IsUnavailable(told) {
-		db.traceAway(ctx, began, err)
-	}
-	return told
+	done.run()
+	return nil
 }
 
 // once makes one attempt. If it leaves a transaction open, also after a panic, the end of its

@@ -345,7 +345,7 @@ func TestTheTraceOfAFailedRequestShowsThatTheDatabaseIsAway(t *testing.T) {
 	}), tel)
 	h.ServeHTTP(httptest.NewRecorder(), httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", nil))
 
-	path := spans.RequirePath(t, "GET", "postgresql")
+	path := spans.RequirePath(t, "GET", "pg_test.TestTheTraceOfAFailedRequestShowsThatTheDatabaseIsAway")
 	request, deepest := path[0], path[1]
 	if got := deepest.Status(); got.Code != codes.Error || got.Description != "the database at 127.0.0.1 cannot be reached: connection refused" {
 		t.Errorf("the deepest span says %+v", got)

@@ -105,3 +105,22 @@ func Attribute(s sdktrace.ReadOnlySpan, key string) string {
 	value, _ := set.Value(attribute.Key(key))
 	return value.String()
 }
+
+// Statements returns the names of a trace's SQL statements in the order of their start. A statement is
+// an event, or a span if it was slow or failed.
+func Statements(spans []sdktrace.ReadOnlySpan, id trace.TraceID) []string {
+	var all []sdktrace.Event
+	for _, s := range spans {
+		if s.SpanContext().TraceID() == id {
+			all = append(append(all, s.Events()...), sdktrace.Event{Name: s.Name(), Attributes: s.Attributes(), Time: s.StartTime()})
+		}
+	}
+	slices.SortFunc(all, func(a, b sdktrace.Event) int { return a.Time.Compare(b.Time) })
+	var names []string
+	for _, e := range all {
+		if slices.ContainsFunc(e.Attributes, func(a attribute.KeyValue) bool { return a.Key == "db.query.text" }) {
+			names = append(names, e.Name)
+		}
+	}
+	return names
+}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"connectrpc.com/connect"
-	"go.opentelemetry.io/otel/trace"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
@@ -19,6 +18,7 @@ import (
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/note/server"
 )
 
@@ -246,12 +246,7 @@ func TestAnEditTakesTwoRoundTrips(t *testing.T) {
 	w.spans.Reset()
 	ann.changes(n, map[string]any{"body": "text"})
 	request := w.spans.RequirePath(t, "PATCH /api/v1/notes/{id}")[0]
-	var statements []string
-	for _, s := range w.spans.Spans() {
-		if s.Parent().SpanID() == request.SpanContext().SpanID() && s.SpanKind() == trace.SpanKindClient {
-			statements = append(statements, s.Name())
-		}
-	}
+	statements := spantest.Statements(w.spans.Spans(), request.SpanContext().TraceID())
 	if want := []string{"begin and read", "write and commit"}; !slices.Equal(statements, want) {
 		t.Errorf("%q, not %q", statements, want)
 	}

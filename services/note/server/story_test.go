@@ -151,7 +151,7 @@ func TestAShareIsOneTrace(t *testing.T) {
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "")
 	ann.shares(n.Id, bob, "viewer")
-	w.spans.RequirePath(t, "PUT /api/v1/notes/{id}/shares/{userId}", "publish note.v1.NoteShared", "process note.v1.NoteShared")
+	w.spans.RequirePath(t, "PUT /api/v1/notes/{id}/shares/{userId}", "publish note.v1.NoteShared")
 }
 
 func TestTheTrash(t *testing.T) {

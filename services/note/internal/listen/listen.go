@@ -94,7 +94,7 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		}
 		return job.Add(tx.DB, cleanup.DeleteWorkspace{})
 	})
-	ignore[*userv1.GroupUpdated](in) // see RegisterGroups
+	inbox.Ignore[*userv1.GroupUpdated](in) // see RegisterGroups
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.SessionsRevoked) error {
 		if !e.GetTakenBack() {
 			return nil

@@ -4,8 +4,6 @@ import (
 	"context"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/note/internal/note"
@@ -62,20 +60,20 @@ func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 		tell(ctx, tx, e, webhook.Happening{Event: webhook.Moved})
 		return nil
 	})
-	ignore[*notev1.NoteRestored](in)
-	ignore[*notev1.NoteRestricted](in)
-	ignore[*notev1.NoteShared](in)
-	ignore[*notev1.NoteUnshared](in)
-	ignore[*notev1.NoteOwnerChanged](in)
-	ignore[*notev1.NotePinned](in)
-	ignore[*notev1.NoteArchived](in)
-	ignore[*notev1.AccessChanged](in)
-	ignore[*notev1.MembersChanged](in)
-	ignore[*notev1.AccessRequested](in)
-	ignore[*notev1.NoteAudited](in)
-	ignore[*notev1.NotificationsChanged](in)
-	ignore[*notev1.NotificationsAdded](in)
-	ignore[*notev1.NotificationsMissed](in)
+	inbox.Ignore[*notev1.NoteRestored](in)
+	inbox.Ignore[*notev1.NoteRestricted](in)
+	inbox.Ignore[*notev1.NoteShared](in)
+	inbox.Ignore[*notev1.NoteUnshared](in)
+	inbox.Ignore[*notev1.NoteOwnerChanged](in)
+	inbox.Ignore[*notev1.NotePinned](in)
+	inbox.Ignore[*notev1.NoteArchived](in)
+	inbox.Ignore[*notev1.AccessChanged](in)
+	inbox.Ignore[*notev1.MembersChanged](in)
+	inbox.Ignore[*notev1.AccessRequested](in)
+	inbox.Ignore[*notev1.NoteAudited](in)
+	inbox.Ignore[*notev1.NotificationsChanged](in)
+	inbox.Ignore[*notev1.NotificationsAdded](in)
+	inbox.Ignore[*notev1.NotificationsMissed](in)
 }
 
 // document is a version of a note.
@@ -91,8 +89,4 @@ func newest(all []document) map[note.ID]int32 {
 		versions[d.id] = max(versions[d.id], d.version)
 	}
 	return versions
-}
-
-func ignore[M proto.Message](in *inbox.Inbox) {
-	inbox.On(in, func(context.Context, inbox.Tx, M) error { return nil })
 }
