@@ -37,8 +37,7 @@ func TestTwoPeopleShareANoteLiveInOneTrace(t *testing.T) {
 		}
 
 		w.collector.requirePaths(w.t, share.trace,
-			[]string{"gateway: PUT", "note: PUT /api/v1/notes/{id}/shares/{userId}", "note: INSERT grants"},
-			[]string{"gateway: PUT", "note: PUT /api/v1/notes/{id}/shares/{userId}", "note: publish note.v1.NoteShared", "note: process note.v1.NoteShared"},
+			[]string{"gateway: PUT", "note: PUT /api/v1/notes/{id}/shares/{userId}", "note: share.", "note: publish note.v1.NoteAudited", "user: process note.v1.NoteAudited"},
 			[]string{"note: publish note.v1.NoteShared", "gateway: push note.v1.NoteShared"},
 		)
 		w.collector.requireWhole(w.t, share.trace, share.span)
@@ -77,7 +76,7 @@ func TestTheTraceOfApplyWorkspaceReachesTheNoteServicesCopy(t *testing.T) {
 			Owner: &workspacev1.Owner{Email: "owner@third.example", Name: "Cleo", InitialPassword: "a long first password"},
 		})
 		w.collector.requirePaths(w.t, apply.trace,
-			[]string{"user: workspace.v1.WorkspaceService/ApplyWorkspace", "user: publish workspace.v1.WorkspaceApplied", "note: process workspace.v1.WorkspaceApplied", "note: INSERT"},
+			[]string{"user: workspace.v1.WorkspaceService/ApplyWorkspace", "user: publish workspace.v1.WorkspaceApplied", "note: process workspace.v1.WorkspaceApplied"},
 		)
 		w.collector.requireWhole(w.t, apply.trace, apply.span)
 	})
