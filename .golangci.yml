@@ -30,6 +30,7 @@ linters:
     - usetesting # t.Context and t.TempDir clean up after themselves
     - godoclint # what is exported says what it promises
     - gocognit # a function one cannot hold in the head
+    - gochecksumtype # a switch over a sealed interface has every case
     - godox # what is left for later is told in the issue, not in the code
     - misspell # documentation is read by people
     - unconvert # noise
@@ -105,7 +106,7 @@ linters:
             - noteworks.dev/services/internal/errs
             - noteworks.dev/services/internal/background
             - noteworks.dev/services/user/internal
-        # Which does not open the way to an adapter. The note service's rooms keep their own rows, by its package postgres.
+        # Which does not open the way to an adapter. The note service's packages keep their own rows, by its package postgres.
         domain-no-adapter:
           files:
             - "**/services/user/internal/**"

@@ -136,7 +136,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	job.Handle(s.jobs, job.Short, notifications.NotifyGroups)
 	job.Handle(s.jobs, job.Short, notifications.Remind)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.HandOver)
-	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.Keep)
+	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.Apply)
 	job.Handle(s.jobs, job.Short, leaving.Leavers{DB: db}.Leave)
 	job.Handle(s.jobs, job.Short, access.Notes{DB: db}.ForgetGroup)
 	job.Handle(s.jobs, job.Short, search.Notes{DB: db}.Reindex)

@@ -355,7 +355,7 @@ func (w *world) noJobs() {
 	w.db.Await(w.t, "select count(*) from river_job where finalized_at is null", 0)
 }
 
-// database returns the service's database without an outbox, for tests that call a room.
+// database returns the service's database without an outbox, for tests that call a use case.
 func (w *world) database() *postgres.DB { return &postgres.DB{DB: w.db.DB, Clock: w.clock.Now} }
 
 // owned gives the notes that a test has inserted as rows to their owners.

@@ -102,7 +102,7 @@ func read(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act, body string)
 	}
 	a.Outsider = actor.Outsider
 	if found {
-		if err := narrow(tx, actor.Limits, &a, want); err != nil {
+		if err := narrow(tx, actor.Restrictions, &a, want); err != nil {
 			return note.Access{}, err
 		}
 	}
@@ -127,7 +127,7 @@ func (n Notes) Above(ctx context.Context, actor note.Actor, id note.ID) ([]Title
 			return nil, err
 		}
 		all, err := Titles(tx, actor.Person, string(id))
-		return TitlesWithin(actor.Limits, id, all[id]), err
+		return TitlesWithin(actor.Restrictions, id, all[id]), err
 	})
 }
 
@@ -147,9 +147,9 @@ func (n Notes) MayShare(ctx context.Context, workspace note.WorkspaceID, id note
 	})
 }
 
-// Acquaintances returns the people whom a guest may know of: those who see one of their notes, other than as one of
+// Collaborators returns the people whom a guest may know of: those who see one of their notes, other than as one of
 // everybody, and who shared one with them.
-func (n Notes) Acquaintances(ctx context.Context, in note.WorkspaceID, guest note.PersonID) ([]string, error) {
+func (n Notes) Collaborators(ctx context.Context, in note.WorkspaceID, guest note.PersonID) ([]string, error) {
 	const most = 10_000
 	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) ([]string, error) {
 		return postgres.Rows(tx, postgres.Value[string], `

@@ -35,7 +35,7 @@ func dumpJobs(tx *gorm.DB, to io.Writer) error {
 	}, `
 select replace(json_build_object('kind', kind, 'args', args)::text, '"' || workspace_id || '"', 'null')
 from river_job where `+postgres.Own+`and finalized_at is null and kind = any($1::text[]) order by id`,
-		[]string{share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Promise{}.Kind(), notification.Cause{}.Kind(), access.ForgetGroup{}.Kind()})
+		[]string{share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Pending{}.Kind(), notification.Cause{}.Kind(), access.ForgetGroup{}.Kind()})
 }
 
 // jobLine is a line of either entry.
@@ -76,7 +76,7 @@ func loadJobs(tx *gorm.DB, in note.WorkspaceID, from io.Reader) error {
 // job returns nil for work of an earlier release that is not needed any more.
 func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 	handOver, group := share.HandOver{Person: l.Person, Successor: l.Successor}, access.ForgetGroup{}
-	leave, promise := leaving.Leave{}, share.Promise{}
+	leave, pending := leaving.Leave{}, share.Pending{}
 	cause := notification.Cause{By: l.Person, At: l.At, Why: notification.KindMention, Groups: l.Groups}
 	args := func(into any) error {
 		if l.Args == nil {
@@ -91,9 +91,9 @@ func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 	case leave.Kind():
 		err := args(&leave)
 		return leave, cmp.Or(err, uuid.Validate(string(leave.Person)), uuid.Validate(string(leave.Successor)))
-	case promise.Kind():
-		err := args(&promise)
-		return promise, cmp.Or(err, uuid.Validate(string(promise.Note)), uuid.Validate(string(promise.To)), uuid.Validate(string(promise.By)))
+	case pending.Kind():
+		err := args(&pending)
+		return pending, cmp.Or(err, uuid.Validate(string(pending.Note)), uuid.Validate(string(pending.To)), uuid.Validate(string(pending.By)))
 	case group.Kind():
 		err := args(&group)
 		return group, cmp.Or(err, uuid.Validate(string(group.Group)))

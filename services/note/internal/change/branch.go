@@ -23,12 +23,12 @@ type Locked struct {
 }
 
 // BranchCase is a UseCase that concerns the notes below, too.
-type BranchCase func(tx *gorm.DB, n *note.Access, b Locked) (Fact, error)
+type BranchCase func(tx *gorm.DB, n *note.Access, b Locked) (Event, error)
 
 // DoBranch is Do for a change of who sees a note, or of where it is. It locks the note's tree and those of others,
 // which the actor must see.
 //
-// The events of the fact are about the note. There are none for each note below: those who see other notes than
+// The published events are about the note. There are none for each note below: those who see other notes than
 // before are asked to load everything again.
 func DoBranch(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, want note.Act, do BranchCase, others ...note.ID) (note.Access, error) {
 	return postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (n note.Access, err error) {
@@ -49,36 +49,37 @@ func DoBranch(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID
 			return n, err
 		}
 		owner := b.Owner
-		fact, err := do(tx, &n, b)
-		if err != nil || fact == nil {
+		happened, err := do(tx, &n, b)
+		if err != nil || happened == nil {
 			return n, err
 		}
 		holders, err := access.ReadHolders(tx, id)
 		if err != nil {
 			return n, err
 		}
-		reloads, err := b.reloads(actor.Workspace, fact, owner, holders)
+		reloads, err := b.reloads(actor.Workspace, happened, owner, holders)
 		if err != nil {
 			return n, err
 		}
-		return n, publish(tx, db, actor, &n, holders, fact, reloads)
+		return n, publish(tx, db, actor, &n, holders, happened, reloads)
 	})
 }
 
 // maxAudience is the number of principals in one of these events.
 const maxAudience = 1_000
 
-// reloads returns the events that ask for loading everything again. owner is the one before the fact.
-func (b Locked) reloads(in note.WorkspaceID, fact Fact, owner note.PersonID, holders access.Holders) (events []event.Event, err error) {
+// reloads returns the events that ask for loading everything again. owner is the one before the change.
+func (b Locked) reloads(in note.WorkspaceID, happened Event, owner note.PersonID, holders access.Holders) (events []event.Event, err error) {
 	who, all := b.Holders.Roles().Changed(holders.Roles()), owner != b.Owner
 	needed := len(b.Places) > 1
-	switch fact.(type) {
+	switch happened.(type) {
 	case Moved, Restricted:
 		needed = true // none of their events gives somebody the note
 	case Destroyed:
 		needed = false // the trash shows only the first note
 	case Trashed, Restored:
 		all = true
+	default:
 	}
 	if !needed {
 		return nil, nil

@@ -1,5 +1,5 @@
 // Package change has the functions that change a note or a branch, and the one table that leads from a
-// fact to its events, its entry in the audit log and its notifications. Package typing has a faster way
+// domain event to its published events, its entry in the audit log and its notifications. Package typing has a faster way
 // to change the content, and uses the same table.
 package change
 
@@ -20,9 +20,9 @@ import (
 
 // UseCase changes a locked note in tx, and returns what happened; nil if nothing did. It must make no
 // network calls, and may run again after a deadlock.
-type UseCase func(tx *gorm.DB, n *note.Access) (Fact, error)
+type UseCase func(tx *gorm.DB, n *note.Access) (Event, error)
 
-// Do locks a note, checks that the actor may do want, runs the use case, and publishes its fact, all in
+// Do locks a note, checks that the actor may do want, runs the use case, and publishes its event, all in
 // one transaction. It returns the note as the use case has left it.
 //
 // The actor's role and the audience are as recent as the lock, also after waiting for a transaction that
@@ -41,25 +41,25 @@ func Do(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, want
 		if err != nil {
 			return n, err
 		}
-		fact, err := do(tx, &n)
-		if err != nil || fact == nil {
+		happened, err := do(tx, &n)
+		if err != nil || happened == nil {
 			return n, err
 		}
-		return n, Publish(tx, db, actor, &n, fact)
+		return n, Publish(tx, db, actor, &n, happened)
 	})
 }
 
-// Publish notifies people of a fact and appends its events. Call it last in tx.
-func Publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, fact Fact) error {
+// Publish notifies people of a domain event and appends its published events. Call it last in tx.
+func Publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, happened Event) error {
 	holders, err := access.ReadHolders(tx, n.ID)
 	if err != nil {
 		return err
 	}
-	return publish(tx, db, actor, n, holders, fact, nil)
+	return publish(tx, db, actor, n, holders, happened, nil)
 }
 
-func publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, holders access.Holders, fact Fact, first []event.Event) error {
-	events, notices, err := Consequences(actor, n, holders, fact)
+func publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, holders access.Holders, happened Event, first []event.Event) error {
+	events, notices, err := EventsFor(actor, n, holders, happened)
 	if err != nil {
 		return err
 	}
@@ -73,11 +73,11 @@ func publish(tx *gorm.DB, db *postgres.DB, actor note.Actor, n *note.Access, hol
 	return db.Outbox.Append(tx, append(first, events...)...)
 }
 
-// Consequences returns the events of a fact, and whom it notifies. n and holders are the state after it.
-func Consequences(actor note.Actor, n *note.Access, holders access.Holders, fact Fact) (events []event.Event, notices []notification.Notice, err error) {
-	o, err := outcomeOf(actor.Workspace, n, holders, fact)
+// EventsFor returns the published events of a domain event, and whom it notifies. n and holders are the state after it.
+func EventsFor(actor note.Actor, n *note.Access, holders access.Holders, happened Event) (events []event.Event, notices []notification.Notice, err error) {
+	o, err := outcomeOf(actor.Workspace, n, holders, happened)
 	if err != nil {
-		return nil, nil, fmt.Errorf("event of %T: %w", fact, err)
+		return nil, nil, fmt.Errorf("event of %T: %w", happened, err)
 	}
 	for _, m := range o.events {
 		e, err := event.New(string(actor.Workspace), string(n.ID), m.message, m.audience.Words()...)
@@ -87,7 +87,7 @@ func Consequences(actor note.Actor, n *note.Access, holders access.Holders, fact
 		events = append(events, e)
 	}
 	if actor.Assistant && o.audit == nil {
-		o.audit = ofAssistant(fact)
+		o.audit = ofAssistant(happened)
 	}
 	if o.audit == nil {
 		return events, o.notices, nil

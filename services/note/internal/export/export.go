@@ -43,7 +43,7 @@ type Archive struct {
 
 // All returns an archive of all notes that the actor sees.
 func (e *Exporter) All(ctx context.Context, actor note.Actor) (*Archive, error) {
-	if top := actor.Limits.Below; top != "" {
+	if top := actor.Restrictions.Below; top != "" {
 		return e.One(ctx, actor, top)
 	}
 	return e.archive(ctx, actor, "", access.NotesOf("$1", access.Any))

@@ -55,23 +55,23 @@ func filesOf(id string) string {
 }
 
 // mayRead returns the condition that a person sees one of the notes that have the file f. below is null, or the note
-// that limits them.
+// that restrictions them.
 func mayRead(f, person, below string) string {
 	return `exists (select from (` + notesOf(f) + `) has where ` + access.Shown("has.note_id", person) + `
 	and (` + below + `::uuid is null or ` + access.Within("has.note_id", below+"::uuid") + `))`
 }
 
 // Use returns the statement that gives a note the files that a person has put into its text, if they may read them.
-func Use(in note.WorkspaceID, id note.ID, by note.PersonID, limits note.Limits, files []string) postgres.Statement {
+func Use(in note.WorkspaceID, id note.ID, by note.PersonID, restrictions note.Restrictions, files []string) postgres.Statement {
 	return postgres.NewStatement(`
 insert into file_uses (workspace_id, note_id, file_id)
 select $1, $2, f.id from unnest($4::uuid[]) i (id), lateral (select id, note_id from note_files where id = i.id offset 0) f
-where f.note_id <> $2 and `+mayRead("f", "$3", "$5")+` on conflict do nothing`, in, id, by, files, postgres.NullID(limits.Below))
+where f.note_id <> $2 and `+mayRead("f", "$3", "$5")+` on conflict do nothing`, in, id, by, files, postgres.NullID(restrictions.Below))
 }
 
 func readable(tx *gorm.DB, actor note.Actor, id ID) (File, error) {
 	f, found, err := postgres.Take[File](tx.Where("id = ?", id).
-		Where(mayRead("note_files", "(@person)", "(@below)"), sql.Named("person", actor.Person), sql.Named("below", postgres.NullID(actor.Limits.Below))))
+		Where(mayRead("note_files", "(@person)", "(@below)"), sql.Named("person", actor.Person), sql.Named("below", postgres.NullID(actor.Restrictions.Below))))
 	if err != nil || !found {
 		return File{}, cmp.Or(err, ErrNotFound())
 	}

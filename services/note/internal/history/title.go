@@ -20,7 +20,7 @@ type Title struct {
 // Titles returns those of the notes that the actor sees outside of the trash.
 func (s History) Titles(ctx context.Context, actor note.Actor, ids []note.ID) ([]Title, error) {
 	args, seen := postgres.Args{postgres.IDs(ids), actor.Person}, access.Sees("n.id", "$2::uuid")
-	if top := actor.Limits.Below; top != "" {
+	if top := actor.Restrictions.Below; top != "" {
 		seen += ` and ` + access.Within("n.id", args.Add(top))
 	}
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]Title, error) {

@@ -49,11 +49,11 @@ func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error 
 	if err := l.each(ctx, who, `p.parent_id is not null and `+shared+` <> `+access.IsShared("p.parent_id"), cut); err != nil {
 		return err
 	}
-	handOver := func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Fact, error) {
+	handOver := func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Event, error) {
 		if to, _, err := directory.Find(tx, j.Successor); err != nil || to.Deleted {
 			return nil, err
 		}
-		return change.HandedOver{To: j.Successor}, b.Put(*b.First(), j.Successor)
+		return change.OwnerRemoved{To: j.Successor}, b.Put(*b.First(), j.Successor)
 	}
 	if j.Private == HandOver {
 		return l.each(ctx, who, `p.parent_id is null`, handOver)
@@ -61,7 +61,7 @@ func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error 
 	if err := l.each(ctx, who, `p.parent_id is null and `+shared, handOver); err != nil || j.Private != Delete {
 		return err
 	}
-	return l.each(ctx, who, `p.parent_id is null and not `+shared, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	return l.each(ctx, who, `p.parent_id is null and not `+shared, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		n.Viewer, n.TrashedBy = "", n.Owner // nobody did it
 		return change.Destroyed{}, trash.Erase(tx, b.Branch)
 	})
@@ -69,7 +69,7 @@ func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error 
 
 // cut moves a note to the top, which changes nobody's role. If it went to the trash with a note above, it now is there
 // by itself.
-func cut(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+func cut(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 	at := *b.First()
 	at.Parent, at.Restricted, n.Viewer = "", false, ""
 	_, err := postgres.Exec(tx, `update notes set trashed_with = nullif($1::uuid, id)
@@ -89,13 +89,13 @@ where own.principal_id = $1 and own.role = 4 and not exists (select from people 
 			return postgres.Rows(tx, postgres.Value[note.ID], matching+` limit $2`, who.Person, postgres.Batch)
 		})
 		for _, id := range ids {
-			_, failed := change.DoBranch(ctx, l.DB, who, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+			_, failed := change.DoBranch(ctx, l.DB, who, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 				if _, still, err := postgres.Row(tx, postgres.Value[note.ID], matching+` and own.scope_id = $2`, who.Person, id); err != nil || !still {
 					return nil, err
 				}
-				fact, err := do(tx, n, b)
-				more = more || fact != nil
-				return fact, err
+				e, err := do(tx, n, b)
+				more = more || e != nil
+				return e, err
 			})
 			if failed != nil && errs.KindOf(failed) != errs.KindNotFound { // it may be gone meanwhile
 				err = cmp.Or(err, fmt.Errorf("note %s: %w", id, failed))

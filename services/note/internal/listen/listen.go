@@ -47,7 +47,7 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		}
 		for _, s := range e.GetShares() {
 			if err == nil {
-				err = job.Add(tx.DB, share.Promise{Note: note.ID(s.GetNoteId()), To: who, Role: s.GetRole(), By: note.PersonID(s.GetById())})
+				err = job.Add(tx.DB, share.Pending{Note: note.ID(s.GetNoteId()), To: who, Role: s.GetRole(), By: note.PersonID(s.GetById())})
 			}
 		}
 		return then.gather(tx, db, err)
@@ -99,7 +99,7 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		if !e.GetTakenBack() {
 			return nil
 		}
-		events, err := webhook.End(tx.DB, note.Actor{Workspace: workspaceOf(tx), Person: note.PersonID(e.GetUserId())}, tx.Event.Time)
+		events, err := webhook.Revoke(tx.DB, note.Actor{Workspace: workspaceOf(tx), Person: note.PersonID(e.GetUserId())}, tx.Event.Time)
 		return last{events: events}.gather(tx, db, err)
 	})
 }

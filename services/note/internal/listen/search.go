@@ -17,7 +17,7 @@ const indexEvery = 2 * time.Second
 // RegisterSearch updates the search index from the note service's own events, and passes them on to
 // webhooks. A consumer of their own would read every key press once more.
 func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
-	tell := teller(hooks)
+	dispatch := dispatcher(hooks)
 	index := func(tx inbox.Tx) search.Index { return search.IndexIn(tx.DB, workspaceOf(tx)) }
 	put := func(tx inbox.Tx, id string, version int32) error {
 		inbox.Gather(tx, document{note.ID(id), version}, func(tx inbox.Tx, all []document) error {
@@ -26,11 +26,11 @@ func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 		return nil
 	}
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteCreated) error {
-		tell(ctx, tx, e, webhook.Happening{Event: webhook.Created, Version: e.GetVersion()})
+		dispatch(ctx, tx, e, webhook.Event{Type: webhook.Created, Version: e.GetVersion()})
 		return put(tx, e.GetNoteId(), e.GetVersion())
 	})
 	inbox.OnLatest(in, indexEvery, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteChanged) error {
-		tell(ctx, tx, e, webhook.Happening{Event: webhook.Changed, Version: e.GetVersion()})
+		dispatch(ctx, tx, e, webhook.Event{Type: webhook.Changed, Version: e.GetVersion()})
 		return put(tx, e.GetNoteId(), e.GetVersion())
 	})
 	discussed := func(tx inbox.Tx, id string) error {
@@ -39,7 +39,7 @@ func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 	}
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.ThreadChanged) error {
 		if e.GetNewCommentId() != "" {
-			tell(ctx, tx, e, webhook.Happening{Event: webhook.Commented, Thread: e.GetThreadId(), Comment: e.GetNewCommentId()})
+			dispatch(ctx, tx, e, webhook.Event{Type: webhook.Commented, Thread: e.GetThreadId(), Comment: e.GetNewCommentId()})
 		}
 		return discussed(tx, e.GetNoteId())
 	})
@@ -51,13 +51,13 @@ func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 	})
 	// Removes entries that were added while the workspace was being deleted.
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, _ *notev1.WorkspaceCleared) error { return index(tx).Clear() })
-	// These events do not change the index: it contains no access rights, places, marks or trash.
+	// These events do not change the index: it contains no permissions, places, marks or trash.
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteTrashed) error {
-		tell(ctx, tx, e, webhook.Happening{Event: webhook.Trashed, Version: e.GetVersion()})
+		dispatch(ctx, tx, e, webhook.Event{Type: webhook.Trashed, Version: e.GetVersion()})
 		return nil
 	})
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteMoved) error {
-		tell(ctx, tx, e, webhook.Happening{Event: webhook.Moved})
+		dispatch(ctx, tx, e, webhook.Event{Type: webhook.Moved})
 		return nil
 	})
 	inbox.Ignore[*notev1.NoteRestored](in)

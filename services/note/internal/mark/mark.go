@@ -39,8 +39,8 @@ func (m Marks) Archive(ctx context.Context, actor note.Actor, id note.ID, on boo
 	return m.set(ctx, actor, id, change.Archived{}, func(marks *note.Marks) { marks.Archived = on })
 }
 
-func (m Marks) set(ctx context.Context, actor note.Actor, id note.ID, fact change.Fact, set func(*note.Marks)) error {
-	_, err := change.Do(ctx, m.DB, actor, id, note.ToMark, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+func (m Marks) set(ctx context.Context, actor note.Actor, id note.ID, fact change.Event, set func(*note.Marks)) error {
+	_, err := change.Do(ctx, m.DB, actor, id, note.ToMark, func(tx *gorm.DB, n *note.Access) (change.Event, error) {
 		before := n.Marks
 		if set(&n.Marks); n.Marks == before {
 			return nil, nil

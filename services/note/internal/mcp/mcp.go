@@ -153,6 +153,6 @@ func assistant(ctx context.Context, n need) (note.Actor, error) {
 	}
 	who.Tag(ctx)
 	actor := param.Actor(who)
-	actor.Assistant, actor.Limits.NoSharing = true, true
+	actor.Assistant, actor.Restrictions.NoSharing = true, true
 	return actor, n.permit(who)
 }

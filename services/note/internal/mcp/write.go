@@ -26,7 +26,7 @@ func (t *Tools) createNote(ctx context.Context, actor note.Actor, in createInput
 	if err != nil {
 		return written{}, err
 	}
-	n, _, err := t.Typing.Create(ctx, actor, note.Draft{Title: in.Title, Body: in.Body, Tags: in.Tags, Parent: parent}, "")
+	n, _, err := t.Typing.Create(ctx, actor, note.CreateParams{Title: in.Title, Body: in.Body, Tags: in.Tags, Parent: parent}, "")
 	return written{n.ID, n.Version}, err
 }
 

@@ -18,8 +18,8 @@ const (
 	MaxTag   = 64 // characters
 )
 
-// Draft is the content of a new note.
-type Draft struct {
+// CreateParams are the content of a new note.
+type CreateParams struct {
 	Title string
 	Body  string
 	Tags  []string
@@ -64,17 +64,17 @@ func (e Edit) Clean() (Edit, error) {
 }
 
 // Clean checks the limits and normalises the tags.
-func (d Draft) Clean() (Draft, error) {
+func (d CreateParams) Clean() (CreateParams, error) {
 	e, err := Edit{Title: &d.Title, Body: &d.Body, Tags: &d.Tags}.Clean()
 	if err != nil {
-		return Draft{}, err
+		return CreateParams{}, err
 	}
 	d.Tags = *e.Tags
 	return d, nil
 }
 
 // Times returns when the note was created and last changed.
-func (d Draft) Times(now time.Time) (created, updated time.Time, err error) {
+func (d CreateParams) Times(now time.Time) (created, updated time.Time, err error) {
 	created, updated = now, now
 	if !d.CreatedAt.IsZero() {
 		created = d.CreatedAt.UTC().Truncate(time.Microsecond)

@@ -1,4 +1,4 @@
-// Package note defines what all rooms of the service share: notes, roles, limits and pages.
+// Package note defines what all packages of the service share: notes, roles, limits and pages.
 //
 // It guarantees:
 //   - Access.May is the only access check. A note that a person cannot see is errs.NotFound.
@@ -41,8 +41,8 @@ type Actor struct {
 	Guest *Guest
 	// Assistant means that the person's assistant acts for them.
 	Assistant bool
-	// Limits are those of the API token.
-	Limits Limits
+	// Restrictions are those of the API token.
+	Restrictions Restrictions
 }
 
 // Guest is somebody without an account, who comments by a public link.

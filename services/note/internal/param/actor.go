@@ -9,6 +9,6 @@ import (
 func Actor(who auth.Actor) note.Actor {
 	return note.Actor{
 		Person: note.PersonID(who.PersonID), Workspace: note.WorkspaceID(who.WorkspaceID), Session: who.SessionID, Outsider: who.Guest,
-		Limits: note.Limits{Below: note.ID(who.Limits.Below), OnlySuggest: who.Limits.OnlySuggest, NoSharing: who.Limits.NoSharing},
+		Restrictions: note.Restrictions{Below: note.ID(who.Limits.Below), OnlySuggest: who.Limits.OnlySuggest, NoSharing: who.Limits.NoSharing},
 	}
 }

@@ -1,4 +1,4 @@
-// Package postgres has the note service's schema, and what its rooms need to run transactions. They
+// Package postgres has the note service's schema, and what its packages need to run transactions. They
 // use gorm's models, and the functions here for SQL that says more than the builder can.
 //
 // To avoid deadlocks, a transaction locks in this order: trees, notes, a group, the workspace's limit, its

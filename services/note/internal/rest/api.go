@@ -3,7 +3,7 @@
 // The actor comes only from the verified access token. Invalid requests (malformed ids, cursors of
 // another list, duplicate parameters) are rejected before they reach the domain. Errors are
 // returned as problems with stable codes. Imports gin, the generated server, internal packages and
-// the rooms.
+// the packages with the use cases.
 package rest
 
 import (

@@ -48,7 +48,7 @@ func reasonJSON(actor note.Actor, r share.Reason) *noterest.Reason {
 	if r.Group != "" {
 		reason.GroupId, reason.GroupName = new(groupID(actor, r.Group)), &r.GroupName
 	}
-	if r.From.ID != "" && actor.Limits.Below == "" { // it may be outside
+	if r.From.ID != "" && actor.Restrictions.Below == "" { // it may be outside
 		reason.Note = new(titleJSON(r.From))
 	}
 	return reason

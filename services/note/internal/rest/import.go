@@ -56,10 +56,10 @@ func (a *API) ImportNotes(ctx context.Context, r noterest.ImportNotesRequestObje
 }
 
 func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.NewNote) (noterest.ImportedNote, error) {
-	draft, err := draftOf(from)
+	params, err := createParams(from)
 	if err != nil {
 		return noterest.ImportedNote{}, err
 	}
-	n, _, err := a.Typing.Create(ctx, actor, draft, "")
+	n, _, err := a.Typing.Create(ctx, actor, params, "")
 	return noterest.ImportedNote{Id: string(n.ID), TrashedAt: when(n.TrashedAt)}, err
 }

@@ -36,11 +36,11 @@ func (a *API) CreateNote(ctx context.Context, r noterest.CreateNoteRequestObject
 	if err != nil {
 		return nil, err
 	}
-	draft, err := draftOf(*r.Body)
+	params, err := createParams(*r.Body)
 	if err != nil {
 		return nil, err
 	}
-	n, replayed, err := a.Typing.Create(ctx, actor, draft, key)
+	n, replayed, err := a.Typing.Create(ctx, actor, params, key)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func (a *API) CreateNote(ctx context.Context, r noterest.CreateNoteRequestObject
 	}, nil
 }
 
-func draftOf(n noterest.NewNote) (d note.Draft, err error) {
+func createParams(n noterest.NewNote) (d note.CreateParams, err error) {
 	if d.ID, err = newNoteID(n.Id); err != nil {
 		return d, err
 	}

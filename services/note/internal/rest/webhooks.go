@@ -19,14 +19,14 @@ func (a *API) ListWebhooks(ctx context.Context, _ noterest.ListWebhooksRequestOb
 // CreateWebhook is POST /api/v1/webhooks.
 func (a *API) CreateWebhook(ctx context.Context, r noterest.CreateWebhookRequestObject) (_ noterest.CreateWebhookResponseObject, err error) {
 	c, ctx, actor := incoming(ctx)
-	draft := webhook.Draft{URL: r.Body.Url, Format: string(r.Body.Format), Events: r.Body.Events}
+	params := webhook.CreateParams{URL: r.Body.Url, Format: string(r.Body.Format), Events: r.Body.Events}
 	if r.Body.NoteId != nil {
-		if draft.Note, err = param.NoteID(*r.Body.NoteId); err != nil {
+		if params.Note, err = param.NoteID(*r.Body.NoteId); err != nil {
 			return nil, err
 		}
 	}
 	origin := cmp.Or(c.GetHeader("X-Forwarded-Proto"), "http") + "://" + c.Request.Host // the gateway sets the header
-	made, secret, err := a.Webhooks.Create(ctx, actor, draft, origin)
+	made, secret, err := a.Webhooks.Create(ctx, actor, params, origin)
 	c.Header("Cache-Control", "no-store")
 	answer := webhookJSON(made)
 	answer.Secret = &secret

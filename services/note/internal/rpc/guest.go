@@ -26,7 +26,7 @@ func (g guests) ListAcquaintances(ctx context.Context, req *connect.Request[note
 	if !canonical(req.Msg.GetPersonId()) {
 		return nil, directory.ErrNoPerson()
 	}
-	ids, err := g.notes.Acquaintances(ctx, note.WorkspaceID(req.Msg.GetWorkspaceId()), note.PersonID(req.Msg.GetPersonId()))
+	ids, err := g.notes.Collaborators(ctx, note.WorkspaceID(req.Msg.GetWorkspaceId()), note.PersonID(req.Msg.GetPersonId()))
 	if err != nil {
 		return nil, err
 	}

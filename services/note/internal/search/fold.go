@@ -1,7 +1,7 @@
 // Package search lists and finds the notes that a person sees, and keeps the index for it. It turns text,
 // and what people type to find it, into terms for PostgreSQL.
 //
-// It promises:
+// It guarantees:
 //   - Case, diacritics, vowel marks of Arabic and Hebrew, and the kinds of quotes and dashes do not
 //     matter: "strasse" finds "Straße".
 //   - Words are found by any part of three letters or more, and by their beginning.

@@ -61,8 +61,8 @@ func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (note.
 		return note.Page[Item]{}, nil // spaces only
 	}
 	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (note.Page[Item], error) {
-		l := lister{tx: tx, person: actor.Person, limits: actor.Limits, Selection: sel, words: words}
-		l.Below = cmp.Or(l.Below, actor.Limits.Below)
+		l := lister{tx: tx, person: actor.Person, restrictions: actor.Restrictions, Selection: sel, words: words}
+		l.Below = cmp.Or(l.Below, actor.Restrictions.Below)
 		if err := l.checkTree(actor); err != nil {
 			return note.Page[Item]{}, err
 		}
@@ -91,9 +91,9 @@ func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (note.
 // does not know that when it plans. So the lister tries and counts, and each statement has one way to run:
 // "offset 0" keeps PostgreSQL from reading all notes of the workspace to join them.
 type lister struct {
-	tx     *gorm.DB
-	person note.PersonID
-	limits note.Limits
+	tx           *gorm.DB
+	person       note.PersonID
+	restrictions note.Restrictions
 	Selection
 	words Query
 }
@@ -239,7 +239,7 @@ func (l lister) read(ids []string) ([]Item, error) {
 	}
 	items, err := postgres.Rows(l.tx, func(s postgres.Scanner) (i Item, err error) {
 		err = access.Scan(s, &i.Access, &i.Shared)
-		l.limits.Narrow(&i.Access)
+		l.restrictions.Narrow(&i.Access)
 		if i.Excerpt, i.Body = i.Body, ""; !l.words.Empty() {
 			i.Excerpt = Excerpt(i.Excerpt, l.words, note.ExcerptLength)
 		}
@@ -259,13 +259,13 @@ type TagCount struct {
 	Notes int
 }
 
-// maxTagCounts limits the list of tags.
+// maxTagCounts restrictions the list of tags.
 const maxTagCounts = 1_000
 
 // Tags returns the number of visible notes for each tag.
 func (s Notes) Tags(ctx context.Context, actor note.Actor) ([]TagCount, error) {
 	args, seen := postgres.Args{actor.Person, maxTagCounts}, access.NotesOf("$1", access.Any)
-	if top := actor.Limits.Below; top != "" {
+	if top := actor.Restrictions.Below; top != "" {
 		seen += ` intersect select note_id from (` + access.Below(args.Add(top), "$1") + `) below`
 	}
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]TagCount, error) {

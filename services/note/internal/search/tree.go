@@ -29,8 +29,8 @@ func (l lister) siblings(args *postgres.Args) string {
 	if !l.Top {
 		return `select note_id, position from places where parent_id = ` + args.Add(l.Parent)
 	}
-	if l.limits.Below != "" {
-		return `select note_id, position from places where note_id = ` + args.Add(l.limits.Below)
+	if l.restrictions.Below != "" {
+		return `select note_id, position from places where note_id = ` + args.Add(l.restrictions.Below)
 	}
 	held := access.Any
 	switch l.View {
@@ -97,7 +97,7 @@ func (l lister) withPaths(items []Item) ([]Item, error) {
 	}
 	paths, err := access.Titles(l.tx, l.person, ids...)
 	for n := range items {
-		items[n].Path = access.TitlesWithin(l.limits, items[n].ID, paths[items[n].ID])
+		items[n].Path = access.TitlesWithin(l.restrictions, items[n].ID, paths[items[n].ID])
 	}
 	return items, err
 }

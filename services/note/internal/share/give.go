@@ -18,7 +18,7 @@ func (s Shares) Give(ctx context.Context, actor note.Actor, id note.ID, to note.
 	if err != nil {
 		return note.Access{}, err
 	}
-	return change.DoBranch(ctx, s.DB, actor, id, note.ToGive, func(tx *gorm.DB, n *note.Access, b change.Locked) (_ change.Fact, err error) {
+	return change.DoBranch(ctx, s.DB, actor, id, note.ToGive, func(tx *gorm.DB, n *note.Access, b change.Locked) (_ change.Event, err error) {
 		switch {
 		case n.Nested:
 			return nil, errs.Conflict("not-at-top", "A tree has one owner. Give its top away, or move this note to the top first.")
@@ -33,6 +33,6 @@ func (s Shares) Give(ctx context.Context, actor note.Actor, id note.ID, to note.
 			return nil, err
 		}
 		*n, err = access.Read(tx, actor, id, note.ToRead)
-		return change.Given{At: s.DB.Now()}, err
+		return change.OwnershipTransferred{At: s.DB.Now()}, err
 	})
 }

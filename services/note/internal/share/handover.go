@@ -44,14 +44,14 @@ func (s Shares) HandOver(ctx context.Context, in note.WorkspaceID, j HandOver) e
 }
 
 func (s Shares) handOver(ctx context.Context, in note.WorkspaceID, j HandOver, id note.ID) error {
-	_, err := change.DoBranch(ctx, s.DB, note.Actor{Workspace: in, Person: j.Person}, id, note.ToHandOver, func(_ *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	_, err := change.DoBranch(ctx, s.DB, note.Actor{Workspace: in, Person: j.Person}, id, note.ToHandOver, func(_ *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		switch {
 		case n.Owner != j.Person:
-			return change.HandedOver{}, b.Grant(string(j.Person), false, note.RoleNone, "")
+			return change.OwnerRemoved{}, b.Grant(string(j.Person), false, note.RoleNone, "")
 		case n.Nested || j.Successor == "":
 			return nil, nil // it has been moved meanwhile
 		}
-		return change.HandedOver{To: j.Successor}, b.Put(*b.First(), j.Successor)
+		return change.OwnerRemoved{To: j.Successor}, b.Put(*b.First(), j.Successor)
 	})
 	return err
 }

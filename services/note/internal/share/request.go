@@ -14,7 +14,7 @@ import (
 	"noteworks.dev/services/note/internal/postgres"
 )
 
-// request is a person's wish to see a note, until somebody answers.
+// request is an open request for access to a note.
 type request struct {
 	WorkspaceID note.WorkspaceID `gorm:"primaryKey"`
 	NoteID      note.ID          `gorm:"primaryKey"`

@@ -37,21 +37,21 @@ func (s Shares) WithPerson(ctx context.Context, actor note.Actor, id note.ID, wh
 	if err != nil {
 		return Share{}, err
 	}
-	_, err = change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	_, err = change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		switch {
 		case who == n.Owner:
 			return nil, errs.Invalid("already-owner", "The owner already has full access to the note.").WithField("userId")
 		case !person.Active:
 			return nil, directory.ErrNoPerson()
 		}
-		fact, changed, err := s.setRole(tx, actor, b, who, as)
+		e, changed, err := s.setRole(tx, actor, b, who, as)
 		if err != nil {
 			return nil, err
 		}
 		if share, err = shareOf(tx, actor, id, who); err != nil || !changed {
 			return nil, err
 		}
-		return fact, nil
+		return e, nil
 	})
 	return share, err
 }
@@ -63,17 +63,17 @@ func (s Shares) EndWithPerson(ctx context.Context, actor note.Actor, id note.ID,
 	if who == actor.Person {
 		want = note.ToLeave
 	}
-	_, err := change.DoBranch(ctx, s.DB, actor, id, want, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	_, err := change.DoBranch(ctx, s.DB, actor, id, want, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		if who == n.Owner {
 			return nil, errs.Invalid("already-owner", "The owner cannot be removed from the note.").WithField("userId")
 		}
-		fact, changed, err := s.setRole(tx, actor, b, who, note.RoleNone)
+		e, changed, err := s.setRole(tx, actor, b, who, note.RoleNone)
 		switch {
 		case err != nil || changed:
-			return fact, err
+			return e, err
 		case b.Holders.Roles()[string(who)].Role != note.RoleNone:
 			return nil, errFromAbove().WithField("userId")
-		case fact.Has != note.RoleNone:
+		case e.Has != note.RoleNone:
 			return nil, errs.Conflict("shared-with-group", "This person sees the note as a member of a group.").WithField("userId")
 		}
 		return nil, errs.NotFound("share-not-found", "The note is not shared with this person.").WithField("userId")
@@ -86,19 +86,19 @@ func errFromAbove() *errs.Error {
 }
 
 // setRole sets a person's own role, which answers their request for access.
-func (s Shares) setRole(tx *gorm.DB, actor note.Actor, b change.Locked, who note.PersonID, as note.Role) (fact change.SharedWithPerson, changed bool, err error) {
+func (s Shares) setRole(tx *gorm.DB, actor note.Actor, b change.Locked, who note.PersonID, as note.Role) (e change.SharedWithPerson, changed bool, err error) {
 	id := b.First().ID
-	fact = change.SharedWithPerson{Person: who, Own: as, At: s.DB.Now()}
-	if fact.Had, err = access.ReadRole(tx, id, who); err != nil {
-		return fact, false, err
+	e = change.SharedWithPerson{Person: who, Own: as, At: s.DB.Now()}
+	if e.Had, err = access.ReadRole(tx, id, who); err != nil {
+		return e, false, err
 	}
 	if changed, err = put(tx, actor, b, string(who), false, as); err != nil {
-		return fact, false, err
+		return e, false, err
 	}
-	if fact.Has, err = access.ReadRole(tx, id, who); err != nil {
-		return fact, false, err
+	if e.Has, err = access.ReadRole(tx, id, who); err != nil {
+		return e, false, err
 	}
-	return fact, changed, tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: id, PersonID: who}).Error
+	return e, changed, tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: id, PersonID: who}).Error
 }
 
 // WithGroup gives the members of a group a role, now and when others join it.
@@ -106,15 +106,15 @@ func (s Shares) WithGroup(ctx context.Context, actor note.Actor, id note.ID, gro
 	if err := s.learnGroup(ctx, actor, id, group); err != nil {
 		return GroupShare{}, err
 	}
-	_, err = change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Fact, error) {
-		fact, changed, err := s.setGroupRole(tx, actor, b, group, as, ErrNoGroup())
+	_, err = change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Event, error) {
+		e, changed, err := s.setGroupRole(tx, actor, b, group, as, ErrNoGroup())
 		if err != nil {
 			return nil, err
 		}
 		if share, err = groupShareOf(tx, actor, id, group); err != nil || !changed {
 			return nil, err
 		}
-		return fact, nil
+		return e, nil
 	})
 	return share, err
 }
@@ -122,12 +122,12 @@ func (s Shares) WithGroup(ctx context.Context, actor note.Actor, id note.ID, gro
 // EndWithGroup takes the role of a group back. Members who see the note in another way keep it.
 func (s Shares) EndWithGroup(ctx context.Context, actor note.Actor, id note.ID, group note.GroupID) error {
 	missing := errs.NotFound("share-not-found", "The note is not shared with this group.").WithField("groupId")
-	_, err := change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Fact, error) {
-		fact, changed, err := s.setGroupRole(tx, actor, b, group, note.RoleNone, missing)
+	_, err := change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Event, error) {
+		e, changed, err := s.setGroupRole(tx, actor, b, group, note.RoleNone, missing)
 		switch {
 		case err != nil || changed:
-			return fact, err
-		case fact.Has != note.RoleNone:
+			return e, err
+		case e.Has != note.RoleNone:
 			return nil, errFromAbove().WithField("groupId")
 		}
 		return nil, missing
@@ -143,13 +143,13 @@ func ErrNoGroup() error {
 // setGroupRole sets a group's role. It returns missing if there is no such group.
 func (s Shares) setGroupRole(
 	tx *gorm.DB, actor note.Actor, b change.Locked, group note.GroupID, as note.Role, missing error,
-) (fact change.SharedWithGroup, changed bool, err error) {
+) (e change.SharedWithGroup, changed bool, err error) {
 	held, found, err := access.HoldGroup(tx, actor.Workspace, group)
 	if err != nil || !found {
-		return fact, false, cmp.Or(err, missing)
+		return e, false, cmp.Or(err, missing)
 	}
 	if changed, err = put(tx, actor, b, string(group), true, as); err != nil {
-		return fact, false, err
+		return e, false, err
 	}
 	holders, err := access.ReadHolders(tx, b.First().ID)
 	return change.SharedWithGroup{

@@ -2,7 +2,7 @@
 // content share it.
 //
 // A new content goes into the database first, and a job moves it. An upload can then break off anywhere
-// and continue, works while the bucket is away, and no file is recorded without its content.
+// and continue, works while the bucket is unavailable, and no file is recorded without its content.
 package storage
 
 import (

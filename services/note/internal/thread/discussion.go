@@ -67,7 +67,7 @@ func (s Threads) newThread(actor note.Actor, id ID, anchor *Anchor, body string)
 
 // startAll saves all new threads or none. Only the first one notifies people.
 func (s Threads) startAll(ctx context.Context, actor note.Actor, id note.ID, threads []Thread) (all []Thread, err error) {
-	err = s.comment(ctx, actor, id, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+	err = s.comment(ctx, actor, id, func(tx *gorm.DB, n *note.Access) (change.Event, error) {
 		var fact change.Discussed
 		all = slices.Clone(threads)
 		for i := range all {
@@ -155,7 +155,7 @@ func (s Threads) React(ctx context.Context, actor note.Actor, id note.ID, thread
 
 // update calls decide for a thread, and saves the change unless decide returns false.
 func (s Threads) update(ctx context.Context, actor note.Actor, id note.ID, thread ID, decide func(*note.Access, *Thread) (bool, error)) (t Thread, err error) {
-	err = s.comment(ctx, actor, id, func(tx *gorm.DB, n *note.Access) (_ change.Fact, err error) {
+	err = s.comment(ctx, actor, id, func(tx *gorm.DB, n *note.Access) (_ change.Event, err error) {
 		if t, err = readOne(tx, &n.Note, thread); err != nil {
 			return nil, err
 		}
@@ -177,7 +177,7 @@ func (s Threads) comment(ctx context.Context, actor note.Actor, id note.ID, do c
 	if actor.Guest != nil {
 		want = note.ToShare
 	}
-	_, err := change.Do(ctx, s.DB, actor, id, want, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+	_, err := change.Do(ctx, s.DB, actor, id, want, func(tx *gorm.DB, n *note.Access) (change.Event, error) {
 		if actor.Guest != nil {
 			n.Viewer, n.ViewerName, n.Role = actor.Guest.Link, actor.Guest.Name, note.RoleCommenter
 		}

@@ -26,7 +26,7 @@ type Trash struct{ DB *postgres.DB }
 
 // Put moves a note to the trash. The notes below that are there already stay entries of their own.
 func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.Base) error {
-	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToTrash, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToTrash, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		if err := base.Check(n); err != nil {
 			return nil, err
 		}
@@ -44,7 +44,7 @@ func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.
 
 // Restore moves a note out of the trash with those that went there with it, if the workspace has room for them.
 func (t Trash) Restore(ctx context.Context, actor note.Actor, id note.ID, base note.Base) (note.Access, error) {
-	return change.DoBranch(ctx, t.DB, actor, id, note.ToRestore, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	return change.DoBranch(ctx, t.DB, actor, id, note.ToRestore, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		if err := base.Check(n); err != nil {
 			return nil, err
 		}
@@ -90,7 +90,7 @@ update notes set trashed_at = $2, trashed_by = $7, version = $3, updated_at = $4
 
 // Destroy permanently deletes a note in the trash, and all below it.
 func (t Trash) Destroy(ctx context.Context, actor note.Actor, id note.ID, base note.Base) error {
-	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToDestroy, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToDestroy, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		if err := base.Check(n); err != nil {
 			return nil, err
 		}
@@ -110,7 +110,7 @@ func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time)
 			return some, tx.Table("notes").Select("id", "owner_id").Where("trashed_at < ? and trashed_with is null", before).Limit(postgres.Batch).Find(&some).Error
 		})
 		for _, one := range some {
-			_, failed := change.DoBranch(ctx, t.DB, note.Actor{Workspace: in, Person: one.OwnerID}, one.ID, note.ToReadTrashed, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+			_, failed := change.DoBranch(ctx, t.DB, note.Actor{Workspace: in, Person: one.OwnerID}, one.ID, note.ToReadTrashed, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 				if !n.Trashed() || !n.TrashedAt.Before(before) {
 					return nil, nil // restored meanwhile
 				}

@@ -42,7 +42,7 @@ func (t Trees) Move(ctx context.Context, actor note.Actor, id note.ID, to Target
 	if err := t.checkNotPublished(ctx, actor, id, to); err != nil {
 		return note.Access{}, err
 	}
-	return change.DoBranch(ctx, t.DB, actor, id, note.ToMove, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	return change.DoBranch(ctx, t.DB, actor, id, note.ToMove, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		at, owner, err := to.check(tx, actor, n, b)
 		if err != nil {
 			return nil, err
@@ -78,7 +78,7 @@ func (to Target) check(tx *gorm.DB, actor note.Actor, n *note.Access, b change.L
 		owner, leaves = parent.Owner, above.Top() != b.Paths[0].Top()
 	}
 	switch {
-	case to.Parent == "" && actor.Limits.Below != "":
+	case to.Parent == "" && actor.Restrictions.Below != "":
 		return at, "", note.ErrOutside()
 	case leaves && n.Role != note.RoleOwner:
 		return at, "", errs.Forbidden("role-too-low", "Only the owner can move a note to the top or into another tree.")
@@ -114,7 +114,7 @@ func (to Target) position(siblings access.Siblings, actor note.Actor, now time.T
 
 // Restrict decides whether a note takes roles from above. Repeating it is no error.
 func (t Trees) Restrict(ctx context.Context, actor note.Actor, id note.ID, on bool) error {
-	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToShare, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	_, err := change.DoBranch(ctx, t.DB, actor, id, note.ToShare, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		at := *b.First()
 		switch {
 		case !n.Nested:

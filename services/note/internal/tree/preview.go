@@ -34,7 +34,7 @@ type NewRole struct {
 // Preview refuses what Move refuses, and changes nothing.
 func (t Trees) Preview(ctx context.Context, actor note.Actor, id note.ID, to Target) (p Preview, err error) {
 	var entered []string // the notes whose links would begin to show it
-	_, err = change.DoBranch(ctx, t.DB, actor, id, note.ToMove, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Fact, error) {
+	_, err = change.DoBranch(ctx, t.DB, actor, id, note.ToMove, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		at, owner, err := to.check(tx, actor, n, b)
 		if err != nil {
 			return nil, err

@@ -19,7 +19,7 @@ func errWidens() error {
 // checkNotPublished refuses a move below a public link to an actor who may not share. It asks the user service, so it
 // comes before the transaction.
 func (t Trees) checkNotPublished(ctx context.Context, actor note.Actor, id note.ID, to Target) error {
-	if !actor.Limits.NoSharing {
+	if !actor.Restrictions.NoSharing {
 		return nil
 	}
 	p, err := t.Preview(ctx, actor, id, to)
@@ -31,7 +31,7 @@ func (t Trees) checkNotPublished(ctx context.Context, actor note.Actor, id note.
 
 // checkNotShared refuses a place that gives somebody a higher role to an actor who may not share.
 func checkNotShared(tx *gorm.DB, actor note.Actor, b change.Locked, at access.Place, owner note.PersonID) error {
-	if !actor.Limits.NoSharing {
+	if !actor.Restrictions.NoSharing {
 		return nil
 	}
 	roles, err := newRoles(tx, actor, b.Holders.Roles(), at, owner)

@@ -22,13 +22,13 @@ type Amendment struct {
 	// Credit needs only whose suggestion it is.
 	Credit history.Credit
 	// Also is what else happened in the transaction, or nil.
-	Also change.Fact
+	Also change.Event
 }
 
 // Amend is change.Do for an edit that depends on the present text. decide sees the locked note, and returns nil if
 // there is nothing to do. The edit is a version and a revision of its own.
 func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, decide func(*gorm.DB, *note.Access) (*Amendment, error)) (note.Access, error) {
-	return change.Do(ctx, db, actor, id, note.ToEdit, func(tx *gorm.DB, n *note.Access) (change.Fact, error) {
+	return change.Do(ctx, db, actor, id, note.ToEdit, func(tx *gorm.DB, n *note.Access) (change.Event, error) {
 		a, err := decide(tx, n)
 		if err != nil || a == nil {
 			return nil, err
@@ -37,18 +37,18 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 		if got.holders, err = access.ReadHolders(tx, id); err != nil {
 			return nil, err
 		}
-		fact, err := got.amend(tx, actor, a)
+		happened, err := got.amend(tx, actor, a)
 		if err != nil {
 			return nil, err
 		}
 		got.Touch(db.Now())
-		if err := p.add(actor, got, fact); err != nil {
+		if err := p.add(actor, got, happened); err != nil {
 			return nil, err
 		}
 		a.Credit.Assistant = actor.Assistant
 		p.credit(got, a.Credit)
 		if a.Also != nil {
-			events, _, err := change.Consequences(actor, &got.Access, got.holders, a.Also)
+			events, _, err := change.EventsFor(actor, &got.Access, got.holders, a.Also)
 			if err != nil {
 				return nil, err
 			}
@@ -66,26 +66,26 @@ func (p *plan) credit(got *locked, c history.Credit) {
 }
 
 // amend changes the text.
-func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (fact change.Changed, err error) {
+func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened change.Changed, err error) {
 	l.before.body = l.Body
 	if l.Body, err = a.Change.Apply(l.Body); err != nil {
-		return fact, invalidChange(err)
+		return happened, invalidChange(err)
 	}
 	if len(l.Body) > note.MaxBody {
-		return fact, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
+		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
 	}
-	fact = change.Changed{
+	happened = change.Changed{
 		Body: &l.Body, Roles: map[note.PersonID]note.Role{},
 		Edits: []edit.Edit{{Key: a.Key, ActorID: string(actor.Person), Change: a.Change, Assistant: actor.Assistant}},
 	}
 	mentioned, _ := notification.Mentioned(actor.Workspace, a.Change.Inserted())
 	for _, person := range mentioned {
-		if _, known := fact.Roles[person]; known {
+		if _, known := happened.Roles[person]; known {
 			continue
 		}
-		if fact.Roles[person], err = access.ReadRole(tx, l.ID, person); err != nil {
-			return fact, err
+		if happened.Roles[person], err = access.ReadRole(tx, l.ID, person); err != nil {
+			return happened, err
 		}
 	}
-	return fact, nil
+	return happened, nil
 }

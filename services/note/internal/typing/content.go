@@ -14,9 +14,9 @@ import (
 
 // edited is a note after a change of its content.
 type edited struct {
-	access *note.Access
-	fact   change.Changed
-	trace  string
+	access   *note.Access
+	happened change.Changed
+	trace    string
 	// step means that the text before is a revision, and timed that it is one unless its author has many.
 	step, timed bool
 	// typingSince is null if this version is a revision of its own.
@@ -29,16 +29,16 @@ const (
 	typingPause, maxTyping, minTyping = 10 * time.Minute, 30 * time.Minute, time.Minute
 )
 
-// edited returns the note after fact, and decides whether the text before becomes a revision: always
+// edited returns the note after a change, and decides whether the text before becomes a revision: always
 // if one of the two versions was not typed, and otherwise at steps that a person would recognise.
-func (l *locked) edited(fact change.Changed, trace string) edited {
-	e := edited{access: &l.Access, fact: fact, trace: trace}
-	if !fact.Typed {
+func (l *locked) edited(happened change.Changed, trace string) edited {
+	e := edited{access: &l.Access, happened: happened, trace: trace}
+	if !happened.Typed {
 		e.step = true
 		return e
 	}
 	since, now := l.typingSince, l.UpdatedAt
-	e.step = since.IsZero() || fact.Cleared || l.before.by != l.UpdatedBy && now.Sub(since) >= minTyping
+	e.step = since.IsZero() || happened.Cleared || l.before.by != l.UpdatedBy && now.Sub(since) >= minTyping
 	e.timed = !e.step && (now.Sub(l.before.at) >= typingPause || now.Sub(since) >= maxTyping)
 	if e.step || e.timed {
 		since = now
@@ -96,11 +96,11 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 	)
 	for _, c := range changes {
 		ids, traces = append(ids, string(c.access.ID)), append(traces, c.trace)
-		titles, bodies = append(titles, c.fact.Title), append(bodies, c.fact.Body)
+		titles, bodies = append(titles, c.happened.Title), append(bodies, c.happened.Body)
 		tags = append(tags, c.tagsText())
 		versions, at, by = append(versions, c.access.Version), append(at, c.access.UpdatedAt), append(by, string(c.access.UpdatedBy))
-		edits, typing = append(edits, editsText(c.fact.Edits)), append(typing, c.typingSince)
-		authors = append(authors, authorsText(c.fact.Edits))
+		edits, typing = append(edits, editsText(c.happened.Edits)), append(typing, c.typingSince)
+		authors = append(authors, authorsText(c.happened.Edits))
 		if c.step {
 			steps = append(steps, string(c.access.ID))
 		}
@@ -129,10 +129,10 @@ func authorsText(edits []edit.Edit) string {
 
 // tagsText returns the tags for a jsonb parameter, or nil to keep the current ones.
 func (e *edited) tagsText() *string {
-	if e.fact.Tags == nil {
+	if e.happened.Tags == nil {
 		return nil
 	}
-	text := postgres.JSON(*e.fact.Tags)
+	text := postgres.JSON(*e.happened.Tags)
 	return &text
 }
 

@@ -48,7 +48,7 @@ type creation struct {
 
 	taken, deleted bool
 	authorName     string
-	// The draft and the note of an earlier request with the key
+	// The parameters and the note of an earlier request with the key
 	keyHash []byte
 	keyNote note.ID
 }
@@ -106,7 +106,7 @@ func (c *creation) look(tx *gorm.DB) error {
 	return err
 }
 
-// once makes a creation idempotent: the caller's key, and a hash of the draft.
+// once makes a creation idempotent: the caller's key, and a hash of the parameters.
 type once struct {
 	Key  string
 	Hash [sha256.Size]byte
@@ -114,11 +114,11 @@ type once struct {
 }
 
 // Create creates a note if the workspace's limits allow it. key is optional. A second call with the same
-// key and draft returns the first one's note, and replayed is true, also above the limit. With another
-// draft it returns errs.Unprocessable. The same holds for a note with the draft's id that the actor sees;
+// key and parameters returns the first one's note, and replayed is true, also above the limit. With other
+// parameters it returns errs.Unprocessable. The same holds for a note with the chosen id that the actor sees;
 // if they do not, Create returns errs.Conflict.
-func (q *Queue) Create(ctx context.Context, actor note.Actor, d note.Draft, key string) (_ note.Access, replayed bool, err error) {
-	d.Parent = cmp.Or(d.Parent, actor.Limits.Below)
+func (q *Queue) Create(ctx context.Context, actor note.Actor, d note.CreateParams, key string) (_ note.Access, replayed bool, err error) {
+	d.Parent = cmp.Or(d.Parent, actor.Restrictions.Below)
 	c, err := q.newCreation(actor, d, key)
 	if err != nil {
 		return note.Access{}, false, err
@@ -167,9 +167,9 @@ func (q *Queue) createAtTop(ctx context.Context, c *creation) (*locked, error) {
 	return created, nil
 }
 
-func (q *Queue) newCreation(actor note.Actor, d note.Draft, key string) (*creation, error) {
+func (q *Queue) newCreation(actor note.Actor, d note.CreateParams, key string) (*creation, error) {
 	d, err := d.Clean()
-	if err := cmp.Or(actor.Limits.Permit(note.ToEdit), err); err != nil {
+	if err := cmp.Or(actor.Restrictions.Permit(note.ToEdit), err); err != nil {
 		return nil, err
 	}
 	c := &creation{actor: actor, at: access.Place{Position: q.db.Now().UnixMicro()}}

@@ -31,7 +31,7 @@ func (q *Queue) Duplicate(ctx context.Context, actor note.Actor, id note.ID, how
 	if _, err := (note.Edit{Title: how.Title}).Clean(); err != nil {
 		return note.Access{}, err
 	}
-	first, err := q.newCreation(actor, note.Draft{ID: how.ID}, "")
+	first, err := q.newCreation(actor, note.CreateParams{ID: how.ID}, "")
 	if err != nil {
 		return note.Access{}, err
 	}
@@ -60,7 +60,7 @@ func (q *Queue) writeCopies(ctx context.Context, tx *gorm.DB, first *creation, i
 	if err := first.beside(tx, paths[0]); err != nil {
 		return nil, err
 	}
-	if first.above == nil && first.actor.Limits.Below != "" {
+	if first.above == nil && first.actor.Restrictions.Below != "" {
 		return nil, note.ErrOutside()
 	}
 	p := &plan{workspace: first.actor.Workspace, cause: ctx}
@@ -90,7 +90,7 @@ func (c *creation) beside(tx *gorm.DB, path access.Path) (err error) {
 
 // original is a note to be copied.
 type original struct {
-	note.Draft
+	note.CreateParams
 	position   int64
 	restricted bool
 }

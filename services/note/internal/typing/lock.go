@@ -23,8 +23,8 @@ type locked struct {
 	roles map[note.PersonID]note.Role
 	// suggester wrote the text that the viewer accepts; empty for other changes.
 	suggester note.PersonID
-	// limits has those of the writers who have some.
-	limits map[note.PersonID]note.Limits
+	// restrictions has those of the writers who have some.
+	restrictions map[note.PersonID]note.Restrictions
 	// was is the note's usage before the change, and remaining what the limits still allow.
 	// remaining.Notes is set only for writes that add a note.
 	was       note.Usage
@@ -41,14 +41,14 @@ type locked struct {
 	typingSince time.Time
 }
 
-func (l *locked) limit(writer note.Actor) {
-	if writer.Limits == (note.Limits{}) {
+func (l *locked) restrict(writer note.Actor) {
+	if writer.Restrictions == (note.Restrictions{}) {
 		return
 	}
-	if l.limits == nil {
-		l.limits = map[note.PersonID]note.Limits{}
+	if l.restrictions == nil {
+		l.restrictions = map[note.PersonID]note.Restrictions{}
 	}
-	l.limits[writer.Person] = writer.Limits
+	l.restrictions[writer.Person] = writer.Restrictions
 }
 
 // The statements take arrays with an element for each note, and return its place in them first. Roles

@@ -40,8 +40,8 @@ type merger struct {
 
 // merged is the result of merger.
 type merged struct {
-	// Fact is nil if no edit was added.
-	Fact change.Fact
+	// Event is nil if no edit was added.
+	Event change.Event
 
 	first    int32
 	versions history.Versions // with the new one
@@ -127,7 +127,7 @@ func (m *merger) Finish() (merged, error) {
 	const much = 10 // UTF-16 units
 	body := m.Note.Body
 	return merged{
-		Fact:     change.Changed{Body: &body, Roles: m.Roles, Edits: m.edits, Typed: true, Cleared: m.deleted >= much && 2*m.deleted >= m.length},
+		Event:    change.Changed{Body: &body, Roles: m.Roles, Edits: m.edits, Typed: true, Cleared: m.deleted >= much && 2*m.deleted >= m.length},
 		first:    m.first,
 		versions: append(m.Versions[:len(m.Versions):len(m.Versions)], made),
 	}, nil
@@ -136,7 +136,7 @@ func (m *merger) Finish() (merged, error) {
 // Answer returns the versions after the one that t starts from, up to the one with t.
 func (m *merged) Answer(t typed) history.Versions {
 	present := m.first
-	if m.Fact != nil {
+	if m.Event != nil {
 		present++
 	}
 	missed, err := m.versions.Since(t.Version, present)

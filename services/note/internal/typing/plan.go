@@ -35,10 +35,10 @@ type plan struct {
 	cause context.Context //nolint:containedctx // it changes with each write
 }
 
-// add adds the rows and events of fact; nil changes nothing. got is the note after it. It returns an
+// add adds the rows and events of a domain event; nil changes nothing. got is the note after it. It returns an
 // error if the change exceeds a limit of the workspace.
-func (p *plan) add(actor note.Actor, got *locked, fact change.Fact) error {
-	if fact == nil {
+func (p *plan) add(actor note.Actor, got *locked, happened change.Event) error {
+	if happened == nil {
 		return nil
 	}
 	more := got.Usage().Since(got.was)
@@ -47,9 +47,9 @@ func (p *plan) add(actor note.Actor, got *locked, fact change.Fact) error {
 	}
 	p.more.Notes, p.more.Bytes, p.shard = p.more.Notes+more.Notes, p.more.Bytes+more.Bytes, usage.ShardOf(got.ID)
 	p.bytes += len(got.Body)
-	got.limit(actor)
-	p.keep(got, fact)
-	events, notices, err := change.Consequences(actor, &got.Access, got.holders, fact)
+	got.restrict(actor)
+	p.keep(got, happened)
+	events, notices, err := change.EventsFor(actor, &got.Access, got.holders, happened)
 	if err != nil {
 		return err
 	}
@@ -65,9 +65,9 @@ func (p *plan) add(actor note.Actor, got *locked, fact change.Fact) error {
 }
 
 // keep adds the statements that save a changed or a new note.
-func (p *plan) keep(got *locked, fact change.Fact) {
+func (p *plan) keep(got *locked, happened change.Event) {
 	n, traceID := &got.Note, telemetry.RecordedTraceID(p.cause)
-	if f, changed := fact.(change.Changed); changed {
+	if f, changed := happened.(change.Changed); changed {
 		p.changes = append(p.changes, got.edited(f, traceID))
 		if f.Tags != nil {
 			p.exec(`delete from note_tags where note_id = $1`, n.ID)
@@ -95,12 +95,12 @@ func (p *plan) keepFiles(got *locked, edits []edit.Edit) {
 		return
 	}
 	if !slices.ContainsFunc(edits, func(e edit.Edit) bool { return e.ActorID != string(got.UpdatedBy) }) {
-		p.rows = append(p.rows, file.Use(p.workspace, got.ID, cmp.Or(got.suggester, got.UpdatedBy), got.limits[got.UpdatedBy], fresh))
+		p.rows = append(p.rows, file.Use(p.workspace, got.ID, cmp.Or(got.suggester, got.UpdatedBy), got.restrictions[got.UpdatedBy], fresh))
 		return
 	}
 	for _, e := range edits {
 		if inserted := file.NewIn(e.Change.Inserted(), got.before.body); len(inserted) > 0 {
-			p.rows = append(p.rows, file.Use(p.workspace, got.ID, note.PersonID(e.ActorID), got.limits[note.PersonID(e.ActorID)], inserted))
+			p.rows = append(p.rows, file.Use(p.workspace, got.ID, note.PersonID(e.ActorID), got.restrictions[note.PersonID(e.ActorID)], inserted))
 		}
 	}
 }

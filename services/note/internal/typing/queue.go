@@ -140,7 +140,7 @@ func (w *writes) alone(ctx context.Context, one *write) error {
 }
 
 // run does a group in one transaction. If the transaction fails because of one write, each runs
-// alone, unless it may have been committed. The returned error means that the database is away.
+// alone, unless it may have been committed. The returned error means that the database is unavailable.
 func (w *writes) run(group []*entry) error {
 	ctx, cancel := context.WithTimeout(carrier(group), writeTimeout)
 	defer cancel()

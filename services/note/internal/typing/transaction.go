@@ -174,7 +174,7 @@ func (n *noteWrites) merge(got *locked, p *plan) (ctx context.Context, err error
 		if v.err = one.Context.Err(); v.err != nil {
 			continue // nobody waits for it
 		}
-		got.limit(v.actor)
+		got.restrict(v.actor)
 		if v.err = m.Add(v.typing); v.err == nil && (ctx == nil || trace.SpanFromContext(one.Context).IsRecording()) {
 			ctx = one.Context
 		}
@@ -191,5 +191,5 @@ func (n *noteWrites) merge(got *locked, p *plan) (ctx context.Context, err error
 	if ctx != nil {
 		p.cause = ctx
 	}
-	return ctx, p.add(n.actor, got, result.Fact)
+	return ctx, p.add(n.actor, got, result.Event)
 }

@@ -38,7 +38,7 @@ func NewQueue(db *postgres.DB) *Queue { return &Queue{db: db, writes: newWrites(
 // Type merges an edit of an earlier version's text with everybody's later ones. It returns the versions
 // after that one, up to the one with the edit. A second call with the same key changes nothing.
 func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, version int32, c edit.Change, key string) (history.Versions, error) {
-	if err := (access.Notes{DB: q.db}).CheckLimits(ctx, actor, id, note.ToEdit); err != nil {
+	if err := (access.Notes{DB: q.db}).CheckRestrictions(ctx, actor, id, note.ToEdit); err != nil {
 		return nil, err
 	}
 	one := &write{actor: actor, id: id, typing: typed{By: actor.Person, At: q.db.Now(), Version: version, Change: c, Key: key}}
@@ -59,13 +59,13 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 	if err != nil {
 		return note.Access{}, err
 	}
-	if err := (access.Notes{DB: q.db}).CheckLimits(ctx, actor, id, note.ToEdit); err != nil {
+	if err := (access.Notes{DB: q.db}).CheckRestrictions(ctx, actor, id, note.ToEdit); err != nil {
 		return note.Access{}, err
 	}
 	var after *locked
 	one := &write{actor: actor, id: id, decide: func(got *locked, p *plan) error {
 		after = got
-		actor.Limits.Narrow(&got.Access)
+		actor.Restrictions.Narrow(&got.Access)
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access)); err != nil {
 			return err
 		}
@@ -81,7 +81,7 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 }
 
 // apply applies a clean edit and returns the changed values; nil if there are none.
-func (a *locked) apply(e note.Edit, now time.Time) change.Fact {
+func (a *locked) apply(e note.Edit, now time.Time) change.Event {
 	c := change.Changed{Roles: a.roles}
 	if e.Title != nil && *e.Title != a.Title {
 		a.Title, c.Title = *e.Title, e.Title

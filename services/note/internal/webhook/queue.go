@@ -18,11 +18,11 @@ import (
 // pause is how long a note has to rest before its changes are one delivery.
 const pause = 15 * time.Second
 
-// Happening is an event about a note.
-type Happening struct {
-	// ID is the event's. The same happening again adds no delivery.
+// Event is something that happened to a note.
+type Event struct {
+	// ID is the event's. The same event again adds no delivery.
 	ID      string
-	Event   string
+	Type    string
 	Note    note.ID
 	Version int32
 	Actor   note.PersonID
@@ -33,8 +33,8 @@ type Happening struct {
 	Span trace.SpanContext
 }
 
-// Add adds a delivery for each webhook that wants one of the happenings.
-func (w Webhooks) Add(tx *gorm.DB, all []Happening) error {
+// Add adds a delivery for each webhook that wants one of the events.
+func (w Webhooks) Add(tx *gorm.DB, all []Event) error {
 	if w.Disabled {
 		return nil
 	}
@@ -58,7 +58,7 @@ func (w Webhooks) Add(tx *gorm.DB, all []Happening) error {
 	return nil
 }
 
-func lockWanting(tx *gorm.DB, h Happening) ([]string, error) {
+func lockWanting(tx *gorm.DB, h Event) ([]string, error) {
 	path, err := access.ReadPath(tx, h.Note)
 	if err != nil {
 		return nil, err
@@ -67,13 +67,13 @@ func lockWanting(tx *gorm.DB, h Happening) ([]string, error) {
 select h.id from webhooks h
 where h.events @> to_jsonb($2::text) and h.created_at <= $3
 	and (h.note_id is null or h.note_id = any($4::uuid[]) and `+access.Sees("h.note_id", "h.person_id")+`) and `+access.Sees("$1", "h.person_id")+`
-order by h.id for no key update of h`, h.Note, h.Event, h.At, access.IDs(path))
+order by h.id for no key update of h`, h.Note, h.Type, h.At, access.IDs(path))
 }
 
 // add adds a delivery to a locked webhook. A change replaces an earlier one that still waits for the pause.
-func (w Webhooks) add(tx *gorm.DB, hook string, h Happening) error {
+func (w Webhooks) add(tx *gorm.DB, hook string, h Event) error {
 	due := w.DB.Now()
-	if h.Event == Changed {
+	if h.Type == Changed {
 		const changes = `webhook_deliveries where webhook_id = $1 and note_id = $2 and event = '` + Changed + `'`
 		if _, known, err := postgres.Row(tx, postgres.Value[bool], `select true from `+changes+` and version >= $3 limit 1`, hook, h.Note, h.Version); err != nil || known {
 			return err
@@ -88,7 +88,7 @@ func (w Webhooks) add(tx *gorm.DB, hook string, h Happening) error {
 	_, err := postgres.Exec(tx, `
 insert into webhook_deliveries (workspace_id, webhook_id, id, event, note_id, version, thread_id, comment_id, actor_id, at, traceparent, due_at)
 select workspace_id, id, md5(id || $2::text)::uuid, $3, $4, $5, $6, $7, $8, $9, $10, $11 from webhooks where id = $1 on conflict do nothing`,
-		hook, h.ID, h.Event, h.Note, h.Version, postgres.NullID(h.Thread), postgres.NullID(h.Comment), postgres.NullID(h.Actor), h.At, cause["traceparent"], due)
+		hook, h.ID, h.Type, h.Note, h.Version, postgres.NullID(h.Thread), postgres.NullID(h.Comment), postgres.NullID(h.Actor), h.At, cause["traceparent"], due)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,6 @@
 // Package webhook tells other programs what happens in the notes that a person sees.
 //
-// It promises:
+// It guarantees:
 //   - A delivery has ids, a title and a link, never a note's or a comment's text. It is sent only if the
 //     person is active and sees the note at that moment.
 //   - A delivery is sent at least once, always with the same id, and tried again for a day.
@@ -45,8 +45,8 @@ const (
 	secretSize  = 32
 )
 
-// Draft is what a person asks for.
-type Draft struct {
+// CreateParams describe a new webhook.
+type CreateParams struct {
 	URL    string
 	Format string
 	Events []string
@@ -54,9 +54,9 @@ type Draft struct {
 	Note note.ID
 }
 
-// Webhook is a saved Draft.
+// Webhook is a saved webhook.
 type Webhook struct {
-	Draft
+	CreateParams
 	ID string
 	// Title is that of Note; nil if the person no longer sees it.
 	Title     *string
@@ -74,7 +74,7 @@ type Webhooks struct {
 }
 
 // Create saves a webhook, and returns the secret that signs its deliveries. origin begins their links.
-func (w Webhooks) Create(ctx context.Context, actor note.Actor, d Draft, origin string) (made Webhook, secret string, err error) {
+func (w Webhooks) Create(ctx context.Context, actor note.Actor, d CreateParams, origin string) (made Webhook, secret string, err error) {
 	if actor.Outsider {
 		return made, "", errs.Forbidden("not-for-guests", "Guests cannot do this.")
 	}
@@ -83,7 +83,7 @@ func (w Webhooks) Create(ctx context.Context, actor note.Actor, d Draft, origin 
 		return made, "", err
 	}
 	d.Events = slices.Compact(slices.Sorted(slices.Values(d.Events)))
-	made = Webhook{Draft: d, ID: uuid.Must(uuid.NewV7()).String(), CreatedAt: w.DB.Now()}
+	made = Webhook{CreateParams: d, ID: uuid.Must(uuid.NewV7()).String(), CreatedAt: w.DB.Now()}
 	key := make([]byte, secretSize)
 	_, _ = rand.Read(key) // it never fails
 	err = w.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
@@ -116,8 +116,8 @@ select $1, $2, $3, $4, $5, $6::text::jsonb, $7, $8, $9, $10 where (select count(
 	return made, "whsec_" + base64.StdEncoding.EncodeToString(key), err
 }
 
-// check returns the host of a valid draft. A name is not looked up: only the connection shows where it leads.
-func (w Webhooks) check(d Draft) (host string, _ error) {
+// check returns the host of valid parameters. A name is not looked up: only the connection shows where it leads.
+func (w Webhooks) check(d CreateParams) (host string, _ error) {
 	unknown := func(event string) bool {
 		return !slices.Contains([]string{Created, Changed, Commented, Moved, Trashed}, event)
 	}
@@ -166,8 +166,8 @@ func (w Webhooks) Delete(ctx context.Context, actor note.Actor, id string) error
 	})
 }
 
-// End deletes the webhooks that a person created before a time. The caller appends the returned events.
-func End(tx *gorm.DB, of note.Actor, before time.Time) ([]event.Event, error) {
+// Revoke deletes the webhooks that a person created before a time. The caller appends the returned events.
+func Revoke(tx *gorm.DB, of note.Actor, before time.Time) ([]event.Event, error) {
 	return remove(tx, of, `created_at <= $2`, before)
 }
 

@@ -1,7 +1,6 @@
 package change
 
 import (
-	"errors"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -14,8 +13,11 @@ import (
 	"noteworks.dev/services/note/internal/notification"
 )
 
-// Fact is what happened to a note: one of the types in this file.
-type Fact any
+// Event is a domain event: what happened to a note. Only the types in this file are events, and the
+// linter gochecksumtype fails if outcomeOf lacks one of them.
+//
+//sumtype:decl
+type Event interface{ isEvent() }
 
 // Created means that the note is new.
 type Created struct{}
@@ -79,11 +81,11 @@ type SharedWithGroup struct {
 	At            time.Time
 }
 
-// Given means that the viewer gave the note to its new owner.
-type Given struct{ At time.Time }
+// OwnershipTransferred means that the viewer gave the note to its new owner.
+type OwnershipTransferred struct{ At time.Time }
 
-// HandedOver means that the viewer was deleted or has left. If they owned the note, To owns it now.
-type HandedOver struct{ To note.PersonID }
+// OwnerRemoved means that the viewer was deleted or has left. If they owned the note, To owns it now.
+type OwnerRemoved struct{ To note.PersonID }
 
 // AccessRequested means that the viewer has no role, and asks for one.
 type AccessRequested struct{ At time.Time }
@@ -94,7 +96,23 @@ type Discussed struct {
 	Notices  []notification.Notice
 }
 
-// outcome is what follows from a fact.
+func (Created) isEvent()              {}
+func (Changed) isEvent()              {}
+func (Trashed) isEvent()              {}
+func (Restored) isEvent()             {}
+func (Destroyed) isEvent()            {}
+func (Moved) isEvent()                {}
+func (Restricted) isEvent()           {}
+func (Pinned) isEvent()               {}
+func (Archived) isEvent()             {}
+func (SharedWithPerson) isEvent()     {}
+func (SharedWithGroup) isEvent()      {}
+func (OwnershipTransferred) isEvent() {}
+func (OwnerRemoved) isEvent()         {}
+func (AccessRequested) isEvent()      {}
+func (Discussed) isEvent()            {}
+
+// outcome is what follows from a domain event.
 type outcome struct {
 	events  []addressed
 	audit   *notev1.NoteAudited // or nil
@@ -107,15 +125,15 @@ type addressed struct {
 	audience audience.Audience
 }
 
-// outcomeOf is the table from facts to what follows from them. n and holders are the state after it.
-func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact Fact) (o outcome, err error) {
+// outcomeOf is the table from domain events to what follows from them. n and holders are the state after it.
+func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, happened Event) (o outcome, err error) {
 	id, version, actor := string(n.ID), n.Version, string(n.Viewer)
 	to := func(who access.Holders, m proto.Message) []addressed {
 		return []addressed{{m, audience.Audience{To: who.Set(in)}}}
 	}
 	only := access.Holders{}.With
 
-	switch f := fact.(type) {
+	switch f := happened.(type) {
 	case Created:
 		o.events = to(holders.With(n.Owner), created(n))
 	case Changed:
@@ -154,11 +172,11 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 		if f.Had == note.RoleNone && f.Group.ID != note.Everybody(in) { // what everybody sees is no personal news
 			o.notices = notice(n, f.At, notification.KindShare, group)
 		}
-	case Given:
+	case OwnershipTransferred:
 		o.events = to(holders, &notev1.NoteOwnerChanged{NoteId: id, Version: version, ActorId: actor, OwnerId: string(n.Owner)})
 		o.audit = &notev1.NoteAudited{Action: "note.given", PersonId: string(n.Owner)}
 		o.notices = notice(n, f.At, notification.KindShare, only(n.Owner))
-	case HandedOver:
+	case OwnerRemoved:
 		o.events = to(holders.With(n.Viewer), roleMessage(n, n.Viewer, note.RoleNone))
 		if f.To != "" {
 			o.events[0].message = &notev1.NoteOwnerChanged{NoteId: id, Version: version, ActorId: actor, OwnerId: string(f.To)}
@@ -172,23 +190,22 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, fact
 			o.events = append(o.events, to(holders, m)...)
 		}
 		o.notices = f.Notices
-	default:
-		err = errors.New("no such fact")
 	}
 	return o, err
 }
 
 // ofAssistant returns the entries of the audit log that only an assistant's work gets, or nil.
-func ofAssistant(fact Fact) *notev1.NoteAudited {
-	switch fact.(type) {
+func ofAssistant(happened Event) *notev1.NoteAudited {
+	switch happened.(type) {
 	case Created:
 		return &notev1.NoteAudited{Action: "note.created"}
 	case Changed:
 		return &notev1.NoteAudited{Action: "note.edited"}
 	case Discussed:
 		return &notev1.NoteAudited{Action: "note.commented"}
+	default:
+		return nil
 	}
-	return nil
 }
 
 // outcome tells those who see the note of its new place, and the others who saw it that they lost it.

@@ -2,8 +2,8 @@ package note
 
 import "noteworks.dev/services/internal/errs"
 
-// Limits narrow what an actor may do, whatever their roles. The zero value narrows nothing.
-type Limits struct {
+// Restrictions narrow what an actor may do, whatever their roles. The zero value narrows nothing.
+type Restrictions struct {
 	// Below is the only note that they see, with the notes below it.
 	Below ID
 	// OnlySuggest makes them a commenter at most.
@@ -12,28 +12,28 @@ type Limits struct {
 	NoSharing bool
 }
 
-// Permit returns an error if the limits forbid an operation in every note.
-func (l Limits) Permit(want Act) error {
+// Permit returns an error if the restrictions forbid an operation in every note.
+func (r Restrictions) Permit(want Act) error {
 	switch {
-	case l.OnlySuggest && want != ToRead && want != ToReadTrashed && want != ToComment:
+	case r.OnlySuggest && want != ToRead && want != ToReadTrashed && want != ToComment:
 		return errs.Forbidden("insufficient-scope", "This token can only read, comment and suggest.")
-	case l.NoSharing && want == ToShare:
+	case r.NoSharing && want == ToShare:
 		return errs.Forbidden("insufficient-scope", "This token cannot share notes.")
 	}
 	return nil
 }
 
-// Narrow changes a note within the limits to what the actor sees of it.
-func (l Limits) Narrow(a *Access) {
-	if a.ID == l.Below {
+// Narrow changes a note within the restrictions to what the actor sees of it.
+func (r Restrictions) Narrow(a *Access) {
+	if a.ID == r.Below {
 		a.Parent = ""
 	}
-	if l.OnlySuggest {
+	if r.OnlySuggest {
 		a.Role = min(a.Role, RoleCommenter)
 	}
 }
 
-// ErrOutside is the error for putting a note outside of Limits.Below.
+// ErrOutside is the error for putting a note outside of Restrictions.Below.
 func ErrOutside() error {
 	return errs.Forbidden("insufficient-scope", "This token is for one note and those below it. It cannot put a note elsewhere.")
 }
