@@ -27,6 +27,7 @@ type lived struct {
 	plan, shared client.Note
 	thread, file string
 	token        apiToken
+	deleted      string // a note's id
 	link         publicLink
 	invited      invitation
 }
@@ -62,6 +63,9 @@ func live(w *world) *lived {
 	gone, err := l.ann.Create(w.ctx(), "Plan", "thrown away")
 	w.must(err)
 	w.do(l.ann, http.MethodDelete, "/api/v1/notes/"+gone.ID, nil)
+	l.deleted = w.page(l.ann, "Deleted", "")
+	w.tell(l.ann, http.MethodDelete, noteAt(l.deleted), nil)
+	w.tell(l.ann, http.MethodDelete, noteAt(l.deleted, "?permanently=true"), nil)
 	chapter := w.do(l.bob, http.MethodPost, "/api/v1/notes", map[string]any{"title": "Chapter", "parentId": l.plan.ID})
 	for _, title := range []string{"Last", "First"} {
 		page := w.do(l.bob, http.MethodPost, "/api/v1/notes", map[string]any{"title": title, "body": "![](/files/" + same + ")", "parentId": chapter})
@@ -201,6 +205,7 @@ func (l *lived) worksIn(to *world) {
 	if body := to.read(l.link); !strings.Contains(body, "Grüße") {
 		to.t.Errorf("by public link: %s", body)
 	}
+	to.refused(bob, "id-taken", http.MethodPost, "/api/v1/notes", fields{"id": l.deleted})
 	fay := to.signUp("fay") // everybody includes those who come later
 	servicetest.Eventually(to.t, "a new person sees what is shared with everybody", func() bool {
 		_, err := fay.Note(to.ctx(), l.shared.ID)

@@ -244,6 +244,11 @@ func TestAnAssistantHasItsPersonsRightsAndGivesNobodyAccess(t *testing.T) {
 	a.isRefused("move_note", args{"id": secret, "parent": shared}, "would-share")
 	a.isRefused("move_note", args{"id": secret, "parent": public}, "would-share")
 	a.calls("move_note", args{"id": secret, "parent": private})
+	later := create("Published meanwhile")
+	page := a.calls("create_note", args{"title": "Page", "parent": later}).ID
+	a.calls("trash_note", args{"id": page})
+	w.tell(ann, http.MethodPost, noteAt(later, "/links"), args{"role": "viewer", "below": true})
+	w.refused(w.narrowed(ann, args{"noSharing": true}), "would-share", http.MethodPost, noteAt(page, "/restore"), nil)
 	requireSaid(w, a.calls("list_notes", args{"parent": private}).text, secret)
 	b.isRefused("read_note", args{"id": secret}, "not-found")
 	b.isRefused("edit_note", edits(shared, 1, "Text", "Mine"), "role-too-low")

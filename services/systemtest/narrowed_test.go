@@ -52,7 +52,7 @@ func TestATokenForASubtreeLearnsNothingOfOtherNotes(t *testing.T) {
 		if o.by != "accessToken" {
 			continue
 		}
-		if o.ofNote() || !slices.Contains([]string{"getMe", "listNotes", "createNote", "importNotes", "exportNotes", "listTitles", "listTags"}, o.id) {
+		if o.ofNote() || !slices.Contains([]string{"getMe", "listNotes", "createNote", "importNotes", "listDeletedImports", "exportNotes", "listTitles", "listTags"}, o.id) {
 			a.requireRefusal(o.id+" outside", a.send(narrow.Token(), a.good(o)), http.StatusNotFound, http.StatusForbidden)
 		}
 		for _, id := range []string{top, child} {

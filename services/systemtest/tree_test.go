@@ -57,7 +57,7 @@ type garden struct {
 
 func newGarden(w *world, seed uint64) *garden {
 	g := &garden{
-		world: w, forest: forest{groups: map[string][]string{}}, random: rand.New(rand.NewPCG(seed, 45)), linked: uuid.NewString(),
+		world: w, forest: forest{groups: map[string][]string{}, left: map[string]bool{}}, random: rand.New(rand.NewPCG(seed, 45)), linked: uuid.NewString(),
 		probes: map[string]string{}, met: map[string]int{}, notified: map[string]bool{}, heard: map[string]bool{},
 		people: []*client.Client{w.signUp("ann"), w.signUp("bob"), w.signUp("cleo"), w.signUp("dora")},
 	}
@@ -105,7 +105,7 @@ func (g *garden) await(c *client.Client, group string, member bool) {
 }
 
 // step lets somebody do something, mostly somebody who may.
-func (g *garden) step() {
+func (g *garden) step(more ...func(*client.Client, *node)) {
 	c := anyOf(g, g.gardeners())
 	if len(g.pages) < 3 {
 		g.create(c, nil)
@@ -115,15 +115,16 @@ func (g *garden) step() {
 	for try := 0; try < 3 && g.role(c.User().ID, p) < editor; try++ {
 		c = anyOf(g, g.gardeners())
 	}
-	anyOf(g, []func(*client.Client, *node){
+	anyOf(g, append([]func(*client.Client, *node){
 		g.create, g.create, g.share, g.share, g.share, g.unshare, g.regroup, g.restrict, g.restrict, g.moves, g.moves, g.moves, g.trash, g.restore, g.restore, g.publish,
-	})(c, p)
+	}, more...))(c, p)
 }
 
 func (g *garden) create(c *client.Client, parent *node) {
 	g.made++
 	who := c.User().ID
 	p := &node{name: fmt.Sprint("page", g.made), owner: who, author: who, given: map[string]int{}, file: uuid.NewString()}
+	p.files, p.addresses = []string{p.file}, []string{p.file}
 	body, want := map[string]any{"title": p.name, "tags": []string{p.name}, "body": "garden [to](/n/" + g.linked + ") ![](/files/" + p.file + ")"}, ""
 	if parent != nil && g.random.IntN(8) > 0 {
 		p.parent, body["parentId"], want = parent, parent.id, g.refusal(who, parent, editor)
@@ -253,7 +254,9 @@ func (g *garden) restore(c *client.Client, _ *node) {
 		return
 	}
 	p := anyOf(g, trashed)
-	c = anyOf(g, []*client.Client{c, g.client(p.trashed.by), g.client(p.top().owner)})
+	if who := anyOf(g, []string{c.User().ID, p.trashed.by, p.top().owner}); !g.left[who] {
+		c = g.client(who)
+	}
 	want := map[bool]string{false: "not-found"}[g.seesTrashed(c.User().ID, p)]
 	if g.random.IntN(10) == 0 {
 		if g.role(c.User().ID, p) != owner {

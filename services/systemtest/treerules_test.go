@@ -27,6 +27,9 @@ type node struct {
 	trashed        *trashing
 	link           *publicLink // with the notes below
 	publisher      string
+	// files are those that it has, and addresses those in its text. earlier has the addresses of some versions.
+	files, addresses []string
+	earlier          map[int][]string
 }
 
 // trashing is what notes have in common that went to the trash together.
@@ -38,6 +41,9 @@ type trashing struct {
 type forest struct {
 	pages  []*node
 	groups map[string][]string
+	guest  string          // is not one of everybody
+	left   map[string]bool // people
+	sealed []*node         // of those who left
 }
 
 func (p *node) top() *node {
@@ -57,11 +63,14 @@ func (p *node) branch() []*node {
 }
 
 func (f *forest) role(who string, p *node) (role int) {
+	if f.left[who] {
+		return noRole
+	}
 	if p.top().owner == who {
 		return owner
 	}
 	for principal, given := range p.given {
-		if principal == who || principal == "everybody" || slices.Contains(f.groups[principal], who) {
+		if principal == who || principal == "everybody" && who != f.guest || slices.Contains(f.groups[principal], who) {
 			role = max(role, given)
 		}
 	}
@@ -118,10 +127,18 @@ func (f *forest) move(who string, p, to *node, index func([]*node) int) {
 	} else {
 		to.children = slices.Insert(to.children, index(to.children), p)
 	}
+	f.changeOwner(p, p.owner)
+	f.keepEditor(who, p)
+}
+
+// changeOwner follows a branch's move or gift. The previous owner stays an editor wherever no role comes from above.
+func (f *forest) changeOwner(p *node, previous string) {
 	for _, below := range p.branch() {
+		if below.restricted || below.parent == nil {
+			below.given[previous] = editor
+		}
 		delete(below.given, p.top().owner)
 	}
-	f.keepEditor(who, p)
 }
 
 func (p *node) leave() {
@@ -158,4 +175,61 @@ func names(pages []*node, is func(*node) bool) []string {
 		}
 	}
 	return all
+}
+
+// opens reports whether somebody can open a note, also in the trash.
+func (f *forest) opens(who string, p *node) bool { return f.sees(who, p) || f.seesTrashed(who, p) }
+
+// within reports whether a note is top or below it. All notes are within nil.
+func (p *node) within(top *node) bool { return top == nil || slices.Contains(top.branch(), p) }
+
+// readsFile reports whether somebody can read a file by one of the notes within top.
+func (f *forest) readsFile(who string, top *node, file string) bool {
+	return slices.ContainsFunc(slices.Concat(f.pages, f.sealed), func(p *node) bool {
+		return slices.Contains(p.files, file) && f.opens(who, p) && p.within(top)
+	})
+}
+
+// depart cuts a leaver's trees where shared and private notes meet. The shared ones go to the successor, and are
+// returned. others are all active people.
+func (f *forest) depart(who, successor string, others []string) (handedOver []*node) {
+	f.left[who] = true
+	shared := func(p *node) bool {
+		return slices.ContainsFunc(others, func(other string) bool { return f.opens(other, p) })
+	}
+	own := slices.DeleteFunc(slices.Clone(f.pages), func(p *node) bool { return p.top().owner != who })
+	for {
+		at := slices.IndexFunc(own, func(p *node) bool { return p.parent != nil && shared(p) != shared(p.parent) })
+		if at < 0 {
+			break
+		}
+		own[at].cut(who)
+	}
+	for _, p := range own {
+		if !shared(p) {
+			f.sealed = append(f.sealed, p)
+		} else if p.parent == nil {
+			handedOver = append(handedOver, p)
+		}
+	}
+	f.pages = slices.DeleteFunc(f.pages, func(p *node) bool { return slices.Contains(f.sealed, p) })
+	for _, p := range handedOver {
+		p.owner = successor
+		f.changeOwner(p, who)
+	}
+	return handedOver
+}
+
+// cut makes a note the top of a tree. If it went to the trash with a note above, it is there by itself now.
+func (p *node) cut(owner string) {
+	p.leave()
+	p.parent, p.restricted, p.owner = nil, false, owner
+	if together := p.trashed; together != nil {
+		alone := &trashing{p, together.by}
+		for _, below := range p.branch() {
+			if below.trashed == together {
+				below.trashed = alone
+			}
+		}
+	}
 }

@@ -630,6 +630,16 @@ paths:
           description: What is there now. A note that is missing was refused; `POST /api/v1/notes` tells why.
           content: { application/json: { schema: { $ref: "#/components/schemas/ImportedNotes" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/import/deleted:
+    get:
+      operationId: listDeletedImports
+      summary: The ids that an import cannot use again
+      description: No note gets the id of a deleted one. An importer that derives UUIDs of version 8 from names derives others for these.
+      responses:
+        "200":
+          description: The UUIDs of version 8 of the notes that one has created, and that are deleted for good.
+          content: { application/json: { schema: { $ref: "#/components/schemas/DeletedImports" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/notifications:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     get:
@@ -902,7 +912,8 @@ components:
         title: { type: string, maxLength: 300, default: "" }
         body: { type: string, maxLength: 1048576, default: "", description: "Markdown of at most 1,048,576 bytes in UTF-8, which are fewer characters if not all are ASCII." }
         tags: { $ref: "#/components/schemas/TagNames" }
-        id: { type: string, description: "A UUID for the note. If one sees a note with it, that one is the answer." }
+        id: { type: string, description: "A UUID for the note. If one sees a note with it, that one is the answer. 409 `id-taken` for that of a deleted note." }
+        templateId: { type: string, description: "The note from which the body is taken. The new note gets only files that this one has." }
         parentId: { type: string, description: "It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels." }
         createdAt: { type: string, format: date-time, description: "When it was first written, for a note that comes from elsewhere. Default: now." }
         updatedAt: { type: string, format: date-time, description: "When it was last changed. Default: createdAt." }
@@ -912,6 +923,11 @@ components:
       additionalProperties: false
       properties:
         items: { type: array, minItems: 1, maxItems: 100, items: { $ref: "#/components/schemas/NewNote" } }
+    DeletedImports:
+      type: object
+      required: [ids]
+      properties:
+        ids: { type: array, items: { type: string } }
     ImportedNotes:
       type: object
       required: [items]

@@ -158,11 +158,11 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Directory, callers kitrpc.CallerVerifier) {
 	cfg := s.cfg
 	s.keys = auth.NewJWKS(strings.TrimSuffix(cfg.User.URL, "/")+"/.well-known/jwks.json", s.client, cfg.Now)
-	files := file.Store{DB: db, Storage: contents}
+	files, trees := file.Store{DB: db, Storage: contents}, tree.Trees{DB: db, Links: users}
 	api := rest.API{
 		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db), Search: search.Notes{DB: db}, History: history.History{DB: db},
-		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db},
-		Trees: tree.Trees{DB: db, Links: users}, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
+		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db, Trees: trees},
+		Trees: trees, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now), Export: &export.Exporter{DB: db, Files: files},
 		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 	}

@@ -6,7 +6,7 @@ import type { User } from '@/api/gen/user'
 import type { Request, Send } from '@/api/http'
 import { notesApi } from '@/api/notes'
 import { ApiError, problemOf, unreachable } from '@/api/problem'
-import { knownIn } from '@/features/import/known'
+import { deletedIn, knownIn } from '@/features/import/known'
 import { countsOf, planFor } from '@/features/import/plan'
 import { sentenceOf } from '@/features/import/problem'
 import { Import, type Place } from '@/features/import/run'
@@ -58,7 +58,7 @@ async function bring({ files, onlyLook, below, isFlat }: Order) {
   const chosen = files.map(({ path, file, size, changed }) => HostFile.at(path, file, size, changed))
   const [me, known] = await Promise.all([send<User>('/api/v1/me'), knownIn(notesApi(send))])
   if (below) await checkParent(below)
-  const plan = await planFor(await openSources(chosen as unknown as File[]), me.id, known, (share) => hostProgress('looked through', share))
+  const plan = await planFor(await openSources(chosen as unknown as File[]), me.id, known, await deletedIn(send), (share) => hostProgress('looked through', share))
   const run = new Import(plan, { below, isFlat }, send, (share) => hostProgress('imported', share))
   let failure = ''
   try {

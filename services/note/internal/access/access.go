@@ -33,6 +33,14 @@ func roleAmong(id, principals string) string {
 // IsShared returns the condition that others than the owner have a role in a note.
 func IsShared(id string) string { return holds(id, string(Shared)) }
 
+// SeenByOthers returns the condition that an active person other than the owner sees a note now. In the
+// trash, that can only be the person who trashed it.
+func SeenByOthers(id string) string {
+	return `exists (select from notes seen, lateral (` + Readers("seen.id") + `) reader
+	where seen.id = ` + id + ` and reader.id <> seen.owner_id and (seen.trashed_at is null or reader.id = seen.trashed_by)
+		and (select who.active from people who where who.id = reader.id))`
+}
+
 // IsForGroup returns the condition that a group or everybody has a role in a note.
 func IsForGroup(id string) string { return holds(id, "held.is_group") }
 

@@ -35,26 +35,14 @@ func RolesIn(at Place, ofParent, own Roles, owner note.PersonID) Roles {
 // derive makes the scopes of the notes and their roles what follows from places and grants. A scope begins at a
 // note that is at the top, is restricted or has grants. Only differences are written.
 func (b *Branch) derive() error {
-	granted, err := b.rolesBy(`select note_id, principal_id, is_group, role from grants where note_id = i.id`, b.IDs())
-	if err != nil {
-		return err
-	}
-	above, _, err := postgres.Row(b.tx, postgres.Value[note.ID], `select scope_id from places where note_id = $1`, postgres.NullID(b.First().Parent))
-	if err != nil {
-		return fmt.Errorf("read the scope above note %s: %w", b.First().ID, err)
-	}
-	scopes := b.scopes()
-	if above != "" {
-		scopes = append(scopes, string(above))
-	}
-	had, err := b.rolesBy(`select scope_id, principal_id, is_group, role from scope_roles where scope_id = i.id`, scopes)
-	if err != nil {
+	if err := b.readGrants(); err != nil {
 		return err
 	}
 	var (
-		scopeOf = map[note.ID]note.ID{b.First().Parent: above}
-		has     = map[note.ID]Roles{above: had[above]}
-		d       = difference{entered: map[note.ID][]string{}}
+		granted, had = b.granted, b.roles
+		scopeOf      = map[note.ID]note.ID{b.First().Parent: b.above}
+		has          = map[note.ID]Roles{b.above: had[b.above]}
+		d            = difference{entered: map[note.ID][]string{}}
 	)
 	for i := range b.Places {
 		p := &b.Places[i]
@@ -73,10 +61,29 @@ func (b *Branch) derive() error {
 	if err := b.write(&d); err != nil {
 		return fmt.Errorf("derive the roles in note %s: %w", b.First().ID, err)
 	}
+	b.roles = has
 	return nil
 }
 
-// rolesBy runs a query for the roles (id, principal, is group, role) of each i.id.
+// readRoles reads the roles in the scopes of the notes, and in the one above.
+func (b *Branch) readRoles() (err error) {
+	scopes := b.scopes()
+	if b.above != "" {
+		scopes = append(scopes, string(b.above))
+	}
+	b.roles, err = b.rolesBy(holdersIn("i.id"), scopes)
+	return err
+}
+
+// readGrants reads the grants in the notes, unless they are known.
+func (b *Branch) readGrants() (err error) {
+	if b.granted == nil {
+		b.granted, err = b.rolesBy(grantsIn("i.id"), b.IDs())
+	}
+	return err
+}
+
+// rolesBy runs a query for the holders of each i.id.
 func (b *Branch) rolesBy(query string, ids []string) (map[note.ID]Roles, error) {
 	all := map[note.ID]Roles{}
 	err := postgres.Each(b.tx, func(s postgres.Scanner) error {
@@ -84,13 +91,13 @@ func (b *Branch) rolesBy(query string, ids []string) (map[note.ID]Roles, error) 
 			id note.ID
 			h  Holder
 		)
-		err := s.Scan(&id, &h.ID, &h.IsGroup, &h.Role)
+		err := s.Scan(append([]any{&id}, h.Fields()...)...)
 		if all[id] == nil {
 			all[id] = Roles{}
 		}
 		all[id][h.ID] = h
 		return err
-	}, `select r.* from unnest($1::uuid[]) i (id), lateral (`+query+` offset 0) r`, ids)
+	}, `select i.id, r.* from unnest($1::uuid[]) i (id), lateral (`+query+` offset 0) r`, ids)
 	if err != nil {
 		return nil, fmt.Errorf("read the roles below note %s: %w", b.First().ID, err)
 	}
@@ -161,6 +168,6 @@ gone as (
 )
 insert into scope_roles (workspace_id, scope_id, principal_id, is_group, role) select $1, * from changed where role > 0
 on conflict (workspace_id, scope_id, principal_id) do update set role = excluded.role`,
-		b.in, d.scopes, d.principals, d.groups, d.roles, append(d.changed, string(b.First().ID)), b.now)
+		b.actor.Workspace, d.scopes, d.principals, d.groups, d.roles, append(d.changed, string(b.First().ID)), b.now)
 	return err
 }

@@ -26,12 +26,6 @@ type Grant struct {
 // Tables returns the tables of this package.
 func Tables() []string { return []string{"grants", "places", "scope_roles", "memberships", "groups"} }
 
-// Granted returns the role that a principal has been given in a note itself, or note.RoleNone.
-func Granted(tx *gorm.DB, id note.ID, principal string, isGroup bool) (note.Role, error) {
-	had, _, err := postgres.Take[Grant](tx.Where("note_id = ? and principal_id = ? and is_group = ?", id, principal, isGroup))
-	return had.Role, err
-}
-
 // GivenTo returns a batch of the notes in which a person has a grant of their own, and with owned, of the tops
 // of their trees.
 func GivenTo(tx *gorm.DB, who note.PersonID, owned bool) ([]note.ID, error) {
@@ -75,9 +69,12 @@ insert into scope_roles select workspace_id, id, owner_id, false, 4 from notes u
 		if err != nil || owners != 1 {
 			return cmp.Or(err, errNoTrees())
 		}
-		b, err := LockBranch(tx, in, top, now)
+		b, err := ReadBranch(tx, note.Actor{Workspace: in}, Path{{ID: top}}, now)
 		if err != nil || b.Levels() > note.MaxDepth {
 			return cmp.Or(err, errNoTrees())
+		}
+		if err := b.Lock(); err != nil {
+			return err
 		}
 		if err := b.derive(); err != nil {
 			return err

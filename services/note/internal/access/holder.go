@@ -1,7 +1,9 @@
 package access
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"gorm.io/gorm"
@@ -48,7 +50,16 @@ func ReadHolders(tx *gorm.DB, id note.ID) (Holders, error) {
 
 // ReadGrants returns the principals with a grant in a note itself, without revisions.
 func ReadGrants(tx *gorm.DB, id note.ID) (Holders, error) {
-	return postgres.Rows(tx, scanHolder, `select principal_id, is_group, 0, role from grants where note_id = $1`, id)
+	return postgres.Rows(tx, scanHolder, grantsIn("$1"), id)
+}
+
+func grantsIn(id string) string {
+	return `select principal_id, is_group, 0, role from grants where note_id = ` + id
+}
+
+// ReadPrincipals returns a person, their groups and everybody, if they are one of everybody.
+func ReadPrincipals(tx *gorm.DB, who note.PersonID) ([]string, error) {
+	return postgres.Rows(tx, postgres.Value[string], "-- SELECT memberships\nselect unnest("+Principals("$1")+`)`, who)
 }
 
 // ReadRole returns the role of a person in a note.
@@ -69,6 +80,19 @@ func (all Holders) Roles() Roles {
 		roles[h.ID] = h
 	}
 	return roles
+}
+
+// Holders returns the principals in the order of their ids.
+func (had Roles) Holders() Holders {
+	return slices.SortedFunc(maps.Values(had), func(a, b Holder) int { return cmp.Compare(a.ID, b.ID) })
+}
+
+// Highest returns the role of a person with these principals.
+func (had Roles) Highest(principals []string) (role note.Role) {
+	for _, id := range principals {
+		role = max(role, had[id].Role)
+	}
+	return role
 }
 
 // Changed returns the principals that have another role in now, with that role.

@@ -53,6 +53,9 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 				return fmt.Errorf("find the files that notes show: %w", err)
 			}
 		}
+		if _, err := postgres.Exec(tx, `select repair_deleted_notes()`); err != nil {
+			return fmt.Errorf("retire the ids of deleted notes: %w", err)
+		}
 		if err := search.Restored(tx); err != nil {
 			return fmt.Errorf("index the notes: %w", err)
 		}

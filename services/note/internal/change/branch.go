@@ -3,6 +3,7 @@ package change
 import (
 	"context"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -31,21 +32,9 @@ type BranchCase func(tx *gorm.DB, n *note.Access, b Locked) (Event, error)
 // The published events are about the note. There are none for each note below: those who see other notes than
 // before are asked to load everything again.
 func DoBranch(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, want note.Act, do BranchCase, others ...note.ID) (note.Access, error) {
-	return postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (n note.Access, err error) {
-		var b Locked
-		if b.Paths, err = access.LockTrees(tx, actor, append([]note.ID{id}, others...)...); err != nil {
-			return n, err
-		}
-		if err := access.Check(tx, actor, id, want); err != nil { // a viewer must not stop those who type below
-			return n, err
-		}
-		if b.Branch, err = access.LockBranch(tx, actor.Workspace, id, db.Now()); err != nil {
-			return n, err
-		}
-		if n, err = access.Read(tx, actor, id, want); err != nil {
-			return n, err
-		}
-		if b.Holders, err = access.ReadHolders(tx, id); err != nil {
+	return postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (note.Access, error) {
+		b, n, err := lock(tx, actor, want, append([]note.ID{id}, others...), db.Now())
+		if err != nil {
 			return n, err
 		}
 		owner := b.Owner
@@ -53,7 +42,7 @@ func DoBranch(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID
 		if err != nil || happened == nil {
 			return n, err
 		}
-		holders, err := access.ReadHolders(tx, id)
+		holders, err := b.Audience()
 		if err != nil {
 			return n, err
 		}
@@ -63,6 +52,27 @@ func DoBranch(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID
 		}
 		return n, publish(tx, db, actor, &n, holders, happened, reloads)
 	})
+}
+
+// lock locks the trees of the notes and the branch of the first one, which it reads if the actor may do want.
+func lock(tx *gorm.DB, actor note.Actor, want note.Act, ids []note.ID, now time.Time) (b Locked, n note.Access, err error) {
+	if b.Paths, err = access.LockTrees(tx, actor, ids...); err != nil {
+		return b, n, err
+	}
+	if b.Branch, err = access.ReadBranch(tx, actor, b.Paths[0], now); err != nil {
+		return b, n, err
+	}
+	if len(b.Places) > 1 { // a viewer must not stop those who type below
+		if err := access.Check(tx, actor, ids[0], want); err != nil {
+			return b, n, err
+		}
+	}
+	if err := b.Lock(); err != nil {
+		return b, n, err
+	}
+	b.Holders = b.Roles().Holders()
+	n, err = access.Read(tx, actor, ids[0], want)
+	return b, n, err
 }
 
 // maxAudience is the number of principals in one of these events.
@@ -85,7 +95,7 @@ func (b Locked) reloads(in note.WorkspaceID, happened Event, owner note.PersonID
 		return nil, nil
 	}
 	if all {
-		below, err := b.Branch.Holders()
+		below, err := b.WholeAudience()
 		if err != nil {
 			return nil, err
 		}

@@ -101,7 +101,7 @@ func (DeleteWorkspace) Queue() string { return postgres.SlowQueue }
 
 // Tables returns the tables with a workspace's rows, except workspaces, file_objects and its jobs.
 func Tables() []string {
-	return slices.Concat([]string{"notes"}, trash.OfNotes(), access.Tables(), []string{"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "note_files", "file_uses", "file_pieces"})
+	return slices.Concat([]string{"notes", "deleted_notes"}, trash.OfNotes(), access.Tables(), []string{"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "note_files", "file_uses", "file_pieces"})
 }
 
 // DeleteWorkspace runs the job. It ends with the workspace's last event, which deletes the earlier ones.

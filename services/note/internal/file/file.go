@@ -2,7 +2,8 @@
 //
 // It guarantees:
 //   - Who may read a note may read its files, and who may edit it may add some. Package access decides.
-//   - A note has every file that somebody who could read it has put into its text.
+//   - A note has every file that somebody who could read it has put into its text. Copied text brings
+//     only the files of its source.
 //   - A file is received and read in pieces, so that it is never in memory as a whole.
 //   - Its type is judged by its content, never by what a client says.
 //   - Pictures lose the place and the camera they were taken with, unless they are kept on purpose.

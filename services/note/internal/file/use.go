@@ -61,12 +61,24 @@ func mayRead(f, person, below string) string {
 	and (` + below + `::uuid is null or ` + access.Within("has.note_id", below+"::uuid") + `))`
 }
 
-// Use returns the statement that gives a note the files that a person has put into its text, if they may read them.
-func Use(in note.WorkspaceID, id note.ID, by note.PersonID, restrictions note.Restrictions, files []string) postgres.Statement {
+// Source says which files a text may bring into a note.
+type Source struct {
+	// Reader has written or copied the text, and must be able to read the files. Below is the subtree
+	// to which their token is restricted, if any.
+	Reader note.PersonID
+	Below  note.ID
+	// Note is set if the text is copied from there. Only its files count then, because somebody else
+	// may have written the address of one that only Reader can read.
+	Note note.ID
+}
+
+// Use returns the statement that gives a note those of the files in its text that their source allows.
+func Use(in note.WorkspaceID, id note.ID, from Source, files []string) postgres.Statement {
 	return postgres.NewStatement(`
 insert into file_uses (workspace_id, note_id, file_id)
 select $1, $2, f.id from unnest($4::uuid[]) i (id), lateral (select id, note_id from note_files where id = i.id offset 0) f
-where f.note_id <> $2 and `+mayRead("f", "$3", "$5")+` on conflict do nothing`, in, id, by, files, postgres.NullID(restrictions.Below))
+where f.note_id <> $2 and `+mayRead("f", "$3", "$5")+` and ($6::uuid is null or $6 in (`+notesOf("f")+`))
+on conflict do nothing`, in, id, from.Reader, files, postgres.NullID(from.Below), postgres.NullID(from.Note))
 }
 
 func readable(tx *gorm.DB, actor note.Actor, id ID) (File, error) {
@@ -86,7 +98,8 @@ func (s Store) Has(ctx context.Context, in note.WorkspaceID, n note.ID, id ID) (
 	})
 }
 
-// NotesDeleted deletes the files of deleted notes that no other note has. The clean-up deletes their contents.
+// NotesDeleted deletes the files of deleted notes that no other note has, and gives each of the
+// others to a note that has it. The clean-up deletes the contents.
 func NotesDeleted(tx *gorm.DB, ids []string) error {
 	files, err := postgres.Rows(tx, postgres.Value[string], `
 with used as (delete from file_uses where note_id = any($1::uuid[]) returning file_id)
@@ -94,6 +107,10 @@ select file_id from used union select id from note_files where note_id = any($1:
 	if err == nil && len(files) > 0 {
 		_, err = postgres.Exec(tx, `delete from note_files f where id = any($1::uuid[])
 	and not exists (select from (`+notesOf("f")+`) has where (select true from notes where id = has.note_id))`, files)
+	}
+	if err == nil && len(files) > 0 {
+		_, err = postgres.Exec(tx, `update note_files f
+set note_id = coalesce((select note_id from file_uses where file_id = f.id order by note_id limit 1), note_id) where note_id = any($1::uuid[])`, ids)
 	}
 	if err != nil {
 		return fmt.Errorf("delete the files of note %s: %w", ids[0], err)

@@ -1,5 +1,6 @@
-// Package leaving deals with the notes of a person who has left. Those that others see go to a successor. The private
-// ones wait, also if they are in the middle of a shared tree, and nobody gets them by accident.
+// Package leaving deals with the notes of a person who has left. Those that another active
+// person sees go to a successor. The private ones wait,
+// also if they are in the middle of a shared tree, and nobody gets them by accident.
 package leaving
 
 import (
@@ -45,8 +46,11 @@ type Leavers struct{ DB *postgres.DB }
 // Leave first cuts the person's trees where shared and private notes meet. Then each tree is of one kind.
 func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error {
 	who := note.Actor{Workspace: in, Person: j.Person}
-	shared := access.IsShared("p.note_id")
-	if err := l.each(ctx, who, `p.parent_id is not null and `+shared+` <> `+access.IsShared("p.parent_id"), cut); err != nil {
+	shared := access.SeenByOthers("p.note_id")
+	// Only a note with roles of its own, or one that was trashed by itself, can differ from its parent.
+	const mayDiffer = `p.parent_id is not null and (p.scope_id = p.note_id
+		or (select trashed_at is not null and trashed_with is null from notes where id = p.note_id))`
+	if err := l.each(ctx, who, `case when `+mayDiffer+` then `+shared+` <> `+access.SeenByOthers("p.parent_id")+` end`, cut); err != nil {
 		return err
 	}
 	handOver := func(tx *gorm.DB, _ *note.Access, b change.Locked) (change.Event, error) {
@@ -67,7 +71,8 @@ func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error 
 	})
 }
 
-// cut moves a note to the top, which changes nobody's role. If it went to the trash with a note above, it now is there
+// cut moves a note to the top, which changes nothing for the active people who see a
+// note outside the trash. If it went to the trash with a note above, it now is there
 // by itself.
 func cut(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 	at := *b.First()
@@ -80,17 +85,19 @@ where id = any($2::uuid[]) and trashed_with = (select trashed_with from notes wh
 	return change.Moved{Placed: change.Placed{Had: b.Holders}}, b.Put(at, n.Owner)
 }
 
-// each changes the person's notes that begin a scope and whose place p meets a condition, also under the lock.
+// each changes the person's notes whose place p meets a condition, also under the lock.
 func (l Leavers) each(ctx context.Context, who note.Actor, condition string, do change.BranchCase) error {
-	matching := `select p.note_id from scope_roles own, lateral (select * from places where note_id = own.scope_id offset 0) p
+	matching := func(places string) string {
+		return `select p.note_id from scope_roles own, lateral (select * from places where scope_id = own.scope_id and ` + places + ` offset 0) p
 where own.principal_id = $1 and own.role = 4 and not exists (select from people where id = $1 and active) and ` + condition
+	}
 	return job.Repeat(ctx, func() (more bool, err error) {
 		ids, err := postgres.Get(ctx, l.DB, who.Workspace, func(tx *gorm.DB) ([]note.ID, error) {
-			return postgres.Rows(tx, postgres.Value[note.ID], matching+` limit $2`, who.Person, postgres.Batch)
+			return postgres.Rows(tx, postgres.Value[note.ID], matching("true")+` limit $2`, who.Person, postgres.Batch)
 		})
 		for _, id := range ids {
 			_, failed := change.DoBranch(ctx, l.DB, who, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
-				if _, still, err := postgres.Row(tx, postgres.Value[note.ID], matching+` and own.scope_id = $2`, who.Person, id); err != nil || !still {
+				if _, still, err := postgres.Row(tx, postgres.Value[note.ID], matching("note_id = $2")+` and own.scope_id = $3`, who.Person, id, b.First().Scope); err != nil || !still {
 					return nil, err
 				}
 				e, err := do(tx, n, b)

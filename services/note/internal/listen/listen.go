@@ -56,10 +56,16 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		return save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true, Guest: e.GetGuest()})
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserDeactivated) error {
-		return save(tx, e.GetUserId(), directory.Person{ActiveVersion: e.GetVersion()})
+		if err := save(tx, e.GetUserId(), directory.Person{ActiveVersion: e.GetVersion()}); err != nil {
+			return err
+		}
+		return revoke(tx, db, e.GetUserId())
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserReactivated) error {
-		return save(tx, e.GetUserId(), directory.Person{Active: true, ActiveVersion: e.GetVersion()})
+		if err := save(tx, e.GetUserId(), directory.Person{Active: true, ActiveVersion: e.GetVersion()}); err != nil {
+			return err
+		}
+		return revoke(tx, db, e.GetUserId()) // a request may have created one just after the deactivation
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserDeleted) error {
 		if err := save(tx, e.GetUserId(), directory.Person{Deleted: true, ActiveVersion: e.GetVersion()}); err != nil {
@@ -99,9 +105,14 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		if !e.GetTakenBack() {
 			return nil
 		}
-		events, err := webhook.Revoke(tx.DB, note.Actor{Workspace: workspaceOf(tx), Person: note.PersonID(e.GetUserId())}, tx.Event.Time)
-		return last{events: events}.gather(tx, db, err)
+		return revoke(tx, db, e.GetUserId())
 	})
+}
+
+// revoke deletes the webhooks that a person created before the event. Leaving is a deactivation, too.
+func revoke(tx inbox.Tx, db *postgres.DB, person string) error {
+	events, err := webhook.Revoke(tx.DB, note.Actor{Workspace: workspaceOf(tx), Person: note.PersonID(person)}, tx.Event.Time)
+	return last{events: events}.gather(tx, db, err)
 }
 
 // RegisterGroups applies the differences of groups. They need a consumer that earlier releases do not

@@ -39,14 +39,14 @@ func (m Marks) Archive(ctx context.Context, actor note.Actor, id note.ID, on boo
 	return m.set(ctx, actor, id, change.Archived{}, func(marks *note.Marks) { marks.Archived = on })
 }
 
-func (m Marks) set(ctx context.Context, actor note.Actor, id note.ID, fact change.Event, set func(*note.Marks)) error {
+func (m Marks) set(ctx context.Context, actor note.Actor, id note.ID, happened change.Event, set func(*note.Marks)) error {
 	_, err := change.Do(ctx, m.DB, actor, id, note.ToMark, func(tx *gorm.DB, n *note.Access) (change.Event, error) {
 		before := n.Marks
 		if set(&n.Marks); n.Marks == before {
 			return nil, nil
 		}
 		n.TouchView(m.DB.Now())
-		return fact, tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row{
+		return happened, tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row{
 			WorkspaceID: actor.Workspace, NoteID: id, PersonID: actor.Person, Pinned: n.Marks.Pinned, Archived: n.Marks.Archived, ChangedAt: n.SeenAt,
 		}).Error
 	})

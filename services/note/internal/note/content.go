@@ -25,6 +25,8 @@ type CreateParams struct {
 	Tags  []string
 	// Parent is empty for a note at the top.
 	Parent ID `json:",omitzero"`
+	// Template is the note from which the body is taken, if any. The new note gets only its files.
+	Template ID `json:",omitzero"`
 	// For a note that comes from elsewhere. ID is empty if it needs no certain one, and the times are
 	// zero for now.
 	ID                   ID        `json:",omitzero"`
@@ -36,6 +38,8 @@ type Edit struct {
 	Title *string
 	Body  *string
 	Tags  *[]string
+	// Restored means that the values are those of an earlier version, so the note gets no more files.
+	Restored bool
 }
 
 // Empty reports whether the edit changes nothing.

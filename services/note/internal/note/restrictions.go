@@ -8,7 +8,7 @@ type Restrictions struct {
 	Below ID
 	// OnlySuggest makes them a commenter at most.
 	OnlySuggest bool
-	// NoSharing means that they can give nobody a role or a public link, also not by moving a note.
+	// NoSharing means that they change no share, restriction or public link, also not by moving a note.
 	NoSharing bool
 }
 
@@ -17,7 +17,7 @@ func (r Restrictions) Permit(want Act) error {
 	switch {
 	case r.OnlySuggest && want != ToRead && want != ToReadTrashed && want != ToComment:
 		return errs.Forbidden("insufficient-scope", "This token can only read, comment and suggest.")
-	case r.NoSharing && want == ToShare:
+	case r.NoSharing && (want == ToShare || want == ToLeave || want == ToGive):
 		return errs.Forbidden("insufficient-scope", "This token cannot share notes.")
 	}
 	return nil

@@ -172,3 +172,30 @@ func BenchmarkMigrationOf100000Notes(b *testing.B) {
 		}
 	}
 }
+
+func TestMigrationRetiresDeletedIDsAndRevokesTheWebhooksOfDeactivatedPeople(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, job.Migrations, before(t, "00133_deleted_notes.sql"))
+	in, deleted, reused, duplicate, active := uuid.NewString(), uuid.NewString(), uuid.NewString(), uuid.NewString(), uuid.NewString()
+	w.Exec(t, `
+with id (w, deleted, reused, duplicate, active) as (select $1::uuid, $2::uuid, $3::uuid, $4::uuid, $5::uuid),
+	n as (insert into notes select w, unnest(array[reused, duplicate]), w, '', '', '[]', 1, now(), now(), w from id),
+	f as (insert into note_files select w, home, home, '', '', 0, 0, '', home, now() - interval '1 day', w, now() from id, unnest(array[deleted, reused]) home),
+	u as (insert into file_uses select w, duplicate, unnest(array[deleted, reused]) from id),
+	p as (insert into people (workspace_id, id, active) select w, w, false from id union all select w, active, true from id)
+insert into webhooks select w, person, person, '', '', '[]', null, '', '', now() from id, unnest(array[w, active]) person`, in, deleted, reused, duplicate, active)
+
+	if err := migration.Apply(t.Context(), w.Config, job.Migrations, postgres.Migrations); err != nil {
+		t.Fatal(err)
+	}
+	w.RequireRowSecurity(t)
+	if w.Count(t, "select count(*) from deleted_notes") != 1 || w.Count(t, "select count(*) from deleted_notes where id = $1", deleted) != 1 {
+		t.Error("the id of the deleted note is not the one that is retired")
+	}
+	if n := w.Count(t, "select count(*) from note_files where note_id = $1", duplicate); n != 2 {
+		t.Errorf("%d of 2 files belong to the note that shows them", n)
+	}
+	if w.Count(t, "select count(*) from webhooks") != 1 || w.Count(t, "select count(*) from webhooks where person_id = $1", active) != 1 {
+		t.Error("the webhook of the active person is not the one that is left")
+	}
+}

@@ -36,14 +36,14 @@ func Exec(tx *gorm.DB, statement string, args ...any) (int64, error) {
 	return res.RowsAffected()
 }
 
-// ExecWaiting runs a statement that may wait longer for a lock than others do.
-func ExecWaiting(tx *gorm.DB, timeout time.Duration, statement string, args ...any) error {
+// Waiting runs statements that may wait longer for a lock than others do.
+func Waiting(tx *gorm.DB, timeout time.Duration, run func() error) error {
 	usual, _, err := Row(tx, func(s Scanner) (was string, err error) { return was, s.Scan(&was, new(string)) },
 		`select current_setting('lock_timeout'), set_config('lock_timeout', $1, true)`, strconv.FormatInt(timeout.Milliseconds(), 10))
 	if err != nil {
 		return err
 	}
-	if _, err := Exec(tx, statement, args...); err != nil {
+	if err := run(); err != nil {
 		return err
 	}
 	_, err = Exec(tx, `select set_config('lock_timeout', $1, true)`, usual)

@@ -63,3 +63,10 @@ func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.Ne
 	n, _, err := a.Typing.Create(ctx, actor, params, "")
 	return noterest.ImportedNote{Id: string(n.ID), TrashedAt: when(n.TrashedAt)}, err
 }
+
+// ListDeletedImports is GET /api/v1/import/deleted.
+func (a *API) ListDeletedImports(ctx context.Context, _ noterest.ListDeletedImportsRequestObject) (noterest.ListDeletedImportsResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	ids, err := a.Trash.DeletedImports(ctx, actor)
+	return noterest.ListDeletedImports200JSONResponse{Ids: notNull(ids)}, err
+}

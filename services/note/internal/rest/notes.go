@@ -59,6 +59,11 @@ func createParams(n noterest.NewNote) (d note.CreateParams, err error) {
 	if d.ID, err = newNoteID(n.Id); err != nil {
 		return d, err
 	}
+	if n.TemplateId != nil {
+		if d.Template, err = param.NoteID(*n.TemplateId); err != nil {
+			return d, err
+		}
+	}
 	if n.Title != nil {
 		d.Title = *n.Title
 	}

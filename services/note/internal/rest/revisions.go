@@ -65,7 +65,7 @@ func (a *API) RestoreRevision(ctx context.Context, r noterest.RestoreRevisionReq
 	if err != nil {
 		return nil, err
 	}
-	n, err := a.Typing.Change(ctx, actor, id, version, note.Edit{Title: &was.Title, Body: &was.Body, Tags: &was.Tags})
+	n, err := a.Typing.Change(ctx, actor, id, version, note.Edit{Title: &was.Title, Body: &was.Body, Tags: &was.Tags, Restored: true})
 	if err != nil {
 		return nil, err
 	}

@@ -107,7 +107,7 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 		return nil, err
 	}
 	for _, t := range threads {
-		if t.ResolvedAt.IsZero() && t.Suggestion == nil { // guests see no drafts of the text
+		if t.IsPublic() {
 			shared.Threads = append(shared.Threads, threadMessage(&t, found.Body))
 		}
 	}

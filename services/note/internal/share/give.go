@@ -29,7 +29,10 @@ func (s Shares) Give(ctx context.Context, actor note.Actor, id note.ID, to note.
 		case to == n.Owner:
 			return nil, nil
 		}
-		if err := b.Give(to); err != nil {
+		if err := b.KeepOwner(*b.First()); err != nil {
+			return nil, err
+		}
+		if err := b.Put(*b.First(), to); err != nil {
 			return nil, err
 		}
 		*n, err = access.Read(tx, actor, id, note.ToRead)

@@ -47,7 +47,7 @@ func (s Shares) handOver(ctx context.Context, in note.WorkspaceID, j HandOver, i
 	_, err := change.DoBranch(ctx, s.DB, note.Actor{Workspace: in, Person: j.Person}, id, note.ToHandOver, func(_ *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		switch {
 		case n.Owner != j.Person:
-			return change.OwnerRemoved{}, b.Grant(string(j.Person), false, note.RoleNone, "")
+			return change.OwnerRemoved{}, b.Grant(string(j.Person), false, note.RoleNone)
 		case n.Nested || j.Successor == "":
 			return nil, nil // it has been moved meanwhile
 		}

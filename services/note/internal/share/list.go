@@ -72,8 +72,8 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 		if q.Own {
 			page += ` and not g.is_group`
 		}
-		if actor.Outsider {
-			page += ` and g.principal_id <> g.workspace_id` // a guest does not learn who everybody is
+		if actor.Outsider || actor.Restrictions.Below != "" {
+			page += ` and g.principal_id <> g.workspace_id` // they do not learn who everybody is
 		}
 		if q.Name != "" {
 			page += ` and one.id in (select id from people where name ~ ` + args.Add(anyCase(q.Name)) + `)`
@@ -109,16 +109,30 @@ func best(column string) string {
 	return `(array_agg(g.` + column + ` order by g.role desc, g.steps, g.is_group, g.granted_at))[1]`
 }
 
-// reasons completes reasons, which have the id of their note, as far as the actor may know.
-func reasons(tx *gorm.DB, actor note.Actor, id note.ID) (complete func(*Reason), err error) {
-	above, err := access.Titles(tx, actor.Person, string(id))
-	return func(r *Reason) {
+// complete completes reasons, which have the id of their note, as far as the actor may know. A guest learns only of
+// their own groups.
+func complete(tx *gorm.DB, actor note.Actor, id note.ID, reasons []*Reason) (err error) {
+	var (
+		above map[note.ID][]access.Title
+		own   []string
+	)
+	if slices.ContainsFunc(reasons, func(r *Reason) bool { return r.From.ID != id }) {
+		above, err = access.Titles(tx, actor.Person, string(id))
+	}
+	if err == nil && actor.Outsider {
+		own, err = access.ReadPrincipals(tx, actor.Person)
+	}
+	for _, r := range reasons {
 		from := r.From.ID
 		r.Above, r.From = from != id, access.Title{}
 		if at := slices.IndexFunc(above[id], func(t access.Title) bool { return t.ID == from }); at >= 0 {
 			r.From = above[id][at]
 		}
-	}, err
+		if actor.Outsider && !slices.Contains(own, string(r.Group)) {
+			r.Group, r.GroupName = "", ""
+		}
+	}
+	return err
 }
 
 // shareOf returns the share of a person who has one.
@@ -132,13 +146,8 @@ func shareOf(tx *gorm.DB, actor note.Actor, id note.ID, who note.PersonID) (Shar
 
 // shares returns the shares in the note $1 of the people (id, at) that page selects.
 func shares(tx *gorm.DB, actor note.Actor, id note.ID, page string, args ...any) ([]Share, error) {
-	complete, err := reasons(tx, actor, id)
-	if err != nil {
-		return nil, err
-	}
 	all, err := postgres.Rows(tx, func(r postgres.Scanner) (s Share, err error) {
 		err = r.Scan(&s.To, &s.Name, &s.As, &s.Own, (*postgres.Texts)(&s.Groups), &s.By, &s.ByName, &s.At, &s.From.ID, &s.Group, &s.GroupName)
-		complete(&s.Reason)
 		return s, err
 	}, holding()+`
 select page.id, `+directory.Name("page.id")+`, given.role, given.own, given.groups, given.by, `+directory.Name("given.by")+`, coalesce(page.at, given.at),
@@ -154,10 +163,16 @@ from (`+page+`) page, lateral (
 	if err != nil {
 		return nil, fmt.Errorf("read shares: %w", err)
 	}
-	return all, nil
+	reasons := make([]*Reason, len(all))
+	for i := range all {
+		if reasons[i] = &all[i].Reason; actor.Outsider && all[i].To != actor.Person {
+			all[i].Groups = nil
+		}
+	}
+	return all, complete(tx, actor, id, reasons)
 }
 
-// Groups returns the groups that have a role in a note, oldest share first.
+// Groups returns the groups that have a role in a note, oldest share first. A guest gets only their own.
 func (s Shares) Groups(ctx context.Context, actor note.Actor, id note.ID) ([]GroupShare, error) {
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]GroupShare, error) {
 		if err := access.Check(tx, actor, id, note.ToRead); err != nil {
@@ -178,13 +193,8 @@ func groupShareOf(tx *gorm.DB, actor note.Actor, id note.ID, group note.GroupID)
 
 // groupShares returns those of all groups, or of one. The grants of a deleted group wait for a job.
 func groupShares(tx *gorm.DB, actor note.Actor, id note.ID, only note.GroupID) ([]GroupShare, error) {
-	complete, err := reasons(tx, actor, id)
-	if err != nil {
-		return nil, err
-	}
-	return postgres.Rows(tx, func(r postgres.Scanner) (s GroupShare, err error) {
+	all, err := postgres.Rows(tx, func(r postgres.Scanner) (s GroupShare, err error) {
 		err = r.Scan(&s.GroupID, &s.Role, &s.Own, &s.At, &s.By, &s.From.ID, &s.Name, &s.Members, &s.ByName)
-		complete(&s.Reason)
 		return s, err
 	}, holding()+`
 select given.*, coalesce(groups.name, ''), (select count(*) from (`+access.PeopleOf("given.id", "true")+`) one), `+directory.Name("given.by")+`
@@ -193,5 +203,14 @@ from (
 		`+best("granted_by")+` as by, `+best("note_id")+`
 	from holding g where g.is_group and g.principal_id = coalesce($3, g.principal_id) group by g.principal_id
 ) given left join groups on groups.id = given.id
-where given.id = $2 or not groups.deleted order by given.at, given.id`, id, note.Everybody(actor.Workspace), postgres.NullID(only))
+where (given.id = $2 or not groups.deleted) and (not $4 or given.id = any(`+access.Principals("$5")+`))
+order by given.at, given.id`, id, note.Everybody(actor.Workspace), postgres.NullID(only), actor.Outsider, actor.Person)
+	if err != nil {
+		return nil, fmt.Errorf("read the shares with groups: %w", err)
+	}
+	reasons := make([]*Reason, len(all))
+	for i := range all {
+		reasons[i] = &all[i].Reason
+	}
+	return all, complete(tx, actor, id, reasons)
 }

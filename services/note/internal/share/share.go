@@ -87,18 +87,16 @@ func errFromAbove() *errs.Error {
 
 // setRole sets a person's own role, which answers their request for access.
 func (s Shares) setRole(tx *gorm.DB, actor note.Actor, b change.Locked, who note.PersonID, as note.Role) (e change.SharedWithPerson, changed bool, err error) {
-	id := b.First().ID
-	e = change.SharedWithPerson{Person: who, Own: as, At: s.DB.Now()}
-	if e.Had, err = access.ReadRole(tx, id, who); err != nil {
+	principals, err := access.ReadPrincipals(tx, who)
+	if err != nil {
 		return e, false, err
 	}
-	if changed, err = put(tx, actor, b, string(who), false, as); err != nil {
+	e = change.SharedWithPerson{Person: who, Own: as, Had: b.Roles().Highest(principals), At: s.DB.Now()}
+	if changed, err = put(tx, b, string(who), false, as); err != nil {
 		return e, false, err
 	}
-	if e.Has, err = access.ReadRole(tx, id, who); err != nil {
-		return e, false, err
-	}
-	return e, changed, tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: id, PersonID: who}).Error
+	e.Has = b.Roles().Highest(principals)
+	return e, changed, tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: b.First().ID, PersonID: who}).Error
 }
 
 // WithGroup gives the members of a group a role, now and when others join it.
@@ -148,32 +146,31 @@ func (s Shares) setGroupRole(
 	if err != nil || !found {
 		return e, false, cmp.Or(err, missing)
 	}
-	if changed, err = put(tx, actor, b, string(group), true, as); err != nil {
+	if changed, err = put(tx, b, string(group), true, as); err != nil {
 		return e, false, err
 	}
-	holders, err := access.ReadHolders(tx, b.First().ID)
 	return change.SharedWithGroup{
-		Group: held, Own: as, Had: b.Holders.Roles()[string(group)].Role, Has: holders.Roles()[string(group)].Role, At: s.DB.Now(),
-	}, changed, err
+		Group: held, Own: as, Had: b.Holders.Roles()[string(group)].Role, Has: b.Roles()[string(group)].Role, At: s.DB.Now(),
+	}, changed, nil
 }
 
 // put saves a grant, unless the note has it. People who lose notes lose their marks on them.
-func put(tx *gorm.DB, actor note.Actor, b change.Locked, principal string, isGroup bool, as note.Role) (changed bool, err error) {
-	if had, err := access.Granted(tx, b.First().ID, principal, isGroup); err != nil || had == as {
+func put(tx *gorm.DB, b change.Locked, principal string, isGroup bool, as note.Role) (changed bool, err error) {
+	if had, err := b.Granted(principal, isGroup); err != nil || had == as {
 		return false, err
 	}
-	if err := b.Grant(principal, isGroup, as, actor.Person); err != nil || as != note.RoleNone {
+	if err := b.Grant(principal, isGroup, as); err != nil || as != note.RoleNone {
 		return true, err
 	}
 	return true, mark.ForgetLost(tx, b.Branch)
 }
 
 // person returns somebody with whom the actor wants to share a note. One who joined a moment ago is
-// looked up and added to the copy, before any row is locked.
+// looked up and added to the copy, before any row is locked, and only for an actor who may share.
 func (s Shares) person(ctx context.Context, actor note.Actor, id note.ID, who note.PersonID) (p directory.Person, err error) {
 	known, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (known bool, err error) {
-		if err = access.Check(tx, actor, id, note.ToShare); err == nil {
-			p, known, err = directory.Find(tx, who)
+		if p, known, err = directory.Find(tx, who); err == nil && !known {
+			err = access.Check(tx, actor, id, note.ToShare)
 		}
 		return known, err
 	})
@@ -191,8 +188,8 @@ func (s Shares) person(ctx context.Context, actor note.Actor, id note.ID, who no
 // learnGroup is the same for a group.
 func (s Shares) learnGroup(ctx context.Context, actor note.Actor, id note.ID, group note.GroupID) error {
 	known, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (known bool, err error) {
-		if err = access.Check(tx, actor, id, note.ToShare); err == nil {
-			_, known, err = access.HoldGroup(tx, actor.Workspace, group)
+		if _, known, err = access.HoldGroup(tx, actor.Workspace, group); err == nil && !known {
+			err = access.Check(tx, actor, id, note.ToShare)
 		}
 		return known, err
 	})

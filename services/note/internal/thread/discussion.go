@@ -68,22 +68,25 @@ func (s Threads) newThread(actor note.Actor, id ID, anchor *Anchor, body string)
 // startAll saves all new threads or none. Only the first one notifies people.
 func (s Threads) startAll(ctx context.Context, actor note.Actor, id note.ID, threads []Thread) (all []Thread, err error) {
 	err = s.comment(ctx, actor, id, func(tx *gorm.DB, n *note.Access) (change.Event, error) {
-		var fact change.Discussed
+		var happened change.Discussed
 		all = slices.Clone(threads)
 		for i := range all {
 			one, err := startOne(tx, actor.Workspace, n, &all[i])
 			if err != nil {
 				return nil, err
 			}
-			if fact.Messages == nil {
-				fact.Notices = one.Notices
+			if actor.Guest != nil && !all[i].IsPublic() {
+				return nil, ErrNoThread()
 			}
-			fact.Messages = append(fact.Messages, one.Messages...)
+			if happened.Messages == nil {
+				happened.Notices = one.Notices
+			}
+			happened.Messages = append(happened.Messages, one.Messages...)
 		}
-		if fact.Messages == nil {
+		if happened.Messages == nil {
 			return nil, nil
 		}
-		return fact, nil
+		return happened, nil
 	})
 	return all, err
 }
@@ -158,6 +161,9 @@ func (s Threads) update(ctx context.Context, actor note.Actor, id note.ID, threa
 	err = s.comment(ctx, actor, id, func(tx *gorm.DB, n *note.Access) (_ change.Event, err error) {
 		if t, err = readOne(tx, &n.Note, thread); err != nil {
 			return nil, err
+		}
+		if actor.Guest != nil && !t.IsPublic() {
+			return nil, ErrNoThread()
 		}
 		before := slices.Clone(t.Comments)
 		if changed, err := decide(n, &t); err != nil || !changed {

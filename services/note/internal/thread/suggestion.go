@@ -25,6 +25,8 @@ type Suggestion struct {
 	Words       string `json:"words"`
 	Replacement string `json:"replacement"`
 	Accepted    bool   `json:"accepted,omitempty"`
+	// Below is the subtree to which its author's token was restricted. It brings no files from outside.
+	Below note.ID `json:"below,omitempty"`
 	// Outdated means that the text no longer has the words there.
 	Outdated bool `json:"-"`
 }
@@ -74,7 +76,7 @@ func (s Threads) Suggest(ctx context.Context, actor note.Actor, id note.ID, vers
 			return nil, errInvalidAnchor()
 		}
 		threads[i] = s.newThread(actor, p.ID, &Anchor{Version: version, From: p.From, To: p.To}, p.Body)
-		threads[i].Suggestion = &Suggestion{Words: words, Replacement: edit.PlainBreaks(p.Replacement)}
+		threads[i].Suggestion = &Suggestion{Words: words, Replacement: edit.PlainBreaks(p.Replacement), Below: actor.Restrictions.Below}
 		if words == threads[i].Suggestion.Replacement {
 			return nil, errs.Invalid("nothing-to-change", "The replacement is what the text has already.").WithField("replacement")
 		}
@@ -117,6 +119,7 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 		a := &typing.Amendment{
 			Change: edit.Replacing(edit.Length(n.Body), edit.Replacement{Passage: t.Anchor.passage(t.Suggestion.Words), Text: t.Suggestion.Replacement}),
 			Key:    "accept-" + string(t.ID), Credit: history.Credit{SuggestedBy: first.Author, SuggestedByAssistant: first.Assistant},
+			SuggestedBelow: t.Suggestion.Below,
 		}
 		if err := t.accepted(tx, n); err != nil {
 			return nil, err

@@ -49,6 +49,9 @@ func ErrNoThread() error {
 	return errs.NotFound("thread-not-found", "The note has no such thread of comments.").WithField("threadId")
 }
 
+// IsPublic reports whether a public link shows the thread. Its visitors read and write only in those.
+func (t *Thread) IsPublic() bool { return t.ResolvedAt.IsZero() && t.Suggestion == nil }
+
 // Follow moves the anchor to the newest version. n is the note at one of the versions, or nil. It
 // returns false if versions lacks one of those after the anchor's.
 func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {

@@ -18,11 +18,16 @@ import (
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/usage"
 )
 
 // Trash has the use cases. Their base may be nil.
-type Trash struct{ DB *postgres.DB }
+type Trash struct {
+	DB *postgres.DB
+	// Trees is needed only to restore.
+	Trees tree.Trees
+}
 
 // Put moves a note to the trash. The notes below that are there already stay entries of their own.
 func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.Base) error {
@@ -44,6 +49,9 @@ func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.
 
 // Restore moves a note out of the trash with those that went there with it, if the workspace has room for them.
 func (t Trash) Restore(ctx context.Context, actor note.Actor, id note.ID, base note.Base) (note.Access, error) {
+	if err := t.Trees.CheckRestore(ctx, actor, id); err != nil {
+		return note.Access{}, err
+	}
 	return change.DoBranch(ctx, t.DB, actor, id, note.ToRestore, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		if err := base.Check(n); err != nil {
 			return nil, err
@@ -125,13 +133,15 @@ func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time)
 	})
 }
 
-// Erase deletes notes with all that belongs to them, also if they are not in the trash.
+// Erase deletes notes with all that belongs to them, also if they are not in the trash. Their ids
+// stay taken.
 func Erase(tx *gorm.DB, b *access.Branch) error {
 	id := b.First().ID
 	if err := b.Delete(); err != nil {
 		return fmt.Errorf("delete the grants of note %s: %w", id, err)
 	}
-	statement := "-- DELETE notes\nwith n as (delete from notes where id = any($1::uuid[]) returning workspace_id, octet_length(body) as bytes, trashed_at)"
+	statement := "-- DELETE notes\nwith n as (delete from notes where id = any($1::uuid[]) returning workspace_id, id, owner_id, created_by, octet_length(body) as bytes, trashed_at)" +
+		", retired as (insert into deleted_notes select workspace_id, id, coalesce(created_by, owner_id) from n on conflict do nothing)"
 	for _, table := range OfNotes() {
 		statement += `, ` + table + `_gone as (delete from ` + table + ` where note_id = any($1::uuid[]))`
 	}
@@ -143,6 +153,18 @@ on conflict (workspace_id, shard) do update set notes = c.notes + excluded.notes
 		return fmt.Errorf("delete note %s: %w", id, err)
 	}
 	return file.NotesDeleted(tx, b.IDs())
+}
+
+// DeletedImports returns the ids of the actor's deleted notes that are UUIDs of version 8. An importer
+// derives such ids from names, and has to derive others for these.
+func (t Trash) DeletedImports(ctx context.Context, actor note.Actor) ([]string, error) {
+	if actor.Restrictions.Below != "" { // they may have been outside
+		return nil, nil
+	}
+	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (ids []string, err error) {
+		err = tx.Table("deleted_notes").Where("created_by = ? and substr(id::text, 15, 1) = '8'", actor.Person).Order("id").Pluck("id", &ids).Error
+		return ids, err
+	})
 }
 
 // OfNotes returns the tables whose rows belong to a note, except those of the packages access and file.

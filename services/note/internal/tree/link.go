@@ -22,8 +22,12 @@ type Links interface {
 
 // PublishedAbove reports whether the link of a note above shows one that the actor sees.
 func (t Trees) PublishedAbove(ctx context.Context, actor note.Actor, id note.ID) (bool, error) {
+	return t.publishedAbove(ctx, actor, id, note.ToRead)
+}
+
+func (t Trees) publishedAbove(ctx context.Context, actor note.Actor, id note.ID, want note.Act) (bool, error) {
 	path, err := postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (access.Path, error) {
-		if err := access.Check(tx, actor, id, note.ToRead); err != nil {
+		if err := access.Check(tx, actor, id, want); err != nil {
 			return nil, err
 		}
 		return access.ReadPath(tx, id)

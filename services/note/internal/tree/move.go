@@ -129,15 +129,22 @@ func (t Trees) Restrict(ctx context.Context, actor note.Actor, id note.ID, on bo
 	return err
 }
 
-// put gives a note its place, and reads it again. The actor stays its editor.
+// put gives a note its place, and reads it again. The actor stays its editor. If they lose its ownership, they
+// also stay an editor of the restricted notes below.
 func put(tx *gorm.DB, actor note.Actor, n *note.Access, b change.Locked, at access.Place, owner note.PersonID) (change.Placed, error) {
 	placed := change.Placed{Had: b.Holders}
+	if owner != b.Owner { // only the owner moves a note to another one
+		if err := b.KeepOwner(at); err != nil {
+			return placed, err
+		}
+		placed.Kept = at.Restricted
+	}
 	if err := b.Put(at, owner); err != nil {
 		return placed, err
 	}
-	role, err := access.ReadRole(tx, n.ID, actor.Person)
-	if placed.Kept = role < note.RoleEditor; err == nil && placed.Kept {
-		err = b.Grant(string(actor.Person), false, note.RoleEditor, actor.Person)
+	principals, err := access.ReadPrincipals(tx, actor.Person)
+	if err == nil && b.Roles().Highest(principals) < note.RoleEditor {
+		placed.Kept, err = true, b.Grant(string(actor.Person), false, note.RoleEditor)
 	}
 	if err != nil {
 		return placed, err

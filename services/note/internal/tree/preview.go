@@ -79,9 +79,7 @@ func newRoles(tx *gorm.DB, actor note.Actor, had access.Roles, at access.Place, 
 		)
 		err := s.Scan(&one.ID, &one.Name, &principals)
 		one.IsGroup = changed[one.ID].IsGroup
-		for _, id := range principals { // a person may have the role through a group, too
-			one.Had, one.Has = max(one.Had, had[id].Role), max(one.Has, has[id].Role)
-		}
+		one.Had, one.Has = had.Highest(principals), has.Highest(principals) // a person may have a role through a group, too
 		if one.ID == string(actor.Person) {
 			one.Has = max(one.Has, note.RoleEditor)
 		}

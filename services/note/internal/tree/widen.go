@@ -29,6 +29,19 @@ func (t Trees) checkNotPublished(ctx context.Context, actor note.Actor, id note.
 	return err
 }
 
+// CheckRestore refuses a note in the trash to an actor who may not share, if the public link of a note above would
+// show it. The link may have been made while the note was in the trash. Do not call it inside a transaction.
+func (t Trees) CheckRestore(ctx context.Context, actor note.Actor, id note.ID) error {
+	if !actor.Restrictions.NoSharing {
+		return nil
+	}
+	public, err := t.publishedAbove(ctx, actor, id, note.ToRestore)
+	if err == nil && public {
+		return errs.Forbidden("would-share", "A public link would show this note. Only a person in the app can restore it.")
+	}
+	return err
+}
+
 // checkNotShared refuses a place that gives somebody a higher role to an actor who may not share.
 func checkNotShared(tx *gorm.DB, actor note.Actor, b change.Locked, at access.Place, owner note.PersonID) error {
 	if !actor.Restrictions.NoSharing {

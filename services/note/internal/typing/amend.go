@@ -21,6 +21,8 @@ type Amendment struct {
 	Key    string
 	// Credit needs only whose suggestion it is.
 	Credit history.Credit
+	// SuggestedBelow is the subtree to which the suggester's token was restricted, if any.
+	SuggestedBelow note.ID
 	// Also is what else happened in the transaction, or nil.
 	Also change.Event
 }
@@ -33,7 +35,7 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 		if err != nil || a == nil {
 			return nil, err
 		}
-		got, p := &locked{Access: *n, was: n.Usage(), suggester: a.Credit.SuggestedBy}, &plan{workspace: actor.Workspace, cause: ctx}
+		got, p := &locked{Access: *n, was: n.Usage(), origin: origin{suggester: a.Credit.SuggestedBy, below: a.SuggestedBelow}}, &plan{workspace: actor.Workspace, cause: ctx}
 		if got.holders, err = access.ReadHolders(tx, id); err != nil {
 			return nil, err
 		}

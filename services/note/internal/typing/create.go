@@ -28,7 +28,8 @@ const keepKeys = 24 * time.Hour
 const (
 	// beforeNote reads what decides about a new note. The workspace may be deleted: tokens outlive it.
 	beforeNote = `
-select exists (select from notes where id = $1), coalesce((select deleted from workspaces), false),
+select exists (select from notes where id = $1 union all select from deleted_notes where id = $1),
+	coalesce((select deleted from workspaces), false),
 	coalesce((select name from people where id = $2), ''), k.request_hash, coalesce(k.note_id::text, '')
 from (select) one left join idempotency_keys k on k.person_id = $2 and k.key = $3 and k.created_at >= $4`
 
@@ -45,6 +46,8 @@ type creation struct {
 	// at is its place, and above its parent, if it has one.
 	at    access.Place
 	above *locked
+	// source is the note from which its text is copied, if any.
+	source note.ID
 
 	taken, deleted bool
 	authorName     string
@@ -89,6 +92,7 @@ func (c *creation) decide(got *locked, p *plan) error {
 		Note: c.note, Viewer: c.actor.Person, Role: note.RoleOwner, SeenAt: c.note.CreatedAt,
 		OwnerName: c.authorName, UpdatedByName: c.authorName, ViewerName: c.authorName, CreatedByName: c.authorName,
 	}
+	got.origin.source = c.source
 	got.place = access.Place{ID: c.note.ID, Scope: c.note.ID, Position: c.at.Position}
 	if c.above != nil {
 		got.below(c.above, c.at.Restricted)
@@ -116,7 +120,7 @@ type once struct {
 // Create creates a note if the workspace's limits allow it. key is optional. A second call with the same
 // key and parameters returns the first one's note, and replayed is true, also above the limit. With other
 // parameters it returns errs.Unprocessable. The same holds for a note with the chosen id that the actor sees;
-// if they do not, Create returns errs.Conflict.
+// if they do not, or the note is deleted, Create returns errs.Conflict.
 func (q *Queue) Create(ctx context.Context, actor note.Actor, d note.CreateParams, key string) (_ note.Access, replayed bool, err error) {
 	d.Parent = cmp.Or(d.Parent, actor.Restrictions.Below)
 	c, err := q.newCreation(actor, d, key)
@@ -172,7 +176,7 @@ func (q *Queue) newCreation(actor note.Actor, d note.CreateParams, key string) (
 	if err := cmp.Or(actor.Restrictions.Permit(note.ToEdit), err); err != nil {
 		return nil, err
 	}
-	c := &creation{actor: actor, at: access.Place{Position: q.db.Now().UnixMicro()}}
+	c := &creation{actor: actor, source: d.Template, at: access.Place{Position: q.db.Now().UnixMicro()}}
 	if key != "" {
 		c.once = once{Key: key, Hash: sha256.Sum256([]byte(postgres.JSON(d))), At: q.db.Now()}
 	}
@@ -203,7 +207,7 @@ func (q *Queue) replay(ctx context.Context, c *creation) (note.Access, error) {
 	case errs.KindOf(err) != errs.KindNotFound:
 		return n, err
 	case c.earlier() == c.note.ID:
-		return n, errs.Conflict("id-taken", "Another note has this id. Choose a new one.").WithField("id")
+		return n, errs.Conflict("id-taken", "Another note has or had this id. Choose a new one.").WithField("id")
 	}
 	return n, errs.Conflict("note-deleted", "The note that was written with this Idempotency-Key has been deleted since.")
 }

@@ -137,7 +137,7 @@ func (p *plan) addCopies(first creation, originals []original) (*locked, error) 
 		if i > 0 {
 			c.above, c.at = copies[o.Parent], access.Place{Position: o.position, Restricted: o.restricted}
 		}
-		c.note.ID, c.note.Title, c.note.Tags = ids[o.ID], o.Title, o.Tags
+		c.source, c.note.ID, c.note.Title, c.note.Tags = o.ID, ids[o.ID], o.Title, o.Tags
 		c.note.Body = noteAddress.ReplaceAllStringFunc(o.Body, func(address string) string {
 			if id, copied := ids[note.ID(strings.TrimPrefix(address, "/n/"))]; copied {
 				return "/n/" + string(id)

@@ -21,8 +21,8 @@ type locked struct {
 	holders access.Holders
 	// roles has those of the people who type, and of those whom the writers mention.
 	roles map[note.PersonID]note.Role
-	// suggester wrote the text that the viewer accepts; empty for other changes.
-	suggester note.PersonID
+	// origin is set if the viewer did not write the new text.
+	origin origin
 	// restrictions has those of the writers who have some.
 	restrictions map[note.PersonID]note.Restrictions
 	// was is the note's usage before the change, and remaining what the limits still allow.
@@ -39,6 +39,15 @@ type locked struct {
 	place access.Place
 	// typingSince is when people began to type the present text; zero if they do not.
 	typingSince time.Time
+}
+
+// origin says where a text comes from, which decides about the files that it brings along.
+type origin struct {
+	// source is the note that it is copied from.
+	source note.ID
+	// suggester has suggested it, with a token that was restricted to the subtree below, if any.
+	suggester note.PersonID
+	below     note.ID
 }
 
 func (l *locked) restrict(writer note.Actor) {

@@ -1,7 +1,6 @@
 package typing
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -94,13 +93,20 @@ func (p *plan) keepFiles(got *locked, edits []edit.Edit) {
 	if len(fresh) == 0 {
 		return
 	}
+	use := func(writer note.PersonID, files []string) {
+		from := file.Source{Reader: writer, Below: got.restrictions[writer].Below, Note: got.origin.source}
+		if got.origin.suggester != "" {
+			from.Reader, from.Below = got.origin.suggester, got.origin.below
+		}
+		p.rows = append(p.rows, file.Use(p.workspace, got.ID, from, files))
+	}
 	if !slices.ContainsFunc(edits, func(e edit.Edit) bool { return e.ActorID != string(got.UpdatedBy) }) {
-		p.rows = append(p.rows, file.Use(p.workspace, got.ID, cmp.Or(got.suggester, got.UpdatedBy), got.restrictions[got.UpdatedBy], fresh))
+		use(got.UpdatedBy, fresh)
 		return
 	}
 	for _, e := range edits {
 		if inserted := file.NewIn(e.Change.Inserted(), got.before.body); len(inserted) > 0 {
-			p.rows = append(p.rows, file.Use(p.workspace, got.ID, note.PersonID(e.ActorID), got.restrictions[note.PersonID(e.ActorID)], inserted))
+			use(note.PersonID(e.ActorID), inserted)
 		}
 	}
 }

@@ -69,6 +69,9 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access)); err != nil {
 			return err
 		}
+		if e.Restored {
+			got.origin.source = id
+		}
 		return p.add(actor, got, got.apply(e, q.db.Now()))
 	}}
 	if e.Body != nil {

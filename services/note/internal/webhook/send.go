@@ -55,7 +55,7 @@ type due struct {
 	id, url, format, origin, traceparent string
 	secret                               []byte
 	attempts                             int
-	// allowed means that the person is active and sees the note.
+	// allowed means that the person is active and sees the note, which is still in the webhook's subtree.
 	allowed bool
 }
 
@@ -96,6 +96,7 @@ select d.due_at, d.id, d.event, d.at, d.traceparent, d.attempts, h.url, h.format
 	d.note_id, coalesce(n.title, ''), d.version, coalesce(d.thread_id::text, ''), coalesce(d.comment_id::text, ''), coalesce(d.actor_id::text, ''), `+directory.Name("d.actor_id")+`,
 	n.id is not null and exists (select from people p where p.id = h.person_id and p.active) and `+access.Sees("d.note_id", "h.person_id")+`
 		and (d.event = '`+Trashed+`' or `+access.Shown("d.note_id", "h.person_id")+`)
+		and (h.note_id is null or `+access.Within("d.note_id", "h.note_id")+` and `+access.Sees("h.note_id", "h.person_id")+`)
 from (select * from webhook_deliveries where webhook_id = $1 and due_at is not null order by due_at, at limit 1) d
 	join webhooks h on h.id = d.webhook_id left join notes n on n.id = d.note_id`, j.Webhook)
 	if err != nil {

@@ -11,7 +11,7 @@ import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import NotePicker from '../tree/NotePicker.vue'
 import { stopConverting } from './convert'
-import { knownIn } from './known'
+import { deletedIn, knownIn } from './known'
 import { countsOf, type Plan, planFor } from './plan'
 import type { Problem } from './problem'
 import ProblemList from './ProblemList.vue'
@@ -51,8 +51,8 @@ async function look(chosen: File[]) {
   done.value = 0
   const { signal } = (stopping = new AbortController())
   try {
-    const [opened, known] = await Promise.all([openSources(chosen, signal), knownIn(notes)])
-    plan.value = await planFor(opened, session.user!.id, known, progress, signal)
+    const [opened, known, deleted] = await Promise.all([openSources(chosen, signal), knownIn(notes), deletedIn(send)])
+    plan.value = await planFor(opened, session.user!.id, known, deleted, progress, signal)
     problems.value = plan.value.problems
     state.value = 'ready'
   } catch (err) {

@@ -21,6 +21,7 @@ export class Identities {
   constructor(
     private readonly user: string,
     private readonly known: Known,
+    private readonly deleted: ReadonlySet<string>,
   ) {}
 
   of(found: Found): Identity {
@@ -38,6 +39,7 @@ export class Identities {
   private identityOf(flatId: string): Identity {
     const treeId = idFor(`${flatId} in a tree`)
     const known = [flatId, treeId].find((id) => this.known.has(id))
+    if (!known && (this.deleted.has(flatId) || this.deleted.has(treeId))) return this.identityOf(idFor(`${flatId} again`))
     return { flatId: known ?? flatId, treeId: known ?? treeId, isKnown: !!known }
   }
 

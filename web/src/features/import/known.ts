@@ -1,4 +1,5 @@
-import type { NoteItem } from '@/api/gen/note'
+import type { DeletedImports, NoteItem } from '@/api/gen/note'
+import type { Send } from '@/api/http'
 import { everyPage, type NotesApi } from '@/api/notes'
 
 /** The notes that a person has, by their ids. */
@@ -9,3 +10,6 @@ export async function knownIn(notes: NotesApi): Promise<Known> {
   const views = await Promise.all((['all', 'archived'] as const).map((view) => everyPage((cursor) => notes.list({ view, cursor, limit: 100 }))))
   return new Map(views.flat().map(({ id, createdAt, excerpt }) => [id, { createdAt, excerpt }]))
 }
+
+/** The ids of imported notes that are deleted for good. The server never uses them again. */
+export const deletedIn = async (send: Send): Promise<ReadonlySet<string>> => new Set((await send<DeletedImports>('/api/v1/import/deleted')).ids)

@@ -51,9 +51,9 @@ interface Read extends Planned, Pick<Found, 'rank' | 'aliases' | 'typedDates' | 
 const mostHeld = 32 << 20
 
 /** Looks through all files. Throws the reason of `signal` when it aborts. */
-export async function planFor({ sources, problems }: Opened, user: string, known: Known, progress: (share: number) => void, signal?: AbortSignal): Promise<Plan> {
+export async function planFor({ sources, problems }: Opened, user: string, known: Known, deleted: ReadonlySet<string>, progress: (share: number) => void, signal?: AbortSignal): Promise<Plan> {
   const folders = new Folders(sources)
-  const identities = new Identities(user, known)
+  const identities = new Identities(user, known, deleted)
   const held = new Map<string, Found>()
   const [others, failures] = [[] as Source[], [] as Problem[]]
   let [all, room] = [[] as Read[], mostHeld]

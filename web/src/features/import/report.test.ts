@@ -176,3 +176,15 @@ it("another program's note is known by its id, and is converted", async () => {
   expect(workspace.note('a')?.body).toContain('[b](note:b)')
   expect(await workspace.imports({ 'renamed.md': text })).toEqual({ made: 0, report: [] })
 })
+
+it('notes that were deleted for good are imported again with new ids', async () => {
+  const workspace = new Workspace()
+  const files = { 'a.md': '[b](b.md)', 'b.md': 'text' }
+  for (let round = 0; round < 3; round++) {
+    expect(await workspace.imports(files)).toEqual({ made: 2, report: [] })
+    expect(await workspace.imports(files)).toEqual({ made: 0, report: [] })
+    expect(workspace.note('a')?.body).toBe('[b](note:b)')
+    for (const id of workspace.stored.keys()) workspace.deleted.add(id)
+    workspace.stored.clear()
+  }
+})

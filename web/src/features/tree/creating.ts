@@ -35,7 +35,7 @@ export const useCreating = defineStore('creating', () => {
   async function contentOf(template?: string) {
     if (!template) return {}
     const date = new Intl.DateTimeFormat(locale.value, { dateStyle: 'long' }).format()
-    return filledIn(await notes.read(template), { date, name: session.user?.name ?? '' })
+    return { ...filledIn(await notes.read(template), { date, name: session.user?.name ?? '' }), templateId: template }
   }
 
   /** Creates the last child of a note; without one, a note at the top. */

@@ -211,6 +211,11 @@ type CommentChange struct {
 	Body string `json:"body"`
 }
 
+// DeletedImports defines model for DeletedImports.
+type DeletedImports struct {
+	Ids []string `json:"ids"`
+}
+
 // Delivery defines model for Delivery.
 type Delivery struct {
 	At       time.Time `json:"at"`
@@ -371,13 +376,16 @@ type NewNote struct {
 	// CreatedAt When it was first written, for a note that comes from elsewhere. Default: now.
 	CreatedAt *time.Time `json:"createdAt,omitempty"`
 
-	// Id A UUID for the note. If one sees a note with it, that one is the answer.
+	// Id A UUID for the note. If one sees a note with it, that one is the answer. 409 `id-taken` for that of a deleted note.
 	Id *string `json:"id,omitempty"`
 
 	// ParentId It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels.
 	ParentId *string   `json:"parentId,omitempty"`
 	Tags     *TagNames `json:"tags,omitempty"`
-	Title    *string   `json:"title,omitempty"`
+
+	// TemplateId The note from which the body is taken. The new note gets only files that this one has.
+	TemplateId *string `json:"templateId,omitempty"`
+	Title      *string `json:"title,omitempty"`
 
 	// UpdatedAt When it was last changed. Default: createdAt.
 	UpdatedAt *time.Time `json:"updatedAt,omitempty"`
@@ -1094,6 +1102,9 @@ type ServerInterface interface {
 	// ImportNotes Write many notes with one request
 	// (POST /api/v1/import)
 	ImportNotes(c *gin.Context)
+	// ListDeletedImports The ids that an import cannot use again
+	// (GET /api/v1/import/deleted)
+	ListDeletedImports(c *gin.Context)
 	// ListNotes List or search notes
 	// (GET /api/v1/notes)
 	ListNotes(c *gin.Context, params ListNotesParams)
@@ -1366,6 +1377,19 @@ func (siw *ServerInterfaceWrapper) ImportNotes(c *gin.Context) {
 	}
 
 	siw.Handler.ImportNotes(c)
+}
+
+// ListDeletedImports operation middleware
+func (siw *ServerInterfaceWrapper) ListDeletedImports(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListDeletedImports(c)
 }
 
 // ListNotes operation middleware
@@ -3290,6 +3314,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.PATCH(options.BaseURL+"/api/v1/files/:fileId", wrapper.ContinueFile)
 	router.GET(options.BaseURL+"/api/v1/export", wrapper.ExportNotes)
 	router.POST(options.BaseURL+"/api/v1/import", wrapper.ImportNotes)
+	router.GET(options.BaseURL+"/api/v1/import/deleted", wrapper.ListDeletedImports)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/notifications", wrapper.GetNotificationLevel)
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/notifications", wrapper.SetNotificationLevel)
 	router.GET(options.BaseURL+"/api/v1/notifications", wrapper.ListNotifications)
@@ -3462,6 +3487,44 @@ type ImportNotesdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response ImportNotesdefaultApplicationProblemPlusJSONResponse) VisitImportNotesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListDeletedImportsRequestObject struct {
+}
+
+type ListDeletedImportsResponseObject interface {
+	VisitListDeletedImportsResponse(w http.ResponseWriter) error
+}
+
+type ListDeletedImports200JSONResponse DeletedImports
+
+func (response ListDeletedImports200JSONResponse) VisitListDeletedImportsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListDeletedImportsdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListDeletedImportsdefaultApplicationProblemPlusJSONResponse) VisitListDeletedImportsResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -5698,6 +5761,9 @@ type StrictServerInterface interface {
 	// ImportNotes Write many notes with one request
 	// (POST /api/v1/import)
 	ImportNotes(ctx context.Context, request ImportNotesRequestObject) (ImportNotesResponseObject, error)
+	// ListDeletedImports The ids that an import cannot use again
+	// (GET /api/v1/import/deleted)
+	ListDeletedImports(ctx context.Context, request ListDeletedImportsRequestObject) (ListDeletedImportsResponseObject, error)
 	// ListNotes List or search notes
 	// (GET /api/v1/notes)
 	ListNotes(ctx context.Context, request ListNotesRequestObject) (ListNotesResponseObject, error)
@@ -6035,6 +6101,30 @@ func (sh *strictHandler) ImportNotes(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ImportNotesResponseObject); ok {
 		if err := validResponse.VisitImportNotesResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListDeletedImports operation middleware
+func (sh *strictHandler) ListDeletedImports(ctx *gin.Context) {
+	var request ListDeletedImportsRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListDeletedImports(ctx, request.(ListDeletedImportsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListDeletedImports")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListDeletedImportsResponseObject); ok {
+		if err := validResponse.VisitListDeletedImportsResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -174,9 +174,13 @@ export type NewNote = {
     body?: string;
     tags?: TagNames;
     /**
-     * A UUID for the note. If one sees a note with it, that one is the answer.
+     * A UUID for the note. If one sees a note with it, that one is the answer. 409 `id-taken` for that of a deleted note.
      */
     id?: string;
+    /**
+     * The note from which the body is taken. The new note gets only files that this one has.
+     */
+    templateId?: string;
     /**
      * It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels.
      */
@@ -193,6 +197,10 @@ export type NewNote = {
 
 export type NewNotes = {
     items: Array<NewNote>;
+};
+
+export type DeletedImports = {
+    ids: Array<string>;
 };
 
 export type ImportedNotes = {
@@ -2193,6 +2201,31 @@ export type ImportNotesResponses = {
 };
 
 export type ImportNotesResponse = ImportNotesResponses[keyof ImportNotesResponses];
+
+export type ListDeletedImportsData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/import/deleted';
+};
+
+export type ListDeletedImportsErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListDeletedImportsError = ListDeletedImportsErrors[keyof ListDeletedImportsErrors];
+
+export type ListDeletedImportsResponses = {
+    /**
+     * The UUIDs of version 8 of the notes that one has created, and that are deleted for good.
+     */
+    200: DeletedImports;
+};
+
+export type ListDeletedImportsResponse = ListDeletedImportsResponses[keyof ListDeletedImportsResponses];
 
 export type GetNotificationLevelData = {
     body?: never;

@@ -13,18 +13,19 @@ vi.stubGlobal('Blob', FullBlob)
 vi.stubGlobal('File', FullFile)
 vi.stubGlobal('createImageBitmap', () => Promise.resolve({ width: 1, height: 1, close: () => undefined }))
 
-type Stored = Omit<Required<NewNote>, 'parentId' | 'template'> & { parentId?: string; pin?: boolean; archive?: boolean }
+type Stored = Omit<Required<NewNote>, 'parentId' | 'templateId'> & { parentId?: string; pin?: boolean; archive?: boolean }
 
 /** Stands for the server, in tests of whole imports. */
 export class Workspace {
   readonly stored = new Map<string, Stored>()
+  readonly deleted = new Set<string>()
   private readonly files = new Map<string, string>()
 
   /** Imports files by their paths. Returns the number of new notes, and the report as `path: why`, with the cause and what it names. */
   async imports(files: Record<string, string | Uint8Array> | File[], place: Place = {}): Promise<{ made: number; report: string[] }> {
     const chosen = Array.isArray(files) ? files : Object.entries(files).map(([path, content]) => new File([content as BlobPart], path, { lastModified: changed.getTime() }))
     const known = new Map([...this.stored].map(([id, { createdAt, body }]) => [id, { createdAt, excerpt: body.slice(0, 200) }]))
-    const plan = await planFor(await openSources(chosen), 'ann', known, () => undefined)
+    const plan = await planFor(await openSources(chosen), 'ann', known, this.deleted, () => undefined)
     const run = new Import(plan, place, this.send, () => undefined)
     await run.run()
     return { made: run.outcome.made, report: [...plan.problems, ...run.outcome.problems].map(({ path, why, cause, detail }) => [`${path}: ${why}`, cause, detail].filter(Boolean).join(' ')) }
@@ -62,7 +63,8 @@ export class Workspace {
     return { received: query!.size }
   }
 
-  private refusalOf({ parentId }: NewNote): ApiError | undefined {
+  private refusalOf({ id, parentId }: NewNote): ApiError | undefined {
+    if (this.deleted.has(id!)) return new ApiError(409, 'id-taken', '', '')
     if (parentId && !this.stored.has(parentId)) return new ApiError(404, 'note-not-found', '', '')
     return this.pathOf(parentId).length < 32 ? undefined : new ApiError(409, 'too-deep', '', '')
   }
