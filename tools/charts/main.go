@@ -86,7 +86,7 @@ func folder(chart string) string {
 func templates() error {
 	for file, charts := range map[string][]string{
 		"_kit.tpl":     {"user", "note", "gateway", "nats", "postgres", "jaeger", "noteworks-operator"},
-		"_secrets.tpl": {"user", "nats", "postgres"},
+		"_secrets.tpl": {"user", "note", "nats", "postgres"},
 	} {
 		text, err := os.ReadFile(filepath.Join(kit, file))
 		if err != nil {

@@ -1,6 +1,7 @@
 // Package secret creates random secrets that people paste into programs. Each begins with a fixed
 // prefix and ends with a checksum, so that secret scanners find it, and a server rejects a mistyped
-// one without looking it up. Imports the standard library.
+// one without looking it up. Keys encrypt the secrets that a service has to read again. Imports
+// the standard library.
 package secret
 
 import (

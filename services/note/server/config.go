@@ -3,16 +3,19 @@ package server
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/time/rate"
 
 	"noteworks.dev/services/internal/bucket"
+	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/outbound"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/rpc"
+	"noteworks.dev/services/internal/secret"
 )
 
 // Config contains every setting of the service by its environment variable. Each can also be given
@@ -39,6 +42,9 @@ type Config struct {
 	Outbound outbound.Config
 	// WebhooksDisabled means that nobody can create a webhook, and none is sent.
 	WebhooksDisabled bool `env:"WEBHOOKS_DISABLED" envDefault:"false"`
+	// WebhooksSecret encrypts the addresses and secrets of webhooks in the database. Several are separated
+	// by commas: the first encrypts, the others only decrypt.
+	WebhooksSecret config.Secret `env:"WEBHOOKS_SECRET" should:"32 characters or more, without commas; to replace it, the new one, a comma and the old one"`
 	// PublicURL begins the links in webhooks; empty for the address at which each was created.
 	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
 	// TrashRetention is how long a note stays in the trash.
@@ -54,6 +60,7 @@ func (c *Config) Validate() error {
 	check.FailIf(c.UploadRate < 0, "UPLOAD_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")
 	check.FailIf(c.BackupRate < 0, "BACKUP_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")
 	check.FailIf(c.User.URL != "" && c.User.Validate() != nil, "USER_RPC_URL", "is not a URL", "one such as http://user:8082")
+	check.FailIf(slices.ContainsFunc(c.webhookKeys(), func(key string) bool { return len(key) < secret.MinKey }), "WEBHOOKS_SECRET", "is too short", "32 characters or more")
 	_, _, reached := httpserver.SplitAddress(c.PublicURL)
 	check.FailIf(c.PublicURL != "" && !reached, "PUBLIC_URL", "is not a possible address", "one such as https://notes.example.org or https://example.org/notes")
 	if c.FilesURL != "" {
@@ -62,6 +69,8 @@ func (c *Config) Validate() error {
 	}
 	return check.Err()
 }
+
+func (c *Config) webhookKeys() secret.Keys { return secret.ParseKeys(c.WebhooksSecret.Reveal()) }
 
 // limiter returns a limiter of bytes for a setting in MB a second.
 func limiter(megabytes int) *rate.Limiter {

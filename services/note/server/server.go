@@ -124,7 +124,7 @@ func (s *Server) listen(db *postgres.DB) {
 }
 
 func (s *Server) webhooks(db *postgres.DB) webhook.Webhooks {
-	return webhook.Webhooks{DB: db, Outbound: s.cfg.Outbound, Disabled: s.cfg.WebhooksDisabled}
+	return webhook.Webhooks{DB: db, Outbound: s.cfg.Outbound, Disabled: s.cfg.WebhooksDisabled, Keys: s.cfg.webhookKeys()}
 }
 
 // work connects the jobs with what runs them.
@@ -144,12 +144,15 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	job.Handle(s.jobs, job.Long, old.DeleteOld)
 	job.Handle(s.jobs, job.Long, contents.Move)
 	job.Handle(s.jobs, job.Short, contents.DeleteObjects)
-	sender := webhook.Sender{Webhooks: s.webhooks(db), Client: s.outbound, Tracer: s.tel.Tracer(), PublicURL: strings.TrimSuffix(s.cfg.PublicURL, "/")}
+	sender := webhook.Sender{Webhooks: s.webhooks(db), Client: s.outbound, Tracer: s.tel.Tracer(), Log: s.tel.Log, PublicURL: strings.TrimSuffix(s.cfg.PublicURL, "/")}
 	job.Handle(s.jobs, job.Short, sender.Send)
+	job.Handle(s.jobs, job.Short, sender.Encrypt)
 	s.jobs.SetWorkers(webhook.Send{}.Queue(), webhook.AtOnce)
 
 	s.jobs.InEach(time.Minute, notification.Remind{}, notifications.ToRemind)
-	s.jobs.InEach(time.Hour, cleanup.DeleteOld{}, func(ctx context.Context) ([]string, error) { return directory.Workspaces(ctx, db) })
+	workspaces := func(ctx context.Context) ([]string, error) { return directory.Workspaces(ctx, db) }
+	s.jobs.InEach(time.Hour, cleanup.DeleteOld{}, workspaces)
+	s.jobs.InEach(time.Hour, webhook.Encrypt{}, workspaces)
 	s.jobs.InEach(time.Hour, storage.DeleteObjects{}, contents.WithUnused)
 	s.jobs.Every(storage.KeepObjects, "delete-leftovers", contents.DeleteLeftovers)
 }

@@ -17,7 +17,11 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
+	"noteworks.dev/services/internal/config"
+	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/webhook"
 	"noteworks.dev/services/note/server"
 )
 
@@ -301,4 +305,46 @@ func TestInAChatATitleStaysText(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAddressesAndSecretsAreEncryptedAndFollowANewKey(t *testing.T) {
+	t.Parallel()
+	const first, second = "a first key of thirty-two characters", "a second key of thirty-two characters"
+	w := startWorld(t, reachingLoopback)
+	ann := w.person("Ann")
+	w.db.Exec(t, "insert into workspaces (workspace_id, slug, title, version, deleted) values ($1, '', '', 1, false)", w.workspace)
+	earlier := ann.subscribes(nil)
+	w.db.Exec(t, "update webhooks set secret = substr(encrypted, 2, 32), url = convert_from(substr(encrypted, 34), 'UTF8'), encrypted = null, receiver = null")
+	restart := func(keys config.Secret) {
+		w.noJobs()
+		w.cfg.WebhooksSecret = keys
+		w.restart()
+		hooks := webhook.Webhooks{DB: w.database(), Keys: secret.ParseKeys(keys.Reveal())}
+		if err := hooks.Encrypt(t.Context(), note.WorkspaceID(w.workspace), webhook.Encrypt{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	restart(first)
+	later := ann.subscribes(nil)
+	if n := w.db.Count(t, "select count(*) from webhooks h where secret is null and h::text not like '%secret-path%' and position('secret-path' in encrypted) = 0"); n != 2 {
+		t.Errorf("%d of 2 webhooks are encrypted", n)
+	}
+	restart(second + "," + first)
+	restart(second)
+	ann.writes("Plan", "")
+	for i, r := range []*receiver{earlier, later} {
+		verifier, err := standardwebhooks.NewWebhook(*r.Secret)
+		if got := r.awaits(1)[0]; err != nil || verifier.Verify(got.body, got.header) != nil {
+			t.Errorf("webhook %d is signed with another secret", i)
+		}
+		if listed := read[noterest.WebhookList](ann.do(http.MethodGet, webhooksAt, nil)).Items[i]; listed.Url != r.Url {
+			t.Errorf("webhook %d is listed as %s", i, listed.Url)
+		}
+	}
+
+	restart(first) // the wrong one
+	if listed := read[noterest.WebhookList](ann.do(http.MethodGet, webhooksAt, nil)).Items[0]; !listed.Failing || listed.Url+"/secret-path" != earlier.Url {
+		t.Errorf("without its key, it is listed as %+v", listed)
+	}
+	ann.do(http.MethodDelete, webhooksAt+"/"+earlier.Id, nil).Want(http.StatusNoContent)
 }

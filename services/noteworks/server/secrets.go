@@ -21,7 +21,7 @@ type secrets struct {
 	Database map[string]string `json:"database"`
 	NATS     map[string]string `json:"nats"`
 	Callers  map[string]string `json:"callers"`
-	// SigningKeys encrypts the keys that sign access tokens.
+	// SigningKeys encrypts the keys that sign access tokens, and the other secrets in the databases.
 	SigningKeys string `json:"signingKeys"`
 	// Workspaces by slug.
 	Workspaces map[string]registration `json:"workspaces"`

@@ -61,6 +61,7 @@ func environments(a addresses, nats string, database func(name, role, password s
 			"RPC_CALLERS":          fmt.Sprintf("user=%s,admin=%s", s.Callers["user"], s.Callers["admin"]),
 			"USER_RPC_URL":         "http://" + a.userRPC,
 			"USER_RPC_TOKEN":       s.Callers["note"],
+			"WEBHOOKS_SECRET":      s.SigningKeys,
 			"PUBLIC_URL":           d.url(),
 		}),
 		of("gateway", map[string]string{

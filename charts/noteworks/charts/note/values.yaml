@@ -79,6 +79,10 @@ webhooks:
   enabled: false
   # Private networks that webhooks may reach at any port, such as 10.1.2.0/24.
   privateNetworks: []
+  # Your own Secret, whose key "secret" has 32 characters or more that encrypt addresses and secrets in
+  # the database. Default: <release>-note-webhooks, which the chart creates once and keeps; with your own
+  # database.existingSecret, none, and they are stored unencrypted.
+  existingSecret: ""
 
 # The internal port accepts only tokens that Kubernetes issued for this audience and one of these
 # service accounts.

@@ -46,14 +46,19 @@ func (s Sender) post(ctx context.Context, d *due) (got outcome) {
 
 	d.Timestamp, d.Data.URL = d.Timestamp.UTC(), cmp.Or(s.PublicURL, d.origin)+"/n/"+string(d.Data.NoteID)
 	body := []byte(postgres.JSON(bodyFor(d.format)(d.message)))
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, d.url, bytes.NewReader(body))
+	to, _, err := s.decrypt(d.hook, d.target)
+	if err != nil {
+		s.Log.WarnContext(ctx, "a webhook cannot be decrypted; WEBHOOKS_SECRET lacks its key", telemetry.WorkspaceID(d.Data.WorkspaceID))
+		return outcome{failure: failureOf(err)}
+	}
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, to.url, bytes.NewReader(body))
 	if err != nil {
 		return outcome{failure: failureOf(err)}
 	}
 	span.SetAttributes(attribute.String("server.address", r.URL.Hostname()))
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("User-Agent", "Noteworks")
-	sign(r.Header, d.secret, d.id, s.DB.Now().Unix(), body)
+	sign(r.Header, to.secret, d.id, s.DB.Now().Unix(), body)
 	propagation.TraceContext{}.Inject(ctx, propagation.HeaderCarrier(r.Header))
 	res, err := s.Client.Do(r)
 	if err != nil {

@@ -3,6 +3,7 @@ package webhook
 import (
 	"context"
 	"database/sql"
+	"log/slog"
 	"net/http"
 	"time"
 
@@ -45,6 +46,7 @@ type Sender struct {
 	Webhooks
 	Client *http.Client
 	Tracer trace.Tracer
+	Log    *slog.Logger
 	// PublicURL begins all links; empty for the address at which each webhook was created.
 	PublicURL string
 }
@@ -52,9 +54,9 @@ type Sender struct {
 // due is a delivery with all that sending it needs.
 type due struct {
 	message
-	id, url, format, origin, traceparent string
-	secret                               []byte
-	attempts                             int
+	id, hook, format, origin, traceparent string
+	target                                []byte // encrypted
+	attempts                              int
 	// allowed means that the person is active and sees the note, which is still in the webhook's subtree.
 	allowed bool
 }
@@ -89,10 +91,10 @@ func (s Sender) next(tx *gorm.DB, j Send) (*due, error) {
 	var at time.Time
 	d, waits, err := postgres.Row(tx, func(row postgres.Scanner) (d due, err error) {
 		about := &d.Data
-		return d, row.Scan(&at, &d.id, &d.Type, &d.Timestamp, &d.traceparent, &d.attempts, &d.url, &d.format, &d.origin, &d.secret,
+		return d, row.Scan(&at, &d.id, &d.Type, &d.Timestamp, &d.traceparent, &d.attempts, &d.hook, &d.format, &d.origin, &d.target,
 			&about.NoteID, &about.Title, &about.Version, &about.ThreadID, &about.CommentID, &about.ActorID, &about.ActorName, &d.allowed)
 	}, `-- SELECT webhook_deliveries
-select d.due_at, d.id, d.event, d.at, d.traceparent, d.attempts, h.url, h.format, h.origin, h.secret,
+select d.due_at, d.id, d.event, d.at, d.traceparent, d.attempts, h.id, h.format, h.origin, `+storedTarget+`,
 	d.note_id, coalesce(n.title, ''), d.version, coalesce(d.thread_id::text, ''), coalesce(d.comment_id::text, ''), coalesce(d.actor_id::text, ''), `+directory.Name("d.actor_id")+`,
 	n.id is not null and exists (select from people p where p.id = h.person_id and p.active) and `+access.Sees("d.note_id", "h.person_id")+`
 		and (d.event = '`+Trashed+`' or `+access.Shown("d.note_id", "h.person_id")+`)

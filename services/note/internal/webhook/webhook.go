@@ -24,6 +24,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbound"
+	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/note"
@@ -69,12 +70,14 @@ type Webhook struct {
 type Webhooks struct {
 	DB       *postgres.DB
 	Outbound outbound.Config
+	// Keys encrypt addresses and secrets.
+	Keys secret.Keys
 	// Disabled means that the installation sends none.
 	Disabled bool
 }
 
 // Create saves a webhook, and returns the secret that signs its deliveries. origin begins their links.
-func (w Webhooks) Create(ctx context.Context, actor note.Actor, d CreateParams, origin string) (made Webhook, secret string, err error) {
+func (w Webhooks) Create(ctx context.Context, actor note.Actor, d CreateParams, origin string) (made Webhook, _ string, err error) {
 	if actor.Outsider {
 		return made, "", errs.Forbidden("not-for-guests", "Guests cannot do this.")
 	}
@@ -86,6 +89,10 @@ func (w Webhooks) Create(ctx context.Context, actor note.Actor, d CreateParams, 
 	made = Webhook{CreateParams: d, ID: uuid.Must(uuid.NewV7()).String(), CreatedAt: w.DB.Now()}
 	key := make([]byte, secretSize)
 	_, _ = rand.Read(key) // it never fails
+	stored, receiver, err := w.encrypt(made.ID, target{d.URL, key})
+	if err != nil {
+		return made, "", err
+	}
 	err = w.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
 		if d.Note != "" {
 			top, err := access.Read(tx, actor, d.Note, note.ToRead)
@@ -98,9 +105,9 @@ func (w Webhooks) Create(ctx context.Context, actor note.Actor, d CreateParams, 
 			return err
 		}
 		saved, err := postgres.Exec(tx, `
-insert into webhooks (workspace_id, id, person_id, url, format, events, note_id, secret, origin, created_at)
+insert into webhooks (workspace_id, id, person_id, receiver, format, events, note_id, encrypted, origin, created_at)
 select $1, $2, $3, $4, $5, $6::text::jsonb, $7, $8, $9, $10 where (select count(*) from webhooks where person_id = $3) < $11`,
-			actor.Workspace, made.ID, actor.Person, d.URL, d.Format, postgres.JSON(d.Events), postgres.NullID(d.Note), key, origin, made.CreatedAt, maxWebhooks)
+			actor.Workspace, made.ID, actor.Person, receiver, d.Format, postgres.JSON(d.Events), postgres.NullID(d.Note), stored, origin, made.CreatedAt, maxWebhooks)
 		if err != nil {
 			return err
 		}
@@ -138,13 +145,21 @@ func (w Webhooks) check(d CreateParams) (host string, _ error) {
 	return u.Host, nil
 }
 
-// List returns the actor's webhooks, the oldest first.
+// List returns the actor's webhooks, the oldest first. One that no key decrypts is failing, and its address
+// has no path.
 func (w Webhooks) List(ctx context.Context, actor note.Actor) ([]Webhook, error) {
 	return postgres.Get(ctx, w.DB, actor.Workspace, func(tx *gorm.DB) ([]Webhook, error) {
 		return postgres.Rows(tx, func(s postgres.Scanner) (h Webhook, err error) {
-			return h, s.Scan(&h.ID, &h.URL, &h.Format, (*postgres.Texts)(&h.Events), &h.Note, &h.Title, &h.CreatedAt, &h.Failing)
+			var stored []byte
+			err = s.Scan(&h.ID, &h.URL, &stored, &h.Format, (*postgres.Texts)(&h.Events), &h.Note, &h.Title, &h.CreatedAt, &h.Failing)
+			if t, _, unreadable := w.decrypt(h.ID, stored); unreadable == nil {
+				h.URL = t.url
+			} else {
+				h.Failing = true
+			}
+			return h, err
 		}, `-- SELECT webhooks
-select h.id, h.url, h.format, h.events, coalesce(h.note_id::text, ''), `+titleFor("h.note_id")+`, h.created_at,
+select h.id, coalesce(h.receiver, ''), `+storedTarget+`, h.format, h.events, coalesce(h.note_id::text, ''), `+titleFor("h.note_id")+`, h.created_at,
 	coalesce((select d.failure <> '' from webhook_deliveries d where d.webhook_id = h.id and d.attempted_at is not null order by d.at desc limit 1), false)
 from webhooks h where h.person_id = $1 order by h.id`, actor.Person)
 	})
@@ -179,7 +194,7 @@ func remove(tx *gorm.DB, actor note.Actor, condition string, value any) ([]event
 			return event.Event{}, err
 		}
 		return change.WebhookEntry(actor, "webhook.deleted", u.Host)
-	}, `delete from webhooks where person_id = $1 and `+condition+` returning url`, actor.Person, value)
+	}, `delete from webhooks where person_id = $1 and `+condition+` returning coalesce(receiver, url)`, actor.Person, value)
 }
 
 // ErrNotFound means that the person has no such webhook or delivery.

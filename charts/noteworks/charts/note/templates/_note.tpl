@@ -16,6 +16,9 @@ USER_RPC_TOKEN_FILE: /var/run/noteworks/rpc/token
 SHUTDOWN_GRACE: {{ printf "%ds" (int .Values.drain.graceSeconds) }}
 {{- $webhooks := .Values.webhooks | default dict }}
 WEBHOOKS_DISABLED: {{ not $webhooks.enabled | quote }}
+{{- if include "note.webhooksSecret" . }}
+WEBHOOKS_SECRET_FILE: /var/run/noteworks/webhooks/secret
+{{- end }}
 {{- with $webhooks.privateNetworks }}
 OUTBOUND_PRIVATE_NETWORKS: {{ join "," . | quote }}
 {{- end }}
@@ -42,6 +45,17 @@ MIGRATE_DATABASE_URL_FILE: /var/run/noteworks/database-owner/url
 
 {{- define "note.databaseSecret" -}}
 {{- .Values.database.existingSecret | default (printf "%s-note" (include "kit.peer" (list . "postgres"))) -}}
+{{- end -}}
+
+{{/* The Secret that encrypts webhooks, or "". If the database's Secret is your own, so is this one: the
+database may outlive the cluster, and with it a Secret that nobody knew to keep. */}}
+{{- define "note.webhooksSecret" -}}
+{{- $webhooks := .Values.webhooks | default dict -}}
+{{- if get $webhooks "existingSecret" -}}
+{{- $webhooks.existingSecret -}}
+{{- else if and $webhooks.enabled (not .Values.database.existingSecret) -}}
+{{- include "kit.fullname" . }}-webhooks
+{{- end -}}
 {{- end -}}
 
 {{- define "note.natsSecret" -}}

@@ -80,6 +80,9 @@ spec:
             - {name: rpc-token, mountPath: /var/run/noteworks/rpc, readOnly: true}
             # The default folder of RPC_CLUSTER_TOKEN_FILE and RPC_CLUSTER_CA_FILE.
             - {name: cluster, mountPath: /var/run/noteworks/cluster, readOnly: true}
+            {{- if include "note.webhooksSecret" . }}
+            - {name: webhooks, mountPath: /var/run/noteworks/webhooks, readOnly: true}
+            {{- end }}
             {{- if .Values.files.existingClaim }}
             - {name: files, mountPath: /var/lib/noteworks/files}
             {{- end }}
@@ -89,6 +92,14 @@ spec:
         {{- include "kit.natsVolume" (list (include "note.natsSecret" .) .Values.nats) | nindent 8 }}
         {{- include "kit.tokenVolume" (list .Values.user.audience) | nindent 8 }}
         {{- include "kit.clusterVolume" . | nindent 8 }}
+        {{- with include "note.webhooksSecret" . }}
+        - name: webhooks
+          secret:
+            secretName: {{ . }}
+            defaultMode: 0440
+            items:
+              - {key: secret, path: secret}
+        {{- end }}
         {{- with .Values.files.existingClaim }}
         - name: files
           persistentVolumeClaim:
