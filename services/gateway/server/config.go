@@ -2,7 +2,6 @@ package server
 
 import (
 	"crypto/tls"
-	"net/http"
 	"net/netip"
 	"net/url"
 	"strings"
@@ -32,8 +31,6 @@ type Config struct {
 	// them.
 	UserHTTPURL string `env:"USER_HTTP_URL,required" should:"a URL such as http://user:8081"`
 	NoteHTTPURL string `env:"NOTE_HTTP_URL,required" should:"a URL such as http://note:8081"`
-	// NoteInProcess is the API at NoteHTTPURL, if the note service runs in this process.
-	NoteInProcess http.Handler
 	// UserRPCURL is the address of the published keys for access tokens.
 	UserRPCURL string `env:"USER_RPC_URL,required" should:"a URL such as http://user:8082"`
 

@@ -269,3 +269,13 @@ func (b *browser) views(note string) {
 		b.w.t.Fatal(err)
 	}
 }
+
+// The alert for slow requests leaves out sockets by this status.
+func TestASocketIsMeasuredWithTheStatus101(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	b := w.live(w.person(here), "")
+	b.is("ready")
+	_ = b.ws.CloseNow()
+	servicetest.Eventually(t, "the socket's request is measured", func() bool { return strings.Contains(w.ops("/metrics"), `http_response_status_code="101"`) })
+}

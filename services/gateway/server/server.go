@@ -69,7 +69,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if err != nil {
 		return nil, err
 	}
-	note, err := s.upstream("note", cfg.NoteHTTPURL, balance.InProcess(cfg.NoteInProcess))
+	note, err := s.upstream("note", cfg.NoteHTTPURL)
 	if err != nil {
 		return nil, err
 	}
@@ -91,8 +91,8 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	return s, nil
 }
 
-func (s *Server) upstream(service, url string, opts ...balance.Option) (http.RoundTripper, error) {
-	t, err := balance.New(service, url, s.tel, opts...)
+func (s *Server) upstream(service, url string) (http.RoundTripper, error) {
+	t, err := balance.New(service, url, s.tel)
 	if err != nil {
 		return nil, err
 	}

@@ -58,7 +58,6 @@ type Transport struct {
 	base    *url.URL
 	pool    *pool
 	inner   *http.Transport
-	handler http.Handler // of InProcess, or nil
 	breaker *breaker.Breaker
 	budget  *budget
 }
@@ -69,7 +68,6 @@ type Option func(*options)
 type options struct {
 	resolver Resolver
 	now      func() time.Time
-	handler  http.Handler
 }
 
 // WithResolver replaces the system's resolver.
@@ -97,7 +95,6 @@ func New(name, base string, tel *telemetry.Telemetry, opts ...Option) (*Transpor
 		base:    u,
 		pool:    newPool(u, o.resolver, o.now),
 		inner:   inner(u),
-		handler: o.handler,
 		breaker: b,
 		budget:  newBudget(),
 	}, nil
@@ -133,10 +130,6 @@ func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if _, broken := body.state(); broken != nil {
 		body.discard()
 		return nil, failure(r.Context(), broken, body)
-	}
-	if t.handler != nil && shortWrite(r, body) {
-		defer body.discard()
-		return serve(t.handler, r, body)
 	}
 	done, err := t.breaker.Allow()
 	if err != nil {

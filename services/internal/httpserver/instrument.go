@@ -4,17 +4,14 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"net/url"
 	"strings"
-	"sync"
 	"time"
 
-	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/contrib/instrumentation/net/http/otelhttp"
 	"go.opentelemetry.io/otel/codes"
-	"go.opentelemetry.io/otel/metric"
-	"go.opentelemetry.io/otel/propagation"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
-	"go.opentelemetry.io/otel/semconv/v1.43.0/httpconv"
 	"go.opentelemetry.io/otel/trace"
 
 	"noteworks.dev/services/internal/telemetry"
@@ -32,115 +29,69 @@ func Routine(is func(*http.Request) bool) InstrumentOption {
 	return func(i *instrumented) { i.routine = is }
 }
 
-// instrumented is used in place of otelhttp's handler, which costs an edit over 5 % more CPU: it
-// describes every request, although few are traced. That is about 10 µs more in the gateway and again
-// in the note service, of 260 to 380 µs in all (go test -bench Instrument).
+// instrumented lets otelhttp record spans and metrics. It adds the route, and hides what a span must not
+// have: the caller's address, and a path with a secret.
 type instrumented struct {
-	next       http.Handler
-	public     bool
-	routine    func(*http.Request) bool // or nil
-	propagator propagation.TextMapPropagator
-	tracer     trace.Tracer
-	duration   metric.Float64Histogram
-	series     sync.Map // outcome → metric.RecordOption, cached
-}
-
-// outcome holds the attributes of a request's metrics. Callers cannot invent values for them.
-type outcome struct {
-	method, scheme, route string
-	status                int
+	next, recorded http.Handler
+	public         bool
+	routine        func(*http.Request) bool // or nil
 }
 
 // Instrument gives each request of h a server span named by method and route ("PUT
 // /api/v1/notes/{id}"), records its duration as a metric, and recovers from panics. SetRoute sets
 // the route. Without one, the span's name is the method alone, because callers can invent paths.
 func Instrument(h http.Handler, tel *telemetry.Telemetry, opts ...InstrumentOption) http.Handler {
-	duration, err := httpconv.NewServerRequestDuration(tel.Meters.Meter(telemetry.Scope), metric.WithExplicitBucketBoundaries(durationBuckets()...))
-	if err != nil {
-		panic(err) // the name and the unit follow the semantic convention
-	}
-	i := &instrumented{next: Recover(h, tel), propagator: tel.Propagator, tracer: tel.Tracer(), duration: duration.Inst()}
+	i := &instrumented{next: Recover(h, tel)}
+	i.recorded = otelhttp.NewHandler(http.HandlerFunc(i.serve), "",
+		otelhttp.WithTracerProvider(tel.Tracers), otelhttp.WithMeterProvider(tel.Meters), otelhttp.WithPropagators(tel.Propagator),
+		otelhttp.WithSpanNameFormatter(func(_ string, r *http.Request) string { return method(r) }))
 	for _, opt := range opts {
 		opt(i)
 	}
 	return i
 }
 
-// durationBuckets are the semantic convention's, in seconds:
-// https://opentelemetry.io/docs/specs/semconv/http/http-metrics/#metric-httpserverrequestduration
-func durationBuckets() []float64 {
-	return []float64{0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10}
-}
-
 func (i *instrumented) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	began := time.Now()
-	ctx := i.propagator.Extract(r.Context(), propagation.HeaderCarrier(r.Header))
+	ctx := context.WithValue(r.Context(), routeKey{}, &matched{request: r})
 	if i.public {
 		ctx = telemetry.PublicPort(ctx)
 	}
 	if i.routine != nil && i.routine(r) {
 		ctx = telemetry.Routine(ctx)
 	}
-	ctx, span := i.tracer.Start(ctx, method(r), trace.WithSpanKind(trace.SpanKindServer))
-	defer span.End()
-	route := new(matched)
-	answer := track(w)
+	shown := r.WithContext(ctx)
+	shown.RemoteAddr, shown.URL, shown.Pattern, shown.Header = "", &url.URL{}, "", r.Header.Clone()
+	shown.Header.Del("X-Forwarded-For")
+	i.recorded.ServeHTTP(track(w), shown)
+}
+
+// serve runs the handler with the whole request, inside otelhttp's span.
+func (i *instrumented) serve(w http.ResponseWriter, shown *http.Request) {
+	ctx, route := shown.Context(), matchedBy(shown)
+	r, answer := route.request.WithContext(ctx), track(w)
 	defer func() { // also runs when the handler aborts the connection
-		o := outcome{method(r), schemeOf(r), route.name, answer.status}
-		i.duration.Record(ctx, time.Since(began).Seconds(), i.seriesOf(o))
-		if span.IsRecording() {
-			describe(span, r, o, answer.bytes, route.shown(r))
+		span := trace.SpanFromContext(ctx)
+		span.SetAttributes(semconv.URLPath(route.shown(r)))
+		if labels, _ := otelhttp.LabelerFromContext(ctx); route.name != "" {
+			labels.Add(semconv.HTTPRoute(route.name))
+			span.SetName(method(r) + " " + route.name)
+			span.SetAttributes(semconv.HTTPRoute(route.name))
+		}
+		if answer.status == http.StatusSwitchingProtocols {
+			w.WriteHeader(answer.status) // otelhttp does not notice a hijacked connection, and would count a slow 200
+		}
+		if hasFailed(span) { // otelhttp would replace the reason by an empty one
+			span.SetAttributes(semconv.HTTPResponseStatusCode(answer.status))
+			span.End()
 		}
 	}()
-	i.next.ServeHTTP(answer, r.WithContext(context.WithValue(ctx, routeKey{}, route)))
+	i.next.ServeHTTP(answer, r)
 }
 
-func (i *instrumented) seriesOf(o outcome) metric.RecordOption {
-	known, ok := i.series.Load(o)
-	if !ok {
-		known, _ = i.series.LoadOrStore(o, metric.WithAttributeSet(attribute.NewSet(o.attributes()...)))
-	}
-	series, _ := known.(metric.RecordOption) // the map contains nothing else
-	return series
-}
-
-func (o outcome) attributes() []attribute.KeyValue {
-	all := []attribute.KeyValue{semconv.HTTPRequestMethodKey.String(o.method), semconv.URLScheme(o.scheme), semconv.HTTPResponseStatusCode(o.status)}
-	if o.method == unknownMethod {
-		all[0] = semconv.HTTPRequestMethodOther
-	}
-	if o.route != "" {
-		all = append(all, semconv.HTTPRoute(o.route))
-	}
-	return all
-}
-
-// describe adds the final attributes of a request to its span. The caller's address and the query are
-// not among them.
-func describe(span trace.Span, r *http.Request, o outcome, sent int64, path string) {
-	if o.route != "" {
-		span.SetName(o.method + " " + o.route)
-	}
-	span.SetAttributes(o.attributes()...)
-	span.SetAttributes(semconv.ServerAddress(r.Host), semconv.URLPath(path), semconv.NetworkProtocolVersion(strings.TrimPrefix(r.Proto, "HTTP/")),
-		semconv.UserAgentOriginal(r.UserAgent()), semconv.HTTPResponseBodySize(int(sent)))
-	if o.status >= http.StatusInternalServerError && !hasFailed(span) {
-		span.SetStatus(codes.Error, "")
-	}
-}
-
-// hasFailed reports whether the span is already marked as failed: a second call would overwrite the
-// reason.
+// hasFailed reports whether the span is already marked as failed.
 func hasFailed(span trace.Span) bool {
 	recorded, ok := span.(sdktrace.ReadOnlySpan)
 	return ok && recorded.Status().Code == codes.Error
-}
-
-func schemeOf(r *http.Request) string {
-	if r.TLS != nil {
-		return "https"
-	}
-	return "http"
 }
 
 // unknownMethod replaces invented methods in span names.
@@ -159,8 +110,9 @@ type routeKey struct{}
 
 // matched is the route of a request. secret means that the path must not be recorded.
 type matched struct {
-	name   string
-	secret bool
+	request *http.Request
+	name    string
+	secret  bool
 }
 
 // shown returns what logs and traces show as r's path.
@@ -185,7 +137,8 @@ func SetRoute(r *http.Request, route string) { matchedBy(r).name = braces(route)
 // SetSecretRoute is SetRoute for a path that contains a secret: logs and traces show the route in its
 // place.
 func SetSecretRoute(r *http.Request, route string) {
-	*matchedBy(r) = matched{name: route, secret: true}
+	m := matchedBy(r)
+	m.name, m.secret = route, true
 }
 
 // Route returns the route that SetRoute recorded for r, or "".

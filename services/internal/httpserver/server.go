@@ -218,9 +218,6 @@ func (s *Server) lingerUntil(ctx context.Context, until time.Time, served <-chan
 	}
 }
 
-// Handler returns the handler with all checks and limits of the server.
-func (s *Server) Handler() http.Handler { return s.http.Handler }
-
 // Addr returns the bound address while the server runs, and the configured one before.
 func (s *Server) Addr() string {
 	s.mu.Lock()

@@ -26,6 +26,9 @@ func track(w http.ResponseWriter) *tracked {
 }
 
 func (t *tracked) WriteHeader(status int) {
+	if t.status == http.StatusSwitchingProtocols {
+		return // the connection is hijacked
+	}
 	if !t.started && status >= http.StatusOK {
 		t.started, t.status = true, status
 	}

@@ -1,13 +1,10 @@
 package program
 
 import (
-	"context"
 	"io/fs"
 	"runtime/debug"
-	"runtime/metrics"
 	"strconv"
 	"strings"
-	"time"
 
 	"noteworks.dev/services/internal/config"
 )
@@ -45,38 +42,4 @@ func ContainerMemory(root fs.FS) int64 {
 		}
 	}
 	return 0
-}
-
-const (
-	lookEvery = time.Minute
-	// worthBack is the free heap, in bytes, that justifies a collection.
-	worthBack = 32 << 20
-)
-
-// ReleaseMemory returns free heap to the system once a minute during low load, until ctx ends.
-// Otherwise Go keeps the memory of closed sockets for as long as the heap may grow to its old size.
-// It costs one collection, which Go runs every two minutes anyway.
-func ReleaseMemory(ctx context.Context) {
-	ticker := time.NewTicker(lookEvery)
-	defer ticker.Stop()
-	for before := giveBack(0); ; before = giveBack(before) {
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-// giveBack frees memory if the allocations since the last call are at most a quarter of the free
-// heap. before is the total number of allocated bytes at the last call; the result is the current
-// total.
-func giveBack(before uint64) (allocated uint64) {
-	samples := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}, {Name: "/memory/classes/heap/free:bytes"}}
-	metrics.Read(samples)
-	allocated, free := samples[0].Value.Uint64(), samples[1].Value.Uint64()
-	if free >= worthBack && allocated-before <= free/4 {
-		debug.FreeOSMemory()
-	}
-	return allocated
 }

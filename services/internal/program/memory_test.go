@@ -1,13 +1,8 @@
 package program_test
 
 import (
-	"context"
-	"runtime"
-	"runtime/debug"
 	"testing"
 	"testing/fstest"
-	"testing/synctest"
-	"time"
 
 	"noteworks.dev/services/internal/program"
 )
@@ -33,35 +28,4 @@ func TestTheMemoryOfTheContainerIsKnown(t *testing.T) {
 			t.Errorf("%s: %d, not %d", name, got, c.want)
 		}
 	}
-}
-
-func TestMemoryIsGivenBackWhenLittleHappens(t *testing.T) { //nolint:paralleltest // it looks at the memory of the process
-	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // otherwise Go returns the memory itself after the second collection
-	released := func() uint64 {
-		var m runtime.MemStats
-		runtime.ReadMemStats(&m)
-		return m.HeapReleased
-	}
-	synctest.Test(t, func(t *testing.T) {
-		ctx, stop := context.WithCancel(t.Context())
-		defer synctest.Wait()
-		defer stop()
-		go program.ReleaseMemory(ctx)
-		minute := func() {
-			time.Sleep(time.Minute) //nolint:forbidigo // the bubble's clock
-			synctest.Wait()
-		}
-		synctest.Wait()
-		runtime.KeepAlive(make([]byte, 128<<20))
-		runtime.GC()
-		before := released()
-		minute()
-		if after := released(); after >= before+64<<20 {
-			t.Errorf("%d MB were given back in a minute with work", (after-before)>>20)
-		}
-		minute()
-		if after := released(); after < before+64<<20 {
-			t.Errorf("%d MB are given back, %d MB before", after>>20, before>>20)
-		}
-	})
 }

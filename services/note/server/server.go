@@ -211,9 +211,6 @@ func (s *Server) ready(ctx context.Context) error {
 // HTTPAddr returns the address of the public API.
 func (s *Server) HTTPAddr() string { return s.public.Addr() }
 
-// Handler returns the public API, for a gateway in the same process.
-func (s *Server) Handler() http.Handler { return s.public.Handler() }
-
 // RPCAddr returns the address of the internal API.
 func (s *Server) RPCAddr() string { return s.inner.Addr() }
 
