@@ -188,6 +188,8 @@ linters:
           files: ["**/operator/**"]
           deny:
             - { pkg: noteworks.dev/services/internal, desc: "the operator uses the generated clients in services/api/gen" }
+            - { pkg: noteworks.dev/services/noteworks/importer, desc: "it would add a JavaScript engine to the operator and the plugin" }
+            - { pkg: noteworks.dev/services/noteworks/terminal, desc: "it imports the importer" }
             - { pkg: noteworks.dev/services/user, desc: "the operator uses the generated clients in services/api/gen" }
             - { pkg: noteworks.dev/services/note/, desc: "the operator uses the generated clients in services/api/gen" }
             - { pkg: noteworks.dev/services/gateway, desc: "the operator uses the generated clients in services/api/gen" }

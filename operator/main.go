@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 
 	"noteworks.dev/operator/server"
@@ -25,7 +26,11 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if args := os.Args[1:]; cli.IsCommand(args) {
-		os.Exit(cli.Run(ctx, args, io.MultiWriter(os.Stdout, lastWords{}), os.Stderr))
+		os.Exit(cli.Run(ctx, args, io.MultiWriter(os.Stdout, terminationLog{}), os.Stderr))
+	}
+	if len(os.Args) == 2 && slices.Contains([]string{"--version", "-version", "version"}, os.Args[1]) {
+		fmt.Println("operator", cli.Version())
+		return
 	}
 	run := func() error { return server.Main(ctx, os.Environ(), os.Stdout) }
 	if len(os.Args) == 2 && os.Args[1] == mayUninstall {
@@ -41,11 +46,11 @@ func main() {
 	}
 }
 
-// lastWords writes to the file from which Kubernetes takes what a container said at its end.
-type lastWords struct{}
+// terminationLog writes to the file from which Kubernetes takes what a container said at its end.
+type terminationLog struct{}
 
 // Write implements io.Writer. Outside a pod, there is no such file.
-func (lastWords) Write(text []byte) (int, error) {
+func (terminationLog) Write(text []byte) (int, error) {
 	if f, err := os.OpenFile("/dev/termination-log", os.O_WRONLY|os.O_APPEND, 0); err == nil {
 		_, _ = f.Write(text) // standard output has it, too
 		_ = f.Close()

@@ -9,7 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/noteworks/root"
+	"noteworks.dev/services/noteworks/terminal"
 	"noteworks.dev/test/client"
 )
 
@@ -32,7 +33,7 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 		t.Helper()
 		var out bytes.Buffer
 		args = append([]string{"import", "--web", filepath.Join("..", "..", "web", "dist")}, args...)
-		if status := cli.Run(w.ctx(), args, &out, &out); status != want || !strings.Contains(out.String(), said) {
+		if status := root.Run(w.ctx(), args, terminal.Env{Out: &out, Err: &out}); status != want || !strings.Contains(out.String(), said) {
 			t.Errorf("%v: status %d, want %d and %q:\n%s", args, status, want, said, out.String())
 		}
 	}

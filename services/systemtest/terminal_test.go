@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/noteworks/root"
 	"noteworks.dev/services/noteworks/terminal"
 	"noteworks.dev/test/client"
 )
@@ -30,7 +31,7 @@ func (w *world) shell(c *client.Client) shell {
 
 func (s shell) tries(input string, words ...string) (status int, out, complaint string) {
 	var stdout, stderr bytes.Buffer
-	status = terminal.Run(s.ctx(), words, terminal.Env{In: strings.NewReader(input), Out: &stdout, Err: &stderr, Getenv: func(name string) string { return s.env[name] }})
+	status = root.Run(s.ctx(), words, terminal.Env{In: strings.NewReader(input), Out: &stdout, Err: &stderr, Getenv: func(name string) string { return s.env[name] }})
 	return status, stdout.String(), stderr.String()
 }
 

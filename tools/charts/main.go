@@ -1,6 +1,7 @@
 // Command charts generates the files that several charts share, because each chart must be complete
 // in itself:
 //
+//   - the version in the file VERSION, in each Chart.yaml
 //   - the named templates of charts/kit: _kit.tpl in every chart, _secrets.tpl in those with Secrets
 //   - values.schema.json of each chart, from charts/kit/schema/<chart>.json and the definitions in
 //     defs.json that it refers to
@@ -41,7 +42,7 @@ func main() {
 }
 
 func generate() error {
-	for _, step := range []func() error{templates, schemas, customResources, rights, kustomize} {
+	for _, step := range []func() error{versions, templates, schemas, customResources, rights, kustomize} {
 		if err := step(); err != nil {
 			return err
 		}

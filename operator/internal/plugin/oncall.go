@@ -54,7 +54,7 @@ func (p *plugin) remote(name string, remote *cli.Remote, connect func(context.Co
 	c := p.command(strings.TrimSpace(name+" "+remote.Args), does, cobra.ArbitraryArgs, func(ctx context.Context, args []string) error {
 		return remote.Run(ctx, args, func() ([]cli.Server, error) { return connect(ctx) }, p.out, p.errOut)
 	})
-	c.Flags().AddGoFlagSet(remote.Flags)
+	c.Flags().AddFlagSet(remote.Flags)
 	c.Flags().StringVarP(&remote.Format, "output", "o", remote.Format, "table or json")
 	return c
 }

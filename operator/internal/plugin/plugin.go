@@ -20,6 +20,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
 	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/noteworks/command"
 )
 
 const program = "kubectl noteworks"
@@ -44,18 +45,18 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	root.SetArgs(args)
 	root.SetOut(stdout)
 	root.SetErr(stderr)
-	command, err := root.ExecuteContextC(ctx)
+	failed, err := root.ExecuteContextC(ctx)
 	switch {
 	case err == nil:
 		return 0
 	case errors.Is(err, errWrong):
 		return 1
 	case !p.begun:
-		say(stderr, "%s: %v\nUsage: %s\n", program, err, command.UseLine())
+		say(stderr, "%s: %v\nUsage: %s\n", program, err, failed.UseLine())
 		return 2
 	}
 	say(stderr, "%s: %s\n", program, explain(err))
-	if cli.IsMisuse(err) {
+	if command.IsMisuse(err) {
 		return 2
 	}
 	return 1

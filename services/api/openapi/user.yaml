@@ -1077,6 +1077,7 @@ components:
         actions: { type: array, items: { type: string }, description: "What the caller may do with this person now, such as deactivate; docs/people.md lists all. Missing if nothing." }
         hasPassword: { type: boolean, description: "Whether they can sign in with a password here. Only in answers about oneself." }
         notificationMail: { type: boolean, description: "Whether they get e-mails about unread notifications. Only in answers about oneself." }
+        version: { type: string, description: "The version of Noteworks. Only in answers to the owner and administrators about themselves." }
         jaegerUrl: { type: string, description: "Where a browser reaches Jaeger, if that is set. Only in answers to an owner about themselves." }
     ProfileChange:
       type: object

@@ -103,7 +103,10 @@ func applyAll(ctx context.Context, db *sql.DB, migrations []fs.FS) error {
 	if err != nil {
 		return err
 	}
-	_, err = provider.Up(ctx)
+	applied, err := provider.Up(ctx)
+	if err == nil && len(applied) > 0 {
+		return recordVersion(ctx, db)
+	}
 	var partial *goose.PartialError
 	if errors.As(err, &partial) && partial.Failed != nil && partial.Failed.Source != nil {
 		return fmt.Errorf("%s: %w", partial.Failed.Source.Path, err)

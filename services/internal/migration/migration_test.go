@@ -15,6 +15,7 @@ import (
 	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/version"
 )
 
 func sqlFile(text string) *fstest.MapFile {
@@ -210,5 +211,20 @@ func TestAMigrationThatFailsNamesItself(t *testing.T) {
 	err := migration.Apply(t.Context(), w.Config, fstest.MapFS{"00100_bad.sql": sqlFile("create tabel x;")})
 	if err == nil || !strings.Contains(err.Error(), "00100_bad.sql") {
 		t.Errorf("%v", err)
+	}
+}
+
+func TestAnEarlierVersionLearnsWhichOneHasMigratedTheDatabase(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, schema())
+	later := fstest.MapFS{"00101_more.sql": sqlFile("create table more (n int);")}
+	if newer, err := migration.Newer(t.Context(), w.DB, schema()); newer != "" || err != nil {
+		t.Errorf("before the later migration: %q, %v", newer, err)
+	}
+	if err := migration.Apply(t.Context(), w.Config, schema(), later); err != nil {
+		t.Fatal(err)
+	}
+	if newer, err := migration.Newer(t.Context(), w.DB, schema()); newer != version.Of() || err != nil {
+		t.Errorf("after it: %q, %v", newer, err)
 	}
 }

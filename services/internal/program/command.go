@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"os/signal"
-	"runtime"
 	"strings"
 	"syscall"
 
@@ -51,7 +50,6 @@ type Command struct {
 func Main(p Program) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	limitMemory(os.DirFS("/"), os.LookupEnv)
-	go ReleaseMemory(ctx)
 	status := p.Execute(ctx, os.Args[1:], os.LookupEnv, os.Stdout, os.Stderr)
 	stop()
 	os.Exit(status)
@@ -80,7 +78,7 @@ func (p Program) find(args []string, stdout, stderr io.Writer) (Run, int) {
 			p.usage(stdout)
 			return nil, Done
 		case "-v", "--version", "-version", "version":
-			say(stdout, "%s %s (%s %s/%s)\n", p.Name, version.Of(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
+			say(stdout, "%s", version.Line(p.Name))
 			return nil, Done
 		}
 		for _, c := range p.Commands {

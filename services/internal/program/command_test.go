@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/program"
+	"noteworks.dev/services/internal/version"
 	"noteworks.dev/services/internal/servicetest"
 )
 
@@ -39,7 +40,7 @@ func TestTheWordsAfterAProgramsName(t *testing.T) {
 		{"fail", program.Failed, "", "note: no luck"},
 		{"--help", program.Done, "note migrate", ""},
 		{"-h", program.Done, "note is a service", ""},
-		{"--version", program.Done, "note 0.0.0-dev", ""},
+		{"--version", program.Done, "note " + version.Of(), ""},
 		{"migrat", program.UsageError, "", `note: unknown command "migrat"`},
 		{"migrate now", program.UsageError, "", "note migrate"},
 		{"--port=80", program.UsageError, "", `"--port=80"`},

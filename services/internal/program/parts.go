@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"log/slog"
 	"slices"
 	"time"
 
 	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/internal/version"
 )
 
 // Part is one component of a service. Stop may be called at any time and repeatedly.
@@ -92,6 +94,14 @@ func Database(db *pg.DB, cfg pg.Config, waiting *Waiting, migrations ...fs.FS) P
 				return err
 			}
 		}
-		return migration.Await(ctx, db, waiting.For, migrations...)
+		if err := migration.Await(ctx, db, waiting.For, migrations...); err != nil {
+			return err
+		}
+		// It is no error, because older pods run beside newer ones during an upgrade.
+		if newer, _ := migration.Newer(ctx, db, migrations...); newer != "" {
+			waiting.log.WarnContext(ctx, "a newer Noteworks has migrated the database; its changelog says whether this version can use it",
+				slog.String("migrated_by", newer), slog.String("version", version.Of()))
+		}
+		return nil
 	}, db.Close}
 }

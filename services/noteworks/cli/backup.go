@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"strings"
@@ -12,18 +11,22 @@ import (
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/transfer"
+
+	"github.com/spf13/pflag"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
-func workspaceFlag(o *options, f *flag.FlagSet) {
+func workspaceFlag(o *options, f *pflag.FlagSet) {
 	f.StringVar(&o.workspace, "workspace", "default", "slug of the workspace")
 }
 
-func archiveFlags(o *options, f *flag.FlagSet) {
+func archiveFlags(o *options, f *pflag.FlagSet) {
 	workspaceFlag(o, f)
 	f.DurationVar(&o.waitFor, "wait-for", 0, "how long to wait for a service that cannot be reached at first")
 }
 
-func backupFlags(o *options, f *flag.FlagSet) {
+func backupFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
 	f.IntVar(&o.keep, "keep", 0, "then delete older archives in the same folder or bucket, but for so many (0: delete none)")
 }
@@ -31,7 +34,7 @@ func backupFlags(o *options, f *flag.FlagSet) {
 // file returns the name of the archive.
 func (o *options) file() (string, error) {
 	if len(o.words) != 1 {
-		return "", misused("one file is expected, such as notes.zip")
+		return "", command.Misused("one file is expected, such as notes.zip")
 	}
 	return o.words[0], nil
 }
@@ -62,7 +65,7 @@ func (s *session) services(ctx context.Context) (user, note service, err error) 
 	}
 	user, note = found["user"], found["note"]
 	if user.url == "" || note.url == "" {
-		return user, note, misused("this needs both user and note: give --server and --token-file once for each of them")
+		return user, note, command.Misused("this needs both user and note: give --server and --token-file once for each of them")
 	}
 	return user, note, nil
 }
@@ -73,7 +76,7 @@ func backup(ctx context.Context, s *session) error {
 		return err
 	}
 	if s.keep < 0 || s.keep > 0 && !byTime.MatchString(path) {
-		return misused("--keep is a number of archives that are named by their time, such as 20261224T030000Z.zip")
+		return command.Misused("--keep is a number of archives that are named by their time, such as 20261224T030000Z.zip")
 	}
 	user, note, err := s.services(ctx)
 	if err != nil {
@@ -106,7 +109,7 @@ func (s *session) collect(ctx context.Context, user, note service, to io.Writer)
 	if err != nil {
 		return m, user.explain(err)
 	}
-	out, err := transfer.NewPack(io.MultiWriter(to, s.progress.of("written")), archive.Workspace{Slug: s.workspace, Title: user.Title})
+	out, err := transfer.NewPack(io.MultiWriter(to, s.progress.Of("written")), archive.Workspace{Slug: s.workspace, Title: user.Title})
 	if err != nil {
 		return m, err
 	}
@@ -140,7 +143,7 @@ func (s *session) check(ctx context.Context, path string) (*archive.Reader, erro
 	if err != nil {
 		return nil, err
 	}
-	if err := r.Verify(io.MultiWriter(interruptible{ctx}, s.progress.of("checked"))); err != nil {
+	if err := r.Verify(io.MultiWriter(interruptible{ctx}, s.progress.Of("checked"))); err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
 	return r, nil
@@ -170,7 +173,7 @@ func (s *session) summarize(path string, r *archive.Reader) error {
 		}
 		return "1 " + one
 	}
-	say(s.out, "%s is complete: %s, written %s by Noteworks %s.\n", path, printable(m.Workspace.Title), m.CreatedAt.Format(time.RFC3339), printable(m.Program))
+	say(s.out, "%s is complete: %s, written %s by Noteworks %s.\n", path, command.Printable(m.Workspace.Title), m.CreatedAt.Format(time.RFC3339), command.Printable(m.Program))
 	say(s.out, "It has %s.\n", strings.Join([]string{
 		count("people", "person", "people"), count("notes", "note", "notes"), count("note_revisions", "earlier version", "earlier versions"),
 		count("note_threads", "thread of comments", "threads of comments"), count("note_files", "file", "files"),

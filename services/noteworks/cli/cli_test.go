@@ -399,7 +399,7 @@ func TestWhatIsMisspelledIsTold(t *testing.T) {
 			t.Errorf("%s: status %d, printed %q", line, status, out)
 		}
 	}
-	status, _, help := run(t, "dlq", "replay", "--help")
+	status, help, _ := run(t, "dlq", "replay", "--help")
 	requireParts(t, help, "process dead letters again", "-all", "-data")
 	if status != 0 {
 		t.Errorf("help: status %d", status)

@@ -11,6 +11,8 @@ import (
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/internal/version"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 // compareWith reads the restored workspace as for a backup, and compares it with the archive. The first
@@ -61,7 +63,7 @@ func differences(before, after archive.Manifest) []string {
 		changes := slices.ContainsFunc(anyHash, func(table string) bool { return e.Name == transfer.TableEntry(table) })
 		compared := strings.HasPrefix(e.Name, "files/") || same && strings.HasPrefix(e.Name, "data/") && !changes
 		if compared && hashes[e.Name] != e.SHA256 {
-			found = append(found, printable(e.Name))
+			found = append(found, command.Printable(e.Name))
 		}
 	}
 	return found

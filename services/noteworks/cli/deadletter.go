@@ -4,33 +4,36 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"slices"
 
 	"connectrpc.com/connect"
 
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
+
+	"github.com/spf13/pflag"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
-func listFlags(o *options, f *flag.FlagSet) {
+func listFlags(o *options, f *pflag.FlagSet) {
 	f.StringVar(&o.consumer, "consumer", "", "only dead letters of this consumer, such as note-search")
 	f.Uint64Var(&o.from, "from", 0, "start at this number")
 	f.IntVar(&o.limit, "limit", 100, "maximum number of results")
 }
 
-func showFlags(o *options, f *flag.FlagSet) {
+func showFlags(o *options, f *pflag.FlagSet) {
 	f.BoolVar(&o.payload, "payload", false, "also print the event's contents, which may include users' texts")
 }
 
-func replayFlags(o *options, f *flag.FlagSet) {
+func replayFlags(o *options, f *pflag.FlagSet) {
 	f.BoolVar(&o.all, "all", false, "all dead letters that are listed now")
 	f.StringVar(&o.consumer, "consumer", "", "with --all, only dead letters of this consumer")
 }
 
 func list(ctx context.Context, s *session) error {
 	if s.limit < 1 {
-		return misused("--limit %d: it must be at least 1", s.limit)
+		return command.Misused("--limit %d: it must be at least 1", s.limit)
 	}
 	letters, err := s.letters(ctx, s.limit+1)
 	if err != nil {
@@ -47,11 +50,11 @@ func list(ctx context.Context, s *session) error {
 		say(s.out, "There are no dead letters.\n")
 		return nil
 	}
-	t := newTable("NUMBER", "CONSUMER", "EVENT", "ID", "PARKED", "TRIES", "TRACE", "REASON")
+	t := command.NewTable("NUMBER", "CONSUMER", "EVENT", "ID", "PARKED", "TRIES", "TRACE", "REASON")
 	for _, l := range letters {
-		t.row(l.GetNumber(), l.GetConsumer(), l.GetEventType(), l.GetEventId(), clock(l.GetParkedAt()), l.GetAttempts(), l.GetTraceId(), short(l.GetReason()))
+		t.Row(l.GetNumber(), l.GetConsumer(), l.GetEventType(), l.GetEventId(), clock(l.GetParkedAt()), l.GetAttempts(), l.GetTraceId(), short(l.GetReason()))
 	}
-	t.print(s.out)
+	t.Print(s.out)
 	if more > 0 {
 		say(s.out, "There are more. To show them, use --from %d.\n", more)
 	}
@@ -98,7 +101,7 @@ func show(ctx context.Context, s *session) error {
 		return err
 	}
 	if len(numbers) > 1 {
-		return misused("only one number is allowed")
+		return command.Misused("only one number is allowed")
 	}
 	found, err := ask(s, func(t target) (*adminv1.DeadLetter, error) {
 		return message(t.GetDeadLetter(ctx, connect.NewRequest(&adminv1.GetDeadLetterRequest{Number: numbers[0], WithData: s.payload})))
@@ -114,27 +117,27 @@ func show(ctx context.Context, s *session) error {
 }
 
 func (s *session) describe(l *adminv1.DeadLetter) {
-	t := newTable()
-	t.row("Number", l.GetNumber())
-	t.row("Consumer", l.GetConsumer())
-	t.row("Event", l.GetEventType()+" "+l.GetEventId())
-	t.row("Workspace", l.GetWorkspaceId())
-	t.row("Key", l.GetKey())
-	t.row("Occurred", clock(l.GetOccurredAt()))
-	t.row("From", fmt.Sprintf("stream %s, message %d", l.GetStream(), l.GetStreamSequence()))
-	t.row("Parked", clock(l.GetParkedAt()))
-	t.row("Tries", l.GetAttempts())
-	t.row("Trace", l.GetTraceId())
-	t.row("Reason", l.GetReason())
+	t := command.NewTable()
+	t.Row("Number", l.GetNumber())
+	t.Row("Consumer", l.GetConsumer())
+	t.Row("Event", l.GetEventType()+" "+l.GetEventId())
+	t.Row("Workspace", l.GetWorkspaceId())
+	t.Row("Key", l.GetKey())
+	t.Row("Occurred", clock(l.GetOccurredAt()))
+	t.Row("From", fmt.Sprintf("stream %s, message %d", l.GetStream(), l.GetStreamSequence()))
+	t.Row("Parked", clock(l.GetParkedAt()))
+	t.Row("Tries", l.GetAttempts())
+	t.Row("Trace", l.GetTraceId())
+	t.Row("Reason", l.GetReason())
 	if l.GetMalformed() != "" {
-		t.row("Malformed", l.GetMalformed())
+		t.Row("Malformed", l.GetMalformed())
 	}
 	payload := fmt.Sprintf("%d bytes, not shown. Use --payload to print them; they may include users' texts", l.GetDataBytes())
 	if s.payload {
 		payload = string(l.GetData())
 	}
-	t.row("Payload", payload)
-	t.print(s.out)
+	t.Row("Payload", payload)
+	t.Print(s.out)
 }
 
 func replay(ctx context.Context, s *session) error {
@@ -156,11 +159,11 @@ func replay(ctx context.Context, s *session) error {
 func (s *session) chosen(ctx context.Context) ([]uint64, error) {
 	switch {
 	case !s.all && s.consumer != "":
-		return nil, misused("--consumer goes with --all")
+		return nil, command.Misused("--consumer goes with --all")
 	case !s.all:
 		return s.numbers()
 	case len(s.words) > 0:
-		return nil, misused("numbers or --all, not both")
+		return nil, command.Misused("numbers or --all, not both")
 	}
 	letters, err := s.letters(ctx, 0)
 	if err != nil {
@@ -204,7 +207,7 @@ func (s *session) resolve(numbers []uint64, verb string, do func(target, uint64)
 		return errors.Join(append(wrong, printList(s.out, resolved))...)
 	}
 	for _, l := range resolved {
-		say(s.out, "%s %d: %s %s, of %s\n", verb, l.GetNumber(), printable(l.GetEventType()), printable(l.GetEventId()), l.GetConsumer())
+		say(s.out, "%s %d: %s %s, of %s\n", verb, l.GetNumber(), command.Printable(l.GetEventType()), command.Printable(l.GetEventId()), l.GetConsumer())
 	}
 	return errors.Join(wrong...)
 }

@@ -9,6 +9,8 @@ import (
 
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
 	"noteworks.dev/services/api/gen/admin/v1/adminv1connect"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 // moveFiles asks the note service, which is the one that knows this call.
@@ -20,7 +22,7 @@ func moveFiles(ctx context.Context, s *session) error {
 	return s.printMoved(moved)
 }
 
-func (t target) moveFiles(ctx context.Context, progress *progress) (last *adminv1.MovedFiles, err error) {
+func (t target) moveFiles(ctx context.Context, progress *command.Progress) (last *adminv1.MovedFiles, err error) {
 	req := connect.NewRequest(&adminv1.MoveFilesRequest{})
 	req.Header().Set("Authorization", "Bearer "+t.token)
 	client := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
@@ -33,7 +35,7 @@ func (t target) moveFiles(ctx context.Context, progress *progress) (last *adminv
 		more := stream.Msg().GetBytes() - last.GetBytes()
 		last = stream.Msg()
 		if more > 0 {
-			progress.of(fmt.Sprintf("of %.0f moved", float64(last.GetAllBytes())/1e6)).add(more)
+			progress.Of(fmt.Sprintf("of %.0f moved", float64(last.GetAllBytes())/1e6)).Add(more)
 		}
 	}
 	return last, stream.Err()

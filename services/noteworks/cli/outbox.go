@@ -9,6 +9,8 @@ import (
 	"connectrpc.com/connect"
 
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 // unknown stands for a value that the service does not know.
@@ -24,21 +26,21 @@ func status(ctx context.Context, s *session) error {
 	if s.format == "json" {
 		return printList(s.out, all)
 	}
-	outboxes := newTable("SERVICE", "STREAM", "RELAYED BY", "NATS", "PENDING", "OLDEST", "MESSAGES", "BYTES", "NEWEST STORED")
-	lanes := newTable("STREAM", "LANE", "NEWEST", "PUBLISHED", "PENDING")
+	outboxes := command.NewTable("SERVICE", "STREAM", "RELAYED BY", "NATS", "PENDING", "OLDEST", "MESSAGES", "BYTES", "NEWEST STORED")
+	lanes := command.NewTable("STREAM", "LANE", "NEWEST", "PUBLISHED", "PENDING")
 	for _, o := range all {
 		messages, bytes, stored := unknown, unknown, unknown
 		if in := o.GetStreamStatus(); in != nil {
 			messages, bytes, stored = fmt.Sprint(in.GetMessages()), fmt.Sprint(in.GetBytes()), clock(in.GetLastStoredAt())
 		}
-		outboxes.row(o.GetService(), o.GetStream(), relay(o), nats(o), number(o.Pending), oldest(o), messages, bytes, stored)
+		outboxes.Row(o.GetService(), o.GetStream(), relay(o), nats(o), number(o.Pending), oldest(o), messages, bytes, stored)
 		for _, l := range o.GetLanes() {
-			lanes.row(o.GetStream(), l.GetLane(), l.GetNewest(), number(l.Published), number(l.Pending))
+			lanes.Row(o.GetStream(), l.GetLane(), l.GetNewest(), number(l.Published), number(l.Pending))
 		}
 	}
-	outboxes.print(s.out)
+	outboxes.Print(s.out)
 	say(s.out, "\n")
-	lanes.print(s.out)
+	lanes.Print(s.out)
 	return nil
 }
 
@@ -81,14 +83,14 @@ func number(n *int64) string {
 
 func rebuild(ctx context.Context, s *session) error {
 	if len(s.words) != 1 {
-		return misused("the name of a stream is missing. To list them: %s outbox status", s.program)
+		return command.Misused("the name of a stream is missing. To list them: %s outbox status", s.program)
 	}
 	stream := s.words[0]
 	found, err := ask(s, func(t target) (*adminv1.RebuiltStream, error) {
 		return message(t.RebuildStream(ctx, connect.NewRequest(&adminv1.RebuildStreamRequest{Stream: stream})))
 	})
 	if err != nil {
-		return fmt.Errorf("%s: %w", printable(stream), err)
+		return fmt.Errorf("%s: %w", command.Printable(stream), err)
 	}
 	if s.format == "json" {
 		return printJSON(s.out, found[0])

@@ -6,11 +6,13 @@ import (
 	"connectrpc.com/connect"
 
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 func makeOwner(ctx context.Context, s *session) error {
 	if len(s.words) != 1 {
-		return misused("name one e-mail address: %s make-owner ann@example.org", s.program)
+		return command.Misused("name one e-mail address: %s make-owner ann@example.org", s.program)
 	}
 	made, err := askOne(s, func(t target) (*adminv1.MadeOwner, error) {
 		return message(t.people.MakeOwner(ctx, connect.NewRequest(&adminv1.MakeOwnerRequest{Workspace: s.workspace, Email: s.words[0]})))
@@ -21,6 +23,6 @@ func makeOwner(ctx context.Context, s *session) error {
 	if s.format == "json" {
 		return indented(s.out, map[string]any{"userId": made.GetUserId(), "name": made.GetName()})
 	}
-	say(s.out, "%s owns the workspace %s. Who owned it before is an ordinary member, and can be deactivated on the page People.\n", printable(made.GetName()), s.workspace)
+	say(s.out, "%s owns the workspace %s. Who owned it before is an ordinary member, and can be deactivated on the page People.\n", command.Printable(made.GetName()), s.workspace)
 	return nil
 }

@@ -17,6 +17,8 @@ import (
 
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/bucket"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 const fileURL, bucketURL = "file://", "s3://"
@@ -37,16 +39,16 @@ func folderOf(ctx context.Context, archive string) (*blob.Bucket, string, error)
 	}
 	u, err := url.Parse(archive)
 	if err != nil {
-		return nil, "", misused("%s is not a URL such as s3://BUCKET/team.zip", printable(archive))
+		return nil, "", command.Misused("%s is not a URL such as s3://BUCKET/team.zip", command.Printable(archive))
 	}
 	folder, name := path.Split(u.Path)
 	if name == "" {
-		return nil, "", misused("%s names no archive: add one such as /team.zip", printable(archive))
+		return nil, "", command.Misused("%s names no archive: add one such as /team.zip", command.Printable(archive))
 	}
 	u.Path = folder
 	b, err := bucket.Open(ctx, u.String())
 	if err != nil {
-		return nil, "", fmt.Errorf("%s: %w", printable(archive), err)
+		return nil, "", fmt.Errorf("%s: %w", command.Printable(archive), err)
 	}
 	return b, name, nil
 }
@@ -141,7 +143,7 @@ func (s *session) upload(ctx context.Context, name string, fill func(io.Writer) 
 	}
 	written, err := s.check(ctx, name)
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("%s cannot be read again: %w", printable(name), err), b.Delete(context.WithoutCancel(ctx), key))
+		return nil, errors.Join(fmt.Errorf("%s cannot be read again: %w", command.Printable(name), err), b.Delete(context.WithoutCancel(ctx), key))
 	}
 	return written, nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/s3test"
+	"noteworks.dev/services/noteworks/command"
 )
 
 func TestMain(m *testing.M) {
@@ -31,7 +32,7 @@ func TestABackupThatCannotBeReadAgainFailsAndIsNotKept(t *testing.T) {
 		t.Fatal(err)
 	}
 	bucket, query, _ := strings.Cut(s3test.Start(t), "?")
-	s := &session{progress: progressOn(io.Discard)}
+	s := &session{progress: command.ProgressOn(io.Discard)}
 	for _, name := range []string{"file://" + t.TempDir() + "/team.zip", bucket + "/team.zip?" + query} {
 		write := func(content []byte) error {
 			written, err := s.write(t.Context(), name, func(to io.Writer) error {

@@ -3,16 +3,19 @@ package cli
 import (
 	"cmp"
 	"context"
-	"flag"
 	"net/url"
 	"strings"
 
 	"connectrpc.com/connect"
 
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
+
+	"github.com/spf13/pflag"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
-func resetFlags(o *options, f *flag.FlagSet) {
+func resetFlags(o *options, f *pflag.FlagSet) {
 	workspaceFlag(o, f)
 	f.BoolVar(&o.removeFactor, "remove-second-factor", false, "also remove the person's passkeys, apps and recovery codes")
 	f.StringVar(&o.url, "url", "", "address at which people reach the workspace, if the link has another one")
@@ -21,10 +24,10 @@ func resetFlags(o *options, f *flag.FlagSet) {
 // resetPassword asks the user service, which is the one that knows this call.
 func resetPassword(ctx context.Context, s *session) error {
 	if len(s.words) != 1 {
-		return misused("name one e-mail address: %s reset-password ann@example.org", s.program)
+		return command.Misused("name one e-mail address: %s reset-password ann@example.org", s.program)
 	}
 	if u, err := url.Parse(s.url); s.url != "" && (err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "") {
-		return misused("--url %q: it should be the address of the workspace, such as https://team.example.org", s.url)
+		return command.Misused("--url %q: it should be the address of the workspace, such as https://team.example.org", s.url)
 	}
 	made, err := askOne(s, func(t target) (*adminv1.PasswordResetLink, error) {
 		return message(t.people.AllowPasswordReset(ctx, connect.NewRequest(&adminv1.AllowPasswordResetRequest{
@@ -41,7 +44,7 @@ func resetPassword(ctx context.Context, s *session) error {
 	if s.removeFactor {
 		say(s.out, "Passkeys and apps removed: %d.\n", made.GetFactorsRemoved())
 	}
-	say(s.out, "With this link, %s can choose a new password once, until %s:\n\n  %s\n", printable(s.words[0]), clock(made.GetExpiresAt()), link)
+	say(s.out, "With this link, %s can choose a new password once, until %s:\n\n  %s\n", command.Printable(s.words[0]), clock(made.GetExpiresAt()), link)
 	return nil
 }
 

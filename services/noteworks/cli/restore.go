@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"slices"
@@ -12,9 +11,14 @@ import (
 
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/transfer"
+
+	"connectrpc.com/connect"
+	"github.com/spf13/pflag"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
-func restoreFlags(o *options, f *flag.FlagSet) {
+func restoreFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
 	f.BoolVar(&o.ifNew, "if-new", false, "do nothing, successfully, if the workspace is not empty")
 	f.BoolVar(&o.compare, "compare", false, "then read everything back and compare all hashes; nobody may use the workspace meanwhile")
@@ -88,7 +92,7 @@ var errNotEmpty = errors.New("the workspace is not empty. An archive can only fi
 func checkKnown(from *archive.Reader, services ...service) error {
 	for _, e := range from.Below("data/") {
 		if !slices.ContainsFunc(services, func(s service) bool { return slices.Contains(s.Entries, e.Name) }) {
-			return fmt.Errorf("it was written by a newer Noteworks (%s): this one does not know %s", printable(from.Manifest.Program), printable(e.Name))
+			return fmt.Errorf("it was written by a newer Noteworks (%s): this one does not know %s", command.Printable(from.Manifest.Program), command.Printable(e.Name))
 		}
 	}
 	return nil
@@ -124,8 +128,9 @@ func (s *session) fillOnce(ctx context.Context, from *archive.Reader, user, note
 			return errNotEmpty
 		case transfer.IsBusy(err):
 			return fmt.Errorf("%w: %w", errDisturbed, to.explain(err))
-		}
-		if err != nil {
+		case connect.CodeOf(err) == connect.CodeInvalidArgument: // such as a column of a later version
+			return fmt.Errorf("the archive of Noteworks %s: %w", command.Printable(from.Manifest.Program), to.explain(err))
+		case err != nil:
 			return to.explain(err)
 		}
 		loads = append(loads, load)
@@ -150,7 +155,7 @@ func (s *session) send(from *archive.Reader, wanted []string, to *transfer.Load)
 			if err != nil {
 				return err
 			}
-			if err := from.Read(e, io.MultiWriter(w, s.progress.of("sent"))); err != nil {
+			if err := from.Read(e, io.MultiWriter(w, s.progress.Of("sent"))); err != nil {
 				return err
 			}
 		}

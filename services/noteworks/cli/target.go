@@ -16,6 +16,8 @@ import (
 
 	"noteworks.dev/services/api/gen/admin/v1/adminv1connect"
 	"noteworks.dev/services/internal/transfer"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 // timeout is the timeout of a call. It is longer than the services' own timeout of ten seconds.
@@ -48,7 +50,7 @@ func (s *session) find() ([]target, error) {
 	for i, server := range s.servers {
 		u, err := url.Parse(server)
 		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-			return nil, misused("--server %q is not a URL such as http://localhost:8082", server)
+			return nil, command.Misused("--server %q is not a URL such as http://localhost:8082", server)
 		}
 		token, err := os.ReadFile(s.tokenFiles[i])
 		if err != nil {

@@ -3,21 +3,21 @@ package server
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"net/mail"
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"golang.org/x/crypto/acme"
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/noteworks/command"
 	"noteworks.dev/services/noteworks/terminal"
 )
 
@@ -64,10 +64,23 @@ type Workspace struct {
 	Slug, Title string
 }
 
-func parse(args []string, lookup config.LookupFunc, out io.Writer) (Options, error) {
+// Command returns the command serve. lookup provides the environment.
+func Command(lookup config.LookupFunc) *cobra.Command {
+	c := &cobra.Command{Use: "serve", Short: "start the server, until Ctrl-C", GroupID: command.ForAdministrators, Args: cobra.NoArgs}
+	options := addFlags(c.Flags(), lookup)
+	c.RunE = func(c *cobra.Command, _ []string) error {
+		o, err := options()
+		if err != nil {
+			return command.Misused("%w", err)
+		}
+		return run(c.Context(), o, lookup, c.OutOrStdout(), c.ErrOrStderr())
+	}
+	return c
+}
+
+// addFlags defines the options in f. The result returns them, checked, after f has been parsed.
+func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error) {
 	o := Options{Workspaces: []Workspace{{Slug: defaultSlug, Title: "Noteworks"}}}
-	f := flag.NewFlagSet("noteworks", flag.ContinueOnError)
-	f.SetOutput(out)
 	f.IntVar(&o.Port, "port", 8080, "port of the web app; 0 takes a free one")
 	setting := func(name string) string { v, _ := lookup(name); return v }
 	f.StringVar(&o.Listen, "listen", setting("NOTEWORKS_LISTEN"), "address such as :8080, which lets other machines in, or 192.168.1.5:8080; without it, only this machine (NOTEWORKS_LISTEN)")
@@ -81,8 +94,8 @@ func parse(args []string, lookup config.LookupFunc, out io.Writer) (Options, err
 	f.StringVar(&o.Title, "title", setting("NOTEWORKS_TITLE"), "name of the workspace (NOTEWORKS_TITLE)")
 	signUp := f.String("sign-up", setting("NOTEWORKS_SIGN_UP"), "who can join: open, invitation, closed, or domains such as example.org,example.com; without it the owner chooses, and a new data directory with --listen or --url begins with invitation (NOTEWORKS_SIGN_UP)")
 	f.StringVar(&o.Data, "data", "data", "directory that keeps everything")
-	f.StringVar(&o.Web, "web", cli.WebDir(), "directory of the built web app")
-	f.Func("workspace", "one more workspace, as SLUG or SLUG=TITLE; its address is http://SLUG.localhost:PORT (may be repeated)", func(s string) error {
+	f.StringVar(&o.Web, "web", terminal.WebDir(), "directory of the built web app")
+	f.Func("workspace", "one more workspace, as `SLUG` or SLUG=TITLE; its address is http://SLUG.localhost:PORT (may be repeated)", func(s string) error {
 		slug, title, _ := strings.Cut(s, "=")
 		if slug == "" {
 			return errors.New("the slug is missing")
@@ -94,33 +107,21 @@ func parse(args []string, lookup config.LookupFunc, out io.Writer) (Options, err
 		o.Workspaces = append(o.Workspaces, Workspace{Slug: slug, Title: title})
 		return nil
 	})
-	f.Usage = func() {
-		_, _ = fmt.Fprintf(out, "%s\nOptions of the server:\n\n", terminal.Help())
-		f.PrintDefaults()
-	}
-	if len(args) == 1 && args[0] == "help" {
-		args = []string{"--help"}
-	}
-	if err := f.Parse(args); err != nil {
-		return o, err
-	}
-	if f.NArg() > 0 {
-		return o, fmt.Errorf("what is %q? Options begin with a dash: --help lists them, and the commands", f.Arg(0))
-	}
-	o.URL = strings.TrimSuffix(o.URL, "/")
-	var err error
-	if *owner != "" {
-		if o.Owner, err = mail.ParseAddress(*owner); err != nil {
-			return o, fmt.Errorf("--owner %q: it should be an e-mail address such as ann@example.org", *owner)
+	return func() (_ Options, err error) {
+		o.URL = strings.TrimSuffix(o.URL, "/")
+		if *owner != "" {
+			if o.Owner, err = mail.ParseAddress(*owner); err != nil {
+				return o, fmt.Errorf("--owner %q: it should be an e-mail address such as ann@example.org", *owner)
+			}
 		}
+		if o.SignUp, err = parseSignUp(*signUp); err != nil {
+			return o, err
+		}
+		if o.ACMEBinding, err = parseBinding(*keyID, setting("NOTEWORKS_ACME_HMAC_KEY")); err != nil {
+			return o, err
+		}
+		return o, o.check()
 	}
-	if o.SignUp, err = parseSignUp(*signUp); err != nil {
-		return o, err
-	}
-	if o.ACMEBinding, err = parseBinding(*keyID, setting("NOTEWORKS_ACME_HMAC_KEY")); err != nil {
-		return o, err
-	}
-	return o, o.check()
 }
 
 // parseSignUp also takes the spellings of a NoteWorkspace. The user service checks domains.

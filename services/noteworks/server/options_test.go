@@ -34,8 +34,11 @@ func TestOptionsThatCannotWorkAreRefusedWithTheirName(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			err := server.Run(t.Context(), append(strings.Fields(c.args), "--data", t.TempDir()), config.Map(nil), io.Discard, io.Discard)
-			if err == nil || !strings.Contains(err.Error(), c.want) {
+			serve := server.Command(config.Map(nil))
+			serve.SetArgs(append(strings.Fields(c.args), "--data", t.TempDir()))
+			serve.SetOut(io.Discard)
+			serve.SetErr(io.Discard)
+			if err := serve.ExecuteContext(t.Context()); err == nil || !strings.Contains(err.Error(), c.want) {
 				t.Errorf("the error is %v", err)
 			}
 		})

@@ -8,7 +8,6 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -49,7 +48,6 @@ type Server struct {
 	database  func(name, role, password string) string
 	log       *slog.Logger
 	tls       *tls.Config              // for certificates by ACME
-	note      *noteserver.Server       // if it runs in this process
 	ops       map[string]func() string // returns the address of a service's operations port, for started services
 	stops     []stop                   // of the started parts, in order
 }
@@ -70,16 +68,8 @@ func New(o Options, lookup config.LookupFunc, progress, logs io.Writer) *Server 
 	return &Server{options: o, lookup: lookup, progress: progress, logs: logs, ops: map[string]func() string{}}
 }
 
-// Run starts the stack with the options in args, prints how to sign in, and stops the stack when
-// ctx ends.
-func Run(ctx context.Context, args []string, lookup config.LookupFunc, stdout, stderr io.Writer) error {
-	o, err := parse(args, lookup, stderr)
-	if errors.Is(err, flag.ErrHelp) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
+// run starts the stack, prints how to sign in, and stops the stack when ctx ends.
+func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stderr io.Writer) error {
 	s := New(o, quietly(lookup), stdout, stderr)
 	if err := s.Start(ctx); err != nil {
 		if ctx.Err() != nil { // Ctrl-C during the start is not a failure
@@ -111,7 +101,7 @@ func quietly(lookup config.LookupFunc) config.LookupFunc {
 // Start returns when people can sign in. After a failure it stops the parts that had started.
 func (s *Server) Start(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
-		s.checkFree, s.startPostgres, s.startNATS, s.startServices, s.awaitCertificate, s.grantCommands, s.applyWorkspaces,
+		s.checkFree, s.startPostgres, s.startNATS, s.startServices, s.awaitCertificate, s.grantCommands, s.applyWorkspaces, s.recordVersion,
 	} {
 		if err := step(ctx); err != nil {
 			within, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
@@ -261,12 +251,12 @@ func (s *Server) inThisProcess(ctx context.Context, service string, settings map
 			cfg.NATS.InProcess = s
 			cfg.Now = s.options.Now
 			made, err := noteserver.New(ctx, cfg, tel)
-			s.ops[service], s.note = made.OpsAddr, made
+			s.ops[service] = made.OpsAddr
 			return made, err
 		})
 	default:
 		return program.Start(ctx, service, lookup, s.logs, func(ctx context.Context, cfg gatewayserver.Config, tel *telemetry.Telemetry) (*gatewayserver.Server, error) {
-			cfg.NATS.InProcess, cfg.TLS, cfg.NoteInProcess = s, s.tls, s.note.Handler()
+			cfg.NATS.InProcess, cfg.TLS = s, s.tls
 			cfg.Now = s.options.Now
 			made, err := gatewayserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
@@ -284,7 +274,7 @@ func (s *Server) startPostgres(ctx context.Context) error {
 		DataDir: filepath.Join(s.options.Data, "postgres"), BinDir: program.Beside("postgres", ""), Log: s.log,
 	})
 	if err != nil {
-		return err
+		return errors.Join(err, s.lastWriter())
 	}
 	s.onStop("PostgreSQL", pg.Stop)
 	s.database = pg.URL

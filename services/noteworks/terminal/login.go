@@ -19,6 +19,8 @@ import (
 	"golang.org/x/term"
 
 	"noteworks.dev/services/internal/secret"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 // account is a workspace and an API token for it. The JSON is how it is kept.
@@ -71,7 +73,7 @@ func workspaceAt(address string) (string, error) {
 	}
 	u, err := url.Parse(whole)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-		return "", misused("%q should be the address of a workspace, such as https://notes.example.org", address)
+		return "", command.Misused("%q should be the address of a workspace, such as https://notes.example.org", address)
 	}
 	path, _, _ := strings.Cut(u.EscapedPath(), "/n/")
 	return u.Scheme + "://" + u.Host + strings.TrimSuffix(strings.TrimRight(path, "/"), "/settings"), nil

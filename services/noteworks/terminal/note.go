@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 // note is a note or an entry of a list.
@@ -70,7 +72,7 @@ func (a *api) idOf(ctx context.Context, name string) (string, error) {
 		return found[1], nil
 	}
 	if strings.TrimSpace(name) == "" {
-		return "", misused("the name of a note is empty")
+		return "", command.Misused("the name of a note is empty")
 	}
 	var ids []string
 	for _, query := range []url.Values{{"q": {name}}, {}} { // the search finds a new note only a moment later

@@ -9,6 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"noteworks.dev/services/api/edit"
+
+	"noteworks.dev/services/noteworks/command"
 )
 
 // listing has the flags of a list.
@@ -33,7 +35,7 @@ func (s *session) ls() *cobra.Command {
 			var parent string
 			switch {
 			case top && len(args) > 0:
-				return misused("give --top or a note, not both")
+				return command.Misused("give --top or a note, not both")
 			case top:
 				parent = "none"
 			case len(args) > 0:
@@ -59,7 +61,7 @@ func (s *session) search() *cobra.Command {
 		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) error {
 			words := strings.TrimSpace(strings.Join(args, " "))
 			if words == "" {
-				return misused("give words to search for")
+				return command.Misused("give words to search for")
 			}
 			id, err := a.idOfFlag(ctx, below)
 			if err != nil {
@@ -76,7 +78,7 @@ func (s *session) search() *cobra.Command {
 // list prints a line for each note: its id, when it changed, and its title.
 func (s *session) list(ctx context.Context, a *api, query url.Values, l listing) error {
 	if l.limit < 0 {
-		return misused("--limit %d: it must be 0 or more", l.limit)
+		return command.Misused("--limit %d: it must be 0 or more", l.limit)
 	}
 	query.Set("tag", l.tag)
 	most := l.limit

@@ -11,6 +11,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/version"
 	"noteworks.dev/services/user/internal/person"
 )
 
@@ -197,6 +198,9 @@ func (a *API) selfOf(p person.Person) userrest.User {
 		can = append(can, string(c))
 	}
 	u.Can, u.GuestUntil = &can, unlessZero(p.GuestUntil.UTC())
+	if p.Can(person.ManageSettings) {
+		u.Version = new(version.Of())
+	}
 	if p.Can(person.SeeTraces) && a.JaegerURL != "" {
 		u.JaegerUrl = new(a.JaegerURL)
 	}

@@ -174,5 +174,7 @@ function explained(error: ApiError | undefined): string {
         </label>
       </div>
     </section>
+
+    <p v-if="session.user?.version" class="border-t border-line py-7 text-s text-muted">Noteworks {{ session.user.version }}</p>
   </PageFrame>
 </template>

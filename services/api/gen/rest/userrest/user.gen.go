@@ -1053,6 +1053,9 @@ type User struct {
 
 	// SealedUntil When their sealed notes are deleted.
 	SealedUntil *time.Time `json:"sealedUntil,omitempty"`
+
+	// Version The version of Noteworks. Only in answers to the owner and administrators about themselves.
+	Version *string `json:"version,omitempty"`
 }
 
 // UserRole defines model for User.Role.

@@ -428,6 +428,10 @@ export type User = {
      */
     notificationMail?: boolean;
     /**
+     * The version of Noteworks. Only in answers to the owner and administrators about themselves.
+     */
+    version?: string;
+    /**
      * Where a browser reaches Jaeger, if that is set. Only in answers to an owner about themselves.
      */
     jaegerUrl?: string;

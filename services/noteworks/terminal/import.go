@@ -1,0 +1,114 @@
+package terminal
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"noteworks.dev/services/internal/program"
+	"noteworks.dev/services/noteworks/importer"
+
+	"noteworks.dev/services/noteworks/command"
+)
+
+// WebDir returns the directory of the built web app.
+func WebDir() string { return program.Beside("web", filepath.Join("web", "dist")) }
+
+// importOptions are the flags of import.
+type importOptions struct {
+	url, tokenFile, web, below, node string
+	preview, flat                    bool
+}
+
+func (s *session) importNotes() *cobra.Command {
+	var o importOptions
+	c := &cobra.Command{
+		Use: "import FILE...", Short: "bring in notes from Markdown, Notion, Confluence, Evernote, Word and more",
+		RunE: func(c *cobra.Command, paths []string) error { return s.runImport(c.Context(), o, paths) },
+	}
+	f := c.Flags()
+	f.StringVar(&o.url, "url", "", "address of the workspace, such as https://team.example.org")
+	f.StringVar(&o.tokenFile, "token-file", "", "file with an API token of the person whose notes they become")
+	f.StringVar(&o.below, "below", "", "id or address of the note that the notes come below (default: the top)")
+	f.BoolVar(&o.flat, "flat", false, "make tags of folders, and no tree")
+	f.StringVar(&o.node, "node", "node", "Node.js, which runs the importer faster; empty for the built-in engine")
+	f.BoolVar(&o.preview, "preview", false, "only show what would be imported")
+	f.StringVar(&o.web, "web", WebDir(), "directory of the built web app, which has the importer")
+	for _, released := range []string{"data", "server"} {
+		f.String(released, "", "without effect")
+		f.Lookup(released).Hidden = true
+	}
+	return c
+}
+
+var idInText = regexp.MustCompile(`[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+
+func (s *session) runImport(ctx context.Context, o importOptions, paths []string) error {
+	if len(paths) == 0 {
+		return command.Misused("name the files or folders to import")
+	}
+	u, err := url.Parse(o.url)
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
+		return command.Misused("--url %q: it should be the address of the workspace, such as https://team.example.org", o.url)
+	}
+	if o.tokenFile == "" {
+		return command.Misused("--token-file should name one file, with an API token of the person whose notes they become")
+	}
+	below := idInText.FindString(o.below)
+	if below == "" && o.below != "" {
+		return command.Misused("--below %q: it should be the id or the address of a note", o.below)
+	}
+	token, err := os.ReadFile(o.tokenFile)
+	if err != nil {
+		return fmt.Errorf("read the token: %w", err)
+	}
+	node := importer.FindNode(ctx, o.node)
+	if node == "" && o.node != "" {
+		s.tell("Node.js 20.16 or later was not found. Without it, web pages take up to twenty times longer.")
+	}
+	result, err := importer.Run(ctx, filepath.Join(o.web, "import.js"), paths, importer.Target{
+		URL: strings.TrimSuffix(o.url, "/"), Token: strings.TrimSpace(string(token)), Preview: o.preview, Progress: command.ProgressOn(s.Err).Share,
+		Below: below, Flat: o.flat, Node: node,
+	})
+	if err != nil {
+		return err
+	}
+	if err := s.result(result, importReport(result, o.preview)); err != nil {
+		return err
+	}
+	switch lost := slices.ContainsFunc(result.Problems, importer.Problem.Lost); {
+	case result.Failure != "":
+		return fmt.Errorf("the import has stopped, and the command can be repeated: %s", result.Failure)
+	case lost:
+		return errors.New("not everything could be imported")
+	}
+	return nil
+}
+
+func importReport(r importer.Result, preview bool) string {
+	var b strings.Builder
+	if len(r.Problems) > 0 {
+		t := command.NewTable("NOT IMPORTED AS IT WAS", "WHY")
+		for _, p := range r.Problems {
+			t.Row(p.Path, p.Text)
+		}
+		t.Print(&b)
+		b.WriteString("\n")
+	}
+	fmt.Fprintf(&b, "New notes: %d. Already here, and left as they are: %d. Other files: %d.\n", r.Notes, r.Known, r.Files)
+	if r.Folders > 0 {
+		fmt.Fprintf(&b, "Folders, which become notes: %d.\n", r.Folders)
+	}
+	if !preview {
+		fmt.Fprintf(&b, "Imported notes: %d.\n", r.Imported)
+	}
+	return b.String()
+}
