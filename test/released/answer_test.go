@@ -75,9 +75,11 @@ func seenBy(t *testing.T, c *client.Client, written time.Time) map[string]any {
 		seen[path] = answer
 		return answer
 	}
-	for _, path := range []string{"me", "me/tokens", "workspace", "users", "invitations", "tags", "notifications"} {
+	for _, path := range []string{"me", "me/tokens", "me/apps", "webhooks", "workspace", "users", "invitations", "tags", "notifications"} {
 		get("/api/v1/" + path)
 	}
+	apps, _ := seen["/api/v1/me/apps"].(map[string]any)
+	delete(apps, "url") // it has this run's port
 	get(auditUntil(written))
 	for _, id := range fieldOfItems(get("/api/v1/groups"), "id") {
 		get("/api/v1/groups/" + id)
@@ -88,7 +90,7 @@ func seenBy(t *testing.T, c *client.Client, written time.Time) map[string]any {
 	for _, view := range []string{"all", "mine", "shared", "pinned", "archived", "trash"} {
 		for _, id := range fieldOfItems(get("/api/v1/notes?view="+view), "id") {
 			note := "/api/v1/notes/" + id
-			for _, part := range []string{"", "/shares", "/groups", "/access-requests", "/changes?since=1", "/threads", "/links", "/notifications", "/revisions/1"} {
+			for _, part := range []string{"", "/path", "/shares", "/groups", "/access-requests", "/changes?since=1", "/threads", "/links", "/notifications", "/revisions/1"} {
 				get(note + part)
 			}
 			for _, version := range fieldOfItems(get(note+"/revisions"), "version") {

@@ -27,6 +27,8 @@ type keys struct {
 	Tokens     map[string]string `json:"tokens"`
 	Links      map[string]string `json:"links"`
 	Invitation string            `json:"invitation"`
+	// Company is nil before b2677758.
+	Company *company `json:"company,omitempty"`
 }
 
 func TestDataOfAReleaseOpensWholeAndASecondStartChangesNothing(t *testing.T) {
@@ -52,6 +54,9 @@ func TestPeopleGoOnWithTheDataOfARelease(t *testing.T) {
 		m := machineAt(t, release)
 		m.unpack()
 		m.start()
+		if m.keys.Company != nil {
+			goOnWithOtherPrograms(t, m.stack.URL(), m.keys, time.Now().Add(-m.behind))
+		}
 		goOn(t, m.stack.URL(), m.keys)
 		if said := m.command("dlq", "ls", "-o", "json"); strings.Contains(said, "eventId") {
 			t.Errorf("events were given up: %s", said)
@@ -67,7 +72,9 @@ func TestAnArchiveOfAReleaseIsRestoredWholeAndPeopleGoOn(t *testing.T) {
 		m.command("restore", filepath.Join(release, "archive.zip"), "--compare", "--compare-for", "10s") // the operator compares, too
 		expected := m.answered()
 		for _, seen := range expected {
-			delete(seen, auditUntil(m.keys.Written)) // an archive has no audit log
+			for _, path := range []string{auditUntil(m.keys.Written), "/api/v1/me/apps", "/api/v1/webhooks"} { // in no archive
+				delete(seen, path)
+			}
 		}
 		answers(t, m.stack.URL(), m.keys, expected)
 		goOn(t, m.stack.URL(), m.keys)
@@ -113,12 +120,10 @@ func (m *machine) start() {
 	m.t.Cleanup(m.stop)
 }
 
-// quiet is an environment in which only warnings and errors are logged.
+// quiet is an environment in which only warnings and errors are logged, and webhooks reach this machine.
 func quiet(name string) (string, bool) {
-	if name == "LOG_LEVEL" {
-		return "warn", true
-	}
-	return "", false
+	value, set := map[string]string{"LOG_LEVEL": "warn", "OUTBOUND_PRIVATE_NETWORKS": "127.0.0.1/32"}[name]
+	return value, set
 }
 
 func (m *machine) stop() {

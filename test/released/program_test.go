@@ -2,6 +2,7 @@ package released
 
 import (
 	"bytes"
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -10,12 +11,14 @@ import (
 	"testing"
 
 	"github.com/caarlos0/env/v11"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	operator "noteworks.dev/operator/server"
 	gateway "noteworks.dev/services/gateway/server"
 	note "noteworks.dev/services/note/server"
-	"noteworks.dev/services/noteworks/cli"
-	noteworks "noteworks.dev/services/noteworks/server"
+	"noteworks.dev/services/noteworks/root"
+	"noteworks.dev/services/noteworks/terminal"
 	user "noteworks.dev/services/user/server"
 )
 
@@ -74,33 +77,30 @@ func TestReleasedSettingsAreStillReadAndNoOthersAreRequired(t *testing.T) {
 	})
 }
 
-var (
-	// flagInHelp, variableInHelp and commandInHelp find names in the text of --help.
-	flagInHelp     = regexp.MustCompile(`(?m)^  -(\S+)`)
-	variableInHelp = regexp.MustCompile(`\bNOTEWORKS_[A-Z_]+`)
-	commandInHelp  = regexp.MustCompile(`(?m)^  noteworks ([a-z][a-z-]*(?: [a-z][a-z-]*)?)`)
-)
+var variableInHelp = regexp.MustCompile(`\bNOTEWORKS_[A-Z_]+`)
 
 // flags are the commands of all programs, and the flags and variables of noteworks: "user migrate",
 // "dlq ls", "dlq ls --limit", "--url", "NOTEWORKS_URL".
 func flags(t *testing.T) []string {
 	t.Helper()
 	var all []string
-	add := func(command, help string) {
-		for _, found := range flagInHelp.FindAllStringSubmatch(help, -1) {
-			all = append(all, strings.TrimSpace(command+" --"+found[1]))
+	var add func(c *cobra.Command)
+	add = func(c *cobra.Command) {
+		name := strings.TrimPrefix(strings.TrimPrefix(c.CommandPath(), "noteworks "), "serve") // it is the default
+		if name != "" && c.HasParent() {
+			all = append(all, name)
 		}
-		all = append(all, variableInHelp.FindAllString(help, -1)...)
+		c.Flags().VisitAll(func(f *pflag.Flag) {
+			for _, spelling := range slices.Compact([]string{f.Name, cmp.Or(f.Shorthand, f.Name)}) {
+				all = append(all, strings.TrimSpace(name+" --"+spelling))
+			}
+			all = append(all, variableInHelp.FindAllString(f.Usage, -1)...)
+		})
+		for _, below := range c.Commands() {
+			add(below)
+		}
 	}
-	var help bytes.Buffer
-	must(t, noteworks.Run(t.Context(), []string{"--help"}, os.LookupEnv, &help, &help))
-	add("", help.String())
-	for _, found := range commandInHelp.FindAllStringSubmatch(cli.Help(), -1) {
-		var help bytes.Buffer
-		cli.Run(t.Context(), append(strings.Fields(found[1]), "--help"), &help, &help)
-		all = append(all, found[1])
-		add(found[1], help.String())
-	}
+	add(root.New(terminal.Env{}))
 	for _, c := range user.Program().Commands {
 		all = append(all, "user "+c.Name)
 	}
@@ -119,6 +119,21 @@ func TestReleasedCommandsAndFlagsAreStillThere(t *testing.T) {
 			if !slices.Contains(now, line) {
 				t.Errorf("%s is gone", line)
 			}
+			if command, flag, isFlag := strings.Cut(line, "--"); isFlag {
+				requireBothDashes(t, strings.Fields(command), flag)
+			}
 		}
 	})
+}
+
+// requireBothDashes requires that a command takes a flag with one dash and with two. The value 0 fits
+// every type of flag.
+func requireBothDashes(t *testing.T, command []string, flag string) {
+	t.Helper()
+	for _, dashes := range []string{"-", "--"} {
+		var said bytes.Buffer
+		if status := root.Run(t.Context(), slices.Concat(command, []string{dashes + flag + "=0", dashes + "help"}), terminal.Env{Out: &said, Err: &said}); status != 0 {
+			t.Errorf("%s %s%s: %s", command, dashes, flag, &said)
+		}
+	}
 }

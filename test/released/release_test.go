@@ -12,10 +12,11 @@ import (
 	"testing"
 	"time"
 
+	noteworks "noteworks.dev"
 	"noteworks.dev/test/local"
 )
 
-const root = "../.."
+const repository = "../.."
 
 // tools/contract/release sets these flags.
 var (
@@ -50,14 +51,26 @@ func eachRelease(t *testing.T, file string, test func(t *testing.T, release stri
 func TestEveryReleaseIsComplete(t *testing.T) {
 	t.Parallel()
 	if *newRelease != "" {
-		record(t, *newRelease, local.At(*itsProgram))
+		record(t, *newRelease, local.At(*itsProgram).With("OUTBOUND_PRIVATE_NETWORKS=127.0.0.1/32"))
 	}
 	all := releasesWith(t, "openapi")
-	for _, file := range []string{"proto", "crd", "charts", "settings.txt", "flags.txt", "data.tar.xz", "keys.json", "data.json"} {
+	for _, file := range []string{"version.txt", "proto", "crd", "charts", "settings.txt", "flags.txt", "data.tar.xz", "keys.json", "data.json"} {
 		if have := releasesWith(t, file); !slices.Equal(have, all) {
 			t.Errorf("of %v, only %v have %s", all, have, file)
 		}
 	}
+}
+
+// Recording a release forces the next number, so that an upgrade never names images that nodes already have.
+func TestTheVersionIsThatOfNoRelease(t *testing.T) {
+	t.Parallel()
+	eachRelease(t, "version.txt", func(t *testing.T, release string) {
+		text, err := os.ReadFile(filepath.Join(release, "version.txt"))
+		must(t, err)
+		if strings.TrimSpace(string(text)) == noteworks.Version() {
+			t.Errorf("%s is released as %s: put the next number into the file VERSION, and run make generate", release, noteworks.Version())
+		}
+	})
 }
 
 // record writes the settings and flags of this source tree, and the data of the program.

@@ -167,7 +167,7 @@ func TestReleasedCustomResourcesAreStillValid(t *testing.T) {
 		files, err := os.ReadDir(filepath.Join(release, "crd"))
 		must(t, err)
 		for _, file := range files {
-			then, now := versions(t, filepath.Join(release, "crd", file.Name())), versions(t, filepath.Join(root, "config/crd", file.Name()))
+			then, now := versions(t, filepath.Join(release, "crd", file.Name())), versions(t, filepath.Join(repository, "config/crd", file.Name()))
 			for name, schema := range then {
 				if now[name] == nil {
 					t.Errorf("%s: version %s is gone", file.Name(), name)
@@ -204,7 +204,7 @@ func TestReleasedValuesAreStillValidForTheCharts(t *testing.T) {
 				return err
 			}
 			charts++
-			for _, fault := range narrower(filepath.Dir(path), whole(t, filepath.Join(release, path)), whole(t, filepath.Join(root, path))) {
+			for _, fault := range narrower(filepath.Dir(path), whole(t, filepath.Join(release, path)), whole(t, filepath.Join(repository, path))) {
 				t.Error(fault)
 			}
 			return nil

@@ -114,18 +114,32 @@ func (p person) finds(word, id string) {
 	})
 }
 
+// meets returns a person who signs up in p's workspace.
+func (p person) meets(email, name string) person {
+	p.t.Helper()
+	other := person{client.New(p.Base(), nil), p.t}
+	must(p.t, other.Register(p.t.Context(), email, name, password))
+	return other
+}
+
+// hasRole waits until p has this role in a note; "" for none.
+func (p person) hasRole(id, want string) {
+	p.t.Helper()
+	eventually(p.t, func() string {
+		if n, err := p.Note(p.t.Context(), id); n.Role != want || err != nil && client.StatusOf(err) != http.StatusNotFound {
+			return fmt.Sprintf("%s's role in %s is %q, not %q; error %v", p.User().Name, id, n.Role, want, err)
+		}
+		return ""
+	})
+}
+
 // live fills a new workspace.
 func live(t *testing.T, site, firstEmail, firstPassword string) keys {
 	t.Helper()
 	k := keys{Passwords: map[string]string{firstEmail: firstPassword, bobEmail: password, cleoEmail: password}}
 	owner := person{client.New(site, nil), t}
 	must(t, owner.Login(t.Context(), firstEmail, firstPassword))
-	joins := func(email, name string) person {
-		p := person{client.New(site, nil), t}
-		must(t, p.Register(t.Context(), email, name, password))
-		return p
-	}
-	bob, cleo, dora := joins(bobEmail, "Bob"), joins(cleoEmail, "Cléo"), joins(doraEmail, "Dora")
+	bob, cleo, dora := owner.meets(bobEmail, "Bob"), owner.meets(cleoEmail, "Cléo"), owner.meets(doraEmail, "Dora")
 	k.Invitation = owner.makes("/api/v1/invitations", fields{"email": eveEmail}).Code
 	cleo.sends(http.MethodPatch, "/api/v1/me", fields{"notificationMail": false})
 	design := owner.makes("/api/v1/groups", fields{"name": "Design", "members": []string{cleo.User().ID, dora.User().ID}}).ID
@@ -145,6 +159,7 @@ func live(t *testing.T, site, firstEmail, firstPassword string) keys {
 	guest := person{client.New(site, nil), t}
 	guest.makes("/api/v1/links/open", fields{"secret": k.Links["commenter"]})
 	guest.makes("/api/v1/links/comments", fields{"secret": k.Links["commenter"], "name": "Lena", "body": "The printer waits for the text."})
+	liveAsACompany(owner, bob, &k)
 	owner.finds("waits", planID)
 	return k
 }
@@ -208,6 +223,9 @@ func goOn(t *testing.T, site string, k keys) {
 	goOnWithTokens(t, site, k)
 	goOnWithLinks(person{client.New(site, nil), t}, k)
 	goOnWithPeople(owner, k)
+	if k.Company != nil {
+		goOnAsACompany(t, site, k)
+	}
 
 	owner.sends(http.MethodPost, notes+trashedID+"/restore", nil)
 	_, err := owner.Do(t.Context(), http.MethodPost, plan+"/revisions/1/restore", http.Header{"If-Match": {fmt.Sprintf(`"%d"`, owner.reads(plan).Version)}}, nil, nil)
@@ -293,24 +311,15 @@ func goOnWithPeople(owner person, k keys) {
 	}
 	eve.makes("/api/v1/auth/register", fields{"email": eveEmail, "name": "Eve", "password": password, "invitation": k.Invitation})
 	must(t, eve.Login(t.Context(), eveEmail, password))
-	hasRole := func(id, want string) {
-		t.Helper()
-		eventually(t, func() string {
-			if n, err := eve.Note(t.Context(), id); n.Role != want || err != nil && client.StatusOf(err) != http.StatusNotFound {
-				return fmt.Sprintf("Eve's role in %s is %q, not %q; error %v", id, n.Role, want, err)
-			}
-			return ""
-		})
-	}
-	hasRole(handbookID, "viewer")
+	eve.hasRole(handbookID, "viewer")
 	var groups struct{ Items []made }
 	if owner.ask(http.MethodGet, "/api/v1/groups", nil, &groups); len(groups.Items) != 1 {
 		t.Fatalf("the groups are %+v", groups)
 	}
 	owner.sends(http.MethodPatch, "/api/v1/groups/"+groups.Items[0].ID, fields{"add": []string{eve.User().ID}})
-	hasRole(planID, "commenter")
+	eve.hasRole(planID, "commenter")
 	owner.sends(http.MethodPatch, "/api/v1/groups/"+groups.Items[0].ID, fields{"remove": []string{eve.User().ID}})
-	hasRole(planID, "")
+	eve.hasRole(planID, "")
 }
 
 func requireRefusal(p person, method, path string, body any, status int) {

@@ -1,0 +1,13 @@
+# For development on one node, together with values-dev.yaml of the chart noteworks.
+#   helm install noteworks-operator charts/noteworks-operator -f charts/noteworks-operator/values-dev.yaml
+public:
+  scheme: http
+  port: "8080"
+# Updates status.usage quickly.
+usageInterval: 5s
+backup:
+  volume: {size: 1Gi}
+resources:
+  requests: {cpu: 10m, memory: 32Mi, ephemeral-storage: 16Mi}
+settings:
+  LOG_LEVEL: DEBUG

@@ -1,0 +1,82 @@
+# A complete stack. All values have defaults: `helm install noteworks charts/noteworks` is enough.
+# The values below user, note, gateway, nats, postgres and jaeger belong to the charts with these
+# names; charts/<name>/values.yaml describes them. Profiles: values-dev.yaml, values-small.yaml,
+# values-ha.yaml.
+
+# Shared by all charts.
+global:
+  # Registry and path of Noteworks' own images, such as registry.example.org/team. Default: the
+  # container runtime's default.
+  imageRegistry: ""
+  # Tag of Noteworks' own images. Default: each chart's appVersion.
+  imageTag: ""
+  # Always, IfNotPresent or Never, for all images.
+  imagePullPolicy: IfNotPresent
+  # Names of image pull Secrets, as [{name: …}].
+  imagePullSecrets: []
+  # A workspace's address is http(s)://<slug>.<baseDomain>. The workspace "default" is also at the
+  # base domain itself.
+  baseDomain: localhost
+  # Networks of the proxies in front of the gateway (Ingress or Gateway pods), whose X-Forwarded-*
+  # headers are trusted. Without them, all people behind a proxy count as one address and share its
+  # sign-in limit.
+  trustedProxies: []
+  # Your ConfigMap with certificate authorities, as PEM under any keys. The services trust them besides
+  # the public ones: for the identity provider, mail, buckets, the database, NATS and the collector.
+  trustedCAs: ""
+  # true: pods name no user and group ids, because the cluster assigns them, as OpenShift does.
+  assignedIDs: false
+  tracing:
+    # Whether the services send spans.
+    enabled: true
+    # URL of the collector, for OTLP over HTTP. Default: this release's Jaeger,
+    # http://<release>-jaeger:4318.
+    endpoint: ""
+    # Share of the traces that begin in these services and are recorded, from 0 to 1.
+    sampleRatio: 1
+    # The address at which a browser reaches Jaeger's pages, such as https://jaeger.example.org. With it,
+    # owners get "Show trace" in the app. jaeger.route leads it to this release's Jaeger.
+    jaegerUrl: ""
+  nats:
+    # Your own NATS with JetStream, such as nats://nats.infra:4222 (docs/kubernetes.md). Default:
+    # this release's.
+    url: ""
+    # Number of NATS servers, and of copies of each stream: 1, 3 or 5.
+    replicas: 1
+    # Maximum size of each of the three streams on each server. nats.persistence.size must be more
+    # than three times as large. A stream keeps seven days of events of about 1 kB each. A full
+    # stream rejects events, which then wait in the outboxes.
+    streamSize: 1Gi
+  # Objects for the Prometheus Operator and Grafana's sidecar, which must be installed.
+  monitoring:
+    # A ServiceMonitor or PodMonitor for each component.
+    serviceMonitor: false
+    # Alerts.
+    prometheusRules: false
+    # A ConfigMap with the dashboard.
+    grafanaDashboard: false
+
+# Workspaces, people, sessions: charts/user/values.yaml
+user: {}
+
+# Notes, shares, revisions, search: charts/note/values.yaml
+note: {}
+
+# The public service: charts/gateway/values.yaml
+gateway: {}
+
+# charts/nats/values.yaml
+nats:
+  # false: use your own NATS at global.nats.url.
+  enabled: true
+
+# charts/postgres/values.yaml
+postgres:
+  # false: use your own PostgreSQL, from user.database.existingSecret and
+  # note.database.existingSecret.
+  enabled: true
+
+# charts/jaeger/values.yaml
+jaeger:
+  # false: spans go to global.tracing.endpoint, if it is set.
+  enabled: true

@@ -1,0 +1,1294 @@
+openapi: 3.1.0
+info:
+  title: Noteworks, notes
+  version: 1.0.0
+  description: Notes, who may see them, and what they were before. A note one may not see answers 404.
+  license: { name: Apache-2.0, identifier: Apache-2.0 }
+security: [{ accessToken: [] }]
+paths:
+  /api/v1/notes:
+    get:
+      operationId: listNotes
+      summary: List or search notes
+      parameters:
+        - name: q
+          in: query
+          description: >-
+            Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. At most 1,000 are found; for
+            those who see more than 2,000 notes the newest 100, and up to 50 whose titles begin with the words.
+          schema: { type: string, maxLength: 200 }
+        - name: tag
+          in: query
+          schema: { type: string, maxLength: 64 }
+        - name: view
+          in: query
+          description: "all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees."
+          schema: { type: string, enum: [all, mine, shared, pinned, archived, trash], default: all }
+        - name: parent
+          in: query
+          description: "A note's id for its children, or `none` for the notes without a parent that one sees. Without `q`, they come in their order."
+          schema: { type: string }
+        - name: below
+          in: query
+          description: Only this note and those below it.
+          schema: { type: string }
+        - name: forGroup
+          in: query
+          description: Only notes in which a group or everybody has a role; with false, only the others.
+          schema: { type: boolean }
+        - { $ref: "common.yaml#/components/parameters/Cursor" }
+        - { $ref: "common.yaml#/components/parameters/Limit" }
+      responses:
+        "200":
+          description: One page.
+          content: { application/json: { schema: { $ref: "#/components/schemas/NoteList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: createNote
+      summary: Write a note, at the top or below another (editor of that one)
+      parameters: [{ $ref: "#/components/parameters/IdempotencyKey" }]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewNote" } } }
+      responses:
+        "201":
+          description: Written.
+          headers:
+            Location: { schema: { type: string } }
+            ETag: { schema: { type: string } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: getNote
+      summary: Read a note
+      parameters:
+        - name: trashed
+          in: query
+          description: Read it though it is in the trash (owner, who trashed it).
+          schema: { type: boolean, default: false }
+        - name: If-None-Match
+          in: header
+          schema: { type: string }
+        - name: If-Modified-Since
+          in: header
+          schema: { type: string }
+      responses:
+        "200":
+          description: The note.
+          headers:
+            ETag: { schema: { type: string } }
+            Last-Modified: { schema: { type: string } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        "304": { description: Not changed since. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    patch:
+      operationId: updateNote
+      summary: Change title, body or tags (editor); at least one
+      parameters: [{ $ref: "#/components/parameters/IfMatch" }]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NoteChange" } } }
+      responses:
+        "200":
+          description: The note as changed.
+          headers: { ETag: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        "412":
+          description: The note has changed since; `current` is the note as it is.
+          content: { application/problem+json: { schema: { $ref: "#/components/schemas/StaleProblem" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: deleteNote
+      summary: Put a note and all below it into the trash (editor; at the top, owner), or delete a trashed one for good (owner)
+      parameters:
+        - name: permanently
+          in: query
+          description: Delete a note in the trash for good.
+          schema: { type: boolean, default: false }
+        - { $ref: "#/components/parameters/IfMatch" }
+      responses:
+        "204": { description: In the trash, or gone. }
+        "412":
+          description: The note has changed since.
+          content: { application/problem+json: { schema: { $ref: "#/components/schemas/StaleProblem" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/restore:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    post:
+      operationId: restoreNote
+      summary: Take a note out of the trash, with all that went there with it (owner, who trashed it)
+      description: 409 `parent-trashed` while its parent is in the trash.
+      parameters: [{ $ref: "#/components/parameters/IfMatch" }]
+      responses:
+        "200":
+          description: The note.
+          headers: { ETag: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        "412":
+          description: The note has changed since.
+          content: { application/problem+json: { schema: { $ref: "#/components/schemas/StaleProblem" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/move:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    post:
+      operationId: moveNote
+      summary: Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
+      description: 409 `cycle`, `too-deep` or `not-a-sibling`. Who would be less than its editor afterwards gets an editor's share.
+      parameters:
+        - name: preview
+          in: query
+          description: Change nothing, and answer with what would change.
+          schema: { type: boolean, default: false }
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/Move" } } }
+      responses:
+        "200":
+          description: The note at its new place, or the preview.
+          content: { application/json: { schema: { oneOf: [{ $ref: "#/components/schemas/Note" }, { $ref: "#/components/schemas/MovePreview" }] } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/restricted:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: restrictNote
+      summary: Let a note take no role from above, except the owner's (editor)
+      description: 409 `not-nested` at the top. Who would be less than its editor afterwards gets an editor's share.
+      responses:
+        "204": { description: Restricted. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unrestrictNote
+      summary: Let a note take the roles from above again (editor)
+      description: 409 `not-nested` at the top.
+      responses:
+        "204": { description: Not restricted. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/path:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: getPath
+      summary: The notes above a note, as far as one sees them
+      responses:
+        "200":
+          description: The highest first.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Path" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/public:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: getPublic
+      summary: Whether the public link of a note above shows this one
+      responses:
+        "200":
+          description: The answer. The note's own links are at `links`.
+          content: { application/json: { schema: { type: object, required: [above], properties: { above: { type: boolean } } } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/duplicate:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    post:
+      operationId: duplicateNote
+      summary: Copy a note with its files, without shares, comments and history
+      description: >-
+        The copy follows the note if one is an editor of its parent, and otherwise is one's own at the top. Copies of restricted notes are
+        restricted. 409 `too-much-to-copy` above 1,000 notes or 32 MiB of text.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/Duplicate" } } }
+      responses:
+        "201":
+          description: The copy.
+          headers: { Location: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/pin:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: pinNote
+      summary: Pin a note for oneself
+      responses:
+        "204": { description: Pinned. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unpinNote
+      summary: Unpin a note
+      responses:
+        "204": { description: Not pinned. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/archive:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: archiveNote
+      summary: Archive a note for oneself
+      responses:
+        "204": { description: Archived. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unarchiveNote
+      summary: Take a note out of one's archive
+      responses:
+        "204": { description: Not archived. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/shares:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listShares
+      summary: Who can see the note besides its owner, also through the notes above
+      parameters:
+        - name: own
+          in: query
+          description: Only people with a share of their own, here or above, and not those who see the note only through groups.
+          schema: { type: boolean }
+        - name: q
+          in: query
+          description: Only people with this in their name.
+          schema: { type: string, maxLength: 200 }
+        - { $ref: "common.yaml#/components/parameters/Cursor" }
+        - { $ref: "common.yaml#/components/parameters/Limit" }
+      responses:
+        "200":
+          description: One page, by when they were added.
+          content: { application/json: { schema: { $ref: "#/components/schemas/ShareList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/owner:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    put:
+      operationId: setOwner
+      summary: Give a note at the top with all below it to another person, and stay an editor of all of it (owner)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "common.yaml#/components/schemas/NewOwner" } } }
+      responses:
+        "200":
+          description: The note.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/shares/{userId}:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - name: userId
+        in: path
+        required: true
+        schema: { type: string }
+    put:
+      operationId: shareNote
+      summary: Let a person see the note, or change their role (owner, editor)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/ShareChange" } } }
+      responses:
+        "200":
+          description: The share.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Share" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unshareNote
+      summary: Take a share away (owner, editor), or leave a note that was shared with oneself
+      responses:
+        "204": { description: The person can not see the note any more. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/groups:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listGroupShares
+      summary: The groups that can see the note
+      responses:
+        "200":
+          description: All of them, by when they were added.
+          content: { application/json: { schema: { $ref: "#/components/schemas/GroupShareList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/groups/{groupId}:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - name: groupId
+        in: path
+        required: true
+        description: A group's id, or `everybody` for all people of the workspace.
+        schema: { type: string }
+    put:
+      operationId: shareWithGroup
+      summary: Let the members of a group see the note, or change their role (owner, editor)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/ShareChange" } } }
+      responses:
+        "200":
+          description: The share.
+          content: { application/json: { schema: { $ref: "#/components/schemas/GroupShare" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: unshareWithGroup
+      summary: Take a group's share away (owner, editor)
+      responses:
+        "204": { description: Its members see the note only if it is shared with them in another way. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/access-requests:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listAccessRequests
+      summary: People who ask to see the note (owner, editor)
+      responses:
+        "200":
+          description: The oldest hundred that nobody has answered.
+          content: { application/json: { schema: { $ref: "#/components/schemas/AccessRequestList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: requestAccess
+      summary: Ask to see a note
+      responses:
+        "204": { description: "If there is such a note, the people who can share it are told. They answer by sharing it, or not." }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/access-requests/{userId}:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - name: userId
+        in: path
+        required: true
+        schema: { type: string }
+    delete:
+      operationId: declineAccess
+      summary: Decline a request (owner, editor)
+      responses:
+        "204": { description: The request is gone. The person is not told and may ask again. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/revisions:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listRevisions
+      summary: What the note was before, newest first
+      parameters:
+        - { $ref: "common.yaml#/components/parameters/Cursor" }
+        - { $ref: "common.yaml#/components/parameters/Limit" }
+      responses:
+        "200":
+          description: One page.
+          content: { application/json: { schema: { $ref: "#/components/schemas/RevisionList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/revisions/{version}:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/Version" }
+    get:
+      operationId: getRevision
+      summary: The note as it was at a version
+      responses:
+        "200":
+          description: The revision.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Revision" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/revisions/{version}/restore:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/Version" }
+    post:
+      operationId: restoreRevision
+      summary: Make the note what it was at a version, as a new version (editor)
+      parameters: [{ $ref: "#/components/parameters/IfMatch" }]
+      responses:
+        "200":
+          description: The note.
+          headers: { ETag: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Note" } } }
+        "412":
+          description: The note has changed since.
+          content: { application/problem+json: { schema: { $ref: "#/components/schemas/StaleProblem" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/changes:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listChanges
+      summary: The versions of the text after one, with their edits
+      parameters:
+        - name: since
+          in: query
+          schema: { type: integer, format: int32, minimum: 1, default: 1 }
+      responses:
+        "200":
+          description: All versions after it. They are kept for a day and for 1,000 versions; before that, the answer is 410.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Changes" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: changeText
+      summary: Edit the text together with others (editor)
+      description: >-
+        Merges an edit of an older version with everybody's later ones. Several edits can make one version, and then stand in its list in their
+        order. The same key again is answered and changes nothing.
+      parameters:
+        - name: Prefer
+          in: header
+          description: "`return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket."
+          schema: { type: string }
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewEdit" } } }
+      responses:
+        "200":
+          description: All versions after the edit's, up to the one with the edit.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Changes" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listThreads
+      summary: The comments on a note
+      responses:
+        "200":
+          description: All threads, the oldest first.
+          content: { application/json: { schema: { $ref: "#/components/schemas/ThreadList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: createThread
+      summary: Comment on words of a note or on the whole note, or suggest other words (commenter)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewThread" } } }
+      responses:
+        "201":
+          description: The thread. Its first comment has the same id.
+          headers: { Location: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads/{threadId}:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/ThreadId" }
+    get:
+      operationId: getThread
+      summary: A thread of comments
+      responses:
+        "200":
+          description: The thread.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    patch:
+      operationId: updateThread
+      summary: Resolve or reopen a thread (editor; commenter for one's own)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/ThreadChange" } } }
+      responses:
+        "200":
+          description: The thread.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: deleteThread
+      summary: Delete a thread (editor; commenter if all comments are one's own)
+      responses:
+        "204": { description: The thread and its comments are gone. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads/{threadId}/accept:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/ThreadId" }
+    post:
+      operationId: acceptSuggestion
+      summary: Make the edit that a thread suggests, and resolve the thread (editor)
+      description: A second request changes nothing. If the words have changed meanwhile, the answer is 409 `words-changed`.
+      responses:
+        "200":
+          description: The thread.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads/{threadId}/comments:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/ThreadId" }
+    post:
+      operationId: createComment
+      summary: Reply in a thread (commenter)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewComment" } } }
+      responses:
+        "201":
+          description: The thread with the comment.
+          headers: { Location: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads/{threadId}/comments/{commentId}:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/ThreadId" }
+      - { $ref: "#/components/parameters/CommentId" }
+    patch:
+      operationId: updateComment
+      summary: Change one's own comment (commenter)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/CommentChange" } } }
+      responses:
+        "200":
+          description: The thread.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    delete:
+      operationId: deleteComment
+      summary: Delete a comment (editor; commenter for one's own). A thread ends with its last comment.
+      responses:
+        "204": { description: The comment is gone. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/threads/{threadId}/comments/{commentId}/reactions:
+    parameters:
+      - { $ref: "#/components/parameters/NoteId" }
+      - { $ref: "#/components/parameters/ThreadId" }
+      - { $ref: "#/components/parameters/CommentId" }
+    put:
+      operationId: react
+      summary: Set one's own reactions to a comment (commenter)
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/OwnReactions" } } }
+      responses:
+        "200":
+          description: The thread.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Thread" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/files:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listFiles
+      summary: The files in a note
+      responses:
+        "200":
+          description: All files, the oldest first.
+          content: { application/json: { schema: { $ref: "#/components/schemas/FileList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: createFile
+      summary: Put a file into a note (editor)
+      description: The body is the file, or its beginning. The note shows it where its text has a link to `/files/{fileId}`.
+      parameters:
+        - { name: name, in: query, required: true, description: "With its ending, as in photo.jpg.", schema: { type: string, minLength: 1, maxLength: 255 } }
+        - name: size
+          in: query
+          description: In bytes, if more than this body follows. Without it, the body is the whole file.
+          schema: { type: integer, format: int64, minimum: 0 }
+        - name: id
+          in: query
+          description: A UUID for the file. A second request with it continues the same file.
+          schema: { type: string }
+        - name: keepMetadata
+          in: query
+          description: Stores a picture as it is, with its place, time and camera. The first request decides for all parts.
+          schema: { type: boolean, default: false }
+      requestBody: { $ref: "#/components/requestBodies/Content" }
+      responses:
+        "201":
+          description: The file. If received is less than size, send the rest by PATCH.
+          headers: { Location: { schema: { type: string } } }
+          content: { application/json: { schema: { $ref: "#/components/schemas/File" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/files/{fileId}:
+    parameters: [{ name: fileId, in: path, required: true, schema: { type: string } }]
+    get:
+      operationId: getFile
+      summary: The content of a file, for everybody who sees its note
+      description: >-
+        Also in ranges, and only if it has changed. A browser's player, which cannot send a header, may have the access token in the cookie `nw_file`.
+      responses:
+        "200":
+          description: The content, with the type that it was found to have.
+          content: { application/octet-stream: { schema: { type: string, format: binary } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    patch:
+      operationId: continueFile
+      summary: Send the next part of a file (editor)
+      parameters:
+        - name: offset
+          in: query
+          required: true
+          description: What was received. If it is something else, the answer 409 offset-differs says what.
+          schema: { type: integer, format: int64, minimum: 0 }
+      requestBody: { $ref: "#/components/requestBodies/Content" }
+      responses:
+        "200":
+          description: The file. It is complete when received is size.
+          content: { application/json: { schema: { $ref: "#/components/schemas/File" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/export:
+    get:
+      operationId: exportNotes
+      summary: All notes that one sees, with their files, as a zip file of Markdown
+      parameters: [{ name: note, in: query, description: The id of the only note to export., schema: { type: string } }]
+      responses:
+        "200":
+          description: "The zip file. If it cannot be completed, the connection breaks."
+          content: { application/zip: { schema: { type: string, format: binary } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/import:
+    post:
+      operationId: importNotes
+      summary: Write many notes with one request
+      description: Give each an id, so that a repeated request writes none twice.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NewNotes" } } }
+      responses:
+        "200":
+          description: What is there now. A note that is missing was refused; `POST /api/v1/notes` tells why.
+          content: { application/json: { schema: { $ref: "#/components/schemas/ImportedNotes" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/notifications:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: getNotificationLevel
+      summary: Of which comments on the note one is notified
+      responses:
+        "200":
+          description: The level.
+          content: { application/json: { schema: { $ref: "#/components/schemas/NotificationLevel" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    put:
+      operationId: setNotificationLevel
+      summary: Choose of which comments on the note one is notified
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/NotificationLevel" } } }
+      responses:
+        "204": { description: It is saved. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notifications:
+    get:
+      operationId: listNotifications
+      summary: What happened that concerns the person, newest first
+      description: Only about notes that they still see, from the last 90 days.
+      parameters:
+        - { $ref: "common.yaml#/components/parameters/Cursor" }
+        - { $ref: "common.yaml#/components/parameters/Limit" }
+      responses:
+        "200":
+          description: One page.
+          content: { application/json: { schema: { $ref: "#/components/schemas/NotificationList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notifications/read:
+    post:
+      operationId: readNotifications
+      summary: Mark notifications as read, on all devices
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/ReadNotifications" } } }
+      responses:
+        "204": { description: They are read. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks:
+    get:
+      operationId: listWebhooks
+      summary: One's webhooks, oldest first
+      responses:
+        "200":
+          description: At most 10.
+          content: { application/json: { schema: { $ref: "#/components/schemas/WebhookList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    post:
+      operationId: createWebhook
+      summary: Tell an address what happens in the notes that one sees
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/WebhookDraft" } } }
+      responses:
+        "201":
+          description: The webhook, and once only its secret.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Webhook" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks/{webhookId}:
+    parameters:
+      - { name: webhookId, in: path, required: true, schema: { type: string } }
+    delete:
+      operationId: deleteWebhook
+      summary: Delete a webhook with its log
+      responses:
+        "204": { description: Nothing more is sent. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks/{webhookId}/deliveries:
+    parameters:
+      - { name: webhookId, in: path, required: true, schema: { type: string } }
+    get:
+      operationId: listDeliveries
+      summary: The log of a webhook, newest first
+      responses:
+        "200":
+          description: At most 100, of the last week.
+          content: { application/json: { schema: { $ref: "#/components/schemas/DeliveryList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/webhooks/{webhookId}/deliveries/{deliveryId}/send:
+    parameters:
+      - { name: webhookId, in: path, required: true, schema: { type: string } }
+      - { name: deliveryId, in: path, required: true, schema: { type: string } }
+    post:
+      operationId: sendAgain
+      summary: Send a delivery again, with the same id
+      responses:
+        "202": { description: It is due now. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/titles:
+    get:
+      operationId: listTitles
+      summary: The present and earlier titles of notes, for links to them
+      parameters:
+        - { name: ids, in: query, required: true, description: "Up to 100 ids of notes, separated by commas.", schema: { type: string } }
+      responses:
+        "200":
+          description: Notes that one cannot see, or that are in the trash, are missing.
+          content: { application/json: { schema: { $ref: "#/components/schemas/TitleList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/tags:
+    get:
+      operationId: listTags
+      summary: The tags of the notes one may see
+      responses:
+        "200":
+          description: All of them (at most 1,000), by name.
+          content: { application/json: { schema: { $ref: "#/components/schemas/TagList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+components:
+  securitySchemes:
+    accessToken: { type: http, scheme: bearer, bearerFormat: JWT }
+  parameters:
+    NoteId:
+      name: id
+      in: path
+      required: true
+      schema: { type: string }
+    ThreadId:
+      name: threadId
+      in: path
+      required: true
+      schema: { type: string }
+    CommentId:
+      name: commentId
+      in: path
+      required: true
+      schema: { type: string }
+    Version:
+      name: version
+      in: path
+      required: true
+      schema: { type: integer, format: int32, minimum: 1 }
+    IfMatch:
+      name: If-Match
+      in: header
+      description: The ETag of the version the change was made to. A change of text needs one; `*` does not do.
+      schema: { type: string }
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: The same key again, by the same person with the same body within a day, answers with the note of the first time.
+      schema: { type: string, minLength: 1, maxLength: 255 }
+  requestBodies:
+    Content:
+      description: At most 2 MiB. A part that is not the last has at least 256 KiB.
+      required: true
+      content: { application/octet-stream: { schema: { type: string, format: binary } } }
+  schemas:
+    File:
+      type: object
+      required: [id, name, type, size, received, createdAt]
+      properties:
+        id: { type: string }
+        name: { type: string }
+        type: { type: string, description: "Its media type, judged by the content." }
+        size: { type: integer, format: int64 }
+        received: { type: integer, format: int64, description: "How many bytes are here." }
+        createdAt: { type: string, format: date-time }
+    FileList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/File" } }
+    Note:
+      type: object
+      required: [id, title, body, tags, version, owner, role, pinned, archived, createdAt, updatedAt, updatedBy, trashedAt, restricted, hasChildren, createdBy]
+      properties:
+        id: { type: string }
+        title: { type: string }
+        body: { type: string, description: Markdown. }
+        tags: { type: array, items: { type: string } }
+        version: { type: integer, format: int32 }
+        owner: { $ref: "common.yaml#/components/schemas/Who" }
+        role: { $ref: "#/components/schemas/Role" }
+        pinned: { type: boolean }
+        archived: { type: boolean }
+        createdAt: { type: string, format: date-time }
+        updatedAt: { type: string, format: date-time }
+        updatedBy: { $ref: "common.yaml#/components/schemas/Who" }
+        trashedAt: { type: [string, "null"], format: date-time }
+        parentId: { type: string, description: "Missing at the top, and if one does not see the parent." }
+        restricted: { type: boolean, description: "It takes no role from above, except the owner's." }
+        hasChildren: { type: boolean, description: One sees a note below it. }
+        createdBy: { $ref: "common.yaml#/components/schemas/Who" }
+    NoteItem:
+      description: A note in a list; its body is fetched by id.
+      type: object
+      required: [id, title, excerpt, tags, version, owner, role, pinned, archived, shared, createdAt, updatedAt, updatedBy, trashedAt, restricted, hasChildren, createdBy]
+      properties:
+        id: { type: string }
+        title: { type: string }
+        excerpt: { type: string, description: "The first 200 characters of the body; in a search, around the hit." }
+        tags: { type: array, items: { type: string } }
+        version: { type: integer, format: int32 }
+        owner: { $ref: "common.yaml#/components/schemas/Who" }
+        role: { $ref: "#/components/schemas/Role" }
+        pinned: { type: boolean }
+        archived: { type: boolean }
+        shared: { type: boolean, description: Others than the owner can see it. }
+        createdAt: { type: string, format: date-time }
+        updatedAt: { type: string, format: date-time }
+        updatedBy: { $ref: "common.yaml#/components/schemas/Who" }
+        trashedAt: { type: [string, "null"], format: date-time }
+        parentId: { type: string, description: "Missing at the top, and if one does not see the parent." }
+        restricted: { type: boolean, description: "It takes no role from above, except the owner's." }
+        hasChildren: { type: boolean, description: One sees a note below it. }
+        createdBy: { $ref: "common.yaml#/components/schemas/Who" }
+        path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: "In a search: the notes above it, the highest first." }
+    Path:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" } }
+    Move:
+      type: object
+      required: [parentId]
+      additionalProperties: false
+      properties:
+        parentId:
+          description: Null for the top.
+          type: [string, "null"]
+          x-go-type: jsontext.Value
+          x-go-type-import: { path: github.com/go-json-experiment/json/jsontext }
+          x-go-type-skip-optional-pointer: true
+        after:
+          description: The sibling that it follows. Null makes it the first; without it, it is the last.
+          type: [string, "null"]
+          x-go-type: jsontext.Value
+          x-go-type-import: { path: github.com/go-json-experiment/json/jsontext }
+          x-go-type-skip-optional-pointer: true
+    MovePreview:
+      type: object
+      required: [gain, lose, owner, public]
+      properties:
+        gain: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "Who would get a role in the note, or a higher one." }
+        lose: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "Who would lose theirs, or have a lower one." }
+        owner: { $ref: "common.yaml#/components/schemas/Who" }
+        public: { type: boolean, description: A public link would show the note that does not show it now. }
+    RoleChange:
+      description: Either `userId` or `groupId` is there. A missing role is none.
+      type: object
+      required: [name]
+      properties:
+        userId: { type: string }
+        groupId: { type: string, description: "`everybody` for all people of the workspace." }
+        name: { type: string, description: Empty for everybody. }
+        before: { $ref: "#/components/schemas/Role" }
+        after: { $ref: "#/components/schemas/Role" }
+    Duplicate:
+      type: object
+      additionalProperties: false
+      properties:
+        title: { type: string, maxLength: 300, description: "Default: the note's." }
+        below: { type: boolean, default: false, description: Also the notes below that one sees. Links between them lead to the copies. }
+        id: { type: string, description: "A UUID for the copy. If one sees a note with it, that one is the answer." }
+    NoteList:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/NoteItem" } }
+        nextCursor: { type: [string, "null"] }
+    NewNote:
+      type: object
+      additionalProperties: false
+      properties:
+        title: { type: string, maxLength: 300, default: "" }
+        body: { type: string, maxLength: 1048576, default: "", description: "Markdown of at most 1,048,576 bytes in UTF-8, which are fewer characters if not all are ASCII." }
+        tags: { $ref: "#/components/schemas/TagNames" }
+        id: { type: string, description: "A UUID for the note. If one sees a note with it, that one is the answer." }
+        parentId: { type: string, description: "It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels." }
+        createdAt: { type: string, format: date-time, description: "When it was first written, for a note that comes from elsewhere. Default: now." }
+        updatedAt: { type: string, format: date-time, description: "When it was last changed. Default: createdAt." }
+    NewNotes:
+      type: object
+      required: [items]
+      additionalProperties: false
+      properties:
+        items: { type: array, minItems: 1, maxItems: 100, items: { $ref: "#/components/schemas/NewNote" } }
+    ImportedNotes:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/ImportedNote" } }
+    ImportedNote:
+      type: object
+      required: [id]
+      properties:
+        id: { type: string }
+        trashedAt: { type: string, format: date-time, description: It was there already and is in the trash. }
+    NoteChange:
+      type: object
+      minProperties: 1
+      additionalProperties: false
+      properties:
+        title: { type: string, maxLength: 300 }
+        body: { type: string, maxLength: 1048576, description: "Markdown of at most 1,048,576 bytes in UTF-8, which are fewer characters if not all are ASCII." }
+        tags: { $ref: "#/components/schemas/TagNames" }
+    TagNames:
+      type: array
+      maxItems: 32
+      items: { type: string, minLength: 1, maxLength: 64 }
+    Role:
+      type: string
+      enum: [viewer, commenter, editor, owner]
+    ShareRole:
+      type: string
+      enum: [viewer, commenter, editor]
+    ShareChange:
+      type: object
+      required: [role]
+      additionalProperties: false
+      properties:
+        role: { $ref: "#/components/schemas/ShareRole" }
+    Share:
+      description: "`role` is what the person can do. `ownRole` is what they were given themselves in this note, if anything."
+      type: object
+      required: [userId, name, role, sharedBy, createdAt]
+      properties:
+        userId: { type: string }
+        name: { type: string }
+        role: { $ref: "#/components/schemas/ShareRole" }
+        ownRole: { $ref: "#/components/schemas/ShareRole" }
+        groups: { type: array, items: { type: string }, description: The ids of the groups through which the person sees the note. }
+        reason: { $ref: "#/components/schemas/Reason" }
+        sharedBy: { $ref: "common.yaml#/components/schemas/Who" }
+        createdAt: { type: string, format: date-time }
+    Reason:
+      description: The share that gives the role. It is missing if that is their own in this note.
+      type: object
+      required: [above]
+      properties:
+        groupId: { type: string, description: The person has it as a member of this group. }
+        groupName: { type: string, description: Empty for everybody. }
+        above: { type: boolean, description: "It belongs to a note above: to `note`, which is missing unless it is on one's path." }
+        note: { $ref: "common.yaml#/components/schemas/NoteRef" }
+    GroupShare:
+      description: "`role` is what the members can do. `ownRole` is what the group was given in this note, if anything."
+      type: object
+      required: [groupId, name, members, role, sharedBy, createdAt]
+      properties:
+        groupId: { type: string, description: "`everybody` for all people of the workspace." }
+        name: { type: string, description: Empty for everybody. }
+        members: { type: integer }
+        role: { $ref: "#/components/schemas/ShareRole" }
+        ownRole: { $ref: "#/components/schemas/ShareRole" }
+        reason: { $ref: "#/components/schemas/Reason" }
+        sharedBy: { $ref: "common.yaml#/components/schemas/Who" }
+        createdAt: { type: string, format: date-time }
+    GroupShareList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/GroupShare" } }
+    AccessRequest:
+      type: object
+      required: [user, createdAt]
+      properties:
+        user: { $ref: "common.yaml#/components/schemas/Who" }
+        createdAt: { type: string, format: date-time }
+    AccessRequestList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/AccessRequest" } }
+    ShareList:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Share" } }
+        nextCursor: { type: [string, "null"] }
+    WebhookDraft:
+      type: object
+      required: [url, format, events]
+      additionalProperties: false
+      properties:
+        url: { type: string, maxLength: 2000 }
+        format: { type: string, enum: [json, slack, mattermost, teams] }
+        events: { type: array, minItems: 1, items: { type: string }, description: "Some of note.created, note.changed, note.commented, note.moved and note.trashed." }
+        noteId: { type: string, description: Only this note and those below it. }
+    Webhook:
+      type: object
+      required: [id, url, format, events, failing, createdAt]
+      properties:
+        id: { type: string }
+        url: { type: string }
+        format: { type: string }
+        events: { type: array, items: { type: string } }
+        noteId: { type: string }
+        noteTitle: { type: string, description: Missing if one no longer sees the note. }
+        failing: { type: boolean, description: The latest delivery has failed. }
+        createdAt: { type: string, format: date-time }
+        secret: { type: string, description: "For verifying signatures, as Standard Webhooks says. Only in the answer that creates it." }
+    WebhookList:
+      type: object
+      required: [items, disabled]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Webhook" } }
+        disabled: { type: boolean, description: The installation sends no webhooks. }
+    Delivery:
+      type: object
+      required: [id, event, noteId, at, attempts, status, failure]
+      properties:
+        id: { type: string, description: The header webhook-id. }
+        event: { type: string }
+        noteId: { type: string }
+        noteTitle: { type: string, description: Missing if one no longer sees the note. }
+        at: { type: string, format: date-time }
+        attempts: { type: integer }
+        status: { type: integer, description: "Of the last answer; 0 without one." }
+        failure: { type: string, description: "Why the last attempt failed: status, private-address, certificate, timeout or unreachable. Empty if none did." }
+        nextAttemptAt: { type: string, format: date-time, description: Missing if it is delivered or given up. }
+    DeliveryList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Delivery" } }
+    TitleList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/NoteTitle" } }
+    NoteTitle:
+      type: object
+      required: [id, title, earlier]
+      properties:
+        id: { type: string }
+        title: { type: string }
+        earlier: { type: array, items: { type: string }, description: The last 100 other titles in its history. }
+    RevisionItem:
+      type: object
+      required: [version, title, author, coAuthors, createdAt]
+      properties:
+        version: { type: integer, format: int32 }
+        title: { type: string }
+        author: { $ref: "common.yaml#/components/schemas/Who" }
+        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: "The others who typed since the revision before, or who suggested the change." }
+        createdAt: { type: string, format: date-time }
+    Revision:
+      type: object
+      required: [version, title, body, tags, author, coAuthors, createdAt]
+      properties:
+        version: { type: integer, format: int32 }
+        title: { type: string }
+        body: { type: string }
+        tags: { type: array, items: { type: string } }
+        author: { $ref: "common.yaml#/components/schemas/Who" }
+        coAuthors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" }, description: "The others who typed since the revision before, or who suggested the change." }
+        createdAt: { type: string, format: date-time }
+        traceId: { type: string, description: "The trace of the request that made the version, if one was recorded." }
+    Notification:
+      type: object
+      required: [id, kind, noteId, noteTitle, excerpt, actor, createdAt]
+      properties:
+        id: { type: string }
+        kind:
+          description: >-
+            Why the person is notified: somebody mentioned them, answered in a thread in which they have commented, commented on their note,
+            shared a note with them, or asks for a note that they can share.
+          type: string
+          enum: [mention, reply, comment, share, request]
+        noteId: { type: string }
+        noteTitle: { type: string }
+        threadId: { type: string, description: "Missing, like commentId, if it is not about a comment." }
+        commentId: { type: string }
+        excerpt: { type: string, description: "The beginning of the comment, in Markdown." }
+        actor: { $ref: "common.yaml#/components/schemas/Who" }
+        guest: { type: boolean, description: "Present and true if the actor has no account, and commented by a public link." }
+        createdAt: { type: string, format: date-time }
+        readAt: { type: string, format: date-time, description: Missing if the person has not read it. }
+    NotificationList:
+      type: object
+      required: [items, unread, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Notification" } }
+        unread: { type: integer, description: How many are not read; 100 if there are more. }
+        nextCursor: { type: [string, "null"] }
+    NotificationLevel:
+      type: object
+      required: [level]
+      additionalProperties: false
+      properties:
+        level:
+          description: "All comments, those that concern the person (usual), or only those that mention them."
+          type: string
+          enum: [everything, usual, mentions]
+    ReadNotifications:
+      description: "Either `ids` or `until`."
+      type: object
+      additionalProperties: false
+      properties:
+        ids: { type: array, maxItems: 100, items: { type: string } }
+        until: { type: string, description: The id of the newest one that was shown. All up to it are read. }
+    RevisionList:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/RevisionItem" } }
+        nextCursor: { type: [string, "null"] }
+    TextChange:
+      description: >-
+        A change of the whole text, as CodeMirror writes a ChangeSet: a number keeps so many UTF-16 units, `[3, "a", "b"]` replaces three by two
+        lines. A line break is one unit.
+      type: array
+      items: {}
+      x-go-type: edit.Change
+      x-go-type-import: { path: noteworks.dev/services/api/edit }
+    NewEdit:
+      type: object
+      required: [version, change, key]
+      properties:
+        version: { type: integer, format: int32, minimum: 1, description: The version of the note that the change starts from. }
+        change: { $ref: "#/components/schemas/TextChange" }
+        key: { type: string, minLength: 1, maxLength: 64, description: Unique for each edit. }
+    Changes:
+      type: object
+      required: [version, versions]
+      properties:
+        version: { type: integer, format: int32, description: The last one of the list. }
+        versions:
+          type: array
+          items: { $ref: "#/components/schemas/TextVersion" }
+    TextVersion:
+      type: object
+      required: [version, edits]
+      properties:
+        version: { type: integer, format: int32 }
+        edits:
+          type: array
+          description: Empty if the text has stayed the same.
+          items:
+            type: object
+            required: [key, actorId, change]
+            properties:
+              key: { type: string, description: "As sent; empty if the text was replaced as a whole." }
+              actorId: { type: string }
+              assistant: { type: boolean, description: "Present and true if the person's assistant made it." }
+              change: { $ref: "#/components/schemas/TextChange" }
+      x-go-type: edit.Version
+      x-go-type-import: { path: noteworks.dev/services/api/edit }
+    Thread:
+      type: object
+      required: [id, revision, quote, comments, createdAt]
+      properties:
+        id: { type: string }
+        revision: { type: integer, format: int32, description: Counts up with each change of the thread. }
+        quote: { type: string, description: "The beginning of the words that the thread is about, at most 200 characters; empty for the whole note." }
+        anchor: { $ref: "#/components/schemas/TextRange" }
+        replacement: { type: string, description: "Present, like the next three, if the thread suggests this text in place of its words." }
+        replaces: { type: string, description: "All of those words; empty if it suggests to insert." }
+        outdated: { type: boolean, description: "The words have changed, so it cannot be accepted." }
+        accepted: { type: boolean, description: "The edit was made. A suggestion that is resolved without it is rejected." }
+        comments: { type: array, items: { $ref: "#/components/schemas/Comment" } }
+        createdAt: { type: string, format: date-time }
+        resolvedAt: { type: string, format: date-time, description: Missing if the thread is open. }
+        resolvedBy: { $ref: "common.yaml#/components/schemas/Who" }
+    ThreadList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Thread" } }
+    TextRange:
+      description: >-
+        Words in the text of a version, in UTF-16 units. A line break is one unit. A thread lacks it if it is about the whole note, or if its words
+        are gone. So does a suggestion to insert at the very beginning.
+      type: object
+      required: [version, from, to]
+      properties:
+        version: { type: integer, format: int32, minimum: 1 }
+        from: { type: integer, minimum: 0 }
+        to: { type: integer, minimum: 1 }
+    NewAnchor:
+      description: A TextRange. That of a suggestion may be empty.
+      type: object
+      required: [version, from, to]
+      properties:
+        version: { type: integer, format: int32, minimum: 1 }
+        from: { type: integer, minimum: 0 }
+        to: { type: integer, minimum: 0 }
+    Comment:
+      type: object
+      required: [id, author, body, createdAt, reactions]
+      properties:
+        id: { type: string }
+        author: { $ref: "common.yaml#/components/schemas/Who" }
+        guest: { type: boolean, description: "Present and true if the author has no account, and wrote it by a public link. `author.id` is then the link's." }
+        body: { type: string, description: Markdown. }
+        createdAt: { type: string, format: date-time }
+        editedAt: { type: string, format: date-time, description: Missing if nobody has changed the text. }
+        reactions: { type: array, items: { $ref: "#/components/schemas/Reaction" } }
+    Reaction:
+      type: object
+      required: [emoji, userIds]
+      properties:
+        emoji: { type: string }
+        userIds: { type: array, items: { type: string } }
+    NewThread:
+      type: object
+      additionalProperties: false
+      properties:
+        body: { type: string, maxLength: 10000, description: Markdown. Only a suggestion needs none. }
+        replacement: { type: string, maxLength: 10000, description: "Suggests this text in place of the anchor's words. The anchor may then be empty, to insert." }
+        id: { $ref: "#/components/schemas/NewId" }
+        anchor: { $ref: "#/components/schemas/NewAnchor" }
+    NewComment:
+      type: object
+      required: [body]
+      additionalProperties: false
+      properties:
+        body: { type: string, minLength: 1, maxLength: 10000, description: Markdown. }
+        id: { $ref: "#/components/schemas/NewId" }
+    NewId:
+      type: string
+      description: A new UUID in lower case. The same again creates nothing and returns the thread as it is, so repeat a request that got no answer.
+    CommentChange:
+      type: object
+      required: [body]
+      additionalProperties: false
+      properties:
+        body: { type: string, minLength: 1, maxLength: 10000, description: Markdown. }
+    ThreadChange:
+      type: object
+      minProperties: 1
+      additionalProperties: false
+      properties:
+        resolved: { type: boolean }
+    OwnReactions:
+      type: object
+      required: [emojis]
+      additionalProperties: false
+      properties:
+        emojis:
+          type: array
+          maxItems: 8
+          description: "Any of 👍 👎 😄 🎉 😕 ❤️ 🚀 👀."
+          items: { type: string }
+    TagList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [tag, notes]
+            properties:
+              tag: { type: string }
+              notes: { type: integer }
+    StaleProblem:
+      type: object
+      required: [type, title, status, code, current]
+      properties:
+        type: { type: string }
+        title: { type: string }
+        status: { type: integer }
+        detail: { type: string }
+        code: { type: string }
+        traceId: { type: string }
+        current: { $ref: "#/components/schemas/Note" }
