@@ -178,6 +178,7 @@ func newStacks(api client.Client, cfg Config) (*stack.Engine, error) {
 		ImageRegistry: cfg.ImageRegistry, ImageTag: cfg.ImageTag, PullPolicy: cfg.ImagePullPolicy, PullSecrets: cfg.ImagePullSecrets,
 		BaseDomain: cfg.BaseDomain, Values: cfg.StackValues,
 		OperatorNamespace: cfg.Namespace, OperatorServiceAccount: cfg.ServiceAccount,
+		PlatformNamespace: cfg.PlatformNamespace, PlatformRelease: cfg.PlatformRelease,
 		UpgradeAtOnce: cfg.UpgradeAtOnce, UpgradeTimeout: cfg.UpgradeTimeout,
 	})
 }

@@ -47,10 +47,11 @@ const (
 	ReasonRouteAccepted = "RouteAccepted"
 	// RouteApplied: the Ingress exists. Ingress controllers do not report whether they use it.
 	ReasonRouteApplied = "RouteApplied"
-	// RoutedByPlatform: the platform's own route serves all slugs.
+	// RoutedByPlatform: the platform's own route serves all slugs. Its gateway forwards the requests of
+	// dedicated workspaces.
 	ReasonRoutedByPlatform = "RoutedByPlatform"
-	// RouteByHand: the operator is configured to create no routes; somebody must route requests to
-	// the stack's gateway.
+	// RouteByHand: the operator is configured to create no routes, and the platform's route does not
+	// cover the workspace; the message says what to route where.
 	ReasonRouteByHand = "RouteByHand"
 	// RoutePending: the Gateway has not accepted or rejected the route yet.
 	ReasonRoutePending = "RoutePending"

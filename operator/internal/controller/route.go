@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"net"
 	"strconv"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
@@ -64,8 +63,7 @@ func (r *Reconciler) route(ctx context.Context, w *work) error {
 		}
 		return nil
 	case r.Config.Route.Kind == RouteNone:
-		w.routed = r.unrouted(w)
-		return nil
+		return r.routeByPlatform(ctx, w)
 	}
 	want, have := r.routeOf(w), emptyRoute(r.Config.Route.Kind)
 	err := r.Client.Get(ctx, client.ObjectKeyFromObject(want), have)
@@ -75,7 +73,7 @@ func (r *Reconciler) route(ctx context.Context, w *work) error {
 	if err == nil {
 		err = r.repair(ctx, w, want, have)
 	} else if apierrors.IsNotFound(err) {
-		err = r.restore(ctx, w, want, have)
+		err = r.reapplyRoute(ctx, w, want, have)
 	}
 	if refusal(err) {
 		w.routed = w.no(ReasonRouteRefused, err.Error())
@@ -88,15 +86,6 @@ func (r *Reconciler) route(ctx context.Context, w *work) error {
 	return nil
 }
 
-func (r *Reconciler) unrouted(w *work) verdict {
-	if !w.dedicated() && w.ws.Spec.Host == "" {
-		return w.yes(ReasonRoutedByPlatform, "the platform's route serves all slugs below "+r.Config.BaseDomain)
-	}
-	service, namespace, port := r.backend(w)
-	return w.yes(ReasonRouteByHand, fmt.Sprintf(
-		"the operator creates no routes (ROUTE_KIND is none): route %s to port %d of Service %s in namespace %s", strings.Join(r.hosts(w.ws), " and "), port, service, namespace))
-}
-
 // repair applies the route again if one of its fields differs. Fields that others have added stay.
 func (r *Reconciler) repair(ctx context.Context, w *work, want, have client.Object) error {
 	wanted, err := runtime.DefaultUnstructuredConverter.ToUnstructured(want)
@@ -107,15 +96,15 @@ func (r *Reconciler) repair(ctx context.Context, w *work, want, have client.Obje
 	if err != nil {
 		return wrap("route", err)
 	}
-	unsay(wanted)
+	dropUnset(wanted)
 	if covers(there, wanted) {
 		return nil
 	}
-	return r.restore(ctx, w, want, have)
+	return r.reapplyRoute(ctx, w, want, have)
 }
 
-// restore applies the route. It records an event if the route existed before.
-func (r *Reconciler) restore(ctx context.Context, w *work, want, have client.Object) error {
+// reapplyRoute applies the route. It records an event if the route existed before.
+func (r *Reconciler) reapplyRoute(ctx context.Context, w *work, want, have client.Object) error {
 	made := w.routed.reason == ReasonRouteAccepted || w.routed.reason == ReasonRouteApplied // a route of the operator, not of the platform
 	if err := r.applyRoute(w.changing(ctx), w, want, have); err != nil {
 		return err
@@ -135,7 +124,7 @@ func (r *Reconciler) applyRoute(ctx context.Context, w *work, want, have client.
 	if err != nil {
 		return wrap("route", err)
 	}
-	unsay(content)
+	dropUnset(content)
 	u := &unstructured.Unstructured{Object: content}
 	u.SetGroupVersionKind(gvk)
 	err = r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(fieldOwner), client.ForceOwnership)
@@ -146,8 +135,8 @@ func (r *Reconciler) applyRoute(ctx context.Context, w *work, want, have client.
 	return wrap("route", runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, have))
 }
 
-// unsay removes fields that Go writes although they are not set.
-func unsay(object map[string]any) {
+// dropUnset removes fields that Go writes although they are not set.
+func dropUnset(object map[string]any) {
 	delete(object, "status")
 	delete(object, "apiVersion")
 	delete(object, "kind")
@@ -273,6 +262,7 @@ func (r *Reconciler) backend(w *work) (service, namespace string, port int32) {
 // removeRoute deletes the route, if there is one.
 func (r *Reconciler) removeRoute(ctx context.Context, w *work) error {
 	if r.Config.Route.Kind == RouteNone {
+		r.stopForwarding(ctx, w)
 		return nil
 	}
 	route, have := r.routeOf(w), emptyRoute(r.Config.Route.Kind)

@@ -24,7 +24,11 @@ func (w *work) ready() verdict {
 			return v
 		}
 	}
-	return w.yes(ReasonReady, "people can use the workspace at "+w.found.URL)
+	message := "people can use the workspace at " + w.found.URL
+	if w.routed.reason == ReasonRouteByHand {
+		message += "; but " + w.routed.message
+	}
+	return w.yes(ReasonReady, message)
 }
 
 // status writes the status if it has changed. A workspace that is not registered keeps the URL of

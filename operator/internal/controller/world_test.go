@@ -284,6 +284,8 @@ func (s *spans) names() map[string]string {
 
 // faults intercepts every call to the API server and to user services.
 type faults struct {
+	dedicated string // the address of the user service of dedicated stacks
+
 	// before replaces a call; nil lets it pass.
 	before atomic.Pointer[func(call string, do func() error) error]
 
@@ -329,6 +331,10 @@ func (f *faults) RoundTrip(r *http.Request) (res *http.Response, err error) {
 	call := "rpc " + name
 	if name == "GetWorkspace" {
 		call = "get rpc " + name
+	}
+	if _, dedicated := strings.CutSuffix(r.URL.Hostname(), ".svc"); dedicated && f.dedicated != "" {
+		r = r.Clone(r.Context())
+		r.URL.Host = f.dedicated
 	}
 	err = f.around(call, func() error {
 		res, err = http.DefaultTransport.RoundTrip(r)

@@ -33,6 +33,7 @@ import (
 // Platform is a user service.
 type Platform struct {
 	workspacev1connect.UnimplementedWorkspaceServiceHandler
+	workspacev1connect.UnimplementedForwardServiceHandler
 
 	// URL is the service's URL.
 	URL string
@@ -46,6 +47,7 @@ type Platform struct {
 
 	mu          sync.Mutex
 	rows        map[string]*Row // by their ids
+	forwards    map[string]*workspacev1.SetForwardRequest
 	known       map[string]bool // valid tokens
 	calls       []string
 	owners      int
@@ -64,9 +66,11 @@ type Row struct {
 // Start serves until the test ends. api checks the tokens.
 func Start(t testing.TB, api client.Client, audience string) *Platform {
 	t.Helper()
-	p := &Platform{api: api, audience: audience, rows: map[string]*Row{}, known: map[string]bool{}}
+	p := &Platform{api: api, audience: audience, rows: map[string]*Row{}, known: map[string]bool{}, forwards: map[string]*workspacev1.SetForwardRequest{}}
 	mux := http.NewServeMux()
-	mux.Handle(workspacev1connect.NewWorkspaceServiceHandler(p, connect.WithInterceptors(connect.UnaryInterceptorFunc(p.admit))))
+	admit := connect.WithInterceptors(connect.UnaryInterceptorFunc(p.admit))
+	mux.Handle(workspacev1connect.NewWorkspaceServiceHandler(p, admit))
+	mux.Handle(workspacev1connect.NewForwardServiceHandler(p, admit))
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	p.URL = server.URL
@@ -222,6 +226,27 @@ func (p *Platform) DeleteWorkspace(
 		delete(p.rows, r.GetWorkspaceId())
 	}
 	return connect.NewResponse(&workspacev1.DeleteWorkspaceResponse{}), nil
+}
+
+// SetForward implements ForwardService.
+func (p *Platform) SetForward(_ context.Context, req *connect.Request[workspacev1.SetForwardRequest]) (*connect.Response[workspacev1.SetForwardResponse], error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.forwards[req.Msg.GetWorkspaceId()] = req.Msg
+	return connect.NewResponse(&workspacev1.SetForwardResponse{}), nil
+}
+
+// Forwards returns the target of each forwarded host.
+func (p *Platform) Forwards() map[string]string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	targets := map[string]string{}
+	for _, f := range p.forwards {
+		for _, host := range f.GetHosts() {
+			targets[host] = f.GetTarget()
+		}
+	}
+	return targets
 }
 
 // Rows calls look with all workspaces by id. The test may change them.

@@ -1,4 +1,4 @@
-// Package registry is the operator's client for the WorkspaceService of a stack's user service.
+// Package registry is the operator's client for a stack's user service.
 //
 // It guarantees:
 //   - Each call has a token that is valid for one stack only.
@@ -69,27 +69,39 @@ func NewClient(next http.RoundTripper, tokens *Tokens, tracers trace.TracerProvi
 
 // Apply creates or updates the workspace.
 func (c *Client) Apply(ctx context.Context, to Stack, want *workspacev1.ApplyWorkspaceRequest) (*workspacev1.Workspace, error) {
-	return call(ctx, c, to, applyTimeout, workspacev1connect.WorkspaceServiceClient.ApplyWorkspace, want)
+	return call(ctx, c, to, applyTimeout, service.ApplyWorkspace, want)
 }
 
 // Get returns the workspace and its usage, or a Failure of kind NotFound.
 func (c *Client) Get(ctx context.Context, to Stack, id string) (*workspacev1.Workspace, error) {
-	return call(ctx, c, to, callTimeout, workspacev1connect.WorkspaceServiceClient.GetWorkspace, &workspacev1.GetWorkspaceRequest{WorkspaceId: id})
+	return call(ctx, c, to, callTimeout, service.GetWorkspace, &workspacev1.GetWorkspaceRequest{WorkspaceId: id})
 }
 
 // Release releases the workspace and keeps its data.
 func (c *Client) Release(ctx context.Context, to Stack, id string) error {
-	_, err := call(ctx, c, to, callTimeout, workspacev1connect.WorkspaceServiceClient.ReleaseWorkspace, &workspacev1.ReleaseWorkspaceRequest{WorkspaceId: id})
+	_, err := call(ctx, c, to, callTimeout, service.ReleaseWorkspace, &workspacev1.ReleaseWorkspaceRequest{WorkspaceId: id})
 	return err
 }
 
 // Delete deletes the workspace and all its data.
 func (c *Client) Delete(ctx context.Context, to Stack, id string) error {
-	_, err := call(ctx, c, to, callTimeout, workspacev1connect.WorkspaceServiceClient.DeleteWorkspace, &workspacev1.DeleteWorkspaceRequest{WorkspaceId: id})
+	_, err := call(ctx, c, to, callTimeout, service.DeleteWorkspace, &workspacev1.DeleteWorkspaceRequest{WorkspaceId: id})
 	return err
 }
 
-type procedure[Req, Res any] func(workspacev1connect.WorkspaceServiceClient, context.Context, *connect.Request[Req]) (*connect.Response[Res], error)
+// Forward makes the stack's gateway forward the hosts of a workspace to target. No hosts stop that.
+func (c *Client) Forward(ctx context.Context, to Stack, id string, hosts []string, target string) error {
+	_, err := call(ctx, c, to, callTimeout, service.SetForward, &workspacev1.SetForwardRequest{WorkspaceId: id, Hosts: hosts, Target: target})
+	return err
+}
+
+// service has the procedures of one user service.
+type service struct {
+	workspacev1connect.WorkspaceServiceClient
+	workspacev1connect.ForwardServiceClient
+}
+
+type procedure[Req, Res any] func(service, context.Context, *connect.Request[Req]) (*connect.Response[Res], error)
 
 // call repeats the request while the service does not respond, up to maxTries times within limit.
 // All procedures are idempotent.
@@ -100,14 +112,15 @@ func call[Req, Res any](ctx context.Context, c *Client, to Stack, limit time.Dur
 	if err != nil {
 		return nil, err
 	}
-	service := workspacev1connect.NewWorkspaceServiceClient(c.http, to.URL, connect.WithReadMaxBytes(maxMessage), connect.WithSendMaxBytes(maxMessage))
+	limits := connect.WithClientOptions(connect.WithReadMaxBytes(maxMessage), connect.WithSendMaxBytes(maxMessage))
+	user := service{workspacev1connect.NewWorkspaceServiceClient(c.http, to.URL, limits), workspacev1connect.NewForwardServiceClient(c.http, to.URL, limits)}
 	for try := 1; ; try++ {
 		req := connect.NewRequest(msg)
 		req.Header().Set("Authorization", "Bearer "+token)
 		if !trace.SpanContextFromContext(ctx).IsValid() {
 			markAsPoll(req.Header())
 		}
-		res, err := do(service, ctx, req)
+		res, err := do(user, ctx, req)
 		if err == nil {
 			return res.Msg, nil
 		}

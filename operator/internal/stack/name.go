@@ -60,3 +60,8 @@ func NoteAudience(ws *v1alpha1.NoteWorkspace) string { return "note." + Audience
 func GatewayService(ws *v1alpha1.NoteWorkspace) (name string, port int32) {
 	return Name(ws) + "-gateway", 8080
 }
+
+// ForwardTarget returns the URL to which the platform's gateway forwards the requests of ws.
+func ForwardTarget(ws *v1alpha1.NoteWorkspace) string {
+	return fmt.Sprintf("http://%s-gateway-forwarded.%s.svc:8084", Name(ws), ws.Namespace)
+}

@@ -54,6 +54,8 @@ type Config struct {
 	Values map[string]any
 	// The operator's own service account, which may register workspaces with a stack.
 	OperatorNamespace, OperatorServiceAccount string
+	// The platform's release, whose gateway forwards requests to the stacks.
+	PlatformNamespace, PlatformRelease string
 	// How many stacks may be upgraded at the same time. Default: 1.
 	UpgradeAtOnce int
 	// How long an upgrade may take before the upgrades of other stacks stop. Default: 10 minutes.

@@ -124,11 +124,18 @@ func platformValues(c Config) values {
 			}}},
 		}}}
 	}
+	gateway := values{"route": values{"enabled": false}, "ingress": values{"enabled": false}}
+	if c.PlatformNamespace != "" {
+		gateway["forwardedFrom"] = []any{values{
+			"namespaceSelector": values{"matchLabels": values{corev1.LabelMetadataName: c.PlatformNamespace}},
+			"podSelector":       values{"matchLabels": values{"app.kubernetes.io/instance": c.PlatformRelease, "app.kubernetes.io/component": "gateway"}},
+		}}
+	}
 	return values{
 		"global":  global,
 		"user":    user,
 		"note":    note,
-		"gateway": values{"route": values{"enabled": false}, "ingress": values{"enabled": false}},
+		"gateway": gateway,
 		"jaeger":  values{"enabled": false},
 	}
 }

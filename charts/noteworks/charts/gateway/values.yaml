@@ -88,6 +88,11 @@ ingress:
 # global.trustedProxies.
 trustedProxies: []
 
+# Gateways of other stacks that forward requests to this one, as NetworkPolicyPeers. They use the
+# Service <release>-gateway-forwarded, which trusts the client addresses that they report. The operator
+# sets this for dedicated stacks.
+forwardedFrom: []
+
 # Other settings by their names in docs/settings.md, such as LOG_LEVEL: DEBUG or ALLOWED_ORIGINS:
 # https://app.example.org.
 settings: {}
@@ -124,7 +129,8 @@ topologySpread:
   nodes: ScheduleAnyway
   zones: ScheduleAnyway
 
-# Allows only the connections the gateway needs: browsers, the two services, NATS, DNS, spans.
+# Allows only the connections the gateway needs: browsers, the two services, the gateways of
+# dedicated stacks, NATS, DNS, spans.
 networkPolicy:
   enabled: true
   # Clients that may reach the public port, as NetworkPolicyPeers. Default: all.

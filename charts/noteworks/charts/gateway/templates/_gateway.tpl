@@ -1,6 +1,9 @@
 {{/* The gateway's environment variables. .Values.settings can override them. */}}
 {{- define "gateway.environment" -}}
 HTTP_ADDR: ":8080"
+{{- if .Values.forwardedFrom }}
+FORWARDED_ADDR: ":8084"
+{{- end }}
 OPS_ADDR: ":8083"
 WEB_DIR: /web
 USER_HTTP_URL: {{ .Values.upstreams.user | default (printf "http://%s:8081" (include "kit.peer" (list . "user"))) | quote }}

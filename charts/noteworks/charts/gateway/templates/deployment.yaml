@@ -39,6 +39,9 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
             - {name: ops, containerPort: 8083}
+            {{- if .Values.forwardedFrom }}
+            - {name: forwarded, containerPort: 8084}
+            {{- end }}
           env:
             {{- include "kit.env" (list . (include "gateway.environment" . | fromYaml)) | nindent 12 }}
           {{- include "kit.probes" . | nindent 10 }}

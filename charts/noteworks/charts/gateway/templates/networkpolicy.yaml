@@ -19,6 +19,12 @@ spec:
       from:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- with .Values.forwardedFrom }}
+    - ports:
+        - {port: 8084, protocol: TCP}
+      from:
+        {{- toYaml . | nindent 8 }}
+    {{- end }}
     {{- include "kit.ingressMetrics" (list . 8083) | nindent 4 }}
     {{- with .Values.networkPolicy.extraIngress }}
     {{- toYaml . | nindent 4 }}
@@ -28,6 +34,17 @@ spec:
     {{- include "kit.toService" (list . .Values.upstreams.user "user" 8081) | nindent 4 }}
     {{- include "kit.toService" (list . .Values.upstreams.userRpc "user" 8082) | nindent 4 }}
     {{- include "kit.toService" (list . .Values.upstreams.note "note" 8081) | nindent 4 }}
+    {{- if not .Values.forwardedFrom }}
+    # The gateways of dedicated stacks.
+    - to:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels:
+              app.kubernetes.io/component: gateway
+              app.kubernetes.io/part-of: noteworks
+      ports:
+        - {port: 8084, protocol: TCP}
+    {{- end }}
     {{- include "kit.egressNATS" . | nindent 4 }}
     {{- include "kit.egressTracing" . | nindent 4 }}
     {{- with .Values.networkPolicy.extraEgress }}
