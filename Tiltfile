@@ -25,13 +25,14 @@ WEB = 'http://localhost:5173'
 JAEGER = 'http://localhost:16686'
 SERVICES = ['user', 'note', 'gateway']
 PROGRAMS = SERVICES + ['operator']
+DEDICATED_PODS = {'namespaceSelector': {}, 'podSelector': {'matchLabels': {'app.kubernetes.io/part-of': 'noteworks'}}}
 SAMPLES = {'shared': 'acme', 'limits': 'initech'}  # samples and the names of their objects
 
 # Installs the charts as users do. They are rendered with access to the cluster, because existing
 # Secrets keep their values. Objects that Helm keeps after an uninstall stay after `tilt down`, too:
 # the volumes remember the passwords.
 watch_file('charts')
-local('make --silent "$PWD/.tools/bin/helm"', quiet = True)
+local('make --silent helm', quiet = True)
 def render(release, chart, *args):
     objects = str(local([
         '.tools/bin/helm', 'template', release, 'charts/' + chart,
@@ -48,6 +49,7 @@ stack = render(
     '--values', 'charts/noteworks/values-dev.yaml',
     '--set', 'gateway.service.type=NodePort,gateway.service.nodePort=30080',
     '--set', 'global.tracing.jaegerUrl=' + JAEGER,
+    '--set-json', 'jaeger.networkPolicy.spansFrom=' + encode_json([DEDICATED_PODS]),
     '--set', 'user.rpc.callers.operator=%s/noteworks-operator' % k8s_namespace(),
     '--set', 'note.rpc.callers.operator=%s/noteworks-operator' % k8s_namespace(),
     # Pods stop at once, because there is only one of each.
@@ -59,6 +61,10 @@ stack = render(
 operator = render(
     'noteworks-operator', 'noteworks-operator',
     '--values', 'charts/noteworks-operator/values-dev.yaml',
+    # Dedicated stacks run the images that Tilt has built last, and send their spans to this Jaeger.
+    '--set', 'stacks.values.global.imageTag=tilt',
+    '--set', 'stacks.values.global.tracing.endpoint=http://noteworks-jaeger.%s:4318' % k8s_namespace(),
+    '--set', 'stacks.values.global.tracing.jaegerUrl=' + JAEGER,
 )
 definition = render('noteworks-crds', 'noteworks-crds')
 for rendered in [stack, operator, definition]:
@@ -85,10 +91,11 @@ def part(name, label, **kwargs):
 
 # Compiles each program here and copies it into its running pod, where tools/dev/live restarts it.
 for service in PROGRAMS:
+    files = [service] + (['web.tar'] if service == 'gateway' else [])
     local_resource(
         'compile-' + service,
         cmd = 'make --silent dev-program SERVICE=' + service,
-        deps = (['operator', 'charts', 'services/api'] if service == 'operator' else ['services']) + ['go.mod', 'go.sum'],
+        deps = (['operator', 'charts', 'services/api'] if service == 'operator' else ['services']) + ['go.mod', 'go.sum', 'VERSION'],
         ignore = ['**/*_test.go', 'services/noteworks', 'services/systemtest'] + ['services/' + s for s in SERVICES if s != service],
         allow_parallel = True,
         labels = ['app'],
@@ -96,18 +103,25 @@ for service in PROGRAMS:
     custom_build(
         'noteworks/' + service,
         'make --silent dev-image SERVICE=%s REF=$EXPECTED_REF IMAGE_LOAD="kind load image-archive --name %s"' % (service, cluster),
-        deps = ['dist/dev/' + service, 'tools/dev'],
+        deps = ['dist/dev/' + file for file in files] + ['tools/dev'],
         skips_local_docker = True,
         disable_push = True,
-        live_update = [
-            fall_back_on('tools/dev'),
-            sync('dist/dev/' + service, '/' + service),
-        ],
+        live_update = [fall_back_on('tools/dev')] + [sync('dist/dev/' + file, '/' + file) for file in files],
     )
+
+# The gateway serves the web app for every workspace. Reload the page after a build.
+local_resource(
+    'compile-web',
+    cmd = 'make --silent dev-web',
+    deps = ['web/' + source for source in ['src', 'public', 'index.html', 'link.html', 'vite.config.ts', 'package-lock.json']],
+    ignore = ['**/*.test.ts', '**/testdata'],
+    allow_parallel = True,
+    labels = ['app'],
+)
 
 part('user', 'app', resource_deps = ['compile-user'])
 part('note', 'app', resource_deps = ['compile-note'])
-part('gateway', 'app', resource_deps = ['compile-gateway'], links = [link(APP, 'API')])
+part('gateway', 'app', resource_deps = ['compile-gateway', 'compile-web'], links = [link(APP, 'Noteworks')])
 part('operator', 'app', resource_deps = ['compile-operator', 'definition'])
 
 # It only describes the pods of backups, which run the operator's program.
@@ -129,15 +143,15 @@ k8s_resource(
     labels = ['app'],
 )
 
-# The web app with hot reload; its requests go to the gateway.
+# On request: the web app of the workspace "default" with hot reload. Its requests go to the gateway.
 local_resource(
-    'web',
-    cmd = 'make --silent web/node_modules/.package-lock.json',
-    deps = ['web/package-lock.json'],
+    'vite',
+    auto_init = False,
+    resource_deps = ['compile-web'],
     serve_cmd = 'npm run --silent --prefix web dev -- --port 5173 --strictPort',
     serve_env = {'BASE_URL': APP},
     readiness_probe = probe(period_secs = 5, http_get = http_get_action(5173)),
-    links = [link(WEB, 'Noteworks')],
+    links = [link(WEB, 'Hot reload')],
     labels = ['app'],
 )
 
@@ -158,13 +172,8 @@ part('jaeger', 'observability', port_forwards = [port_forward(16686, 16686, name
 def button(name, cmd, **kwargs):
     local_resource(name, cmd = cmd, auto_init = False, trigger_mode = TRIGGER_MODE_MANUAL, labels = ['tests'], **kwargs)
 
-# A dedicated stack uses release images, so they must be built first.
-button('dedicated', 'make images-load && kubectl apply -f config/samples/dedicated.yaml', env = {'IMAGE_LOAD': 'kind load image-archive --name ' + cluster}, resource_deps = ['operator'])
+button('dedicated', 'kubectl apply -f config/samples/dedicated.yaml', resource_deps = ['operator'])
 button('seed', 'go run ./test/seed -url ' + APP, resource_deps = ['gateway', 'note', 'user'])
-button(
-    'end-to-end',
-    'make images-load && make images-load TAG=0.1.0-next && make e2e',
-    env = {'IMAGE_LOAD': 'kind load image-archive --name ' + cluster},
-)
+button('end-to-end', 'make images-load && make images-load TAG=$(cat VERSION)-next && make e2e')
 button('load', 'make bench')
 button('tests', 'make test')

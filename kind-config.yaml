@@ -11,8 +11,8 @@ containerdConfigPatches:
       config_path = "/etc/containerd/certs.d"
 nodes:
   - role: control-plane
-    # The default of kind v0.33.0; the charts are tested on Kubernetes 1.37.
-    image: kindest/node:v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5
+    # No image: each version of kind works only with its own. The charts need Kubernetes 1.30, which is the
+    # default from kind 0.23 on.
     extraPortMappings:
       # http://localhost:8080 leads to the gateway's Service, which the Tiltfile gives the node port
       # 30080.

@@ -5,7 +5,7 @@ package e2e
 import (
 	"fmt"
 	"maps"
-	"strconv"
+	"path"
 	"strings"
 	"testing"
 
@@ -54,16 +54,17 @@ func TestTheStackRunsWithTheIDsThatAClusterAssigns(t *testing.T) {
 	s.pair(t).continues(t, s)
 }
 
-// buildReleased builds the images and charts of a released commit.
-const buildReleased = `
-make dist/released/477e4ac9
-for image in dist/released/477e4ac9/dist/images/*.tar; do ${IMAGE_LOAD:-kind load image-archive} "$image"; done
-`
+// loadLastRelease builds the images of the last release, loads them, and returns the folder of its charts.
+func (s *stack) loadLastRelease(t *testing.T) string {
+	t.Helper()
+	const folder = "dist/released/b2677758"
+	s.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", s.root, path.Base(folder)))
+	return folder + "/charts"
+}
 
 func TestAReleasedInstallationKeepsItsPasswordsAndNotesWithHelmAndWithout(t *testing.T) {
 	s := ownStack(t)
-	s.shell(t, t.TempDir(), "cd "+strconv.Quote(s.root)+buildReleased)
-	_, err := s.helm(append([]string{"install", release, "dist/released/477e4ac9/charts/noteworks", "--wait", "--set", "global.imageTag=477e4ac9"}, values()...)...)
+	_, err := s.helm(append([]string{"install", release, s.loadLastRelease(t) + "/noteworks", "--wait"}, values()...)...)
 	must(t, err)
 	first, second := s.pair(t), s.pair(t)
 

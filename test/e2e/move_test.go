@@ -35,7 +35,7 @@ func moveFromOneMachine(t *testing.T) {
 	note, err := ann.Create(ctx, "Hello", "hello, Bob")
 	must(t, err)
 	must(t, ann.Share(ctx, note.ID, bob.User().ID, "viewer"))
-	file, before := archiveAtRest(t, func(path string) { noteworks(t, "backup", path, "--data", data) })
+	file, before := archiveAtRest(t, func(path string) { runCommand(t, "backup", path, "--data", data) })
 
 	account := s.namespace + "/oncall"
 	_, err = s.kube.CoreV1().ServiceAccounts(s.namespace).Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "oncall"}}, metav1.CreateOptions{})
@@ -47,7 +47,7 @@ func moveFromOneMachine(t *testing.T) {
 		must(t, os.WriteFile(token, []byte(s.token(t, "oncall", "noteworks-"+service)), 0o600))
 		there = append(there, "--server", "http://"+s.service(t, service, "8082"), "--token-file", token)
 	}
-	noteworks(t, append([]string{"restore", file}, there...)...)
+	runCommand(t, append([]string{"restore", file}, there...)...)
 
 	moved := client.New(s.gateway(t), nil)
 	must(t, moved.Login(ctx, "bob@example.com", password))
@@ -57,7 +57,7 @@ func moveFromOneMachine(t *testing.T) {
 		t.Errorf("Bob reads %q", read.Body)
 	}
 	eventually(t, time.Minute, "all hashes are equal", func(context.Context) error {
-		_, again := archiveAtRest(t, func(path string) { noteworks(t, append([]string{"backup", path}, there...)...) })
+		_, again := archiveAtRest(t, func(path string) { runCommand(t, append([]string{"backup", path}, there...)...) })
 		if !reflect.DeepEqual(again, before) {
 			return errors.New("the archive of the cluster differs")
 		}
@@ -65,7 +65,7 @@ func moveFromOneMachine(t *testing.T) {
 	})
 
 	var made struct{ URL string }
-	must(t, json.Unmarshal(noteworks(t, append([]string{"reset-password", "owner@noteworks.example", "-o", "json"}, there...)...), &made))
+	must(t, json.Unmarshal(runCommand(t, append([]string{"reset-password", "owner@noteworks.example", "-o", "json"}, there...)...), &made))
 	must(t, client.New(s.gateway(t), nil).ResetPassword(ctx, made.URL, password))
 }
 
@@ -100,8 +100,8 @@ func (s *stack) oneMachine(t *testing.T) (url, data string) {
 	return "", ""
 }
 
-// noteworks runs a command for operators, and returns what it printed.
-func noteworks(t *testing.T, args ...string) []byte {
+// runCommand runs a command for operators, and returns what it printed.
+func runCommand(t *testing.T, args ...string) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	if status := cli.Run(t.Context(), args, &out, &out); status != 0 {

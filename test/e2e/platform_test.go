@@ -10,6 +10,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -289,6 +290,7 @@ func (m *team) dedicatedService(t *testing.T, w *v1alpha1.NoteWorkspace, part st
 	t.Helper()
 	list, err := m.kube.CoreV1().Services(m.ns).List(t.Context(), metav1.ListOptions{LabelSelector: "app.kubernetes.io/name=" + part})
 	must(t, err)
+	list.Items = slices.DeleteFunc(list.Items, func(s corev1.Service) bool { return strings.HasSuffix(s.Name, "-forwarded") })
 	if len(list.Items) != 1 {
 		t.Fatalf("%s has %d Services of %s", w.Name, len(list.Items), part)
 	}

@@ -5,13 +5,10 @@ package e2e
 import (
 	"context"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
-
-	"k8s.io/client-go/tools/clientcmd"
 
 	"noteworks.dev/test/client"
 )
@@ -94,37 +91,4 @@ func guide(t *testing.T, root, way string) recovery {
 		t.Fatalf("the guide has no commands for the new cluster of %q", way)
 	}
 	return recovery{commands(general), commands(before), commands(after)}
-}
-
-// commands returns the indented lines of a text.
-func commands(text string) string {
-	var found []string
-	for line := range strings.Lines(text) {
-		if command, is := strings.CutPrefix(line, "    "); is {
-			found = append(found, command)
-		}
-	}
-	return strings.Join(found, "")
-}
-
-// shell runs commands in a folder, with kubectl and helm for the stack's namespace.
-func (s *stack) shell(t *testing.T, folder, script string) {
-	t.Helper()
-	config, err := clientcmd.LoadFromFile(os.Getenv("KUBECONFIG"))
-	must(t, err)
-	config.Contexts[config.CurrentContext].Namespace = s.namespace
-	file := filepath.Join(t.TempDir(), "kubeconfig")
-	must(t, clientcmd.WriteToFile(*config, file))
-	for _, part := range []string{"charts", "dist"} {
-		if err := os.Symlink(filepath.Join(s.root, part), filepath.Join(folder, part)); !os.IsExist(err) {
-			must(t, err)
-		}
-	}
-	cmd := exec.CommandContext(context.WithoutCancel(t.Context()), "bash", "-euxo", "pipefail", "-c", script)
-	cmd.Dir = folder
-	tools := filepath.Join(s.root, ".tools/bin") + ":" + filepath.Join(s.root, ".tools/kubernetes/bin")
-	cmd.Env = append(os.Environ(), "KUBECONFIG="+file, "PATH="+tools+":"+os.Getenv("PATH"))
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
 }

@@ -183,7 +183,7 @@ func (m *team) bringZip(t *testing.T, by *client.Client) client.Note {
 	_, err = by.Do(t.Context(), http.MethodPost, "/api/v1/me/tokens", nil, map[string]any{"name": "Import", "scope": "write", "expiresInDays": 1}, &made)
 	must(t, err)
 	must(t, os.WriteFile(token, []byte(made.Token), 0o600))
-	noteworks(t, "import", "--web", filepath.Join(m.root, "web/dist"), "--url", by.Base(), "--token-file", token, "--flat", packed)
+	runCommand(t, "import", "--web", filepath.Join(m.root, "web/dist"), "--url", by.Base(), "--token-file", token, "--flat", packed)
 	var found client.Note
 	eventually(t, 20*time.Second, "the notes are there", func(ctx context.Context) error {
 		all, err := by.List(ctx, "tag=work")

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
+	noteworks "noteworks.dev"
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/e2e/forward"
 )
@@ -90,7 +91,7 @@ func singlePod(name string, volume metav1.ObjectMeta) *corev1.Pod {
 			RunAsNonRoot: ptr.To(true), FSGroup: ptr.To[int64](65532), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 		},
 		Containers: []corev1.Container{{
-			Name: "noteworks", Image: "noteworks/noteworks:0.1.0",
+			Name: "noteworks", Image: "noteworks/noteworks:" + noteworks.Version(),
 			Env:            []corev1.EnvVar{{Name: "NOTEWORKS_SIGN_UP", Value: "example.com"}},
 			Ports:          []corev1.ContainerPort{{Name: "http", ContainerPort: 8080}},
 			ReadinessProbe: &corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromString("http")}}, PeriodSeconds: 1},

@@ -22,6 +22,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	noteworks "noteworks.dev"
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/e2e/forward"
 )
@@ -186,10 +187,10 @@ func values() []string {
 }
 
 // nextTag returns a second tag of the same images, for upgrades.
-func nextTag() string { return cmp.Or(os.Getenv("E2E_NEXT_TAG"), "0.1.0-next") }
+func nextTag() string { return cmp.Or(os.Getenv("E2E_NEXT_TAG"), noteworks.Version()+"-next") }
 
 // packed returns the path of a chart's archive, written by `make helm-package`.
-func packed(chart string) string { return "dist/charts/" + chart + "-0.1.0.tgz" }
+func packed(chart string) string { return "dist/charts/" + chart + "-" + noteworks.Version() + ".tgz" }
 
 func (s *stack) install(args ...string) error {
 	began := time.Now()

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -20,7 +21,6 @@ import (
 	"noteworks.dev/operator/api/v1alpha1"
 )
 
-// This is the short run of .ci/run: see the Makefile's e2e-short.
 func TestTiltInstallsEverythingFromANewClone(t *testing.T) {
 	d := newDeveloper(t)
 	if said := d.run(t, "ci"); strings.Contains(said, "uncategorized") {
@@ -30,29 +30,23 @@ func TestTiltInstallsEverythingFromANewClone(t *testing.T) {
 	d.team(t).requireFirstWorkspace(t)
 }
 
-func TestTiltBringsASavedFileIntoItsPodAndKeepsTheDataOverADown(t *testing.T) {
+func TestTiltBringsSavedFilesIntoTheirPodsAndKeepsTheDataOverADown(t *testing.T) {
 	d := newDeveloper(t)
 	stop := d.up(t)
 	both := d.pair(t)
-	pods, err := d.pods(t.Context(), "note")
+	before, err := d.pods(t.Context(), "note")
 	must(t, err)
-
-	must(t, os.WriteFile(filepath.Join(d.clone, "services/note/saved.go"), []byte(`package main
-
-import "net/http"
-
-func init() {
-	go http.ListenAndServe(":8099", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.Write([]byte("saved")) }))
-}
-`), 0o600))
-	took := eventually(t, 2*time.Minute, "the same pod answers with the saved code", func(ctx context.Context) error {
-		answer, err := d.kube.CoreV1().Pods(d.namespace).ProxyGet("http", pods[0].Name, "8099", "/", nil).DoRaw(ctx)
-		if err == nil && string(answer) != "saved" {
-			err = fmt.Errorf("it answers %q", answer)
+	for i := range 10 { // each program takes a fifth of the pod's memory
+		d.savesGo(t, before[0].Name, fmt.Sprint("version ", i))
+	}
+	d.savesWeb(t)
+	after, err := d.pods(t.Context(), "")
+	must(t, err)
+	for _, pod := range after {
+		if part := pod.Labels["app.kubernetes.io/component"]; (part == "note" || part == "gateway") && pod.Status.ContainerStatuses[0].RestartCount > 0 {
+			t.Errorf("%s has restarted: %s", pod.Name, stateOf(pod))
 		}
-		return err
-	})
-	t.Logf("from saving to the answer: %v", took.Round(100*time.Millisecond))
+	}
 
 	stop()
 	d.run(t, "down")
@@ -65,6 +59,42 @@ func init() {
 	})
 	d.up(t)
 	both.continues(t, d.stack)
+}
+
+// savesGo saves a file of the note service, and waits until this pod answers with its text.
+func (d *developer) savesGo(t *testing.T, pod, text string) {
+	t.Helper()
+	must(t, os.WriteFile(filepath.Join(d.clone, "services/note/saved.go"), fmt.Appendf(nil, `package main
+
+import "net/http"
+
+func init() {
+	go http.ListenAndServe(":8099", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.Write([]byte(%q)) }))
+}
+`, text), 0o600))
+	took := eventually(t, 2*time.Minute, "the same pod answers with the saved code", func(ctx context.Context) error {
+		answer, err := d.kube.CoreV1().Pods(d.namespace).ProxyGet("http", pod, "8099", "/", nil).DoRaw(ctx)
+		if err == nil && string(answer) != text {
+			err = fmt.Errorf("it answers %q", answer)
+		}
+		return err
+	})
+	t.Logf("from saving to the answer: %v", took.Round(100*time.Millisecond))
+}
+
+// savesWeb saves a file of the web app, and waits until the same gateway serves it for a workspace.
+func (d *developer) savesWeb(t *testing.T) {
+	t.Helper()
+	gateway, err := d.pods(t.Context(), "gateway")
+	must(t, err)
+	d.shell(t, d.clone, `sed -i 's|</head>|<meta name="saved"></head>|' web/index.html`)
+	took := eventually(t, 3*time.Minute, "the page has the saved tag", func(ctx context.Context) error {
+		return d.command(ctx, t, d.clone, `curl --silent --header 'Host: acme.localhost:8080' http://127.0.0.1:8080/ | grep 'name="saved"'`).Run()
+	})
+	t.Logf("from saving a web file to the page: %v", took.Round(100*time.Millisecond))
+	if now, err := d.pods(t.Context(), "gateway"); err != nil || now[0].UID != gateway[0].UID {
+		t.Errorf("the gateway's pod was replaced: %v", err)
+	}
 }
 
 func TestTiltRefusesAClusterThatIsNotForDevelopment(t *testing.T) {
@@ -86,7 +116,8 @@ func TestTiltRefusesAClusterThatIsNotForDevelopment(t *testing.T) {
 	}
 }
 
-// A developer has a copy of the repository in which nothing was built, and a namespace for Tilt.
+// A developer has a copy of the repository in which nothing was built, and a namespace for Tilt. The
+// copy is reached by a link, and has a space in its path.
 type developer struct {
 	*platform
 	clone string
@@ -94,7 +125,9 @@ type developer struct {
 
 func newDeveloper(t *testing.T) *developer {
 	t.Helper()
-	d := &developer{platform: &platform{stack: ownStack(t)}, clone: t.TempDir()}
+	d := &developer{platform: &platform{stack: ownStack(t)}, clone: filepath.Join(t.TempDir(), "link")}
+	folder := filepath.Join(t.TempDir(), "my projects")
+	must(t, errors.Join(os.Mkdir(folder, 0o750), os.Symlink(folder, d.clone)))
 	var err error
 	d.api, err = apiClient(d.config)
 	must(t, err)
@@ -104,7 +137,7 @@ git ls-files -z --cached --others --exclude-standard | tar --create --null --fil
 for fetched in .tools web/node_modules; do ln -sfn "$PWD/$fetched" %[2]q/$fetched; done`, d.root, d.clone))
 	t.Cleanup(func() {
 		d.run(t, "down")
-		d.shell(t, t.TempDir(), "kubectl delete --ignore-not-found crd noteworkspaces.noteworks.dev noteworkspacebackups.noteworks.dev")
+		d.shell(t, t.TempDir(), "kubectl delete --ignore-not-found --timeout 1m crd noteworkspaces.noteworks.dev noteworkspacebackups.noteworks.dev")
 	})
 	return d
 }
@@ -113,7 +146,7 @@ func tilt(ctx context.Context, t *testing.T, folder string, args ...string) *exe
 	program, err := filepath.Abs("../../.tools/tilt/tilt")
 	must(t, err)
 	cmd := exec.CommandContext(ctx, program, args...)
-	cmd.Dir, cmd.Env = folder, append(os.Environ(), "TILT_DISABLE_ANALYTICS=1", "TILT_DEV_DIR="+t.TempDir(), "TILT_PORT=0")
+	cmd.Dir, cmd.Env = folder, append(os.Environ(), "PWD="+folder, "TILT_DISABLE_ANALYTICS=1", "TILT_DEV_DIR="+t.TempDir(), "TILT_PORT=0")
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) } // so that it ends what it has started
 	cmd.WaitDelay = 30 * time.Second
 	return cmd
@@ -149,15 +182,16 @@ func (d *developer) up(t *testing.T) (stop func()) {
 	}
 	t.Cleanup(func() {
 		if stop(); t.Failed() {
-			t.Log(tail(said()))
+			t.Log(tail(regexp.MustCompile(`.*"level":"DEBUG".*\n`).ReplaceAllString(said(), "")))
 		}
 	})
-	eventually(t, 15*time.Minute, "everything runs", func(ctx context.Context) error {
+	took := eventually(t, 15*time.Minute, "everything runs", func(ctx context.Context) error {
 		if text := said(); strings.Contains(text, "Build Failed") || strings.Contains(text, "ERROR: Traceback") {
 			t.Fatal("Tilt waits for a correction")
 		}
 		return errors.Join(d.runs(append(allCharts(), operatorRelease)...)(ctx), d.api.Get(ctx, ctrl.ObjectKey{Namespace: d.namespace, Name: "acme"}, &v1alpha1.NoteWorkspace{}))
 	})
+	t.Logf("tilt up took %v", took.Round(time.Second))
 	return stop
 }
 

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v3"
-	"sigs.k8s.io/kind/pkg/apis/config/defaults"
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
 )
 
@@ -34,8 +33,8 @@ func TestKindTakesItsConfigurationAndMapsThePortOfTheGateway(t *testing.T) {
 	if err := decoder.Decode(&c); err != nil {
 		t.Fatal(err)
 	}
-	if c.Kind != "Cluster" || c.APIVersion != "kind.x-k8s.io/v1alpha4" || c.Name != "noteworks" || c.Nodes[0].Image != defaults.Image {
-		t.Errorf("kind's cluster is %+v, the default image %s", c, defaults.Image)
+	if c.Kind != "Cluster" || c.APIVersion != "kind.x-k8s.io/v1alpha4" || c.Name != "noteworks" || c.Nodes[0].Image != "" {
+		t.Errorf("kind's cluster is %+v; want one with the image of the installed kind", c)
 	}
 	for _, m := range c.Nodes[0].ExtraMounts {
 		if !strings.Contains(c.ContainerdConfigPatches[0], strconv.Quote(m.ContainerPath)) {

@@ -67,15 +67,21 @@ func TestANewerProgramReplacesTheRunningOne(t *testing.T) {
 	}()
 	says(t, note, fmt.Sprintf("%s has %d bytes\n", self, len(program)))
 
-	if err := unpack(archive(t, append(program, "newer"...)), socket); err != nil {
-		t.Fatal(err)
+	for range 5 {
+		program = append(program, '+')
+		if err := unpack(archive(t, "user", program), socket, ""); err != nil {
+			t.Fatal(err)
+		}
+		says(t, note, fmt.Sprintf("terminated\n%s has %d bytes\n", self, len(program)))
 	}
-	says(t, note, fmt.Sprintf("terminated\n%s has %d bytes\n", self, len(program)+5))
 
-	if err := unpack(archive(t, []byte("no program")), socket); err == nil || !strings.Contains(err.Error(), "not started") {
+	if err := unpack(archive(t, "user", []byte("no program")), socket, ""); err == nil || !strings.Contains(err.Error(), "not started") {
 		t.Errorf("an invalid program: %v", err)
 	}
-	says(t, note, fmt.Sprintf("terminated\n%s has %d bytes\n", self, len(program)+5)) // the previous program runs again
+	says(t, note, fmt.Sprintf("terminated\n%s has %d bytes\n", self, len(program))) // the previous program runs again
+	if n := programsInMemory(t); n != 1 {
+		t.Errorf("%d programs are in memory; want only the running one", n)
+	}
 
 	cancel()
 	select {
@@ -88,14 +94,40 @@ func TestANewerProgramReplacesTheRunningOne(t *testing.T) {
 	}
 }
 
-func archive(t *testing.T, program []byte) io.Reader {
+func programsInMemory(t *testing.T) (n int) {
+	t.Helper()
+	open, err := filepath.Glob("/proc/self/fd/*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range open {
+		if target, _ := os.Readlink(file); strings.HasPrefix(target, "/memfd:program") {
+			n++
+		}
+	}
+	return n
+}
+
+func TestANewerWebAppReplacesAllFilesOfTheEarlierOne(t *testing.T) {
+	site := t.TempDir()
+	for _, name := range []string{"./assets/old.js", "./assets/new.js"} {
+		if err := unpack(archive(t, siteArchive, archive(t, name, []byte("code")).Bytes()), "", site); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if files, _ := filepath.Glob(site + "/*/*"); len(files) != 1 || filepath.Base(files[0]) != "new.js" {
+		t.Errorf("the files are %q", files)
+	}
+}
+
+func archive(t *testing.T, name string, content []byte) *bytes.Buffer {
 	t.Helper()
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
-	if err := w.WriteHeader(&tar.Header{Name: "user", Mode: 0o755, Size: int64(len(program))}); err != nil {
+	if err := w.WriteHeader(&tar.Header{Name: name, Mode: 0o755, Size: int64(len(content))}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := w.Write(program); err != nil {
+	if _, err := w.Write(content); err != nil {
 		t.Fatal(err)
 	}
 	if err := w.Close(); err != nil {

@@ -6,7 +6,7 @@
 //
 // As in the released image, the file system is read-only and contains no tar. So this command also
 // acts as the `tar` that Tilt calls to copy files: it sends the program to process 1, which keeps
-// it in memory and starts it from there.
+// it in memory and starts it from there. A newer web app replaces the gateway's files without a restart.
 package main
 
 import (
@@ -37,7 +37,7 @@ func main() {
 func run(args []string) (int, error) {
 	switch filepath.Base(args[0]) {
 	case "tar":
-		return outcome(unpack(os.Stdin, socket))
+		return outcome(unpack(os.Stdin, socket, siteFolder))
 	case "rm":
 		return 0, nil // Tilt deletes files that are missing locally, such as a program during its build
 	}
@@ -46,6 +46,9 @@ func run(args []string) (int, error) {
 	}
 	if len(args) > 2 { // a command that ends, such as a migration
 		return 1, syscall.Exec(args[1], args[1:], os.Environ())
+	}
+	if err := serveSite("/"+siteArchive, siteFolder); err != nil {
+		return 1, fmt.Errorf("the web app: %w", err)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, os.Interrupt)
 	defer stop()

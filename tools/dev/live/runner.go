@@ -49,8 +49,12 @@ func (r *runner) run(ctx context.Context) (int, error) {
 	arrivals := make(chan arrival)
 	go r.receive(ctx, listener, arrivals)
 
-	path := r.program
-	p, err := r.start(path)
+	current, err := os.Open(r.program)
+	if err != nil {
+		return 1, err
+	}
+	defer func() { _ = current.Close() }() // opened for reading only
+	p, err := r.start(current)
 	if err != nil {
 		return 1, err
 	}
@@ -65,15 +69,15 @@ func (r *runner) run(ctx context.Context) (int, error) {
 		case next := <-arrivals:
 			r.end(p)
 			began := time.Now()
-			newer := fmt.Sprintf("/proc/%d/fd/%d", os.Getpid(), next.file.Fd())
-			p, err = r.start(newer)
-			if err == nil {
-				path = newer
+			unused := next.file
+			if p, err = r.start(next.file); err == nil {
+				unused, current = current, next.file
 				_, _ = fmt.Fprintf(r.out, "live: the newer %s was started in %v\n", r.program, time.Since(began).Round(time.Millisecond))
 			}
+			_ = unused.Close() // an open program counts against the pod's memory
 			next.answer <- err
 			if err != nil {
-				if p, err = r.start(path); err != nil {
+				if p, err = r.start(current); err != nil {
 					return 1, err
 				}
 			}
@@ -81,8 +85,8 @@ func (r *runner) run(ctx context.Context) (int, error) {
 	}
 }
 
-func (r *runner) start(path string) (*process, error) {
-	cmd := exec.Command(path) //nolint:noctx // end stops it
+func (r *runner) start(program *os.File) (*process, error) {
+	cmd := exec.Command(fmt.Sprintf("/proc/%d/fd/%d", os.Getpid(), program.Fd())) //nolint:noctx,gosec // end stops it; the path is our own
 	cmd.Args = []string{r.program}
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	if err := cmd.Start(); err != nil {
@@ -131,7 +135,7 @@ func (r *runner) take(ctx context.Context, conn net.Conn, arrivals chan<- arriva
 	if err != nil {
 		return err
 	}
-	file := os.NewFile(uintptr(fd), r.program) // stays open, because the program runs from it
+	file := os.NewFile(uintptr(fd), r.program) // run closes it when another program has replaced it
 	n, err := io.Copy(file, conn)
 	if err == nil && n == 0 {
 		err = errors.New("an empty file")
@@ -143,7 +147,7 @@ func (r *runner) take(ctx context.Context, conn net.Conn, arrivals chan<- arriva
 	select {
 	case arrivals <- arrival{file, answer}:
 	case <-ctx.Done():
-		return ctx.Err()
+		return errors.Join(ctx.Err(), file.Close())
 	}
 	return <-answer
 }

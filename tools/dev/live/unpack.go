@@ -3,32 +3,23 @@
 package main
 
 import (
-	"archive/tar"
 	"errors"
 	"fmt"
 	"io"
 	"net"
+	"path"
 	"strings"
 )
 
-// unpack sends each file of an archive to the process that listens on socket, and waits until it
-// runs.
-func unpack(archive io.Reader, socket string) error {
-	for files := tar.NewReader(archive); ; {
-		header, err := files.Next()
-		if errors.Is(err, io.EOF) {
-			return nil
+// unpack installs the web app of an archive in site. It sends any other file to the process that listens
+// on socket, and waits until it runs.
+func unpack(archive io.Reader, socket, site string) error {
+	return eachFile(archive, func(name string, content io.Reader) error {
+		if path.Base(name) == siteArchive {
+			return installSite(content, site)
 		}
-		if err != nil {
-			return fmt.Errorf("read the archive: %w", err)
-		}
-		if header.Typeflag != tar.TypeReg {
-			continue
-		}
-		if err := send(files, socket); err != nil {
-			return fmt.Errorf("%s: %w", header.Name, err)
-		}
-	}
+		return send(content, socket)
+	})
 }
 
 func send(program io.Reader, socket string) error {
