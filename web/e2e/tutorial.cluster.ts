@@ -58,7 +58,7 @@ it('two people share a note, see it live, and find the whole trace on the first 
   const last = (await rows.last().boundingBox())!
   expect(last.y + last.height).toBeLessThanOrEqual(950)
 
-  const divider = (await jaeger.locator('.TimelineColumnResizer--dragger').boundingBox())!
+  const divider = (await jaeger.locator('.VerticalResizer--dragger').boundingBox())!
   await jaeger.mouse.move(divider.x, divider.y + 10)
   await jaeger.mouse.down()
   await jaeger.mouse.move(640, divider.y + 10, { steps: 3 }) // room for the whole names
