@@ -206,7 +206,7 @@ func (c *Config) controller() controller.Config {
 			URL: fmt.Sprintf("http://%s-note.%s.svc:%d", c.PlatformRelease, c.PlatformNamespace, rpcPort), Audience: c.NoteAudience,
 		},
 		PlatformNamespace: c.PlatformNamespace,
-		PlatformGateway:   c.PlatformRelease + "-gateway",
+		PlatformRelease:   c.PlatformRelease,
 		Operator:          c.Namespace + "/" + c.ServiceAccount,
 		Namespace:         c.Namespace,
 		BaseDomain:        c.BaseDomain,

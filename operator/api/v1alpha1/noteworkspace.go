@@ -495,6 +495,8 @@ const (
 	ConditionRestored   = "Restored"
 	ConditionRouted     = "Routed"
 	ConditionBackedUp   = "BackedUp"
+	// ConditionDegraded is present only while it is true: the workspace works, but not all of it.
+	ConditionDegraded = "Degraded"
 	// Reconciling and Stalled tell tools such as Flux and Helm whether to wait for Ready or to give up.
 	// Each exists only while it is true.
 	ConditionReconciling = "Reconciling"

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,7 +28,7 @@ func (r *Reconciler) routeByPlatform(ctx context.Context, w *work) error {
 	}
 	w.routed = w.yes(ReasonRoutedByPlatform, "the platform's route serves all slugs below "+r.Config.BaseDomain)
 	if host := w.ws.Spec.Host; host != "" {
-		w.routed = w.yes(ReasonRouteByHand, byHand(host, r.Config.PlatformGateway, r.Config.PlatformNamespace, gatewayPort))
+		w.routed = w.yes(ReasonRouteByHand, byHand(host, r.Config.PlatformRelease+"-gateway", r.Config.PlatformNamespace, gatewayPort))
 	}
 	return nil
 }
@@ -35,13 +36,13 @@ func (r *Reconciler) routeByPlatform(ctx context.Context, w *work) error {
 // notForwarded returns the condition Routed after the platform did not accept a forward. A dedicated
 // stack also works without a platform, by a manual route.
 func (r *Reconciler) notForwarded(w *work, failure *registry.Failure) verdict {
-	down := failure.Kind == registry.Unavailable
+	down := failure.Kind == registry.Unavailable || failure.Kind == registry.Absent && w.platform.installed
 	switch {
 	case w.routed.is() && w.routed.generation == w.ws.Generation && (down || failure.Kind == registry.Absent):
 		return w.routed // gateways remember their forwards
 	case down && !w.routed.is():
 		return w.unknown(ReasonPlatformUnavailable, fmt.Sprintf(
-			"the platform's gateway cannot forward to the workspace yet, because %s does not respond: %s", r.Config.Platform.URL, failure.Detail))
+			"the platform's gateway cannot forward to the workspace yet, because %s", cmp.Or(w.platform.blocking(), r.Config.Platform.URL+" does not respond")))
 	}
 	service, namespace, port := r.backend(w)
 	return w.yes(ReasonRouteByHand, fmt.Sprintf("the platform does not forward to the workspace (%s), and %s",

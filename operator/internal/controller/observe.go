@@ -27,6 +27,10 @@ type work struct {
 	restored, backedUp        verdict
 	found                     v1alpha1.NoteWorkspaceStatus // the new status without its conditions
 
+	health, platform health // of its own stack, and of the platform
+	// hasRun means that its dedicated stack has been ready with the present spec.
+	hasRun bool
+
 	tracer trace.Tracer
 	span   trace.Span
 	// unanswered is the error of reading the workspace from the user service.
@@ -40,7 +44,7 @@ func (r *Reconciler) observe(ctx context.Context, key types.NamespacedName) (*wo
 		return nil, wrap("observe "+key.String(), client.IgnoreNotFound(err))
 	}
 	if ws.DeletionTimestamp != nil && !controllerutil.ContainsFinalizer(ws, Finalizer) {
-		return nil, nil //nolint:nilnil // depart looks what is left
+		return nil, nil //nolint:nilnil // cleanupOrphan checks what is left
 	}
 	w := &work{ws: ws, began: r.Now(), tracer: r.Tracer, found: *ws.Status.DeepCopy()}
 	w.stack = w.before(v1alpha1.ConditionStackReady)

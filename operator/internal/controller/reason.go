@@ -14,6 +14,10 @@ const (
 	// StackRefused: the API server rejects an object of the stack because of a quota, missing
 	// rights or a policy.
 	ReasonStackRefused = "StackRefused"
+	// StackUnavailable: a part of the dedicated stack is down.
+	ReasonStackUnavailable = "StackUnavailable"
+	// LiveUpdatesPaused: NATS is down. People can still open and save notes.
+	ReasonLiveUpdatesPaused = "LiveUpdatesPaused"
 
 	// Registered: the user service has the workspace with the values of the spec.
 	ReasonRegistered = "Registered"
@@ -33,9 +37,9 @@ const (
 	ReasonOwnerSecretTaken = "OwnerSecretTaken"
 	// OwnerSecretRefused: the API server rejects the Secret <name>-owner.
 	ReasonOwnerSecretRefused = "OwnerSecretRefused"
-	// PlatformUnavailable: the user service does not respond.
+	// PlatformUnavailable: a part of the platform is down, or the user service does not respond.
 	ReasonPlatformUnavailable = "PlatformUnavailable"
-	// PlatformNotFound: the user service's host name does not exist; usually the platform is not
+	// PlatformNotFound: the user service's Service does not exist; usually the platform is not
 	// installed.
 	ReasonPlatformNotFound = "PlatformNotFound"
 	// PlatformFailed: the user service responds with an internal error.

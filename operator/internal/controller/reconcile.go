@@ -35,13 +35,13 @@ type Stacks interface {
 
 // Config are the platform's settings for all workspaces.
 type Config struct {
-	// Platform is the shared stack's user service. PlatformNamespace and PlatformGateway name the
-	// Service that receives requests.
+	// Platform is the shared stack's user service. PlatformNamespace and PlatformRelease name its
+	// Helm release.
 	Platform registry.Stack
 	// PlatformNotes is its note service.
 	PlatformNotes     registry.Stack
 	PlatformNamespace string
-	PlatformGateway   string
+	PlatformRelease   string
 	// Operator is the operator's service account as namespace/name, for messages.
 	Operator string
 	// Namespace is the operator's own, which has its records.
@@ -80,6 +80,7 @@ type Reconciler struct {
 	Now       func() time.Time
 
 	recorded sync.Map // the UIDs of workspaces that have a record, by their names
+	platform platformCheck
 }
 
 // Reconcile reconciles one NoteWorkspace and schedules the next reconcile. If the operator stops in
@@ -113,13 +114,16 @@ func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (result ct
 		return ctrl.Result{}, err
 	}
 	if w == nil {
-		return r.depart(ctx, req.NamespacedName)
+		return r.cleanupOrphan(ctx, req.NamespacedName)
 	}
 	defer func() { w.endTrace(err, r.Now()) }()
 	if w.deleted() {
+		if w.health, err = r.platformHealth(ctx); err != nil {
+			return ctrl.Result{}, err
+		}
 		return r.remove(ctx, w)
 	}
-	for _, step := range []func(context.Context, *work) error{r.hold, r.claim, r.stack, r.register, r.fill, r.route, r.backup, r.status} {
+	for _, step := range []func(context.Context, *work) error{r.ensureFinalizer, r.claim, r.stack, r.checkHealth, r.register, r.restore, r.route, r.backup, r.status} {
 		if err := step(ctx, w); err != nil {
 			return ctrl.Result{}, err
 		}

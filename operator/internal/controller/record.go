@@ -33,8 +33,8 @@ const (
 	recordKey = "workspace"
 )
 
-// hold makes sure that the workspace's end is noticed.
-func (r *Reconciler) hold(ctx context.Context, w *work) error {
+// ensureFinalizer adds the finalizer or writes the record, so that a deletion is followed by its cleanup.
+func (r *Reconciler) ensureFinalizer(ctx context.Context, w *work) error {
 	if w.ws.Spec.DeletionPolicy.RemovesData() {
 		return r.addFinalizer(ctx, w)
 	}
@@ -57,7 +57,7 @@ func (r *Reconciler) record(ctx context.Context, w *work) error {
 	}
 	if before != nil && before.UID != w.ws.UID {
 		var held *blocked
-		if err := r.letGo(ctx, before); errors.As(err, &held) {
+		if err := r.releaseOrphan(ctx, before); errors.As(err, &held) {
 			return nil // the next reconcile tries again; until then, the record stays that of the earlier object
 		} else if err != nil {
 			return err
@@ -120,8 +120,8 @@ func (r *Reconciler) forget(ctx context.Context, key types.NamespacedName) error
 	return wrap("delete the record", client.IgnoreNotFound(r.Client.Delete(ctx, configMap, client.Preconditions{UID: &configMap.UID}, byName)))
 }
 
-// depart lets a recorded workspace go whose object is gone.
-func (r *Reconciler) depart(ctx context.Context, key types.NamespacedName) (ctrl.Result, error) {
+// cleanupOrphan releases a recorded workspace whose object is gone.
+func (r *Reconciler) cleanupOrphan(ctx context.Context, key types.NamespacedName) (ctrl.Result, error) {
 	_, ws, err := r.recordOf(ctx, key)
 	if err != nil || ws == nil {
 		return ctrl.Result{}, err
@@ -130,7 +130,7 @@ func (r *Reconciler) depart(ctx context.Context, key types.NamespacedName) (ctrl
 		return ctrl.Result{}, err
 	}
 	var held *blocked
-	if err := r.letGo(ctx, ws); errors.As(err, &held) {
+	if err := r.releaseOrphan(ctx, ws); errors.As(err, &held) {
 		r.Log.WarnContext(ctx, "a deleted workspace is not closed yet", slog.String("workspace", key.String()), slog.String("because", held.by))
 		return ctrl.Result{RequeueAfter: jitter(stackInterval)}, nil
 	} else if err != nil {
@@ -150,8 +150,8 @@ func (r *Reconciler) isGone(ctx context.Context, ws *v1alpha1.NoteWorkspace) (bo
 	return err == nil && have.UID == ws.UID && have.DeletionTimestamp != nil, wrap("look for "+client.ObjectKeyFromObject(ws).String(), err)
 }
 
-// letGo releases a workspace without an object, and keeps its data.
-func (r *Reconciler) letGo(ctx context.Context, ws *v1alpha1.NoteWorkspace) (err error) {
+// releaseOrphan releases a workspace without an object, and keeps its data.
+func (r *Reconciler) releaseOrphan(ctx context.Context, ws *v1alpha1.NoteWorkspace) (err error) {
 	now := metav1.NewTime(r.Now())
 	ws.DeletionTimestamp = &now
 	w := &work{ws: ws, began: now.Time, tracer: r.Tracer}
@@ -162,9 +162,9 @@ func (r *Reconciler) letGo(ctx context.Context, ws *v1alpha1.NoteWorkspace) (err
 	return err
 }
 
-// seekRecorded queues all recorded workspaces once, because some may have lost their objects while
+// queueRecorded queues all recorded workspaces once, because some may have lost their objects while
 // no operator ran.
-func (r *Reconciler) seekRecorded(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+func (r *Reconciler) queueRecorded(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 	go func() {
 		const pause = 5 * time.Second
 		for {

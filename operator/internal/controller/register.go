@@ -14,6 +14,7 @@ import (
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/outage"
 	"noteworks.dev/operator/internal/registry"
 )
 
@@ -33,6 +34,9 @@ func (r *Reconciler) register(ctx context.Context, w *work) error {
 	var err error
 	if want.SignIn, err = r.signIn(ctx, w.ws); err != nil {
 		return r.unregistered(w, err)
+	}
+	if down := w.health.about(outage.Postgres, outage.User); down != "" { // each call would only wait for its timeout
+		return r.unregistered(w, &registry.Failure{Kind: registry.Unavailable, Detail: down})
 	}
 	have, err := r.Registry.Get(ctx, to, want.GetWorkspaceId())
 	if err == nil && fits(have, want) {
@@ -100,11 +104,20 @@ func (r *Reconciler) unregistered(w *work, err error) error {
 	if w.registered.is() || w.registered.reason == ReasonPlatformUnavailable && w.found.WorkspaceID != "" {
 		away = w.unknown // it was registered at the last contact
 	}
+	down := w.health.about(outage.Postgres, outage.User)
+	switch {
+	case down != "" && (f.Kind == registry.Unavailable || f.Kind == registry.Absent):
+		w.registered = away(ReasonPlatformUnavailable, down)
+		return nil
+	case f.Kind == registry.Absent && w.health.installed:
+		w.registered = away(ReasonPlatformUnavailable, r.at(w).URL+" has no ready pod; the operator tries again")
+		return nil
+	}
 	switch f.Kind {
 	case registry.Unavailable:
 		w.registered = away(ReasonPlatformUnavailable, fmt.Sprintf("%s does not respond: %s; the operator tries again", r.at(w).URL, f.Detail))
 	case registry.Absent:
-		w.registered = away(ReasonPlatformNotFound, fmt.Sprintf("the host name in %s does not exist: is the platform installed, and are the operator's settings platform.release and platform.namespace right?", r.at(w).URL))
+		w.registered = away(ReasonPlatformNotFound, fmt.Sprintf("the Service of %s does not exist: is the platform installed, and are the operator's settings platform.release and platform.namespace right?", r.at(w).URL))
 	case registry.NotPermitted:
 		w.registered = away(ReasonNotPermitted, fmt.Sprintf(
 			"%s rejected the operator's credentials (%s): set user.rpc.callers.operator of that release to %s, and user.rpc.audience to %s", r.at(w).URL, f.Detail, r.Config.Operator, r.at(w).Audience))

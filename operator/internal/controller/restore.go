@@ -17,9 +17,9 @@ type Transfers interface {
 	Run(ctx context.Context, t transfer.Task) (transfer.State, error)
 }
 
-// fill restores the archive in spec.restoreFrom into a new workspace. Nobody can enter before it is
+// restore restores the archive in spec.restoreFrom into a new workspace. Nobody can enter before it is
 // complete.
-func (r *Reconciler) fill(ctx context.Context, w *work) error {
+func (r *Reconciler) restore(ctx context.Context, w *work) error {
 	from := w.ws.Spec.RestoreFrom
 	if !w.isFilling() {
 		return nil

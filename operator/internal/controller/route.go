@@ -256,7 +256,7 @@ func (r *Reconciler) backend(w *work) (service, namespace string, port int32) {
 		service, port = stack.GatewayService(w.ws)
 		return service, w.ws.Namespace, port
 	}
-	return r.Config.PlatformGateway, r.Config.PlatformNamespace, gatewayPort
+	return r.Config.PlatformRelease + "-gateway", r.Config.PlatformNamespace, gatewayPort
 }
 
 // removeRoute deletes the route, if there is one.

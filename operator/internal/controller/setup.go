@@ -68,7 +68,8 @@ func (r *Reconciler) Setup(mgr ctrl.Manager, workers int) error {
 	severalInOneProcess := true
 	b := ctrl.NewControllerManagedBy(mgr).Named("noteworkspace").
 		For(&v1alpha1.NoteWorkspace{}, builder.WithPredicates(changed)).
-		WatchesRawSource(source.Func(r.seekRecorded)).
+		WatchesRawSource(source.Func(r.queueRecorded)).
+		WatchesRawSource(source.Func(r.watchPlatform)).
 		WithOptions(controller.Options{
 			SkipNameValidation:      &severalInOneProcess,
 			MaxConcurrentReconciles: workers,

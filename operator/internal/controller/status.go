@@ -3,6 +3,7 @@ package controller
 import (
 	"context"
 	"log/slog"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -10,15 +11,21 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/outage"
 	"noteworks.dev/operator/internal/stack"
 )
 
-// ready returns the condition Ready: the first step that is not true decides.
+// ready returns the condition Ready: an outage, or else the first step that is not true, decides.
 func (w *work) ready() verdict {
 	if w.ws.Spec.Suspended && !w.dedicated() && w.registered.is() {
 		return w.no(ReasonSuspended, "the workspace is closed and its data is kept; set spec.suspended to false to resume")
 	}
-	for _, v := range []verdict{w.stack, w.registered, w.restored, w.routed} {
+	steps := []verdict{w.stack, w.registered, w.restored, w.routed}
+	// An outage is the cause of all that waits. What needs somebody's decision stays first.
+	if !slices.ContainsFunc(steps, func(v verdict) bool { return needsSomebody(v.reason) && v.reason != stack.PodsFailing }) {
+		steps = slices.Insert(steps, 0, w.unavailable())
+	}
+	for _, v := range steps {
 		if !v.is() && v != (verdict{}) {
 			v.generation = w.ws.Generation
 			return v
@@ -27,6 +34,9 @@ func (w *work) ready() verdict {
 	message := "people can use the workspace at " + w.found.URL
 	if w.routed.reason == ReasonRouteByHand {
 		message += "; but " + w.routed.message
+	}
+	if paused := w.health.about(outage.NATS); paused != "" {
+		message += "; but " + paused
 	}
 	return w.yes(ReasonReady, message)
 }
@@ -62,6 +72,9 @@ func (r *Reconciler) writeStatus(ctx context.Context, w *work, ready verdict) er
 	}
 	if w.ws.Spec.Backup != nil || w.backedUp.reason == ReasonLastBackup {
 		r.set(w, &next.Status.Conditions, v1alpha1.ConditionBackedUp, w.backedUp)
+	}
+	if paused := w.health.about(outage.NATS); paused != "" && !w.deleted() {
+		r.set(w, &next.Status.Conditions, v1alpha1.ConditionDegraded, w.yes(ReasonLiveUpdatesPaused, paused))
 	}
 	if name := outlook(ready); name != "" {
 		r.set(w, &next.Status.Conditions, name, w.yes(ready.reason, ready.message))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -83,7 +84,7 @@ func (w *world) start(route string) *controller.Reconciler {
 		Tracer: tracers.Tracer("test"), Log: slog.New(slog.NewTextHandler(w.Output(), nil)), Now: now,
 		Config: controller.Config{
 			Platform:          registry.Stack{URL: w.platform.URL, Audience: "noteworks-user"},
-			PlatformNamespace: w.releasedIn, PlatformGateway: "noteworks-gateway", Operator: w.releasedIn + "/operator", Namespace: w.releasedIn,
+			PlatformNamespace: w.releasedIn, PlatformRelease: "noteworks", Operator: w.releasedIn + "/operator", Namespace: w.releasedIn,
 			BaseDomain: "notes.example.org", Scheme: "https", Backups: true, UsageInterval: time.Minute, DeletionTimeout: 10 * time.Minute,
 			Route: controller.RouteConfig{Kind: route, ParentRefs: []gatewayv1.ParentReference{{Name: "public"}}},
 		},
@@ -285,6 +286,7 @@ func (s *spans) names() map[string]string {
 // faults intercepts every call to the API server and to user services.
 type faults struct {
 	dedicated string // the address of the user service of dedicated stacks
+	noAddress bool   // no name of a Service resolves
 
 	// before replaces a call; nil lets it pass.
 	before atomic.Pointer[func(call string, do func() error) error]
@@ -331,6 +333,9 @@ func (f *faults) RoundTrip(r *http.Request) (res *http.Response, err error) {
 	call := "rpc " + name
 	if name == "GetWorkspace" {
 		call = "get rpc " + name
+	}
+	if f.noAddress {
+		return nil, &net.DNSError{Name: r.URL.Hostname(), Err: "no such host", IsNotFound: true}
 	}
 	if _, dedicated := strings.CutSuffix(r.URL.Hostname(), ".svc"); dedicated && f.dedicated != "" {
 		r = r.Clone(r.Context())

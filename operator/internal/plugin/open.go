@@ -43,7 +43,7 @@ func (p *plugin) printForward(ctx context.Context, ws *v1alpha1.NoteWorkspace) {
 		say(p.out, "The address needs a port-forward to the gateway.\n")
 		return
 	}
-	say(p.out, "Unless Tilt runs, the address needs:\n  kubectl port-forward --namespace %s pod/%s %s:http\n",
+	say(p.out, "The cluster of kind-config.yaml with Tilt serves this address. On another one, it needs:\n  kubectl port-forward --namespace %s pod/%s %s:http\n",
 		s.namespace, s.running("gateway").Name, cmp.Or(u.Port(), "80"))
 }
 

@@ -37,9 +37,9 @@ func TestStatusSaysWhatIsWrongAndWhatToDo(t *testing.T) {
 	w.pod("prod", "postgres", corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{
 		Name:                 "postgres",
 		State:                corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}},
-		LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "OOMKilled"}},
+		LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Reason: "OOMKilled", ExitCode: 137}},
 	}}})
-	w.expect("status acme", 1, "CrashLoopBackOff after OOMKilled", "prod-postgres --container postgres --previous")
+	w.expect("status acme", 1, "PostgreSQL is down, so the data is unavailable: its pod prod-postgres crashes (OOMKilled)", "prod-postgres --container postgres --previous")
 }
 
 func TestACommandNeverGuessesItsStackOrWorkspace(t *testing.T) {

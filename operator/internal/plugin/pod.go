@@ -6,13 +6,9 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-)
 
-func isReady(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
-}
+	"noteworks.dev/operator/internal/outage"
+)
 
 // setting returns an environment variable of the pod's first container.
 func setting(pod *corev1.Pod, name string) string {
@@ -27,7 +23,7 @@ func setting(pod *corev1.Pod, name string) string {
 // trouble says why a pod does not serve, and which command tells more. Both are empty if it serves, has
 // done its work or is being replaced.
 func trouble(pod *corev1.Pod) (why, command string) {
-	if isReady(pod) || pod.Status.Phase == corev1.PodSucceeded || pod.DeletionTimestamp != nil {
+	if outage.IsReady(*pod) || pod.Status.Phase == corev1.PodSucceeded || pod.DeletionTimestamp != nil {
 		return "", ""
 	}
 	describe := fmt.Sprintf("kubectl describe pod --namespace %s %s", pod.Namespace, pod.Name)

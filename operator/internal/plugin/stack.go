@@ -1,6 +1,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/outage"
 	dedicated "noteworks.dev/operator/internal/stack"
 )
 
@@ -35,7 +37,7 @@ func (s *stack) String() string { return s.namespace + "/" + s.release }
 // running returns a running pod of a part such as "user", a ready one if possible; or nil.
 func (s *stack) running(part string) (found *corev1.Pod) {
 	for i, pod := range s.pods {
-		if pod.Labels[labelPart] == part && pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil && (found == nil || isReady(&pod)) {
+		if pod.Labels[labelPart] == part && pod.Status.Phase == corev1.PodRunning && pod.DeletionTimestamp == nil && (found == nil || outage.IsReady(pod)) {
 			found = &s.pods[i]
 		}
 	}
@@ -111,9 +113,10 @@ func (p *plugin) named(ctx context.Context, namespace, release string) (*stack, 
 func (c *cluster) stacks(ctx context.Context, namespace string) (all []*stack, err error) {
 	pods, err := c.pods(ctx, namespace)
 	for _, pod := range pods {
-		i := slices.IndexFunc(all, func(s *stack) bool { return s.namespace == pod.Namespace && s.release == pod.Labels[labelRelease] })
+		release := cmp.Or(strings.TrimSuffix(pod.Labels["cnpg.io/cluster"], "-postgres"), pod.Labels[labelRelease])
+		i := slices.IndexFunc(all, func(s *stack) bool { return s.namespace == pod.Namespace && s.release == release })
 		if i < 0 {
-			i, all = len(all), append(all, &stack{namespace: pod.Namespace, release: pod.Labels[labelRelease]})
+			i, all = len(all), append(all, &stack{namespace: pod.Namespace, release: release})
 		}
 		all[i].pods = append(all[i].pods, pod)
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"noteworks.dev/docs"
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/outage"
 )
 
 // errWrong is the result of a status that has printed problems.
@@ -47,13 +49,22 @@ func (p *plugin) printStatus(ctx context.Context, all []v1alpha1.NoteWorkspace) 
 		return unseen
 	}
 	printWorkspaces(p.out, all)
-	var problems []problem
-	for i := range all {
-		problems = append(problems, workspaceProblems(&all[i])...)
-	}
+	var outages, ofWorkspaces, ofPods []problem
 	for _, s := range stacks {
-		found := stackProblems(s)
-		if problems = append(problems, found...); len(found) == 0 {
+		down := outage.Stack{Namespace: s.namespace, Release: s.release, Pods: s.pods}.Find()
+		for _, o := range down {
+			outages = append(outages, problem{"Stack " + s.String(), o.What, o.ToDo})
+		}
+		if len(down) == 0 { // otherwise these pods only wait, or are named already
+			ofPods = append(ofPods, podProblems(s)...)
+		}
+	}
+	for i := range all {
+		ofWorkspaces = append(ofWorkspaces, workspaceProblems(&all[i], outages)...)
+	}
+	problems := slices.Concat(outages, ofWorkspaces, ofPods)
+	for _, s := range stacks {
+		if len(problems) == 0 {
 			say(p.out, "All pods of the stack %s are ready.\n", s)
 		}
 	}
@@ -103,6 +114,9 @@ func printWorkspaces(out io.Writer, all []v1alpha1.NoteWorkspace) {
 		if ready := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionReady); ready != nil {
 			state = ready.Reason
 		}
+		if degraded := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionDegraded); degraded != nil && state == controller.ReasonReady {
+			state = degraded.Reason
+		}
 		if last := ws.Status.Backup; last != nil && last.Time != nil {
 			backup = last.Time.UTC().Format(time.RFC3339)
 		}
@@ -112,8 +126,9 @@ func printWorkspaces(out io.Writer, all []v1alpha1.NoteWorkspace) {
 	_ = table.Flush() // errors are ignored, as in say
 }
 
-// workspaceProblems looks at Ready, which repeats the first step that is not done, and at the backups.
-func workspaceProblems(ws *v1alpha1.NoteWorkspace) (found []problem) {
+// workspaceProblems looks at Ready, which repeats the first step that is not done, at Degraded and at the
+// backups. It leaves out conditions that only repeat one of the known problems.
+func workspaceProblems(ws *v1alpha1.NoteWorkspace, known []problem) (found []problem) {
 	subject := "Workspace " + ws.Namespace + "/" + ws.Name
 	if ws.Status.ObservedGeneration < ws.Generation {
 		found = append(found, problem{
@@ -121,24 +136,19 @@ func workspaceProblems(ws *v1alpha1.NoteWorkspace) (found []problem) {
 			"If this lasts, check that it runs: kubectl get pods --all-namespaces --selector " + labelPart + "=" + operatorPart,
 		})
 	}
-	for _, name := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionBackedUp} {
+	for _, name := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionDegraded, v1alpha1.ConditionBackedUp} {
 		c := meta.FindStatusCondition(ws.Status.Conditions, name)
-		if c != nil && c.Status != metav1.ConditionTrue && c.Reason != controller.ReasonSuspended && c.Reason != controller.ReasonBackupRunning {
-			found = append(found, problem{subject, c.Reason + ": " + c.Message, cmp.Or(docs.Advice(c.Reason), "See Conditions in docs/workspaces.md.")})
+		if c == nil || c.Status == metav1.ConditionTrue && name != v1alpha1.ConditionDegraded || c.Reason == controller.ReasonSuspended || c.Reason == controller.ReasonBackupRunning ||
+			slices.ContainsFunc(known, func(p problem) bool { return strings.HasSuffix(c.Message, p.todo) }) {
+			continue
 		}
+		what, todo, _ := strings.Cut(c.Message, outage.BeforeToDo)
+		found = append(found, problem{subject, c.Reason + ": " + what, cmp.Or(todo, docs.Advice(c.Reason), "See Conditions in docs/workspaces.md.")})
 	}
 	return found
 }
 
-func stackProblems(s *stack) (found []problem) {
-	for _, part := range []string{"gateway", "user", "note"} {
-		if !s.has(part) {
-			found = append(found, problem{
-				"Stack " + s.String(), part + " has no pod",
-				"kubectl describe deployment,replicaset --namespace " + s.namespace + " --selector " + labelRelease + "=" + s.release + "," + labelPart + "=" + part,
-			})
-		}
-	}
+func podProblems(s *stack) (found []problem) {
 	for i, pod := range s.pods {
 		if why, command := trouble(&s.pods[i]); why != "" {
 			found = append(found, problem{"Pod " + pod.Namespace + "/" + pod.Name, why, command})

@@ -12,6 +12,7 @@
 package registry
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +35,8 @@ const (
 	applyTimeout = 5 * time.Second
 	// callTimeout is for all other calls. A blocked deletion must be reported within five seconds.
 	callTimeout = 3 * time.Second
+	// healthTimeout is a little longer than the service waits for its database.
+	healthTimeout = 1500 * time.Millisecond
 
 	maxTries   = 3
 	firstPause = 50 * time.Millisecond
@@ -95,10 +98,16 @@ func (c *Client) Forward(ctx context.Context, to Stack, id string, hosts []strin
 	return err
 }
 
+// Health asks whether the stack's database and NATS answer.
+func (c *Client) Health(ctx context.Context, to Stack) (*workspacev1.Health, error) {
+	return call(ctx, c, to, healthTimeout, service.GetHealth, &workspacev1.GetHealthRequest{})
+}
+
 // service has the procedures of one user service.
 type service struct {
 	workspacev1connect.WorkspaceServiceClient
 	workspacev1connect.ForwardServiceClient
+	workspacev1connect.HealthServiceClient
 }
 
 type procedure[Req, Res any] func(service, context.Context, *connect.Request[Req]) (*connect.Response[Res], error)
@@ -113,7 +122,12 @@ func call[Req, Res any](ctx context.Context, c *Client, to Stack, limit time.Dur
 		return nil, err
 	}
 	limits := connect.WithClientOptions(connect.WithReadMaxBytes(maxMessage), connect.WithSendMaxBytes(maxMessage))
-	user := service{workspacev1connect.NewWorkspaceServiceClient(c.http, to.URL, limits), workspacev1connect.NewForwardServiceClient(c.http, to.URL, limits)}
+	user := service{
+		workspacev1connect.NewWorkspaceServiceClient(c.http, to.URL, limits),
+		workspacev1connect.NewForwardServiceClient(c.http, to.URL, limits),
+		workspacev1connect.NewHealthServiceClient(c.http, to.URL, limits),
+	}
+	var answered *Failure // the service's own reason says more than the timeout of a later try
 	for try := 1; ; try++ {
 		req := connect.NewRequest(msg)
 		req.Header().Set("Authorization", "Bearer "+token)
@@ -128,8 +142,14 @@ func call[Req, Res any](ctx context.Context, c *Client, to Stack, limit time.Dur
 		if failure.Kind == NotPermitted {
 			c.tokens.forget(to.Audience) // the account may have been created again
 		}
-		if failure.Kind != Unavailable || try == maxTries || !pause(ctx, try) {
+		if failure.Kind != Unavailable {
 			return nil, failure
+		}
+		if connect.IsWireError(err) && connect.CodeOf(err) == connect.CodeUnavailable {
+			answered = failure
+		}
+		if try == maxTries || !pause(ctx, try) {
+			return nil, cmp.Or(answered, failure)
 		}
 	}
 }

@@ -18,7 +18,7 @@ const (
 	Broken Kind = iota
 	// Unavailable: no response in time.
 	Unavailable
-	// Absent: the service's host name does not exist; usually it is not installed.
+	// Absent: the service's host name does not exist: it is not installed, or has no ready pod.
 	Absent
 	// NotPermitted: the service rejects the operator's token.
 	NotPermitted
@@ -49,7 +49,10 @@ type Failure struct {
 }
 
 func (f *Failure) Error() string {
-	if f.Code != "" {
+	switch {
+	case f.err == nil:
+		return f.Detail
+	case f.Code != "":
 		return fmt.Sprintf("%s: %v", f.Code, f.err)
 	}
 	return f.err.Error()

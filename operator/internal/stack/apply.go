@@ -124,7 +124,7 @@ func (e *Engine) stays(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *paren
 	if err != nil {
 		return State{}, false, err
 	}
-	w := wave{target: e.revision, atOnce: e.config.UpgradeAtOnce, timeout: e.config.UpgradeTimeout}
+	w := rollout{target: e.revision, atOnce: e.config.UpgradeAtOnce, timeout: e.config.UpgradeTimeout}
 	goes, reason, message := w.decide(ws.Namespace+"/"+ws.Name, fleet, e.config.Now())
 	if !goes {
 		if state.Ready {

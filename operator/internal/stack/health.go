@@ -38,7 +38,7 @@ func judge(objects []*unstructured.Unstructured, pods []corev1.Pod, claims []cor
 		found = append(found, ofObject(o)...)
 	}
 	if len(found) == 0 {
-		return State{Ready: true, Reason: Ready, Message: "all pods of the stack are ready"}
+		return State{Ready: true, Reason: Ready, Message: ReadyMessage}
 	}
 	worst := slices.MinFunc(found, func(a, b finding) int {
 		return cmp.Or(cmp.Compare(a.rank, b.rank), strings.Compare(a.message, b.message))

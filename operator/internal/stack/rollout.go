@@ -30,8 +30,8 @@ func (m member) rolling(target string) bool {
 // upgraded at once.
 func (m member) waiting(target string) bool { return m.revision != target && !m.suspended }
 
-// A wave limits how many stacks are upgraded at the same time.
-type wave struct {
+// A rollout limits how many stacks are upgraded at the same time.
+type rollout struct {
 	target  string
 	atOnce  int
 	timeout time.Duration
@@ -44,7 +44,7 @@ type wave struct {
 // without shared state. A stale view only delays upgrades. A stack that was not ready before its
 // upgrade takes a place until the timeout, but does not hold others afterwards: its failure says
 // nothing about the new version.
-func (w wave) decide(self string, fleet []member, now time.Time) (goes bool, reason, message string) {
+func (w rollout) decide(self string, fleet []member, now time.Time) (goes bool, reason, message string) {
 	fleet = slices.SortedFunc(slices.Values(fleet), func(a, b member) int { return strings.Compare(a.key, b.key) })
 	free, before, done := w.atOnce, 0, 0
 	for _, m := range fleet {

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-func TestUpgradesGoInWaves(t *testing.T) {
+func TestUpgradesGoInRollouts(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 	const old, target = "1-aaaaaaaa", "2-bbbbbbbb"
@@ -39,7 +39,7 @@ func TestUpgradesGoInWaves(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := wave{target: target, atOnce: c.atOnce, timeout: 10 * time.Minute}
+			w := rollout{target: target, atOnce: c.atOnce, timeout: 10 * time.Minute}
 			goes, reason, message := w.decide(c.self, c.fleet, now)
 			if goes != (c.reason == "") || reason != c.reason || !strings.Contains(message, c.says) {
 				t.Errorf("goes: %t, %s: %s", goes, reason, message)
@@ -51,7 +51,7 @@ func TestUpgradesGoInWaves(t *testing.T) {
 // Whatever the order of reconciles, no more stacks are upgraded at the same time than allowed.
 func TestAFleetArrivesAFewAtATime(t *testing.T) {
 	t.Parallel()
-	w := wave{target: "2-b", atOnce: 2, timeout: time.Hour}
+	w := rollout{target: "2-b", atOnce: 2, timeout: time.Hour}
 	var fleet []member
 	for _, key := range strings.Split("h c a g b f e d", " ") {
 		fleet = append(fleet, member{key: key, revision: "1-a", whole: "1-a"})

@@ -37,6 +37,9 @@ const (
 	Removed        = "StackRemoved"
 )
 
+// ReadyMessage is the message for the reason Ready.
+const ReadyMessage = "the stack is running"
+
 // FieldOwner is the field manager of all rendered fields.
 const FieldOwner = "noteworks-operator"
 

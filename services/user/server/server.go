@@ -186,6 +186,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	rpc.MountPeople(inner, workspaces, sessions, people, factors, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now))
 	rpc.MountLinks(inner, links)
+	rpc.MountHealth(inner, s.db, s.bus)
 	rpc.MountForwards(inner, forward.Service{DB: s.db, Workspaces: workspaces})
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))

@@ -1,0 +1,32 @@
+package server_test
+
+import (
+	"testing"
+
+	"connectrpc.com/connect"
+
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
+	"noteworks.dev/services/internal/rpc"
+	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/telemetry"
+)
+
+func TestTheOperatorLearnsThatNATSDoesNotAnswer(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	client, options := rpc.NewClient(rpc.Config{URL: "http://" + w.server.RPCAddr(), Token: operatorToken, Timeout: timeout}, telemetry.Discard())
+	t.Cleanup(client.CloseIdleConnections)
+	health := func() *workspacev1.Health {
+		res, err := workspacev1connect.NewHealthServiceClient(client, "http://"+w.server.RPCAddr(), options...).GetHealth(t.Context(), connect.NewRequest(&workspacev1.GetHealthRequest{}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return res.Msg
+	}
+	if got := health(); got.GetDatabaseDown() || got.GetNatsDown() {
+		t.Errorf("with both servers, the health is %v", got)
+	}
+	w.nats.Down(t)
+	servicetest.Eventually(t, "NATS counts as down", func() bool { return health().GetNatsDown() })
+}
