@@ -32,7 +32,7 @@ RACE ?= $(addprefix ./services/internal/,auth background balance breaker event g
 PKG ?= $$(go list ./services/... ./operator/... ./test/... | grep -vxF "$$(go list $(RACE) $(BUILDERS))")
 GOTEST ?= -timeout 20m
 # Tests that build and start a program always run anew, because Go's cache does not see that the program has changed.
-BUILDERS := ./services/systemtest ./test/package
+BUILDERS := ./services/systemtest ./test/load ./test/package
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
 STORIES ?= sharing trees typing comments assistant files link joining company signin factor oauth nothing-lost
 

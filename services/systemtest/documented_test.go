@@ -59,7 +59,7 @@ func TestEveryLinkInTheDocumentationLeadsSomewhere(t *testing.T) {
 	if err != nil || len(pages) == 0 {
 		t.Fatal(err, len(pages))
 	}
-	for _, from := range append(pages, "../../README.md") {
+	for _, from := range append(pages, "../../README.md", "../../CHANGELOG.md", "../../CONTRIBUTING.md", "../../SECURITY.md") {
 		text, err := os.ReadFile(from)
 		if err != nil {
 			t.Fatal(err)

@@ -52,7 +52,7 @@ type launcher = func(context.Context, string, map[string]string) (func(context.C
 
 func startWorld(t *testing.T, launch func(*servicetest.Log, *collector) launcher) *world {
 	t.Helper()
-	w := &world{t: t, data: dataDir(t), collector: startCollector(t)}
+	w := &world{t: t, data: migratedDataDir(t), collector: startCollector(t)}
 	err := w.start(launch)
 	for range 2 { // another connection may have taken a free port before the service listens
 		if err == nil || !strings.Contains(err.Error()+w.logs.String(), "address already in use") {
@@ -157,7 +157,7 @@ var buildPrograms = sync.OnceValue(func() error { //nolint:gochecknoglobals // t
 func TestMain(m *testing.M) {
 	s3test.UseCredentials() // also so that no client looks for them elsewhere
 	code := m.Run()
-	_ = os.RemoveAll(programsDir())
+	_, _ = os.RemoveAll(programsDir()), os.RemoveAll(templateDir())
 	os.Exit(code)
 }
 

@@ -184,6 +184,7 @@ func TestAStreamIsRebuiltUnderLoadAndEachEventTakesEffectOnce(t *testing.T) {
 	}
 	servicetest.Eventually(t, "20 effects", func() bool { return w.Count(t, "select count(*) from effects") >= 20 })
 	for range 2 {
+		w.statusWhen(t, func(s *adminv1.OutboxStatus) bool { return s.GetStreamStatus().GetMessages() > 0 })
 		res, err := w.admin.RebuildStream(t.Context(), connect.NewRequest(&adminv1.RebuildStreamRequest{Stream: event.StreamNote}))
 		if err != nil || res.Msg.GetRemoved() == 0 {
 			t.Errorf("rebuilt: %v, %v", res, err)
