@@ -46,6 +46,7 @@ it('two people share a note, see it live, and find the whole trace on the first 
   await choose(ann, 'Audit log')
   const entry = ann.page.locator('[data-test=audit-entry]').filter({ hasText: 'Note shared' })
   await entry.locator('summary').click()
+  await ann.page.context().route(/^https:/, (route) => route.abort()) // this UI loads its icons from the internet
   const [jaeger] = await Promise.all([ann.page.context().waitForEvent('page'), entry.getByRole('link', { name: 'Show trace' }).click()])
   await jaeger.setViewportSize({ width: 1500, height: 950 })
   const rows = jaeger.locator('.span-row')
@@ -63,5 +64,5 @@ it('two people share a note, see it live, and find the whole trace on the first 
   await jaeger.mouse.down()
   await jaeger.mouse.move(640, divider.y + 10, { steps: 3 }) // room for the whole names
   await jaeger.mouse.up()
-  await jaeger.screenshot({ path: 'screenshots/trace.png', clip: { x: 0, y: 0, width: 1500, height: last.y + last.height + 8 } })
+  await jaeger.screenshot({ path: 'screenshots/trace.png', style: '.anticon { visibility: hidden }', clip: { x: 0, y: 0, width: 1500, height: last.y + last.height + 8 } })
 })
