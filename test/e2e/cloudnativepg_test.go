@@ -11,8 +11,7 @@ import (
 
 // loadCloudNativePG builds its images, which takes minutes, so that only a run with this drill does it.
 const loadCloudNativePG = `
-make dist/cluster/cloudnativepg.yaml
-for image in dist/cluster/cloudnativepg-*.tar; do ${IMAGE_LOAD:-kind load image-archive} "$image"; done
+make load-cloudnativepg
 `
 
 // installCloudNativePG installs the operator with its backup plugin and, beside it, an S3 server with

@@ -91,6 +91,10 @@ $(CLUSTER)/jaeger.tar: $(TOOLS)/jaeger $(JAEGER_PAGES) charts/noteworks/charts/j
 		$(TOOLS)/jaeger:/cmd/jaeger/jaeger-linux $(JAEGER_PAGES:%=%:/ui)
 
 # A drill of `make e2e` asks for it.
+.PHONY: load-cloudnativepg
+load-cloudnativepg: $(CLUSTER)/cloudnativepg.yaml
+	@for image in $(CLUSTER)/cloudnativepg-*.tar; do $(IMAGE_LOAD) "$$image"; done
+
 $(CLUSTER)/cloudnativepg.yaml: $(wildcard tools/cloudnativepg/*) $(S3_SERVER)
 	@$(say) 'making the images of CloudNativePG'
 	@mkdir -p $(CLUSTER)
