@@ -45,6 +45,9 @@ func TestNoProcedureTakesABadCall(t *testing.T) {
 		for name, token := range p.callers {
 			strangers["with more after the token of "+name] = token + "x"
 		}
+		if p.Name() == "FindForward" { // anybody may ask
+			clear(strangers)
+		}
 		for who, token := range strangers {
 			a.requireCode(p, who, a.ask(p, token, "application/json", "{}", nil), "unauthenticated")
 		}
@@ -104,6 +107,10 @@ func (a *attacked) attackFields(p procedure, token string) {
 			if strings.Contains(got.text, `"passwordWorks":true`) {
 				a.t.Errorf("%s works as the owner's password", w)
 			}
+		case p.Name() == "FindForward":
+			if got.status != http.StatusOK || got.text != "{}" {
+				a.t.Errorf("%s is forwarded: %d %.200s", w, got.status, got.text)
+			}
 		case w.at[0] == "topId" && strings.HasSuffix(w.String(), "as nothing"): // it is optional
 		case got.status != http.StatusOK || w.isNoText() || strings.HasSuffix(w.at[len(w.at)-1], "Id"):
 			a.requireCode(p, w.String(), got, refusals...)
@@ -136,6 +143,9 @@ func (a *attacked) goodMessage(p procedure) map[string]any {
 		},
 		"GetWorkspace": {"workspaceId": in}, "ReleaseWorkspace": {"workspaceId": own}, "DeleteWorkspace": {"workspaceId": own}, "GetUsage": {"workspaceId": in},
 		"FindPersonByEmail": {"workspaceId": in, "email": a.bob.User().Email}, "GetPerson": {"workspaceId": in, "userId": a.bob.User().ID},
+		"SetForward":        {"workspaceId": own, "hosts": []any{own + ".example.org"}, "target": "http://gateway:8084"},
+		"FindForward":       {"host": "nobody.example.org"},
+		"GetHealth":         {},
 		"CheckOwner":        {"workspaceId": in, "password": password},
 		"GetGroup":          {"workspaceId": in, "groupId": a.ids["groupId"]},
 		"ListPublishers":    {"workspaceId": in, "noteIds": []any{a.ids["id"]}},

@@ -46,6 +46,9 @@ type settings struct {
 func (s *settings) around(launch launcher) launcher {
 	return func(ctx context.Context, service string, given map[string]string) (func(context.Context) error, error) {
 		given = maps.Clone(given)
+		if service == "user" {
+			given["ACCESS_TOKEN_LIFE"] = "9m" // one token serves a whole test, also on a busy machine
+		}
 		if service == "user" && s.issuer != "" {
 			given["OIDC_ISSUER"], given["OIDC_CLIENT_ID"], given["OIDC_CLIENT_SECRET"] = s.issuer, oidctest.ClientID, oidctest.ClientSecret
 		}

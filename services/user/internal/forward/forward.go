@@ -80,6 +80,9 @@ func same(a, b []forward) bool {
 
 // Find returns the target of host, or "" if it is not forwarded.
 func (s Service) Find(ctx context.Context, host string) (string, error) {
+	if !workspace.IsHostName(host) {
+		return "", nil
+	}
 	var found forward
 	err := s.DB.Tx(ctx, func(tx *gorm.DB) error { return tx.Where("host = ?", host).Limit(1).Find(&found).Error })
 	if err != nil {
