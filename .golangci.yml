@@ -244,7 +244,7 @@ linters:
         gorm:
           files:
             - $all
-            - "!**/services/*/internal/postgres/**"
+            - "!**/services/user/internal/**"
             - "!**/services/note/internal/**"
             - "!**/services/internal/outbox/**"
             - "!**/services/internal/inbox/**"

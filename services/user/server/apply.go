@@ -24,6 +24,7 @@ import (
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
+	rows "noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
@@ -105,10 +106,11 @@ func runApply(ctx context.Context, lookup config.LookupFunc, logs io.Writer) (er
 	}
 	events := outbox.New(db, nil, outbox.Config{Stream: event.StreamUser, Source: name}, tel)
 	hasher := argon2id.New(argon2id.Default(), argon2id.Limits{Parallel: 1, Queue: 1})
-	store := postgres.New(db, events)
+	data := &postgres.DB{DB: db, Outbox: events, Now: precise(nil)}
 	if set.AuditLog {
-		store.OnAudit(auditLog(tel))
+		data.AuditLog = tel.Log
 	}
+	store := rows.New(data)
 	workspaces := workspace.NewWorkspaces(store, hasher, nil, workspace.Config{Now: precise(nil), NewID: newID})
 	for _, w := range set.wanted {
 		if err := applyOne(ctx, workspaces, set.Passwords, w, tel); err != nil {

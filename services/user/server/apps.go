@@ -7,11 +7,11 @@ import (
 	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/user/internal/apitoken"
 	"noteworks.dev/services/user/internal/oauth"
-	"noteworks.dev/services/user/internal/postgres"
+	rows "noteworks.dev/services/user/internal/store"
 )
 
 // oauth returns the authorization server.
-func (s *Server) oauth(tokens *apitoken.Tokens, store *postgres.Store) oauth.Server {
+func (s *Server) oauth(tokens *apitoken.Tokens, store *rows.Store) oauth.Server {
 	const timeout = 5 * time.Second
 	made := oauth.Server{Apps: apitoken.NewApps(tokens, store, func() string { return secret.New(secret.AppToken) })}
 	if s.cfg.ClientDocuments {

@@ -10,13 +10,13 @@ import (
 	"noteworks.dev/services/user/internal/authenticator"
 	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/postgres"
+	rows "noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
 // factors returns the use cases for second factors, and adds their job.
-func (s *Server) factors(store *postgres.Store, hasher person.Hasher, jobs *job.Runner) *factor.Factors {
-	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ postgres.EncryptFactors) error {
+func (s *Server) factors(store *rows.Store, hasher person.Hasher, jobs *job.Runner) *factor.Factors {
+	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ rows.EncryptFactors) error {
 		lost, err := store.EncryptFactors(ctx, in)
 		if lost > 0 {
 			s.tel.Log.WarnContext(ctx, "codes of some apps do not work: SIGNING_KEYS_SECRET is not the one that they were stored with",
@@ -24,6 +24,6 @@ func (s *Server) factors(store *postgres.Store, hasher person.Hasher, jobs *job.
 		}
 		return err
 	})
-	jobs.InEach(time.Hour, postgres.EncryptFactors{}, store.WorkspaceIDs)
+	jobs.InEach(time.Hour, rows.EncryptFactors{}, s.db.Workspaces)
 	return factor.NewFactors(store, hasher, factor.Config{Now: s.cfg.Now, NewID: newID, Apps: authenticator.Apps{}, Passkeys: authenticator.Passkeys{}})
 }

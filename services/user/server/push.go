@@ -10,16 +10,16 @@ import (
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/user/internal/listen"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/push"
+	rows "noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/webpush"
 )
 
 // push returns what hears of new notifications. Its jobs tell browsers of them.
-func (s *Server) push(store *postgres.Store, jobs *job.Runner) *inbox.Inbox {
+func (s *Server) push(store *rows.Store, jobs *job.Runner) *inbox.Inbox {
 	cfg := s.cfg
 	services := cfg.pushServices()
-	heard := inbox.New(s.db, s.bus, inbox.Config{Consumer: "user-push", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NotificationsAdded{})}, s.tel)
+	heard := inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: "user-push", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NotificationsAdded{})}, s.tel)
 	listen.RegisterAdded(heard, func(tx inbox.Tx, id string, who person.ID) error {
 		if len(services) == 0 {
 			return nil

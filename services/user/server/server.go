@@ -53,6 +53,7 @@ import (
 	"noteworks.dev/services/user/internal/scim"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/smtp"
+	rows "noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
@@ -76,9 +77,8 @@ type Server struct {
 	*program.Parts
 	cfg     Config
 	tel     *telemetry.Telemetry
-	db      *pg.DB
+	db      *postgres.DB
 	bus     *event.Bus
-	outbox  *outbox.Outbox
 	keys    *keyring.Keyring
 	public  *httpserver.Server
 	inner   *httpserver.Server
@@ -100,7 +100,11 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		return nil, err
 	}
 	s := &Server{cfg: cfg, tel: tel, waiting: program.NewWaiting(tel.Log)}
-	if s.db, err = pg.Open(ctx, cfg.Database, tel); err != nil {
+	s.db = &postgres.DB{Now: cfg.Now, Secrets: cfg.keySecrets()}
+	if cfg.AuditLog {
+		s.db.AuditLog = tel.Log
+	}
+	if s.db.DB, err = pg.Open(ctx, cfg.Database, tel); err != nil {
 		return nil, err
 	}
 	cfg.NATS.Name = name
@@ -108,7 +112,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		s.db.Close()
 		return nil, err
 	}
-	s.outbox = outbox.New(s.db, s.bus, outbox.Config{Stream: event.StreamUser, Source: name}, tel)
+	s.db.Outbox = outbox.New(s.db.DB, s.bus, outbox.Config{Stream: event.StreamUser, Source: name}, tel)
 	if cfg.NoteURL != "" {
 		s.notes = rpc.NewNotes(cfg.note(), tel)
 	}
@@ -119,13 +123,10 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 // build connects the parts whose creation cannot fail.
 func (s *Server) build(callers kitrpc.CallerVerifier) {
 	cfg := s.cfg
-	store := postgres.New(s.db, s.outbox, cfg.keySecrets()...)
-	if cfg.AuditLog {
-		store.OnAudit(auditLog(s.tel))
-	}
-	audited := inbox.New(s.db, s.bus, inbox.Config{Consumer: "user-audit", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NoteAudited{})}, s.tel)
+	store := rows.New(s.db)
+	audited := inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: "user-audit", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NoteAudited{})}, s.tel)
 	listen.RegisterAudit(audited, func(tx inbox.Tx, d audit.Draft) error { return store.AuditEvent(tx.DB, tx.Event, d) })
-	reminded := inbox.New(s.db, s.bus, inbox.Config{Consumer: "user-mail", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NotificationsMissed{})}, s.tel)
+	reminded := inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: "user-mail", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NotificationsMissed{})}, s.tel)
 	listen.RegisterUnread(reminded, func(tx inbox.Tx, who person.ID, count int) error {
 		if cfg.Mail.Host == "" {
 			return nil
@@ -134,19 +135,19 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	})
 	jobs := s.jobs(store)
 	added := s.push(store, jobs)
-	s.keys = keyring.New(postgres.NewKeys(s.db, cfg.keySecrets(), s.tel.Log), cfg.keys(), cfg.Now, s.tel.Log)
+	s.keys = keyring.New(rows.NewKeys(s.db.DB, cfg.keySecrets(), s.tel.Log), cfg.keys(), cfg.Now, s.tel.Log)
 	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
 	people := person.NewPeople(store, hasher, s.notes.Acquaintances, cfg.Now)
-	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ postgres.EndOverdue) error {
+	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ rows.EndOverdue) error {
 		return people.EndOverdue(ctx, in)
 	})
-	jobs.InEach(time.Hour, postgres.EndOverdue{}, store.WorkspaceIDs)
+	jobs.InEach(time.Hour, rows.EndOverdue{}, s.db.Workspaces)
 	signer := accesstoken.NewSigner(s.keys, cfg.AccessTokenLife, cfg.Now)
 	providers := oidc.New(cfg.SignIn.Issuer, cfg.Now, s.tel)
 	factors := s.factors(store, hasher, jobs)
 	sessions := session.NewSessions(store, hasher, signer, session.Config{
 		Lifetimes: cfg.lifetimes(), Now: cfg.Now, NewID: newID, Methods: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
-		Refusals: ratelimit.NewShared("refusal", refusalsPerMinute, refusalsAtOnce, store, cfg.Now),
+		Refusals: ratelimit.NewShared("refusal", refusalsPerMinute, refusalsAtOnce, s.db.DB, cfg.Now),
 	})
 	workspaces := workspace.NewWorkspaces(store, hasher, s.meter(), workspace.Config{
 		Now: cfg.Now, NewID: newID, Base: cfg.BaseDomain, AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
@@ -169,12 +170,12 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies, PublicURL: cfg.PublicURL,
 		Tokens:    auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
 		Hasher:    hasher,
-		ByAddress: ratelimit.NewShared("address", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now),
-		ByAccount: ratelimit.NewShared("account", cfg.AccountPerMinute, cfg.AccountBurst, store, cfg.Now),
-		Letters:   ratelimit.NewShared("letter", lettersPerMinute, lettersAtOnce, store, cfg.Now), SendsMail: cfg.Mail.Host != "",
+		ByAddress: ratelimit.NewShared("address", cfg.AddressPerMinute, cfg.AddressBurst, s.db.DB, cfg.Now),
+		ByAccount: ratelimit.NewShared("account", cfg.AccountPerMinute, cfg.AccountBurst, s.db.DB, cfg.Now),
+		Letters:   ratelimit.NewShared("letter", lettersPerMinute, lettersAtOnce, s.db.DB, cfg.Now), SendsMail: cfg.Mail.Host != "",
 		TryMail:   smtp.NewSender(cfg.Mail, store, nil, s.tel, cfg.Now).Try,
 		JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"),
-		Renewals:  ratelimit.NewShared("renewal", cfg.RenewalPerMinute, cfg.RenewalBurst, store, cfg.Now),
+		Renewals:  ratelimit.NewShared("renewal", cfg.RenewalPerMinute, cfg.RenewalBurst, s.db.DB, cfg.Now),
 	}
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, api.Handler(), s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithLongLived(func(r *http.Request) bool {
@@ -184,37 +185,37 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.Mount(inner, workspaces, sessions, people, groups, links, s.tel)
 	rpc.MountPeople(inner, workspaces, sessions, people, factors, cfg.PublicURL, s.tel)
-	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, store, cfg.Now))
+	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, s.db.DB, cfg.Now))
 	rpc.MountLinks(inner, links)
-	rpc.MountHealth(inner, s.db, s.bus)
-	rpc.MountForwards(inner, forward.Service{DB: s.db, Workspaces: workspaces})
-	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
+	rpc.MountHealth(inner, s.db.DB, s.bus)
+	rpc.MountForwards(inner, forward.Service{DB: s.db.DB, Workspaces: workspaces})
+	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.db.Outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))
-	transfer.Mount(inner, name, postgres.Archive{Store: store}, s.tel)
+	transfer.Mount(inner, name, rows.Archive{Store: store}, s.tel)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(transfer.Streams))
 
 	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)
 
 	s.Parts = program.NewParts("user service", s.waiting, cfg.ShutdownGrace,
-		s.ops, program.Database(s.db, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(providers.Close),
-		s.outbox, s.keys, jobs, audited, reminded, added, visits, s.inner, s.public)
+		s.ops, program.Database(s.db.DB, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(providers.Close),
+		s.db.Outbox, s.keys, jobs, audited, reminded, added, visits, s.inner, s.public)
 }
 
 // jobs returns the runner of the jobs for mail and the audit log.
-func (s *Server) jobs(store *postgres.Store) *job.Runner {
-	jobs := job.NewRunner(s.db, s.tel)
+func (s *Server) jobs(store *rows.Store) *job.Runner {
+	jobs := job.NewRunner(s.db.DB, s.tel)
 	if sender := smtp.NewSender(s.cfg.Mail, store, s.unread(), s.tel, s.cfg.Now); s.cfg.Mail.Host != "" {
 		job.Handle(jobs, job.Short, sender.Send)
 		jobs.SetWorkers(mail.Send{}.Queue(), 1) // mail servers limit the connections of a client
 	}
-	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ postgres.DeleteOldAudit) error {
+	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ rows.DeleteOldAudit) error {
 		deleted, err := store.ForgetAudit(ctx, in, s.cfg.Now().Add(-s.cfg.AuditRetention))
 		if deleted > 0 {
 			s.tel.Log.InfoContext(ctx, "old entries of the audit log deleted", telemetry.WorkspaceID(in), slog.Int64("entries", deleted))
 		}
 		return err
 	})
-	jobs.InEach(time.Hour, postgres.DeleteOldAudit{}, store.WorkspaceIDs)
+	jobs.InEach(time.Hour, rows.DeleteOldAudit{}, s.db.Workspaces)
 	return jobs
 }
 
@@ -226,11 +227,11 @@ func (s *Server) meter() workspace.Meter {
 }
 
 // archive returns nil without a note service.
-func (s *Server) archive(store *postgres.Store) archive.Write {
+func (s *Server) archive(store *rows.Store) archive.Write {
 	if s.cfg.NoteURL == "" {
 		return nil
 	}
-	return rpc.NewArchive(postgres.Archive{Store: store}, s.cfg.note(), s.tel)
+	return rpc.NewArchive(rows.Archive{Store: store}, s.cfg.note(), s.tel)
 }
 
 // linked returns nil without a note service. It must not be a nil pointer in the interface.

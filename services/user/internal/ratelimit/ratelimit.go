@@ -1,6 +1,6 @@
 // Package ratelimit limits the attempts for a key, such as an address or an account. Its memory is
-// limited too: if there are too many keys, it forgets those that were used least recently. Imports
-// the standard library.
+// limited too: if there are too many keys, it forgets those that were used least recently. Shared
+// counts in the database, for all replicas.
 package ratelimit
 
 import (

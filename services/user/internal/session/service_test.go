@@ -99,12 +99,8 @@ func sessions(m *memory, w *work) *session.Sessions {
 	return session.NewSessions(m, w, signer{}, session.Config{
 		Factors:   noFactors{},
 		Lifetimes: lifetimes(), Now: time.Now, NewID: func() (string, error) { return id, nil },
-		Methods: identity.Methods{Password: true}, Refusals: ratelimit.NewShared("refusal", 1, 10, m, time.Now),
+		Methods: identity.Methods{Password: true}, Refusals: refusals{ratelimit.New(1, 10, time.Now)},
 	})
-}
-
-func (m *memory) Try(context.Context, []byte, time.Duration, int) (time.Duration, error) {
-	return 0, m.away
 }
 
 func (m *memory) Audit(_ context.Context, _ tenant.ID, drafts ...audit.Draft) error {
@@ -207,4 +203,11 @@ func (noFactors) Needed(context.Context, person.Person) (bool, error) { return f
 
 func (noFactors) Pass(context.Context, person.Person, factor.Site, factor.Proof) ([]string, error) {
 	return nil, nil
+}
+
+type refusals struct{ *ratelimit.Limiter }
+
+func (r refusals) Take(_ context.Context, key string) (time.Duration, error) {
+	wait, _ := r.Limiter.Take(key)
+	return wait, nil
 }

@@ -1,4 +1,4 @@
-package postgres_test
+package store_test
 
 import (
 	"errors"
@@ -79,7 +79,7 @@ func TestOldAuditEntriesAreDeletedInAllWorkspaces(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := w.store.WorkspaceIDs(t.Context())
+	all, err := w.data.Workspaces(t.Context())
 	for _, in := range all {
 		_, failed := w.store.ForgetAudit(t.Context(), tenant.ID(in), time.Now().Add(-40*24*time.Hour))
 		err = errors.Join(err, failed)

@@ -1,4 +1,4 @@
-package postgres_test
+package store_test
 
 import (
 	"context"
@@ -16,36 +16,31 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/session"
+	"noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
-// recorder is an outbox that records its events.
-type recorder struct{ events []event.Event }
-
-func (r *recorder) Append(_ *gorm.DB, events ...event.Event) error {
-	r.events = append(r.events, events...)
-	return nil
-}
-
-func (r *recorder) Forget(tx *gorm.DB, last event.Event) error { return r.Append(tx, last) }
-
 type world struct {
-	db     *pgtest.World
-	store  *postgres.Store
-	outbox *recorder
+	db    *pgtest.World
+	store *store.Store
+	data  *postgres.DB
 }
 
 func startWorld(t *testing.T) *world {
 	t.Helper()
-	w := &world{db: pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations()), outbox: &recorder{}}
-	w.store = postgres.New(w.db.DB, w.outbox)
+	w := &world{db: pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations())}
+	events := outbox.New(w.db.DB, nil, outbox.Config{Stream: event.StreamUser, Source: "user"}, telemetry.Discard())
+	w.data = &postgres.DB{DB: w.db.DB, Outbox: events, Now: time.Now}
+	w.store = store.New(w.data)
 	return w
 }
 
@@ -122,7 +117,7 @@ func TestTheDatabaseKeepsWorkspacesApart(t *testing.T) {
 	rename := func(p *person.Person) ([]person.Fact, error) { return p.Rename("Eve"), nil }
 	allow := func(*person.Person) ([]person.Fact, error) { return nil, nil }
 	seen := func(*session.Session) ([]person.Fact, error) { return nil, errors.New("the session was seen") }
-	before := len(w.outbox.events)
+	before := w.db.Count(t, "select count(*) from outbox")
 
 	for name, err := range map[string]error{
 		"read":   second(w.store.Person(t.Context(), acme, ann.ID)),
@@ -154,8 +149,8 @@ func TestTheDatabaseKeepsWorkspacesApart(t *testing.T) {
 	if here, err := w.store.AdmissionConditions(t.Context(), ours, bob); err != nil || !here.Invited {
 		t.Errorf("Bob may not join: %+v, %v", here, err)
 	}
-	if len(w.outbox.events) != before {
-		t.Errorf("appended %v", w.outbox.events[before:])
+	if n := w.db.Count(t, "select count(*) from outbox") - before; n != 0 {
+		t.Errorf("appended %d events", n)
 	}
 	if p, err := w.store.SignedIn(t.Context(), ours, ann.ID, on.ID, time.Now()); err != nil || p != ann {
 		t.Errorf("Ann is %+v, %v; want %+v", p, err, ann)
@@ -304,21 +299,13 @@ func TestNoSessionBeginsAfterAConcurrentChangeOfThePerson(t *testing.T) {
 	}
 }
 
-// refusing is an outbox that rejects everything.
-type refusing struct{}
-
-var errRefused = errors.New("refused")
-
-func (refusing) Append(*gorm.DB, ...event.Event) error { return errRefused }
-
-func (refusing) Forget(*gorm.DB, event.Event) error { return errRefused }
-
 func TestAChangeWithoutItsEventIsRolledBack(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	ours := w.apply(t, "ours")
 	ann, on := w.join(t, ours, "Ann")
-	mute := postgres.New(w.db.DB, refusing{})
+	mute := w.store
+	w.db.Exec(t, "alter table outbox add constraint refuses check (false) not valid")
 	owner := person.Actor{Person: person.Person{ID: person.ID(newID(t)), Role: person.Owner, Workspace: ours}}
 	stranger := someone(t, ours, "Sue", person.Member)
 	s, _, err := session.New(session.ID(newID(t)), stranger, time.Now(), session.Lifetimes{Absolute: time.Hour, Idle: time.Hour})
@@ -344,7 +331,7 @@ func TestAChangeWithoutItsEventIsRolledBack(t *testing.T) {
 		"apply a new one":    applyWith(t.Context(), mute, tenant.ID(newID(t)), "new"),
 		"move one":           applyWith(t.Context(), mute, ours, "moved"),
 	} {
-		if !errors.Is(err, errRefused) {
+		if !pg.IsState(err, "23514") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -359,7 +346,7 @@ func TestAChangeWithoutItsEventIsRolledBack(t *testing.T) {
 	}
 }
 
-func applyWith(ctx context.Context, s *postgres.Store, id tenant.ID, slug workspace.Slug) error {
+func applyWith(ctx context.Context, s *store.Store, id tenant.ID, slug workspace.Slug) error {
 	_, err := s.Apply(ctx, id, slug, func(have *workspace.Workspace) (workspace.Changes, error) {
 		have.Slug, have.Version, have.CreatedAt = slug, have.Version+1, time.Now()
 		return workspace.Changes{Applied: &workspace.Applied{ID: id, Slug: slug, Version: have.Version}}, nil
@@ -385,7 +372,7 @@ func TestConcurrentSignUpsDoNotExceedTheMembersLimit(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	ours := w.apply(t, "ours")
-	store := postgres.New(w.db.DB, silent{}) // its outbox supports concurrent use
+	store := w.store
 	var waiting []person.ID
 	for i := range 20 {
 		p, _ := w.join(t, ours, person.Name("gone"+strconv.Itoa(i)))
@@ -428,13 +415,6 @@ func TestConcurrentSignUpsDoNotExceedTheMembersLimit(t *testing.T) {
 		t.Errorf("%d are active, %d came in, %d did not", n, in.Load(), out.Load())
 	}
 }
-
-// silent is an outbox that drops everything.
-type silent struct{}
-
-func (silent) Append(*gorm.DB, ...event.Event) error { return nil }
-
-func (silent) Forget(*gorm.DB, event.Event) error { return nil }
 
 // TestWorkspacesFromBeforePolicies are open, without limits, and without an administrator.
 func TestWorkspacesFromBeforePolicies(t *testing.T) {

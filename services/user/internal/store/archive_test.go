@@ -1,25 +1,24 @@
-package postgres_test
+package store_test
 
 import (
 	"bytes"
 	"io"
-	"slices"
 	"testing"
 	"time"
 
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/store"
 )
 
 func TestTheArchiveForgetsNoTable(t *testing.T) {
 	t.Parallel()
-	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireCopied(t, postgres.Archived(), map[string]string{
+	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireCopied(t, store.Archived(), map[string]string{
 		"workspaces":              "the workspace to fill is there, with the settings of its administrator",
 		"slugs":                   "likewise",
 		"sessions":                "people sign in again",
@@ -80,7 +79,7 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	from, to := w.apply(t, "from"), w.apply(t, "to")
 	w.db.Exec(t, `insert into identities (workspace_id, issuer, subject, person_id, link_hash)
 		select workspace_id, 'https://login.example.org', s, id, h::bytea from people, (values ('1', ''), ('waits', 'x')) v (s, h) where workspace_id = $1`, from)
-	archive, nothing := postgres.Archive{Store: w.store}, func() error { return nil }
+	archive, nothing := store.Archive{Store: w.store}, func() error { return nil }
 	dump := func(id string) *entries {
 		all := &entries{}
 		if err := archive.Dump(t.Context(), id, nothing, all); err != nil {
@@ -99,7 +98,7 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	if n := w.db.Count(t, "select count(*) from identities where workspace_id = $1", to); n != 1 {
 		t.Errorf("%d accounts were restored", n)
 	}
-	if !slices.ContainsFunc(w.outbox.events, func(e event.Event) bool { return e.Type == "user.v1.UserDeleted" && e.WorkspaceID == string(to) }) {
+	if w.db.Count(t, "select count(*) from outbox where type = 'user.v1.UserDeleted' and workspace_id = $1", to) != 1 {
 		t.Error("nobody is told that the first owner is gone")
 	}
 }
@@ -108,7 +107,7 @@ func TestLinesThatAreNoRowsChangeNothing(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	id := w.apply(t, "to")
-	archive := postgres.Archive{Store: w.store}
+	archive := store.Archive{Store: w.store}
 	for lines, want := range map[string]string{
 		"":                       "invalid-archive", // no owner
 		"[]":                     "invalid-archive",

@@ -1,4 +1,4 @@
-package postgres_test
+package store_test
 
 import (
 	"crypto/ed25519"
@@ -13,6 +13,7 @@ import (
 	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/user/internal/keyring"
 	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/store"
 )
 
 // Each start uses the secrets that are configured at that time.
@@ -56,7 +57,7 @@ func TestSigningKeysAreEncryptedAndTheirSecretCanBeReplaced(t *testing.T) {
 
 func signerWith(t *testing.T, db *pgtest.World, secrets keyring.Secrets, log *servicetest.Log) keyring.Key {
 	t.Helper()
-	store := postgres.NewKeys(db.DB, secrets, slog.New(slog.NewTextHandler(log, nil)))
+	store := store.NewKeys(db.DB, secrets, slog.New(slog.NewTextHandler(log, nil)))
 	policy := keyring.Policy{MaxAge: time.Hour, Lead: time.Minute, Retention: time.Minute}
 	signer, err := keyring.New(store, policy, time.Now, slog.New(slog.DiscardHandler)).Signer(t.Context())
 	if err != nil || len(signer.Private) != ed25519.PrivateKeySize {

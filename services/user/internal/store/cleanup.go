@@ -1,4 +1,4 @@
-package postgres
+package store
 
 import (
 	"context"
@@ -30,12 +30,6 @@ func (EndOverdue) Kind() string { return "end-overdue" }
 
 // Queue implements job.Job.
 func (EndOverdue) Queue() string { return job.Default }
-
-// WorkspaceIDs returns the ids of all workspaces.
-func (s *Store) WorkspaceIDs(ctx context.Context) (all []string, err error) {
-	err = s.db.Tx(ctx, func(tx *gorm.DB) error { return tx.Table("slugs").Distinct().Pluck("workspace_id", &all).Error })
-	return all, err
-}
 
 // ForgetAudit deletes the entries before a time, some thousand at a time, and returns their number.
 func (s *Store) ForgetAudit(ctx context.Context, in tenant.ID, before time.Time) (deleted int64, err error) {

@@ -1,10 +1,11 @@
-package postgres
+package store
 
 import (
 	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"log/slog"
 	"time"
 
 	"github.com/google/uuid"
@@ -82,7 +83,9 @@ func (s *Store) auditAt(tx *gorm.DB, in tenant.ID, at time.Time, drafts ...audit
 	}
 	pg.AfterCommit(tx, func() {
 		for _, r := range rows {
-			s.audited(ctx, r.entry())
+			if s.db.AuditLog != nil {
+				s.db.AuditLog.InfoContext(ctx, "audit", slog.Any("audit", r.entry()))
+			}
 		}
 	})
 	return nil

@@ -1,4 +1,4 @@
-package postgres_test
+package ratelimit_test
 
 import (
 	"sync"
@@ -16,14 +16,13 @@ import (
 func TestALimitHoldsOverAllReplicas(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations())
-	store := postgres.New(db.DB, silent{})
 	const burst = 20
 	var (
 		passed atomic.Int64
 		all    sync.WaitGroup
 	)
 	for range 3 {
-		replica := ratelimit.NewShared("address", 1, burst, store, time.Now)
+		replica := ratelimit.NewShared("address", 1, burst, db.DB, time.Now)
 		for range 2 * burst {
 			all.Go(func() {
 				wait, err := replica.Take(t.Context(), "192.0.2.1")
@@ -42,7 +41,7 @@ func TestALimitHoldsOverAllReplicas(t *testing.T) {
 	if n := passed.Load(); n != burst {
 		t.Errorf("%d tries passed, want %d", n, burst)
 	}
-	if wait, err := ratelimit.NewShared("account", 1, 1, store, time.Now).Take(t.Context(), "192.0.2.1"); wait > 0 || err != nil {
+	if wait, err := ratelimit.NewShared("account", 1, 1, db.DB, time.Now).Take(t.Context(), "192.0.2.1"); wait > 0 || err != nil {
 		t.Errorf("attempts also count for another limit: %v %v", wait, err)
 	}
 }
@@ -50,7 +49,7 @@ func TestALimitHoldsOverAllReplicas(t *testing.T) {
 func TestOldAttemptsAreDeleted(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations())
-	limit := ratelimit.NewShared("address", 60, 5, postgres.New(db.DB, silent{}), time.Now)
+	limit := ratelimit.NewShared("address", 60, 5, db.DB, time.Now)
 	for _, address := range []string{"a", "b", "c"} {
 		if _, err := limit.Take(t.Context(), address); err != nil {
 			t.Fatal(err)
