@@ -135,7 +135,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	})
 	jobs := s.jobs(store)
 	added := s.push(store, jobs)
-	s.keys = keyring.New(rows.NewKeys(s.db.DB, cfg.keySecrets(), s.tel.Log), cfg.keys(), cfg.Now, s.tel.Log)
+	s.keys = keyring.New(s.db.DB, cfg.keySecrets(), cfg.keys(), cfg.Now, s.tel.Log)
 	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
 	people := person.NewPeople(store, hasher, s.notes.Acquaintances, cfg.Now)
 	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ rows.EndOverdue) error {

@@ -3,11 +3,9 @@
 // It guarantees:
 //   - A new key is published before the first token is signed with it, and an old one until its
 //     last token has expired.
-//   - All replicas agree: the keys are in the store, and only one replica at a time can change
+//   - All replicas agree: the keys are in the database, and only one replica at a time can change
 //     them.
-//   - If the store is unavailable, the last known keys still sign and verify.
-//
-// Imports the standard library and errs.
+//   - If the database is unavailable, the last known keys still sign and verify.
 package keyring
 
 import (

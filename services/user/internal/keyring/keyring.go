@@ -6,16 +6,12 @@ import (
 	"sync"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/internal/background"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/pg"
 )
-
-// Store saves the keys for all replicas.
-type Store interface {
-	Ring(ctx context.Context) (Ring, error)
-	// Rotate locks the ring, calls change with it, saves the change and returns the new ring.
-	Rotate(ctx context.Context, change func(Ring) (Rotation, error)) (Ring, error)
-}
 
 // MinLead is the shortest Policy.Lead. It ensures that every replica has loaded a new key before it
 // signs.
@@ -29,10 +25,12 @@ const (
 // Keyring is a replica's cached copy of the ring. From Start to Stop it maintains the keys.
 type Keyring struct {
 	*background.Work
-	store  Store
-	policy Policy
-	now    func() time.Time
-	log    *slog.Logger
+	db      *pg.DB
+	secrets Secrets
+	policy  Policy
+	now     func() time.Time
+	log     *slog.Logger
+	lost    sync.Map // ids of keys that cannot be decrypted, each logged once
 
 	mu         sync.Mutex
 	ring       Ring
@@ -41,39 +39,27 @@ type Keyring struct {
 }
 
 // New returns a keyring that loads its keys at the first use.
-func New(store Store, policy Policy, now func() time.Time, log *slog.Logger) *Keyring {
-	k := &Keyring{store: store, policy: policy, now: now, log: log}
+func New(db *pg.DB, secrets Secrets, policy Policy, now func() time.Time, log *slog.Logger) *Keyring {
+	k := &Keyring{db: db, secrets: secrets, policy: policy, now: now, log: log}
 	k.Work = background.New(k.run)
 	return k
 }
 
 // Maintain creates the first key, replaces keys by age, and deletes keys whose tokens have expired.
 func (k *Keyring) Maintain(ctx context.Context) error {
-	ring, err := k.store.Ring(ctx)
+	ring, err := k.load(ctx)
 	if err != nil {
 		return err
 	}
 	rotation, err := k.policy.due(ring, k.now(), false)
-	if err != nil {
+	if err != nil || rotation.empty() {
 		return err
-	}
-	if rotation.empty() {
-		k.keep(ring)
-		return nil
 	}
 	return k.rotate(ctx, false)
 }
 
 // Rotate publishes a new key now. It signs after the policy's Lead.
 func (k *Keyring) Rotate(ctx context.Context) error { return k.rotate(ctx, true) }
-
-func (k *Keyring) rotate(ctx context.Context, force bool) error {
-	ring, err := k.store.Rotate(ctx, func(have Ring) (Rotation, error) { return k.policy.due(have, k.now(), force) })
-	if err == nil {
-		k.keep(ring)
-	}
-	return err
-}
 
 // Signer returns the key to sign with now.
 func (k *Keyring) Signer(ctx context.Context) (Key, error) {
@@ -128,18 +114,18 @@ func (k *Keyring) Ring(ctx context.Context) (Ring, error) {
 	return loaded, err
 }
 
-func (k *Keyring) load(ctx context.Context) (Ring, error) {
-	ring, err := k.store.Ring(ctx)
-	if err == nil {
-		k.keep(ring)
+func (k *Keyring) load(ctx context.Context) (ring Ring, err error) {
+	err = k.db.Tx(ctx, func(tx *gorm.DB) error {
+		ring, err = k.read(tx)
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
-	return ring, err
-}
-
-func (k *Keyring) keep(ring Ring) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.ring, k.loadedAt = ring, k.now()
+	return ring, nil
 }
 
 func (k *Keyring) mayReload() bool {

@@ -1,75 +1,35 @@
 package keyring_test
 
 import (
-	"context"
-	"errors"
 	"log/slog"
-	"sync"
 	"testing"
 	"time"
 
+	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/lifecycletest"
+	"noteworks.dev/services/internal/outbox"
+	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/user/internal/keyring"
+	"noteworks.dev/services/user/internal/postgres"
 )
 
-// memory is a store that can be made unavailable.
-type memory struct {
-	mu   sync.Mutex
-	ring keyring.Ring
-	away error
+func newDB(t *testing.T) *pgtest.World {
+	t.Helper()
+	return pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations())
 }
 
-func (s *memory) Ring(context.Context) (keyring.Ring, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return append(keyring.Ring(nil), s.ring...), s.away
-}
-
-func (s *memory) Rotate(_ context.Context, change func(keyring.Ring) (keyring.Rotation, error)) (keyring.Ring, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.away != nil {
-		return nil, s.away
-	}
-	rotation, err := change(s.ring)
-	if err != nil {
-		return nil, err
-	}
-	var left keyring.Ring
-	for _, k := range s.ring {
-		if !contains(rotation.Remove, k.ID) {
-			left = append(left, k)
-		}
-	}
-	if rotation.Add != nil {
-		left = append(left, *rotation.Add)
-	}
-	s.ring = left
-	return append(keyring.Ring(nil), s.ring...), nil
-}
-
-func (s *memory) leave(err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.away = err
-}
-
-func contains(all []string, s string) bool {
-	for _, one := range all {
-		if one == s {
-			return true
-		}
-	}
-	return false
+func stored(t *testing.T, db *pgtest.World) int {
+	t.Helper()
+	return db.Count(t, "select count(*) from signing_keys")
 }
 
 func policy() keyring.Policy {
 	return keyring.Policy{MaxAge: 30 * 24 * time.Hour, Lead: time.Minute, Retention: 10 * time.Minute}
 }
 
-func newRing(s *memory, c *servicetest.Clock) *keyring.Keyring {
-	return keyring.New(s, policy(), c.Now, slog.New(slog.DiscardHandler))
+func newRing(db *pgtest.World, c *servicetest.Clock) *keyring.Keyring {
+	return keyring.New(db.DB, nil, policy(), c.Now, slog.New(slog.DiscardHandler))
 }
 
 func signer(t *testing.T, k *keyring.Keyring) string {
@@ -91,23 +51,27 @@ func requireKnown(t *testing.T, k *keyring.Keyring, id string, want bool) {
 
 func TestTheFirstKeySignsAtOnceAndReplicasAgree(t *testing.T) {
 	t.Parallel()
-	s, c := &memory{}, servicetest.StoppedClock()
+	s, c := newDB(t), servicetest.StoppedClock()
 	a, b := newRing(s, c), newRing(s, c)
-	if signer(t, a) != signer(t, b) || len(s.ring) != 1 {
-		t.Fatalf("two replicas created %d keys", len(s.ring))
+	if signer(t, a) != signer(t, b) || stored(t, s) != 1 {
+		t.Fatalf("two replicas created %d keys", stored(t, s))
 	}
 }
 
 func TestANewKeyIsKnownEverywhereBeforeItSigns(t *testing.T) {
 	t.Parallel()
-	s, c := &memory{}, servicetest.StoppedClock()
+	s, c := newDB(t), servicetest.StoppedClock()
 	a, b := newRing(s, c), newRing(s, c)
 	first := signer(t, a)
 	signer(t, b)
 	if err := a.Rotate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	next := s.ring[1].ID
+	ring, err := a.Ring(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	next := ring[1].ID
 	if signer(t, a) != first {
 		t.Fatal("the new key signs at once")
 	}
@@ -126,7 +90,7 @@ func TestANewKeyIsKnownEverywhereBeforeItSigns(t *testing.T) {
 
 func TestTwoRotationsInAMinuteLoseNoKeyInUse(t *testing.T) {
 	t.Parallel()
-	s, c := &memory{}, servicetest.StoppedClock()
+	s, c := newDB(t), servicetest.StoppedClock()
 	k := newRing(s, c)
 	used := map[string]bool{}
 	for range 2 {
@@ -150,19 +114,19 @@ func TestTwoRotationsInAMinuteLoseNoKeyInUse(t *testing.T) {
 	if err := k.Maintain(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if len(s.ring) != 1 {
-		t.Fatalf("%d keys left, want the last one", len(s.ring))
+	if stored(t, s) != 1 {
+		t.Fatalf("%d keys left, want the last one", stored(t, s))
 	}
 }
 
 func TestKeysChangeByAge(t *testing.T) {
 	t.Parallel()
-	s, c := &memory{}, servicetest.StoppedClock()
+	s, c := newDB(t), servicetest.StoppedClock()
 	k := newRing(s, c)
 	first := signer(t, k)
 	c.Move(policy().MaxAge - time.Second)
-	if err := k.Maintain(t.Context()); err != nil || len(s.ring) != 1 {
-		t.Fatalf("too early: %d keys, %v", len(s.ring), err)
+	if err := k.Maintain(t.Context()); err != nil || stored(t, s) != 1 {
+		t.Fatalf("too early: %d keys, %v", stored(t, s), err)
 	}
 	c.Move(time.Second)
 	for range 3 { // repeating it creates no more keys
@@ -170,31 +134,31 @@ func TestKeysChangeByAge(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if len(s.ring) != 2 || signer(t, k) != first {
-		t.Fatalf("%d keys, want the old one signing and a new one", len(s.ring))
+	if stored(t, s) != 2 || signer(t, k) != first {
+		t.Fatalf("%d keys, want the old one signing and a new one", stored(t, s))
 	}
 }
 
 func TestAClockThatGoesBackStillSigns(t *testing.T) {
 	t.Parallel()
-	s, c := &memory{}, servicetest.StoppedClock()
+	s, c := newDB(t), servicetest.StoppedClock()
 	k := newRing(s, c)
 	first := signer(t, k)
 	c.Move(-time.Hour)
 	if signer(t, k) != first {
 		t.Fatal("another key signs")
 	}
-	if err := k.Maintain(t.Context()); err != nil || len(s.ring) != 1 {
-		t.Fatalf("%d keys, %v", len(s.ring), err)
+	if err := k.Maintain(t.Context()); err != nil || stored(t, s) != 1 {
+		t.Fatalf("%d keys, %v", stored(t, s), err)
 	}
 }
 
-func TestTheLastKnownKeysWorkWithoutTheStore(t *testing.T) {
+func TestTheLastKnownKeysWorkWithoutTheDatabase(t *testing.T) {
 	t.Parallel()
-	s, c := &memory{}, servicetest.StoppedClock()
+	s, c := newDB(t), servicetest.StoppedClock()
 	k := newRing(s, c)
 	first := signer(t, k)
-	s.leave(errors.New("away"))
+	s.Exec(t, "alter table signing_keys rename to unavailable")
 	c.Move(time.Hour)
 	if signer(t, k) != first {
 		t.Fatal("another key signs")
@@ -207,6 +171,6 @@ func TestTheLastKnownKeysWorkWithoutTheStore(t *testing.T) {
 }
 
 func TestALifecycle(t *testing.T) { //nolint:paralleltest // it compares goroutines
-	c := servicetest.StoppedClock()
-	lifecycletest.Stress(t, func() lifecycletest.Lifecycle { return newRing(&memory{}, c) })
+	db, c := newDB(t), servicetest.StoppedClock()
+	lifecycletest.Stress(t, func() lifecycletest.Lifecycle { return newRing(db, c) })
 }

@@ -8,7 +8,7 @@ import (
 
 const maintainEvery = 30 * time.Second
 
-// run maintains the keys until ctx ends. Errors of the store are logged and retried.
+// run maintains the keys until ctx ends. Errors of the database are logged and retried.
 func (k *Keyring) run(ctx context.Context) {
 	tick := time.NewTicker(maintainEvery)
 	defer tick.Stop()

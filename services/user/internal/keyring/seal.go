@@ -10,7 +10,7 @@ import (
 	"fmt"
 )
 
-// Secrets encrypt private keys and other secrets for the store. The first secret encrypts, and each
+// Secrets encrypt private keys and other secrets for the database. The first secret encrypts, and each
 // of them decrypts, so that a secret can be replaced. Without secrets, all is stored as it is.
 type Secrets []string
 

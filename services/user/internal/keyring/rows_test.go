@@ -1,4 +1,4 @@
-package store_test
+package keyring_test
 
 import (
 	"crypto/ed25519"
@@ -13,7 +13,6 @@ import (
 	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/user/internal/keyring"
 	"noteworks.dev/services/user/internal/postgres"
-	"noteworks.dev/services/user/internal/store"
 )
 
 // Each start uses the secrets that are configured at that time.
@@ -57,9 +56,8 @@ func TestSigningKeysAreEncryptedAndTheirSecretCanBeReplaced(t *testing.T) {
 
 func signerWith(t *testing.T, db *pgtest.World, secrets keyring.Secrets, log *servicetest.Log) keyring.Key {
 	t.Helper()
-	store := store.NewKeys(db.DB, secrets, slog.New(slog.NewTextHandler(log, nil)))
 	policy := keyring.Policy{MaxAge: time.Hour, Lead: time.Minute, Retention: time.Minute}
-	signer, err := keyring.New(store, policy, time.Now, slog.New(slog.DiscardHandler)).Signer(t.Context())
+	signer, err := keyring.New(db.DB, secrets, policy, time.Now, slog.New(slog.NewTextHandler(log, nil))).Signer(t.Context())
 	if err != nil || len(signer.Private) != ed25519.PrivateKeySize {
 		t.Fatalf("signer: %v", err)
 	}
