@@ -17,11 +17,11 @@ import (
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/user/internal/argon2id"
+	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/keyring"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/smtp"
-	rows "noteworks.dev/services/user/internal/store"
 )
 
 // Config contains every setting of the service by its environment variable. Each can also be given
@@ -123,7 +123,7 @@ func (c *Config) Validate() error {
 	check.FailIf(c.RenewalBurst < 1, "RATE_LIMIT_RENEWAL_BURST", "is below 1", "a whole number, at least 1")
 	check.FailIf(c.AccountPerMinute < 1, "RATE_LIMIT_ACCOUNT_PER_MINUTE", "is below 1", "a whole number, at least 1")
 	check.FailIf(c.AccountBurst < 1, "RATE_LIMIT_ACCOUNT_BURST", "is below 1", "a whole number, at least 1")
-	check.FailIf(c.AuditRetention < rows.MinAuditRetention, "AUDIT_RETENTION", "is too short", "at least "+rows.MinAuditRetention.String())
+	check.FailIf(c.AuditRetention < audit.MinRetention, "AUDIT_RETENTION", "is too short", "at least "+audit.MinRetention.String())
 	check.FailIf(c.PasswordParallel < 0, "PASSWORD_PARALLEL", "is negative", "a whole number, 0 for all cores but one")
 	check.FailIf(c.PasswordQueue < 0, "PASSWORD_QUEUE", "is negative", "a whole number")
 	check.FailIf((c.NoteURL == "") != (c.NoteToken == ""), "NOTE_RPC_TOKEN", "and NOTE_RPC_URL do not go together", "given with the other, or not at all")

@@ -125,7 +125,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	cfg := s.cfg
 	store := rows.New(s.db)
 	audited := inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: "user-audit", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NoteAudited{})}, s.tel)
-	listen.RegisterAudit(audited, func(tx inbox.Tx, d audit.Draft) error { return store.AuditEvent(tx.DB, tx.Event, d) })
+	listen.RegisterAudit(audited, s.db)
 	reminded := inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: "user-mail", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NotificationsMissed{})}, s.tel)
 	listen.RegisterUnread(reminded, func(tx inbox.Tx, who person.ID, count int) error {
 		if cfg.Mail.Host == "" {
@@ -161,7 +161,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	tokens := apitoken.NewTokens(store, signer, apitoken.Config{Now: cfg.Now, NewID: newID, NewSecret: func() string { return secret.New(secret.APIToken) }})
 
 	api := rest.API{
-		Sessions: sessions, People: people, Invitations: invitations, Groups: groups, Audit: audit.NewLog(store), Workspaces: workspaces, APITokens: tokens, Links: links,
+		Sessions: sessions, People: people, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
 		SCIM:      scim.New(store, scim.Config{Now: cfg.Now, NewID: newID}),
 		Factors:   factors,
@@ -208,14 +208,14 @@ func (s *Server) jobs(store *rows.Store) *job.Runner {
 		job.Handle(jobs, job.Short, sender.Send)
 		jobs.SetWorkers(mail.Send{}.Queue(), 1) // mail servers limit the connections of a client
 	}
-	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ rows.DeleteOldAudit) error {
-		deleted, err := store.ForgetAudit(ctx, in, s.cfg.Now().Add(-s.cfg.AuditRetention))
+	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ audit.DeleteOld) error {
+		deleted, err := audit.Log{DB: s.db}.DeleteBefore(ctx, in, s.cfg.Now().Add(-s.cfg.AuditRetention))
 		if deleted > 0 {
 			s.tel.Log.InfoContext(ctx, "old entries of the audit log deleted", telemetry.WorkspaceID(in), slog.Int64("entries", deleted))
 		}
 		return err
 	})
-	jobs.InEach(time.Hour, rows.DeleteOldAudit{}, s.db.Workspaces)
+	jobs.InEach(time.Hour, audit.DeleteOld{}, s.db.Workspaces)
 	return jobs
 }
 

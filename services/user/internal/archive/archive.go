@@ -33,7 +33,7 @@ var (
 // Store is what the use case needs of the database.
 type Store interface {
 	Workspace(ctx context.Context, id tenant.ID) (workspace.Workspace, error)
-	Audit(ctx context.Context, in tenant.ID, new ...audit.Draft) error
+	Audit(ctx context.Context, in tenant.ID, new ...audit.Entry) error
 	// ReserveArchive returns ErrRunning until the one who has reserved it calls release.
 	ReserveArchive(ctx context.Context, in tenant.ID) (release func(), err error)
 }
@@ -74,7 +74,7 @@ func (d *Downloads) Download(ctx context.Context, by person.Actor, to io.Writer)
 		return err
 	}
 	defer release()
-	if err := d.store.Audit(ctx, w.ID, audit.Draft{Action: audit.ArchiveDownloaded, Kind: audit.Workspace, ObjectID: string(w.ID)}); err != nil {
+	if err := d.store.Audit(ctx, w.ID, audit.Entry{Action: audit.ArchiveDownloaded, ObjectKind: audit.Workspace, ObjectID: string(w.ID)}); err != nil {
 		return err
 	}
 	if err := d.write(ctx, w, to); err != nil {
@@ -109,7 +109,7 @@ func (d *Downloads) failed(ctx context.Context, in tenant.ID, err error) error {
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
 	defer cancel()
-	return errors.Join(err, d.store.Audit(ctx, in, audit.Draft{
-		Action: audit.ArchiveFailed, Kind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"reason": reason},
+	return errors.Join(err, d.store.Audit(ctx, in, audit.Entry{
+		Action: audit.ArchiveFailed, ObjectKind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"reason": reason},
 	}))
 }

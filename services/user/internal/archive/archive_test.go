@@ -28,7 +28,7 @@ func (f fixed) Workspace(_ context.Context, id tenant.ID) (workspace.Workspace, 
 	return workspace.Workspace{ID: id}, nil
 }
 
-func (f fixed) Audit(context.Context, tenant.ID, ...audit.Draft) error { return nil }
+func (f fixed) Audit(context.Context, tenant.ID, ...audit.Entry) error { return nil }
 
 func (f fixed) ReserveArchive(context.Context, tenant.ID) (func(), error) { return func() {}, nil }
 

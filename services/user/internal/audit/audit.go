@@ -1,8 +1,8 @@
 // Package audit keeps a log of who did what in a workspace, and from where, for those who manage it.
 //
 // Entries are only added; they are deleted when they are old. They contain names, but never a
-// note's text or title, an e-mail address, a password or a token. Imports the standard library and
-// the packages of people and tenants.
+// note's text or title, an e-mail address, a password or a token. Package change says which entry
+// a domain event gets.
 package audit
 
 import (
@@ -110,7 +110,7 @@ const (
 	Note       Kind = "note"
 )
 
-// Entry is one line of the log. Its JSON is the API's AuditEntry.
+// Entry is one line of the log. Its JSON is the API's AuditEntry. Add completes a new one.
 type Entry struct {
 	ID     string    `json:"id"`
 	At     time.Time `json:"at"`
@@ -124,7 +124,7 @@ type Entry struct {
 	ObjectID   string `json:"objectId,omitempty"`
 	ObjectName string `json:"objectName,omitempty"`
 	// Details has the rest by name, such as the role.
-	Details map[string]string `json:"details"`
+	Details map[string]string `json:"details" gorm:"serializer:json"`
 	Address string            `json:"address"`
 	Agent   string            `json:"agent"`
 	TraceID string            `json:"traceId"`
@@ -148,18 +148,6 @@ func (e Entry) LogValue() slog.Value {
 		slog.String("address", e.Address), slog.String("agent", e.Agent), slog.String("traceId", e.TraceID))...)
 }
 
-// Draft is a new entry. The store adds the rest: the time, names, and who acts from where.
-type Draft struct {
-	Action Action
-	// Actor and Session are empty for those of the request.
-	Actor    person.ID
-	Session  string
-	Kind     Kind
-	ObjectID string
-	// Details may have the id of a "person" or a "group". The store adds its "name".
-	Details map[string]string
-}
-
 // Origin is who sends a request, and from where. Without an access token, only the latter is known.
 type Origin struct {
 	Actor          person.ID
@@ -181,3 +169,6 @@ func OriginOf(ctx context.Context) Origin {
 	o, _ := ctx.Value(originKey{}).(Origin)
 	return o
 }
+
+// TableName implements gorm's interface.
+func (Entry) TableName() string { return "audit_entries" }

@@ -4,7 +4,10 @@ import (
 	"context"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -27,19 +30,8 @@ type Position struct {
 	ID string
 }
 
-// Store keeps the entries. It is limited to one workspace.
-type Store interface {
-	// AuditEntries returns up to q.Limit entries, newest first, starting after q.After.
-	AuditEntries(ctx context.Context, in tenant.ID, q Query) ([]Entry, error)
-	// Audit adds entries, for actions that change nothing else.
-	Audit(ctx context.Context, in tenant.ID, new ...Draft) error
-}
-
-// Log contains the owner's use cases.
-type Log struct{ store Store }
-
-// NewLog returns the use cases with this store.
-func NewLog(store Store) *Log { return &Log{store: store} }
+// Log has the use cases of those who read the log.
+type Log struct{ DB *postgres.DB }
 
 // Page is a part of the log. Next is the position to continue from; nil at the end.
 type Page struct {
@@ -48,22 +40,37 @@ type Page struct {
 }
 
 // List returns a page of the log, newest first.
-func (l *Log) List(ctx context.Context, by person.Actor, q Query) (Page, error) {
+func (l Log) List(ctx context.Context, by person.Actor, q Query) (Page, error) {
 	if err := by.Require(person.ReadAudit); err != nil {
 		return Page{}, err
 	}
 	return l.page(ctx, by.Workspace, q)
 }
 
-func (l *Log) page(ctx context.Context, in tenant.ID, q Query) (Page, error) {
+func (l Log) page(ctx context.Context, in tenant.ID, q Query) (Page, error) {
 	limit := q.Limit
-	q.Limit++
-	found, err := l.store.AuditEntries(ctx, in, q)
-	if err != nil || len(found) <= limit {
+	found, err := postgres.List[Entry](ctx, l.DB, in, func(tx *gorm.DB) *gorm.DB {
+		return tx.Scopes(q.matching).Order("at desc, id desc").Limit(limit + 1)
+	})
+	if found = inUTC(found); err != nil || len(found) <= limit {
 		return Page{Entries: found}, err
 	}
 	last := found[limit-1]
 	return Page{Entries: found[:limit], Next: &Position{At: last.At, ID: last.ID}}, nil
+}
+
+func (q Query) matching(tx *gorm.DB) *gorm.DB {
+	tx = tx.Where(&Entry{ActorID: q.Person, Action: q.Action}) // leaves out empty fields
+	if !q.From.IsZero() {
+		tx = tx.Where("at >= ?", q.From)
+	}
+	if !q.To.IsZero() {
+		tx = tx.Where("at < ?", q.To)
+	}
+	if q.After.ID != "" {
+		tx = tx.Where("(at, id) < (?, ?)", q.After.At, q.After.ID)
+	}
+	return tx
 }
 
 // downloadPage is how many entries a download holds in memory.
@@ -71,12 +78,12 @@ const downloadPage = 1000
 
 // Download returns a function that returns the next entries each time, newest first, and none at
 // the end. It records the download.
-func (l *Log) Download(ctx context.Context, by person.Actor, q Query, format string) (next func() ([]Entry, error), err error) {
+func (l Log) Download(ctx context.Context, by person.Actor, q Query, format string) (next func() ([]Entry, error), err error) {
 	if err := by.Require(person.ReadAudit); err != nil {
 		return nil, err
 	}
-	err = l.store.Audit(ctx, by.Workspace, Draft{
-		Action: AuditDownloaded, Kind: Workspace, ObjectID: string(by.Workspace), Details: map[string]string{"format": format},
+	err = l.DB.In(ctx, by.Workspace, func(tx *gorm.DB) error {
+		return Add(tx, l.DB, Entry{Action: AuditDownloaded, ObjectKind: Workspace, ObjectID: string(by.Workspace), Details: map[string]string{"format": format}})
 	})
 	if err != nil {
 		return nil, err

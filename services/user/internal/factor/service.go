@@ -16,7 +16,7 @@ type Store interface {
 	// Factors returns a person's Set with only Rule and Factors.
 	Factors(ctx context.Context, in tenant.ID, who person.ID) (Set, error)
 	// ChangeFactors locks the person, and saves the changed Set and the entries of the audit log.
-	ChangeFactors(ctx context.Context, in tenant.ID, who person.ID, change func(*Set) ([]audit.Draft, error)) error
+	ChangeFactors(ctx context.Context, in tenant.ID, who person.ID, change func(*Set) ([]audit.Entry, error)) error
 	// ChooseFactorRule saves Rule.Chosen. A change is in the audit log.
 	ChooseFactorRule(ctx context.Context, in tenant.ID, required bool) error
 }
@@ -66,7 +66,7 @@ func (f *Factors) Of(ctx context.Context, by person.Actor) (Set, error) {
 
 // Offer begins to add a factor. It needs the password, so that a stolen session cannot.
 func (f *Factors) Offer(ctx context.Context, by person.Actor, at Site, password string) (made Offer, err error) {
-	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Draft, error) {
+	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Entry, error) {
 		if len(s.Of(Passkey, App)) >= maxFactors {
 			return nil, errTooMany
 		}
@@ -87,7 +87,7 @@ func (f *Factors) Add(ctx context.Context, by person.Actor, at Site, name string
 	if proof == (Proof{}) {
 		return nil, errs.Invalid("invalid-second-factor", "Send the app's code or the passkey's answer.").WithField("factorCode")
 	}
-	err = f.store.ChangeFactors(ctx, by.Workspace, by.ID, func(s *Set) (drafts []audit.Draft, err error) {
+	err = f.store.ChangeFactors(ctx, by.Workspace, by.ID, func(s *Set) (drafts []audit.Entry, err error) {
 		if !f.offered(s) {
 			return nil, errNoOffer
 		}
@@ -107,7 +107,7 @@ func (f *Factors) Remove(ctx context.Context, by person.Actor, id, password stri
 	if !slices.ContainsFunc(have.Factors, named) { // hashing is expensive
 		return ErrNotFound
 	}
-	return f.withPassword(ctx, by, password, func(s *Set) ([]audit.Draft, error) {
+	return f.withPassword(ctx, by, password, func(s *Set) ([]audit.Entry, error) {
 		i := slices.IndexFunc(s.Factors, named)
 		if i < 0 {
 			return nil, ErrNotFound
@@ -125,7 +125,7 @@ func (f *Factors) Remove(ctx context.Context, by person.Actor, id, password stri
 
 // RenewRecovery replaces the actor's recovery codes.
 func (f *Factors) RenewRecovery(ctx context.Context, by person.Actor, password string) (codes []string, err error) {
-	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Draft, error) {
+	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Entry, error) {
 		if !s.protected() {
 			return nil, errNoFactor
 		}
@@ -137,7 +137,7 @@ func (f *Factors) RenewRecovery(ctx context.Context, by person.Actor, password s
 
 // RemoveAll is for those who run the installation. It returns the number of passkeys and apps.
 func (f *Factors) RemoveAll(ctx context.Context, p person.Person) (removed int, err error) {
-	err = f.store.ChangeFactors(ctx, p.Workspace, p.ID, func(s *Set) (drafts []audit.Draft, _ error) {
+	err = f.store.ChangeFactors(ctx, p.Workspace, p.ID, func(s *Set) (drafts []audit.Entry, _ error) {
 		for _, one := range s.Of(Passkey, App) {
 			drafts = append(drafts, entry(audit.FactorRemoved, "", p.ID, one.Kind)...)
 		}
@@ -162,7 +162,7 @@ func (f *Factors) Choose(ctx context.Context, by person.Actor, required bool) er
 	return f.store.ChooseFactorRule(ctx, by.Workspace, required)
 }
 
-func (f *Factors) withPassword(ctx context.Context, by person.Actor, password string, change func(*Set) ([]audit.Draft, error)) error {
+func (f *Factors) withPassword(ctx context.Context, by person.Actor, password string, change func(*Set) ([]audit.Entry, error)) error {
 	ok, _, err := f.hasher.Verify(ctx, by.Password, password)
 	if err != nil {
 		return err
@@ -188,7 +188,7 @@ func (f *Factors) offered(s *Set) bool {
 }
 
 // accept adds the factor with which proof answers the pending offer.
-func (f *Factors) accept(s *Set, at Site, p person.Person, name string, proof Proof) (codes []string, _ []audit.Draft, err error) {
+func (f *Factors) accept(s *Set, at Site, p person.Person, name string, proof Proof) (codes []string, _ []audit.Entry, err error) {
 	added := Factor{Name: name, CreatedAt: f.cfg.Now()}
 	if proof.Passkey != "" {
 		added.Kind, added.Host = Passkey, at.Host
@@ -211,6 +211,6 @@ func (f *Factors) accept(s *Set, at Site, p person.Person, name string, proof Pr
 	return codes, entry(audit.FactorAdded, p.ID, p.ID, added.Kind), err
 }
 
-func entry(action audit.Action, by, about person.ID, kind Kind) []audit.Draft {
-	return []audit.Draft{{Action: action, Actor: by, Kind: audit.Person, ObjectID: string(about), Details: map[string]string{"kind": string(kind)}}}
+func entry(action audit.Action, by, about person.ID, kind Kind) []audit.Entry {
+	return []audit.Entry{{Action: action, ActorID: by, ObjectKind: audit.Person, ObjectID: string(about), Details: map[string]string{"kind": string(kind)}}}
 }

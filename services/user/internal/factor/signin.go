@@ -25,7 +25,7 @@ func (f *Factors) Pass(ctx context.Context, p person.Person, at Site, proof Proo
 		return nil, err
 	}
 	var refusal error // is no error of the transaction: what was asked and guessed has to be saved
-	err := f.store.ChangeFactors(ctx, p.Workspace, p.ID, func(s *Set) (drafts []audit.Draft, _ error) {
+	err := f.store.ChangeFactors(ctx, p.Workspace, p.ID, func(s *Set) (drafts []audit.Entry, _ error) {
 		if s.protected() {
 			drafts, refusal = f.prove(s, at, p, proof)
 		} else {
@@ -39,7 +39,7 @@ func (f *Factors) Pass(ctx context.Context, p person.Person, at Site, proof Proo
 	return codes, cmp.Or(err, refusal)
 }
 
-func (f *Factors) setUp(s *Set, at Site, p person.Person, proof Proof) ([]string, []audit.Draft, error) {
+func (f *Factors) setUp(s *Set, at Site, p person.Person, proof Proof) ([]string, []audit.Entry, error) {
 	if proof != (Proof{}) && f.offered(s) {
 		return f.accept(s, at, p, "", proof)
 	}
@@ -50,7 +50,7 @@ func (f *Factors) setUp(s *Set, at Site, p person.Person, proof Proof) ([]string
 	return nil, nil, &NeededError{Offer: &made}
 }
 
-func (f *Factors) prove(s *Set, at Site, p person.Person, proof Proof) ([]audit.Draft, error) {
+func (f *Factors) prove(s *Set, at Site, p person.Person, proof Proof) ([]audit.Entry, error) {
 	switch code := bare(proof.Code); {
 	case len(code) == recoveryLength:
 		if !s.useRecovery(code) {

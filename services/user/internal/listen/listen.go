@@ -10,22 +10,23 @@ import (
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 )
 
-// RegisterAudit passes an entry for each event to add, which saves it with the event's time.
-func RegisterAudit(in *inbox.Inbox, add func(inbox.Tx, audit.Draft) error) {
+// RegisterAudit adds an entry for each event, with the event's time.
+func RegisterAudit(in *inbox.Inbox, db *postgres.DB) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.NoteAudited) error {
-		draft := audit.Draft{
-			Action: audit.Action(e.GetAction()), Actor: person.ID(e.GetActorId()), Session: e.GetSessionId(),
-			Kind: audit.Note, ObjectID: e.GetNoteId(), Details: detailsOf(tx.Event.WorkspaceID, e),
+		entry := audit.Entry{
+			At: tx.Event.Time, Action: audit.Action(e.GetAction()), ActorID: person.ID(e.GetActorId()), SessionID: e.GetSessionId(),
+			ObjectKind: audit.Note, ObjectID: e.GetNoteId(), Details: detailsOf(tx.Event.WorkspaceID, e),
 		}
-		if draft.Action == audit.NotesExported {
-			draft.Kind, draft.ObjectID = audit.Workspace, tx.Event.WorkspaceID
+		if entry.Action == audit.NotesExported {
+			entry.ObjectKind, entry.ObjectID = audit.Workspace, tx.Event.WorkspaceID
 		}
 		if e.GetHost() != "" {
-			draft.Kind, draft.ObjectID, draft.Details["host"] = audit.Person, e.GetActorId(), e.GetHost()
+			entry.ObjectKind, entry.ObjectID, entry.Details["host"] = audit.Person, e.GetActorId(), e.GetHost()
 		}
-		return add(tx, draft)
+		return audit.Add(tx.DB, db, entry)
 	})
 }
 

@@ -46,7 +46,7 @@ type API struct {
 	People      *person.People
 	Invitations *admission.Invitations
 	Groups      *group.Groups
-	Audit       *audit.Log
+	Audit       audit.Log
 	Workspaces  *workspace.Workspaces
 	APITokens   *apitoken.Tokens
 	Links       *link.Links

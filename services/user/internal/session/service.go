@@ -36,7 +36,7 @@ type Store interface {
 	// does not exist or its person is not active.
 	Change(ctx context.Context, in tenant.ID, id ID, change func(*Session) ([]person.Fact, error)) (person.Person, error)
 	// Audit adds entries to the workspace's audit log.
-	Audit(ctx context.Context, in tenant.ID, drafts ...audit.Draft) error
+	Audit(ctx context.Context, in tenant.ID, drafts ...audit.Entry) error
 	// SignedIn returns the active person of a session that is valid at the time now; otherwise
 	// ErrEnded.
 	SignedIn(ctx context.Context, in tenant.ID, who person.ID, id ID, now time.Time) (person.Person, error)
@@ -264,8 +264,8 @@ func (s *Sessions) refuse(ctx context.Context, in tenant.ID, who person.ID, why 
 	if wait, err := s.cfg.Refusals.Take(ctx, string(in)); err != nil || wait > 0 {
 		return cmp.Or(err, why)
 	}
-	err := s.store.Audit(ctx, in, audit.Draft{
-		Action: audit.SessionRefused, Actor: who, Kind: audit.Session, Details: map[string]string{"reason": errs.CodeOf(why)},
+	err := s.store.Audit(ctx, in, audit.Entry{
+		Action: audit.SessionRefused, ActorID: who, ObjectKind: audit.Session, Details: map[string]string{"reason": errs.CodeOf(why)},
 	})
 	return cmp.Or(err, why)
 }

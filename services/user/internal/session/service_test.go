@@ -49,7 +49,7 @@ type memory struct {
 	conditions admission.Conditions
 	away       error
 	rehashed   person.PasswordHash
-	audited    []audit.Draft
+	audited    []audit.Entry
 }
 
 func (m *memory) PersonByEmail(_ context.Context, _ tenant.ID, email person.Email) (person.Person, error) {
@@ -103,7 +103,7 @@ func sessions(m *memory, w *work) *session.Sessions {
 	})
 }
 
-func (m *memory) Audit(_ context.Context, _ tenant.ID, drafts ...audit.Draft) error {
+func (m *memory) Audit(_ context.Context, _ tenant.ID, drafts ...audit.Entry) error {
 	m.audited = append(m.audited, drafts...)
 	return m.away
 }

@@ -199,10 +199,10 @@ func (s *Store) RevokeInvitation(ctx context.Context, in tenant.ID, id admission
 }
 
 // invitationDraft contains only the domain of the address, because the log may leave the service.
-func invitationDraft(action audit.Action, id admission.ID, email person.Email) audit.Draft {
+func invitationDraft(action audit.Action, id admission.ID, email person.Email) audit.Entry {
 	if email == admission.Anybody {
-		return audit.Draft{Action: action, Kind: audit.Invitation, ObjectID: string(id), Details: map[string]string{"kind": "join-link"}}
+		return audit.Entry{Action: action, ObjectKind: audit.Invitation, ObjectID: string(id), Details: map[string]string{"kind": "join-link"}}
 	}
 	_, domain, _ := strings.Cut(string(email), "@")
-	return audit.Draft{Action: action, Kind: audit.Invitation, ObjectID: string(id), Details: map[string]string{"domain": domain}}
+	return audit.Entry{Action: action, ObjectKind: audit.Invitation, ObjectID: string(id), Details: map[string]string{"domain": domain}}
 }

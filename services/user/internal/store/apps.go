@@ -140,8 +140,8 @@ func (s *Store) ForbidApps(ctx context.Context, in tenant.ID, forbidden bool) er
 		for i, t := range tokens {
 			ended[i] = t.ended()
 		}
-		err := s.audit(tx, in, audit.Draft{
-			Action: audit.WorkspaceChanged, Kind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"settings": "connectedApps"},
+		err := s.audit(tx, in, audit.Entry{
+			Action: audit.WorkspaceChanged, ObjectKind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"settings": "connectedApps"},
 		})
 		if err != nil {
 			return err

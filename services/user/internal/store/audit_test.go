@@ -81,7 +81,7 @@ func TestOldAuditEntriesAreDeletedInAllWorkspaces(t *testing.T) {
 	}
 	all, err := w.data.Workspaces(t.Context())
 	for _, in := range all {
-		_, failed := w.store.ForgetAudit(t.Context(), tenant.ID(in), time.Now().Add(-40*24*time.Hour))
+		_, failed := audit.Log{DB: w.data}.DeleteBefore(t.Context(), tenant.ID(in), time.Now().Add(-40*24*time.Hour))
 		err = errors.Join(err, failed)
 	}
 	if old := w.db.Count(t, "select count(*) from audit_entries where at < now() - interval '40 days 1 minute'"); err != nil || old > 0 {
@@ -111,7 +111,7 @@ func TestAPageOfALongAuditLogTakesMilliseconds(t *testing.T) {
 		best := time.Hour
 		for range 5 { // other tests run at the same time
 			began := time.Now()
-			if _, err := w.store.AuditEntries(t.Context(), ours, q); err != nil {
+			if _, err := (audit.Log{DB: w.data}).List(t.Context(), person.Actor{Person: person.Person{Workspace: ours, Role: person.Owner}}, q); err != nil {
 				t.Fatal(err)
 			}
 			best = min(best, time.Since(began))

@@ -15,17 +15,17 @@ import (
 
 // draftsOf returns the audit log's entries about facts. Without an access token, people act for
 // themselves: they sign up, sign out, or replace a forgotten password.
-func draftsOf(facts []person.Fact, from audit.Origin) []audit.Draft {
-	var drafts []audit.Draft
+func draftsOf(facts []person.Fact, from audit.Origin) []audit.Entry {
+	var drafts []audit.Entry
 	about := func(action audit.Action, who, by person.ID, details map[string]string) {
-		drafts = append(drafts, audit.Draft{Action: action, Actor: by, Kind: audit.Person, ObjectID: string(who), Details: details})
+		drafts = append(drafts, audit.Entry{Action: action, ActorID: by, ObjectKind: audit.Person, ObjectID: string(who), Details: details})
 	}
 	for _, f := range facts {
 		switch f := f.(type) {
 		case person.Registered:
 			d := joinDraft(f)
 			if from.Via == "" {
-				d.Actor = cmp.Or(from.Actor, f.ID)
+				d.ActorID = cmp.Or(from.Actor, f.ID)
 			}
 			drafts = append(drafts, d)
 		case person.Renamed:
@@ -55,16 +55,16 @@ func draftsOf(facts []person.Fact, from audit.Origin) []audit.Draft {
 	return drafts
 }
 
-func joinDraft(f person.Registered) audit.Draft {
-	d := audit.Draft{Action: audit.PersonJoined, Kind: audit.Person, ObjectID: string(f.ID), Details: map[string]string{"role": string(f.Role)}}
+func joinDraft(f person.Registered) audit.Entry {
+	d := audit.Entry{Action: audit.PersonJoined, ObjectKind: audit.Person, ObjectID: string(f.ID), Details: map[string]string{"role": string(f.Role)}}
 	if f.Guest {
 		d.Details["kind"] = "guest"
 	}
 	return d
 }
 
-func leftDraft(f person.Left) audit.Draft {
-	d := audit.Draft{Action: audit.PersonLeft, Kind: audit.Person, ObjectID: string(f.ID), Details: map[string]string{"person": string(f.Successor)}}
+func leftDraft(f person.Left) audit.Entry {
+	d := audit.Entry{Action: audit.PersonLeft, ObjectKind: audit.Person, ObjectID: string(f.ID), Details: map[string]string{"person": string(f.Successor)}}
 	switch f.Private {
 	case person.HandedOver:
 		d.Action = audit.SealedHandedOver
@@ -76,8 +76,8 @@ func leftDraft(f person.Left) audit.Draft {
 }
 
 // settingsDraft is about a workspace that its administrator created or changed.
-func settingsDraft(was, is workspace.Workspace) audit.Draft {
-	d := audit.Draft{Action: audit.WorkspaceCreated, Kind: audit.Workspace, ObjectID: string(is.ID)}
+func settingsDraft(was, is workspace.Workspace) audit.Entry {
+	d := audit.Entry{Action: audit.WorkspaceCreated, ObjectKind: audit.Workspace, ObjectID: string(is.ID)}
 	if was.Version > 0 {
 		d.Action, d.Details = audit.WorkspaceChanged, map[string]string{"settings": strings.Join(is.Differences(was), ", ")}
 	}
@@ -86,22 +86,22 @@ func settingsDraft(was, is workspace.Workspace) audit.Draft {
 
 // endDrafts returns nothing if sessions ended because their person was deactivated or deleted,
 // which has an entry of its own.
-func endDrafts(f person.SessionsEnded, by person.ID) []audit.Draft {
-	d := audit.Draft{Action: audit.SessionEnded, Actor: by, Kind: audit.Session, Details: map[string]string{"reason": string(f.Reason)}}
+func endDrafts(f person.SessionsEnded, by person.ID) []audit.Entry {
+	d := audit.Entry{Action: audit.SessionEnded, ActorID: by, ObjectKind: audit.Session, Details: map[string]string{"reason": string(f.Reason)}}
 	switch f.Reason {
 	case person.WasDeactivated, person.WasDeleted:
 		return nil
 	case person.PasswordChanged:
-		return []audit.Draft{{Action: audit.PasswordChanged, Actor: by, Kind: audit.Person, ObjectID: string(f.ID)}}
+		return []audit.Entry{{Action: audit.PasswordChanged, ActorID: by, ObjectKind: audit.Person, ObjectID: string(f.ID)}}
 	case person.TokenEnded:
-		d = audit.Draft{Action: audit.TokenEnded, Actor: by, Kind: audit.Token}
+		d = audit.Entry{Action: audit.TokenEnded, ActorID: by, ObjectKind: audit.Token}
 	case person.SignedOut, person.ReusedToken, person.NotConfirmed:
 	}
 	if len(f.Sessions) == 0 {
 		d.Details["sessions"] = "others"
-		return []audit.Draft{d}
+		return []audit.Entry{d}
 	}
-	all := make([]audit.Draft, len(f.Sessions))
+	all := make([]audit.Entry, len(f.Sessions))
 	for i, id := range f.Sessions {
 		all[i] = d
 		all[i].ObjectID = id
@@ -109,19 +109,19 @@ func endDrafts(f person.SessionsEnded, by person.ID) []audit.Draft {
 	return all
 }
 
-func startDraft(opened session.Session) audit.Draft {
+func startDraft(opened session.Session) audit.Entry {
 	method := "password"
 	if opened.Grant.ID.Issuer != "" {
 		method = "identity-provider"
 	}
-	return audit.Draft{
-		Action: audit.SessionStarted, Actor: opened.Person, Session: string(opened.ID), Kind: audit.Session, ObjectID: string(opened.ID),
+	return audit.Entry{
+		Action: audit.SessionStarted, ActorID: opened.Person, SessionID: string(opened.ID), ObjectKind: audit.Session, ObjectID: string(opened.ID),
 		Details: map[string]string{"method": method},
 	}
 }
 
-func accountDraft(who person.ID) audit.Draft {
-	return audit.Draft{Action: audit.AccountLinked, Actor: who, Kind: audit.Person, ObjectID: string(who)}
+func accountDraft(who person.ID) audit.Entry {
+	return audit.Entry{Action: audit.AccountLinked, ActorID: who, ObjectKind: audit.Person, ObjectID: string(who)}
 }
 
 // Each person who joins or leaves a group has an entry, unless more than maxSingleEntries do so at once: so
@@ -129,11 +129,11 @@ func accountDraft(who person.ID) audit.Draft {
 const maxSingleEntries, peoplePerEntry = 1_000, 100
 
 // groupDrafts returns an entry for each difference between two versions of a group.
-func groupDrafts(was, is group.Group, by person.ID) []audit.Draft {
-	about := func(action audit.Action) audit.Draft {
-		return audit.Draft{Action: action, Actor: by, Kind: audit.Group, ObjectID: string(is.ID)}
+func groupDrafts(was, is group.Group, by person.ID) []audit.Entry {
+	about := func(action audit.Action) audit.Entry {
+		return audit.Entry{Action: action, ActorID: by, ObjectKind: audit.Group, ObjectID: string(is.ID)}
 	}
-	var drafts []audit.Draft
+	var drafts []audit.Entry
 	switch {
 	case was.Version == 0:
 		drafts = append(drafts, about(audit.GroupCreated))

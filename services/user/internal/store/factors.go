@@ -57,7 +57,7 @@ func (s *Store) Factors(ctx context.Context, in tenant.ID, who person.ID) (found
 }
 
 // ChangeFactors implements factor.Store.
-func (s *Store) ChangeFactors(ctx context.Context, in tenant.ID, who person.ID, change func(*factor.Set) ([]audit.Draft, error)) error {
+func (s *Store) ChangeFactors(ctx context.Context, in tenant.ID, who person.ID, change func(*factor.Set) ([]audit.Entry, error)) error {
 	return s.write(ctx, in, func(tx *gorm.DB) error {
 		if _, err := lockPerson(tx, who); err != nil {
 			return err
@@ -91,8 +91,8 @@ func (s *Store) ChooseFactorRule(ctx context.Context, in tenant.ID, required boo
 		if done.RowsAffected == 0 {
 			return done.Error
 		}
-		return s.audit(tx, in, audit.Draft{
-			Action: audit.WorkspaceChanged, Kind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"settings": "secondFactor"},
+		return s.audit(tx, in, audit.Entry{
+			Action: audit.WorkspaceChanged, ObjectKind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"settings": "secondFactor"},
 		})
 	})
 }

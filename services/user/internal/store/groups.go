@@ -219,7 +219,7 @@ func (s *Store) DeleteGroup(ctx context.Context, in tenant.ID, id group.ID) erro
 		if err := one(locked, &groupRow{}, group.ErrNotFound); err != nil {
 			return err
 		}
-		if err := s.audit(tx, in, audit.Draft{Action: audit.GroupDeleted, Kind: audit.Group, ObjectID: string(id)}); err != nil { // while the name is there
+		if err := s.audit(tx, in, audit.Entry{Action: audit.GroupDeleted, ObjectKind: audit.Group, ObjectID: string(id)}); err != nil { // while the name is there
 			return err
 		}
 		if err := exec(tx, "delete group", "delete from groups where id = ?", string(id)); err != nil {

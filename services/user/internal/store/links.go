@@ -132,8 +132,8 @@ func (s *Store) EndLink(ctx context.Context, in tenant.ID, note link.NoteID, id 
 	})
 }
 
-func linkDraft(action audit.Action, note link.NoteID, id link.ID) audit.Draft {
-	return audit.Draft{Action: action, Kind: audit.Note, ObjectID: string(note), Details: map[string]string{"link": string(id)}}
+func linkDraft(action audit.Action, note link.NoteID, id link.ID) audit.Entry {
+	return audit.Entry{Action: action, ObjectKind: audit.Note, ObjectID: string(note), Details: map[string]string{"link": string(id)}}
 }
 
 // FindLink finds a link by its hash. Links of deactivated people have been deleted.

@@ -36,7 +36,7 @@ func (s *Store) SetSCIMToken(ctx context.Context, in tenant.ID, t scim.Token) er
 		if changed = changed.Updates(map[string]any{"scim_hash": t.Hash, "scim_since": unlessZero(t.Since)}); changed.Error != nil || changed.RowsAffected == 0 {
 			return changed.Error
 		}
-		return s.audit(tx, in, audit.Draft{Action: action, Kind: audit.Workspace, ObjectID: string(in)})
+		return s.audit(tx, in, audit.Entry{Action: action, ObjectKind: audit.Workspace, ObjectID: string(in)})
 	})
 }
 

@@ -181,7 +181,7 @@ func (s *Store) addSession(tx *gorm.DB, opened session.Session) error {
 	if err := tx.Create(&r).Error; err != nil {
 		return fmt.Errorf("add session: %w", err)
 	}
-	drafts := []audit.Draft{startDraft(opened)}
+	drafts := []audit.Entry{startDraft(opened)}
 	if opened.Grant.ID.Issuer != "" {
 		linked, err := saveIdentity(tx, identityRow{WorkspaceID: r.WorkspaceID, Issuer: r.Grant.Issuer, Subject: r.Grant.Subject, PersonID: r.PersonID})
 		if err != nil {

@@ -45,10 +45,10 @@ func (s *Store) endLinksOf(tx *gorm.DB, in tenant.ID, who person.ID) error {
 	if err := tx.Raw("delete from links where person_id = ? returning id, note_id", string(who)).Scan(&links).Error; err != nil {
 		return fmt.Errorf("end links: %w", err)
 	}
-	drafts := make([]audit.Draft, len(links))
+	drafts := make([]audit.Entry, len(links))
 	for i, l := range links {
 		drafts[i] = linkDraft(audit.LinkEnded, link.NoteID(l.NoteID), link.ID(l.ID))
-		drafts[i].Actor = who
+		drafts[i].ActorID = who
 	}
 	return s.audit(tx, in, drafts...)
 }

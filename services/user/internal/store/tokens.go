@@ -71,8 +71,8 @@ func (s *Store) AddToken(ctx context.Context, by person.Actor, t apitoken.Token)
 		if err := addApp(tx, t); err != nil {
 			return err
 		}
-		return s.audit(tx, t.Workspace, audit.Draft{
-			Action: audit.TokenCreated, Kind: audit.Token, ObjectID: string(t.ID), Details: tokenDetails(t),
+		return s.audit(tx, t.Workspace, audit.Entry{
+			Action: audit.TokenCreated, ObjectKind: audit.Token, ObjectID: string(t.ID), Details: tokenDetails(t),
 		})
 	})
 }

@@ -116,7 +116,7 @@ func (s *Store) Apply(
 func (s *Store) saveWorkspace(tx *gorm.DB, was, w workspace.Workspace, changes workspace.Changes) error {
 	var (
 		messages []proto.Message
-		drafts   []audit.Draft
+		drafts   []audit.Entry
 	)
 	if changes.Applied != nil {
 		if err := putWorkspace(tx, w); err != nil {
