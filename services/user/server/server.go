@@ -131,9 +131,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		if cfg.Mail.Host == "" {
 			return nil
 		}
-		return store.RemindUnread(tx.DB, tenant.ID(tx.Event.WorkspaceID), who, count, cfg.Now())
+		return mail.Remind(tx.DB, s.db, tenant.ID(tx.Event.WorkspaceID), who, count)
 	})
-	jobs := s.jobs(store)
+	jobs := s.jobs()
 	added := s.push(store, jobs)
 	s.keys = keyring.New(s.db.DB, cfg.keySecrets(), cfg.keys(), cfg.Now, s.tel.Log)
 	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
@@ -173,7 +173,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		ByAddress: ratelimit.NewShared("address", cfg.AddressPerMinute, cfg.AddressBurst, s.db.DB, cfg.Now),
 		ByAccount: ratelimit.NewShared("account", cfg.AccountPerMinute, cfg.AccountBurst, s.db.DB, cfg.Now),
 		Letters:   ratelimit.NewShared("letter", lettersPerMinute, lettersAtOnce, s.db.DB, cfg.Now), SendsMail: cfg.Mail.Host != "",
-		TryMail:   smtp.NewSender(cfg.Mail, store, nil, s.tel, cfg.Now).Try,
+		TryMail:   smtp.NewSender(cfg.Mail, s.db, nil, s.tel).Try,
 		JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"),
 		Renewals:  ratelimit.NewShared("renewal", cfg.RenewalPerMinute, cfg.RenewalBurst, s.db.DB, cfg.Now),
 	}
@@ -202,9 +202,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 }
 
 // jobs returns the runner of the jobs for mail and the audit log.
-func (s *Server) jobs(store *rows.Store) *job.Runner {
+func (s *Server) jobs() *job.Runner {
 	jobs := job.NewRunner(s.db.DB, s.tel)
-	if sender := smtp.NewSender(s.cfg.Mail, store, s.unread(), s.tel, s.cfg.Now); s.cfg.Mail.Host != "" {
+	if sender := smtp.NewSender(s.cfg.Mail, s.db, s.unread(), s.tel); s.cfg.Mail.Host != "" {
 		job.Handle(jobs, job.Short, sender.Send)
 		jobs.SetWorkers(mail.Send{}.Queue(), 1) // mail servers limit the connections of a client
 	}

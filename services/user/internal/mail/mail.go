@@ -1,6 +1,6 @@
 // Package mail writes the messages that people get by e-mail: short plain text in English or German
-// with a secret link. Stores save a message in the transaction of what it is about, and a job
-// sends it later. Imports the standard library and the packages of people and tenants.
+// with a secret link. A message is saved, encrypted, in the transaction of its cause, and a job
+// sends it later.
 package mail
 
 import (
@@ -10,23 +10,21 @@ import (
 
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/tenant"
 )
 
-// Message is an e-mail that waits to be sent.
+// Message is an e-mail. Its JSON is what is stored, encrypted.
 type Message struct {
-	ID        string // a UUID
-	Workspace tenant.ID
+	ID        string    `json:"-"` // a UUID
+	CreatedAt time.Time `json:"-"`
 	// To is empty for a message to nobody, which is saved like others and never sent. So the time of
 	// a request does not tell who has an account.
 	To            person.Email
 	Subject, Text string
-	CreatedAt     time.Time
 	// Reminds is a person who has not read notifications, if the message is about these. It is sent only
 	// while that is so.
-	Reminds person.ID
+	Reminds person.ID `json:",omitempty"`
 	// Unsubscribe is the page on which such messages are turned off, if they can be.
-	Unsubscribe string
+	Unsubscribe string `json:",omitempty"`
 }
 
 // Quoting returns the message with a line for each text before its own.
@@ -132,14 +130,3 @@ func (p Post) Unread(n int) (subject, text string) {
 	return subject + " in Noteworks", fmt.Sprintf(
 		"Somebody mentioned you, answered you or shared a note with you:\n\n%s\n\nYou can stop these e-mails in the settings:\n%s\n", inbox, settings)
 }
-
-// Send is the job that sends a stored message.
-type Send struct {
-	Mail string `json:"mail"`
-}
-
-// Kind implements job.Job.
-func (Send) Kind() string { return "send-mail" }
-
-// Queue implements job.Job.
-func (Send) Queue() string { return "mail" }

@@ -56,7 +56,7 @@ func (a *API) CheckMail(ctx context.Context, _ userrest.CheckMailRequestObject) 
 	if err := admit(ctx, a.Letters, string(me.Workspace)+" test"); err != nil {
 		return nil, err
 	}
-	m := mail.Message{ID: uuid.NewString(), Workspace: me.Workspace, To: me.Email}
+	m := mail.Message{ID: uuid.NewString(), To: me.Email}
 	m.Subject, m.Text = a.postOf(c).Test()
 	said, change := a.TryMail(ctx, m)
 	if change == "" {

@@ -41,7 +41,7 @@ func (s *Sessions) RequestAddress(ctx context.Context, by person.Actor, to perso
 		return err
 	}
 	letter.Subject, letter.Text = post.NewAddress(code)
-	_, err = s.store.UpdateAndSend(ctx, by.ID, letter, func(me *person.Person) ([]person.Fact, error) {
+	_, err = s.store.UpdateAndSend(ctx, by.Workspace, by.ID, letter, func(me *person.Person) ([]person.Fact, error) {
 		me.NextEmail = person.NextEmail{Email: to, Hash: string(code.Hash()), Until: letter.CreatedAt.Add(proofLife)}
 		return nil, nil
 	})
@@ -74,7 +74,7 @@ func (s *Sessions) ConfirmAddress(ctx context.Context, by person.Actor, code one
 		return person.Person{}, err
 	}
 	letter.Subject, letter.Text = post.AddressChanged()
-	return s.store.UpdateAndSend(ctx, by.ID, letter, func(me *person.Person) ([]person.Fact, error) {
+	return s.store.UpdateAndSend(ctx, by.Workspace, by.ID, letter, func(me *person.Person) ([]person.Fact, error) {
 		next := me.NextEmail
 		switch {
 		case !letter.CreatedAt.Before(next.Until) || subtle.ConstantTimeCompare([]byte(next.Hash), code.Hash()) == 0:
@@ -88,5 +88,5 @@ func (s *Sessions) ConfirmAddress(ctx context.Context, by person.Actor, code one
 
 func (s *Sessions) letter(by person.Actor, to person.Email) (mail.Message, error) {
 	id, err := s.cfg.NewID()
-	return mail.Message{ID: id, Workspace: by.Workspace, To: to, CreatedAt: s.cfg.Now()}, err
+	return mail.Message{ID: id, To: to, CreatedAt: s.cfg.Now()}, err
 }

@@ -47,7 +47,7 @@ type Store interface {
 	// person, it does the same work and returns no error.
 	SendReset(ctx context.Context, in tenant.ID, who person.ID, allowed person.Reset, m mail.Message) error
 	// UpdateAndSend is Update, and saves a message with the change.
-	UpdateAndSend(ctx context.Context, id person.ID, m mail.Message, change func(*person.Person) ([]person.Fact, error)) (person.Person, error)
+	UpdateAndSend(ctx context.Context, in tenant.ID, id person.ID, m mail.Message, change func(*person.Person) ([]person.Fact, error)) (person.Person, error)
 	// Opened returns all stored sessions of a person, including expired ones.
 	Opened(ctx context.Context, in tenant.ID, who person.ID) ([]Session, error)
 

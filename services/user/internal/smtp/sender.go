@@ -12,19 +12,12 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
 // keepFor is how long a message that cannot be sent is kept.
 const keepFor = 24 * time.Hour
-
-// Store keeps the messages until they are sent.
-type Store interface {
-	// Mail returns a message; ok is false if it is gone.
-	Mail(ctx context.Context, in tenant.ID, id string) (m mail.Message, ok bool, err error)
-	// ForgetMail deletes a message.
-	ForgetMail(ctx context.Context, m mail.Message) error
-}
 
 // Unread returns how many notifications a person has not read, about notes that they see, and what the
 // latest are about, where the workspace allows to send that.
@@ -33,17 +26,16 @@ type Unread func(ctx context.Context, in tenant.ID, who person.ID) (int, []strin
 // Sender sends stored messages.
 type Sender struct {
 	cfg     Config
-	store   Store
+	db      *postgres.DB
 	unread  Unread
 	log     *slog.Logger
-	now     func() time.Time
 	sent    metric.Int64Counter
 	dropped metric.Int64Counter
 }
 
 // NewSender returns a sender. Without unread, every reminder is sent.
-func NewSender(cfg Config, store Store, unread Unread, tel *telemetry.Telemetry, now func() time.Time) *Sender {
-	s := &Sender{cfg: cfg, store: store, unread: unread, log: tel.Log.With(telemetry.Component("mail")), now: now}
+func NewSender(cfg Config, db *postgres.DB, unread Unread, tel *telemetry.Telemetry) *Sender {
+	s := &Sender{cfg: cfg, db: db, unread: unread, log: tel.Log.With(telemetry.Component("mail"))}
 	meter := tel.Meters.Meter(telemetry.Scope)
 	s.sent, _ = meter.Int64Counter("noteworks.mail.sent", metric.WithDescription("e-mails handed to the SMTP server"))
 	s.dropped, _ = meter.Int64Counter("noteworks.mail.dropped", metric.WithDescription("e-mails given up because they could not be sent"))
@@ -54,30 +46,30 @@ func NewSender(cfg Config, store Store, unread Unread, tel *telemetry.Telemetry,
 
 // Send runs the job. It gives a message up after a day, or when the server refuses the recipient.
 func (s *Sender) Send(ctx context.Context, in tenant.ID, j mail.Send) error {
-	m, found, err := s.store.Mail(ctx, in, j.Mail)
+	m, found, err := mail.Find(ctx, s.db, in, j.Mail)
 	if !found {
 		return err
 	}
 	if err == nil && m.To != "" {
-		err = s.deliver(ctx, m)
+		err = s.deliver(ctx, in, m)
 	}
 	if err != nil {
-		if s.now().Sub(m.CreatedAt) < keepFor && !rejected(err) {
+		if s.db.Now().Sub(m.CreatedAt) < keepFor && !rejected(err) {
 			return fmt.Errorf("e-mail not sent yet: %w", plain(err))
 		}
 		s.dropped.Add(ctx, 1)
-		s.log.WarnContext(ctx, "e-mail dropped", slog.String("mail_id", m.ID), telemetry.WorkspaceID(m.Workspace), telemetry.Err(plain(err)))
+		s.log.WarnContext(ctx, "e-mail dropped", slog.String("mail_id", m.ID), telemetry.WorkspaceID(in), telemetry.Err(plain(err)))
 	}
-	if err := s.store.ForgetMail(context.WithoutCancel(ctx), m); err != nil { // otherwise it would be sent twice
+	if err := mail.Delete(context.WithoutCancel(ctx), s.db, in, m.ID); err != nil { // otherwise it would be sent twice
 		return fmt.Errorf("forget sent e-mail: %w", err)
 	}
 	return nil
 }
 
 // deliver sends m, unless it reminds of notifications that have been read meanwhile.
-func (s *Sender) deliver(ctx context.Context, m mail.Message) error {
+func (s *Sender) deliver(ctx context.Context, in tenant.ID, m mail.Message) error {
 	if m.Reminds != "" && s.unread != nil {
-		left, quotes, err := s.unread(ctx, m.Workspace, m.Reminds)
+		left, quotes, err := s.unread(ctx, in, m.Reminds)
 		if err != nil {
 			return err
 		}
@@ -100,7 +92,7 @@ func (s *Sender) deliver(ctx context.Context, m mail.Message) error {
 func (s *Sender) Try(ctx context.Context, m mail.Message) (said, change string) {
 	ctx, cancel := context.WithTimeout(ctx, tryWithin)
 	defer cancel()
-	m.CreatedAt = s.now()
+	m.CreatedAt = s.db.Now()
 	if err := s.cfg.send(ctx, m, gomail.WithTimeout(tryWithin)); err != nil {
 		return explain(err)
 	}

@@ -135,7 +135,7 @@ func (s *Store) Invite(ctx context.Context, i admission.Invitation, letters ...m
 		if err := s.audit(tx, i.Workspace, draft); err != nil {
 			return err
 		}
-		return s.addMail(tx, letters...)
+		return s.addMail(tx, i.Workspace, letters...)
 	})
 }
 

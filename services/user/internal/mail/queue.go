@@ -1,0 +1,92 @@
+package mail
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/job"
+	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/tenant"
+)
+
+// Send is the job that sends a stored message.
+type Send struct {
+	Mail string `json:"mail"`
+}
+
+// Kind implements job.Job.
+func (Send) Kind() string { return "send-mail" }
+
+// Queue implements job.Job.
+func (Send) Queue() string { return "mail" }
+
+type row struct {
+	WorkspaceID tenant.ID
+	ID          string
+	Body        []byte
+	CreatedAt   time.Time
+}
+
+// TableName implements gorm's interface.
+func (row) TableName() string { return "mail" }
+
+// Add saves a message in tx, to be sent after the commit.
+func Add(tx *gorm.DB, db *postgres.DB, in tenant.ID, m Message) error {
+	text, err := json.Marshal(m)
+	if err != nil {
+		return fmt.Errorf("encode mail: %w", err)
+	}
+	r := row{WorkspaceID: in, ID: postgres.NewID[string](), CreatedAt: db.Now()}
+	if r.Body, err = db.Secrets.SealText(r.ID, string(text)); err != nil {
+		return err
+	}
+	if err := tx.Create(&r).Error; err != nil {
+		return fmt.Errorf("add mail: %w", err)
+	}
+	return job.Add(tx, Send{Mail: r.ID})
+}
+
+// Remind adds a message for a person who has n unread notifications, with the address and the
+// language of their latest session. Without one, or if the person wants no such messages, it does
+// nothing.
+func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int) error {
+	var to []struct {
+		Email person.Email
+		Post
+	}
+	err := tx.Table("people p").Select("p.email, s.origin, s.language").Joins("join sessions s on s.person_id = p.id").
+		Where("p.id = ? and p.active and not p.mail_muted and s.origin <> '' and s.expires_at > ?", who, db.Now()).
+		Order("s.created_at desc").Limit(1).Find(&to).Error
+	if err != nil || len(to) == 0 {
+		return err
+	}
+	m := Message{To: to[0].Email, Reminds: who, Unsubscribe: to[0].Settings()}
+	m.Subject, m.Text = to[0].Unread(n)
+	return Add(tx, db, in, m)
+}
+
+// Find returns a message that waits; found is false if it is gone. One that cannot be decrypted is
+// returned without a text and with an error.
+func Find(ctx context.Context, db *postgres.DB, in tenant.ID, id string) (m Message, found bool, err error) {
+	rows, err := postgres.List[row](ctx, db, in, func(tx *gorm.DB) *gorm.DB { return tx.Where("id = ?", id) })
+	if err != nil || len(rows) == 0 {
+		return m, false, err
+	}
+	m.ID, m.CreatedAt = id, rows[0].CreatedAt
+	text, _, err := db.Secrets.OpenText(id, rows[0].Body)
+	if err != nil {
+		return m, true, fmt.Errorf("read mail %s: %w", id, err)
+	}
+	err = json.Unmarshal([]byte(text), &m)
+	return m, true, err
+}
+
+// Delete deletes a message that waits.
+func Delete(ctx context.Context, db *postgres.DB, in tenant.ID, id string) error {
+	return db.In(ctx, in, func(tx *gorm.DB) error { return tx.Delete(&row{ID: id}).Error })
+}
