@@ -182,3 +182,10 @@ func TestAPersonChangesTheirAddressWithProof(t *testing.T) {
 	w.browser("default").login("new@example.org", password).Want(http.StatusOK)
 	w.browser("default").login("ann@example.org", password).Want(http.StatusUnauthorized)
 }
+
+// appoints makes somebody an administrator.
+func (b *browser) appoints(who *browser) *browser {
+	b.w.t.Helper()
+	b.patch("/api/v1/users/"+who.user.ID, fields{"admin": true}).Want(http.StatusOK)
+	return who
+}

@@ -8,14 +8,14 @@ import (
 	"noteworks.dev/services/user/internal/person"
 )
 
-// maxPromises limits the notes of one invitation.
-const maxPromises = 50
+// maxShares limits the notes of one invitation.
+const maxShares = 50
 
 // Guest has the terms on which somebody joins as a guest.
 type Guest struct {
 	// Until is when their access ends; zero for never.
-	Until  time.Time        `json:"until,omitzero"`
-	Shares []person.Promise `json:"shares,omitempty"`
+	Until  time.Time             `json:"until,omitzero"`
+	Shares []person.PendingShare `json:"shares,omitempty"`
 }
 
 // Replace takes over the shares that by promised in an earlier invitation. Those of others end: by has the new code, and
@@ -25,12 +25,12 @@ func (g *Guest) Replace(earlier *Guest, by person.ID) error {
 		return nil
 	}
 	for _, had := range earlier.Shares {
-		if had.By == by && !slices.ContainsFunc(g.Shares, func(p person.Promise) bool { return p.Note == had.Note }) {
+		if had.By == by && !slices.ContainsFunc(g.Shares, func(p person.PendingShare) bool { return p.Note == had.Note }) {
 			g.Shares = append(g.Shares, had)
 		}
 	}
-	if len(g.Shares) > maxPromises {
-		return errs.Conflict("too-many-shares", "An invitation has at most %d notes. Share more when the guest has joined.", maxPromises)
+	if len(g.Shares) > maxShares {
+		return errs.Conflict("too-many-shares", "An invitation has at most %d notes. Share more when the guest has joined.", maxShares)
 	}
 	return nil
 }
@@ -62,5 +62,5 @@ func (d *GuestDraft) terms(by person.ID, now time.Time) (*Guest, error) {
 	case !slices.Contains([]string{"viewer", "commenter", "editor"}, d.Role):
 		return nil, errs.Invalid("invalid-role", "A role is viewer, commenter or editor.").WithField("share.role")
 	}
-	return &Guest{Until: until, Shares: []person.Promise{{Note: d.Note, Role: d.Role, By: by}}}, nil
+	return &Guest{Until: until, Shares: []person.PendingShare{{Note: d.Note, Role: d.Role, By: by}}}, nil
 }

@@ -4,6 +4,7 @@
 package apitoken
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"time"
 
@@ -70,7 +71,7 @@ type Draft struct {
 // token checks d and returns a token of the person without id and hash.
 func (d Draft) token(by person.Actor, now time.Time) (Token, error) {
 	name, err := person.ParseName(d.Name)
-	if err != nil {
+	if err := cmp.Or(by.RequireSession(), err); err != nil {
 		return Token{}, err
 	}
 	switch Scope(d.Scope) {

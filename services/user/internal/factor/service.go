@@ -148,8 +148,12 @@ func (f *Factors) RemoveAll(ctx context.Context, p person.Person) (removed int, 
 }
 
 // Choose sets whether the workspace requires a second factor. It holds from each person's next sign-in.
+// An API token cannot switch it off.
 func (f *Factors) Choose(ctx context.Context, by person.Actor, required bool) error {
 	if err := by.Require(person.ManageSettings); err != nil {
+		return err
+	}
+	if err := by.RequireSession(); err != nil && !required {
 		return err
 	}
 	have, err := f.Of(ctx, by)

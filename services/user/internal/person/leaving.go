@@ -63,6 +63,11 @@ func (p *People) Delete(ctx context.Context, by Actor, id ID) error {
 		return err
 	}
 	return p.store.Delete(ctx, by.Workspace, id, func(who *Person) ([]Fact, error) {
+		if who.Leaving == Sealed { // deleting hands the sealed notes over
+			if err := by.RequireSession(); err != nil {
+				return nil, err
+			}
+		}
 		return []Fact{
 			Deleted{ID: id, Actor: by.ID, Successor: owner.ID, Version: who.Version + 1},
 			SessionsEnded{ID: id, Reason: WasDeleted},
@@ -78,7 +83,7 @@ func (p *People) Leave(ctx context.Context, by Actor, id, successor ID) error {
 		return err
 	case successor == id:
 		return errOwnSuccessor
-	case successor == by.ID && !by.Can(Unseal):
+	case successor == by.ID && by.Role != Owner:
 		return errs.Forbidden("own-successor", "Only the workspace's owner can make you the successor. Please choose another person.")
 	}
 	return p.store.UpdateBoth(ctx, by.Workspace, id, successor, func(who, next *Person) ([]Fact, error) {

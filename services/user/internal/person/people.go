@@ -124,6 +124,9 @@ type Change struct {
 // ChangeProfile changes the actor's profile. A new password requires the current one and ends all
 // other sessions.
 func (p *People) ChangeProfile(ctx context.Context, by Actor, c Change) (Person, error) {
+	if err := by.RequireSession(); err != nil {
+		return Person{}, err
+	}
 	name := by.Name
 	if c.Name != nil {
 		parsed, err := ParseName(*c.Name)

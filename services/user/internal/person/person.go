@@ -25,13 +25,13 @@ const (
 // Person is a member of a workspace.
 type Person struct {
 	ID        ID
-	Workspace tenant.ID
+	Workspace tenant.ID `gorm:"column:workspace_id"`
 	Email     Email
 	Name      Name
 	Role      Role
 	Active    bool
-	Password  PasswordHash
-	Reset     Reset
+	Password  PasswordHash `gorm:"column:password_hash"`
+	Reset     Reset        `gorm:"embedded;embeddedPrefix:reset_"`
 	// MailMuted means that the person gets no e-mails about notifications.
 	MailMuted bool
 	// Admin and Guest are never both set. Who joined as a guest stays one, until GuestUntil unless that is zero.
@@ -39,8 +39,8 @@ type Person struct {
 	GuestUntil   time.Time
 	Leaving      Leaving
 	SealedUntil  time.Time
-	NextEmail    NextEmail
-	Provisioned  Provisioned
+	NextEmail    NextEmail   `gorm:"embedded"`
+	Provisioned  Provisioned `gorm:"embedded"`
 	// Version increases by one with each change that is published.
 	Version   int32
 	CreatedAt time.Time
@@ -48,9 +48,9 @@ type Person struct {
 
 // NextEmail is an address that becomes a person's when they show the code that was sent there.
 type NextEmail struct {
-	Email Email
-	Hash  string // of the code
-	Until time.Time
+	Email Email     `gorm:"column:next_email"`
+	Hash  string    `gorm:"column:next_email_hash"` // of the code
+	Until time.Time `gorm:"column:next_email_until"`
 }
 
 // Provisioned is what an identity provider has said about a person by SCIM. Without a UserName, it has said nothing.
@@ -60,18 +60,11 @@ type Provisioned struct {
 	Unlisted bool
 }
 
-// Promise is a share that a guest gets when they join.
-type Promise struct {
+// PendingShare is a share that a guest gets when they join.
+type PendingShare struct {
 	Note string `json:"note"`
 	Role string `json:"role"`
 	By   ID     `json:"by"`
-}
-
-// Actor is the person who sends the request, after authentication.
-type Actor struct {
-	Person
-	// Session is the session of the request.
-	Session string
 }
 
 // Facts that are published, or only recorded in the audit log.
@@ -84,7 +77,7 @@ type (
 		Name    Name
 		Role    Role
 		Guest   bool
-		Shares  []Promise
+		Shares  []PendingShare
 		Version int32
 	}
 	// Renamed: a person's name changed.
@@ -187,11 +180,13 @@ var (
 	ErrOwnerStays = errs.Conflict("owner-stays", "The owner cannot be deactivated or deleted.")
 	// ErrPasswordChanged means that the password has changed since it was verified.
 	ErrPasswordChanged = errs.Conflict("password-changed-meanwhile", "The password was changed at the same time. Please try again.")
-	ErrWrongPassword   = errs.Forbidden("wrong-password", "The current password is wrong.").WithField("currentPassword")
+	// ErrSessionEnded means that the session or the API token does not exist, or has been revoked.
+	ErrSessionEnded  = errs.Unauthenticated("session-ended", "The session has ended. Please sign in again.")
+	ErrWrongPassword = errs.Forbidden("wrong-password", "The current password is wrong.").WithField("currentPassword")
 )
 
 // Registered returns the fact that p joined.
-func (p *Person) Registered(shares ...Promise) Registered {
+func (p *Person) Registered(shares ...PendingShare) Registered {
 	return Registered{ID: p.ID, Name: p.Name, Role: p.Role, Guest: p.Guest, Shares: shares, Version: p.Version}
 }
 

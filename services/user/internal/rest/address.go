@@ -40,5 +40,5 @@ func (a *API) ConfirmEmailChange(ctx context.Context, request userrest.ConfirmEm
 		return nil, errs.Invalid("invalid-code", "This is no code for a new address. Please open the whole link.").WithField("code")
 	}
 	changed, err := a.Sessions.ConfirmAddress(ctx, actor(ctx), code, a.postOf(c))
-	return userrest.ConfirmEmailChange200JSONResponse(a.selfOf(changed)), err
+	return userrest.ConfirmEmailChange200JSONResponse(a.selfOf(person.Actor{Person: changed})), err
 }

@@ -198,7 +198,7 @@ func (a *API) answer(c *gin.Context, signed session.SignedIn) userrest.Session {
 	telemetry.Tag(c.Request.Context(), telemetry.PersonTag, signed.Person.ID)
 	c.Header("Cache-Control", "no-store")
 	answer := userrest.Session{
-		User: a.selfOf(signed.Person), AccessToken: signed.Access.Token, ExpiresIn: int(signed.Access.Expires / time.Second),
+		User: a.selfOf(person.Actor{Person: signed.Person}), AccessToken: signed.Access.Token, ExpiresIn: int(signed.Access.Expires / time.Second),
 	}
 	if signed.RecoveryCodes != nil {
 		answer.RecoveryCodes = &signed.RecoveryCodes

@@ -115,6 +115,7 @@ func (a *API) authenticate(c *gin.Context) {
 		fail(c, err)
 		return
 	}
+	acting.Credential = person.Credential(claimed.Scope)
 	from.Actor, from.Session = acting.ID, acting.Session
 	c.Request = c.Request.WithContext(audit.From(context.WithValue(ctx, actorKey{}, acting), from))
 }

@@ -24,7 +24,7 @@ const (
 // GetMe returns the signed-in person.
 func (a *API) GetMe(ctx context.Context, _ userrest.GetMeRequestObject) (userrest.GetMeResponseObject, error) {
 	_, ctx = incoming(ctx)
-	return userrest.GetMe200JSONResponse(a.selfOf(actor(ctx).Person)), nil
+	return userrest.GetMe200JSONResponse(a.selfOf(actor(ctx))), nil
 }
 
 // UpdateMe changes the signed-in person.
@@ -45,7 +45,7 @@ func (a *API) UpdateMe(ctx context.Context, request userrest.UpdateMeRequestObje
 	if request.Body.NewPassword != nil {
 		a.Telemetry.Log.InfoContext(ctx, "password changed", about(changed)...)
 	}
-	return userrest.UpdateMe200JSONResponse(a.selfOf(changed)), nil
+	return userrest.UpdateMe200JSONResponse(a.selfOf(person.Actor{Person: changed})), nil
 }
 
 // ListUsers searches the people of the workspace.
@@ -173,7 +173,7 @@ func userOf(p person.Person) userrest.User {
 // userFor is userOf with what only those who manage people need.
 func userFor(by person.Actor, p person.Person) userrest.User {
 	u := userOf(p)
-	if by.Can(person.ManagePeople) {
+	if by.Person.Can(person.ManagePeople) {
 		u.GuestUntil, u.Leaving, u.SealedUntil = unlessZero(p.GuestUntil.UTC()), unlessZero(string(p.Leaving)), unlessZero(p.SealedUntil.UTC())
 	}
 	if actions := by.Actions(p); actions != nil {
@@ -190,8 +190,8 @@ func unlessZero[T comparable](value T) *T {
 }
 
 // selfOf is userOf for an answer to that person.
-func (a *API) selfOf(p person.Person) userrest.User {
-	u := userOf(p)
+func (a *API) selfOf(p person.Actor) userrest.User {
+	u := userOf(p.Person)
 	u.HasPassword, u.NotificationMail = new(p.Password != ""), new(!p.MailMuted)
 	can := []string{}
 	for _, c := range p.Capabilities() {

@@ -74,7 +74,7 @@ var (
 	// ErrNotFound means that the person has no such session.
 	ErrNotFound = errs.NotFound("not-found", "There is no such session.")
 	// ErrEnded means that the session does not exist, or has ended.
-	ErrEnded            = errs.Unauthenticated("session-ended", "The session has ended. Please sign in again.")
+	ErrEnded            = person.ErrSessionEnded
 	ErrWrongCredentials = errs.Unauthenticated("wrong-credentials", "The e-mail address or the password is wrong.")
 )
 

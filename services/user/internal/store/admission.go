@@ -95,7 +95,7 @@ func memberLimit(tx *gorm.DB, allowed workspace.Policy) (person.MemberLimit, err
 		return person.MemberLimit{}, nil
 	}
 	var active int64
-	if err := tx.Model(&personRow{}).Where("active").Count(&active).Error; err != nil {
+	if err := tx.Model(&person.Person{}).Where("active").Count(&active).Error; err != nil {
 		return person.MemberLimit{}, fmt.Errorf("count members: %w", err)
 	}
 	return person.MemberLimit{Max: limit, Active: int32(active)}, nil
@@ -113,7 +113,7 @@ func (s *Store) Invite(ctx context.Context, i admission.Invitation, letters ...m
 			return admission.ErrClosed
 		}
 		var members int64
-		if err := tx.Model(&personRow{}).Where("email = ?", string(i.Email)).Count(&members).Error; err != nil {
+		if err := tx.Model(&person.Person{}).Where("email = ?", string(i.Email)).Count(&members).Error; err != nil {
 			return fmt.Errorf("find the address: %w", err)
 		}
 		if members > 0 {

@@ -146,15 +146,15 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 
 // replaced tells that the first owner's sessions have ended, and that owner has taken their place. The
 // archive may have the same person.
-func (a Archive) replaced(tx *gorm.DB, in tenant.ID, founders []personRow, owner string) error {
+func (a Archive) replaced(tx *gorm.DB, in tenant.ID, founders []person.Person, owner string) error {
 	for _, f := range founders {
-		events := []proto.Message{&userv1.SessionsRevoked{UserId: f.ID, Reason: string(person.WasDeleted)}}
+		events := []proto.Message{&userv1.SessionsRevoked{UserId: string(f.ID), Reason: string(person.WasDeleted)}}
 		var stays bool
 		if err := tx.Raw("select exists (select from people where id = ?)", f.ID).Scan(&stays).Error; err != nil {
 			return err
 		}
 		if !stays {
-			events = append(events, &userv1.UserDeleted{UserId: f.ID, SuccessorId: owner, Version: f.Version + 1})
+			events = append(events, &userv1.UserDeleted{UserId: string(f.ID), SuccessorId: owner, Version: f.Version + 1})
 		}
 		if err := a.appendEvents(tx, in, events...); err != nil {
 			return err
@@ -178,7 +178,7 @@ func load(tx *gorm.DB, id string, from transfer.Reader) error {
 }
 
 // removeFounder deletes the owner of a new workspace, with their sessions.
-func removeFounder(tx *gorm.DB) ([]personRow, error) {
+func removeFounder(tx *gorm.DB) ([]person.Person, error) {
 	var used bool
 	err := tx.Raw(`select (select count(*) from people) > 1 or exists (select from groups) or exists (select from links) or exists (select from invitations)
 		or exists (select from api_tokens)`).Scan(&used).Error
@@ -188,7 +188,7 @@ func removeFounder(tx *gorm.DB) ([]personRow, error) {
 	if used {
 		return nil, ErrNotEmpty
 	}
-	var founders []personRow
+	var founders []person.Person
 	if err := tx.Find(&founders).Error; err != nil {
 		return nil, err
 	}

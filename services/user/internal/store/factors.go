@@ -59,7 +59,7 @@ func (s *Store) Factors(ctx context.Context, in tenant.ID, who person.ID) (found
 // ChangeFactors implements factor.Store.
 func (s *Store) ChangeFactors(ctx context.Context, in tenant.ID, who person.ID, change func(*factor.Set) ([]audit.Entry, error)) error {
 	return s.write(ctx, in, func(tx *gorm.DB) error {
-		if _, err := lockPerson(tx, who); err != nil {
+		if _, err := person.Lock(tx, who); err != nil {
 			return err
 		}
 		set, err := s.readFactors(tx, who)

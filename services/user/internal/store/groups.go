@@ -70,7 +70,7 @@ from groups g order by g.sort_name`, string(viewer)).Scan(&all).Error
 func (s *Store) Group(ctx context.Context, in tenant.ID, id group.ID) (group.Group, []person.Person, error) {
 	var (
 		row     groupRow
-		members []personRow
+		members []person.Person
 	)
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
 		if err := one(tx.Where("id = ?", string(id)), &row, group.ErrNotFound); err != nil {
@@ -83,7 +83,7 @@ func (s *Store) Group(ctx context.Context, in tenant.ID, id group.ID) (group.Gro
 	}
 	people, ids := make([]person.Person, len(members)), make([]person.ID, len(members))
 	for i, m := range members {
-		people[i], ids[i] = m.person(), person.ID(m.ID)
+		people[i], ids[i] = m, person.ID(m.ID)
 	}
 	return row.group(ids), people, nil
 }

@@ -65,13 +65,13 @@ func (s *Store) grant(r sessionRow) (identity.Grant, error) {
 
 // PersonByIdentity returns the person to whom an account is linked.
 func (s *Store) PersonByIdentity(ctx context.Context, in tenant.ID, id identity.ID) (person.Person, error) {
-	var row personRow
+	var row person.Person
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
 		linked := tx.Where(`id = (select person_id from identities i where i.workspace_id = people.workspace_id
 			and issuer = ? and subject = ? and link_hash = '')`, id.Issuer, id.Subject)
 		return one(linked, &row, person.ErrNotFound)
 	})
-	return row.person(), err
+	return row, err
 }
 
 // SaveLink saves an account that waits for its person's password.

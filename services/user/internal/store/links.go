@@ -55,7 +55,7 @@ func (s *Store) AddLink(ctx context.Context, by person.Actor, l link.Link) error
 		} else if allowed.PublicLinksForbidden {
 			return link.ErrForbidden
 		}
-		if err := lockActor(tx, by); err != nil {
+		if _, err := person.LockActor(tx, by); err != nil {
 			return err
 		}
 		if err := exec(tx, "forget expired links", "delete from links where note_id = ? and expires_at <= ?", string(l.Note), l.CreatedAt); err != nil {

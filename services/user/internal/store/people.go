@@ -7,59 +7,10 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
-	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
 )
-
-type personRow struct {
-	WorkspaceID    string `gorm:"primaryKey"`
-	ID             string `gorm:"primaryKey"`
-	Email          string
-	Name           string
-	SortName       string
-	Role           string
-	Active         bool
-	PasswordHash   string
-	ResetHash      []byte
-	ResetUntil     time.Time
-	MailMuted      bool
-	Admin, Guest   bool
-	GuestUntil     *time.Time
-	Leaving        string
-	SealedUntil    *time.Time
-	NextEmail      string
-	NextEmailHash  []byte
-	NextEmailUntil *time.Time
-	Provisioned    person.Provisioned `gorm:"embedded"`
-	Version        int32
-	CreatedAt      time.Time
-}
-
-// TableName implements gorm's interface.
-func (personRow) TableName() string { return "people" }
-
-func personRowOf(p person.Person) personRow {
-	return personRow{
-		WorkspaceID: string(p.Workspace), ID: string(p.ID), Email: string(p.Email), Name: string(p.Name), SortName: person.SortKey(p.Name),
-		Role: string(p.Role), Active: p.Active, PasswordHash: string(p.Password),
-		ResetHash: []byte(p.Reset.Hash), ResetUntil: p.Reset.Until, MailMuted: p.MailMuted, Version: p.Version, CreatedAt: p.CreatedAt,
-		Admin: p.Admin, Guest: p.Guest, GuestUntil: unlessZero(p.GuestUntil), Leaving: string(p.Leaving), SealedUntil: unlessZero(p.SealedUntil),
-		NextEmail: string(p.NextEmail.Email), NextEmailHash: []byte(p.NextEmail.Hash), NextEmailUntil: unlessZero(p.NextEmail.Until), Provisioned: p.Provisioned,
-	}
-}
-
-func (r personRow) person() person.Person {
-	return person.Person{
-		ID: person.ID(r.ID), Workspace: tenant.ID(r.WorkspaceID), Email: person.Email(r.Email), Name: person.Name(r.Name),
-		Role: person.Role(r.Role), Active: r.Active, Password: person.PasswordHash(r.PasswordHash),
-		Reset: person.Reset{Hash: string(r.ResetHash), Until: r.ResetUntil}, MailMuted: r.MailMuted, Version: r.Version, CreatedAt: r.CreatedAt,
-		Admin: r.Admin, Guest: r.Guest, GuestUntil: orZero(r.GuestUntil), Leaving: person.Leaving(r.Leaving), SealedUntil: orZero(r.SealedUntil),
-		NextEmail: person.NextEmail{Email: person.Email(r.NextEmail), Hash: string(r.NextEmailHash), Until: orZero(r.NextEmailUntil)}, Provisioned: r.Provisioned,
-	}
-}
 
 func orZero(t *time.Time) time.Time {
 	if t == nil {
@@ -86,20 +37,20 @@ func (s *Store) Owner(ctx context.Context, in tenant.ID) (person.Person, error) 
 // Overdue implements person.Store.
 func (s *Store) Overdue(ctx context.Context, in tenant.ID, now time.Time) (ids []person.ID, err error) {
 	err = s.in(ctx, in, func(tx *gorm.DB) error {
-		return tx.Model(&personRow{}).Where("active and guest_until <= ? or sealed_until <= ?", now, now).Pluck("id", &ids).Error
+		return tx.Model(&person.Person{}).Where("active and guest_until <= ? or sealed_until <= ?", now, now).Pluck("id", &ids).Error
 	})
 	return ids, err
 }
 
 func (s *Store) findPerson(ctx context.Context, in tenant.ID, condition, value string) (person.Person, error) {
-	var row personRow
+	var row person.Person
 	err := s.in(ctx, in, func(tx *gorm.DB) error { return one(tx.Where(condition, value), &row, person.ErrNotFound) })
-	return row.person(), err
+	return row, err
 }
 
 // List returns people in the order of their names.
 func (s *Store) List(ctx context.Context, in tenant.ID, q person.Query) ([]person.Person, error) {
-	var rows []personRow
+	var rows []person.Person
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
 		rows = nil
 		return narrow(tx, q).Order("sort_name, id").Limit(q.Limit).Find(&rows).Error
@@ -109,7 +60,7 @@ func (s *Store) List(ctx context.Context, in tenant.ID, q person.Query) ([]perso
 	}
 	found := make([]person.Person, 0, len(rows))
 	for _, r := range rows {
-		found = append(found, r.person())
+		found = append(found, r)
 	}
 	return found, nil
 }
@@ -157,20 +108,20 @@ func (s *Store) Update(
 // UpdateBoth locks two people in the order of their ids, calls change, and saves them.
 func (s *Store) UpdateBoth(ctx context.Context, in tenant.ID, first, second person.ID, change func(first, second *person.Person) ([]person.Fact, error)) error {
 	return s.write(ctx, in, func(tx *gorm.DB) error {
-		locked := map[person.ID]*person.Person{}
+		locked, was := map[person.ID]*person.Person{}, map[person.ID]person.Person{}
 		for _, id := range []person.ID{min(first, second), max(first, second)} {
-			p, err := lockPerson(tx, id)
+			p, err := person.Lock(tx, id)
 			if err != nil {
 				return err
 			}
-			locked[id] = &p
+			locked[id], was[id] = &p, p
 		}
 		facts, err := change(locked[first], locked[second])
 		if err != nil {
 			return err
 		}
 		for _, id := range []person.ID{first, second} {
-			if err := savePerson(tx, *locked[id]); err != nil {
+			if err := person.Save(tx, was[id], *locked[id]); err != nil {
 				return err
 			}
 		}
@@ -199,7 +150,7 @@ func (s *Store) Reactivate(
 }
 
 func (s *Store) update(tx *gorm.DB, in tenant.ID, id person.ID, change func(*person.Person) ([]person.Fact, error)) (person.Person, error) {
-	have, err := lockPerson(tx, id)
+	have, err := person.Lock(tx, id)
 	if err != nil {
 		return person.Person{}, err
 	}
@@ -208,7 +159,7 @@ func (s *Store) update(tx *gorm.DB, in tenant.ID, id person.ID, change func(*per
 	if err != nil || changed == have {
 		return changed, err
 	}
-	if err := savePerson(tx, changed); err != nil {
+	if err := person.Save(tx, have, changed); err != nil {
 		return person.Person{}, err
 	}
 	if facts, err = s.takeBack(tx, in, facts); err != nil {
@@ -221,7 +172,7 @@ func (s *Store) update(tx *gorm.DB, in tenant.ID, id person.ID, change func(*per
 // it.
 func (s *Store) Delete(ctx context.Context, in tenant.ID, id person.ID, change func(*person.Person) ([]person.Fact, error)) error {
 	return s.write(ctx, in, func(tx *gorm.DB) error {
-		have, err := lockPerson(tx, id)
+		have, err := person.Lock(tx, id)
 		if err != nil {
 			return err
 		}
@@ -258,29 +209,4 @@ func (s *Store) conclude(tx *gorm.DB, in tenant.ID, facts []person.Fact) error {
 		}
 	}
 	return s.appendEvents(tx, in, messages(facts)...)
-}
-
-func lockPerson(tx *gorm.DB, id person.ID) (person.Person, error) {
-	var row personRow
-	err := one(tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate}).Where("id = ?", string(id)), &row, person.ErrNotFound)
-	return row.person(), err
-}
-
-func addPerson(tx *gorm.DB, p person.Person) error {
-	return personError("add person", tx.Create(new(personRowOf(p))).Error)
-}
-
-func savePerson(tx *gorm.DB, p person.Person) error {
-	return personError("save person", tx.Select("*").Omit("workspace_id", "id", "created_at").Updates(new(personRowOf(p))).Error)
-}
-
-// personError returns the domain's error for a violated constraint.
-func personError(what string, err error) error {
-	switch {
-	case err == nil:
-		return nil
-	case pg.IsUniqueViolation(err, "people_email"), pg.IsUniqueViolation(err, "people_user_name"):
-		return person.ErrEmailTaken.WithCause(err)
-	}
-	return fmt.Errorf("%s: %w", what, err)
 }

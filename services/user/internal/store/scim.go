@@ -43,11 +43,11 @@ func (s *Store) SetSCIMToken(ctx context.Context, in tenant.ID, t scim.Token) er
 // Listed implements scim.Store.
 func (s *Store) Listed(ctx context.Context, in tenant.ID, q scim.Query) (some []person.Person, total int, err error) {
 	var (
-		rows  []personRow
+		rows  []person.Person
 		count int64
 	)
 	err = s.in(ctx, in, func(tx *gorm.DB) error {
-		matching := tx.Model(&personRow{}).Where("not guest and not unlisted")
+		matching := tx.Model(&person.Person{}).Where("not guest and not unlisted")
 		for _, c := range q.Equal {
 			matching = matching.Where(map[string]string{
 				"username": "lower(coalesce(nullif(user_name, ''), email)) = lower(?)", "emails": "email = lower(?)", "displayname": "lower(name) = lower(?)",
@@ -60,7 +60,7 @@ func (s *Store) Listed(ctx context.Context, in tenant.ID, q scim.Query) (some []
 		return nil, 0, fmt.Errorf("list people for SCIM: %w", err)
 	}
 	for _, r := range rows {
-		some = append(some, r.person())
+		some = append(some, r)
 	}
 	return some, int(count), nil
 }
@@ -78,15 +78,16 @@ func (s *Store) AddListed(ctx context.Context, p person.Person) error {
 		}
 		active := p.Active
 		p.Active = true // as everybody who joins
-		if err := addPerson(tx, p); err != nil {
+		if err := person.Add(tx, p); err != nil {
 			return err
 		}
 		facts := []person.Fact{p.Registered()}
 		if active {
 			err = limit.Check()
 		} else {
+			was := p
 			facts = append(facts, p.Deactivate("")...)
-			err = savePerson(tx, p)
+			err = person.Save(tx, was, p)
 		}
 		if err != nil {
 			return err

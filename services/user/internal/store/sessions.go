@@ -69,7 +69,7 @@ func (s *Store) Join(ctx context.Context, a admission.Application, p person.Pers
 		if err := exec(tx, "use invitation", "delete from invitations where email = ?", string(p.Email)); err != nil {
 			return err
 		}
-		if err := addPerson(tx, p); err != nil {
+		if err := person.Add(tx, p); err != nil {
 			return err
 		}
 		if err := s.auditFacts(tx, p.Workspace, facts); err != nil {
@@ -87,7 +87,7 @@ func (s *Store) Join(ctx context.Context, a admission.Application, p person.Pers
 // Open saves another session of p, unless p changed after the password was checked.
 func (s *Store) Open(ctx context.Context, p person.Person, opened session.Session, rehashed person.PasswordHash) error {
 	return s.write(ctx, p.Workspace, func(tx *gorm.DB) error {
-		now, err := lockPerson(tx, p.ID)
+		now, err := person.Lock(tx, p.ID)
 		switch {
 		case errors.Is(err, person.ErrNotFound):
 			return session.ErrWrongCredentials
@@ -97,8 +97,9 @@ func (s *Store) Open(ctx context.Context, p person.Person, opened session.Sessio
 			return session.ErrWrongCredentials
 		}
 		if rehashed != "" {
+			was := now
 			now.Password = rehashed
-			if err := savePerson(tx, now); err != nil {
+			if err := person.Save(tx, was, now); err != nil {
 				return err
 			}
 		}
@@ -113,7 +114,7 @@ func (s *Store) Open(ctx context.Context, p person.Person, opened session.Sessio
 func (s *Store) Change(
 	ctx context.Context, in tenant.ID, id session.ID, change func(*session.Session) ([]person.Fact, error),
 ) (person.Person, error) {
-	var who personRow
+	var who person.Person
 	err := s.write(ctx, in, func(tx *gorm.DB) error {
 		var row sessionRow
 		locked := tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate}).Where("id = ?", string(id))
@@ -121,7 +122,7 @@ func (s *Store) Change(
 		if err != nil {
 			return err
 		}
-		who = personRow{}
+		who = person.Person{}
 		if err := one(tx.Where("id = ? and active", row.PersonID), &who, session.ErrEnded); err != nil {
 			return err
 		}
@@ -141,7 +142,7 @@ func (s *Store) Change(
 		}
 		return s.conclude(tx, in, facts)
 	})
-	return who.person(), err
+	return who, err
 }
 
 // SignedIn returns the active person of a session or an API token that has not ended.
@@ -149,11 +150,11 @@ func (s *Store) SignedIn(ctx context.Context, in tenant.ID, who person.ID, id se
 	const alive = `id = @who and active and (
 		exists (select from sessions s where s.workspace_id = people.workspace_id and s.person_id = people.id and s.id = @id and s.expires_at > @now) or
 		exists (select from api_tokens t where t.workspace_id = people.workspace_id and t.person_id = people.id and t.id = @id and t.expires_at > @now))`
-	var row personRow
+	var row person.Person
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
 		return one(tx.Where(alive, sql.Named("who", string(who)), sql.Named("id", string(id)), sql.Named("now", now)), &row, session.ErrEnded)
 	})
-	return row.person(), err
+	return row, err
 }
 
 // Opened returns all stored sessions of a person, including expired ones.

@@ -152,7 +152,7 @@ func TestTheDatabaseKeepsWorkspacesApart(t *testing.T) {
 	if n := w.db.Count(t, "select count(*) from outbox") - before; n != 0 {
 		t.Errorf("appended %d events", n)
 	}
-	if p, err := w.store.SignedIn(t.Context(), ours, ann.ID, on.ID, time.Now()); err != nil || p != ann {
+	if p, err := w.store.SignedIn(t.Context(), ours, ann.ID, on.ID, time.Now()); err != nil || !same(p, ann) {
 		t.Errorf("Ann is %+v, %v; want %+v", p, err, ann)
 	}
 	w.db.RequireRowSecurity(t)
@@ -335,7 +335,7 @@ func TestAChangeWithoutItsEventIsRolledBack(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if p, err := w.store.SignedIn(t.Context(), ours, ann.ID, on.ID, time.Now()); err != nil || p != ann {
+	if p, err := w.store.SignedIn(t.Context(), ours, ann.ID, on.ID, time.Now()); err != nil || !same(p, ann) {
 		t.Errorf("Ann is %+v, %v; want %+v", p, err, ann)
 	}
 	if n := w.db.Count(t, "select count(*) from people"); n != 2 {
@@ -431,3 +431,7 @@ func TestWorkspacesFromBeforePolicies(t *testing.T) {
 }
 
 func second[T any](_ T, err error) error { return err }
+
+func same(a, b person.Person) bool {
+	return a.Name == b.Name && a.Email == b.Email && a.Active == b.Active && a.Password == b.Password && a.Version == b.Version && a.CreatedAt.Equal(b.CreatedAt)
+}

@@ -8,7 +8,6 @@ import (
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -51,23 +50,4 @@ func (s *Store) endLinksOf(tx *gorm.DB, in tenant.ID, who person.ID) error {
 		drafts[i].ActorID = who
 	}
 	return s.audit(tx, in, drafts...)
-}
-
-// lockActor locks the person of a request, and returns session.ErrEnded if their session or API token
-// has ended since the request began. So a request that is under way while an account is taken back
-// leaves no token or link behind.
-func lockActor(tx *gorm.DB, by person.Actor) error {
-	p, err := lockPerson(tx, by.ID)
-	if err != nil {
-		return err
-	}
-	var alive bool
-	err = tx.Raw("select exists (select from sessions where id = ?) or exists (select from api_tokens where id = ?)", by.Session, by.Session).Scan(&alive).Error
-	if err != nil {
-		return fmt.Errorf("find the session: %w", err)
-	}
-	if !p.Active || !alive {
-		return session.ErrEnded
-	}
-	return nil
 }

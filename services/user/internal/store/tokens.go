@@ -48,7 +48,7 @@ func (s *Store) AddToken(ctx context.Context, by person.Actor, t apitoken.Token)
 		if err := requireKindOf(tx, t); err != nil {
 			return err
 		}
-		if err := lockActor(tx, by); err != nil {
+		if _, err := person.LockActor(tx, by); err != nil {
 			return err
 		}
 		if err := exec(tx, "forget expired tokens", "delete from api_tokens where person_id = ? and expires_at <= ?", string(t.Person), t.CreatedAt); err != nil {
@@ -140,9 +140,9 @@ func (s *Store) EndToken(ctx context.Context, in tenant.ID, who person.ID, id ap
 // comes from another address.
 func (s *Store) UseToken(ctx context.Context, in tenant.ID, hash []byte, from string, now time.Time) (apitoken.Token, person.Person, error) {
 	var row tokenRow
-	var who personRow
+	var who person.Person
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
-		row, who = tokenRow{}, personRow{}
+		row, who = tokenRow{}, person.Person{}
 		if err := one(tx.Where("hash = ?", hash), &row, apitoken.ErrInvalid); err != nil {
 			return err
 		}
@@ -160,7 +160,7 @@ func (s *Store) UseToken(ctx context.Context, in tenant.ID, hash []byte, from st
 		}
 		return exec(tx, "save use of token", "update api_tokens set used_at = ?, address = ? where id = ?", now, from, row.ID)
 	})
-	return row.token(), who.person(), err
+	return row.token(), who, err
 }
 
 // endTokens deletes the API tokens that end with a person's sessions.

@@ -129,7 +129,7 @@ func (s *Store) saveWorkspace(tx *gorm.DB, was, w workspace.Workspace, changes w
 		drafts = append(drafts, settingsDraft(was, w))
 	}
 	if changes.Owner != nil {
-		if err := addPerson(tx, *changes.Owner); err != nil {
+		if err := person.Add(tx, *changes.Owner); err != nil {
 			return err
 		}
 		messages = append(messages, message(changes.Owner.Registered()))
