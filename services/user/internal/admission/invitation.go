@@ -95,9 +95,7 @@ func (s *Invitations) Invite(ctx context.Context, by person.Actor, address strin
 	if !post.Enabled() {
 		return made, code, s.store.Invite(ctx, made)
 	}
-	letter := mail.Message{ID: string(made.ID), To: email, CreatedAt: made.CreatedAt}
-	letter.Subject, letter.Text = post.Invitation(by.Name, code)
-	return made, code, s.store.Invite(ctx, made, letter)
+	return made, code, s.store.Invite(ctx, made, *post.Invitation(email, by.Name, code))
 }
 
 // draft returns an invitation that is not saved yet.

@@ -55,15 +55,23 @@ type Post struct {
 // Enabled reports whether e-mail is sent.
 func (p Post) Enabled() bool { return p.Origin != "" }
 
-// Invitation returns the text for a person whom by invites.
-func (p Post) Invitation(by person.Name, code onetime.Code) (subject, text string) {
+// message returns nil if no e-mail is sent.
+func (p Post) message(to person.Email, subject, text string) *Message {
+	if p.Origin == "" {
+		return nil
+	}
+	return &Message{To: to, Subject: subject, Text: text}
+}
+
+// Invitation returns the message for a person whom by invites.
+func (p Post) Invitation(to person.Email, by person.Name, code onetime.Code) *Message {
 	link := p.Origin + "/sign-up#invitation=" + string(code)
 	if p.Language == German {
-		return "Einladung zu Noteworks", fmt.Sprintf(
-			"%s lädt dich ein, gemeinsam Notizen zu schreiben. Mit diesem Link kannst du innerhalb von sieben Tagen ein Konto anlegen:\n\n%s\n", by, link)
+		return p.message(to, "Einladung zu Noteworks", fmt.Sprintf(
+			"%s lädt dich ein, gemeinsam Notizen zu schreiben. Mit diesem Link kannst du innerhalb von sieben Tagen ein Konto anlegen:\n\n%s\n", by, link))
 	}
-	return "Invitation to Noteworks", fmt.Sprintf(
-		"%s invites you to write notes together. With this link, you can create an account within seven days:\n\n%s\n", by, link)
+	return p.message(to, "Invitation to Noteworks", fmt.Sprintf(
+		"%s invites you to write notes together. With this link, you can create an account within seven days:\n\n%s\n", by, link))
 }
 
 // ResetPath returns the link for a new password, without the workspace's address.
@@ -71,34 +79,34 @@ func ResetPath(who person.ID, code onetime.Code) string {
 	return "/reset-password#reset=" + string(who) + "." + string(code)
 }
 
-// Reset returns the text for a person who forgot the password.
-func (p Post) Reset(who person.ID, code onetime.Code) (subject, text string) {
-	link := p.Origin + ResetPath(who, code)
+// Reset returns the message for a person who forgot the password.
+func (p Post) Reset(to person.Person, code onetime.Code) *Message {
+	link := p.Origin + ResetPath(to.ID, code)
 	if p.Language == German {
-		return "Neues Passwort für Noteworks", fmt.Sprintf(
-			"Mit diesem Link kannst du innerhalb von 24 Stunden ein neues Passwort wählen:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link)
+		return p.message(to.Email, "Neues Passwort für Noteworks", fmt.Sprintf(
+			"Mit diesem Link kannst du innerhalb von 24 Stunden ein neues Passwort wählen:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link))
 	}
-	return "New password for Noteworks", fmt.Sprintf(
-		"With this link, you can choose a new password within 24 hours:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link)
+	return p.message(to.Email, "New password for Noteworks", fmt.Sprintf(
+		"With this link, you can choose a new password within 24 hours:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link))
 }
 
-// NewAddress returns the text for an address that somebody wants for their account.
-func (p Post) NewAddress(code onetime.Code) (subject, text string) {
+// NewAddress returns the message for an address that somebody wants for their account.
+func (p Post) NewAddress(to person.Email, code onetime.Code) *Message {
 	link := p.Settings() + "#email=" + string(code)
 	if p.Language == German {
-		return "Deine neue Adresse in Noteworks", fmt.Sprintf(
-			"Öffne diesen Link innerhalb von 24 Stunden, um dich künftig mit dieser Adresse anzumelden:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link)
+		return p.message(to, "Deine neue Adresse in Noteworks", fmt.Sprintf(
+			"Öffne diesen Link innerhalb von 24 Stunden, um dich künftig mit dieser Adresse anzumelden:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link))
 	}
-	return "Your new address in Noteworks", fmt.Sprintf(
-		"Open this link within 24 hours to sign in with this address from then on:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link)
+	return p.message(to, "Your new address in Noteworks", fmt.Sprintf(
+		"Open this link within 24 hours to sign in with this address from then on:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link))
 }
 
-// AddressChanged returns the text for the address that an account had before.
-func (p Post) AddressChanged() (subject, text string) {
+// AddressChanged returns the message for the address that an account had before.
+func (p Post) AddressChanged(to person.Email) *Message {
 	if p.Language == German {
-		return "Deine Adresse in Noteworks wurde geändert", "Dein Konto bei " + p.Origin + " hat jetzt eine andere Adresse. Wenn du das nicht warst, sag sofort denen Bescheid, die den Arbeitsbereich verwalten.\n"
+		return p.message(to, "Deine Adresse in Noteworks wurde geändert", "Dein Konto bei "+p.Origin+" hat jetzt eine andere Adresse. Wenn du das nicht warst, sag sofort denen Bescheid, die den Arbeitsbereich verwalten.\n")
 	}
-	return "Your address in Noteworks has changed", "Your account at " + p.Origin + " has another address now. If that was not you, tell the workspace's owner at once.\n"
+	return p.message(to, "Your address in Noteworks has changed", "Your account at "+p.Origin+" has another address now. If that was not you, tell the workspace's owner at once.\n")
 }
 
 // Test returns the text of the owner's test.

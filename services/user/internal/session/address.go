@@ -40,7 +40,7 @@ func (s *Sessions) RequestAddress(ctx context.Context, by person.Actor, to perso
 	if err != nil {
 		return err
 	}
-	letter.Subject, letter.Text = post.NewAddress(code)
+	letter.Subject, letter.Text = post.NewAddress(to, code).Subject, post.NewAddress(to, code).Text
 	_, err = s.store.UpdateAndSend(ctx, by.Workspace, by.ID, letter, func(me *person.Person) ([]person.Fact, error) {
 		me.NextEmail = person.NextEmail{Email: to, Hash: string(code.Hash()), Until: letter.CreatedAt.Add(proofLife)}
 		return nil, nil
@@ -73,7 +73,9 @@ func (s *Sessions) ConfirmAddress(ctx context.Context, by person.Actor, code one
 	if err != nil {
 		return person.Person{}, err
 	}
-	letter.Subject, letter.Text = post.AddressChanged()
+	if m := post.AddressChanged(by.Email); m != nil {
+		letter.Subject, letter.Text = m.Subject, m.Text
+	}
 	return s.store.UpdateAndSend(ctx, by.Workspace, by.ID, letter, func(me *person.Person) ([]person.Fact, error) {
 		next := me.NextEmail
 		switch {

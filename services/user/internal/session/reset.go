@@ -82,8 +82,7 @@ func (s *Sessions) SendReset(ctx context.Context, in tenant.ID, address string, 
 	if err := p.AllowReset(code, now); err != nil {
 		return err
 	}
-	letter := mail.Message{ID: id, To: p.Email, CreatedAt: now}
-	letter.Subject, letter.Text = post.Reset(p.ID, code)
+	letter := *post.Reset(p, code)
 	return s.store.SendReset(ctx, in, p.ID, p.Reset, letter)
 }
 

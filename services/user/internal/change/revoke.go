@@ -1,0 +1,120 @@
+package change
+
+import (
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
+	"noteworks.dev/services/user/internal/person"
+)
+
+// revocation says which credentials to revoke. The zero revocation revokes none.
+type revocation struct {
+	credentials []credential
+	person      person.ID // who has issued them
+	keep        string    // a session that continues
+	by          person.ID // the actor in the audit log; empty for that of the request
+	// silent means that the cause's audit entry and published events stand for all that is revoked.
+	silent bool
+}
+
+// credential is a column of the table. It deletes rows, and returns an event for each that has one.
+type credential func(tx *gorm.DB, r revocation) ([]Event, error)
+
+func (r revocation) of(more ...credential) revocation {
+	r.credentials = append(r.credentials, more...)
+	return r
+}
+
+func (r revocation) apply(tx *gorm.DB) (all []Event, err error) {
+	for _, revoke := range r.credentials {
+		events, err := revoke(tx, r)
+		if err != nil {
+			return nil, err
+		}
+		if !r.silent {
+			all = append(all, events...)
+		}
+	}
+	return all, nil
+}
+
+// sessions take their push subscriptions along, by a foreign key.
+func sessions(tx *gorm.DB, r revocation) ([]Event, error) {
+	return nil, tx.Table("sessions").Where("person_id = ? and id::text <> ?", r.person, r.keep).Delete(nil).Error
+}
+
+func session(id string) credential {
+	return func(tx *gorm.DB, r revocation) ([]Event, error) { return sessions(tx.Where("id = ?", id), r) }
+}
+
+// tokens are API tokens and connected apps.
+func tokens(tx *gorm.DB, r revocation) ([]Event, error) {
+	return RevokeTokens(tx.Where("person_id = ?", r.person), r.by)
+}
+
+func links(tx *gorm.DB, r revocation) ([]Event, error) {
+	return RevokeLinks(tx.Where("person_id = ?", r.person), r.by)
+}
+
+// invitations include the join link.
+func invitations(tx *gorm.DB, r revocation) ([]Event, error) {
+	return RevokeInvitations(tx.Where("created_by = ?", r.person), r.by)
+}
+
+// passwordLink is the link for the person's own password.
+func passwordLink(tx *gorm.DB, r revocation) ([]Event, error) {
+	return allPasswordLinks(tx.Where("id = ?", r.person), r)
+}
+
+// allPasswordLinks are those of all people, because the owner can have made any of them.
+func allPasswordLinks(tx *gorm.DB, _ revocation) ([]Event, error) {
+	return nil, tx.Table("people").Where("reset_hash <> ''").Update("reset_hash", "").Error
+}
+
+// emailLink is the link that confirms a new address.
+func emailLink(tx *gorm.DB, r revocation) ([]Event, error) {
+	none := map[string]any{"next_email": "", "next_email_hash": "", "next_email_until": nil}
+	return nil, tx.Table("people").Where("id = ? and next_email <> ''", r.person).Updates(none).Error
+}
+
+func scimToken(tx *gorm.DB, r revocation) ([]Event, error) { return RevokeSCIMToken(tx, r.by) }
+
+// RevokeTokens deletes the API tokens that a condition selects, and returns their events.
+func RevokeTokens(where *gorm.DB, by person.ID) ([]Event, error) {
+	return deleteFrom(where, "api_tokens", func(r row) Event { return TokenRevoked{Token: r.ID, Person: r.PersonID, By: by} })
+}
+
+// RevokeLinks is RevokeTokens for public links.
+func RevokeLinks(where *gorm.DB, by person.ID) ([]Event, error) {
+	return deleteFrom(where, "links", func(r row) Event { return LinkRevoked{Link: r.ID, Note: r.NoteID, By: by} })
+}
+
+// RevokeInvitations is RevokeTokens for invitations and the join link.
+func RevokeInvitations(where *gorm.DB, by person.ID) ([]Event, error) {
+	return deleteFrom(where, "invitations", func(r row) Event { return InvitationRevoked{Invitation: r.ID, Email: r.Email, By: by} })
+}
+
+// RevokeSCIMToken deletes the workspace's token for SCIM, and returns an event if there was one.
+func RevokeSCIMToken(tx *gorm.DB, by person.ID) ([]Event, error) {
+	done := tx.Table("workspaces").Where("scim_since is not null").Updates(map[string]any{"scim_hash": nil, "scim_since": nil})
+	if done.RowsAffected == 0 {
+		return nil, done.Error
+	}
+	return []Event{SCIMTokenRevoked{By: by}}, nil
+}
+
+// row has the columns that the events about deleted rows need. No table has all of them.
+type row struct {
+	ID, NoteID string
+	PersonID   person.ID
+	Email      person.Email
+}
+
+func deleteFrom(where *gorm.DB, table string, eventOf func(row) Event) (events []Event, err error) {
+	var rows []row
+	err = where.Table(table).Clauses(clause.Returning{}).Delete(&rows).Error
+	for _, r := range rows {
+		events = append(events, eventOf(r))
+	}
+	return events, err
+}
