@@ -174,3 +174,21 @@ func TestDeletingBySCIMStartsTheLeavingAndDestroysNothing(t *testing.T) {
 	owner.do(http.MethodDelete, "/api/v1/scim-token", nil).Want(http.StatusNoContent)
 	next.send(http.MethodGet, scimUsers, "", http.StatusUnauthorized)
 }
+
+func TestSCIMNeitherAddsNorRemovesGuests(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner, bob := w.owner("default"), w.signUp("Bob")
+	p, gwen := w.provisioner(owner), owner.guest("gwen@example.org", 0)
+	id := p.send(http.MethodPost, scimGroups, `{"displayName":"Sales"}`, http.StatusCreated).ID
+	sales, herself := scimGroups+"/"+id, `[{"value":"`+gwen.user.ID+`"}]`
+	p.send(http.MethodPost, scimGroups, `{"displayName":"Guests","members":`+herself+`}`, http.StatusBadRequest)
+	p.change(sales, `{"op":"add","path":"members","value":`+herself+`}`, http.StatusBadRequest)
+
+	owner.patch("/api/v1/groups/"+id, fields{"add": []string{gwen.user.ID}}).Want(http.StatusOK)
+	p.send(http.MethodPut, sales, `{"displayName":"Sales","members":[{"value":"`+bob.user.ID+`"}]}`, http.StatusOK)
+	p.change(sales, `{"op":"remove","path":"members"},{"op":"remove","path":"members","value":`+herself+`}`, http.StatusNoContent)
+	if got := owner.group(id).names(); len(got) != 1 || got[0] != gwen.user.Name {
+		t.Errorf("the members are %v", got)
+	}
+}

@@ -154,7 +154,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	})
 
 	invitations := admission.NewInvitations(store, admission.Config{Now: cfg.Now, NewID: newID})
-	groups := group.NewGroups(store, group.Config{Now: cfg.Now, NewID: newID})
+	groups := group.Groups{DB: s.db}
 
 	visits := link.NewVisits(store, s.tel.Log.With(telemetry.Component("links")))
 	links := link.NewLinks(store, s.linked(), hasher, visits, link.Config{Now: cfg.Now, NewID: newID, NewSecret: func() string { return secret.New("") }})
@@ -163,7 +163,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	api := rest.API{
 		Sessions: sessions, People: people, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
-		SCIM:      scim.New(store, scim.Config{Now: cfg.Now, NewID: newID}),
+		SCIM:      scim.New(store, groups, scim.Config{Now: cfg.Now, NewID: newID}),
 		Factors:   factors,
 		OAuth:     s.oauth(tokens, store),
 		Devices:   push.NewDevices(store, cfg.pushServices()),

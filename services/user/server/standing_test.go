@@ -189,3 +189,12 @@ func (b *browser) appoints(who *browser) *browser {
 	b.patch("/api/v1/users/"+who.user.ID, fields{"admin": true}).Want(http.StatusOK)
 	return who
 }
+
+// guest invites a guest for so many days, and returns their browser.
+func (b *browser) guest(email string, days int) *browser {
+	b.w.t.Helper()
+	guest := b.w.browser("default")
+	invited := b.post("/api/v1/invitations", fields{"email": email, "guest": true, "guestDays": days}).Want(http.StatusCreated)
+	guest.join(email, read[invitation](invited).Code).Want(http.StatusCreated)
+	return guest
+}

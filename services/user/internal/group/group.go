@@ -1,6 +1,4 @@
-// Package group defines groups of people. A note can be shared with a group instead of with each
-// person. It contains the rules and use cases, and knows neither HTTP nor SQL. Imports the standard
-// library, errs and the packages of people and tenants.
+// Package group keeps groups of people. A note can be shared with a group instead of with each person.
 package group
 
 import (
@@ -32,16 +30,17 @@ type ID string
 // Group is a named set of a workspace's people.
 type Group struct {
 	ID        ID
-	Workspace tenant.ID
+	Workspace tenant.ID `gorm:"column:workspace_id"`
 	Name      person.Name
-	Members   []person.ID // sorted
+	SortName  string
+	Members   []person.ID `gorm:"-"` // sorted
 	// Source is the name of a group at the identity provider; "" for none. Its members belong to this
 	// group when they sign in there, and nobody else.
 	Source string
 	// ExternalID is what an identity provider calls the group by SCIM.
 	ExternalID string
 	// SelfJoined says when people have added themselves.
-	SelfJoined map[person.ID]time.Time
+	SelfJoined map[person.ID]time.Time `gorm:"serializer:json"`
 	// Version increases by one with each change.
 	Version   int32
 	CreatedAt time.Time
@@ -54,7 +53,7 @@ type Summary struct {
 	Members    int
 	Source     string
 	ExternalID string
-	// Member means that who asks is one. Otherwise SelfJoined is not for them.
+	// Member means that the viewer is one. Otherwise SelfJoined is not for them.
 	Member     bool
 	SelfJoined map[person.ID]time.Time `gorm:"serializer:json"`
 	CreatedAt  time.Time
@@ -102,20 +101,20 @@ func (g *Group) Apply(c Change) error {
 	}
 	if external := *cmp.Or(c.ExternalID, &g.ExternalID); name != g.Name || source != g.Source || external != g.ExternalID || changed {
 		g.Name, g.Source, g.ExternalID, g.Members = name, source, external, members
+		g.SortName = person.SortKey(name)
 		g.Version++
 	}
 	return nil
 }
 
-// Difference returns the members that g has and was lacks, and those that only was has.
-func (g *Group) Difference(was Group) (added, removed []person.ID) {
-	without := func(all, others []person.ID) []person.ID {
-		return slices.DeleteFunc(slices.Clone(all), func(p person.ID) bool {
-			_, found := slices.BinarySearch(others, p)
-			return found
-		})
-	}
-	return without(g.Members, was.Members), without(was.Members, g.Members)
+// has reports whether a sorted list has p.
+func has(sorted []person.ID, p person.ID) bool {
+	_, found := slices.BinarySearch(sorted, p)
+	return found
+}
+
+func without(all, sorted []person.ID) []person.ID {
+	return slices.DeleteFunc(slices.Clone(all), func(p person.ID) bool { return has(sorted, p) })
 }
 
 // Follow adds a person to the group, or removes them, depending on their groups at the identity
@@ -126,9 +125,9 @@ func (g *Group) Follow(who person.ID, theirs []string) {
 	case g.Source == "" || is == slices.Contains(theirs, g.Source):
 		return
 	case is:
-		g.Members = slices.Delete(g.Members, at, at+1)
+		g.Members = slices.Delete(slices.Clone(g.Members), at, at+1)
 	case len(g.Members) < MaxMembers:
-		g.Members = slices.Insert(g.Members, at, who)
+		g.Members = slices.Insert(slices.Clone(g.Members), at, who)
 	default:
 		return
 	}
@@ -136,12 +135,7 @@ func (g *Group) Follow(who person.ID, theirs []string) {
 }
 
 func (c Change) members(before []person.ID) []person.ID {
-	removed := make(map[person.ID]bool, len(c.Remove))
-	for _, p := range c.Remove {
-		removed[p] = true
-	}
-	after := slices.DeleteFunc(slices.Clone(before), func(p person.ID) bool { return removed[p] })
-	after = append(after, c.Add...)
+	after := append(without(before, slices.Sorted(slices.Values(c.Remove))), c.Add...)
 	slices.Sort(after)
 	return slices.Compact(after)
 }

@@ -45,7 +45,7 @@ type API struct {
 	OAuth       oauth.Server
 	People      *person.People
 	Invitations *admission.Invitations
-	Groups      *group.Groups
+	Groups      group.Groups
 	Audit       audit.Log
 	Workspaces  *workspace.Workspaces
 	APITokens   *apitoken.Tokens

@@ -15,7 +15,7 @@ import (
 // ListGroups returns the groups of the workspace.
 func (a *API) ListGroups(ctx context.Context, _ userrest.ListGroupsRequestObject) (userrest.ListGroupsResponseObject, error) {
 	_, ctx = incoming(ctx)
-	all, err := a.Groups.List(ctx, actor(ctx))
+	all, err := a.Groups.List(ctx, actor(ctx), actor(ctx).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -39,7 +39,7 @@ func (a *API) CreateGroup(ctx context.Context, request userrest.CreateGroupReque
 	if err != nil {
 		return nil, err
 	}
-	made, err := a.Groups.Create(ctx, actor(ctx), group.Change{Name: &request.Body.Name, Source: request.Body.Source, Add: members})
+	made, err := a.Groups.Create(ctx, actor(ctx), group.Change{Name: &request.Body.Name, Source: request.Body.Source, Add: members}.Edit)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (a *API) UpdateGroup(ctx context.Context, request userrest.UpdateGroupReque
 	if !isID(request.GroupId) {
 		return nil, group.ErrNotFound
 	}
-	changed, err := a.Groups.Change(ctx, actor(ctx), group.ID(request.GroupId), change)
+	changed, err := a.Groups.Update(ctx, actor(ctx), group.ID(request.GroupId), change.Edit)
 	if err != nil {
 		return nil, err
 	}

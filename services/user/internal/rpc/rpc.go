@@ -23,7 +23,6 @@ import (
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
-	"noteworks.dev/services/user/internal/wire"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
@@ -35,7 +34,7 @@ const (
 
 // Mount adds the procedures to s, with the callers that may use them.
 func Mount(
-	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, groups *group.Groups, links *link.Links, tel *telemetry.Telemetry,
+	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, groups group.Groups, links *link.Links, tel *telemetry.Telemetry,
 ) {
 	s.Mount(workspacev1connect.NewWorkspaceServiceHandler(&workspaceService{workspaces: workspaces, sessions: sessions, tel: tel}, s.Options()...))
 	s.Mount(userv1connect.NewDirectoryServiceHandler(&directoryService{people: people, groups: groups, links: links}, s.Options()...))
@@ -78,8 +77,8 @@ func (s *workspaceService) ApplyWorkspace(
 func specOf(m *workspacev1.ApplyWorkspaceRequest) (workspace.Spec, error) {
 	id, err := tenantID(m.GetWorkspaceId())
 	spec := workspace.Spec{
-		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: wire.ParseWantedPolicy(m.GetPolicy()),
-		SignIn: wire.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(),
+		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: workspace.ParseWantedPolicy(m.GetPolicy()),
+		SignIn: workspace.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(),
 	}
 	if o := m.GetOwner(); o != nil {
 		spec.Owner = &person.Registration{
@@ -167,8 +166,8 @@ func (s *workspaceService) DeleteWorkspace(
 func messageOf(w workspace.Workspace, used workspace.Usage) *workspacev1.Workspace {
 	return &workspacev1.Workspace{
 		WorkspaceId: string(w.ID), Slug: string(w.Slug), Title: w.Title, OwnerId: string(w.OwnerID), Version: w.Version,
-		CreatedAt: timestamppb.New(w.CreatedAt), Host: w.Host, Policy: wire.Policy(w.Policy), ReleasedAt: stamp(w.ReleasedAt),
-		SignIn: wire.SignIn(w.SignIn), SignUpFixed: &w.AdmissionFixed,
+		CreatedAt: timestamppb.New(w.CreatedAt), Host: w.Host, Policy: workspace.PolicyMessage(w.Policy), ReleasedAt: stamp(w.ReleasedAt),
+		SignIn: workspace.SignInMessage(w.SignIn), SignUpFixed: &w.AdmissionFixed,
 		Usage: &workspacev1.Usage{Members: w.Members, Notes: used.Notes, Bytes: used.Bytes, AsOf: stamp(used.AsOf)},
 	}
 }
@@ -182,7 +181,7 @@ func stamp(t time.Time) *timestamppb.Timestamp {
 
 type directoryService struct {
 	people *person.People
-	groups *group.Groups
+	groups group.Groups
 	links  *link.Links
 }
 
@@ -224,13 +223,13 @@ func (s *directoryService) GetGroup(ctx context.Context, req *connect.Request[us
 	if !canonical(req.Msg.GetGroupId()) {
 		return nil, group.ErrNotFound
 	}
-	found, _, err := s.groups.Get(ctx, in, group.ID(req.Msg.GetGroupId()))
+	found, people, err := s.groups.Get(ctx, in, group.ID(req.Msg.GetGroupId()))
 	if err != nil {
 		return nil, err
 	}
-	members := make([]string, len(found.Members))
-	for i, m := range found.Members {
-		members[i] = string(m)
+	members := make([]string, len(people))
+	for i, m := range people {
+		members[i] = string(m.ID)
 	}
 	return connect.NewResponse(&userv1.Group{GroupId: string(found.ID), Name: string(found.Name), MemberIds: members, Version: found.Version}), nil
 }

@@ -18,7 +18,7 @@ import (
 var errNoMember = errs.Invalid("invalid-value", "A member's value should be the id of a person of this workspace.")
 
 func (s *Service) getGroup(ctx context.Context, r request) (object, error) {
-	g, people, err := s.store.Group(ctx, r.in, group.ID(r.id))
+	g, people, err := s.groups.Get(ctx, r.in, group.ID(r.id))
 	members := []object{}
 	for _, p := range people {
 		if listed(p) == nil {
@@ -58,7 +58,7 @@ func (s *Service) matchingGroups(ctx context.Context, r request, conditions []Co
 			viewer, _ = uuid.Parse(c.Value) // what is no id is nobody's
 		}
 	}
-	all, err := s.store.Groups(ctx, r.in, person.ID(viewer.String()))
+	all, err := s.groups.List(ctx, r.actor(), person.ID(viewer.String()))
 	return slices.DeleteFunc(all, func(g group.Summary) bool {
 		return slices.ContainsFunc(conditions, func(c Condition) bool {
 			return !map[string]bool{
@@ -73,14 +73,9 @@ func (s *Service) createGroup(ctx context.Context, r request) (object, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.id, err = s.cfg.NewID(); err != nil {
-		return nil, err
-	}
-	g := group.Group{ID: group.ID(r.id), Workspace: r.in, CreatedAt: s.cfg.Now()}
-	if err := applyTo(&g, true, operations); err != nil {
-		return nil, err
-	}
-	return s.saved(ctx, r, s.store.AddGroup(ctx, g))
+	g, err := s.groups.Create(ctx, r.actor(), func(g group.Group) (group.Change, error) { return changeOf(g, true, operations) })
+	r.id = string(g.ID)
+	return s.saved(ctx, r, err)
 }
 
 func (s *Service) changeGroup(ctx context.Context, r request) (object, error) {
@@ -88,7 +83,9 @@ func (s *Service) changeGroup(ctx context.Context, r request) (object, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = s.store.ChangeGroup(ctx, r.in, group.ID(r.id), func(g *group.Group) error { return applyTo(g, r.Method == http.MethodPut, operations) })
+	_, err = s.groups.Update(ctx, r.actor(), group.ID(r.id), func(g group.Group) (group.Change, error) {
+		return changeOf(g, r.Method == http.MethodPut, operations)
+	})
 	return s.saved(ctx, r, err)
 }
 
@@ -104,11 +101,11 @@ func (s *Service) saved(ctx context.Context, r request, err error) (object, erro
 }
 
 func (s *Service) deleteGroup(ctx context.Context, r request) (object, error) {
-	return nil, s.store.DeleteGroup(ctx, r.in, group.ID(r.id))
+	return nil, s.groups.Delete(ctx, r.actor(), group.ID(r.id))
 }
 
-// applyTo changes a group. With whole, the operations must name it. Members that they do not mention stay.
-func applyTo(g *group.Group, whole bool, operations []operation) (err error) {
+// changeOf returns what operations change in a group. With whole, the operations must name it. Members that they do not mention stay.
+func changeOf(g group.Group, whole bool, operations []operation) (c group.Change, err error) {
 	name, external, members := string(g.Name), g.ExternalID, map[person.ID]bool{}
 	if whole {
 		name = ""
@@ -126,10 +123,10 @@ func applyTo(g *group.Group, whole bool, operations []operation) (err error) {
 			err = o.changeMembers(members)
 		}
 		if err != nil {
-			return err
+			return c, err
 		}
 	}
-	return g.Apply(group.Change{Name: &name, ExternalID: &external, Remove: g.Members, Add: slices.Collect(maps.Keys(members))})
+	return group.Change{Name: &name, ExternalID: &external, Remove: g.Members, Add: slices.Collect(maps.Keys(members))}, nil
 }
 
 // changeMembers removes all members only if the operation names none. Entra names them in the value, Okta in the path.

@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
+	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -149,4 +150,9 @@ func list(resources []object, total, offset int) object {
 		"schemas": []string{messageSchema + "ListResponse"}, "totalResults": total, "startIndex": offset + 1, "itemsPerPage": len(resources),
 		"Resources": append([]object{}, resources...),
 	}
+}
+
+// actor is the identity provider, for the use cases.
+func (r request) actor() person.Actor {
+	return person.Actor{Person: person.Person{Workspace: r.in}, Credential: person.BySCIM}
 }

@@ -23,7 +23,6 @@ const Path = "/scim/v2"
 // Store saves the token, people and groups.
 type Store interface {
 	person.Store
-	group.Store
 	// SCIMToken returns the zero Token if there is none. SetSCIMToken ends it with the zero Token.
 	SCIMToken(ctx context.Context, in tenant.ID) (Token, error)
 	SetSCIMToken(ctx context.Context, in tenant.ID, t Token) error
@@ -47,12 +46,15 @@ type Config struct {
 
 // Service contains the owner's use cases for the token, and answers the provider.
 type Service struct {
-	store Store
-	cfg   Config
+	store  Store
+	groups group.Groups
+	cfg    Config
 }
 
 // New returns a service with this store.
-func New(store Store, cfg Config) *Service { return &Service{store: store, cfg: cfg} }
+func New(store Store, groups group.Groups, cfg Config) *Service {
+	return &Service{store: store, groups: groups, cfg: cfg}
+}
 
 // Since returns when the token was made, or the zero time if there is none.
 func (s *Service) Since(ctx context.Context, by person.Actor) (time.Time, error) {

@@ -43,7 +43,7 @@ func (r invitationRow) invitation() admission.Invitation {
 func (s *Store) AdmissionConditions(ctx context.Context, in tenant.ID, a admission.Application) (admission.Conditions, error) {
 	var found admission.Conditions
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
-		allowed, err := readPolicy(tx, in)
+		allowed, err := workspace.ReadPolicy(tx)
 		if err != nil {
 			return err
 		}
@@ -55,7 +55,7 @@ func (s *Store) AdmissionConditions(ctx context.Context, in tenant.ID, a admissi
 
 // admit returns an error if a may not join. The result remains valid until the transaction ends.
 func admit(tx *gorm.DB, in tenant.ID, a admission.Application, guest bool) error {
-	allowed, err := lockPolicy(tx, in)
+	allowed, err := workspace.LockPolicy(tx)
 	if err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func admit(tx *gorm.DB, in tenant.ID, a admission.Application, guest bool) error
 
 func conditions(tx *gorm.DB, allowed workspace.Policy, a admission.Application) (found admission.Conditions, err error) {
 	found.Rules = allowed.Admission
-	if found.Members, err = memberLimit(tx, allowed); err != nil || a.Code == onetime.None && !a.Verified {
+	if found.Members, err = allowed.MemberLimit(tx); err != nil || a.Code == onetime.None && !a.Verified {
 		return found, err
 	}
 	// Locked, so that of two people who use it at once, the second one finds it gone.
@@ -88,24 +88,11 @@ func conditions(tx *gorm.DB, allowed workspace.Policy, a admission.Application) 
 	return found, nil
 }
 
-// memberLimit counts members only if the workspace has a limit.
-func memberLimit(tx *gorm.DB, allowed workspace.Policy) (person.MemberLimit, error) {
-	limit := allowed.Limits.Members
-	if limit == 0 {
-		return person.MemberLimit{}, nil
-	}
-	var active int64
-	if err := tx.Model(&person.Person{}).Where("active").Count(&active).Error; err != nil {
-		return person.MemberLimit{}, fmt.Errorf("count members: %w", err)
-	}
-	return person.MemberLimit{Max: limit, Active: int32(active)}, nil
-}
-
 // Invite saves an invitation and its messages. It replaces an earlier one for the same address, and
 // deletes expired ones.
 func (s *Store) Invite(ctx context.Context, i admission.Invitation, letters ...mail.Message) error {
 	return s.in(ctx, i.Workspace, func(tx *gorm.DB) error {
-		allowed, err := lockPolicy(tx, i.Workspace)
+		allowed, err := workspace.LockPolicy(tx)
 		if err != nil {
 			return err
 		}

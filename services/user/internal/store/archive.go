@@ -120,7 +120,7 @@ var ErrNotEmpty = errs.Conflict("workspace-not-empty",
 // about them, because the note service gets the same entries.
 func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer.Reader, commit func() error) error {
 	return a.db.Fill(ctx, target.Workspace, func(tx *gorm.DB) error {
-		if _, err := lockPolicy(tx, tenant.ID(target.Workspace)); err != nil {
+		if _, err := workspace.LockPolicy(tx); err != nil {
 			return err
 		}
 		founders, err := removeFounder(tx)

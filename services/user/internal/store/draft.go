@@ -2,12 +2,10 @@ package store
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
 	"noteworks.dev/services/user/internal/audit"
-	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/workspace"
@@ -122,37 +120,4 @@ func startDraft(opened session.Session) audit.Entry {
 
 func accountDraft(who person.ID) audit.Entry {
 	return audit.Entry{Action: audit.AccountLinked, ActorID: who, ObjectKind: audit.Person, ObjectID: string(who)}
-}
-
-// Each person who joins or leaves a group has an entry, unless more than maxSingleEntries do so at once: so
-// many entries and log lines would take seconds. Then each entry lists peoplePerEntry.
-const maxSingleEntries, peoplePerEntry = 1_000, 100
-
-// groupDrafts returns an entry for each difference between two versions of a group.
-func groupDrafts(was, is group.Group, by person.ID) []audit.Entry {
-	about := func(action audit.Action) audit.Entry {
-		return audit.Entry{Action: action, ActorID: by, ObjectKind: audit.Group, ObjectID: string(is.ID)}
-	}
-	var drafts []audit.Entry
-	switch {
-	case was.Version == 0:
-		drafts = append(drafts, about(audit.GroupCreated))
-	case was.Name != is.Name || was.Source != is.Source:
-		drafts = append(drafts, about(audit.GroupChanged))
-	}
-	members := func(action audit.Action, all []person.ID) {
-		key, size := "person", 1
-		if len(all) > maxSingleEntries {
-			key, size = "people", peoplePerEntry
-		}
-		for some := range slices.Chunk(texts(all), size) {
-			d := about(action)
-			d.Details = map[string]string{key: strings.Join(some, " ")}
-			drafts = append(drafts, d)
-		}
-	}
-	added, removed := is.Difference(was)
-	members(audit.MemberAdded, added)
-	members(audit.MemberRemoved, removed)
-	return drafts
 }

@@ -11,6 +11,7 @@ import (
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 type linkRow struct {
@@ -50,7 +51,7 @@ func (r linkRow) link() link.Link {
 // AddLink locks the workspace's policy, so that parallel requests cannot exceed the limit.
 func (s *Store) AddLink(ctx context.Context, by person.Actor, l link.Link) error {
 	return s.in(ctx, l.Workspace, func(tx *gorm.DB) error {
-		if allowed, err := lockPolicy(tx, l.Workspace); err != nil {
+		if allowed, err := workspace.LockPolicy(tx); err != nil {
 			return err
 		} else if allowed.PublicLinksForbidden {
 			return link.ErrForbidden
@@ -99,7 +100,7 @@ func (s *Store) LinksOf(ctx context.Context, in tenant.ID, note link.NoteID) ([]
 func (s *Store) LinksBelow(ctx context.Context, in tenant.ID, notes []string) ([]link.Link, error) {
 	var rows []linkRow
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
-		if allowed, err := readPolicy(tx, in); err != nil || allowed.PublicLinksForbidden {
+		if allowed, err := workspace.ReadPolicy(tx); err != nil || allowed.PublicLinksForbidden {
 			return err
 		}
 		return tx.Where("note_id in ? and below", notes).Find(&rows).Error
@@ -144,7 +145,7 @@ func (s *Store) FindLink(ctx context.Context, in tenant.ID, hash []byte) (link.L
 		if err := one(tx.Where("hash = ?", hash), &row, link.ErrNotFound); err != nil {
 			return err
 		}
-		allowed, err := readPolicy(tx, in)
+		allowed, err := workspace.ReadPolicy(tx)
 		if err == nil && allowed.PublicLinksForbidden {
 			return link.ErrNotFound
 		}

@@ -9,7 +9,9 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 func orZero(t *time.Time) time.Time {
@@ -77,7 +79,7 @@ func narrow(tx *gorm.DB, q person.Query) *gorm.DB {
 		tx = tx.Where("id in ?", q.IDs)
 	}
 	if q.Among != nil {
-		tx = tx.Where("id = any(?::uuid[])", array(q.Among))
+		tx = tx.Where("id = any(?::uuid[])", postgres.Array(q.Among))
 	}
 	if q.Group != "" {
 		tx = tx.Where("id in (select person_id from group_members where group_id = ?)", q.Group)
@@ -135,11 +137,11 @@ func (s *Store) Reactivate(
 ) (person.Person, error) {
 	var changed person.Person
 	err := s.in(ctx, in, func(tx *gorm.DB) error {
-		allowed, err := lockPolicy(tx, in)
+		allowed, err := workspace.LockPolicy(tx)
 		if err != nil {
 			return err
 		}
-		limit, err := memberLimit(tx, allowed)
+		limit, err := allowed.MemberLimit(tx)
 		if err != nil {
 			return err
 		}

@@ -68,11 +68,11 @@ func (s *Store) Listed(ctx context.Context, in tenant.ID, q scim.Query) (some []
 // AddListed implements scim.Store.
 func (s *Store) AddListed(ctx context.Context, p person.Person) error {
 	return s.in(ctx, p.Workspace, func(tx *gorm.DB) error {
-		allowed, err := lockPolicy(tx, p.Workspace)
+		allowed, err := workspace.LockPolicy(tx)
 		if err != nil {
 			return err
 		}
-		limit, err := memberLimit(tx, allowed)
+		limit, err := allowed.MemberLimit(tx)
 		if err != nil {
 			return err
 		}

@@ -11,7 +11,6 @@ import (
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/tenant"
-	"noteworks.dev/services/user/internal/wire"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
@@ -20,7 +19,7 @@ type signInColumn identity.Settings
 
 // Value implements driver.Valuer.
 func (c signInColumn) Value() (driver.Value, error) {
-	m := wire.SignIn(identity.Settings(c))
+	m := workspace.SignInMessage(identity.Settings(c))
 	if m.GetIdentityProvider() != nil {
 		m.IdentityProvider.ClientSecretSha256 = nil
 	}
@@ -41,7 +40,7 @@ func (c *signInColumn) Scan(from any) error {
 	if err := (protojson.UnmarshalOptions{DiscardUnknown: true}).Unmarshal([]byte(text), &m); err != nil {
 		return fmt.Errorf("ways to sign in: %w", err)
 	}
-	*c = signInColumn(wire.ParseSignIn(&m))
+	*c = signInColumn(workspace.ParseSignIn(&m))
 	return nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 type tokenRow struct {
@@ -100,7 +101,7 @@ func (r tokenRow) ended() person.Fact {
 }
 
 func requireTokens(tx *gorm.DB, in tenant.ID) error {
-	allowed, err := readPolicy(tx, in)
+	allowed, err := workspace.ReadPolicy(tx)
 	if err == nil && allowed.APITokensForbidden {
 		return apitoken.ErrForbidden
 	}

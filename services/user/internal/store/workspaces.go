@@ -24,8 +24,8 @@ type workspaceRow struct {
 	Title          string
 	Version        int32
 	Administrator  string
-	Policy         policyColumn
-	OwnAdmission   policyColumn
+	Policy         workspace.PolicyColumn
+	OwnAdmission   workspace.PolicyColumn
 	AdmissionFixed bool
 	CreatedAt      time.Time
 	ReleasedAt     *time.Time
@@ -236,7 +236,7 @@ func putWorkspace(tx *gorm.DB, w workspace.Workspace) error {
 		values (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		on conflict (id) do update set title = excluded.title, version = excluded.version, administrator = excluded.administrator,
 			policy = excluded.policy, own_admission = excluded.own_admission, admission_fixed = excluded.admission_fixed, released_at = excluded.released_at`,
-		string(w.ID), w.Title, w.Version, w.CreatedAt, w.Administrator, policyColumn(w.Policy), policyColumn{Admission: w.OwnAdmission}, w.AdmissionFixed,
+		string(w.ID), w.Title, w.Version, w.CreatedAt, w.Administrator, workspace.PolicyColumn(w.Policy), workspace.PolicyColumn{Admission: w.OwnAdmission}, w.AdmissionFixed,
 		unlessZero(w.ReleasedAt))
 	if err != nil {
 		return err

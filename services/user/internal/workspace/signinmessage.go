@@ -1,4 +1,4 @@
-package wire
+package workspace
 
 import (
 	"crypto/sha256"
@@ -7,8 +7,8 @@ import (
 	"noteworks.dev/services/user/internal/identity"
 )
 
-// SignIn converts s to its message, with a hash in place of the client's secret.
-func SignIn(s identity.Settings) *workspacev1.SignIn {
+// SignInMessage converts s to its message, with a hash in place of the client's secret.
+func SignInMessage(s identity.Settings) *workspacev1.SignIn {
 	m := &workspacev1.SignIn{SecondFactorRequired: s.SecondFactor}
 	switch s.Password {
 	case identity.Inherited:

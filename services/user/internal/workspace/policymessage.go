@@ -1,16 +1,12 @@
-// Package wire converts a workspace's policy and its ways to sign in to and from their protobuf
-// messages, which the database, the events and the internal API share. Imports the generated
-// messages, and the packages workspace, identity and admission.
-package wire
+package workspace
 
 import (
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/user/internal/admission"
-	"noteworks.dev/services/user/internal/workspace"
 )
 
-// Policy converts p to its message.
-func Policy(p workspace.Policy) *workspacev1.Policy {
+// PolicyMessage converts p to its message.
+func PolicyMessage(p Policy) *workspacev1.Policy {
 	return &workspacev1.Policy{
 		SignUp: signUp(p.Admission.SignUp), EmailDomains: p.Admission.EmailDomains, Suspended: p.Suspended,
 		Limits: &workspacev1.Limits{
@@ -23,14 +19,14 @@ func Policy(p workspace.Policy) *workspacev1.Policy {
 
 // ParsePolicy converts m without checking it. A nil message is an open workspace without limits. An
 // unknown value of sign_up, from a newer version, allows nobody to join.
-func ParsePolicy(m *workspacev1.Policy) workspace.Policy {
+func ParsePolicy(m *workspacev1.Policy) Policy {
 	limits, kept := m.GetLimits(), m.GetRetention()
-	return workspace.Policy{
+	return Policy{
 		Admission: admission.Rules{SignUp: parseSignUp(m.GetSignUp()), EmailDomains: m.GetEmailDomains()},
-		Limits: workspace.Limits{
+		Limits: Limits{
 			Members: limits.GetMembers(), Notes: limits.GetNotes(), Bytes: limits.GetBytes(), RequestsPerMinute: limits.GetRequestsPerMinute(),
 		},
-		Retention: workspace.Retention{TrashDays: kept.GetTrashDays(), RevisionDays: kept.GetRevisionDays()},
+		Retention: Retention{TrashDays: kept.GetTrashDays(), RevisionDays: kept.GetRevisionDays()},
 		Suspended: m.GetSuspended(), APITokensForbidden: m.GetApiTokensForbidden(), PublicLinksForbidden: m.GetPublicLinksForbidden(),
 		NotificationText: m.GetNotificationText(),
 	}
@@ -38,7 +34,7 @@ func ParsePolicy(m *workspacev1.Policy) workspace.Policy {
 
 // ParseWantedPolicy is ParsePolicy for what an administrator applies: there, no sign_up is not open,
 // but leaves the choice to the owner.
-func ParseWantedPolicy(m *workspacev1.Policy) workspace.Policy {
+func ParseWantedPolicy(m *workspacev1.Policy) Policy {
 	p := ParsePolicy(m)
 	if m.GetSignUp() == workspacev1.SignUp_SIGN_UP_UNSPECIFIED {
 		p.Admission.SignUp = ""
