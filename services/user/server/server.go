@@ -156,8 +156,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	invitations := admission.NewInvitations(store, admission.Config{Now: cfg.Now, NewID: newID})
 	groups := group.Groups{DB: s.db}
 
-	visits := link.NewVisits(store, s.tel.Log.With(telemetry.Component("links")))
-	links := link.NewLinks(store, s.linked(), hasher, visits, link.Config{Now: cfg.Now, NewID: newID, NewSecret: func() string { return secret.New("") }})
+	visits := link.NewVisits(s.db, s.tel.Log.With(telemetry.Component("links")))
+	links := link.Links{DB: s.db, Notes: s.linked(), Hasher: hasher, Visits: visits}
 	tokens := apitoken.NewTokens(store, signer, apitoken.Config{Now: cfg.Now, NewID: newID, NewSecret: func() string { return secret.New(secret.APIToken) }})
 
 	api := rest.API{

@@ -198,3 +198,14 @@ func (b *browser) guest(email string, days int) *browser {
 	guest.join(email, read[invitation](invited).Code).Want(http.StatusCreated)
 	return guest
 }
+
+func TestAGuestDoesNotLearnWhoMadeALink(t *testing.T) {
+	t.Parallel()
+	w, notes, ann := startWithNote(t)
+	ann.createLink(nil)
+	gwen := w.owner("default").guest("gwen@example.org", 0)
+	notes.set(gwen.user.ID, false)
+	if got := string(gwen.get(linksPath).Want(http.StatusOK).Body); strings.Contains(got, "Ann") || !strings.Contains(got, "viewer") {
+		t.Errorf("she gets %s", got)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -13,11 +14,11 @@ type Thread struct {
 	ID string
 	// Quote are the words that it is about; empty for the whole note, and if the note has lost some of them.
 	Quote    string
-	Comments []Written
+	Comments []ThreadComment
 }
 
-// Written is a comment in a thread. A guest is an author without an account.
-type Written struct {
+// ThreadComment is a comment in a thread. A guest is an author without an account.
+type ThreadComment struct {
 	ID, Author string
 	Guest      bool
 	Body       string
@@ -34,16 +35,14 @@ type Comment struct {
 
 // Comment adds a comment to the note of a link, if it allows that. A second call with the same id
 // changes nothing. The note service checks the text and the ids.
-func (l *Links) Comment(ctx context.Context, in tenant.ID, k Key, c Comment) (Thread, error) {
+func (l Links) Comment(ctx context.Context, in tenant.ID, k Key, c Comment) (Thread, error) {
 	name, err := person.ParseName(c.Name)
 	if err != nil {
 		return Thread{}, err
 	}
 	c.Name = string(name)
 	if c.ID == "" {
-		if c.ID, err = l.cfg.NewID(); err != nil {
-			return Thread{}, err
-		}
+		c.ID = postgres.NewID[string]()
 	}
 	found, err := l.findFor(ctx, in, k)
 	if err == nil && found.Role != Commenter {
@@ -52,6 +51,6 @@ func (l *Links) Comment(ctx context.Context, in tenant.ID, k Key, c Comment) (Th
 	if err != nil {
 		return Thread{}, err
 	}
-	t, err := l.notes.Comment(ctx, found, c)
+	t, err := l.Notes.Comment(ctx, found, c)
 	return t, hidden(err)
 }

@@ -15,11 +15,11 @@ type File struct {
 }
 
 // File returns a file that the note of a link shows now.
-func (l *Links) File(ctx context.Context, in tenant.ID, k Key, id string) (File, error) {
+func (l Links) File(ctx context.Context, in tenant.ID, k Key, id string) (File, error) {
 	found, err := l.findFor(ctx, in, k)
 	if err != nil {
 		return File{}, err
 	}
-	f, err := l.notes.File(ctx, found, id)
+	f, err := l.Notes.File(ctx, found, id)
 	return f, hidden(err)
 }

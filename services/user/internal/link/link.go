@@ -4,11 +4,9 @@
 // It guarantees:
 //   - A link works as long as the person who created it is active and may share the note,
 //     and the workspace allows public links. The note service decides who may share.
-//   - For strangers, links that have ended, have expired or never existed are the same.
+//   - For readers, links that are revoked, have expired or never existed are the same.
 //   - Secrets and passwords are stored as hashes. A password is never part of an address.
 //   - Counting a visit makes no reader wait.
-//
-// Imports the standard library, errs, background and the packages of people and tenants.
 package link
 
 import (
@@ -51,24 +49,24 @@ const (
 // Link is a public link without its secret.
 type Link struct {
 	ID        ID
-	Workspace tenant.ID
-	Note      NoteID
+	Workspace tenant.ID `gorm:"column:workspace_id"`
+	Note      NoteID    `gorm:"column:note_id"`
 	Role      Role
-	By        person.ID
-	ByName    person.Name
+	By        person.ID   `gorm:"column:person_id"`
+	ByName    person.Name `gorm:"->"` // from a join
 	Hash      []byte
 	Password  person.PasswordHash // "" if there is none
 	// Preview means that chats may show the note's title and first words.
 	Preview bool
 	// Below means that it also shows the notes below. Page is the one that a reader asks for.
 	Below     bool
-	Page      NoteID
+	Page      NoteID `gorm:"-"`
 	CreatedAt time.Time
-	ExpiresAt time.Time // zero if the link does not expire
+	ExpiresAt time.Time `gorm:"default:null"` // zero if the link does not expire
 	Visits    int64
-	VisitedAt time.Time // zero before the first visit
+	VisitedAt time.Time `gorm:"default:null"` // zero before the first visit
 	// Paused means that the link shows nothing, because its creator may not share the note now.
-	Paused bool
+	Paused bool `gorm:"-"`
 }
 
 // Errors that callers distinguish.
@@ -84,8 +82,8 @@ var (
 	errRole           = errs.Forbidden("role-too-low", "You can view this note. Only editors can share it.")
 )
 
-// Draft is the unchecked input for a new link.
-type Draft struct {
+// CreateParams is the unchecked input for a new link.
+type CreateParams struct {
 	Role     Role
 	Days     *int    // until it expires; nil: never
 	Password *string // nil: none
@@ -93,7 +91,7 @@ type Draft struct {
 	Below    bool
 }
 
-func (d Draft) check() error {
+func (d CreateParams) check() error {
 	switch {
 	case d.Role != Viewer && d.Role != Commenter:
 		return errs.Invalid("invalid-role", "The role of a link is viewer or commenter.").WithField("role")
@@ -104,9 +102,6 @@ func (d Draft) check() error {
 	}
 	return nil
 }
-
-// expired reports whether the link has expired.
-func (l Link) expired(now time.Time) bool { return !l.ExpiresAt.IsZero() && !now.Before(l.ExpiresAt) }
 
 // pass returns a text that replaces the password until a time. It becomes invalid with the link.
 func (l Link) pass(until time.Time) string {
@@ -124,10 +119,4 @@ func (l Link) accepts(pass string, now time.Time) bool {
 	}
 	until := time.Unix(seconds, 0)
 	return now.Before(until) && hmac.Equal([]byte(pass), []byte(l.pass(until)))
-}
-
-// hash returns the stored form of a secret. It is random, so a fast hash without salt is enough.
-func hash(secret string) []byte {
-	sum := sha256.Sum256([]byte(secret))
-	return sum[:]
 }

@@ -3,32 +3,20 @@ package link
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 	"unicode/utf8"
 
-	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/tenant"
-)
+	"gorm.io/gorm"
 
-// Store saves links. Every method is limited to one workspace.
-type Store interface {
-	// AddLink saves l and deletes the note's expired links. It returns ErrTooMany if Max others are
-	// left, and ErrForbidden if the workspace allows none.
-	AddLink(ctx context.Context, by person.Actor, l Link) error
-	// LinksOf returns a note's links, newest first.
-	LinksOf(ctx context.Context, in tenant.ID, note NoteID) ([]Link, error)
-	// EndLink deletes a link of the note. ErrNotFound if there is none.
-	EndLink(ctx context.Context, in tenant.ID, note NoteID, id ID) error
-	// FindLink returns the link with this hash. ErrNotFound if there is none, or if the workspace
-	// allows none.
-	FindLink(ctx context.Context, in tenant.ID, hash []byte) (Link, error)
-	// LinksBelow returns the links of notes that also show those below; none if the workspace allows none.
-	LinksBelow(ctx context.Context, in tenant.ID, notes []string) ([]Link, error)
-	// AddVisits adds n visits to a link, if it still exists. The last one was at the time last.
-	AddVisits(ctx context.Context, in tenant.ID, id ID, n int64, last time.Time) error
-}
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/secret"
+	"noteworks.dev/services/user/internal/change"
+	"noteworks.dev/services/user/internal/onetime"
+	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
+)
 
 // Notes knows the notes. Its methods call the note service, so do not use them in a transaction.
 type Notes interface {
@@ -47,75 +35,79 @@ type Notes interface {
 type Note struct {
 	Title, Body string
 	UpdatedAt   time.Time
-	Threads     []Thread // if the link allows to comment
-	Ways        *Ways    // if it shows the notes below
+	Threads     []Thread    // if the link allows to comment
+	Navigation  *Navigation // if it shows the notes below
 }
 
-// Ways lead to the other notes of a link: from its own down to the parent, to the children, and to those that the
+// Navigation leads to the other notes of a link: from its own down to the parent, to the children, and to those that the
 // text links to.
-type Ways struct{ Above, Children, Linked []Title }
+type Navigation struct{ Above, Children, Linked []Title }
 
 // Title names a note.
 type Title struct{ ID, Title string }
 
-// Config contains the clock and the generators of ids and secrets.
-type Config struct {
-	Now       func() time.Time
-	NewID     func() (string, error)
-	NewSecret func() string
-}
-
-// Links contains the use cases for public links.
+// Links has the use cases for public links.
 type Links struct {
-	store  Store
-	notes  Notes // nil: no public links
-	hasher person.Hasher
-	visits *Visits
-	cfg    Config
-}
-
-// NewLinks returns the use cases. Without notes, no workspace has public links.
-func NewLinks(store Store, notes Notes, hasher person.Hasher, visits *Visits, cfg Config) *Links {
-	return &Links{store: store, notes: notes, hasher: hasher, visits: visits, cfg: cfg}
+	DB *postgres.DB
+	// Notes is nil without a note service. Then no workspace has public links.
+	Notes  Notes
+	Hasher person.Hasher
+	Visits *Visits
 }
 
 // Possible reports whether there can be public links at all.
-func (l *Links) Possible() bool { return l.notes != nil }
+func (l Links) Possible() bool { return l.Notes != nil }
 
 // Create returns a new link and its secret, which is not stored.
-func (l *Links) Create(ctx context.Context, by person.Actor, note NoteID, d Draft) (made Link, secret string, err error) {
+func (l Links) Create(ctx context.Context, by person.Actor, note NoteID, d CreateParams) (made Link, text string, err error) {
 	if err := d.check(); err != nil {
 		return Link{}, "", err
 	}
 	if err := l.RequireSharer(ctx, by, note); err != nil {
 		return Link{}, "", err
 	}
-	id, err := l.cfg.NewID()
-	if err != nil {
-		return Link{}, "", err
-	}
-	secret = l.cfg.NewSecret()
+	text = secret.New("")
 	made = Link{
-		ID: ID(id), Workspace: by.Workspace, Note: note, Role: d.Role, By: by.ID, ByName: by.Name, Hash: hash(secret), Preview: d.Preview, Below: d.Below,
-		CreatedAt: l.cfg.Now(),
+		ID: postgres.NewID[ID](), Workspace: by.Workspace, Note: note, Role: d.Role, By: by.ID, ByName: by.Name, Hash: onetime.Hash(text), Preview: d.Preview, Below: d.Below,
+		CreatedAt: l.DB.Now(),
 	}
 	if d.Days != nil {
 		made.ExpiresAt = made.CreatedAt.Add(time.Duration(*d.Days) * day)
 	}
 	if d.Password != nil {
-		if made.Password, err = l.hasher.Hash(ctx, *d.Password); err != nil {
+		if made.Password, err = l.Hasher.Hash(ctx, *d.Password); err != nil {
 			return Link{}, "", err
 		}
 	}
-	return made, secret, l.store.AddLink(ctx, by, made)
+	return made, text, change.Do(ctx, l.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
+		return []change.Event{change.LinkCreated{Link: string(made.ID), Note: string(note)}}, add(tx, by, made)
+	})
+}
+
+// add saves a link, and deletes the note's expired ones. It locks the workspace's policy, so that
+// parallel requests cannot exceed the limit.
+func add(tx *gorm.DB, by person.Actor, l Link) error {
+	if policy, err := workspace.LockPolicy(tx); err != nil || policy.PublicLinksForbidden {
+		return cmp.Or[error](err, ErrForbidden)
+	}
+	if _, err := person.LockActor(tx, by); err != nil {
+		return err
+	}
+	if err := tx.Where("note_id = ? and expires_at <= ?", l.Note, l.CreatedAt).Delete(&Link{}).Error; err != nil {
+		return err
+	}
+	if others, err := postgres.Count(tx.Model(&Link{}).Where("note_id = ?", l.Note)); err != nil || others >= Max {
+		return cmp.Or[error](err, ErrTooMany)
+	}
+	return tx.Create(&l).Error
 }
 
 // RequireSharer returns an error unless the actor may share the note.
-func (l *Links) RequireSharer(ctx context.Context, by person.Actor, note NoteID) error {
-	if l.notes == nil {
+func (l Links) RequireSharer(ctx context.Context, by person.Actor, note NoteID) error {
+	if l.Notes == nil {
 		return ErrForbidden
 	}
-	may, err := l.notes.MayShare(ctx, by.Workspace, note, by.ID)
+	may, err := l.Notes.MayShare(ctx, by.Workspace, note, by.ID)
 	share, sees := may[by.ID]
 	switch {
 	case err != nil:
@@ -130,11 +122,13 @@ func (l *Links) RequireSharer(ctx context.Context, by person.Actor, note NoteID)
 
 // List returns the links of a note that the actor can see, newest first. Expired ones stay until the
 // next is created.
-func (l *Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link, error) {
-	if l.notes == nil {
+func (l Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link, error) {
+	if l.Notes == nil {
 		return nil, nil
 	}
-	all, err := l.store.LinksOf(ctx, by.Workspace, note)
+	all, err := postgres.List[Link](ctx, l.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
+		return tx.Select("*, (select name from people where id = links.person_id) as by_name").Where("note_id = ?", note).Order("id desc")
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +136,7 @@ func (l *Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link,
 	for _, one := range all {
 		people = append(people, one.By)
 	}
-	may, err := l.notes.MayShare(ctx, by.Workspace, note, people...)
+	may, err := l.Notes.MayShare(ctx, by.Workspace, note, people...)
 	if err != nil {
 		return nil, err
 	}
@@ -151,22 +145,44 @@ func (l *Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link,
 	}
 	for i := range all {
 		all[i].Paused = !may[all[i].By]
+		if !by.Can(person.SeeEverybody) { // the creator may be somebody whom a guest must not find
+			all[i].ByName = ""
+		}
 	}
 	return all, nil
 }
 
-// Below returns the links of notes that also show those below, and have not ended.
-func (l *Links) Below(ctx context.Context, in tenant.ID, notes []string) ([]Link, error) {
-	all, err := l.store.LinksBelow(ctx, in, notes)
-	return slices.DeleteFunc(all, func(one Link) bool { return one.expired(l.cfg.Now()) }), err
+// Below returns the working links of notes that also show those below.
+func (l Links) Below(ctx context.Context, in tenant.ID, notes []string) ([]Link, error) {
+	return l.working(ctx, in, "note_id in ? and below", notes)
 }
 
-// End ends a link.
-func (l *Links) End(ctx context.Context, by person.Actor, note NoteID, id ID) error {
+// working returns the links with a condition that have not expired, if the workspace allows any.
+func (l Links) working(ctx context.Context, in tenant.ID, condition string, value any) ([]Link, error) {
+	return postgres.Get(ctx, l.DB, in, func(tx *gorm.DB) (all []Link, err error) {
+		err = tx.Where(condition, value).Where("expires_at is null or expires_at > ?", l.DB.Now()).Find(&all).Error
+		if err != nil || len(all) == 0 {
+			return nil, err
+		}
+		if policy, err := workspace.ReadPolicy(tx); err != nil || policy.PublicLinksForbidden {
+			return nil, err
+		}
+		return all, nil
+	})
+}
+
+// Revoke deletes a link.
+func (l Links) Revoke(ctx context.Context, by person.Actor, note NoteID, id ID) error {
 	if err := l.RequireSharer(ctx, by, note); err != nil {
 		return err
 	}
-	return l.store.EndLink(ctx, by.Workspace, note, id)
+	return change.Do(ctx, l.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
+		revoked, err := change.RevokeLinks(tx.Where("note_id = ? and id = ?", note, id), by.ID)
+		if err == nil && revoked == nil {
+			err = ErrNotFound
+		}
+		return revoked, err
+	})
 }
 
 // Key is what a reader presents. Password and Pass are needed only if the link has a password. Note is
@@ -187,7 +203,7 @@ func (k Key) check() error {
 
 // Open returns the note of a link and what one may do there, and counts the visit. After a password, it
 // also returns a pass, with which the reader can return for some hours.
-func (l *Links) Open(ctx context.Context, in tenant.ID, k Key) (read Note, as Role, pass string, err error) {
+func (l Links) Open(ctx context.Context, in tenant.ID, k Key) (read Note, as Role, pass string, err error) {
 	if err := k.check(); err != nil {
 		return Note{}, "", "", err
 	}
@@ -195,7 +211,7 @@ func (l *Links) Open(ctx context.Context, in tenant.ID, k Key) (read Note, as Ro
 	if err != nil {
 		return Note{}, "", "", err
 	}
-	now := l.cfg.Now()
+	now := l.DB.Now()
 	if opened.Password != "" && !opened.accepts(k.Pass, now) {
 		if err := l.verify(ctx, opened, k.Password); err != nil {
 			return Note{}, "", "", err
@@ -203,16 +219,16 @@ func (l *Links) Open(ctx context.Context, in tenant.ID, k Key) (read Note, as Ro
 		pass = opened.pass(now.Add(passLife))
 	}
 	if opened.Page == opened.Note {
-		l.visits.add(in, opened.ID, now)
+		l.Visits.add(in, opened.ID, now)
 	}
 	return read, opened.Role, pass, nil
 }
 
-func (l *Links) verify(ctx context.Context, opened Link, password string) error {
+func (l Links) verify(ctx context.Context, opened Link, password string) error {
 	if password == "" {
 		return ErrPasswordNeeded
 	}
-	ok, _, err := l.hasher.Verify(ctx, opened.Password, password)
+	ok, _, err := l.Hasher.Verify(ctx, opened.Password, password)
 	if err == nil && !ok {
 		return ErrWrongPassword
 	}
@@ -221,7 +237,7 @@ func (l *Links) verify(ctx context.Context, opened Link, password string) error 
 
 // Preview returns the title and the first words of a link's note, if its creator wants them to be
 // shown. ErrNotFound otherwise.
-func (l *Links) Preview(ctx context.Context, in tenant.ID, secret string) (title, excerpt string, err error) {
+func (l Links) Preview(ctx context.Context, in tenant.ID, secret string) (title, excerpt string, err error) {
 	found, read, err := l.read(ctx, in, Key{Secret: secret})
 	if err == nil && (!found.Preview || found.Password != "") {
 		err = ErrNotFound
@@ -233,41 +249,44 @@ func (l *Links) Preview(ctx context.Context, in tenant.ID, secret string) (title
 }
 
 // read returns a link that works, with its note.
-func (l *Links) read(ctx context.Context, in tenant.ID, k Key) (Link, Note, error) {
+func (l Links) read(ctx context.Context, in tenant.ID, k Key) (Link, Note, error) {
 	found, err := l.find(ctx, in, k)
 	if err != nil {
 		return Link{}, Note{}, err
 	}
-	read, err := l.notes.Read(ctx, found)
+	read, err := l.Notes.Read(ctx, found)
 	return found, read, hidden(err)
 }
 
 // find returns a link that has not ended.
-func (l *Links) find(ctx context.Context, in tenant.ID, k Key) (Link, error) {
-	if l.notes == nil {
+func (l Links) find(ctx context.Context, in tenant.ID, k Key) (Link, error) {
+	if l.Notes == nil {
 		return Link{}, ErrNotFound
 	}
-	found, err := l.store.FindLink(ctx, in, hash(k.Secret))
-	found.Page = cmp.Or(NoteID(k.Note), found.Note)
-	if err == nil && (found.expired(l.cfg.Now()) || found.Page != found.Note && !found.Below) {
-		err = ErrNotFound
+	all, err := l.working(ctx, in, "hash = ?", onetime.Hash(k.Secret))
+	if len(all) == 0 {
+		return Link{}, cmp.Or[error](err, ErrNotFound)
 	}
-	return found, err
+	found := all[0]
+	if found.Page = cmp.Or(NoteID(k.Note), found.Note); found.Page != found.Note && !found.Below {
+		return Link{}, ErrNotFound
+	}
+	return found, nil
 }
 
 // findFor returns a link that has not ended to a reader who has opened it.
-func (l *Links) findFor(ctx context.Context, in tenant.ID, k Key) (Link, error) {
+func (l Links) findFor(ctx context.Context, in tenant.ID, k Key) (Link, error) {
 	if err := k.check(); err != nil {
 		return Link{}, err
 	}
 	found, err := l.find(ctx, in, k)
-	if err == nil && found.Password != "" && !found.accepts(k.Pass, l.cfg.Now()) {
+	if err == nil && found.Password != "" && !found.accepts(k.Pass, l.DB.Now()) {
 		err = ErrPasswordNeeded
 	}
 	return found, err
 }
 
-// hidden does not tell strangers why a link's creator may not share its note.
+// hidden does not tell readers why a link's creator may not share its note.
 func hidden(err error) error {
 	if code := errs.CodeOf(err); code == errs.CodeOf(ErrNoNote) || code == errs.CodeOf(errRole) {
 		return ErrNotFound.WithCause(err)

@@ -6,7 +6,10 @@ import (
 	"sync"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/internal/background"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -19,8 +22,8 @@ const (
 // A crash loses the visits since the last time.
 type Visits struct {
 	*background.Work
-	store Store
-	log   *slog.Logger
+	db  *postgres.DB
+	log *slog.Logger
 
 	mu    sync.Mutex
 	since map[visited]visits
@@ -37,8 +40,8 @@ type visits struct {
 }
 
 // NewVisits returns a counter that has not started.
-func NewVisits(store Store, log *slog.Logger) *Visits {
-	v := &Visits{store: store, log: log, since: map[visited]visits{}}
+func NewVisits(db *postgres.DB, log *slog.Logger) *Visits {
+	v := &Visits{db: db, log: log, since: map[visited]visits{}}
 	v.Work = background.New(v.run)
 	return v
 }
@@ -71,7 +74,7 @@ func (v *Visits) run(ctx context.Context) {
 	}
 }
 
-// save saves what was counted. What the store does not accept is counted again.
+// save saves what was counted. What the database does not accept is counted again.
 func (v *Visits) save(ctx context.Context) {
 	v.mu.Lock()
 	all := v.since
@@ -80,7 +83,11 @@ func (v *Visits) save(ctx context.Context) {
 	var failed error
 	for link, counted := range all {
 		if failed == nil {
-			failed = v.store.AddVisits(ctx, link.in, link.id, counted.n, counted.last)
+			failed = v.db.In(ctx, link.in, func(tx *gorm.DB) error {
+				return tx.Model(&Link{ID: link.id}).Updates(map[string]any{
+					"visits": gorm.Expr("visits + ?", counted.n), "visited_at": gorm.Expr("greatest(visited_at, ?)", counted.last),
+				}).Error
+			})
 		}
 		if failed != nil {
 			v.count(link, counted)

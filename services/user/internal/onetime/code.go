@@ -37,8 +37,11 @@ func New() (Code, error) {
 	return Code(base64.RawURLEncoding.EncodeToString(chance[:])), nil
 }
 
-// Hash returns the stored form. The code is random, so a fast hash without salt is enough.
-func (c Code) Hash() []byte {
-	sum := sha256.Sum256([]byte(c))
+// Hash returns the stored form.
+func (c Code) Hash() []byte { return Hash(string(c)) }
+
+// Hash returns the stored form of a random secret. A fast hash without salt is enough for it.
+func Hash(secret string) []byte {
+	sum := sha256.Sum256([]byte(secret))
 	return sum[:]
 }

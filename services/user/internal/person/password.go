@@ -2,6 +2,7 @@ package person
 
 import (
 	"context"
+	"database/sql/driver"
 	_ "embed" // the list of common passwords
 	"log/slog"
 	"strings"
@@ -25,6 +26,9 @@ func (PasswordHash) String() string { return "(hidden)" }
 
 // LogValue hides the hash from slog.
 func (PasswordHash) LogValue() slog.Value { return slog.StringValue("(hidden)") }
+
+// Value implements driver.Valuer. Without it, a driver could store what String returns.
+func (h PasswordHash) Value() (driver.Value, error) { return string(h), nil }
 
 // Hasher hashes and verifies passwords. Both methods may have to wait, and return errs.Unavailable
 // if too many callers wait.

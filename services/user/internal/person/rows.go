@@ -61,7 +61,7 @@ func Save(tx *gorm.DB, was, p Person) error {
 
 func (p Person) columns() map[string]any {
 	return map[string]any{
-		"email": p.Email, "name": p.Name, "sort_name": SortKey(p.Name), "password_hash": string(p.Password), "mail_muted": p.MailMuted, "version": p.Version,
+		"email": p.Email, "name": p.Name, "sort_name": SortKey(p.Name), "password_hash": p.Password, "mail_muted": p.MailMuted, "version": p.Version,
 		"role": p.Role, "admin": p.Admin, "guest": p.Guest, "guest_until": postgres.NullTime(p.GuestUntil),
 		"active": p.Active, "leaving": p.Leaving, "sealed_until": postgres.NullTime(p.SealedUntil),
 		"reset_hash": []byte(p.Reset.Hash), "reset_until": p.Reset.Until,

@@ -49,7 +49,7 @@ type API struct {
 	Audit       audit.Log
 	Workspaces  *workspace.Workspaces
 	APITokens   *apitoken.Tokens
-	Links       *link.Links
+	Links       link.Links
 	Archives    *archive.Downloads
 	Devices     *push.Devices
 	SCIM        *scim.Service

@@ -55,7 +55,7 @@ func (a *API) CreateLink(ctx context.Context, request userrest.CreateLinkRequest
 			return nil, err
 		}
 	}
-	draft := link.Draft{Role: link.Role(body.Role), Days: body.ExpiresInDays, Password: body.Password, Preview: body.Preview != nil && *body.Preview}
+	draft := link.CreateParams{Role: link.Role(body.Role), Days: body.ExpiresInDays, Password: body.Password, Preview: body.Preview != nil && *body.Preview}
 	draft.Below = body.Below != nil && *body.Below
 	made, secret, err := a.Links.Create(ctx, me, link.NoteID(request.Id), draft)
 	if err != nil {
@@ -80,7 +80,7 @@ func (a *API) EndLink(ctx context.Context, request userrest.EndLinkRequestObject
 		return nil, link.ErrNotFound
 	}
 	me, note := actor(ctx), link.NoteID(request.Id)
-	if err := a.Links.End(ctx, me, note, link.ID(request.LinkId)); err != nil {
+	if err := a.Links.Revoke(ctx, me, note, link.ID(request.LinkId)); err != nil {
 		return nil, err
 	}
 	a.Telemetry.Log.InfoContext(ctx, "public link ended", append(about(me.Person), telemetry.NoteID(note))...)
@@ -114,7 +114,7 @@ func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObje
 	if pass != "" {
 		answer.Pass = &pass
 	}
-	if w := read.Ways; w != nil {
+	if w := read.Navigation; w != nil {
 		answer.Navigation = &userrest.LinkNavigation{Above: titlesOf(w.Above), Children: titlesOf(w.Children), Linked: titlesOf(w.Linked)}
 	}
 	if role == link.Commenter {

@@ -85,7 +85,7 @@ func (n *Notes) Read(ctx context.Context, by link.Link) (link.Note, error) {
 		read.Threads = append(read.Threads, thread(t))
 	}
 	if by.Below {
-		read.Ways = &link.Ways{Above: titles(res.Msg.GetAbove()), Children: titles(res.Msg.GetChildren()), Linked: titles(res.Msg.GetLinked())}
+		read.Navigation = &link.Navigation{Above: titles(res.Msg.GetAbove()), Children: titles(res.Msg.GetChildren()), Linked: titles(res.Msg.GetLinked())}
 	}
 	return read, nil
 }
@@ -140,7 +140,7 @@ func (n *Notes) CountUnread(ctx context.Context, in tenant.ID, who person.ID) (i
 func thread(m *notev1.SharedThread) link.Thread {
 	t := link.Thread{ID: m.GetId(), Quote: m.GetQuote()}
 	for _, c := range m.GetComments() {
-		t.Comments = append(t.Comments, link.Written{
+		t.Comments = append(t.Comments, link.ThreadComment{
 			ID: c.GetId(), Author: c.GetAuthorName(), Guest: c.GetGuest(), Body: c.GetBody(), CreatedAt: c.GetCreatedAt().AsTime(),
 		})
 	}
@@ -167,12 +167,12 @@ func (s *directoryService) ListPublishers(ctx context.Context, req *connect.Requ
 }
 
 // MountLinks adds the previews of public links to s.
-func MountLinks(s *rpc.Server, links *link.Links) {
+func MountLinks(s *rpc.Server, links link.Links) {
 	s.Mount(userv1connect.NewLinkServiceHandler(&linkService{links}, s.Options()...))
 	s.AllowAnyone(userv1connect.LinkServiceGetLinkPreviewProcedure)
 }
 
-type linkService struct{ links *link.Links }
+type linkService struct{ links link.Links }
 
 func (s *linkService) GetLinkPreview(ctx context.Context, req *connect.Request[userv1.GetLinkPreviewRequest]) (*connect.Response[userv1.LinkPreview], error) {
 	if req.Msg.GetSecret() == "" {

@@ -34,7 +34,7 @@ const (
 
 // Mount adds the procedures to s, with the callers that may use them.
 func Mount(
-	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, groups group.Groups, links *link.Links, tel *telemetry.Telemetry,
+	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, groups group.Groups, links link.Links, tel *telemetry.Telemetry,
 ) {
 	s.Mount(workspacev1connect.NewWorkspaceServiceHandler(&workspaceService{workspaces: workspaces, sessions: sessions, tel: tel}, s.Options()...))
 	s.Mount(userv1connect.NewDirectoryServiceHandler(&directoryService{people: people, groups: groups, links: links}, s.Options()...))
@@ -182,7 +182,7 @@ func stamp(t time.Time) *timestamppb.Timestamp {
 type directoryService struct {
 	people *person.People
 	groups group.Groups
-	links  *link.Links
+	links  link.Links
 }
 
 func (s *directoryService) FindPersonByEmail(

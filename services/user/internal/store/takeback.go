@@ -5,8 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/user/internal/audit"
-	"noteworks.dev/services/user/internal/link"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
 )
@@ -40,14 +39,9 @@ func (s *Store) takeBack(tx *gorm.DB, in tenant.ID, facts []person.Fact) ([]pers
 }
 
 func (s *Store) endLinksOf(tx *gorm.DB, in tenant.ID, who person.ID) error {
-	var links []linkRow
-	if err := tx.Raw("delete from links where person_id = ? returning id, note_id", string(who)).Scan(&links).Error; err != nil {
-		return fmt.Errorf("end links: %w", err)
+	revoked, err := change.RevokeLinks(tx.Where("person_id = ?", who), who)
+	if err != nil {
+		return err
 	}
-	drafts := make([]audit.Entry, len(links))
-	for i, l := range links {
-		drafts[i] = linkDraft(audit.LinkEnded, link.NoteID(l.NoteID), link.ID(l.ID))
-		drafts[i].ActorID = who
-	}
-	return s.audit(tx, in, drafts...)
+	return change.Publish(tx, s.db, in, revoked...)
 }
