@@ -4,16 +4,14 @@ import (
 	"net/http"
 	"time"
 
-	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/user/internal/apitoken"
 	"noteworks.dev/services/user/internal/oauth"
-	rows "noteworks.dev/services/user/internal/store"
 )
 
 // oauth returns the authorization server.
-func (s *Server) oauth(tokens *apitoken.Tokens, store *rows.Store) oauth.Server {
+func (s *Server) oauth() oauth.Server {
 	const timeout = 5 * time.Second
-	made := oauth.Server{Apps: apitoken.NewApps(tokens, store, func() string { return secret.New(secret.AppToken) })}
+	made := oauth.Server{Apps: apitoken.Apps{DB: s.db}}
 	if s.cfg.ClientDocuments {
 		made.Documents = s.cfg.Outbound.Client(timeout)
 		if t, is := made.Documents.Transport.(*http.Transport); is {

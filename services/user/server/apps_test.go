@@ -151,32 +151,62 @@ func TestACodeWorksOnceAndOnlyForTheAppThatAskedForIt(t *testing.T) {
 	w.logs.RequireNoErrors(t)
 }
 
-func TestAnAppRenewsItsTokenAndACopiedRefreshTokenEndsIt(t *testing.T) {
-	t.Parallel()
-	w := startWorld(t)
+// connected returns an app of a new person with its first tokens, and a check of access tokens.
+func (w *world) connected() (helper *app, first issued, works func(issued) bool) {
+	w.t.Helper()
 	ann, helper := w.signUp("Ann"), w.app()
-	first := issuedIn(helper.redeems(helper.allowedBy(ann, "write")))
-	var in struct{ ID string }
-	ann.get("/api/v1/workspace").Decode(&in)
-	works := func(got issued) bool {
-		_, err := w.exchange(in.ID, got.Access, "")
+	in := ann.place().ID
+	return helper, issuedIn(helper.redeems(helper.allowedBy(ann, "write"))), func(got issued) bool {
+		_, err := w.exchange(in, got.Access, "")
 		return err == nil
 	}
-	if !works(first) {
-		t.Fatal("the first token does not work")
-	}
-	if w.clock.Move(time.Hour); works(first) {
-		t.Error("a token works after an hour")
-	}
-	second := issuedIn(helper.renews(first.Refresh))
-	requireOAuthError(t, helper.renews(first.Refresh), "invalid_grant") // as from a second process
-	if works(first) || !works(second) {
-		t.Error("not only the second token works")
-	}
+}
 
-	w.clock.Move(time.Minute)
+func TestTwoProcessesOfAnAppCanRenewWithTheSameRefreshToken(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	helper, first, works := w.connected()
+	w.clock.Move(30 * time.Minute)
+	second := issuedIn(helper.renews(first.Refresh))
+	third := issuedIn(helper.renews(second.Refresh))
+	if !works(first) || !works(second) || !works(third) {
+		t.Error("an access token does not live out its hour")
+	}
+	w.clock.Move(59 * time.Minute)
+	late := issuedIn(helper.renews(first.Refresh))
+	if late.Refresh != third.Refresh || works(first) || !works(second) || !works(late) {
+		t.Error("the late process does not join the other one, or the first access token still works")
+	}
+	if w.clock.Move(time.Hour); works(third) || works(late) {
+		t.Error("an access token works after an hour")
+	}
+	issuedIn(helper.renews(late.Refresh))
+}
+
+func TestACopiedRefreshTokenDisconnectsTheAppAnHourAfterItsOwnReplacement(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	helper, first, works := w.connected()
+	thief := first
+	for range 4 {
+		w.clock.Move(21 * time.Minute)
+		thief = issuedIn(helper.renews(thief.Refresh))
+	}
 	requireTypes(t, w.since(func() { requireOAuthError(t, helper.renews(first.Refresh), "invalid_grant") }), "user.v1.SessionsRevoked")
-	requireOAuthError(t, helper.renews(second.Refresh), "invalid_grant")
+	requireOAuthError(t, helper.renews(thief.Refresh), "invalid_grant")
+	if works(thief) {
+		t.Error("the thief's access token works")
+	}
+}
+
+func TestAUsedCodeIsNoRefreshToken(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	helper := w.app()
+	code := helper.allowedBy(w.signUp("Ann"), "write")
+	got := issuedIn(helper.redeems(code))
+	requireOAuthError(t, helper.renews(code), "invalid_grant")
+	issuedIn(helper.renews(got.Refresh))
 }
 
 func TestAFaultyRequestOfAnAppLeadsNowhere(t *testing.T) {

@@ -28,7 +28,6 @@ import (
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	kitrpc "noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/accesstoken"
@@ -158,14 +157,14 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 
 	visits := link.NewVisits(s.db, s.tel.Log.With(telemetry.Component("links")))
 	links := link.Links{DB: s.db, Notes: s.linked(), Hasher: hasher, Visits: visits}
-	tokens := apitoken.NewTokens(store, signer, apitoken.Config{Now: cfg.Now, NewID: newID, NewSecret: func() string { return secret.New(secret.APIToken) }})
+	tokens := apitoken.Tokens{DB: s.db, Signer: signer}
 
 	api := rest.API{
 		Sessions: sessions, People: people, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
 		SCIM:      scim.New(store, groups, scim.Config{Now: cfg.Now, NewID: newID}),
 		Factors:   factors,
-		OAuth:     s.oauth(tokens, store),
+		OAuth:     s.oauth(),
 		Devices:   push.NewDevices(store, cfg.pushServices()),
 		Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies, PublicURL: cfg.PublicURL,
 		Tokens:    auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),

@@ -40,7 +40,7 @@ func (s *Signer) SignToken(ctx context.Context, p person.Person, t apitoken.Toke
 	now := s.now()
 	claims := auth.NewClaims(string(p.ID), string(p.Workspace), string(t.ID), now)
 	claims.Scope = string(t.Scope)
-	claims.Limits = auth.Limits(t.Limits)
+	claims.Limits = auth.Limits(t.Restrictions)
 	return s.sign(ctx, p, claims, min(s.life, t.ExpiresAt.Sub(now)))
 }
 

@@ -1,15 +1,15 @@
-// Package apitoken manages API tokens: secrets with which a person's programs use the API. A token
-// has a scope and an expiry, is shown once, and is stored as a hash. The gateway enforces scopes.
-// Imports the standard library, errs and the packages of people, sessions and tenants.
+// Package apitoken keeps API tokens and connected apps: secrets with which a person's programs use
+// the API. A token has a scope and an expiry, is shown once, and is stored as a hash. The gateway
+// checks the scope of a route, and person.Actor the capabilities of the scope.
 package apitoken
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"time"
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -20,7 +20,7 @@ type ID string
 // Scope is what a token may do. Each scope includes the one before.
 type Scope string
 
-// The scopes. Admin is for what only the workspace's owner may do.
+// The scopes. Admin is for what administrators may do.
 const (
 	Read  Scope = "read"
 	Write Scope = "write"
@@ -36,40 +36,44 @@ const (
 
 // Token is an API token without its secret.
 type Token struct {
-	ID        ID
-	Workspace tenant.ID
-	Person    person.ID
-	Name      person.Name
-	Scope     Scope
-	Limits    Limits
-	Hash      []byte
-	CreatedAt time.Time
-	ExpiresAt time.Time
-	// UsedAt is the last exchange for an access token; zero if there was none.
-	UsedAt time.Time
+	ID           ID
+	Workspace    tenant.ID `gorm:"column:workspace_id"`
+	Person       person.ID `gorm:"column:person_id"`
+	Name         person.Name
+	Scope        Scope
+	Restrictions Restrictions `gorm:"embedded"`
+	Hash         []byte
+	CreatedAt    time.Time
+	ExpiresAt    time.Time
+	// UsedAt is the last exchange for an access token, and Address the client's then. Both may be zero.
+	UsedAt  time.Time `gorm:"default:null"`
+	Address string
 	// App is nil unless an app got the token by OAuth.
-	App *App
+	App *App `gorm:"foreignKey:TokenID"`
 }
+
+// TableName implements gorm's interface.
+func (Token) TableName() string { return "api_tokens" }
 
 // Errors that callers distinguish.
 var (
 	ErrNotFound  = errs.NotFound("not-found", "This API token does not exist.")
 	ErrTooMany   = errs.Conflict("too-many-tokens", "You have %d API tokens. End one that you no longer need.", Max)
 	ErrForbidden = errs.Forbidden("api-tokens-forbidden", "This workspace does not allow API tokens.")
-	// ErrInvalid means that the token is wrong or has ended.
+	// ErrInvalid means that the token is wrong or revoked.
 	ErrInvalid = errs.Unauthenticated("invalid-token", "The API token is wrong or has ended.")
 	ErrExpired = errs.Unauthenticated("token-expired", "The API token has expired. Create a new one in the settings.")
 )
 
-// Draft is the unchecked input for a new token.
-type Draft struct {
-	Name, Scope string
-	Days        int // until it expires
-	Limits      Limits
+// CreateParams is the unchecked input for a new token.
+type CreateParams struct {
+	Name, Scope  string
+	Days         int // until it expires
+	Restrictions Restrictions
 }
 
-// token checks d and returns a token of the person without id and hash.
-func (d Draft) token(by person.Actor, now time.Time) (Token, error) {
+// token checks d and returns a token of the person without a hash.
+func (d CreateParams) token(by person.Actor, now time.Time) (Token, error) {
 	name, err := person.ParseName(d.Name)
 	if err := cmp.Or(by.RequireSession(), err); err != nil {
 		return Token{}, err
@@ -83,20 +87,14 @@ func (d Draft) token(by person.Actor, now time.Time) (Token, error) {
 	default:
 		return Token{}, errs.Invalid("invalid-scope", "A scope is read, write or admin.").WithField("scope")
 	}
-	if err := d.Limits.Check(Scope(d.Scope)); err != nil {
+	if err := d.Restrictions.Check(Scope(d.Scope)); err != nil {
 		return Token{}, err
 	}
 	if d.Days < 1 || d.Days > maxDays {
 		return Token{}, errs.Invalid("invalid-expiry", "An API token expires after 1 to %d days.", maxDays).WithField("expiresInDays")
 	}
 	return Token{
-		Workspace: by.Workspace, Person: by.ID, Name: name, Scope: Scope(d.Scope), Limits: d.Limits,
+		ID: postgres.NewID[ID](), Workspace: by.Workspace, Person: by.ID, Name: name, Scope: Scope(d.Scope), Restrictions: d.Restrictions,
 		CreatedAt: now, ExpiresAt: now.Add(time.Duration(d.Days) * day),
 	}, nil
-}
-
-// hash returns the stored form. The secret is random, so a fast hash without salt is enough.
-func hash(secret string) []byte {
-	sum := sha256.Sum256([]byte(secret))
-	return sum[:]
 }

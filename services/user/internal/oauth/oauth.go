@@ -23,7 +23,7 @@ import (
 
 // Server answers for all workspaces.
 type Server struct {
-	Apps *apitoken.Apps
+	Apps apitoken.Apps
 	// Documents fetches the metadata documents of clients; nil if the installation does not.
 	Documents *http.Client
 }

@@ -48,7 +48,7 @@ type API struct {
 	Groups      group.Groups
 	Audit       audit.Log
 	Workspaces  *workspace.Workspaces
-	APITokens   *apitoken.Tokens
+	APITokens   apitoken.Tokens
 	Links       link.Links
 	Archives    *archive.Downloads
 	Devices     *push.Devices

@@ -25,13 +25,13 @@ func tokenOf(t apitoken.Token) userrest.ApiToken {
 	answer := userrest.ApiToken{
 		Id: string(t.ID), Name: string(t.Name), Scope: userrest.ApiTokenScope(t.Scope), CreatedAt: t.CreatedAt.UTC(), ExpiresAt: t.ExpiresAt.UTC(),
 	}
-	if t.Limits.Below != "" {
-		answer.Below = &t.Limits.Below
+	if t.Restrictions.Below != "" {
+		answer.Below = &t.Restrictions.Below
 	}
-	if t.Limits.OnlySuggest {
+	if t.Restrictions.OnlySuggest {
 		answer.OnlySuggest = new(true)
 	}
-	if t.Limits.NoSharing {
+	if t.Restrictions.NoSharing {
 		answer.NoSharing = new(true)
 	}
 	if !t.UsedAt.IsZero() {
@@ -44,13 +44,13 @@ func tokenOf(t apitoken.Token) userrest.ApiToken {
 func (a *API) CreateToken(ctx context.Context, request userrest.CreateTokenRequestObject) (userrest.CreateTokenResponseObject, error) {
 	c, ctx := incoming(ctx)
 	me, body := actor(ctx), request.Body
-	limits := apitoken.Limits{OnlySuggest: body.OnlySuggest != nil && *body.OnlySuggest, NoSharing: body.NoSharing != nil && *body.NoSharing}
+	restrictions := apitoken.Restrictions{OnlySuggest: body.OnlySuggest != nil && *body.OnlySuggest, NoSharing: body.NoSharing != nil && *body.NoSharing}
 	if body.Below != nil {
-		if limits.Below = *body.Below; limits.Below == "" { // a script's empty variable must not widen the token
+		if restrictions.Below = *body.Below; restrictions.Below == "" { // a script's empty variable must not widen the token
 			return nil, apitoken.ErrBelow
 		}
 	}
-	made, secret, err := a.APITokens.Create(ctx, me, apitoken.Draft{Name: body.Name, Scope: string(body.Scope), Days: body.ExpiresInDays, Limits: limits})
+	made, secret, err := a.APITokens.Create(ctx, me, apitoken.CreateParams{Name: body.Name, Scope: string(body.Scope), Days: body.ExpiresInDays, Restrictions: restrictions})
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (a *API) EndToken(ctx context.Context, request userrest.EndTokenRequestObje
 	if !isID(request.TokenId) {
 		return nil, apitoken.ErrNotFound
 	}
-	if err := a.APITokens.End(ctx, actor(ctx), apitoken.ID(request.TokenId)); err != nil {
+	if err := a.APITokens.Revoke(ctx, actor(ctx), apitoken.ID(request.TokenId)); err != nil {
 		return nil, err
 	}
 	return userrest.EndToken204Response{}, nil

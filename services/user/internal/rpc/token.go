@@ -17,13 +17,13 @@ import (
 )
 
 // MountTokens adds the exchange of API tokens to s. attempts limits it by client address.
-func MountTokens(s *rpc.Server, tokens *apitoken.Tokens, attempts *ratelimit.Shared) {
+func MountTokens(s *rpc.Server, tokens apitoken.Tokens, attempts *ratelimit.Shared) {
 	s.Mount(userv1connect.NewTokenServiceHandler(&tokenService{tokens: tokens, attempts: attempts}, s.Options()...))
 	s.AllowAnyone(userv1connect.TokenServiceExchangeTokenProcedure)
 }
 
 type tokenService struct {
-	tokens   *apitoken.Tokens
+	tokens   apitoken.Tokens
 	attempts *ratelimit.Shared
 }
 

@@ -50,7 +50,7 @@ func Archived() []pgcopy.Table {
 			In: map[string]string{"below": "coalesce(r.below, false)"},
 		},
 		{
-			Name: "api_tokens", Where: ofNoApp, Order: "id",
+			Name: "api_tokens", Where: "id not in (select token_id from connected_apps)", Order: "id",
 			Columns: []string{"id", "person_id", "name", "scope", "hash", "created_at", "expires_at", "used_at", "address", "below", "only_suggest", "no_sharing"},
 			In:      map[string]string{"below": "coalesce(r.below, '')", "only_suggest": "coalesce(r.only_suggest, false)", "no_sharing": "coalesce(r.no_sharing, false)"},
 		},

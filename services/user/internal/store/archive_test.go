@@ -25,6 +25,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"push_subscriptions":      "they belong to sessions",
 		"factor_attempts":         "they last for minutes",
 		"connected_apps":          "they are bound to the old address, and a copy would have their used refresh tokens",
+		"app_secrets":             "they belong to connected apps",
 		"river_job":               "e-mails and pushes would come twice",
 		"river_leader":            "River's own",
 		"river_queue":             "likewise",

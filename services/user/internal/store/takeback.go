@@ -28,7 +28,7 @@ func (s *Store) takeBack(tx *gorm.DB, in tenant.ID, facts []person.Fact) ([]pers
 			return nil, err
 		}
 		var tokens []string
-		if err := tx.Model(&tokenRow{}).Where("person_id = ?", string(taken.ID)).Order("id").Pluck("id", &tokens).Error; err != nil {
+		if err := tx.Table("api_tokens").Where("person_id = ?", string(taken.ID)).Order("id").Pluck("id", &tokens).Error; err != nil {
 			return nil, fmt.Errorf("find tokens: %w", err)
 		}
 		if len(tokens) > 0 {
@@ -44,4 +44,15 @@ func (s *Store) endLinksOf(tx *gorm.DB, in tenant.ID, who person.ID) error {
 		return err
 	}
 	return change.Publish(tx, s.db, in, revoked...)
+}
+
+// endTokens deletes the API tokens that end with a person's sessions.
+func endTokens(tx *gorm.DB, ended person.SessionsEnded) error {
+	switch {
+	case len(ended.Sessions) > 0:
+		return exec(tx, "end tokens", "delete from api_tokens where person_id = ? and id in ?", string(ended.ID), ended.Sessions)
+	case ended.EndsTokens():
+		return exec(tx, "end all tokens", "delete from api_tokens where person_id = ?", string(ended.ID))
+	}
+	return nil
 }
