@@ -143,7 +143,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	jobs.InEach(time.Hour, rows.EndOverdue{}, s.db.Workspaces)
 	signer := accesstoken.NewSigner(s.keys, cfg.AccessTokenLife, cfg.Now)
 	providers := oidc.New(cfg.SignIn.Issuer, cfg.Now, s.tel)
-	factors := s.factors(store, hasher, jobs)
+	factors := s.factors(hasher, jobs)
 	sessions := session.NewSessions(store, hasher, signer, session.Config{
 		Lifetimes: cfg.lifetimes(), Now: cfg.Now, NewID: newID, Methods: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
 		Refusals: ratelimit.NewShared("refusal", refusalsPerMinute, refusalsAtOnce, s.db.DB, cfg.Now),

@@ -5,8 +5,6 @@
 //   - After five wrong codes from an app, each further attempt waits twice as long, up to an hour.
 //     Passkeys and recovery codes cannot be guessed, so they never wait.
 //   - A factor that cannot be used here, because of another host or a lost secret, is still asked for.
-//
-// Imports the standard library, errs and the packages of people, tenants and the audit log.
 package factor
 
 import (
@@ -17,6 +15,8 @@ import (
 	"unicode/utf8"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/tenant"
 )
 
 // Kind is the kind of a factor.
@@ -43,18 +43,23 @@ const (
 
 // Factor is a passkey, an app or one recovery code.
 type Factor struct {
-	ID   string
-	Kind Kind
-	Name string
+	ID          string
+	WorkspaceID tenant.ID
+	PersonID    person.ID
+	Kind        Kind
+	Name        string
 	// Host is the host name at which a passkey works.
 	Host string
 	// Verifier is no secret: a passkey's public key and counter, or the hash of a recovery code.
 	Verifier []byte
-	// Secret is what an app computes its codes from. It is empty if the store cannot decrypt it.
-	Secret string
+	// Secret is what an app computes its codes from. It is empty if Sealed cannot be decrypted.
+	Secret string `gorm:"-"`
+	// Sealed is bound to ID, not to the workspace, so that it also opens in a restored one.
+	Sealed []byte `gorm:"column:secret"`
 	// Step is the interval of the app's last code. Only later ones are accepted.
-	Step              int64
-	CreatedAt, UsedAt time.Time
+	Step      int64
+	CreatedAt time.Time
+	UsedAt    time.Time `gorm:"default:null"`
 }
 
 // Rule says whether people who sign in with a password need a second factor.

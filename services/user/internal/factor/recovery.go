@@ -3,9 +3,11 @@ package factor
 import (
 	"bytes"
 	"crypto/rand"
-	"crypto/sha256"
 	"slices"
 	"strings"
+
+	"noteworks.dev/services/user/internal/onetime"
+	"noteworks.dev/services/user/internal/postgres"
 )
 
 const (
@@ -15,33 +17,24 @@ const (
 )
 
 // renewRecovery replaces the recovery codes, and returns the new ones for showing them once.
-func (f *Factors) renewRecovery(s *Set) ([]string, error) {
+func (f Factors) renewRecovery(s *Set) []string {
 	s.remove(func(one Factor) bool { return one.Kind == Recovery })
 	codes := make([]string, recoveryCodes)
 	for i := range codes {
-		id, err := f.cfg.NewID()
-		if err != nil {
-			return nil, err
-		}
 		code := strings.ToLower(rand.Text()[:recoveryLength])
 		codes[i] = code[:4] + "-" + code[4:8] + "-" + code[8:12] + "-" + code[12:]
-		s.Factors = append(s.Factors, Factor{ID: id, Kind: Recovery, Verifier: hashOf(code), CreatedAt: f.cfg.Now()})
+		s.Factors = append(s.Factors, Factor{ID: postgres.NewID[string](), Kind: Recovery, Verifier: onetime.Hash(code), CreatedAt: f.DB.Now()})
 	}
-	return codes, nil
+	return codes
 }
 
 // useRecovery removes the code, and reports whether it was there.
 func (s *Set) useRecovery(code string) bool {
-	i := slices.IndexFunc(s.Factors, func(f Factor) bool { return f.Kind == Recovery && bytes.Equal(f.Verifier, hashOf(code)) })
+	i := slices.IndexFunc(s.Factors, func(f Factor) bool { return f.Kind == Recovery && bytes.Equal(f.Verifier, onetime.Hash(code)) })
 	if i >= 0 {
 		s.Factors = slices.Delete(s.Factors, i, i+1)
 	}
 	return i >= 0
-}
-
-func hashOf(code string) []byte {
-	sum := sha256.Sum256([]byte(code))
-	return sum[:]
 }
 
 // bare returns a code without the blanks, hyphens and capitals that people type.

@@ -1,25 +1,19 @@
 package factor
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/postgres"
 )
-
-// Store saves factors. It encrypts Factor.Secret and Set.Pending.
-type Store interface {
-	// Factors returns a person's Set with only Rule and Factors.
-	Factors(ctx context.Context, in tenant.ID, who person.ID) (Set, error)
-	// ChangeFactors locks the person, and saves the changed Set and the entries of the audit log.
-	ChangeFactors(ctx context.Context, in tenant.ID, who person.ID, change func(*Set) ([]audit.Entry, error)) error
-	// ChooseFactorRule saves Rule.Chosen. A change is in the audit log.
-	ChooseFactorRule(ctx context.Context, in tenant.ID, required bool) error
-}
 
 // Apps speaks with apps that show codes (TOTP).
 type Apps interface {
@@ -39,34 +33,22 @@ type Passkeys interface {
 	FinishAssertion(at Site, p person.Person, have []Factor, state []byte, answer string) (Factor, error)
 }
 
-// Config contains the clock, the generator of ids and the two protocols.
-type Config struct {
-	Now      func() time.Time
-	NewID    func() (string, error)
+// Factors has the use cases for second factors.
+type Factors struct {
+	DB       *postgres.DB
+	Hasher   person.Hasher
 	Apps     Apps
 	Passkeys Passkeys
 }
 
-// Factors contains the use cases for second factors.
-type Factors struct {
-	store  Store
-	hasher person.Hasher
-	cfg    Config
-}
-
-// NewFactors returns the use cases with this store.
-func NewFactors(store Store, hasher person.Hasher, cfg Config) *Factors {
-	return &Factors{store: store, hasher: hasher, cfg: cfg}
-}
-
 // Of returns the actor's factors and the workspace's rule.
-func (f *Factors) Of(ctx context.Context, by person.Actor) (Set, error) {
-	return f.store.Factors(ctx, by.Workspace, by.ID)
+func (f Factors) Of(ctx context.Context, by person.Actor) (Set, error) {
+	return f.of(ctx, by.Person)
 }
 
 // Offer begins to add a factor. It needs the password, so that a stolen session cannot.
-func (f *Factors) Offer(ctx context.Context, by person.Actor, at Site, password string) (made Offer, err error) {
-	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Entry, error) {
+func (f Factors) Offer(ctx context.Context, by person.Actor, at Site, password string) (made Offer, err error) {
+	err = f.withPassword(ctx, by, password, func(s *Set) ([]change.Event, error) {
 		if len(s.Of(Passkey, App)) >= maxFactors {
 			return nil, errTooMany
 		}
@@ -77,7 +59,7 @@ func (f *Factors) Offer(ctx context.Context, by person.Actor, at Site, password 
 }
 
 // Add adds the factor that answers the last offer. With the first one, it returns recovery codes.
-func (f *Factors) Add(ctx context.Context, by person.Actor, at Site, name string, proof Proof) (codes []string, err error) {
+func (f Factors) Add(ctx context.Context, by person.Actor, at Site, name string, proof Proof) (codes []string, err error) {
 	if name, err = parseName(name); err != nil {
 		return nil, err
 	}
@@ -87,18 +69,18 @@ func (f *Factors) Add(ctx context.Context, by person.Actor, at Site, name string
 	if proof == (Proof{}) {
 		return nil, errs.Invalid("invalid-second-factor", "Send the app's code or the passkey's answer.").WithField("factorCode")
 	}
-	err = f.store.ChangeFactors(ctx, by.Workspace, by.ID, func(s *Set) (drafts []audit.Entry, err error) {
+	err = f.update(ctx, by.Person, func(s *Set) (events []change.Event, err error) {
 		if !f.offered(s) {
 			return nil, errNoOffer
 		}
-		codes, drafts, err = f.accept(s, at, by.Person, name, proof)
-		return drafts, err
+		codes, events, err = f.accept(s, at, by.Person, name, proof)
+		return events, err
 	})
 	return codes, err
 }
 
 // Remove removes a passkey or an app, and with the last one the recovery codes.
-func (f *Factors) Remove(ctx context.Context, by person.Actor, id, password string) error {
+func (f Factors) Remove(ctx context.Context, by person.Actor, id, password string) error {
 	have, err := f.Of(ctx, by)
 	if err != nil {
 		return err
@@ -107,12 +89,12 @@ func (f *Factors) Remove(ctx context.Context, by person.Actor, id, password stri
 	if !slices.ContainsFunc(have.Factors, named) { // hashing is expensive
 		return ErrNotFound
 	}
-	return f.withPassword(ctx, by, password, func(s *Set) ([]audit.Entry, error) {
+	return f.withPassword(ctx, by, password, func(s *Set) ([]change.Event, error) {
 		i := slices.IndexFunc(s.Factors, named)
 		if i < 0 {
 			return nil, ErrNotFound
 		}
-		removed := entry(audit.FactorRemoved, by.ID, by.ID, s.Factors[i].Kind)
+		removed := changed(audit.FactorRemoved, by.ID, by.ID, s.Factors[i].Kind)
 		if s.remove(named); !s.protected() {
 			if s.Rule.Required() {
 				return nil, errLast
@@ -124,97 +106,96 @@ func (f *Factors) Remove(ctx context.Context, by person.Actor, id, password stri
 }
 
 // RenewRecovery replaces the actor's recovery codes.
-func (f *Factors) RenewRecovery(ctx context.Context, by person.Actor, password string) (codes []string, err error) {
-	err = f.withPassword(ctx, by, password, func(s *Set) ([]audit.Entry, error) {
+func (f Factors) RenewRecovery(ctx context.Context, by person.Actor, password string) (codes []string, err error) {
+	err = f.withPassword(ctx, by, password, func(s *Set) ([]change.Event, error) {
 		if !s.protected() {
 			return nil, errNoFactor
 		}
-		codes, err = f.renewRecovery(s)
-		return entry(audit.RecoveryRenewed, by.ID, by.ID, Recovery), err
+		codes = f.renewRecovery(s)
+		return changed(audit.RecoveryRenewed, by.ID, by.ID, Recovery), nil
 	})
 	return codes, err
 }
 
 // RemoveAll is for those who run the installation. It returns the number of passkeys and apps.
-func (f *Factors) RemoveAll(ctx context.Context, p person.Person) (removed int, err error) {
-	err = f.store.ChangeFactors(ctx, p.Workspace, p.ID, func(s *Set) (drafts []audit.Entry, _ error) {
+func (f Factors) RemoveAll(ctx context.Context, p person.Person) (removed int, err error) {
+	err = f.update(ctx, p, func(s *Set) (events []change.Event, _ error) {
 		for _, one := range s.Of(Passkey, App) {
-			drafts = append(drafts, entry(audit.FactorRemoved, "", p.ID, one.Kind)...)
+			events = append(events, changed(audit.FactorRemoved, "", p.ID, one.Kind)...)
 		}
-		*s, removed = Set{}, len(drafts)
-		return drafts, nil
+		*s, removed = Set{}, len(events)
+		return events, nil
 	})
 	return removed, err
 }
 
 // Choose sets whether the workspace requires a second factor. It holds from each person's next sign-in.
 // An API token cannot switch it off.
-func (f *Factors) Choose(ctx context.Context, by person.Actor, required bool) error {
+func (f Factors) Choose(ctx context.Context, by person.Actor, required bool) error {
 	if err := by.Require(person.ManageSettings); err != nil {
 		return err
 	}
 	if err := by.RequireSession(); err != nil && !required {
 		return err
 	}
-	have, err := f.Of(ctx, by)
-	if err != nil {
-		return err
-	}
-	if have.Rule.Fixed {
-		return errFixed
-	}
-	return f.store.ChooseFactorRule(ctx, by.Workspace, required)
+	return change.Do(ctx, f.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
+		if rule, err := readRule(tx); err != nil || rule.Fixed {
+			return nil, cmp.Or[error](err, errFixed)
+		}
+		done := tx.Table("workspaces").Where("second_factor <> ?", required).Update("second_factor", required)
+		if done.RowsAffected == 0 {
+			return nil, done.Error
+		}
+		return []change.Event{change.SettingChanged{Setting: "secondFactor"}}, nil
+	})
 }
 
-func (f *Factors) withPassword(ctx context.Context, by person.Actor, password string, change func(*Set) ([]audit.Entry, error)) error {
-	ok, _, err := f.hasher.Verify(ctx, by.Password, password)
+func (f Factors) withPassword(ctx context.Context, by person.Actor, password string, do func(*Set) ([]change.Event, error)) error {
+	ok, _, err := f.Hasher.Verify(ctx, by.Password, password)
 	if err != nil {
 		return err
 	}
 	if !ok {
 		return person.ErrWrongPassword
 	}
-	return f.store.ChangeFactors(ctx, by.Workspace, by.ID, change)
+	return f.update(ctx, by.Person, do)
 }
 
-func (f *Factors) offer(s *Set, at Site, p person.Person) (Offer, error) {
-	made, err := f.cfg.Apps.Offer(at, p)
+func (f Factors) offer(s *Set, at Site, p person.Person) (Offer, error) {
+	made, err := f.Apps.Offer(at, p)
 	if err != nil {
 		return Offer{}, err
 	}
-	s.Pending = Pending{Secret: made.Secret, Until: f.cfg.Now().Add(pendingLife)}
-	made.Passkey, s.Pending.Creation, err = f.cfg.Passkeys.BeginCreation(at, p, s.passkeysAt(at))
+	s.Pending = Pending{Secret: made.Secret, Until: f.DB.Now().Add(pendingLife)}
+	made.Passkey, s.Pending.Creation, err = f.Passkeys.BeginCreation(at, p, s.passkeysAt(at))
 	return made, err
 }
 
-func (f *Factors) offered(s *Set) bool {
-	return s.Pending.Secret != "" && f.cfg.Now().Before(s.Pending.Until)
+func (f Factors) offered(s *Set) bool {
+	return s.Pending.Secret != "" && f.DB.Now().Before(s.Pending.Until)
 }
 
 // accept adds the factor with which proof answers the pending offer.
-func (f *Factors) accept(s *Set, at Site, p person.Person, name string, proof Proof) (codes []string, _ []audit.Entry, err error) {
-	added := Factor{Name: name, CreatedAt: f.cfg.Now()}
+func (f Factors) accept(s *Set, at Site, p person.Person, name string, proof Proof) (codes []string, _ []change.Event, err error) {
+	added := Factor{ID: postgres.NewID[string](), Name: name, CreatedAt: f.DB.Now()}
 	if proof.Passkey != "" {
 		added.Kind, added.Host = Passkey, at.Host
-		if added.Verifier, err = f.cfg.Passkeys.FinishCreation(at, p, s.Pending.Creation, proof.Passkey); err != nil {
+		if added.Verifier, err = f.Passkeys.FinishCreation(at, p, s.Pending.Creation, proof.Passkey); err != nil {
 			return nil, nil, ErrWrong.WithCause(err)
 		}
 	} else {
 		added.Kind, added.Secret = App, s.Pending.Secret
-		if added.Step = f.cfg.Apps.Step(added.Secret, bare(proof.Code), added.CreatedAt); added.Step == 0 {
+		if added.Step = f.Apps.Step(added.Secret, bare(proof.Code), added.CreatedAt); added.Step == 0 {
 			return nil, nil, ErrWrong
 		}
 	}
-	if added.ID, err = f.cfg.NewID(); err != nil {
-		return nil, nil, err
-	}
 	if !s.protected() {
-		codes, err = f.renewRecovery(s)
+		codes = f.renewRecovery(s)
 	}
 	s.Factors, s.Pending = append(s.Factors, added), Pending{}
-	return codes, entry(audit.FactorAdded, p.ID, p.ID, added.Kind), err
+	return codes, changed(audit.FactorAdded, p.ID, p.ID, added.Kind), nil
 }
 
-func entry(action audit.Action, by, about person.ID, kind Kind) []audit.Entry {
-	return []audit.Entry{{Action: action, ActorID: by, ObjectKind: audit.Person, ObjectID: string(about), Details: map[string]string{"kind": string(kind)}}}
+func changed(action audit.Action, by, about person.ID, kind Kind) []change.Event {
+	return []change.Event{change.FactorChanged{Action: action, By: by, Person: about, Kind: string(kind)}}
 }

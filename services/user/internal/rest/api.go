@@ -41,7 +41,7 @@ import (
 // API handles requests. All fields must be set, except TrustedProxies, SendsMail and the URLs.
 type API struct {
 	Sessions    *session.Sessions
-	Factors     *factor.Factors
+	Factors     factor.Factors
 	OAuth       oauth.Server
 	People      *person.People
 	Invitations *admission.Invitations

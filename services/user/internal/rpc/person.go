@@ -22,7 +22,7 @@ import (
 
 // MountPeople adds the procedures of the on-call commands about people. publicURL may be empty.
 func MountPeople(
-	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, factors *factor.Factors, publicURL string, tel *telemetry.Telemetry,
+	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, factors factor.Factors, publicURL string, tel *telemetry.Telemetry,
 ) {
 	options := append(s.Options(), connect.WithInterceptors(admin.Logged(tel)))
 	s.Mount(adminv1connect.NewPersonServiceHandler(personService{workspaces, sessions, people, factors, publicURL}, options...))
@@ -33,7 +33,7 @@ type personService struct {
 	workspaces *workspace.Workspaces
 	sessions   *session.Sessions
 	people     *person.People
-	factors    *factor.Factors
+	factors    factor.Factors
 	publicURL  string
 }
 

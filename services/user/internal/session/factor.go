@@ -10,7 +10,7 @@ import (
 	"noteworks.dev/services/user/internal/person"
 )
 
-// Factors is the second step of signing in with a password. *factor.Factors describes it.
+// Factors is the second step of signing in with a password. factor.Factors describes it.
 type Factors interface {
 	Needed(ctx context.Context, p person.Person) (bool, error)
 	Pass(ctx context.Context, p person.Person, at factor.Site, proof factor.Proof) (recoveryCodes []string, err error)
