@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/admin"
@@ -123,17 +124,13 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 func (s *Server) build(callers kitrpc.CallerVerifier) {
 	cfg := s.cfg
 	store := rows.New(s.db)
-	audited := inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: "user-audit", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NoteAudited{})}, s.tel)
+	audited := s.consumer("user-audit", &notev1.NoteAudited{})
 	listen.RegisterAudit(audited, s.db)
-	reminded := inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: "user-mail", Stream: event.StreamNote, Filter: event.SubjectsOf(&notev1.NotificationsMissed{})}, s.tel)
-	listen.RegisterUnread(reminded, func(tx inbox.Tx, who person.ID, count int) error {
-		if cfg.Mail.Host == "" {
-			return nil
-		}
-		return mail.Remind(tx.DB, s.db, tenant.ID(tx.Event.WorkspaceID), who, count)
-	})
+	reminded := s.consumer("user-mail", &notev1.NotificationsMissed{})
+	listen.RegisterUnread(reminded, s.db, cfg.Mail.Host != "")
 	jobs := s.jobs()
-	added := s.push(store, jobs)
+	devices := push.Devices{DB: s.db, Services: cfg.pushServices()}
+	added := s.push(devices, jobs)
 	s.keys = keyring.New(s.db.DB, cfg.keySecrets(), cfg.keys(), cfg.Now, s.tel.Log)
 	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
 	people := person.NewPeople(store, hasher, s.notes.Acquaintances, cfg.Now)
@@ -165,7 +162,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		SCIM:      scim.New(store, groups, scim.Config{Now: cfg.Now, NewID: newID}),
 		Factors:   factors,
 		OAuth:     s.oauth(),
-		Devices:   push.NewDevices(store, cfg.pushServices()),
+		Devices:   devices,
 		Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies, PublicURL: cfg.PublicURL,
 		Tokens:    auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
 		Hasher:    hasher,
@@ -198,6 +195,11 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	s.Parts = program.NewParts("user service", s.waiting, cfg.ShutdownGrace,
 		s.ops, program.Database(s.db.DB, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(providers.Close),
 		s.db.Outbox, s.keys, jobs, audited, reminded, added, visits, s.inner, s.public)
+}
+
+// consumer returns an inbox for one type of the note service's events.
+func (s *Server) consumer(name string, of proto.Message) *inbox.Inbox {
+	return inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: name, Stream: event.StreamNote, Filter: event.SubjectsOf(of)}, s.tel)
 }
 
 // jobs returns the runner of the jobs for mail and the audit log.

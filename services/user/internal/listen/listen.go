@@ -1,6 +1,5 @@
-// Package listen adds what people do with notes to the audit log, and tells people of
-// notifications, from the note service's events. Imports the inbox, the generated events and its
-// domain. The server provides the tables.
+// Package listen handles the note service's events: it adds what people do with notes to the audit
+// log, and tells people of notifications.
 package listen
 
 import (
@@ -9,8 +8,11 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/push"
+	"noteworks.dev/services/user/internal/tenant"
 )
 
 // RegisterAudit adds an entry for each event, with the event's time.
@@ -30,18 +32,21 @@ func RegisterAudit(in *inbox.Inbox, db *postgres.DB) {
 	})
 }
 
-// RegisterUnread calls remind for people who have notifications that they do not read.
-func RegisterUnread(in *inbox.Inbox, remind func(tx inbox.Tx, who person.ID, count int) error) {
+// RegisterUnread reminds people of unread notifications, if the installation sends mail.
+func RegisterUnread(in *inbox.Inbox, db *postgres.DB, sendsMail bool) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.NotificationsMissed) error {
-		return remind(tx, person.ID(e.GetPersonId()), int(e.GetCount()))
+		if !sendsMail {
+			return nil
+		}
+		return mail.Remind(tx.DB, db, tenant.ID(tx.Event.WorkspaceID), person.ID(e.GetPersonId()), int(e.GetCount()))
 	})
 }
 
-// RegisterAdded calls tell for each new notification. It has the id of a notification and its person.
-func RegisterAdded(in *inbox.Inbox, tell func(tx inbox.Tx, id string, who person.ID) error) {
+// RegisterAdded tells people's browsers of each new notification.
+func RegisterAdded(in *inbox.Inbox, devices push.Devices) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.NotificationsAdded) error {
 		for _, one := range e.GetAdded() {
-			if err := tell(tx, one.GetNotificationId(), person.ID(one.GetPersonId())); err != nil {
+			if err := devices.Notify(tx.DB, one.GetNotificationId(), person.ID(one.GetPersonId())); err != nil {
 				return err
 			}
 		}

@@ -1,28 +1,31 @@
 // Package push tells people's devices of notifications that are new, by web push: the browser's maker
 // runs a push service, which wakes the browser. Messages are short texts in English or German, and
-// quote notes only where the workspace allows it. Imports the standard library, errs and the packages
-// of people and tenants.
+// quote notes only where the workspace allows it.
 package push
 
 import (
 	"context"
 	"crypto/ecdh"
 	"encoding/base64"
-	"fmt"
 	"net/url"
 	"slices"
 	"strings"
 	"time"
 
+	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
+
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
 // Subscription is where and how to reach a browser. Who knows it can send to it.
 type Subscription struct {
 	Endpoint string // an address of the push service
-	P256DH   string // the browser's public key, in base64url
+	P256DH   string `gorm:"column:p256dh"` // the browser's public key, in base64url
 	Auth     string // a secret, in base64url
 }
 
@@ -54,9 +57,9 @@ type Content struct {
 
 // Device is a browser in which the person of a notification is signed in.
 type Device struct {
-	Session      string
-	Language     string // "de" for German; others are English
-	Subscription Subscription
+	Session      string       `gorm:"column:session_id"`
+	Language     string       // "de" for German; others are English
+	Subscription Subscription `gorm:"embedded"`
 }
 
 // Services are the domains of the push services that may be called.
@@ -76,54 +79,22 @@ func (s Services) Allow(endpoint string) bool {
 	return slices.ContainsFunc(s, func(domain string) bool { return host == domain || strings.HasSuffix(host, "."+domain) })
 }
 
-// Store saves subscriptions. Every method is limited to one workspace.
-type Store interface {
-	// PushKey returns the installation's private key. If there is none yet, it saves fresh.
-	PushKey(ctx context.Context, fresh []byte) ([]byte, error)
-	// Subscribe saves how to reach the browser of a session. It returns session.ErrEnded without one.
-	Subscribe(ctx context.Context, by person.Actor, to Subscription) error
-	// Unsubscribe deletes it.
-	Unsubscribe(ctx context.Context, in tenant.ID, session string) error
-	// Subscribed reports whether there is one.
-	Subscribed(ctx context.Context, in tenant.ID, session string) (bool, error)
-}
-
-// Devices contains the use cases for the browsers of people.
+// Devices has the use cases for the browsers of people.
 type Devices struct {
-	store    Store
-	services Services
-}
-
-// NewDevices returns the use cases. Without services nobody can subscribe.
-func NewDevices(store Store, services Services) *Devices {
-	return &Devices{store: store, services: services}
+	DB *postgres.DB
+	// Services is empty if nobody can subscribe.
+	Services Services
 }
 
 // Enabled reports whether devices can be reached at all.
-func (d *Devices) Enabled() bool { return len(d.services) > 0 }
-
-// Key returns the key with which this installation signs what it sends.
-func (d *Devices) Key(ctx context.Context) (*ecdh.PrivateKey, error) { return Key(ctx, d.store) }
-
-// Key returns the installation's key, which is created at its first use.
-func Key(ctx context.Context, store Store) (*ecdh.PrivateKey, error) {
-	fresh, err := ecdh.P256().GenerateKey(nil)
-	if err != nil {
-		return nil, fmt.Errorf("create a key for web push: %w", err)
-	}
-	kept, err := store.PushKey(ctx, fresh.Bytes())
-	if err != nil {
-		return nil, err
-	}
-	return ecdh.P256().NewPrivateKey(kept)
-}
+func (d Devices) Enabled() bool { return len(d.Services) > 0 }
 
 // Subscribe tells the browser of the actor's session of their notifications from now on.
-func (d *Devices) Subscribe(ctx context.Context, by person.Actor, to Subscription) error {
+func (d Devices) Subscribe(ctx context.Context, by person.Actor, to Subscription) error {
 	if !d.Enabled() {
 		return errs.Conflict("no-push", "This installation sends no web push.")
 	}
-	if !d.services.Allow(to.Endpoint) {
+	if !d.Services.Allow(to.Endpoint) {
 		return errs.Invalid("invalid-subscription", "This installation sends nothing to the push service of this browser.").WithField("endpoint")
 	}
 	public, err := base64.RawURLEncoding.DecodeString(to.P256DH)
@@ -137,15 +108,51 @@ func (d *Devices) Subscribe(ctx context.Context, by person.Actor, to Subscriptio
 	if auth, err := base64.RawURLEncoding.DecodeString(to.Auth); err != nil || len(auth) != authLength {
 		return errs.Invalid("invalid-subscription", "The secret does not have 16 bytes in base64url.").WithField("auth")
 	}
-	return d.store.Subscribe(ctx, by, to)
+	return d.DB.In(ctx, by.Workspace, func(tx *gorm.DB) error {
+		if _, err := postgres.Take[struct{ ID string }](tx.Table("sessions").Select("id").Where("id = ?", by.Session), person.ErrSessionEnded); err != nil {
+			return err
+		}
+		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row{WorkspaceID: by.Workspace, SessionID: by.Session, Subscription: to}).Error
+	})
 }
 
-// Unsubscribe ends that.
-func (d *Devices) Unsubscribe(ctx context.Context, by person.Actor) error {
-	return d.store.Unsubscribe(ctx, by.Workspace, by.Session)
+// row is a subscription. It is deleted with its session.
+type row struct {
+	WorkspaceID tenant.ID `gorm:"primaryKey"`
+	SessionID   string    `gorm:"primaryKey"`
+	Subscription
 }
 
-// Subscribed reports whether the browser of the actor's session is told of notifications.
-func (d *Devices) Subscribed(ctx context.Context, by person.Actor) (bool, error) {
-	return d.store.Subscribed(ctx, by.Workspace, by.Session)
+// TableName implements gorm's interface.
+func (row) TableName() string { return "push_subscriptions" }
+
+// Unsubscribe deletes the subscription of a session.
+func (d Devices) Unsubscribe(ctx context.Context, in tenant.ID, session string) error {
+	return d.DB.In(ctx, in, func(tx *gorm.DB) error { return tx.Where("session_id = ?", session).Delete(&row{}).Error })
+}
+
+// Subscribed reports whether the actor's session has a subscription.
+func (d Devices) Subscribed(ctx context.Context, by person.Actor) (bool, error) {
+	found, err := postgres.List[row](ctx, d.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB { return tx.Where("session_id = ?", by.Session) })
+	return len(found) > 0, err
+}
+
+// Of returns the subscribed browsers in which a person is signed in.
+func (d Devices) Of(ctx context.Context, in tenant.ID, who person.ID) ([]Device, error) {
+	return postgres.List[Device](ctx, d.DB, in, func(tx *gorm.DB) *gorm.DB { return d.of(tx, who).Select("push_subscriptions.*, language") })
+}
+
+func (d Devices) of(tx *gorm.DB, who person.ID) *gorm.DB {
+	return tx.Table("push_subscriptions").Joins("join sessions on sessions.id = session_id").Where("person_id = ? and expires_at > ?", who, d.DB.Now())
+}
+
+// Notify adds the job that tells a person's browsers of a new notification, if there are any.
+func (d Devices) Notify(tx *gorm.DB, id string, who person.ID) error {
+	if !d.Enabled() {
+		return nil
+	}
+	if n, err := postgres.Count(d.of(tx, who)); err != nil || n == 0 {
+		return err
+	}
+	return job.Add(tx, Notification{ID: id, Person: who, CreatedAt: d.DB.Now()})
 }

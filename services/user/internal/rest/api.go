@@ -51,7 +51,7 @@ type API struct {
 	APITokens   apitoken.Tokens
 	Links       link.Links
 	Archives    *archive.Downloads
-	Devices     *push.Devices
+	Devices     push.Devices
 	SCIM        *scim.Service
 	Tokens      *auth.Verifier
 	Telemetry   *telemetry.Telemetry

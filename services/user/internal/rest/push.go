@@ -28,5 +28,5 @@ func (a *API) Subscribe(ctx context.Context, r userrest.SubscribeRequestObject) 
 // Unsubscribe is DELETE /api/v1/me/push.
 func (a *API) Unsubscribe(ctx context.Context, _ userrest.UnsubscribeRequestObject) (userrest.UnsubscribeResponseObject, error) {
 	_, ctx = incoming(ctx)
-	return userrest.Unsubscribe204Response{}, a.Devices.Unsubscribe(ctx, actor(ctx))
+	return userrest.Unsubscribe204Response{}, a.Devices.Unsubscribe(ctx, actor(ctx).Workspace, actor(ctx).Session)
 }

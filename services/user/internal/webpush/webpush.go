@@ -23,7 +23,6 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
-	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/tenant"
 )
@@ -45,13 +44,6 @@ const (
 	maxText = 300
 )
 
-// Store knows how to reach browsers.
-type Store interface {
-	push.Store
-	// DevicesOf returns the browsers in which a person is signed in and wants to be told.
-	DevicesOf(ctx context.Context, in tenant.ID, who person.ID, now time.Time) ([]push.Device, error)
-}
-
 // Notes returns what a notification is about. It returns errs.NotFound if the person has read it, or does
 // not see the note any more. The sender asks before it pushes, so that such a person gets nothing more.
 type Notes interface {
@@ -60,17 +52,15 @@ type Notes interface {
 
 // Config says whom the sender calls and who it is.
 type Config struct {
-	Services push.Services
+	Devices push.Devices
 	// Contact is an https or e-mail address at which the push services reach whoever runs this
 	// installation.
 	Contact string
-	Now     func() time.Time
 }
 
 // Sender tells browsers.
 type Sender struct {
 	cfg    Config
-	store  Store
 	notes  Notes
 	client *http.Client
 	log    *slog.Logger
@@ -78,8 +68,8 @@ type Sender struct {
 }
 
 // NewSender returns a sender.
-func NewSender(cfg Config, store Store, notes Notes, tel *telemetry.Telemetry) *Sender {
-	s := &Sender{cfg: cfg, store: store, notes: notes, log: tel.Log.With(telemetry.Component("push"))}
+func NewSender(cfg Config, notes Notes, tel *telemetry.Telemetry) *Sender {
+	s := &Sender{cfg: cfg, notes: notes, log: tel.Log.With(telemetry.Component("push"))}
 	// A redirection could lead to an address that is not allowed.
 	s.client = &http.Client{Timeout: sendWithin, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	s.sent, _ = tel.Meters.Meter(telemetry.Scope).Int64Counter("noteworks.push.sent", metric.WithDescription("messages handed to the push services of browsers"))
@@ -92,7 +82,7 @@ func NewSender(cfg Config, store Store, notes Notes, tel *telemetry.Telemetry) *
 func (s *Sender) Tell(ctx context.Context, in tenant.ID, n push.Notification) error {
 	n.Workspace = in
 	switch err := s.tellAll(ctx, n); {
-	case err != nil && s.cfg.Now().Sub(n.CreatedAt) < keepFor:
+	case err != nil && s.cfg.Devices.DB.Now().Sub(n.CreatedAt) < keepFor:
 		return fmt.Errorf("web push not sent yet: %w", err)
 	case err != nil:
 		s.log.WarnContext(ctx, "web push dropped", telemetry.WorkspaceID(in), telemetry.Err(err))
@@ -108,11 +98,11 @@ func (s *Sender) tellAll(ctx context.Context, n push.Notification) error {
 	if err != nil {
 		return fmt.Errorf("ask for notification %s: %w", n.ID, err)
 	}
-	devices, err := s.store.DevicesOf(ctx, n.Workspace, n.Person, s.cfg.Now())
+	devices, err := s.cfg.Devices.Of(ctx, n.Workspace, n.Person)
 	if err != nil {
 		return err
 	}
-	key, err := push.Key(ctx, s.store)
+	key, err := s.cfg.Devices.Key(ctx)
 	if err != nil {
 		return err
 	}
@@ -130,7 +120,7 @@ type message struct {
 
 // send sends a message to a browser. It ends a subscription that does not exist any more.
 func (s *Sender) send(ctx context.Context, key *ecdh.PrivateKey, n push.Notification, d push.Device, text string) error {
-	if !s.cfg.Services.Allow(d.Subscription.Endpoint) {
+	if !s.cfg.Devices.Services.Allow(d.Subscription.Endpoint) {
 		return nil // the setting has changed
 	}
 	content, err := json.Marshal(message{ID: n.ID, Text: beginning(text)})
@@ -156,7 +146,7 @@ func (s *Sender) send(ctx context.Context, key *ecdh.PrivateKey, n push.Notifica
 		return fmt.Errorf("a push service answered %s", res.Status)
 	case res.StatusCode == http.StatusNotFound || res.StatusCode == http.StatusGone:
 		s.log.InfoContext(ctx, "push subscription ended at its service", slog.Int("status", res.StatusCode), telemetry.WorkspaceID(n.Workspace))
-		return s.store.Unsubscribe(ctx, n.Workspace, d.Session)
+		return s.cfg.Devices.Unsubscribe(ctx, n.Workspace, d.Session)
 	}
 	// The fault may be ours, so the subscription stays.
 	s.log.WarnContext(ctx, "a push service refused a message", slog.Int("status", res.StatusCode), slog.String("host", res.Request.URL.Hostname()),
