@@ -32,13 +32,13 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/accesstoken"
-	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/apitoken"
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/forward"
 	"noteworks.dev/services/user/internal/group"
+	"noteworks.dev/services/user/internal/invitation"
 	"noteworks.dev/services/user/internal/keyring"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/listen"
@@ -149,7 +149,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		Now: cfg.Now, NewID: newID, Base: cfg.BaseDomain, AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
 	})
 
-	invitations := admission.NewInvitations(store, admission.Config{Now: cfg.Now, NewID: newID})
+	invitations := invitation.Invitations{DB: s.db}
 	groups := group.Groups{DB: s.db}
 
 	visits := link.NewVisits(s.db, s.tel.Log.With(telemetry.Component("links")))

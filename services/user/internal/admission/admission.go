@@ -1,6 +1,5 @@
 // Package admission decides who can join a workspace: by the workspace's rules, its limit of
-// people, and invitations. It contains the rules and use cases, and knows neither HTTP nor SQL.
-// Imports the standard library, errs and the packages of people and tenants.
+// people, and whether they are invited.
 package admission
 
 import (
@@ -35,8 +34,8 @@ func (r Rules) Same(other Rules) bool {
 	return r.SignUp == other.SignUp && slices.Equal(r.EmailDomains, other.EmailDomains)
 }
 
-// Application is a request to join.
-type Application struct {
+// JoinRequest is a request to join.
+type JoinRequest struct {
 	Email person.Email
 	// Code is the code of an invitation or of the join link, or onetime.None.
 	Code onetime.Code
@@ -46,18 +45,16 @@ type Application struct {
 	At       time.Time
 }
 
-// Conditions is the state of the workspace that decides about an application.
+// Conditions is the state of the workspace that decides about a join request.
 type Conditions struct {
 	Rules   Rules
 	Members person.MemberLimit
 	// Invited means that there is an open invitation for this address, with this code unless the
 	// address is verified, or a join link with this code.
 	Invited bool
-	// Guest is set if that invitation is for a guest.
-	Guest *Guest
 }
 
-// Reasons to refuse an application.
+// Reasons to refuse a join request.
 var (
 	ErrClosed           = errs.Forbidden("sign-up-closed", "This workspace accepts no new members. If you already have an account, please sign in. Otherwise ask the workspace's administrator.")
 	ErrInvitationNeeded = errs.Forbidden("invitation-needed", "You need an invitation to join this workspace. Please ask its owner for one.").WithField("invitation")
@@ -70,7 +67,7 @@ var (
 
 // Admit returns nil if the person can join, otherwise the reason. An invitation overrides all rules
 // except Closed and the limit of people.
-func (c Conditions) Admit(a Application) error {
+func (c Conditions) Admit(a JoinRequest) error {
 	switch {
 	case c.Rules.SignUp == Closed:
 		return ErrClosed

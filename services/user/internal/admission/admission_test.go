@@ -33,7 +33,7 @@ func TestRulesForJoining(t *testing.T) {
 		"nobody, invited":                   {admission.Conditions{Rules: admission.Rules{SignUp: admission.Closed}, Invited: true}, code, "sign-up-closed"},
 		"one too many":                      {admission.Conditions{Rules: admission.Rules{SignUp: admission.Open}, Members: full}, "", "members-limit-reached"},
 	} {
-		err := c.conditions.Admit(admission.Application{Email: "ann@example.org", Code: c.code})
+		err := c.conditions.Admit(admission.JoinRequest{Email: "ann@example.org", Code: c.code})
 		if c.want == "" && err != nil || c.want != "" && (errs.CodeOf(err) != c.want || errs.KindOf(err) != errs.KindForbidden) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
 		}

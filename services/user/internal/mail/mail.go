@@ -52,9 +52,6 @@ type Post struct {
 	Origin string
 }
 
-// Enabled reports whether e-mail is sent.
-func (p Post) Enabled() bool { return p.Origin != "" }
-
 // message returns nil if no e-mail is sent.
 func (p Post) message(to person.Email, subject, text string) *Message {
 	if p.Origin == "" {

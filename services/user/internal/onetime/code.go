@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
-	"fmt"
 	"log/slog"
 	"strings"
 )
@@ -25,16 +24,14 @@ func (Code) String() string { return "(hidden)" }
 // LogValue hides the code from slog.
 func (Code) LogValue() slog.Value { return slog.StringValue("(hidden)") }
 
-// Parse trims a code that a person entered. Only the store knows whether it is valid.
+// Parse trims a code that a person entered. Only the database knows whether it is valid.
 func Parse(s string) Code { return Code(strings.TrimSpace(s)) }
 
 // New returns a random code.
-func New() (Code, error) {
+func New() Code {
 	var chance [codeSize]byte
-	if _, err := rand.Read(chance[:]); err != nil {
-		return None, fmt.Errorf("one-time code: %w", err)
-	}
-	return Code(base64.RawURLEncoding.EncodeToString(chance[:])), nil
+	_, _ = rand.Read(chance[:]) // it never fails
+	return Code(base64.RawURLEncoding.EncodeToString(chance[:]))
 }
 
 // Hash returns the stored form.

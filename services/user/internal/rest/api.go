@@ -19,13 +19,13 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/telemetry"
-	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/apitoken"
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/group"
+	"noteworks.dev/services/user/internal/invitation"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/oauth"
@@ -44,7 +44,7 @@ type API struct {
 	Factors     factor.Factors
 	OAuth       oauth.Server
 	People      *person.People
-	Invitations *admission.Invitations
+	Invitations invitation.Invitations
 	Groups      group.Groups
 	Audit       audit.Log
 	Workspaces  *workspace.Workspaces

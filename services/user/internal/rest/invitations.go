@@ -7,7 +7,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
-	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/invitation"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
@@ -28,7 +28,7 @@ func (a *API) ListInvitations(ctx context.Context, request userrest.ListInvitati
 			return nil, err
 		}
 	}
-	page, err := a.Invitations.List(ctx, me, admission.ID(after.ID), limit)
+	page, err := a.Invitations.List(ctx, me, invitation.ID(after.ID), limit)
 	if err != nil {
 		return nil, err
 	}
@@ -67,14 +67,14 @@ func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvit
 }
 
 // guestOf returns nil for the invitation of a member.
-func (a *API) guestOf(ctx context.Context, d userrest.InvitationDraft) (as *admission.GuestDraft, err error) {
+func (a *API) guestOf(ctx context.Context, d userrest.InvitationDraft) (as *invitation.GuestParams, err error) {
 	if d.Guest == nil || !*d.Guest {
 		if d.GuestDays != nil || d.Share != nil {
 			err = errs.Invalid("no-guest", "guestDays and share are only for guests.").WithField("guest")
 		}
 		return nil, err
 	}
-	as = &admission.GuestDraft{Days: *cmp.Or(d.GuestDays, new(0))}
+	as = &invitation.GuestParams{Days: *cmp.Or(d.GuestDays, new(0))}
 	if d.Share == nil {
 		return as, nil
 	}
@@ -94,9 +94,9 @@ func (a *API) revoke(ctx context.Context, id string) error {
 	_, ctx = incoming(ctx)
 	me := actor(ctx)
 	if !isID(id) {
-		return admission.ErrNotFound
+		return invitation.ErrNotFound
 	}
-	if err := a.Invitations.Revoke(ctx, me, admission.ID(id)); err != nil {
+	if err := a.Invitations.Revoke(ctx, me, invitation.ID(id)); err != nil {
 		return err
 	}
 	a.Telemetry.Log.InfoContext(ctx, "invitation deleted", telemetry.WorkspaceID(me.Workspace))

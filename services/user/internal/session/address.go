@@ -32,10 +32,7 @@ func (s *Sessions) RequestAddress(ctx context.Context, by person.Actor, to perso
 	if err := s.proveSelf(ctx, by, password); err != nil {
 		return err
 	}
-	code, err := onetime.New()
-	if err != nil {
-		return err
-	}
+	code := onetime.New()
 	letter, err := s.letter(by, to)
 	if err != nil {
 		return err

@@ -88,7 +88,7 @@ func (s *Sessions) FinishAtProvider(
 	for _, warning := range account.Warnings() {
 		s.cfg.Log.WarnContext(ctx, "identity provider needs attention", slog.String("workspace_id", string(in)), slog.String("advice", warning))
 	}
-	applied := admission.Application{Email: email, Code: invitation, Verified: true, At: s.cfg.Now()}
+	applied := admission.JoinRequest{Email: email, Code: invitation, Verified: true, At: s.cfg.Now()}
 	signed, err := s.enter(ctx, in, from, account, applied, methods.Password)
 	if errors.Is(err, person.ErrEmailTaken) { // they joined at the same time
 		signed, err = s.enter(ctx, in, from, account, applied, methods.Password)
@@ -99,7 +99,7 @@ func (s *Sessions) FinishAtProvider(
 
 // enter signs in the account's person, or the one with its verified address. Where that person
 // could prove with a password who they are, they have to.
-func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by identity.Account, applied admission.Application, passwords bool) (SignedIn, error) {
+func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by identity.Account, applied admission.JoinRequest, passwords bool) (SignedIn, error) {
 	p, err := s.store.PersonByIdentity(ctx, in, by.ID)
 	linked := err == nil
 	if errors.Is(err, person.ErrNotFound) {
@@ -119,7 +119,7 @@ func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by iden
 			return SignedIn{}, err
 		}
 	}
-	return s.beginWith(ctx, p, from, &by, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
+	return s.beginWith(ctx, &p, from, &by, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
 }
 
 // claim ends the sessions, the password, the API tokens and the public links of a person who has
@@ -136,7 +136,7 @@ func (s *Sessions) claim(ctx context.Context, p person.Person) (person.Person, e
 }
 
 // joinWith creates a person without a password.
-func (s *Sessions) joinWith(ctx context.Context, in tenant.ID, from Client, by identity.Account, applied admission.Application) (SignedIn, error) {
+func (s *Sessions) joinWith(ctx context.Context, in tenant.ID, from Client, by identity.Account, applied admission.JoinRequest) (SignedIn, error) {
 	id, err := s.cfg.NewID()
 	if err != nil {
 		return SignedIn{}, err
@@ -149,10 +149,7 @@ func (s *Sessions) joinWith(ctx context.Context, in tenant.ID, from Client, by i
 
 // offerLink returns a LinkError.
 func (s *Sessions) offerLink(ctx context.Context, p person.Person, account identity.ID) error {
-	code, err := onetime.New()
-	if err != nil {
-		return err
-	}
+	code := onetime.New()
 	l := Link{Account: account, Person: p.ID, CodeHash: code.Hash(), Until: s.cfg.Now().Add(identity.AttemptLife)}
 	if err := s.store.SaveLink(ctx, p.Workspace, l); err != nil {
 		return err

@@ -46,10 +46,7 @@ func (s *Sessions) allowReset(ctx context.Context, in tenant.ID, id, by person.I
 	if err := s.requirePassword(ctx, in); err != nil {
 		return person.Person{}, onetime.None, err
 	}
-	code, err := onetime.New()
-	if err != nil {
-		return person.Person{}, onetime.None, err
-	}
+	code := onetime.New()
 	changed, err := s.store.Update(ctx, in, id, func(p *person.Person) ([]person.Fact, error) {
 		return []person.Fact{person.ResetAllowed{ID: p.ID, Actor: by}}, p.AllowReset(code, s.cfg.Now())
 	})
@@ -74,10 +71,7 @@ func (s *Sessions) SendReset(ctx context.Context, in tenant.ID, address string, 
 	if err != nil {
 		return err
 	}
-	code, err := onetime.New()
-	if err != nil {
-		return err
-	}
+	code := onetime.New()
 	now := s.cfg.Now()
 	if err := p.AllowReset(code, now); err != nil {
 		return err
@@ -134,7 +128,7 @@ func (s *Sessions) Reset(
 	if err != nil {
 		return SignedIn{}, err
 	}
-	signed, err := s.open(ctx, ID(keep), p, from, nil, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
+	signed, err := s.open(ctx, ID(keep), &p, from, nil, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
 	signed.RecoveryCodes = codes
 	return signed, err
 }

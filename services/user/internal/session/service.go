@@ -23,12 +23,11 @@ import (
 type Store interface {
 	// PersonByEmail returns person.ErrNotFound if the address has no account.
 	PersonByEmail(ctx context.Context, in tenant.ID, email person.Email) (person.Person, error)
-	// AdmissionConditions returns the state of the workspace that decides about a.
-	AdmissionConditions(ctx context.Context, in tenant.ID, a admission.Application) (admission.Conditions, error)
+	Admissible(ctx context.Context, in tenant.ID, r admission.JoinRequest) error
 	// Join checks a again, saves the new person and their first session, unless it is zero, and
 	// deletes an invitation for the address. The checked state is locked until then. It returns
 	// person.ErrEmailTaken if the address has an account.
-	Join(ctx context.Context, a admission.Application, p person.Person, s Session, facts ...person.Fact) error
+	Join(ctx context.Context, a admission.JoinRequest, p *person.Person, s Session) error
 	// Open saves a new session of p, and the new password hash if rehashed is set. It returns
 	// ErrWrongCredentials if p was deactivated or changed the password meanwhile.
 	Open(ctx context.Context, p person.Person, s Session, rehashed person.PasswordHash) error
@@ -142,14 +141,14 @@ func (s *Sessions) SignUp(ctx context.Context, in tenant.ID, from Client, r pers
 	if err := s.requirePassword(ctx, in); err != nil {
 		return SignedIn{}, err
 	}
-	applied := admission.Application{Email: checked.Email, Code: code, At: s.cfg.Now()}
+	applied := admission.JoinRequest{Email: checked.Email, Code: code, At: s.cfg.Now()}
 	if err := s.precheck(ctx, in, applied); err != nil {
 		return SignedIn{}, err
 	}
 	return s.join(ctx, in, from, checked, applied)
 }
 
-func (s *Sessions) join(ctx context.Context, in tenant.ID, from Client, checked person.CheckedRegistration, applied admission.Application) (SignedIn, error) {
+func (s *Sessions) join(ctx context.Context, in tenant.ID, from Client, checked person.CheckedRegistration, applied admission.JoinRequest) (SignedIn, error) {
 	id, err := s.cfg.NewID()
 	if err != nil {
 		return SignedIn{}, err
@@ -162,20 +161,15 @@ func (s *Sessions) join(ctx context.Context, in tenant.ID, from Client, checked 
 }
 
 // admit saves a new person, as a guest if their invitation says so, and signs them in. by is as for beginWith.
-func (s *Sessions) admit(ctx context.Context, p person.Person, from Client, by *identity.Account, applied admission.Application) (SignedIn, error) {
-	found, err := s.store.AdmissionConditions(ctx, p.Workspace, applied)
-	if err != nil {
-		return SignedIn{}, err
-	}
-	joined := found.Guest.Apply(&p)
+func (s *Sessions) admit(ctx context.Context, p person.Person, from Client, by *identity.Account, applied admission.JoinRequest) (SignedIn, error) {
 	needed, err := s.cfg.Factors.Needed(ctx, p)
 	if err != nil {
 		return SignedIn{}, err
 	}
 	if !needed || by != nil {
-		return s.beginWith(ctx, p, from, by, func(opened Session) error { return s.store.Join(ctx, applied, p, opened, joined) })
+		return s.beginWith(ctx, &p, from, by, func(opened Session) error { return s.store.Join(ctx, applied, &p, opened) })
 	}
-	if err := s.store.Join(ctx, applied, p, Session{}, joined); err != nil {
+	if err := s.store.Join(ctx, applied, &p, Session{}); err != nil {
 		return SignedIn{}, err
 	}
 	return s.afterPassword(ctx, p, from, factor.Proof{}, "")
@@ -184,12 +178,8 @@ func (s *Sessions) admit(ctx context.Context, p person.Person, from Client, by *
 // precheck avoids hashing a password for an application that would be refused. The store checks
 // again when it saves. The address is checked last, so that people who cannot join do not learn who
 // has an account.
-func (s *Sessions) precheck(ctx context.Context, in tenant.ID, applied admission.Application) error {
-	found, err := s.store.AdmissionConditions(ctx, in, applied)
-	if err != nil {
-		return err
-	}
-	if err := found.Admit(applied); err != nil {
+func (s *Sessions) precheck(ctx context.Context, in tenant.ID, applied admission.JoinRequest) error {
+	if err := s.store.Admissible(ctx, in, applied); err != nil {
 		return err
 	}
 	return s.requireFree(ctx, in, applied.Email)
@@ -285,11 +275,11 @@ func (s *Sessions) personAt(ctx context.Context, in tenant.ID, address string) (
 }
 
 func (s *Sessions) begin(ctx context.Context, p person.Person, from Client, save func(Session) error) (SignedIn, error) {
-	return s.beginWith(ctx, p, from, nil, save)
+	return s.beginWith(ctx, &p, from, nil, save)
 }
 
 // beginWith is begin for a person who signed in with an account, or with a password if by is nil.
-func (s *Sessions) beginWith(ctx context.Context, p person.Person, from Client, by *identity.Account, save func(Session) error) (SignedIn, error) {
+func (s *Sessions) beginWith(ctx context.Context, p *person.Person, from Client, by *identity.Account, save func(Session) error) (SignedIn, error) {
 	id, err := s.cfg.NewID()
 	if err != nil {
 		return SignedIn{}, err
@@ -298,11 +288,11 @@ func (s *Sessions) beginWith(ctx context.Context, p person.Person, from Client, 
 }
 
 // open is beginWith for a session whose id is known already.
-func (s *Sessions) open(ctx context.Context, id ID, p person.Person, from Client, by *identity.Account, save func(Session) error) (SignedIn, error) {
+func (s *Sessions) open(ctx context.Context, id ID, p *person.Person, from Client, by *identity.Account, save func(Session) error) (SignedIn, error) {
 	if p.Expired(s.cfg.Now()) {
 		return SignedIn{}, s.refuse(ctx, p.Workspace, p.ID, person.ErrGuestExpired)
 	}
-	opened, token, err := New(id, p, s.cfg.Now(), s.cfg.Lifetimes)
+	opened, token, err := New(id, *p, s.cfg.Now(), s.cfg.Lifetimes)
 	if err != nil {
 		return SignedIn{}, err
 	}
@@ -313,7 +303,7 @@ func (s *Sessions) open(ctx context.Context, id ID, p person.Person, from Client
 	if err := save(opened); err != nil {
 		return SignedIn{}, err
 	}
-	return s.signed(ctx, p, &opened, token)
+	return s.signed(ctx, *p, &opened, token)
 }
 
 func (s *Sessions) signed(ctx context.Context, p person.Person, on *Session, token Token) (SignedIn, error) {

@@ -44,12 +44,11 @@ func (w *work) Verify(_ context.Context, hash person.PasswordHash, password stri
 type memory struct {
 	session.Store
 
-	mu         sync.Mutex
-	people     map[person.Email]person.Person
-	conditions admission.Conditions
-	away       error
-	rehashed   person.PasswordHash
-	audited    []audit.Entry
+	mu       sync.Mutex
+	people   map[person.Email]person.Person
+	away     error
+	rehashed person.PasswordHash
+	audited  []audit.Entry
 }
 
 func (m *memory) PersonByEmail(_ context.Context, _ tenant.ID, email person.Email) (person.Person, error) {
@@ -65,20 +64,16 @@ func (m *memory) PersonByEmail(_ context.Context, _ tenant.ID, email person.Emai
 	return p, nil
 }
 
-func (m *memory) AdmissionConditions(context.Context, tenant.ID, admission.Application) (admission.Conditions, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.conditions, m.away
-}
+func (m *memory) Admissible(context.Context, tenant.ID, admission.JoinRequest) error { return m.away }
 
 func (m *memory) SignInSettings(context.Context, tenant.ID) (identity.Settings, error) {
 	return identity.Settings{}, m.away
 }
 
-func (m *memory) Join(_ context.Context, _ admission.Application, p person.Person, _ session.Session, _ ...person.Fact) error {
+func (m *memory) Join(_ context.Context, _ admission.JoinRequest, p *person.Person, _ session.Session) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.people[p.Email] = p
+	m.people[p.Email] = *p
 	return nil
 }
 

@@ -43,7 +43,12 @@ func Archived() []pgcopy.Table {
 			In: map[string]string{"external_id": "coalesce(r.external_id, '')", "self_joined": "coalesce(r.self_joined, '{}')"},
 		},
 		{Name: "group_members", Columns: []string{"group_id", "person_id"}, Order: "group_id, person_id"},
-		{Name: "invitations", Columns: []string{"id", "email", "code_hash", "created_at", "expires_at", "guest"}, Order: "id"},
+		{
+			Name: "invitations", Columns: []string{"id", "email", "code_hash", "created_at", "expires_at", "guest", "created_by"}, Order: "id",
+			// Earlier archives do not say who has invited.
+			In: map[string]string{"created_by": `coalesce(r.created_by, (select id from people where id::text = r.guest -> 'shares' -> 0 ->> 'by'),
+				(select id from people where role = 'owner'))`},
+		},
 		{
 			Name:    "links",
 			Columns: []string{"id", "note_id", "person_id", "hash", "password", "preview", "role", "created_at", "expires_at", "visits", "visited_at", "below"}, Order: "id",

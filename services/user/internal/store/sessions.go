@@ -12,9 +12,12 @@ import (
 
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/change"
+	"noteworks.dev/services/user/internal/invitation"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 // maxSessions is the maximum number of a person's sessions. A new one ends the oldest.
@@ -59,28 +62,28 @@ func (r sessionRow) session() session.Session {
 	}
 }
 
-// Join saves a new person and their first session if they are admitted. It also deletes an
-// invitation for their address, even if they did not need it.
-func (s *Store) Join(ctx context.Context, a admission.Application, p person.Person, opened session.Session, facts ...person.Fact) error {
+// Admissible returns the reason to refuse a join request.
+func (s *Store) Admissible(ctx context.Context, in tenant.ID, r admission.JoinRequest) error {
+	return s.in(ctx, in, func(tx *gorm.DB) error {
+		policy, err := workspace.ReadPolicy(tx)
+		if err == nil {
+			_, err = invitation.Check(tx, policy, r)
+		}
+		return err
+	})
+}
+
+// Join saves a new person and their first session if they are admitted.
+func (s *Store) Join(ctx context.Context, r admission.JoinRequest, p *person.Person, opened session.Session) error {
 	return s.in(ctx, p.Workspace, func(tx *gorm.DB) error {
-		if err := admit(tx, p.Workspace, a, p.Guest); err != nil {
+		events, err := invitation.Admit(tx, p, r)
+		if err != nil {
 			return err
 		}
-		if err := exec(tx, "use invitation", "delete from invitations where email = ?", string(p.Email)); err != nil {
+		if err := change.Publish(tx, s.db, p.Workspace, events...); err != nil || opened.ID == "" {
 			return err
 		}
-		if err := person.Add(tx, p); err != nil {
-			return err
-		}
-		if err := s.auditFacts(tx, p.Workspace, facts); err != nil {
-			return err
-		}
-		if opened.ID != "" {
-			if err := s.addSession(tx, opened); err != nil {
-				return err
-			}
-		}
-		return s.appendEvents(tx, p.Workspace, messages(facts)...)
+		return s.addSession(tx, opened)
 	})
 }
 

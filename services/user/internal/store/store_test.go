@@ -20,6 +20,8 @@ import (
 	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/invitation"
+	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
@@ -76,21 +78,31 @@ func someone(t *testing.T, in tenant.ID, name person.Name, as person.Role) perso
 	}
 }
 
-// invite creates an invitation that is valid for an hour.
-func (w *world) invite(t *testing.T, in tenant.ID, email person.Email) (admission.Invitation, onetime.Code) {
+// ownerOf returns the owner of a workspace, with a session.
+func (w *world) ownerOf(t *testing.T, in tenant.ID) person.Actor {
 	t.Helper()
-	code := onetime.Code(newID(t))
-	i := admission.Invitation{
-		ID: admission.ID(newID(t)), Workspace: in, Email: email, CodeHash: code.Hash(), CreatedAt: time.Now(), ExpiresAt: time.Now().Add(time.Hour),
+	owner, err := w.store.Owner(t.Context(), in)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if err := w.store.Invite(t.Context(), i); err != nil {
+	s, _, _ := session.New(session.ID(newID(t)), owner, time.Now(), session.Lifetimes{Absolute: time.Hour, Idle: time.Hour})
+	if err := w.store.Open(t.Context(), owner, s, ""); err != nil {
+		t.Fatal(err)
+	}
+	return person.Actor{Person: owner, Session: string(s.ID)}
+}
+
+func (w *world) invite(t *testing.T, in tenant.ID, email string) (invitation.Invitation, onetime.Code) {
+	t.Helper()
+	i, code, err := invitation.Invitations{DB: w.data}.Invite(t.Context(), w.ownerOf(t, in), email, nil, mail.Post{})
+	if err != nil {
 		t.Fatal(err)
 	}
 	return i, code
 }
 
-func applicationOf(p person.Person) admission.Application {
-	return admission.Application{Email: p.Email, At: p.CreatedAt}
+func applicationOf(p person.Person) admission.JoinRequest {
+	return admission.JoinRequest{Email: p.Email, At: p.CreatedAt}
 }
 
 func (w *world) join(t *testing.T, in tenant.ID, name person.Name) (person.Person, session.Session) {
@@ -100,7 +112,7 @@ func (w *world) join(t *testing.T, in tenant.ID, name person.Name) (person.Perso
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := w.store.Join(t.Context(), applicationOf(p), p, s, p.Registered()); err != nil {
+	if err := w.store.Join(t.Context(), applicationOf(p), &p, s); err != nil {
 		t.Fatal(err)
 	}
 	return p, s
@@ -117,6 +129,7 @@ func TestTheDatabaseKeepsWorkspacesApart(t *testing.T) {
 	rename := func(p *person.Person) ([]person.Fact, error) { return p.Rename("Eve"), nil }
 	allow := func(*person.Person) ([]person.Fact, error) { return nil, nil }
 	seen := func(*session.Session) ([]person.Fact, error) { return nil, errors.New("the session was seen") }
+	invitations, stranger := invitation.Invitations{DB: w.data}, w.ownerOf(t, acme)
 	before := w.db.Count(t, "select count(*) from outbox")
 
 	for name, err := range map[string]error{
@@ -127,7 +140,7 @@ func TestTheDatabaseKeepsWorkspacesApart(t *testing.T) {
 		"reactivate": second(w.store.Reactivate(t.Context(), acme, ann.ID, func(p *person.Person, _ person.MemberLimit) ([]person.Fact, error) {
 			return p.Rename("Eve"), nil
 		})),
-		"revoke":    w.store.RevokeInvitation(t.Context(), acme, invited.ID),
+		"revoke":    invitations.Revoke(t.Context(), stranger, invited.ID),
 		"signed in": second(w.store.SignedIn(t.Context(), acme, ann.ID, on.ID, time.Now())),
 		"refresh":   second(w.store.Change(t.Context(), acme, on.ID, seen)),
 	} {
@@ -139,15 +152,15 @@ func TestTheDatabaseKeepsWorkspacesApart(t *testing.T) {
 	if err != nil || len(all) != 1 || all[0].Role != person.Owner {
 		t.Errorf("acme lists %v, %v", all, err)
 	}
-	if open, err := w.store.Invitations(t.Context(), acme, time.Now(), "", 100); err != nil || len(open) != 0 {
+	if open, err := invitations.List(t.Context(), stranger, "", 100); err != nil || len(open.Invitations) != 0 {
 		t.Errorf("acme's invitations are %v, %v", open, err)
 	}
-	bob := admission.Application{Email: invited.Email, Code: code, At: time.Now()}
-	if there, err := w.store.AdmissionConditions(t.Context(), acme, bob); err != nil || there.Invited {
-		t.Errorf("Bob may join %+v, %v", there, err)
+	bob := admission.JoinRequest{Email: invited.Email, Code: code, At: time.Now()}
+	if err := w.store.Admissible(t.Context(), acme, bob); !errors.Is(err, admission.ErrInvitationInvalid) {
+		t.Errorf("Bob may join: %v", err)
 	}
-	if here, err := w.store.AdmissionConditions(t.Context(), ours, bob); err != nil || !here.Invited {
-		t.Errorf("Bob may not join: %+v, %v", here, err)
+	if err := w.store.Admissible(t.Context(), ours, bob); err != nil {
+		t.Errorf("Bob may not join: %v", err)
 	}
 	if n := w.db.Count(t, "select count(*) from outbox") - before; n != 0 {
 		t.Errorf("appended %d events", n)
@@ -326,7 +339,7 @@ func TestAChangeWithoutItsEventIsRolledBack(t *testing.T) {
 		"reactivate": second(mute.Reactivate(t.Context(), ours, ann.ID, func(p *person.Person, _ person.MemberLimit) ([]person.Fact, error) {
 			return p.Rename("Eve"), nil
 		})),
-		"sign up":            mute.Join(t.Context(), applicationOf(stranger), stranger, s, stranger.Registered()),
+		"sign up":            mute.Join(t.Context(), applicationOf(stranger), &stranger, s),
 		"delete a workspace": mute.DeleteWorkspace(t.Context(), ours),
 		"apply a new one":    applyWith(t.Context(), mute, tenant.ID(newID(t)), "new"),
 		"move one":           applyWith(t.Context(), mute, ours, "moved"),
@@ -401,7 +414,7 @@ func TestConcurrentSignUpsDoNotExceedTheMembersLimit(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		all.Go(func() { count(store.Join(t.Context(), applicationOf(p), p, s, p.Registered())) })
+		all.Go(func() { count(store.Join(t.Context(), applicationOf(p), &p, s)) })
 	}
 	for _, id := range waiting {
 		all.Go(func() {

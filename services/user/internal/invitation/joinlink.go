@@ -1,10 +1,13 @@
-package admission
+package invitation
 
 import (
 	"context"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
 )
@@ -17,24 +20,18 @@ const Anybody person.Email = ""
 const maxLinkDays = 30
 
 // CreateJoinLink replaces an earlier join link. Only this call returns the code.
-func (s *Invitations) CreateJoinLink(ctx context.Context, by person.Actor, days int) (Invitation, onetime.Code, error) {
+func (s Invitations) CreateJoinLink(ctx context.Context, by person.Actor, days int) (Invitation, onetime.Code, error) {
 	if err := by.Require(person.ManagePeople); err != nil {
 		return Invitation{}, onetime.None, err
 	}
 	if days < 1 || days > maxLinkDays {
 		return Invitation{}, onetime.None, errs.Invalid("invalid-expiry", "A join link lasts 1 to %d days.", maxLinkDays).WithField("expiresInDays")
 	}
-	made, code, err := s.draft(by, Anybody, time.Duration(days)*24*time.Hour)
-	if err != nil {
-		return Invitation{}, onetime.None, err
-	}
-	return made, code, s.store.Invite(ctx, made)
+	now := s.DB.Now()
+	return s.issue(ctx, by, Invitation{Email: Anybody, CreatedAt: now, ExpiresAt: now.Add(time.Duration(days) * 24 * time.Hour)}, mail.Post{})
 }
 
 // JoinLinks returns the join link if there is one that has not expired.
-func (s *Invitations) JoinLinks(ctx context.Context, by person.Actor) ([]Invitation, error) {
-	if err := by.Require(person.ManagePeople); err != nil {
-		return nil, err
-	}
-	return s.store.JoinLinks(ctx, by.Workspace, s.cfg.Now())
+func (s Invitations) JoinLinks(ctx context.Context, by person.Actor) ([]Invitation, error) {
+	return s.open(ctx, by, func(tx *gorm.DB) *gorm.DB { return tx.Where("email = ?", Anybody) })
 }

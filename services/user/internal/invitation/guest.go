@@ -1,4 +1,4 @@
-package admission
+package invitation
 
 import (
 	"slices"
@@ -11,16 +11,16 @@ import (
 // maxShares limits the notes of one invitation.
 const maxShares = 50
 
-// Guest has the terms on which somebody joins as a guest.
+// Guest says for how long and with which notes somebody joins as a guest.
 type Guest struct {
 	// Until is when their access ends; zero for never.
 	Until  time.Time             `json:"until,omitzero"`
 	Shares []person.PendingShare `json:"shares,omitempty"`
 }
 
-// Replace takes over the shares that by promised in an earlier invitation. Those of others end: by has the new code, and
-// could join with it.
-func (g *Guest) Replace(earlier *Guest, by person.ID) error {
+// inherit takes over the pending shares of by from an earlier invitation. It drops those of others,
+// because by has the new code and could join with it.
+func (g *Guest) inherit(earlier *Guest, by person.ID) error {
 	if g == nil || earlier == nil {
 		return nil
 	}
@@ -35,25 +35,16 @@ func (g *Guest) Replace(earlier *Guest, by person.ID) error {
 	return nil
 }
 
-// Apply makes a new person a guest on these terms, and returns the fact that they joined. With nil, they are a member.
-func (g *Guest) Apply(p *person.Person) person.Registered {
-	if g == nil {
-		return p.Registered()
-	}
-	p.Guest, p.GuestUntil = true, g.Until
-	return p.Registered(g.Shares...)
-}
-
-// GuestDraft is the unchecked input for Guest.
-type GuestDraft struct {
+// GuestParams is the unchecked input for Guest.
+type GuestParams struct {
 	Days int
 	// Note and Role are empty without a share. The caller checks that the actor may share the note.
 	Note, Role string
 }
 
-func (d *GuestDraft) terms(by person.ID, now time.Time) (*Guest, error) {
+func (d *GuestParams) guest(by person.ID, now time.Time) (*Guest, error) {
 	if d == nil {
-		return nil, nil //nolint:nilnil // a member has none
+		return nil, nil // a member has none
 	}
 	until, err := person.GuestEnd(now, d.Days)
 	switch {
