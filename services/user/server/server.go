@@ -32,6 +32,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/accesstoken"
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/apitoken"
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
@@ -141,10 +142,10 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	signer := accesstoken.NewSigner(s.keys, cfg.AccessTokenLife, cfg.Now)
 	providers := oidc.New(cfg.SignIn.Issuer, cfg.Now, s.tel)
 	factors := s.factors(hasher, jobs)
-	sessions := session.NewSessions(store, hasher, signer, session.Config{
-		Lifetimes: cfg.lifetimes(), Now: cfg.Now, NewID: newID, Methods: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
+	sessions := &session.Sessions{
+		DB: s.db, Hasher: hasher, Signer: signer, Lifetimes: cfg.lifetimes(), Defaults: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
 		Refusals: ratelimit.NewShared("refusal", refusalsPerMinute, refusalsAtOnce, s.db.DB, cfg.Now),
-	})
+	}
 	workspaces := workspace.NewWorkspaces(store, hasher, s.meter(), workspace.Config{
 		Now: cfg.Now, NewID: newID, Base: cfg.BaseDomain, AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
 	})
@@ -157,7 +158,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	tokens := apitoken.Tokens{DB: s.db, Signer: signer}
 
 	api := rest.API{
-		Sessions: sessions, People: people, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
+		Sessions: sessions, People: people, Accounts: account.Accounts{DB: s.db, Hasher: hasher}, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
 		SCIM:      scim.New(store, groups, scim.Config{Now: cfg.Now, NewID: newID}),
 		Factors:   factors,

@@ -151,12 +151,8 @@ func (f Factors) Choose(ctx context.Context, by person.Actor, required bool) err
 }
 
 func (f Factors) withPassword(ctx context.Context, by person.Actor, password string, do func(*Set) ([]change.Event, error)) error {
-	ok, _, err := f.Hasher.Verify(ctx, by.Password, password)
-	if err != nil {
+	if err := by.VerifyPassword(ctx, f.Hasher, password); err != nil {
 		return err
-	}
-	if !ok {
-		return person.ErrWrongPassword
 	}
 	return f.update(ctx, by.Person, do)
 }

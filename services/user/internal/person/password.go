@@ -39,6 +39,18 @@ type Hasher interface {
 	Verify(ctx context.Context, hash PasswordHash, password string) (ok, outdated bool, err error)
 }
 
+// VerifyPassword returns ErrWrongPassword unless the actor has signed in and gives their password.
+func (a Actor) VerifyPassword(ctx context.Context, hasher Hasher, password string) error {
+	if err := a.RequireSession(); err != nil {
+		return err
+	}
+	ok, _, err := hasher.Verify(ctx, a.Password, password)
+	if err == nil && !ok {
+		return ErrWrongPassword
+	}
+	return err
+}
+
 //go:embed common_passwords.txt
 var commonPasswords string
 

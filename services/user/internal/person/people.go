@@ -227,12 +227,9 @@ func (r Registration) Check() (CheckedRegistration, error) {
 }
 
 // Person hashes the password and returns the new person. It saves nothing.
-func (r CheckedRegistration) Person(ctx context.Context, in tenant.ID, as Role, id ID, hasher Hasher, now time.Time) (Person, error) {
+func (r CheckedRegistration) Person(ctx context.Context, in tenant.ID, as Role, hasher Hasher, now time.Time) (Person, error) {
 	hash, err := hasher.Hash(ctx, r.password)
-	if err != nil {
-		return Person{}, err
-	}
-	return Person{
-		ID: id, Workspace: in, Email: r.Email, Name: r.Name, Role: as, Active: true, Password: hash, Version: 1, CreatedAt: now,
-	}, nil
+	p := New(in, r.Email, r.Name, now)
+	p.Role, p.Password = as, hash
+	return p, err
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -44,6 +45,11 @@ type Person struct {
 	// Version increases by one with each change that is published.
 	Version   int32
 	CreatedAt time.Time
+}
+
+// New returns an active member without a password. It saves nothing.
+func New(in tenant.ID, email Email, name Name, now time.Time) Person {
+	return Person{ID: postgres.NewID[ID](), Workspace: in, Email: email, Name: name, Role: Member, Active: true, Version: 1, CreatedAt: now}
 }
 
 // NextEmail is an address that becomes a person's when they show the code that was sent there.

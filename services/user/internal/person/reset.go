@@ -36,12 +36,3 @@ func (p *Person) MayReset(code onetime.Code, now time.Time) error {
 	}
 	return nil
 }
-
-// ResetPassword replaces the password, and ends the Reset and all sessions but keep.
-func (p *Person) ResetPassword(code onetime.Code, next PasswordHash, keep string, now time.Time) ([]Fact, error) {
-	if err := p.MayReset(code, now); err != nil {
-		return nil, err
-	}
-	p.Password, p.Reset, p.NextEmail = next, Reset{}, NextEmail{}
-	return []Fact{SessionsEnded{ID: p.ID, Keep: keep, Reason: PasswordChanged}}, nil
-}

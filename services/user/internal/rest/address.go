@@ -29,7 +29,7 @@ func (a *API) RequestEmailChange(ctx context.Context, request userrest.RequestEm
 	if err := admit(ctx, a.Letters, string(me.ID)); err != nil { // it also limits guessing the password
 		return nil, err
 	}
-	return userrest.RequestEmailChange202Response{}, a.Sessions.RequestAddress(ctx, me, to, password, a.postOf(c))
+	return userrest.RequestEmailChange202Response{}, a.Accounts.RequestEmail(ctx, me, to, password, a.postOf(c))
 }
 
 // ConfirmEmailChange changes the address of the signed-in person.
@@ -39,6 +39,6 @@ func (a *API) ConfirmEmailChange(ctx context.Context, request userrest.ConfirmEm
 	if code == onetime.None || len(code) > 100 {
 		return nil, errs.Invalid("invalid-code", "This is no code for a new address. Please open the whole link.").WithField("code")
 	}
-	changed, err := a.Sessions.ConfirmAddress(ctx, actor(ctx), code, a.postOf(c))
+	changed, err := a.Accounts.ConfirmEmail(ctx, actor(ctx), code, a.postOf(c))
 	return userrest.ConfirmEmailChange200JSONResponse(a.selfOf(person.Actor{Person: changed})), err
 }

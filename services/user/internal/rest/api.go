@@ -19,6 +19,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/apitoken"
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
@@ -43,6 +44,7 @@ type API struct {
 	Sessions    *session.Sessions
 	Factors     factor.Factors
 	OAuth       oauth.Server
+	Accounts    account.Accounts
 	People      *person.People
 	Invitations invitation.Invitations
 	Groups      group.Groups

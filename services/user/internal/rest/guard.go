@@ -14,8 +14,6 @@ import (
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/session"
-	"noteworks.dev/services/user/internal/tenant"
 )
 
 // refuseOddRequests rejects requests that two programs could interpret differently: duplicate
@@ -110,12 +108,11 @@ func (a *API) authenticate(c *gin.Context) {
 		return
 	}
 	claimed, _ := auth.From(ctx)
-	acting, err := a.Sessions.Actor(ctx, tenant.ID(claimed.WorkspaceID), person.ID(claimed.PersonID), session.ID(claimed.SessionID))
+	acting, err := a.Sessions.Actor(ctx, claimed)
 	if err != nil {
 		fail(c, err)
 		return
 	}
-	acting.Credential = person.Credential(claimed.Scope)
 	from.Actor, from.Session = acting.ID, acting.Session
 	c.Request = c.Request.WithContext(audit.From(context.WithValue(ctx, actorKey{}, acting), from))
 }

@@ -2,7 +2,6 @@ package rest
 
 import (
 	"context"
-	"strings"
 
 	"github.com/gin-gonic/gin"
 	"golang.org/x/text/language"
@@ -38,7 +37,8 @@ var languages = language.NewMatcher([]language.Tag{language.English, language.Ge
 // SendPasswordReset sends a link for a new password, if the address has an account.
 func (a *API) SendPasswordReset(ctx context.Context, request userrest.SendPasswordResetRequestObject) (userrest.SendPasswordResetResponseObject, error) {
 	c, ctx := incoming(ctx)
-	if _, err := person.ParseEmail(request.Body.Email); err != nil {
+	email, err := person.ParseEmail(request.Body.Email)
+	if err != nil {
 		return nil, err
 	}
 	if !a.SendsMail {
@@ -48,10 +48,10 @@ func (a *API) SendPasswordReset(ctx context.Context, request userrest.SendPasswo
 	if err != nil {
 		return nil, err
 	}
-	if err := admit(ctx, a.Letters, string(in)+" "+strings.ToLower(strings.TrimSpace(request.Body.Email))); err != nil {
+	if err := admit(ctx, a.Letters, string(in)+" "+string(email)); err != nil {
 		return nil, err
 	}
-	if err := a.Sessions.SendReset(ctx, in, request.Body.Email, a.postOf(c)); err != nil {
+	if err := a.Sessions.SendReset(ctx, in, email, a.postOf(c)); err != nil {
 		return nil, err
 	}
 	return userrest.SendPasswordReset202Response{}, nil

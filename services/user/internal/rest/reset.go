@@ -37,8 +37,8 @@ func (a *API) ResetPassword(ctx context.Context, request userrest.ResetPasswordR
 	if err != nil {
 		return nil, err
 	}
-	takeBack := request.Body.EndTokensAndLinks != nil && *request.Body.EndTokensAndLinks
-	signed, err := a.Sessions.Reset(ctx, in, a.clientOf(c), id, code, request.Body.Password, takeBack, proofOf(request.Body.FactorCode, request.Body.Passkey))
+	reclaim := request.Body.EndTokensAndLinks != nil && *request.Body.EndTokensAndLinks
+	signed, err := a.Sessions.Reset(ctx, in, a.clientOf(c), id, code, request.Body.Password, reclaim, proofOf(request.Body.FactorCode, request.Body.Passkey))
 	if err != nil {
 		return nil, asking(err)
 	}
@@ -49,7 +49,7 @@ func (a *API) ResetPassword(ctx context.Context, request userrest.ResetPasswordR
 	}, nil
 }
 
-// parseResetCode reverses AllowPasswordReset. Only the store knows whether the code is valid.
+// parseResetCode reverses AllowPasswordReset. Only the database knows whether the code is valid.
 func parseResetCode(text string) (person.ID, onetime.Code, error) {
 	id, secret, _ := strings.Cut(strings.TrimSpace(text), ".")
 	if !isID(id) || secret == "" || len(text) > 100 {

@@ -14,7 +14,7 @@ func (s *Sessions) BeginCheck(ctx context.Context, by person.Actor, callback str
 		return "", a, identity.Check{}, err
 	}
 	a.Workspace, a.Test = by.Workspace, true
-	address, a, err := s.cfg.Providers.Begin(ctx, at, callback, a)
+	address, a, err := s.Providers.Begin(ctx, at, callback, a)
 	if err != nil {
 		return "", a, identity.Failed(err), nil
 	}
@@ -32,7 +32,7 @@ func (s *Sessions) FinishCheck(
 	if err := a.Check(by.Workspace, at, got); err != nil {
 		return identity.Failed(err), a.Again(at, err), nil
 	}
-	account, err := s.cfg.Providers.Finish(ctx, at, callback, got.Code, a)
+	account, err := s.Providers.Finish(ctx, at, callback, got.Code, a)
 	if err != nil {
 		return identity.Failed(err), nil, nil
 	}

@@ -10,12 +10,6 @@ import (
 	"noteworks.dev/services/user/internal/person"
 )
 
-// Factors is the second step of signing in with a password. factor.Factors describes it.
-type Factors interface {
-	Needed(ctx context.Context, p person.Person) (bool, error)
-	Pass(ctx context.Context, p person.Person, at factor.Site, proof factor.Proof) (recoveryCodes []string, err error)
-}
-
 // Site returns where the client uses the workspace, for passkeys.
 func (c Client) Site() factor.Site {
 	u, err := url.Parse(strings.ToLower(c.Origin))
@@ -27,7 +21,7 @@ func (c Client) Site() factor.Site {
 
 // secondStep is factor.Pass that records a wrong proof as a failed sign-in.
 func (s *Sessions) secondStep(ctx context.Context, p person.Person, from Client, proof factor.Proof) (recoveryCodes []string, _ error) {
-	codes, err := s.cfg.Factors.Pass(ctx, p, from.Site(), proof)
+	codes, err := s.Factors.Pass(ctx, p, from.Site(), proof)
 	if errors.Is(err, factor.ErrWrong) {
 		err = s.refuse(ctx, p.Workspace, p.ID, err)
 	}

@@ -6,21 +6,18 @@ import (
 	"log/slog"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
-
-// Link waits for a person to prove with their password that an account at a provider is theirs.
-type Link struct {
-	Account  identity.ID
-	Person   person.ID
-	CodeHash []byte
-	Until    time.Time
-}
 
 // LinkError means that the address of an account has a person here who has a password. Signing in
 // with it and Code links the account.
@@ -36,8 +33,8 @@ func (*LinkError) Unwrap() error { return errLink }
 
 // Methods returns the ways to sign in to the workspace.
 func (s *Sessions) Methods(ctx context.Context, in tenant.ID) (identity.Methods, error) {
-	own, err := s.store.SignInSettings(ctx, in)
-	return s.cfg.Methods.With(own), err
+	own, err := postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (identity.Settings, error) { return workspace.ReadSignIn(tx, s.DB, in) })
+	return s.Defaults.With(own), err
 }
 
 // BeginAtProvider returns the provider's address for signing in to the workspace. a is zero, or follows an
@@ -48,7 +45,7 @@ func (s *Sessions) BeginAtProvider(ctx context.Context, in tenant.ID, callback s
 		return "", identity.Attempt{}, err
 	}
 	a.Workspace = in
-	return s.cfg.Providers.Begin(ctx, at, callback, a)
+	return s.Providers.Begin(ctx, at, callback, a)
 }
 
 // AgainError means that the provider has refused a scope, and that Next may work.
@@ -77,7 +74,7 @@ func (s *Sessions) FinishAtProvider(
 		}
 		return SignedIn{}, err
 	}
-	account, err := s.cfg.Providers.Finish(ctx, at, callback, got.Code, a)
+	account, err := s.Providers.Finish(ctx, at, callback, got.Code, a)
 	if err != nil {
 		return SignedIn{}, err
 	}
@@ -86,28 +83,31 @@ func (s *Sessions) FinishAtProvider(
 		return SignedIn{}, s.refuse(ctx, in, "", err)
 	}
 	for _, warning := range account.Warnings() {
-		s.cfg.Log.WarnContext(ctx, "identity provider needs attention", slog.String("workspace_id", string(in)), slog.String("advice", warning))
+		s.Log.WarnContext(ctx, "identity provider needs attention", slog.String("workspace_id", string(in)), slog.String("advice", warning))
 	}
-	applied := admission.JoinRequest{Email: email, Code: invitation, Verified: true, At: s.cfg.Now()}
-	signed, err := s.enter(ctx, in, from, account, applied, methods.Password)
+	request := admission.JoinRequest{Email: email, Code: invitation, Verified: true, At: s.DB.Now()}
+	signed, err := s.enter(ctx, in, from, account, request, methods.Password)
 	if errors.Is(err, person.ErrEmailTaken) { // they joined at the same time
-		signed, err = s.enter(ctx, in, from, account, applied, methods.Password)
+		signed, err = s.enter(ctx, in, from, account, request, methods.Password)
 	}
 	signed.Groups = account.Groups
 	return signed, err
 }
 
-// enter signs in the account's person, or the one with its verified address. Where that person
-// could prove with a password who they are, they have to.
-func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by identity.Account, applied admission.JoinRequest, passwords bool) (SignedIn, error) {
-	p, err := s.store.PersonByIdentity(ctx, in, by.ID)
-	linked := err == nil
-	if errors.Is(err, person.ErrNotFound) {
-		p, err = s.store.PersonByEmail(ctx, in, applied.Email)
-	}
+// enter signs in the account's person, or the one with its verified address, or a new one without a
+// password. A person who could prove with a password who they are has to.
+func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by identity.Account, r admission.JoinRequest, passwords bool) (SignedIn, error) {
+	var linked bool
+	p, err := postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (person.Person, error) {
+		p, err := linkedTo(tx, by.ID)
+		if linked = err == nil; errors.Is(err, person.ErrNotFound) {
+			return person.ByEmail(tx, r.Email)
+		}
+		return p, err
+	})
 	switch {
 	case errors.Is(err, person.ErrNotFound):
-		return s.joinWith(ctx, in, from, by, applied)
+		return s.open(ctx, postgres.NewID[ID](), person.New(in, r.Email, by.PersonName(r.Email), r.At), from, &by, admit(r))
 	case err != nil:
 		return SignedIn{}, err
 	case !p.Active:
@@ -115,43 +115,33 @@ func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by iden
 	case !linked && passwords && p.Password != "":
 		return SignedIn{}, s.offerLink(ctx, p, by.ID)
 	case !linked:
-		if p, err = s.claim(ctx, p); err != nil {
+		if p, err = s.reclaim(ctx, p); err != nil {
 			return SignedIn{}, err
 		}
 	}
-	return s.beginWith(ctx, &p, from, &by, func(opened Session) error { return s.store.Open(ctx, p, opened, "") })
+	return s.open(ctx, postgres.NewID[ID](), p, from, &by, unchanged(p.Password))
 }
 
-// claim ends the sessions, the password, the API tokens and the public links of a person who has
-// proved only their address: somebody else may have signed up with it. The owner's address and first
-// password come from the administrator, so they stay.
-func (s *Sessions) claim(ctx context.Context, p person.Person) (person.Person, error) {
+// reclaim revokes the password and all credentials of a person who has proved only their address:
+// somebody else may have signed up with it. The owner's address and first password come from the
+// administrator, so they stay.
+func (s *Sessions) reclaim(ctx context.Context, p person.Person) (person.Person, error) {
 	if p.Password == "" || p.Role == person.Owner {
 		return p, nil
 	}
-	return s.store.Update(ctx, p.Workspace, p.ID, func(p *person.Person) ([]person.Fact, error) {
-		facts, err := p.SetPassword(p.Password, "", "")
-		return append(facts, person.TakenBack{ID: p.ID}), err
+	return change.DoPerson(ctx, s.DB, p.Workspace, p.ID, func(p *person.Person) ([]change.Event, error) {
+		p.Password = ""
+		return []change.Event{change.AccountReclaimed{Person: *p}}, nil
 	})
 }
 
-// joinWith creates a person without a password.
-func (s *Sessions) joinWith(ctx context.Context, in tenant.ID, from Client, by identity.Account, applied admission.JoinRequest) (SignedIn, error) {
-	id, err := s.cfg.NewID()
-	if err != nil {
-		return SignedIn{}, err
-	}
-	p := person.Person{
-		ID: person.ID(id), Workspace: in, Email: applied.Email, Name: by.PersonName(applied.Email), Role: person.Member, Active: true, Version: 1, CreatedAt: applied.At,
-	}
-	return s.admit(ctx, p, from, &by, applied)
-}
-
 // offerLink returns a LinkError.
-func (s *Sessions) offerLink(ctx context.Context, p person.Person, account identity.ID) error {
+func (s *Sessions) offerLink(ctx context.Context, p person.Person, id identity.ID) error {
 	code := onetime.New()
-	l := Link{Account: account, Person: p.ID, CodeHash: code.Hash(), Until: s.cfg.Now().Add(identity.AttemptLife)}
-	if err := s.store.SaveLink(ctx, p.Workspace, l); err != nil {
+	waiting := account{
+		WorkspaceID: p.Workspace, Issuer: id.Issuer, Subject: id.Subject, PersonID: p.ID, LinkHash: code.Hash(), LinkUntil: s.DB.Now().Add(identity.AttemptLife),
+	}
+	if err := s.DB.In(ctx, p.Workspace, waiting.save); err != nil {
 		return err
 	}
 	return &LinkError{Code: code}
@@ -160,20 +150,36 @@ func (s *Sessions) offerLink(ctx context.Context, p person.Person, account ident
 // Link links the account that a LinkError was about, after p signed in with their password. It does
 // nothing if the code is not for p, or has expired.
 func (s *Sessions) Link(ctx context.Context, p person.Person, code onetime.Code) error {
-	return s.store.ConfirmLink(ctx, p.Workspace, p.ID, code, s.cfg.Now())
+	return change.Do(ctx, s.DB, p.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
+		done := tx.Model(&account{}).Where("person_id = ? and link_hash = ? and link_until > ?", p.ID, code.Hash(), s.DB.Now()).Update("link_hash", []byte{})
+		if done.RowsAffected == 0 {
+			return nil, done.Error
+		}
+		return []change.Event{change.AccountLinked{Person: p.ID}}, nil
+	})
 }
 
-// LogoutAtProvider ends the sessions that a provider's logout token is about.
+// LogoutAtProvider ends the sessions that a provider's logout token is about. Sessions that began
+// after the token continue, so repeating an old one ends nothing.
 func (s *Sessions) LogoutAtProvider(ctx context.Context, in tenant.ID, token string) error {
 	at, err := s.provider(ctx, in)
 	if err != nil {
 		return err
 	}
-	l, err := s.cfg.Providers.Logout(ctx, at, token)
+	l, err := s.Providers.Logout(ctx, at, token)
 	if err != nil {
 		return err
 	}
-	return s.store.EndAtProvider(ctx, in, l)
+	const clockSkew = time.Minute
+	return change.Do(ctx, s.DB, in, func(tx *gorm.DB) (events []change.Event, err error) {
+		var ended []row
+		named := &row{Subject: l.Subject, ProviderSession: l.Session} // gorm leaves out an empty one
+		err = tx.Where("issuer = ? and created_at <= ?", l.Issuer, l.At.Add(clockSkew)).Where(named).Order("person_id, id").Find(&ended).Error
+		for _, r := range ended {
+			events = append(events, r.end(change.SignedOut)...)
+		}
+		return events, err
+	})
 }
 
 func (s *Sessions) provider(ctx context.Context, in tenant.ID) (identity.Provider, error) {
@@ -201,10 +207,10 @@ func (s *Session) bind(by identity.Account, now time.Time) {
 	}
 }
 
-// keep returns ErrEnded, and ends the session, if the workspace or the provider no longer allows
+// confirm returns ErrEnded, and ends the session, if the workspace or the provider no longer allows
 // it. With ask, it asks the provider. It finishes even if the browser has left: the provider may
 // have replaced the refresh token. groups are as in SignedIn.
-func (s *Sessions) keep(ctx context.Context, on Session, ask bool) (groups []string, err error) {
+func (s *Sessions) confirm(ctx context.Context, on Session, ask bool) (groups []string, err error) {
 	ctx = context.WithoutCancel(ctx)
 	methods, err := s.Methods(ctx, on.Workspace)
 	if err != nil {
@@ -216,20 +222,20 @@ func (s *Sessions) keep(ctx context.Context, on Session, ask bool) (groups []str
 	}
 	next, answer := identity.Secret(""), identity.ErrWithdrawn
 	if allowed {
-		next, groups, answer = s.cfg.Providers.Renew(ctx, *methods.Provider, on.Grant)
+		next, groups, answer = s.Providers.Renew(ctx, *methods.Provider, on.Grant)
 	}
-	goesOn := true
-	_, err = s.store.Change(ctx, on.Workspace, on.ID, func(have *Session) ([]person.Fact, error) {
-		if goesOn = have.Grant.Record(next, answer, s.cfg.Now()); !goesOn {
-			return []person.Fact{have.End(person.NotConfirmed)}, nil
+	continues := true
+	_, err = s.update(ctx, on.Workspace, on.ID, func(have *Session) ([]change.Event, error) {
+		if continues = have.Grant.Record(next, answer, s.DB.Now()); !continues {
+			return have.end(change.NotConfirmed), nil
 		}
 		return nil, nil
 	})
 	if answer != nil {
-		s.cfg.Log.WarnContext(ctx, "session not confirmed by the identity provider", slog.String("session_id", string(on.ID)),
-			slog.Bool("ended", !goesOn), slog.String("error", answer.Error()))
+		s.Log.WarnContext(ctx, "session not confirmed by the identity provider", slog.String("session_id", string(on.ID)),
+			slog.Bool("ended", !continues), slog.String("error", answer.Error()))
 	}
-	if err == nil && !goesOn {
+	if err == nil && !continues {
 		return nil, ErrEnded
 	}
 	return groups, err

@@ -3,85 +3,52 @@ package session_test
 import (
 	"context"
 	"errors"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
-	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/user/internal/admission"
-	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/job"
+	"noteworks.dev/services/internal/outbox"
+	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/ratelimit"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
-// work counts hashes and verifications. The hash of a password is the password itself.
+// work counts hashes and verifications. The hash of a password is the password, with a "!" for
+// each hash so far.
 type work struct {
 	mu             sync.Mutex
 	hashed, verify int
 	outdated       bool
+	verifying      func() // runs during a verification, if set
 }
 
 func (w *work) Hash(_ context.Context, password string) (person.PasswordHash, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.hashed++
-	return person.PasswordHash(password), nil
+	return person.PasswordHash(password + strings.Repeat("!", w.hashed)), nil
 }
 
 func (w *work) Verify(_ context.Context, hash person.PasswordHash, password string) (ok, outdated bool, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.verify++
-	return hash != "" && string([]byte(hash)) == password, w.outdated, nil
-}
-
-// memory is a store of people by address that accepts any session.
-type memory struct {
-	session.Store
-
-	mu       sync.Mutex
-	people   map[person.Email]person.Person
-	away     error
-	rehashed person.PasswordHash
-	audited  []audit.Entry
-}
-
-func (m *memory) PersonByEmail(_ context.Context, _ tenant.ID, email person.Email) (person.Person, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.away != nil {
-		return person.Person{}, m.away
+	if w.verify++; w.verifying != nil {
+		w.verifying()
 	}
-	p, ok := m.people[email]
-	if !ok {
-		return person.Person{}, person.ErrNotFound
-	}
-	return p, nil
-}
-
-func (m *memory) Admissible(context.Context, tenant.ID, admission.JoinRequest) error { return m.away }
-
-func (m *memory) SignInSettings(context.Context, tenant.ID) (identity.Settings, error) {
-	return identity.Settings{}, m.away
-}
-
-func (m *memory) Join(_ context.Context, _ admission.JoinRequest, p *person.Person, _ session.Session) error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.people[p.Email] = *p
-	return nil
-}
-
-func (m *memory) Open(_ context.Context, _ person.Person, _ session.Session, rehashed person.PasswordHash) error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.rehashed = rehashed
-	return nil
+	return hash != "" && strings.TrimRight(string(hash), "!") == password, w.outdated, nil
 }
 
 type signer struct{}
@@ -90,28 +57,47 @@ func (signer) Sign(context.Context, person.Person, session.ID) (session.Access, 
 	return session.Access{Token: "token", Expires: time.Minute}, nil
 }
 
-func sessions(m *memory, w *work) *session.Sessions {
-	return session.NewSessions(m, w, signer{}, session.Config{
-		Factors:   noFactors{},
-		Lifetimes: lifetimes(), Now: time.Now, NewID: func() (string, error) { return id, nil },
-		Methods: identity.Methods{Password: true}, Refusals: refusals{ratelimit.New(1, 10, time.Now)},
-	})
+// world is a workspace with Ann and the deactivated Gus, whose password is "right".
+type world struct {
+	*pgtest.World
+	t        *testing.T
+	in       tenant.ID
+	work     *work
+	clock    *servicetest.Clock
+	sessions *session.Sessions
 }
 
-func (m *memory) Audit(_ context.Context, _ tenant.ID, drafts ...audit.Entry) error {
-	m.audited = append(m.audited, drafts...)
-	return m.away
+func startWorld(t *testing.T) *world {
+	t.Helper()
+	w := &world{
+		World: pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations()), t: t, in: postgres.NewID[tenant.ID](), work: &work{}, clock: servicetest.NewClock(),
+	}
+	w.Exec(t, "insert into workspaces (id, title, version, created_at) values ($1, '', 1, now())", w.in)
+	w.Exec(t, `insert into people (workspace_id, id, email, name, sort_name, role, active, password_hash, version, created_at)
+		select $1, gen_random_uuid(), n || '@example.org', n, n, 'member', n = 'ann', 'right', 1, now() from unnest(array['ann', 'gus']) n`, w.in)
+	db := &postgres.DB{DB: w.DB, Outbox: outbox.New(w.DB, nil, outbox.Config{Stream: event.StreamUser, Source: "user"}, telemetry.Discard()), Now: w.clock.Now}
+	w.sessions = &session.Sessions{
+		DB: db, Hasher: w.work, Signer: signer{}, Lifetimes: lifetimes(), Defaults: identity.Methods{Password: true}, Factors: factor.Factors{DB: db},
+		Refusals: ratelimit.NewShared("refusal", 1, 10, w.DB, time.Now),
+	}
+	return w
 }
 
-func people() *memory {
-	return &memory{people: map[person.Email]person.Person{
-		"ann@example.org": {ID: "ann", Active: true, Password: "right"},
-		"gus@example.org": {ID: "gus", Active: false, Password: "right"},
-	}}
+func (w *world) signIn(address, password string) (session.SignedIn, error) {
+	return w.sessions.SignIn(w.t.Context(), w.in, session.Client{}, address, password, factor.Proof{})
 }
+
+func (w *world) signUp() error {
+	bob := person.Registration{Email: "bob@example.org", Name: "Bob", Password: "the owl of minerva"}
+	_, err := w.sessions.SignUp(w.t.Context(), w.in, session.Client{}, bob, onetime.None)
+	return err
+}
+
+func (w *world) rows(from string) int { return w.Count(w.t, "select count(*) from "+from) }
 
 func TestEveryFailedSignInTakesTheSameWork(t *testing.T) {
 	t.Parallel()
+	w, failed := startWorld(t), 0
 	for name, c := range map[string]struct{ address, password string }{
 		"wrong password":  {"ann@example.org", "wrong"},
 		"nobody":          {"nobody@example.org", "right"},
@@ -120,89 +106,100 @@ func TestEveryFailedSignInTakesTheSameWork(t *testing.T) {
 		"nothing":         {"", ""},
 		"nobody, nothing": {"nobody@example.org", ""},
 	} {
-		m, w := people(), &work{}
-		_, err := sessions(m, w).SignIn(t.Context(), "w", session.Client{}, c.address, c.password, factor.Proof{})
-		if !errors.Is(err, session.ErrWrongCredentials) || w.verify != 1 || w.hashed != 0 || len(m.audited) != 1 {
-			t.Errorf("%s: %v after %d verifications, %d hashes and %d entries in the audit log; want one, none and one", name, err, w.verify, w.hashed, len(m.audited))
+		_, err := w.signIn(c.address, c.password)
+		if failed++; !errors.Is(err, session.ErrWrongCredentials) || w.work.verify != failed || w.work.hashed != 0 || w.rows("audit_entries") != failed {
+			t.Errorf("%s: %v; %d failures took %d verifications, %d hashes and %d audit entries", name, err, failed, w.work.verify, w.work.hashed, w.rows("audit_entries"))
 		}
 	}
 }
 
-func TestStrangersCannotFillTheAuditLog(t *testing.T) {
+func TestUnauthenticatedUsersCannotFillTheAuditLog(t *testing.T) {
 	t.Parallel()
-	m := people()
-	all := sessions(m, &work{})
+	w := startWorld(t)
 	for range 25 {
-		if _, err := all.SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "wrong", factor.Proof{}); !errors.Is(err, session.ErrWrongCredentials) {
+		if _, err := w.signIn("ann@example.org", "wrong"); !errors.Is(err, session.ErrWrongCredentials) {
 			t.Fatal(err)
 		}
 	}
-	if len(m.audited) != 10 {
-		t.Errorf("%d entries, want the 10 that are allowed at once", len(m.audited))
+	if n := w.rows("audit_entries"); n != 10 {
+		t.Errorf("%d entries, want the 10 that are allowed at once", n)
 	}
 }
 
 func TestASignInReplacesAnOutdatedHash(t *testing.T) {
 	t.Parallel()
-	m, w := people(), &work{outdated: true}
-	if _, err := sessions(m, w).SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "right", factor.Proof{}); err != nil {
-		t.Fatal(err)
-	}
-	if m.rehashed == "" || w.hashed != 1 {
-		t.Errorf("rehashed %v with %d hashes", m.rehashed != "", w.hashed)
+	w := startWorld(t)
+	w.work.outdated = true
+	if _, err := w.signIn("ann@example.org", "right"); err != nil || w.rows("people where password_hash = 'right!'") != 1 {
+		t.Errorf("not replaced after %d hashes: %v", w.work.hashed, err)
 	}
 }
 
-func TestAFailureOfTheStoreIsNotAWrongPassword(t *testing.T) {
+func TestAFailureOfTheDatabaseIsNotAWrongPassword(t *testing.T) {
 	t.Parallel()
-	m := people()
-	m.away = errs.Unavailable("away", "")
-	s := sessions(m, &work{})
-	if _, err := s.SignIn(t.Context(), "w", session.Client{}, "ann@example.org", "right", factor.Proof{}); errs.CodeOf(err) != "away" {
+	w := startWorld(t)
+	w.Exec(t, "alter table people rename to unavailable")
+	const undefinedTable = "42P01"
+	if _, err := w.signIn("ann@example.org", "right"); !pg.IsState(err, undefinedTable) {
 		t.Errorf("signing in: %v", err)
 	}
-	if _, err := s.SignUp(t.Context(), "w", session.Client{}, person.Registration{Email: "bob@example.org", Name: "Bob", Password: "the owl of minerva"}, onetime.None); errs.CodeOf(err) != "away" {
+	if err := w.signUp(); !pg.IsState(err, undefinedTable) {
 		t.Errorf("signing up: %v", err)
 	}
 }
 
 func TestManySignUpsOfOneAddressHashOnce(t *testing.T) {
 	t.Parallel()
-	m, w := people(), &work{}
-	s := sessions(m, w)
-	var all sync.WaitGroup
-	var mu sync.Mutex
-	won := 0
+	w := startWorld(t)
+	var (
+		all sync.WaitGroup
+		won atomic.Int32
+	)
 	for range 200 {
 		all.Go(func() {
-			_, err := s.SignUp(t.Context(), "w", session.Client{}, person.Registration{Email: "bob@example.org", Name: "Bob", Password: "the owl of minerva"}, onetime.None)
-			mu.Lock()
-			defer mu.Unlock()
-			if err == nil {
-				won++
+			if err := w.signUp(); err == nil {
+				won.Add(1)
 			} else if !errors.Is(err, person.ErrEmailTaken) {
 				t.Errorf("sign-up: %v", err)
 			}
 		})
 	}
 	all.Wait()
-	if won != 1 || w.hashed != 1 {
-		t.Errorf("%d won with %d hashes, want one with one", won, w.hashed)
+	if won.Load() != 1 || w.work.hashed != 1 {
+		t.Errorf("%d won with %d hashes, want one with one", won.Load(), w.work.hashed)
 	}
 }
 
-// noFactors is a workspace in which passwords are enough.
-type noFactors struct{}
-
-func (noFactors) Needed(context.Context, person.Person) (bool, error) { return false, nil }
-
-func (noFactors) Pass(context.Context, person.Person, factor.Site, factor.Proof) ([]string, error) {
-	return nil, nil
+func TestTheOldestOfTooManySessionsEnds(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	signIn := func(after time.Duration) session.SignedIn {
+		w.clock.Move(after)
+		signed, err := w.signIn("ann@example.org", "right")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return signed
+	}
+	first := signIn(0)
+	for range 100 {
+		signIn(time.Second)
+	}
+	if _, err := w.sessions.Refresh(t.Context(), w.in, session.Client{}, first.Refresh.String()); !errors.Is(err, session.ErrEnded) || w.rows("sessions") != 100 {
+		t.Errorf("%d sessions, and the first one: %v", w.rows("sessions"), err)
+	}
+	if signIn(lifetimes().Absolute); w.rows("sessions") != 1 {
+		t.Errorf("%d sessions, want the expired ones gone", w.rows("sessions"))
+	}
 }
 
-type refusals struct{ *ratelimit.Limiter }
-
-func (r refusals) Take(_ context.Context, key string) (time.Duration, error) {
-	wait, _ := r.Limiter.Take(key)
-	return wait, nil
+func TestNoSessionBeginsAfterAConcurrentChangeOfThePerson(t *testing.T) {
+	t.Parallel()
+	for _, meanwhile := range []string{"update people set password_hash = 'other'", "update people set active = false", "delete from people"} {
+		w := startWorld(t)
+		w.work.verifying = func() { w.Exec(t, meanwhile) }
+		if _, err := w.signIn("ann@example.org", "right"); !errors.Is(err, session.ErrWrongCredentials) {
+			t.Errorf("after %s: %v", meanwhile, err)
+		}
+	}
 }

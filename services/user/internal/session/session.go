@@ -7,17 +7,15 @@
 //   - A wrong password and an unknown address take the same time and return the same error.
 //   - A session that began at an identity provider ends when the provider says so, and no network
 //     call happens within a transaction.
-//
-// Imports the standard library, errs and the packages of people, identities, tenants and admission.
 package session
 
 import (
 	"bytes"
 	"crypto/rand"
-	"fmt"
 	"time"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
@@ -42,19 +40,19 @@ type Lifetimes struct {
 // Session is the result of signing in once, with its series of refresh tokens.
 type Session struct {
 	ID        ID
-	Workspace tenant.ID
-	Person    person.ID
+	Workspace tenant.ID `gorm:"column:workspace_id"`
+	Person    person.ID `gorm:"column:person_id"`
 	// Secret is used to derive and sign tokens. Without a valid token it is useless.
 	Secret []byte
 	// Generation is the number of refreshes. TokenHash is the hash of the current token.
 	Generation uint32
 	TokenHash  []byte
 	// Recent contains the times of the last refreshes, the latest at the end.
-	Recent []time.Time
+	Recent []time.Time `gorm:"serializer:json"`
 	// Client is where the session was last used.
-	Client Client
+	Client Client `gorm:"embedded"`
 	// Grant is zero if the person signed in with a password.
-	Grant     identity.Grant
+	Grant     identity.Grant `gorm:"-"`
 	CreatedAt time.Time
 	ExpiresAt time.Time
 }
@@ -79,27 +77,23 @@ var (
 )
 
 // New returns a session of p and its first token.
-func New(id ID, p person.Person, now time.Time, life Lifetimes) (Session, Token, error) {
+func New(id ID, p person.Person, now time.Time, life Lifetimes) (Session, Token) {
 	s := Session{
 		ID: id, Workspace: p.Workspace, Person: p.ID,
 		Secret: make([]byte, keySize), Recent: []time.Time{now}, CreatedAt: now, ExpiresAt: now.Add(life.Absolute),
 	}
 	t := Token{Session: id}
-	if _, err := rand.Read(s.Secret); err != nil {
-		return Session{}, Token{}, fmt.Errorf("create a session secret: %w", err)
-	}
-	if _, err := rand.Read(t.key[:]); err != nil {
-		return Session{}, Token{}, fmt.Errorf("create a refresh token: %w", err)
-	}
+	_, _ = rand.Read(s.Secret) // it never fails
+	_, _ = rand.Read(t.key[:])
 	t = t.sealed(s.Secret)
 	s.TokenHash = t.hash()
-	return s, t, nil
+	return s, t
 }
 
 // Refresh replaces t by the next token. A used token returns the current one within Grace. After
-// that, Refresh returns the zero token and a fact that ends the session. Invented and expired
+// that, Refresh returns the zero token and an event that ends the session. Invented and expired
 // tokens return ErrEnded and change nothing.
-func (s *Session) Refresh(t Token, now time.Time, life Lifetimes) (Token, []person.Fact, error) {
+func (s *Session) Refresh(t Token, now time.Time, life Lifetimes) (Token, []change.Event, error) {
 	switch {
 	case !t.genuine(s.Secret) || t.Generation > s.Generation || s.expired(now, life):
 		return Token{}, nil, ErrEnded
@@ -107,7 +101,7 @@ func (s *Session) Refresh(t Token, now time.Time, life Lifetimes) (Token, []pers
 		return s.rotate(t, now)
 	}
 	if !s.withinGrace(t.Generation, now) {
-		return Token{}, []person.Fact{s.End(person.ReusedToken)}, nil
+		return Token{}, s.end(change.ReusedToken), nil
 	}
 	for t.Generation < s.Generation {
 		t = t.successor(s.Secret)
@@ -118,7 +112,7 @@ func (s *Session) Refresh(t Token, now time.Time, life Lifetimes) (Token, []pers
 	return t, nil, nil
 }
 
-func (s *Session) rotate(t Token, now time.Time) (Token, []person.Fact, error) {
+func (s *Session) rotate(t Token, now time.Time) (Token, []change.Event, error) {
 	if !bytes.Equal(t.hash(), s.TokenHash) {
 		return Token{}, nil, ErrEnded
 	}
@@ -153,7 +147,7 @@ func (s *Session) UsedAt() time.Time {
 	return s.Recent[len(s.Recent)-1]
 }
 
-// End returns the fact that the session has ended.
-func (s *Session) End(why person.EndReason) person.SessionsEnded {
-	return person.SessionsEnded{ID: s.Person, Sessions: []string{string(s.ID)}, Reason: why}
+// end returns the event that revokes the session.
+func (s *Session) end(why change.Reason) []change.Event {
+	return []change.Event{change.SessionEnded{Person: s.Person, Session: string(s.ID), Reason: why}}
 }

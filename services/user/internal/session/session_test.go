@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
 )
@@ -18,18 +19,15 @@ func lifetimes() session.Lifetimes {
 
 func start(t *testing.T, at time.Time) (session.Session, session.Token) {
 	t.Helper()
-	s, token, err := session.New(id, person.Person{ID: "p", Workspace: "w"}, at, lifetimes())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s, token := session.New(id, person.Person{ID: "p", Workspace: "w"}, at, lifetimes())
 	return s, token
 }
 
 func refresh(t *testing.T, s *session.Session, token session.Token, at time.Time) session.Token {
 	t.Helper()
-	next, facts, err := s.Refresh(token, at, lifetimes())
-	if err != nil || facts != nil {
-		t.Fatalf("refresh: %v, %v", facts, err)
+	next, events, err := s.Refresh(token, at, lifetimes())
+	if err != nil || events != nil {
+		t.Fatalf("refresh: %v, %v", events, err)
 	}
 	return next
 }
@@ -37,21 +35,21 @@ func refresh(t *testing.T, s *session.Session, token session.Token, at time.Time
 func requireEnded(t *testing.T, s session.Session, token session.Token, at time.Time) {
 	t.Helper()
 	before := s.Generation
-	next, facts, err := s.Refresh(token, at, lifetimes())
-	if errs.CodeOf(err) != "session-ended" || facts != nil || next != (session.Token{}) || s.Generation != before {
-		t.Fatalf("Refresh = %v, %v, %v; want session-ended and nothing changed", next, facts, err)
+	next, events, err := s.Refresh(token, at, lifetimes())
+	if errs.CodeOf(err) != "session-ended" || events != nil || next != (session.Token{}) || s.Generation != before {
+		t.Fatalf("Refresh = %v, %v, %v; want session-ended and nothing changed", next, events, err)
 	}
 }
 
 func requireTheft(t *testing.T, s session.Session, token session.Token, at time.Time) {
 	t.Helper()
-	next, facts, err := s.Refresh(token, at, lifetimes())
-	if err != nil || next != (session.Token{}) || len(facts) != 1 {
-		t.Fatalf("Refresh = %v, %v, %v; want the session's end", next, facts, err)
+	next, events, err := s.Refresh(token, at, lifetimes())
+	if err != nil || next != (session.Token{}) || len(events) != 1 {
+		t.Fatalf("Refresh = %v, %v, %v; want the session's end", next, events, err)
 	}
-	ended, ok := facts[0].(person.SessionsEnded)
-	if !ok || ended.Reason != person.ReusedToken || len(ended.Sessions) != 1 || ended.Sessions[0] != id {
-		t.Fatalf("fact %+v, want the end of this session", facts[0])
+	ended, ok := events[0].(change.SessionEnded)
+	if !ok || ended.Reason != change.ReusedToken || ended.Session != id {
+		t.Fatalf("event %+v, want the end of this session", events[0])
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
@@ -105,19 +104,4 @@ func endDrafts(f person.SessionsEnded, by person.ID) []audit.Entry {
 		all[i].ObjectID = id
 	}
 	return all
-}
-
-func startDraft(opened session.Session) audit.Entry {
-	method := "password"
-	if opened.Grant.ID.Issuer != "" {
-		method = "identity-provider"
-	}
-	return audit.Entry{
-		Action: audit.SessionStarted, ActorID: opened.Person, SessionID: string(opened.ID), ObjectKind: audit.Session, ObjectID: string(opened.ID),
-		Details: map[string]string{"method": method},
-	}
-}
-
-func accountDraft(who person.ID) audit.Entry {
-	return audit.Entry{Action: audit.AccountLinked, ActorID: who, ObjectKind: audit.Person, ObjectID: string(who)}
 }

@@ -164,9 +164,6 @@ func (s *Store) update(tx *gorm.DB, in tenant.ID, id person.ID, change func(*per
 	if err := person.Save(tx, have, changed); err != nil {
 		return person.Person{}, err
 	}
-	if facts, err = s.takeBack(tx, in, facts); err != nil {
-		return person.Person{}, err
-	}
 	return changed, s.conclude(tx, in, facts)
 }
 
@@ -211,4 +208,22 @@ func (s *Store) conclude(tx *gorm.DB, in tenant.ID, facts []person.Fact) error {
 		}
 	}
 	return s.appendEvents(tx, in, messages(facts)...)
+}
+
+func endSessions(tx *gorm.DB, ended person.SessionsEnded) error {
+	if ended.Reason == person.WasDeactivated {
+		if err := exec(tx, "end tokens", "delete from api_tokens where person_id = ?", string(ended.ID)); err != nil {
+			return err
+		}
+		if err := exec(tx, "end links", "delete from links where person_id = ?", string(ended.ID)); err != nil {
+			return err
+		}
+	}
+	if len(ended.Sessions) > 0 {
+		return exec(tx, "end sessions", "delete from sessions where person_id = ? and id in ?", string(ended.ID), ended.Sessions)
+	}
+	if ended.Keep != "" {
+		return exec(tx, "end other sessions", "delete from sessions where person_id = ? and id <> ?", string(ended.ID), ended.Keep)
+	}
+	return exec(tx, "end all sessions", "delete from sessions where person_id = ?", string(ended.ID))
 }

@@ -122,7 +122,7 @@ func (s *Store) saveWorkspace(tx *gorm.DB, was, w workspace.Workspace, changes w
 		if err := putWorkspace(tx, w); err != nil {
 			return err
 		}
-		if err := s.putSignIn(tx, w.ID, w.SignIn); err != nil {
+		if err := workspace.PutSignIn(tx, s.db, w.ID, w.SignIn); err != nil {
 			return err
 		}
 		messages = append(messages, appliedMessage(*changes.Applied))
@@ -227,7 +227,7 @@ func (s *Store) readWorkspace(tx *gorm.DB, id tenant.ID) (workspace.Workspace, e
 	}
 	found := row.workspace()
 	var err error
-	found.SignIn, err = s.readSignIn(tx, id)
+	found.SignIn, err = workspace.ReadSignIn(tx, s.db, id)
 	return found, err
 }
 

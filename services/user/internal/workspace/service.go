@@ -228,11 +228,7 @@ func (w *Workspaces) newOwner(ctx context.Context, spec Spec, t terms) (*person.
 	if err != nil {
 		return nil, inOwner(err)
 	}
-	id, err := w.cfg.NewID()
-	if err != nil {
-		return nil, err
-	}
-	p, err := checked.Person(ctx, have.ID, person.Owner, person.ID(id), w.hasher, w.cfg.Now())
+	p, err := checked.Person(ctx, have.ID, person.Owner, w.hasher, w.cfg.Now())
 	return &p, err
 }
 

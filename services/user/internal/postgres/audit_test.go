@@ -1,4 +1,4 @@
-package store_test
+package postgres_test
 
 import (
 	"errors"
@@ -9,7 +9,7 @@ import (
 
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/session"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -61,7 +61,7 @@ func TestTheAuditLogCanOnlyGrow(t *testing.T) {
 	if after := w.db.Count(t, "select count(*) from audit_entries"); after != before {
 		t.Errorf("%d entries are left of %d", after, before)
 	}
-	if err := w.store.DeleteWorkspace(t.Context(), ours); err != nil {
+	if err := w.workspaces.Delete(t.Context(), ours); err != nil {
 		t.Fatal(err)
 	}
 	if left := w.db.Count(t, "select count(*) from audit_entries where workspace_id = '"+string(ours)+"'"); left != 0 {
@@ -105,7 +105,7 @@ func TestAPageOfALongAuditLogTakesMilliseconds(t *testing.T) {
 		"of both":              {Person: "00000000-0000-0000-0000-000000000003", Action: audit.NoteShared},
 		"of an old month":      {To: time.Now().Add(-30 * 24 * time.Hour)},
 		"of nobody":            {Person: "00000000-0000-0000-0000-0000000000ff"},
-		"after a far position": {After: audit.Position{At: time.Now().Add(-30 * 24 * time.Hour), ID: newID(t)}},
+		"after a far position": {After: audit.Position{At: time.Now().Add(-30 * 24 * time.Hour), ID: postgres.NewID[string]()}},
 	} {
 		q.Limit = 100
 		best := time.Hour
@@ -129,23 +129,11 @@ func TestTheWorkspaceIsLockedBeforeItsPeople(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	ours := w.apply(t, "ours")
-	ann, on := w.join(t, ours, "Ann")
-	s, _, err := session.New(session.ID(newID(t)), ann, time.Now(), session.Lifetimes{Absolute: time.Hour, Idle: time.Hour})
-	if err != nil {
-		t.Fatal(err)
-	}
+	ann, bob := w.join(t, ours, "Ann"), w.join(t, ours, "Bob")
 	for name, do := range map[string]func() error{
-		"sign in": func() error { return w.store.Open(t.Context(), ann, s, "") },
-		"rename": func() error {
-			_, err := w.store.Update(t.Context(), ours, ann.ID, func(p *person.Person) ([]person.Fact, error) { return p.Rename("Anna"), nil })
-			return err
-		},
-		"sign out": func() error {
-			_, err := w.store.Change(t.Context(), ours, on.ID, func(s *session.Session) ([]person.Fact, error) {
-				return []person.Fact{s.End(person.SignedOut)}, nil
-			})
-			return err
-		},
+		"sign in":  func() error { return second(w.signIn(t.Context(), ours, "ann")) },
+		"rename":   func() error { return w.rename(t.Context(), actorOf(ann), "Anna") },
+		"sign out": func() error { return w.sessions.SignOut(t.Context(), ours, bob.Refresh.String()) },
 	} {
 		deletion, err := w.db.Superuser.Begin(t.Context())
 		if err != nil {

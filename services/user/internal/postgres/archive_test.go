@@ -1,4 +1,4 @@
-package store_test
+package postgres_test
 
 import (
 	"bytes"
@@ -80,7 +80,7 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	from, to := w.apply(t, "from"), w.apply(t, "to")
 	w.db.Exec(t, `insert into identities (workspace_id, issuer, subject, person_id, link_hash)
 		select workspace_id, 'https://login.example.org', s, id, h::bytea from people, (values ('1', ''), ('waits', 'x')) v (s, h) where workspace_id = $1`, from)
-	archive, nothing := store.Archive{Store: w.store}, func() error { return nil }
+	archive, nothing := store.Archive{Store: store.New(w.data)}, func() error { return nil }
 	dump := func(id string) *entries {
 		all := &entries{}
 		if err := archive.Dump(t.Context(), id, nothing, all); err != nil {
@@ -108,7 +108,7 @@ func TestLinesThatAreNoRowsChangeNothing(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	id := w.apply(t, "to")
-	archive := store.Archive{Store: w.store}
+	archive := store.Archive{Store: store.New(w.data)}
 	for lines, want := range map[string]string{
 		"":                       "invalid-archive", // no owner
 		"[]":                     "invalid-archive",
@@ -117,7 +117,7 @@ func TestLinesThatAreNoRowsChangeNothing(t *testing.T) {
 		"{\"id\":\"x\"}":         "invalid-archive",
 		"{\"name\":\"\\u0000\"}": "invalid-archive",
 		"{\"shoe_size\":44}":     "newer-archive",
-		"{\"workspace_id\":\"" + newID(t) + "\"}": "newer-archive",
+		"{\"workspace_id\":\"" + postgres.NewID[string]() + "\"}": "newer-archive",
 	} {
 		in := &entries{names: []string{"data/people.jsonl"}, contents: []*bytes.Buffer{bytes.NewBufferString(lines)}}
 		err := archive.Load(t.Context(), transfer.Target{Workspace: string(id)}, in, func() error { return nil })
