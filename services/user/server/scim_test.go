@@ -192,3 +192,51 @@ func TestSCIMNeitherAddsNorRemovesGuests(t *testing.T) {
 		t.Errorf("the members are %v", got)
 	}
 }
+
+func TestSCIMReactivatesOnlyPeopleWhomItDeactivated(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner := w.owner("default")
+	p := w.provisioner(owner)
+	for name, keepOut := range map[string]func(id string) answer{
+		"lea": func(id string) answer {
+			return owner.do(http.MethodDelete, "/api/v1/users/"+id+"?successor="+owner.user.ID, nil)
+		},
+		"dan": func(id string) answer { return owner.post("/api/v1/users/"+id+"/deactivate", nil) },
+	} {
+		id, body := w.signUp(name).user.ID, `{"userName":"`+name+`@example.org","externalId":"`+name+`","active":true}`
+		at := scimUsers + "/" + id
+		p.send(http.MethodPut, at, body, http.StatusOK)
+		keepOut(id).Want(http.StatusNoContent)
+		if p.send(http.MethodPut, at, body, http.StatusOK).Active {
+			t.Errorf("a PUT has let %s in", name)
+		}
+		p.send(http.MethodDelete, at, "", http.StatusNoContent)
+		if p.send(http.MethodPost, scimUsers, body, http.StatusCreated).Active || p.send(http.MethodPut, at, body, http.StatusOK).Active {
+			t.Errorf("creating %s again has let them in", name)
+		}
+		w.browser("default").login(name+"@example.org", password).Want(http.StatusUnauthorized)
+
+		owner.post("/api/v1/users/"+id+"/reactivate", nil).Want(http.StatusNoContent)
+		if p.change(at, `{"op":"replace","value":{"active":false}}`, http.StatusOK).Active || !p.send(http.MethodPut, at, body, http.StatusOK).Active {
+			t.Errorf("active does not follow after the owner has reactivated %s", name)
+		}
+	}
+}
+
+func TestSCIMGivesNobodyTheAccountOfAPersonWithoutAnExternalID(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner, lea := w.owner("default"), w.signUp("Lea")
+	p := w.provisioner(owner)
+	p.send(http.MethodDelete, scimUsers+"/"+lea.user.ID, "", http.StatusNoContent)
+	const colleague = `{"userName":"lea@example.org","externalId":"new"}`
+	p.send(http.MethodPost, scimUsers, colleague, http.StatusConflict)
+	p.send(http.MethodPost, scimUsers, `{"userName":"lea@example.org"}`, http.StatusConflict)
+	lea.login("lea@example.org", password).Want(http.StatusUnauthorized)
+
+	owner.post("/api/v1/users/"+lea.user.ID+"/reactivate", nil).Want(http.StatusNoContent) // it is Lea after all
+	if got := p.send(http.MethodPost, scimUsers, colleague, http.StatusCreated); got.ID != lea.user.ID {
+		t.Errorf("she is back as %+v", got)
+	}
+}

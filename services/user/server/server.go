@@ -45,7 +45,6 @@ import (
 	"noteworks.dev/services/user/internal/listen"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/oidc"
-	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/ratelimit"
@@ -134,11 +133,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	added := s.push(devices, jobs)
 	s.keys = keyring.New(s.db.DB, cfg.keySecrets(), cfg.keys(), cfg.Now, s.tel.Log)
 	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
-	people := person.NewPeople(store, hasher, s.notes.Acquaintances, cfg.Now)
-	job.Handle(jobs, job.Short, func(ctx context.Context, in tenant.ID, _ rows.EndOverdue) error {
-		return people.EndOverdue(ctx, in)
-	})
-	jobs.InEach(time.Hour, rows.EndOverdue{}, s.db.Workspaces)
+	accounts := account.Accounts{DB: s.db, Hasher: hasher, Collaborators: s.notes.Collaborators}
+	job.Handle(jobs, job.Short, accounts.EndOverdue)
+	jobs.InEach(time.Hour, account.EndOverdue{}, s.db.Workspaces)
 	signer := accesstoken.NewSigner(s.keys, cfg.AccessTokenLife, cfg.Now)
 	providers := oidc.New(cfg.SignIn.Issuer, cfg.Now, s.tel)
 	factors := s.factors(hasher, jobs)
@@ -158,9 +155,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	tokens := apitoken.Tokens{DB: s.db, Signer: signer}
 
 	api := rest.API{
-		Sessions: sessions, People: people, Accounts: account.Accounts{DB: s.db, Hasher: hasher}, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
+		Sessions: sessions, Accounts: accounts, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
 		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
-		SCIM:      scim.New(store, groups, scim.Config{Now: cfg.Now, NewID: newID}),
+		SCIM:      &scim.Service{DB: s.db, Accounts: accounts, Groups: groups},
 		Factors:   factors,
 		OAuth:     s.oauth(),
 		Devices:   devices,
@@ -180,8 +177,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		}))
 
 	inner := kitrpc.NewServer(callers, s.tel)
-	rpc.Mount(inner, workspaces, sessions, people, groups, links, s.tel)
-	rpc.MountPeople(inner, workspaces, sessions, people, factors, cfg.PublicURL, s.tel)
+	rpc.Mount(inner, workspaces, sessions, accounts, groups, links, s.tel)
+	rpc.MountPeople(inner, workspaces, sessions, accounts, factors, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, s.db.DB, cfg.Now))
 	rpc.MountLinks(inner, links)
 	rpc.MountHealth(inner, s.db.DB, s.bus)

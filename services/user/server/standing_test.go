@@ -209,3 +209,17 @@ func TestAGuestDoesNotLearnWhoMadeALink(t *testing.T) {
 		t.Errorf("she gets %s", got)
 	}
 }
+
+func TestAnExpiredGuestIsReactivatedFor30Days(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner := w.owner("default")
+	gwen := owner.guest("gwen@example.org", 1)
+	w.clock.Move(day)
+	w.endOverdue(owner.workspaceID())
+	w.owner("default").post("/api/v1/users/"+gwen.user.ID+"/reactivate", nil).Want(http.StatusNoContent)
+	w.clock.Move(29 * day)
+	gwen.login("gwen@example.org", password).Want(http.StatusOK)
+	w.clock.Move(day)
+	gwen.login("gwen@example.org", password).Problem(http.StatusUnauthorized, "guest-expired")
+}

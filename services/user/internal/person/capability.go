@@ -116,8 +116,8 @@ func (a Actor) RequireSession() error {
 	return nil
 }
 
-// mayAdminister returns an error unless the actor may decide whether p is in the workspace.
-func (a Actor) mayAdminister(p *Person) error {
+// MayAdminister returns an error unless the actor may decide whether p is in the workspace.
+func (a Actor) MayAdminister(p Person) error {
 	switch err := a.Require(ManagePeople); {
 	case err != nil:
 		return err
@@ -131,7 +131,7 @@ func (a Actor) mayAdminister(p *Person) error {
 
 // Actions returns what the actor can do with p now, for menus. Names are part of the API.
 func (a Actor) Actions(p Person) (all []string) {
-	if a.mayAdminister(&p) != nil {
+	if a.MayAdminister(p) != nil {
 		return nil
 	}
 	member := p.Active && !p.Guest

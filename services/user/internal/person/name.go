@@ -28,6 +28,16 @@ func ParseName(s string) (Name, error) {
 	return Name(s), nil
 }
 
+// SortKey returns the key for sorting by name, which ignores case. People with the same key are
+// sorted by id.
+func SortKey(n Name) string { return strings.ToLower(string(n)) }
+
+// Position is the position after a person in a list. The zero Position is the start.
+type Position struct {
+	SortKey string
+	ID      ID
+}
+
 func visible(r rune) bool { return unicode.IsGraphic(r) && !unicode.IsSpace(r) }
 
 // notInName allows the joiners that emoji and some scripts need. It rejects all other format

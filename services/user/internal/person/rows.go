@@ -63,7 +63,7 @@ func (p Person) columns() map[string]any {
 	return map[string]any{
 		"email": p.Email, "name": p.Name, "sort_name": SortKey(p.Name), "password_hash": p.Password, "mail_muted": p.MailMuted, "version": p.Version,
 		"role": p.Role, "admin": p.Admin, "guest": p.Guest, "guest_until": postgres.NullTime(p.GuestUntil),
-		"active": p.Active, "leaving": p.Leaving, "sealed_until": postgres.NullTime(p.SealedUntil),
+		"active": p.Active, "deactivated_here": p.DeactivatedHere, "leaving": p.Leaving, "sealed_until": postgres.NullTime(p.SealedUntil),
 		"reset_hash": []byte(p.Reset.Hash), "reset_until": p.Reset.Until,
 		"next_email": p.NextEmail.Email, "next_email_hash": []byte(p.NextEmail.Hash), "next_email_until": postgres.NullTime(p.NextEmail.Until),
 		"user_name": p.Provisioned.UserName, "external_id": p.Provisioned.ExternalID, "unlisted": p.Provisioned.Unlisted,

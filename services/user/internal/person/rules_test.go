@@ -112,33 +112,3 @@ func TestTheCommonestPasswordsAreRefused(t *testing.T) {
 		}
 	}
 }
-
-func TestChangesWithoutADifferenceReturnNoFact(t *testing.T) {
-	t.Parallel()
-	p := person.Person{ID: "m", Name: "Mia", Role: person.Member, Active: true, Version: 1}
-	if facts := p.Rename("Mia"); facts != nil {
-		t.Errorf("the same name again: %v", facts)
-	}
-	if facts, err := p.Reactivate("o", person.MemberLimit{Max: 1, Active: 1}); err != nil || facts != nil {
-		t.Errorf("reactivating an active person: %v, %v", facts, err)
-	}
-	if first := p.Deactivate("o"); len(first) != 2 || p.Version != 2 {
-		t.Fatalf("deactivating: %v, version %d", first, p.Version)
-	}
-	if again := p.Deactivate("o"); again != nil || p.Version != 2 {
-		t.Errorf("deactivating again: %v, version %d", again, p.Version)
-	}
-}
-
-func TestReactivatingRespectsTheMemberLimit(t *testing.T) {
-	t.Parallel()
-	for limit, code := range map[person.MemberLimit]string{
-		{}: "", {Active: 7}: "", {Max: 8, Active: 7}: "", {Max: 7, Active: 7}: "members-limit-reached", {Max: 3, Active: 7}: "members-limit-reached",
-	} {
-		p := person.Person{ID: "m", Role: person.Member, Version: 1}
-		facts, err := p.Reactivate("o", limit)
-		if code == "" && (err != nil || len(facts) != 1 || !p.Active) || code != "" && (errs.CodeOf(err) != code || facts != nil || p.Active) {
-			t.Errorf("%+v: %v, %v, active %v; want %q", limit, facts, err, p.Active, code)
-		}
-	}
-}

@@ -19,6 +19,7 @@ import (
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/factor"
@@ -41,7 +42,7 @@ type world struct {
 	db          *pgtest.World
 	data        *postgres.DB
 	workspaces  *workspace.Workspaces
-	accounts    *person.People
+	accounts    account.Accounts
 	sessions    *session.Sessions
 	invitations invitation.Invitations
 }
@@ -59,7 +60,7 @@ func startWorld(t *testing.T) *world {
 	w.data = &postgres.DB{DB: w.db.DB, Outbox: events, Now: time.Now}
 	hasher := argon2id.New(argon2id.Params{Time: 1, Memory: 64, Threads: 1}, argon2id.Limits{Parallel: 4, Queue: 1000})
 	w.workspaces = workspace.NewWorkspaces(store.New(w.data), hasher, nil, workspace.Config{Now: time.Now})
-	w.accounts = person.NewPeople(store.New(w.data), hasher, nil, time.Now)
+	w.accounts = account.Accounts{DB: w.data, Hasher: hasher}
 	w.invitations = invitation.Invitations{DB: w.data}
 	w.sessions = &session.Sessions{
 		DB: w.data, Hasher: hasher, Signer: signer{}, Lifetimes: session.Lifetimes{Absolute: time.Hour, Idle: time.Hour},
@@ -104,7 +105,7 @@ func (w *world) ownerOf(t *testing.T, in tenant.ID) person.Actor {
 }
 
 func (w *world) rename(ctx context.Context, by person.Actor, name string) error {
-	return second(w.accounts.ChangeProfile(ctx, by, person.Change{Name: &name}))
+	return second(w.accounts.UpdateProfile(ctx, by, account.ProfileUpdate{Name: &name}))
 }
 
 // verify checks an access token of who in a workspace.
@@ -155,7 +156,7 @@ func TestTheDatabaseKeepsWorkspacesApart(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if all, err := w.accounts.List(ctx, other, person.Query{Limit: 100}); err != nil || len(all.People) != 1 || all.People[0].ID != other.ID {
+	if all, err := w.accounts.List(ctx, other, account.Query{Limit: 100}); err != nil || len(all.People) != 1 || all.People[0].ID != other.ID {
 		t.Errorf("acme lists %v, %v", all, err)
 	}
 	if open, err := w.invitations.List(ctx, other, "", 100); err != nil || len(open.Invitations) != 0 {

@@ -30,7 +30,6 @@ import (
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/oauth"
-	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/ratelimit"
 	"noteworks.dev/services/user/internal/scim"
@@ -45,7 +44,6 @@ type API struct {
 	Factors     factor.Factors
 	OAuth       oauth.Server
 	Accounts    account.Accounts
-	People      *person.People
 	Invitations invitation.Invitations
 	Groups      group.Groups
 	Audit       audit.Log

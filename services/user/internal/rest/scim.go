@@ -28,7 +28,7 @@ func (a *API) CreateScimToken(ctx context.Context, _ userrest.CreateScimTokenReq
 // EndScimToken ends the token.
 func (a *API) EndScimToken(ctx context.Context, _ userrest.EndScimTokenRequestObject) (userrest.EndScimTokenResponseObject, error) {
 	_, ctx = incoming(ctx)
-	return userrest.EndScimToken204Response{}, a.SCIM.End(ctx, actor(ctx))
+	return userrest.EndScimToken204Response{}, a.SCIM.Revoke(ctx, actor(ctx))
 }
 
 // serveSCIM answers an identity provider, in the workspace of the host.

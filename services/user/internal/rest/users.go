@@ -12,6 +12,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/version"
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/person"
 )
 
@@ -36,7 +37,7 @@ func (a *API) UpdateMe(ctx context.Context, request userrest.UpdateMeRequestObje
 			return nil, err
 		}
 	}
-	changed, err := a.People.ChangeProfile(ctx, me, person.Change{
+	changed, err := a.Accounts.UpdateProfile(ctx, me, account.ProfileUpdate{
 		Name: request.Body.Name, CurrentPassword: request.Body.CurrentPassword, NewPassword: request.Body.NewPassword, NotificationMail: request.Body.NotificationMail,
 	})
 	if err != nil {
@@ -62,7 +63,7 @@ func (a *API) ListUsers(ctx context.Context, request userrest.ListUsersRequestOb
 			return nil, err
 		}
 	}
-	page, err := a.People.List(ctx, me, q)
+	page, err := a.Accounts.List(ctx, me, q)
 	if err != nil {
 		return nil, err
 	}
@@ -77,12 +78,12 @@ func (a *API) ListUsers(ctx context.Context, request userrest.ListUsersRequestOb
 	return answer, nil
 }
 
-func queryOf(p userrest.ListUsersParams) (person.Query, error) {
+func queryOf(p userrest.ListUsersParams) (account.Query, error) {
 	limit, err := limitOf(p.Limit)
 	if err != nil {
-		return person.Query{}, err
+		return account.Query{}, err
 	}
-	q := person.Query{Limit: limit}
+	q := account.Query{Limit: limit}
 	if p.Q != nil {
 		q.Text = strings.TrimSpace(*p.Q)
 	}
@@ -121,7 +122,7 @@ func limitOf(given *int) (int, error) {
 // DeactivateUser blocks a person from signing in.
 func (a *API) DeactivateUser(ctx context.Context, request userrest.DeactivateUserRequestObject) (userrest.DeactivateUserResponseObject, error) {
 	_, ctx = incoming(ctx)
-	if err := a.administer(ctx, request.UserId, "person deactivated", a.People.Deactivate); err != nil {
+	if err := a.administer(ctx, request.UserId, "person deactivated", a.Accounts.Deactivate); err != nil {
 		return nil, err
 	}
 	return userrest.DeactivateUser204Response{}, nil
@@ -130,7 +131,7 @@ func (a *API) DeactivateUser(ctx context.Context, request userrest.DeactivateUse
 // ReactivateUser lets a person sign in again.
 func (a *API) ReactivateUser(ctx context.Context, request userrest.ReactivateUserRequestObject) (userrest.ReactivateUserResponseObject, error) {
 	_, ctx = incoming(ctx)
-	if err := a.administer(ctx, request.UserId, "person reactivated", a.People.Reactivate); err != nil {
+	if err := a.administer(ctx, request.UserId, "person reactivated", a.Accounts.Reactivate); err != nil {
 		return nil, err
 	}
 	return userrest.ReactivateUser204Response{}, nil
@@ -140,9 +141,9 @@ func (a *API) ReactivateUser(ctx context.Context, request userrest.ReactivateUse
 func (a *API) DeleteUser(ctx context.Context, request userrest.DeleteUserRequestObject) (userrest.DeleteUserResponseObject, error) {
 	_, ctx = incoming(ctx)
 	if next := request.Params.Successor; next != nil {
-		return userrest.DeleteUser204Response{}, a.administerWith(ctx, request.UserId, "successor", *next, "person left", a.People.Leave)
+		return userrest.DeleteUser204Response{}, a.administerWith(ctx, request.UserId, "successor", *next, "person left", a.Accounts.Leave)
 	}
-	return userrest.DeleteUser204Response{}, a.administer(ctx, request.UserId, "person deleted", a.People.Delete)
+	return userrest.DeleteUser204Response{}, a.administer(ctx, request.UserId, "person deleted", a.Accounts.Delete)
 }
 
 // administer calls do for the person with this id, and logs it as what. Only the canonical form of

@@ -40,8 +40,8 @@ func NewNotes(cfg rpc.Config, tel *telemetry.Telemetry) *Notes {
 	}
 }
 
-// Acquaintances is a person.Acquaintances. Without a note service, which nil stands for, there are none.
-func (n *Notes) Acquaintances(ctx context.Context, in tenant.ID, guest person.ID) (all []person.ID, err error) {
+// Collaborators is for account.Accounts. Without a note service, which nil stands for, there are none.
+func (n *Notes) Collaborators(ctx context.Context, in tenant.ID, guest person.ID) (all []person.ID, err error) {
 	if n == nil {
 		return nil, nil
 	}

@@ -12,17 +12,17 @@ import (
 	"noteworks.dev/services/internal/admin"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/factor"
 	"noteworks.dev/services/user/internal/mail"
-	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
 // MountPeople adds the procedures of the on-call commands about people. publicURL may be empty.
 func MountPeople(
-	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, factors factor.Factors, publicURL string, tel *telemetry.Telemetry,
+	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people account.Accounts, factors factor.Factors, publicURL string, tel *telemetry.Telemetry,
 ) {
 	options := append(s.Options(), connect.WithInterceptors(admin.Logged(tel)))
 	s.Mount(adminv1connect.NewPersonServiceHandler(personService{workspaces, sessions, people, factors, publicURL}, options...))
@@ -32,7 +32,7 @@ func MountPeople(
 type personService struct {
 	workspaces *workspace.Workspaces
 	sessions   *session.Sessions
-	people     *person.People
+	people     account.Accounts
 	factors    factor.Factors
 	publicURL  string
 }

@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
@@ -34,7 +35,7 @@ const (
 
 // Mount adds the procedures to s, with the callers that may use them.
 func Mount(
-	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people *person.People, groups group.Groups, links link.Links, tel *telemetry.Telemetry,
+	s *rpc.Server, workspaces *workspace.Workspaces, sessions *session.Sessions, people account.Accounts, groups group.Groups, links link.Links, tel *telemetry.Telemetry,
 ) {
 	s.Mount(workspacev1connect.NewWorkspaceServiceHandler(&workspaceService{workspaces: workspaces, sessions: sessions, tel: tel}, s.Options()...))
 	s.Mount(userv1connect.NewDirectoryServiceHandler(&directoryService{people: people, groups: groups, links: links}, s.Options()...))
@@ -180,7 +181,7 @@ func stamp(t time.Time) *timestamppb.Timestamp {
 }
 
 type directoryService struct {
-	people *person.People
+	people account.Accounts
 	groups group.Groups
 	links  link.Links
 }

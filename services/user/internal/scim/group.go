@@ -18,10 +18,10 @@ import (
 var errNoMember = errs.Invalid("invalid-value", "A member's value should be the id of a person of this workspace.")
 
 func (s *Service) getGroup(ctx context.Context, r request) (object, error) {
-	g, people, err := s.groups.Get(ctx, r.in, group.ID(r.id))
+	g, people, err := s.Groups.Get(ctx, r.in, group.ID(r.id))
 	members := []object{}
 	for _, p := range people {
-		if listed(p) == nil {
+		if p.RequireListed() == nil {
 			members = append(members, object{"value": string(p.ID), "display": string(p.Name)})
 		}
 	}
@@ -58,7 +58,7 @@ func (s *Service) matchingGroups(ctx context.Context, r request, conditions []Co
 			viewer, _ = uuid.Parse(c.Value) // what is no id is nobody's
 		}
 	}
-	all, err := s.groups.List(ctx, r.actor(), person.ID(viewer.String()))
+	all, err := s.Groups.List(ctx, r.actor(), person.ID(viewer.String()))
 	return slices.DeleteFunc(all, func(g group.Summary) bool {
 		return slices.ContainsFunc(conditions, func(c Condition) bool {
 			return !map[string]bool{
@@ -73,7 +73,7 @@ func (s *Service) createGroup(ctx context.Context, r request) (object, error) {
 	if err != nil {
 		return nil, err
 	}
-	g, err := s.groups.Create(ctx, r.actor(), func(g group.Group) (group.Change, error) { return changeOf(g, true, operations) })
+	g, err := s.Groups.Create(ctx, r.actor(), func(g group.Group) (group.Change, error) { return changeOf(g, true, operations) })
 	r.id = string(g.ID)
 	return s.saved(ctx, r, err)
 }
@@ -83,7 +83,7 @@ func (s *Service) changeGroup(ctx context.Context, r request) (object, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = s.groups.Update(ctx, r.actor(), group.ID(r.id), func(g group.Group) (group.Change, error) {
+	_, err = s.Groups.Update(ctx, r.actor(), group.ID(r.id), func(g group.Group) (group.Change, error) {
 		return changeOf(g, r.Method == http.MethodPut, operations)
 	})
 	return s.saved(ctx, r, err)
@@ -101,7 +101,7 @@ func (s *Service) saved(ctx context.Context, r request, err error) (object, erro
 }
 
 func (s *Service) deleteGroup(ctx context.Context, r request) (object, error) {
-	return nil, s.groups.Delete(ctx, r.actor(), group.ID(r.id))
+	return nil, s.Groups.Delete(ctx, r.actor(), group.ID(r.id))
 }
 
 // changeOf returns what operations change in a group. With whole, the operations must name it. Members that they do not mention stay.

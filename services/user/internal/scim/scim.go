@@ -6,54 +6,47 @@ package scim
 
 import (
 	"context"
-	"crypto/sha256"
 	"crypto/subtle"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/secret"
+	"noteworks.dev/services/user/internal/account"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/group"
+	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 // Path is where the protocol is, below a workspace's address.
 const Path = "/scim/v2"
 
-// Store saves the token, people and groups.
-type Store interface {
-	person.Store
-	// SCIMToken returns the zero Token if there is none. SetSCIMToken ends it with the zero Token.
-	SCIMToken(ctx context.Context, in tenant.ID) (Token, error)
-	SetSCIMToken(ctx context.Context, in tenant.ID, t Token) error
-	// Listed returns some of the people who are no guests and not deleted by SCIM, oldest first, and how many match.
-	Listed(ctx context.Context, in tenant.ID, q Query) (some []person.Person, total int, err error)
-	// AddListed saves a new person, if the limit of people allows it.
-	AddListed(ctx context.Context, p person.Person) error
-}
-
-// Token is a workspace's token, as it is stored.
-type Token struct {
-	Hash  []byte
-	Since time.Time
-}
-
-// Config contains the clock and the generator of ids.
-type Config struct {
-	Now   func() time.Time
-	NewID func() (string, error)
-}
-
-// Service contains the owner's use cases for the token, and answers the provider.
+// Service has the owner's use cases for the token, and answers the provider with those of people and
+// groups.
 type Service struct {
-	store  Store
-	groups group.Groups
-	cfg    Config
+	DB       *postgres.DB
+	Accounts account.Accounts
+	Groups   group.Groups
 }
 
-// New returns a service with this store.
-func New(store Store, groups group.Groups, cfg Config) *Service {
-	return &Service{store: store, groups: groups, cfg: cfg}
+// token is the workspace's token as it is stored; zero if there is none.
+type token struct {
+	Hash  []byte    `gorm:"column:scim_hash"`
+	Since time.Time `gorm:"column:scim_since"`
+}
+
+// TableName implements gorm's interface.
+func (token) TableName() string { return "workspaces" }
+
+func (s *Service) token(ctx context.Context, in tenant.ID) (token, error) {
+	return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (token, error) {
+		return postgres.Take[token](tx.Select("scim_hash", "scim_since"), workspace.ErrNotFound)
+	})
 }
 
 // Since returns when the token was made, or the zero time if there is none.
@@ -61,7 +54,7 @@ func (s *Service) Since(ctx context.Context, by person.Actor) (time.Time, error)
 	if err := by.Require(person.Provision); err != nil {
 		return time.Time{}, err
 	}
-	t, err := s.store.SCIMToken(ctx, by.Workspace)
+	t, err := s.token(ctx, by.Workspace)
 	return t.Since, err
 }
 
@@ -70,28 +63,29 @@ func (s *Service) Create(ctx context.Context, by person.Actor) (string, error) {
 	if err := by.Require(person.Provision); err != nil {
 		return "", err
 	}
-	token := secret.New(secret.SCIMToken)
-	return token, s.store.SetSCIMToken(ctx, by.Workspace, Token{Hash: hash(token), Since: s.cfg.Now()})
+	text := secret.New(secret.SCIMToken)
+	return text, change.Do(ctx, s.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
+		if err := tx.Where("id = ?", by.Workspace).Updates(token{Hash: onetime.Hash(text), Since: s.DB.Now()}).Error; err != nil {
+			return nil, err
+		}
+		_, err := person.LockActor(tx, by)
+		return []change.Event{change.SCIMTokenCreated{}}, err
+	})
 }
 
-// End ends the token, if there is one.
-func (s *Service) End(ctx context.Context, by person.Actor) error {
+// Revoke deletes the token, if there is one.
+func (s *Service) Revoke(ctx context.Context, by person.Actor) error {
 	if err := by.Require(person.Provision); err != nil {
 		return err
 	}
-	return s.store.SetSCIMToken(ctx, by.Workspace, Token{})
+	return change.Do(ctx, s.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) { return change.RevokeSCIMToken(tx, by.ID) })
 }
 
-func (s *Service) verify(ctx context.Context, in tenant.ID, token string) error {
-	if secret.Valid(secret.SCIMToken, token) {
-		if t, err := s.store.SCIMToken(ctx, in); err != nil || subtle.ConstantTimeCompare(t.Hash, hash(token)) == 1 {
+func (s *Service) verify(ctx context.Context, in tenant.ID, text string) error {
+	if secret.Valid(secret.SCIMToken, text) {
+		if t, err := s.token(ctx, in); err != nil || subtle.ConstantTimeCompare(t.Hash, onetime.Hash(text)) == 1 {
 			return err
 		}
 	}
 	return errs.Unauthenticated("invalid-token", "This is not the workspace's token for SCIM. Its owner creates one in Settings.")
-}
-
-func hash(token string) []byte {
-	sum := sha256.Sum256([]byte(token))
-	return sum[:]
 }

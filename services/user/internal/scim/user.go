@@ -3,11 +3,13 @@ package scim
 import (
 	"cmp"
 	"context"
-	"errors"
 	"maps"
 	"net/http"
+	"slices"
 
-	"noteworks.dev/services/internal/errs"
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/person"
 )
 
@@ -20,30 +22,36 @@ func (r request) user(p person.Person) object {
 	})
 }
 
-// listed returns person.ErrNotFound for people whom the provider does not see.
-func listed(p person.Person) error {
-	if p.Guest || p.Provisioned.Unlisted {
-		return person.ErrNotFound
-	}
-	return nil
-}
-
 func (s *Service) listUsers(ctx context.Context, r request) (object, error) {
-	q, err := r.query("username", "externalid", "emails", "displayname", "id")
+	filters := map[string]string{
+		"username": "lower(coalesce(nullif(user_name, ''), email)) = lower(?)", "emails": "email = lower(?)", "displayname": "lower(name) = lower(?)",
+		"externalid": "nullif(external_id, '') = ?", "id": "id::text = ?",
+	}
+	q, err := r.query(slices.Sorted(maps.Keys(filters))...)
 	if err != nil {
 		return nil, err
 	}
-	people, total, err := s.store.Listed(ctx, r.in, q)
+	var (
+		people []person.Person
+		total  int64
+	)
+	err = s.DB.In(ctx, r.in, func(tx *gorm.DB) error {
+		matching := tx.Model(&person.Person{}).Where("not guest and not unlisted")
+		for _, c := range q.Equal {
+			matching = matching.Where(filters[c.Attribute], c.Value)
+		}
+		return matching.Count(&total).Order("id").Offset(q.Offset).Limit(q.Limit).Find(&people).Error
+	})
 	var all []object
 	for _, p := range people {
 		all = append(all, r.user(p))
 	}
-	return list(all, total, q.Offset), err
+	return list(all, int(total), q.Offset), err
 }
 
 func (s *Service) getUser(ctx context.Context, r request) (object, error) {
-	p, err := s.store.Person(ctx, r.in, person.ID(r.id))
-	return r.user(p), cmp.Or(err, listed(p))
+	p, err := s.Accounts.Get(ctx, r.in, person.ID(r.id))
+	return r.user(p), cmp.Or(err, p.RequireListed())
 }
 
 func (s *Service) createUser(ctx context.Context, r request) (object, error) {
@@ -51,42 +59,11 @@ func (s *Service) createUser(ctx context.Context, r request) (object, error) {
 	if err != nil {
 		return nil, err
 	}
-	id, err := s.cfg.NewID()
+	spec, err := specOf(person.Person{}, true, operations)
 	if err != nil {
 		return nil, err
 	}
-	p := person.Person{ID: person.ID(id), Workspace: r.in, Role: person.Member, Version: 1, CreatedAt: s.cfg.Now()}
-	want, err := wishOf(p, true, operations)
-	if err != nil {
-		return nil, err
-	}
-	p.Email, p.Name, p.Provisioned, p.Active = want.email, want.name, want.Provisioned, *cmp.Or(want.active, new(true))
-	if err := s.store.AddListed(ctx, p); !errors.Is(err, person.ErrEmailTaken) {
-		return r.user(p), err
-	}
-	want.active = &p.Active
-	return s.relist(ctx, r, want)
-}
-
-// relist takes back somebody whom the provider had deleted, unless it says that this is another person.
-func (s *Service) relist(ctx context.Context, r request, want wish) (object, error) {
-	had, err := s.store.PersonByEmail(ctx, r.in, want.email)
-	if errors.Is(err, person.ErrNotFound) {
-		return nil, errs.Conflict("email-taken", "Another person has this userName.")
-	} else if err != nil {
-		return nil, err
-	}
-	p, err := s.store.Reactivate(ctx, r.in, had.ID, func(p *person.Person, limit person.MemberLimit) ([]person.Fact, error) {
-		switch was := p.Provisioned; {
-		case p.Guest:
-			return nil, errs.Conflict("email-taken", "A guest has this e-mail address. Delete them on the page People first.")
-		case !was.Unlisted:
-			return nil, person.ErrEmailTaken
-		case was.ExternalID != "" && was.ExternalID != want.ExternalID:
-			return nil, errs.Conflict("email-taken", "Somebody who has left has this e-mail address. Delete them on the page People first.")
-		}
-		return want.apply(p, limit)
-	})
+	p, err := s.Accounts.Provision(ctx, r.actor(), spec)
 	return r.user(p), err
 }
 
@@ -95,47 +72,12 @@ func (s *Service) changeUser(ctx context.Context, r request) (object, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := s.store.Reactivate(ctx, r.in, person.ID(r.id), func(p *person.Person, limit person.MemberLimit) ([]person.Fact, error) {
-		want, err := wishOf(*p, r.Method == http.MethodPut, operations)
-		if err := cmp.Or(listed(*p), err); err != nil {
-			return nil, err
-		}
-		if p.Leaving != person.Staying { // they have left by a decision here, and Okta says "active" with every change
-			want.active = nil
-		}
-		return want.apply(p, limit)
+	p, err := s.Accounts.Reprovision(ctx, r.actor(), person.ID(r.id), func(p person.Person) (account.Spec, error) {
+		return specOf(p, r.Method == http.MethodPut, operations)
 	})
 	return r.user(p), err
 }
 
-// deleteUser starts the leaving. Nothing happens to the person's notes until somebody chooses a successor.
 func (s *Service) deleteUser(ctx context.Context, r request) (object, error) {
-	_, err := s.store.Update(ctx, r.in, person.ID(r.id), func(p *person.Person) ([]person.Fact, error) {
-		err := listed(*p)
-		if p.Role == person.Owner {
-			err = errOwner
-		}
-		p.Provisioned.Unlisted, p.Leaving, p.Admin = true, cmp.Or(p.Leaving, person.Started), false
-		return p.Deactivate(""), err
-	})
-	return nil, err
-}
-
-var errOwner = errs.Conflict("owner-stays", "SCIM cannot deactivate or delete the workspace's owner, or change their address. Hand the workspace over first.")
-
-// apply makes p what the provider wants.
-func (w wish) apply(p *person.Person, limit person.MemberLimit) ([]person.Fact, error) {
-	if p.Role == person.Owner && (w.email != p.Email || w.active != nil && !*w.active) {
-		return nil, errOwner
-	}
-	p.Provisioned = w.Provisioned
-	facts := append(p.Readdress(w.email), p.Rename(w.name)...)
-	switch {
-	case w.active == nil:
-		return facts, nil
-	case !*w.active:
-		return append(facts, p.Deactivate("")...), nil
-	}
-	back, err := p.Reactivate("", limit)
-	return append(facts, back...), err
+	return nil, s.Accounts.Unlist(ctx, r.actor(), person.ID(r.id))
 }

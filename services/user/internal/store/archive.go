@@ -25,11 +25,12 @@ func Archived() []pgcopy.Table {
 		{
 			Name: "people", Columns: []string{
 				"id", "email", "name", "sort_name", "role", "active", "password_hash", "mail_muted", "version", "created_at",
-				"admin", "guest", "guest_until", "leaving", "sealed_until", "user_name", "external_id", "given_name", "family_name", "unlisted",
+				"admin", "guest", "guest_until", "leaving", "sealed_until", "user_name", "external_id", "given_name", "family_name", "unlisted", "deactivated_here",
 			}, Order: "id",
 			In: map[string]string{
 				"admin": "coalesce(r.admin, false)", "guest": "coalesce(r.guest, false)", "leaving": "coalesce(r.leaving, '')", "unlisted": "coalesce(r.unlisted, false)",
 				"user_name": "coalesce(r.user_name, '')", "external_id": "coalesce(r.external_id, '')", "given_name": "coalesce(r.given_name, '')", "family_name": "coalesce(r.family_name, '')",
+				"deactivated_here": "coalesce(r.deactivated_here, not r.active and coalesce(r.user_name, '') = '' and r.unlisted is not true)",
 				// Somebody may restore an old archive for just these notes.
 				"sealed_until": "case when r.sealed_until is not null then greatest(r.sealed_until, now() + interval '7 days') end",
 			},
@@ -153,7 +154,7 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 // archive may have the same person.
 func (a Archive) replaced(tx *gorm.DB, in tenant.ID, founders []person.Person, owner string) error {
 	for _, f := range founders {
-		events := []proto.Message{&userv1.SessionsRevoked{UserId: string(f.ID), Reason: string(person.WasDeleted)}}
+		events := []proto.Message{&userv1.SessionsRevoked{UserId: string(f.ID), Reason: "deleted"}}
 		var stays bool
 		if err := tx.Raw("select exists (select from people where id = ?)", f.ID).Scan(&stays).Error; err != nil {
 			return err

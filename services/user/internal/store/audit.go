@@ -6,7 +6,6 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/user/internal/audit"
-	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -17,8 +16,4 @@ func (s *Store) Audit(ctx context.Context, in tenant.ID, entries ...audit.Entry)
 
 func (s *Store) audit(tx *gorm.DB, _ tenant.ID, entries ...audit.Entry) error {
 	return audit.Add(tx, s.db, entries...)
-}
-
-func (s *Store) auditFacts(tx *gorm.DB, in tenant.ID, facts []person.Fact) error {
-	return s.audit(tx, in, draftsOf(facts, audit.OriginOf(tx.Statement.Context))...)
 }

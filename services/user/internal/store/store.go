@@ -34,18 +34,6 @@ func (s *Store) in(ctx context.Context, id tenant.ID, fn func(tx *gorm.DB) error
 	return s.db.InWorkspace(ctx, string(id), fn)
 }
 
-// write is in for a transaction that locks other rows and then adds to the audit log. An entry locks
-// its workspace against deletion. write does so first, because the deletion locks in the same order,
-// which avoids deadlocks.
-func (s *Store) write(ctx context.Context, id tenant.ID, fn func(tx *gorm.DB) error) error {
-	return s.in(ctx, id, func(tx *gorm.DB) error {
-		if err := exec(tx, "keep workspace", "select from workspaces for key share"); err != nil {
-			return err
-		}
-		return fn(tx)
-	})
-}
-
 // one reads the query's single row into row, or returns missing.
 func one[T any](query *gorm.DB, row *T, missing error) error {
 	err := query.Take(row).Error

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -11,6 +12,7 @@ import (
 
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
@@ -132,13 +134,14 @@ func (s *Store) saveWorkspace(tx *gorm.DB, was, w workspace.Workspace, changes w
 		if err := person.Add(tx, *changes.Owner); err != nil {
 			return err
 		}
-		messages = append(messages, message(changes.Owner.Registered()))
-		drafts = append(drafts, joinDraft(changes.Owner.Registered()))
 	}
 	if err := s.audit(tx, w.ID, drafts...); err != nil {
 		return err
 	}
-	return s.appendEvents(tx, w.ID, messages...)
+	if err := s.appendEvents(tx, w.ID, messages...); err != nil || changes.Owner == nil {
+		return err
+	}
+	return change.Publish(tx, s.db, w.ID, change.Joined{Person: *changes.Owner})
 }
 
 // DeleteWorkspace deletes a workspace with everything in it.
@@ -266,4 +269,13 @@ func unlessZero(t time.Time) *time.Time {
 		return nil
 	}
 	return &t
+}
+
+// settingsDraft is about a workspace that its administrator created or changed.
+func settingsDraft(was, is workspace.Workspace) audit.Entry {
+	d := audit.Entry{Action: audit.WorkspaceCreated, ObjectKind: audit.Workspace, ObjectID: string(is.ID)}
+	if was.Version > 0 {
+		d.Action, d.Details = audit.WorkspaceChanged, map[string]string{"settings": strings.Join(is.Differences(was), ", ")}
+	}
+	return d
 }

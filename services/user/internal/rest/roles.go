@@ -5,6 +5,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/person"
 )
 
@@ -13,7 +14,7 @@ func (a *API) UpdateUser(ctx context.Context, request userrest.UpdateUserRequest
 	_, ctx = incoming(ctx)
 	var changed person.Person
 	err := a.administer(ctx, request.UserId, "person changed", func(ctx context.Context, by person.Actor, id person.ID) (err error) {
-		changed, err = a.People.SetStanding(ctx, by, id, person.Standing{Admin: request.Body.Admin, GuestDays: request.Body.GuestDays})
+		changed, err = a.Accounts.UpdateRole(ctx, by, id, account.RoleUpdate{Admin: request.Body.Admin, GuestDays: request.Body.GuestDays})
 		return err
 	})
 	return userrest.UpdateUser200JSONResponse(userFor(actor(ctx), changed)), err
@@ -25,13 +26,13 @@ func (a *API) HandOverWorkspace(ctx context.Context, request userrest.HandOverWo
 	if !isID(request.Body.UserId) {
 		return nil, errNoID("userId")
 	}
-	return userrest.HandOverWorkspace204Response{}, a.administer(ctx, request.Body.UserId, "workspace handed over", a.People.HandOver)
+	return userrest.HandOverWorkspace204Response{}, a.administer(ctx, request.Body.UserId, "workspace handed over", a.Accounts.TransferOwnership)
 }
 
 // HandOverSealedNotes gives the private notes of somebody who has left to a member.
 func (a *API) HandOverSealedNotes(ctx context.Context, request userrest.HandOverSealedNotesRequestObject) (userrest.HandOverSealedNotesResponseObject, error) {
 	_, ctx = incoming(ctx)
-	return userrest.HandOverSealedNotes204Response{}, a.administerWith(ctx, request.UserId, "userId", request.Body.UserId, "sealed notes handed over", a.People.Unseal)
+	return userrest.HandOverSealedNotes204Response{}, a.administerWith(ctx, request.UserId, "userId", request.Body.UserId, "sealed notes handed over", a.Accounts.Unseal)
 }
 
 // administerWith is administer with a second person, whom a field names.
