@@ -24,7 +24,6 @@ import (
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
-	rows "noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
@@ -110,8 +109,7 @@ func runApply(ctx context.Context, lookup config.LookupFunc, logs io.Writer) (er
 	if set.AuditLog {
 		data.AuditLog = tel.Log
 	}
-	store := rows.New(data)
-	workspaces := workspace.NewWorkspaces(store, hasher, nil, workspace.Config{Now: precise(nil), NewID: newID})
+	workspaces := &workspace.Workspaces{DB: data, Hasher: hasher}
 	for _, w := range set.wanted {
 		if err := applyOne(ctx, workspaces, set.Passwords, w, tel); err != nil {
 			return fmt.Errorf("workspace %s: %w", w.Slug, err)

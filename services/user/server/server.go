@@ -14,7 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/google/uuid"
 	"google.golang.org/protobuf/proto"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
@@ -143,9 +142,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		DB: s.db, Hasher: hasher, Signer: signer, Lifetimes: cfg.lifetimes(), Defaults: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
 		Refusals: ratelimit.NewShared("refusal", refusalsPerMinute, refusalsAtOnce, s.db.DB, cfg.Now),
 	}
-	workspaces := workspace.NewWorkspaces(store, hasher, s.meter(), workspace.Config{
-		Now: cfg.Now, NewID: newID, Base: cfg.BaseDomain, AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
-	})
+	workspaces := &workspace.Workspaces{
+		DB: s.db, Hasher: hasher, Meter: s.meter(), Base: cfg.BaseDomain, AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
+	}
 
 	invitations := invitation.Invitations{DB: s.db}
 	groups := group.Groups{DB: s.db}
@@ -276,12 +275,6 @@ func precise(now func() time.Time) func() time.Time {
 		now = time.Now
 	}
 	return func() time.Time { return now().UTC().Truncate(time.Microsecond) }
-}
-
-// newID returns a UUIDv7. Its order by time suits database indexes.
-func newID() (string, error) {
-	id, err := uuid.NewV7()
-	return id.String(), err
 }
 
 // Program returns the service as a command.

@@ -30,7 +30,6 @@ import (
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/session"
-	"noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
@@ -59,7 +58,7 @@ func startWorld(t *testing.T) *world {
 	events := outbox.New(w.db.DB, nil, outbox.Config{Stream: event.StreamUser, Source: "user"}, telemetry.Discard())
 	w.data = &postgres.DB{DB: w.db.DB, Outbox: events, Now: time.Now}
 	hasher := argon2id.New(argon2id.Params{Time: 1, Memory: 64, Threads: 1}, argon2id.Limits{Parallel: 4, Queue: 1000})
-	w.workspaces = workspace.NewWorkspaces(store.New(w.data), hasher, nil, workspace.Config{Now: time.Now})
+	w.workspaces = &workspace.Workspaces{DB: w.data, Hasher: hasher}
 	w.accounts = account.Accounts{DB: w.data, Hasher: hasher}
 	w.invitations = invitation.Invitations{DB: w.data}
 	w.sessions = &session.Sessions{

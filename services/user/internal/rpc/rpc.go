@@ -78,7 +78,7 @@ func (s *workspaceService) ApplyWorkspace(
 func specOf(m *workspacev1.ApplyWorkspaceRequest) (workspace.Spec, error) {
 	id, err := tenantID(m.GetWorkspaceId())
 	spec := workspace.Spec{
-		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: workspace.ParseWantedPolicy(m.GetPolicy()),
+		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: workspace.ParseDesiredPolicy(m.GetPolicy()),
 		SignIn: workspace.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(),
 	}
 	if o := m.GetOwner(); o != nil {

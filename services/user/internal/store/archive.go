@@ -68,18 +68,11 @@ type Archive struct{ *Store }
 
 // Describe implements transfer.Store.
 func (a Archive) Describe(ctx context.Context, slug string) (d transfer.Description, err error) {
-	parsed, err := workspace.ParseSlug(slug)
+	w, err := (&workspace.Workspaces{DB: a.db}).OfSlug(ctx, slug)
 	if err != nil {
 		return d, err
 	}
-	id, err := a.Resolve(ctx, parsed)
-	if err != nil {
-		return d, err
-	}
-	w, err := a.Workspace(ctx, id)
-	if err != nil {
-		return d, err
-	}
+	id := w.ID
 	d = transfer.Description{Workspace: string(id), Title: w.Title}
 	for _, t := range Archived() {
 		d.Entries = append(d.Entries, transfer.TableEntry(t.Name))

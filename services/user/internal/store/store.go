@@ -8,7 +8,6 @@ package store
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -17,6 +16,7 @@ import (
 	"noteworks.dev/services/user/internal/keyring"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 // Store keeps the rows of the packages that do not keep their own.
@@ -34,22 +34,15 @@ func (s *Store) in(ctx context.Context, id tenant.ID, fn func(tx *gorm.DB) error
 	return s.db.InWorkspace(ctx, string(id), fn)
 }
 
-// one reads the query's single row into row, or returns missing.
-func one[T any](query *gorm.DB, row *T, missing error) error {
-	err := query.Take(row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return missing
-	}
-	if err != nil {
-		return fmt.Errorf("read %T: %w", *row, err)
-	}
-	return nil
-}
-
 // exec runs a statement. what describes it in an error.
 func exec(tx *gorm.DB, what, query string, args ...any) error {
 	if err := tx.Exec(query, args...).Error; err != nil {
 		return fmt.Errorf("%s: %w", what, err)
 	}
 	return nil
+}
+
+// Workspace returns a workspace by id.
+func (s *Store) Workspace(ctx context.Context, id tenant.ID) (workspace.Workspace, error) {
+	return (&workspace.Workspaces{DB: s.db}).Get(ctx, id)
 }

@@ -15,7 +15,7 @@ const maxDomains = 50
 var ErrAdmissionFixed = errs.Conflict("sign-up-fixed",
 	"The installation sets who can join: by --sign-up, the chart's values or the NoteWorkspace. It can only be changed there.")
 
-// ChooseAdmission sets who can join, unless the administrator does. Only the owner may do this.
+// ChooseAdmission sets who can join, unless the administrator does.
 func (w *Workspaces) ChooseAdmission(ctx context.Context, by person.Actor, rules admission.Rules) (Workspace, error) {
 	if err := by.Require(person.ManageSettings); err != nil {
 		return Workspace{}, err
@@ -24,25 +24,25 @@ func (w *Workspaces) ChooseAdmission(ctx context.Context, by person.Actor, rules
 	if err != nil {
 		return Workspace{}, err
 	}
-	return w.store.Apply(ctx, by.Workspace, noSlug, func(have *Workspace) (Changes, error) {
+	return w.update(ctx, by.Workspace, noSlug, func(have *Workspace) (*person.Person, error) {
 		switch {
 		case have.Version == 0:
-			return Changes{}, ErrNotFound
+			return nil, ErrNotFound
 		case have.AdmissionFixed:
-			return Changes{}, ErrAdmissionFixed
+			return nil, ErrAdmissionFixed
 		case have.OwnAdmission.Same(rules):
-			return Changes{}, nil
+			return nil, nil
 		}
 		have.OwnAdmission, have.Policy.Admission = rules, rules
 		have.Version++
-		return Changes{Applied: have.applied()}, nil
+		return nil, nil
 	})
 }
 
 // AdmitsAnybody reports whether everybody who reaches the workspace can sign up. Without passwords,
 // the identity provider decides.
 func (w *Workspaces) AdmitsAnybody(in Workspace) bool {
-	return in.Policy.Admission.Same(admission.Rules{SignUp: admission.Open}) && w.cfg.Methods.With(in.SignIn).Password
+	return in.Policy.Admission.Same(admission.Rules{SignUp: admission.Open}) && w.Methods.With(in.SignIn).Password
 }
 
 // checkedRules returns r with sorted, unique domains. Its error names one of the two fields.

@@ -2,8 +2,8 @@ package workspace
 
 import "slices"
 
-// Differences names the settings in which w differs from an earlier state.
-func (w *Workspace) Differences(was Workspace) []string {
+// differences names the settings in which w differs from an earlier state.
+func (w *Workspace) differences(was Workspace) []string {
 	var names []string
 	differ := func(name string, differs bool) {
 		if differs {

@@ -68,10 +68,3 @@ func (p Policy) checked() (_ Policy, err error) {
 func invalidPolicy(field, format string, a ...any) error {
 	return errs.Invalid("invalid-policy", format, a...).WithField(field)
 }
-
-// same reports whether both policies are equal.
-func (p Policy) same(q Policy) bool {
-	return p.Admission.Same(q.Admission) &&
-		p.Limits == q.Limits && p.Retention == q.Retention && p.Suspended == q.Suspended && p.APITokensForbidden == q.APITokensForbidden &&
-		p.PublicLinksForbidden == q.PublicLinksForbidden && p.NotificationText == q.NotificationText
-}

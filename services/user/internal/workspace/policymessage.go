@@ -32,9 +32,9 @@ func ParsePolicy(m *workspacev1.Policy) Policy {
 	}
 }
 
-// ParseWantedPolicy is ParsePolicy for what an administrator applies: there, no sign_up is not open,
+// ParseDesiredPolicy is ParsePolicy for what an administrator applies: there, no sign_up is not open,
 // but leaves the choice to the owner.
-func ParseWantedPolicy(m *workspacev1.Policy) Policy {
+func ParseDesiredPolicy(m *workspacev1.Policy) Policy {
 	p := ParsePolicy(m)
 	if m.GetSignUp() == workspacev1.SignUp_SIGN_UP_UNSPECIFIED {
 		p.Admission.SignUp = ""

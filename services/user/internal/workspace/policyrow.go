@@ -1,10 +1,11 @@
 package workspace
 
 import (
+	"database/sql"
 	"database/sql/driver"
-	"fmt"
 
 	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
@@ -13,32 +14,30 @@ import (
 	"noteworks.dev/services/user/internal/postgres"
 )
 
-// PolicyColumn is a policy in a jsonb column, in the events' format, whose meaning never changes.
-type PolicyColumn Policy
+// policyColumn is a policy in a jsonb column, in the events' format, whose meaning never changes.
+type policyColumn Policy
 
 // Value implements driver.Valuer.
-func (p PolicyColumn) Value() (driver.Value, error) {
+func (p policyColumn) Value() (driver.Value, error) {
 	text, err := protojson.Marshal(PolicyMessage(Policy(p)))
 	return string(text), err
 }
 
-// Scan implements sql.Scanner. It ignores fields that a newer version of the service has added.
-func (p *PolicyColumn) Scan(from any) error {
-	var text []byte
-	switch from := from.(type) {
-	case []byte:
-		text = from
-	case string:
-		text = []byte(from)
-	default:
-		return fmt.Errorf("a policy cannot be read from %T", from)
-	}
+// Scan implements sql.Scanner.
+func (p *policyColumn) Scan(from any) error {
 	var m workspacev1.Policy
-	if err := (protojson.UnmarshalOptions{DiscardUnknown: true}).Unmarshal(text, &m); err != nil {
-		return fmt.Errorf("policy: %w", err)
+	err := scanMessage(from, &m)
+	*p = policyColumn(ParsePolicy(&m))
+	return err
+}
+
+// scanMessage reads a jsonb column. It ignores fields that a newer version of the service has added.
+func scanMessage(from any, into proto.Message) error {
+	var text sql.NullString
+	if err := text.Scan(from); err != nil {
+		return err
 	}
-	*p = PolicyColumn(ParsePolicy(&m))
-	return nil
+	return protojson.UnmarshalOptions{DiscardUnknown: true}.Unmarshal([]byte(text.String), into)
 }
 
 // LockPolicy returns the workspace's policy, and locks it until the transaction ends. So transactions
@@ -49,7 +48,7 @@ func LockPolicy(tx *gorm.DB) (Policy, error) {
 
 // ReadPolicy returns the policy of the transaction's workspace.
 func ReadPolicy(tx *gorm.DB) (Policy, error) {
-	row, err := postgres.Take[struct{ Policy PolicyColumn }](tx.Table("workspaces").Select("policy"), ErrNotFound)
+	row, err := postgres.Take[struct{ Policy policyColumn }](tx.Table("workspaces").Select("policy"), ErrNotFound)
 	return Policy(row.Policy), err
 }
 

@@ -5,39 +5,17 @@ import (
 	"errors"
 	"time"
 
+	"gorm.io/gorm"
+
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
-
-// Store saves workspaces.
-type Store interface {
-	// Workspace returns the workspace with this id, or ErrNotFound.
-	Workspace(ctx context.Context, id tenant.ID) (Workspace, error)
-	// Resolve returns the id of the workspace with this slug, or ErrNotFound. ResolveHost does the
-	// same for additional host names.
-	Resolve(ctx context.Context, slug Slug) (tenant.ID, error)
-	ResolveHost(ctx context.Context, host string) (tenant.ID, error)
-	// FindWorkspace returns the workspace with this claim, otherwise the one with the slug,
-	// otherwise the one whose id is claim. It returns ErrNotFound if there is none.
-	FindWorkspace(ctx context.Context, claim tenant.ID, slug Slug) (Workspace, error)
-	// Apply locks the workspace that FindWorkspace returns and calls change. If there is none,
-	// change gets a new one with only ID and Claim set. The changes and facts are saved in one
-	// transaction. It returns ErrSlugTaken or ErrHostTaken if another workspace has the slug or
-	// host, and ErrChanged after a conflict with a parallel change.
-	Apply(ctx context.Context, claim tenant.ID, slug Slug, change func(*Workspace) (Changes, error)) (Workspace, error)
-	// DeleteWorkspace deletes the claimed workspace with all its data, frees its slug and host, and
-	// publishes this. If claim claims no workspace, it does nothing.
-	DeleteWorkspace(ctx context.Context, claim tenant.ID) error
-}
-
-// Changes is what to save; nothing if both are nil.
-type Changes struct {
-	Applied *Applied
-	Owner   *person.Person
-}
 
 // Usage is the workspace's usage in the note service at the time AsOf. It is unknown if AsOf is
 // zero.
@@ -72,18 +50,12 @@ type Spec struct {
 	Owner *person.Registration
 }
 
-// Workspaces contains the use cases for workspaces.
+// Workspaces has the use cases for workspaces.
 type Workspaces struct {
-	store  Store
-	hasher person.Hasher
-	meter  Meter
-	cfg    Config
-}
-
-// Config contains the clock, the generator of ids, and what holds for all workspaces.
-type Config struct {
-	Now   func() time.Time
-	NewID func() (string, error)
+	DB     *postgres.DB
+	Hasher person.Hasher
+	// Meter is nil without a note service. Then the usage is unknown.
+	Meter Meter
 	// Base is the domain above all slugs.
 	Base string
 	// AnyHost means that the default workspace answers at every host that no other workspace has.
@@ -92,23 +64,17 @@ type Config struct {
 	Methods identity.Methods
 }
 
-// NewWorkspaces returns the use cases with this store. Without a meter, which may be nil, the usage
-// is unknown.
-func NewWorkspaces(store Store, hasher person.Hasher, meter Meter, cfg Config) *Workspaces {
-	return &Workspaces{store: store, hasher: hasher, meter: meter, cfg: cfg}
-}
-
 // OfHost returns the workspace for a request's Host.
 func (w *Workspaces) OfHost(ctx context.Context, host string) (tenant.ID, error) {
-	if slug, ok := SlugOfHost(host, w.cfg.Base); ok {
-		return w.store.Resolve(ctx, slug)
+	if slug, ok := SlugOfHost(host, w.Base); ok {
+		return w.resolve(ctx, "slug = ?", slug)
 	}
 	id, err := tenant.ID(""), error(ErrNotFound)
 	if host = hostname(host); IsHostName(host) {
-		id, err = w.store.ResolveHost(ctx, host)
+		id, err = w.resolve(ctx, "host = ?", host)
 	}
-	if w.cfg.AnyHost && errors.Is(err, ErrNotFound) {
-		return w.store.Resolve(ctx, DefaultSlug)
+	if w.AnyHost && errors.Is(err, ErrNotFound) {
+		return w.resolve(ctx, "slug = ?", DefaultSlug)
 	}
 	return id, err
 }
@@ -119,11 +85,11 @@ func (w *Workspaces) OfSlug(ctx context.Context, slug string) (Workspace, error)
 	if err != nil {
 		return Workspace{}, err
 	}
-	id, err := w.store.Resolve(ctx, parsed)
+	id, err := w.resolve(ctx, "slug = ?", parsed)
 	if err != nil {
 		return Workspace{}, err
 	}
-	return w.store.Workspace(ctx, id)
+	return w.Get(ctx, id)
 }
 
 // HostOf returns a host name that leads to the workspace.
@@ -132,89 +98,79 @@ func (w *Workspaces) HostOf(in Workspace) string {
 	case in.Host != "":
 		return in.Host
 	case in.Slug == DefaultSlug:
-		return w.cfg.Base
+		return w.Base
 	}
-	return string(in.Slug) + "." + w.cfg.Base
+	return string(in.Slug) + "." + w.Base
 }
 
 // Apply creates or changes the workspace. Applying the same state again changes and publishes
 // nothing. A released workspace is adopted with all its data, if the claim is the same, or if the
 // same administrator applies its slug with a new id.
 func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
-	t, err := w.terms(spec)
+	d, err := w.validate(spec)
 	if err != nil {
 		return Workspace{}, err
 	}
-	owner, err := w.newOwner(ctx, spec, t)
+	owner, err := w.newOwner(ctx, spec, d)
 	if err != nil {
 		return Workspace{}, err
 	}
-	return w.store.Apply(ctx, t.claim, t.slug, func(have *Workspace) (Changes, error) {
+	return w.update(ctx, d.claim, d.slug, func(have *Workspace) (*person.Person, error) {
 		if have.Version == 0 {
-			have.CreatedAt, have.OwnAdmission.SignUp = w.cfg.Now(), admission.Open
+			have.CreatedAt, have.OwnAdmission.SignUp = w.DB.Now(), admission.Open
 			if spec.BeginsByInvitation {
 				have.OwnAdmission.SignUp = admission.Invited
 			}
 		}
-		return match(have, t, owner)
+		if err := have.accepts(d); err != nil {
+			return nil, err
+		}
+		if have.apply(d); have.OwnerID != "" {
+			return nil, nil
+		}
+		if owner == nil || owner.Workspace != have.ID { // created or deleted between the first read and the lock
+			return nil, ErrChanged
+		}
+		have.OwnerID, have.Members = owner.ID, have.Members+1
+		return owner, nil
 	})
 }
 
-// terms validates spec, except the owner.
-func (w *Workspaces) terms(spec Spec) (t terms, err error) {
-	t.claim = spec.ID
-	if t.slug, err = ParseSlug(spec.Slug); err != nil {
-		return t, err
+// validate checks spec, except the owner.
+func (w *Workspaces) validate(spec Spec) (d desired, err error) {
+	d.claim = spec.ID
+	if d.slug, err = ParseSlug(spec.Slug); err != nil {
+		return d, err
 	}
-	if t.title, err = parseTitle(spec.Title, t.slug); err != nil {
-		return t, err
+	if d.title, err = parseTitle(spec.Title, d.slug); err != nil {
+		return d, err
 	}
-	if t.host, err = parseHost(spec.Host, w.cfg.Base); err != nil {
-		return t, err
+	if d.host, err = parseHost(spec.Host, w.Base); err != nil {
+		return d, err
 	}
-	if t.administrator, err = parseAdministrator(spec.Administrator); err != nil {
-		return t, err
+	if d.administrator, err = parseAdministrator(spec.Administrator); err != nil {
+		return d, err
 	}
-	t.signIn = spec.SignIn
+	d.signIn = spec.SignIn
 	if err = w.checkSignIn(spec.SignIn); err != nil {
-		return t, err
+		return d, err
 	}
-	t.admissionFixed = !spec.Policy.Admission.Same(admission.Rules{})
-	t.policy, err = spec.Policy.checked()
-	return t, err
-}
-
-func match(have *Workspace, t terms, owner *person.Person) (Changes, error) {
-	if err := have.accepts(t); err != nil {
-		return Changes{}, err
-	}
-	var c Changes
-	if have.apply(t) {
-		c.Applied = have.applied()
-	}
-	if have.OwnerID != "" {
-		return c, nil
-	}
-	if owner == nil || owner.Workspace != have.ID { // created or deleted between the first read and the lock
-		return Changes{}, ErrChanged
-	}
-	c.Owner = owner
-	have.OwnerID = owner.ID
-	have.Members++
-	return c, nil
+	d.admissionFixed = !spec.Policy.Admission.Same(admission.Rules{})
+	d.policy, err = spec.Policy.checked()
+	return d, err
 }
 
 // newOwner returns the owner for a workspace without one. It runs before the transaction, because
 // hashing the password is slow.
-func (w *Workspaces) newOwner(ctx context.Context, spec Spec, t terms) (*person.Person, error) {
-	have, err := w.store.FindWorkspace(ctx, t.claim, t.slug)
+func (w *Workspaces) newOwner(ctx context.Context, spec Spec, d desired) (*person.Person, error) {
+	have, err := w.find(ctx, d.claim, d.slug)
 	switch {
 	case errors.Is(err, ErrNotFound):
 		have.ID = spec.ID
 	case err != nil:
 		return nil, err
 	default:
-		if err := have.accepts(t); err != nil {
+		if err := have.accepts(d); err != nil {
 			return nil, err
 		}
 	}
@@ -228,7 +184,7 @@ func (w *Workspaces) newOwner(ctx context.Context, spec Spec, t terms) (*person.
 	if err != nil {
 		return nil, inOwner(err)
 	}
-	p, err := checked.Person(ctx, have.ID, person.Owner, w.hasher, w.cfg.Now())
+	p, err := checked.Person(ctx, have.ID, person.Owner, w.Hasher, w.DB.Now())
 	return &p, err
 }
 
@@ -240,21 +196,21 @@ func inOwner(err error) error {
 
 // Get returns the workspace with this id.
 func (w *Workspaces) Get(ctx context.Context, id tenant.ID) (Workspace, error) {
-	return w.store.Workspace(ctx, id)
+	return postgres.Get(ctx, w.DB, id, func(tx *gorm.DB) (Workspace, error) { return w.read(tx, id) })
 }
 
 // Find returns the workspace that this id claims, or whose id it is.
 func (w *Workspaces) Find(ctx context.Context, claim tenant.ID) (Workspace, error) {
-	return w.store.FindWorkspace(ctx, claim, noSlug)
+	return w.find(ctx, claim, noSlug)
 }
 
 // Usage returns the workspace's usage. If the note service does not respond, the usage is
 // unknown, which is no error.
 func (w *Workspaces) Usage(ctx context.Context, id tenant.ID) (Usage, error) {
-	if w.meter == nil {
+	if w.Meter == nil {
 		return Usage{}, nil
 	}
-	used, err := w.meter.Usage(ctx, id)
+	used, err := w.Meter.Usage(ctx, id)
 	if err != nil {
 		return Usage{}, ctx.Err()
 	}
@@ -264,11 +220,11 @@ func (w *Workspaces) Usage(ctx context.Context, id tenant.ID) (Usage, error) {
 // Release closes the claimed workspace and keeps its data until it is applied again. If claim no
 // longer claims a workspace, or it is already released, nothing changes.
 func (w *Workspaces) Release(ctx context.Context, claim tenant.ID) error {
-	_, err := w.store.Apply(ctx, claim, noSlug, func(have *Workspace) (c Changes, err error) {
-		if have.Version > 0 && have.Claim == claim && have.release(w.cfg.Now()) {
-			c.Applied = have.applied()
+	_, err := w.update(ctx, claim, noSlug, func(have *Workspace) (*person.Person, error) {
+		if have.Version > 0 && have.Claim == claim && !have.Released() {
+			have.ReleasedAt, have.Version = w.DB.Now(), have.Version+1
 		}
-		return c, nil
+		return nil, nil
 	})
 	return err
 }
@@ -276,5 +232,17 @@ func (w *Workspaces) Release(ctx context.Context, claim tenant.ID) error {
 // Delete deletes the claimed workspace with its people. If claim no longer claims a workspace,
 // nothing changes.
 func (w *Workspaces) Delete(ctx context.Context, claim tenant.ID) error {
-	return w.store.DeleteWorkspace(ctx, claim)
+	return w.locked(ctx, claim, noSlug, func(tx *gorm.DB, have Workspace) error {
+		if have.Version == 0 || have.Claim != claim {
+			return nil
+		}
+		last, err := event.New(string(have.ID), string(have.ID), &workspacev1.WorkspaceDeleted{WorkspaceId: string(have.ID)})
+		if err != nil {
+			return err
+		}
+		if err := tx.Delete(&row{ID: have.ID}).Error; err != nil {
+			return err
+		}
+		return w.DB.Outbox.Forget(tx, last) // which deletes the workspace's earlier events
+	})
 }

@@ -11,7 +11,7 @@ var ErrNoSecret = errs.Invalid("invalid-policy",
 
 // checkSignIn returns an error for settings with which nobody could sign in.
 func (w *Workspaces) checkSignIn(own identity.Settings) error {
-	if own.Password == identity.Disabled && w.cfg.Methods.With(own).Provider == nil {
+	if own.Password == identity.Disabled && w.Methods.With(own).Provider == nil {
 		return invalidSignIn("password", "Without an identity provider, passwords cannot be disabled.")
 	}
 	p := own.Provider

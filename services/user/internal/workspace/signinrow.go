@@ -2,7 +2,6 @@ package workspace
 
 import (
 	"database/sql/driver"
-	"fmt"
 
 	"google.golang.org/protobuf/encoding/protojson"
 	"gorm.io/gorm"
@@ -26,21 +25,12 @@ func (c signInColumn) Value() (driver.Value, error) {
 	return string(text), err
 }
 
-// Scan implements sql.Scanner. It ignores fields that a newer version of the service has added.
+// Scan implements sql.Scanner.
 func (c *signInColumn) Scan(from any) error {
-	text, ok := from.(string)
-	if raw, is := from.([]byte); is {
-		text, ok = string(raw), true
-	}
-	if !ok {
-		return fmt.Errorf("ways to sign in cannot be read from %T", from)
-	}
 	var m workspacev1.SignIn
-	if err := (protojson.UnmarshalOptions{DiscardUnknown: true}).Unmarshal([]byte(text), &m); err != nil {
-		return fmt.Errorf("ways to sign in: %w", err)
-	}
+	err := scanMessage(from, &m)
 	*c = signInColumn(ParseSignIn(&m))
-	return nil
+	return err
 }
 
 type signInRow struct {
@@ -65,11 +55,11 @@ func ReadSignIn(tx *gorm.DB, db *postgres.DB, in tenant.ID) (identity.Settings, 
 	if err != nil || current {
 		return found, nil //nolint:nilerr // see above
 	}
-	return found, PutSignIn(tx, db, in, found)
+	return found, putSignIn(tx, db, in, found)
 }
 
-// PutSignIn saves the ways to sign in.
-func PutSignIn(tx *gorm.DB, db *postgres.DB, in tenant.ID, own identity.Settings) error {
+// putSignIn saves the ways to sign in.
+func putSignIn(tx *gorm.DB, db *postgres.DB, in tenant.ID, own identity.Settings) error {
 	sealed := []byte{}
 	if own.Provider != nil {
 		if len(db.Secrets) == 0 {

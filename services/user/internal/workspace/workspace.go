@@ -1,6 +1,5 @@
 // Package workspace manages workspaces, the tenants: applying, reading and deleting them, and
-// finding one by its host name. Imports the standard library, errs and the packages of people,
-// identities, tenants and admission.
+// finding one by its host name.
 package workspace
 
 import (
@@ -9,8 +8,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
@@ -55,17 +56,6 @@ type Workspace struct {
 	// OwnerID is empty while there is no owner. Members is the number of active people.
 	OwnerID person.ID
 	Members int32
-}
-
-// Applied is the fact that a workspace is new or has changed. It contains the complete new state.
-type Applied struct {
-	ID      tenant.ID
-	Slug    Slug
-	Host    string
-	Title   string
-	Version int32
-	// Policy is also suspended if the workspace is released.
-	Policy Policy
 }
 
 // Errors that callers distinguish.
@@ -140,8 +130,8 @@ func parseAdministrator(s string) (string, error) {
 	return s, nil
 }
 
-// terms is the validated desired state of a workspace.
-type terms struct {
+// desired is the validated desired state of a workspace.
+type desired struct {
 	claim         tenant.ID
 	slug          Slug
 	title         string
@@ -153,15 +143,15 @@ type terms struct {
 	signIn         identity.Settings
 }
 
-// accepts returns an error if t must not change w. It may if its id claims w, or if w was released
+// accepts returns an error if d must not change w. It may if its id claims w, or if w was released
 // by the same administrator.
-func (w *Workspace) accepts(t terms) error {
+func (w *Workspace) accepts(d desired) error {
 	switch {
-	case w.Claim == t.claim:
+	case w.Claim == d.claim:
 		return nil
-	case w.Slug != t.slug: // t uses the id from before the adoption
+	case w.Slug != d.slug: // d uses the id from before the adoption
 		return errAdopted
-	case t.administrator == "" || t.administrator != w.Administrator:
+	case d.administrator == "" || d.administrator != w.Administrator:
 		return ErrSlugTaken
 	case !w.Released():
 		return errNotReleased
@@ -169,34 +159,17 @@ func (w *Workspace) accepts(t terms) error {
 	return nil
 }
 
-// apply changes w to t and reports whether anything changed.
-func (w *Workspace) apply(t terms) bool {
-	if !t.admissionFixed {
-		t.policy.Admission = w.OwnAdmission
+// apply changes w to the desired state. Without a difference the version stays.
+func (w *Workspace) apply(d desired) {
+	if !d.admissionFixed {
+		d.policy.Admission = w.OwnAdmission
 	}
-	if w.Version > 0 && w.matches(t) {
-		return false
+	was := *w
+	w.Claim, w.Slug, w.Title, w.Host, w.Administrator, w.Policy = d.claim, d.slug, d.title, d.host, d.administrator, d.policy
+	w.SignIn, w.AdmissionFixed, w.ReleasedAt = d.signIn, d.admissionFixed, time.Time{}
+	if w.Version == 0 || len(w.differences(was)) > 0 {
+		w.Version++
 	}
-	w.Claim, w.Slug, w.Title, w.Host, w.Administrator, w.Policy = t.claim, t.slug, t.title, t.host, t.administrator, t.policy
-	w.SignIn, w.AdmissionFixed = t.signIn, t.admissionFixed
-	w.ReleasedAt = time.Time{}
-	w.Version++
-	return true
-}
-
-func (w *Workspace) matches(t terms) bool {
-	return !w.Released() && w.Claim == t.claim && w.Slug == t.slug && w.Title == t.title && w.Host == t.host &&
-		w.Administrator == t.administrator && w.Policy.same(t.policy) && w.AdmissionFixed == t.admissionFixed && w.SignIn.Same(t.signIn)
-}
-
-// release marks w as released and reports whether this is a change.
-func (w *Workspace) release(now time.Time) bool {
-	if w.Released() {
-		return false
-	}
-	w.ReleasedAt = now
-	w.Version++
-	return true
 }
 
 // Released reports whether the administrator released the workspace.
@@ -205,8 +178,12 @@ func (w *Workspace) Released() bool { return !w.ReleasedAt.IsZero() }
 // Suspended reports whether the workspace is closed.
 func (w *Workspace) Suspended() bool { return w.Policy.Suspended || w.Released() }
 
-func (w *Workspace) applied() *Applied {
+// applied returns the event about a new version of w. It has the complete state, in which a released
+// workspace is suspended.
+func (w *Workspace) applied(was Workspace) change.Event {
 	policy := w.Policy
 	policy.Suspended = w.Suspended()
-	return &Applied{ID: w.ID, Slug: w.Slug, Host: w.Host, Title: w.Title, Version: w.Version, Policy: policy}
+	return change.WorkspaceApplied{Settings: w.differences(was), State: &workspacev1.WorkspaceApplied{
+		WorkspaceId: string(w.ID), Slug: string(w.Slug), Title: w.Title, Version: w.Version, Host: w.Host, Policy: PolicyMessage(policy),
+	}}
 }
