@@ -52,7 +52,6 @@ import (
 	"noteworks.dev/services/user/internal/scim"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/smtp"
-	rows "noteworks.dev/services/user/internal/store"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
@@ -122,7 +121,6 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 // build connects the parts whose creation cannot fail.
 func (s *Server) build(callers kitrpc.CallerVerifier) {
 	cfg := s.cfg
-	store := rows.New(s.db)
 	audited := s.consumer("user-audit", &notev1.NoteAudited{})
 	listen.RegisterAudit(audited, s.db)
 	reminded := s.consumer("user-mail", &notev1.NotificationsMissed{})
@@ -153,9 +151,11 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	links := link.Links{DB: s.db, Notes: s.linked(), Hasher: hasher, Visits: visits}
 	tokens := apitoken.Tokens{DB: s.db, Signer: signer}
 
+	part := archive.Part{DB: s.db, Workspaces: workspaces}
+
 	api := rest.API{
 		Sessions: sessions, Accounts: accounts, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
-		Archives:  archive.NewDownloads(store, s.meter(), s.archive(store)),
+		Archives:  archive.NewDownloads(workspaces, s.archive(part)),
 		SCIM:      &scim.Service{DB: s.db, Accounts: accounts, Groups: groups},
 		Factors:   factors,
 		OAuth:     s.oauth(),
@@ -184,7 +184,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	rpc.MountForwards(inner, forward.Service{DB: s.db.DB, Workspaces: workspaces})
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.db.Outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))
-	transfer.Mount(inner, name, rows.Archive{Store: store}, s.tel)
+	transfer.Mount(inner, name, part, s.tel)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(transfer.Streams))
 
 	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)
@@ -225,11 +225,11 @@ func (s *Server) meter() workspace.Meter {
 }
 
 // archive returns nil without a note service.
-func (s *Server) archive(store *rows.Store) archive.Write {
+func (s *Server) archive(part archive.Part) archive.Write {
 	if s.cfg.NoteURL == "" {
 		return nil
 	}
-	return rpc.NewArchive(rows.Archive{Store: store}, s.cfg.note(), s.tel)
+	return rpc.NewArchive(part, s.cfg.note(), s.tel)
 }
 
 // linked returns nil without a note service. It must not be a nil pointer in the interface.

@@ -1,21 +1,22 @@
-// Package archive lets the owner of a workspace take all of it along, in one file.
+// Package archive has the user service's part of workspace archives, and lets the owner download all
+// of a workspace in one file.
 //
-// It promises:
-//   - The memory for it is limited. The directory of a zip file stays there until its end, so one download
+// It guarantees:
+//   - A download needs limited memory. The directory of a zip file stays there until its end, so one download
 //     runs for each workspace, a few in each replica, and none for a workspace with too many notes.
 //   - The audit log names who downloads before the first byte leaves, and says if the file is incomplete.
-//
-// Imports the standard library, errs, and the packages of people, tenants, workspaces and the audit log.
 package archive
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
 	"time"
 
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
@@ -30,31 +31,22 @@ var (
 	ErrTooLarge = errs.Conflict("archive-too-large", "The workspace has over %d notes. Whoever runs Noteworks can get them by the command: noteworks backup.", maxNotes)
 )
 
-// Store is what the use case needs of the database.
-type Store interface {
-	Workspace(ctx context.Context, id tenant.ID) (workspace.Workspace, error)
-	Audit(ctx context.Context, in tenant.ID, new ...audit.Entry) error
-	// ReserveArchive returns ErrRunning until the one who has reserved it calls release.
-	ReserveArchive(ctx context.Context, in tenant.ID) (release func(), err error)
-}
-
 // Write writes the archive of a workspace. It writes nothing before all services have begun.
 type Write func(ctx context.Context, of workspace.Workspace, to io.Writer) error
 
 // Downloads is the use case.
 type Downloads struct {
-	store Store
-	meter workspace.Meter
-	write Write
-	slots chan struct{}
+	workspaces *workspace.Workspaces
+	write      Write
+	slots      chan struct{}
 }
 
 // atOnce is the number of downloads in each replica.
 const atOnce = 4
 
-// NewDownloads returns the use case. Without a note service, meter and write are nil.
-func NewDownloads(store Store, meter workspace.Meter, write Write) *Downloads {
-	return &Downloads{store: store, meter: meter, write: write, slots: make(chan struct{}, atOnce)}
+// NewDownloads returns the use case. Without a note service, write is nil.
+func NewDownloads(workspaces *workspace.Workspaces, write Write) *Downloads {
+	return &Downloads{workspaces: workspaces, write: write, slots: make(chan struct{}, atOnce)}
 }
 
 // Download writes the archive of the owner's workspace. After an error, what was written is no archive.
@@ -69,12 +61,12 @@ func (d *Downloads) Download(ctx context.Context, by person.Actor, to io.Writer)
 	default:
 		return errs.Unavailable("busy", "Other workspaces are being downloaded. Please try again later.").WithRetryAfter(time.Minute)
 	}
-	release, err := d.store.ReserveArchive(ctx, w.ID)
-	if err != nil {
-		return err
+	release, free, err := d.workspaces.DB.Reserve(ctx, pg.TakeAlone, "archive:"+string(w.ID))
+	if err != nil || !free {
+		return cmp.Or[error](err, ErrRunning)
 	}
 	defer release()
-	if err := d.store.Audit(ctx, w.ID, audit.Entry{Action: audit.ArchiveDownloaded, ObjectKind: audit.Workspace, ObjectID: string(w.ID)}); err != nil {
+	if err := change.Record(ctx, d.workspaces.DB, w.ID, change.ArchiveDownloaded{}); err != nil {
 		return err
 	}
 	if err := d.write(ctx, w, to); err != nil {
@@ -90,14 +82,14 @@ func (d *Downloads) permit(ctx context.Context, by person.Actor) (workspace.Work
 	if d.write == nil {
 		return workspace.Workspace{}, errs.Unavailable("upstream-unavailable", "This installation has no note service.")
 	}
-	used, err := d.meter.Usage(ctx, by.Workspace)
+	used, err := d.workspaces.Meter.Usage(ctx, by.Workspace)
 	if err != nil {
 		return workspace.Workspace{}, err
 	}
 	if used.Notes > maxNotes {
 		return workspace.Workspace{}, ErrTooLarge
 	}
-	return d.store.Workspace(ctx, by.Workspace)
+	return d.workspaces.Get(ctx, by.Workspace)
 }
 
 // failed records why a download ended early, also when its client has left.
@@ -109,7 +101,5 @@ func (d *Downloads) failed(ctx context.Context, in tenant.ID, err error) error {
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
 	defer cancel()
-	return errors.Join(err, d.store.Audit(ctx, in, audit.Entry{
-		Action: audit.ArchiveFailed, ObjectKind: audit.Workspace, ObjectID: string(in), Details: map[string]string{"reason": reason},
-	}))
+	return errors.Join(err, change.Record(ctx, d.workspaces.DB, in, change.ArchiveFailed{Reason: reason}))
 }

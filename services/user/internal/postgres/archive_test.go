@@ -2,6 +2,8 @@ package postgres_test
 
 import (
 	"bytes"
+	"context"
+	"errors"
 	"io"
 	"testing"
 	"time"
@@ -12,13 +14,15 @@ import (
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/transfer"
+	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/postgres"
-	"noteworks.dev/services/user/internal/store"
+	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 func TestTheArchiveForgetsNoTable(t *testing.T) {
 	t.Parallel()
-	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireCopied(t, store.Archived(), map[string]string{
+	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireCopied(t, archive.Tables(), map[string]string{
 		"workspaces":              "the workspace to fill is there, with the settings of its administrator",
 		"slugs":                   "likewise",
 		"sessions":                "people sign in again",
@@ -80,17 +84,17 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	from, to := w.apply(t, "from"), w.apply(t, "to")
 	w.db.Exec(t, `insert into identities (workspace_id, issuer, subject, person_id, link_hash)
 		select workspace_id, 'https://login.example.org', s, id, h::bytea from people, (values ('1', ''), ('waits', 'x')) v (s, h) where workspace_id = $1`, from)
-	archive, nothing := store.Archive{Store: store.New(w.data)}, func() error { return nil }
+	part, nothing := archive.Part{DB: w.data}, func() error { return nil }
 	dump := func(id string) *entries {
 		all := &entries{}
-		if err := archive.Dump(t.Context(), id, nothing, all); err != nil {
+		if err := part.Dump(t.Context(), id, nothing, all); err != nil {
 			t.Fatal(err)
 		}
 		return all
 	}
 	before := dump(string(from))
 	want := before.String()
-	if err := archive.Load(t.Context(), transfer.Target{Workspace: string(to)}, before, nothing); err != nil {
+	if err := part.Load(t.Context(), transfer.Target{Workspace: string(to)}, before, nothing); err != nil {
 		t.Fatal(err)
 	}
 	if got := dump(string(to)).String(); got != want {
@@ -108,7 +112,7 @@ func TestLinesThatAreNoRowsChangeNothing(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	id := w.apply(t, "to")
-	archive := store.Archive{Store: store.New(w.data)}
+	part := archive.Part{DB: w.data}
 	for lines, want := range map[string]string{
 		"":                       "invalid-archive", // no owner
 		"[]":                     "invalid-archive",
@@ -120,12 +124,54 @@ func TestLinesThatAreNoRowsChangeNothing(t *testing.T) {
 		"{\"workspace_id\":\"" + postgres.NewID[string]() + "\"}": "newer-archive",
 	} {
 		in := &entries{names: []string{"data/people.jsonl"}, contents: []*bytes.Buffer{bytes.NewBufferString(lines)}}
-		err := archive.Load(t.Context(), transfer.Target{Workspace: string(id)}, in, func() error { return nil })
+		err := part.Load(t.Context(), transfer.Target{Workspace: string(id)}, in, func() error { return nil })
 		if errs.CodeOf(err) != want {
 			t.Errorf("%s: %v, want %s", lines, err, want)
 		}
 	}
 	if n := w.db.Count(t, "select count(*) from people where workspace_id = $1", id); n != 1 {
 		t.Errorf("%d people are left", n)
+	}
+}
+
+// notes is the usage of a workspace with that many notes.
+type notes int32
+
+func (n notes) Usage(context.Context, tenant.ID) (workspace.Usage, error) {
+	return workspace.Usage{Notes: int32(n)}, nil
+}
+
+func TestDownloadsNeedLimitedMemory(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	w.workspaces.Meter = notes(300_000)
+	begun, end, done := make(chan bool), make(chan bool), make(chan error)
+	d := archive.NewDownloads(w.workspaces, func(context.Context, workspace.Workspace, io.Writer) error {
+		begun <- true
+		<-end
+		return nil
+	})
+	for _, slug := range []string{"a", "b", "c", "d"} {
+		by := w.ownerOf(t, w.apply(t, slug))
+		go func() { done <- d.Download(t.Context(), by, io.Discard) }()
+		select {
+		case <-begun:
+		case err := <-done:
+			t.Fatal(err)
+		}
+	}
+	by := w.ownerOf(t, w.apply(t, "fifth"))
+	if err := d.Download(t.Context(), by, io.Discard); errs.CodeOf(err) != "busy" {
+		t.Errorf("a fifth one: %v", err)
+	}
+	close(end)
+	for range 4 {
+		if err := <-done; err != nil {
+			t.Error(err)
+		}
+	}
+	w.workspaces.Meter = notes(300_001)
+	if err := d.Download(t.Context(), by, io.Discard); !errors.Is(err, archive.ErrTooLarge) {
+		t.Errorf("more notes: %v", err)
 	}
 }

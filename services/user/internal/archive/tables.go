@@ -1,26 +1,26 @@
-package store
+package archive
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"io"
 	"time"
 
-	"google.golang.org/protobuf/proto"
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
-	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/pgcopy"
 	"noteworks.dev/services/internal/transfer"
-	"noteworks.dev/services/user/internal/archive"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
-	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
-// Archived returns the tables that a workspace archive has, in the order in which they are loaded.
-func Archived() []pgcopy.Table {
+// Tables returns the tables that a workspace archive has, in the order in which they are loaded.
+func Tables() []pgcopy.Table {
 	return []pgcopy.Table{
 		{
 			Name: "people", Columns: []string{
@@ -63,33 +63,35 @@ func Archived() []pgcopy.Table {
 	}
 }
 
-// Archive is this service's part of workspace archives. It implements transfer.Store.
-type Archive struct{ *Store }
+// Part is this service's part of workspace archives. It implements transfer.Store.
+type Part struct {
+	DB         *postgres.DB
+	Workspaces *workspace.Workspaces
+}
 
 // Describe implements transfer.Store.
-func (a Archive) Describe(ctx context.Context, slug string) (d transfer.Description, err error) {
-	w, err := (&workspace.Workspaces{DB: a.db}).OfSlug(ctx, slug)
+func (a Part) Describe(ctx context.Context, slug string) (d transfer.Description, err error) {
+	w, err := a.Workspaces.OfSlug(ctx, slug)
 	if err != nil {
 		return d, err
 	}
-	id := w.ID
-	d = transfer.Description{Workspace: string(id), Title: w.Title}
-	for _, t := range Archived() {
+	d = transfer.Description{Workspace: string(w.ID), Title: w.Title}
+	for _, t := range Tables() {
 		d.Entries = append(d.Entries, transfer.TableEntry(t.Name))
 	}
-	err = a.in(ctx, id, func(tx *gorm.DB) error {
-		return tx.Raw("select id from people order by id limit 2").Scan(&d.People).Error
+	err = a.DB.In(ctx, w.ID, func(tx *gorm.DB) error {
+		return tx.Table("people").Order("id").Limit(2).Pluck("id", &d.People).Error
 	})
 	return d, err
 }
 
 // Dump implements transfer.Store.
-func (a Archive) Dump(ctx context.Context, id string, begun func() error, to transfer.Writer) error {
-	return a.db.Snapshot(ctx, id, func(tx *gorm.DB) error {
+func (a Part) Dump(ctx context.Context, id string, begun func() error, to transfer.Writer) error {
+	return a.DB.Snapshot(ctx, id, func(tx *gorm.DB) error {
 		if err := begun(); err != nil {
 			return err
 		}
-		for _, t := range Archived() {
+		for _, t := range Tables() {
 			w, err := to.Create(transfer.TableEntry(t.Name), time.Time{})
 			if err != nil {
 				return err
@@ -102,69 +104,34 @@ func (a Archive) Dump(ctx context.Context, id string, begun func() error, to tra
 	})
 }
 
-// ReserveArchive implements archive.Store.
-func (s *Store) ReserveArchive(ctx context.Context, in tenant.ID) (release func(), err error) {
-	release, free, err := s.db.Reserve(ctx, pg.TakeAlone, "archive:"+string(in))
-	if err == nil && !free {
-		err = archive.ErrRunning
-	}
-	return release, err
-}
-
 // ErrNotEmpty means that an archive cannot be restored into this workspace.
 var ErrNotEmpty = errs.Conflict("workspace-not-empty",
 	"The workspace is not empty: it has more people than its first owner, or groups, links or invitations. An archive can only fill a new workspace.")
 
 // Load implements transfer.Store. The archive's people replace the first owner. There are no events
 // about them, because the note service gets the same entries.
-func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer.Reader, commit func() error) error {
-	return a.db.Fill(ctx, target.Workspace, func(tx *gorm.DB) error {
+func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Reader, commit func() error) error {
+	return a.DB.Fill(ctx, target.Workspace, func(tx *gorm.DB) error {
 		if _, err := workspace.LockPolicy(tx); err != nil {
 			return err
 		}
-		founders, err := removeFounder(tx)
+		first, err := removeFirstOwner(tx)
 		if err != nil {
 			return err
 		}
 		if err := load(tx, target.Workspace, from); err != nil {
 			return err
 		}
-		var owner string
-		if err := tx.Raw("select coalesce((select id::text from people where role = 'owner'), '')").Scan(&owner).Error; err != nil {
-			return err
-		}
-		if owner == "" {
-			return errs.Invalid("invalid-archive", "The archive has no owner.")
-		}
-		if err := a.replaced(tx, tenant.ID(target.Workspace), founders, owner); err != nil {
+		if err := a.replaced(tx, first); err != nil {
 			return err
 		}
 		return commit()
 	})
 }
 
-// replaced tells that the first owner's sessions have ended, and that owner has taken their place. The
-// archive may have the same person.
-func (a Archive) replaced(tx *gorm.DB, in tenant.ID, founders []person.Person, owner string) error {
-	for _, f := range founders {
-		events := []proto.Message{&userv1.SessionsRevoked{UserId: string(f.ID), Reason: "deleted"}}
-		var stays bool
-		if err := tx.Raw("select exists (select from people where id = ?)", f.ID).Scan(&stays).Error; err != nil {
-			return err
-		}
-		if !stays {
-			events = append(events, &userv1.UserDeleted{UserId: string(f.ID), SuccessorId: owner, Version: f.Version + 1})
-		}
-		if err := a.appendEvents(tx, in, events...); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 func load(tx *gorm.DB, id string, from transfer.Reader) error {
 	tables := map[string]pgcopy.Table{}
-	for _, t := range Archived() {
+	for _, t := range Tables() {
 		tables[transfer.TableEntry(t.Name)] = t
 	}
 	return transfer.Each(from, func(name string, content io.Reader) error {
@@ -176,20 +143,29 @@ func load(tx *gorm.DB, id string, from transfer.Reader) error {
 	})
 }
 
-// removeFounder deletes the owner of a new workspace, with their sessions.
-func removeFounder(tx *gorm.DB) ([]person.Person, error) {
+// removeFirstOwner deletes the owner of a new workspace, with their sessions.
+func removeFirstOwner(tx *gorm.DB) (first person.Person, err error) {
 	var used bool
-	err := tx.Raw(`select (select count(*) from people) > 1 or exists (select from groups) or exists (select from links) or exists (select from invitations)
+	err = tx.Raw(`select (select count(*) from people) > 1 or exists (select from groups) or exists (select from links) or exists (select from invitations)
 		or exists (select from api_tokens)`).Scan(&used).Error
+	if err != nil || used {
+		return first, cmp.Or[error](err, ErrNotEmpty)
+	}
+	err = tx.Clauses(clause.Returning{}).Where("role = ?", person.Owner).Delete(&first).Error
+	return first, err
+}
+
+// replaced publishes that the archive's owner has taken the place of the first one.
+func (a Part) replaced(tx *gorm.DB, first person.Person) error {
+	owner, err := postgres.Take[person.Person](tx.Where("role = ?", person.Owner), errs.Invalid("invalid-archive", "The archive has no owner."))
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if used {
-		return nil, ErrNotEmpty
+	e := change.FirstOwnerReplaced{Person: first}
+	if _, err := person.ByID(tx, first.ID); errors.Is(err, person.ErrNotFound) {
+		e.Successor = owner.ID
+	} else if err != nil {
+		return err
 	}
-	var founders []person.Person
-	if err := tx.Find(&founders).Error; err != nil {
-		return nil, err
-	}
-	return founders, exec(tx, "remove the first owner", "delete from people")
+	return change.Publish(tx, a.DB, owner.Workspace, e)
 }
