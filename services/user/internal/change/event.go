@@ -174,6 +174,8 @@ type (
 		Email      person.Email
 		By         person.ID
 	}
+	// NoteDeleted means that the note service has deleted a note permanently.
+	NoteDeleted struct{ Note string }
 	// SCIMTokenCreated means that the workspace has a new token for SCIM.
 	SCIMTokenCreated struct{}
 	// SCIMTokenRevoked means that the workspace no longer has one.
@@ -239,6 +241,7 @@ func (LinkCreated) domainEvent()          {}
 func (LinkRevoked) domainEvent()          {}
 func (Invited) domainEvent()              {}
 func (InvitationRevoked) domainEvent()    {}
+func (NoteDeleted) domainEvent()          {}
 func (SCIMTokenCreated) domainEvent()     {}
 func (SCIMTokenRevoked) domainEvent()     {}
 func (GroupSaved) domainEvent()           {}

@@ -1,6 +1,8 @@
 package change
 
 import (
+	"slices"
+
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
@@ -78,6 +80,22 @@ func emailLink(tx *gorm.DB, r revocation) ([]Event, error) {
 }
 
 func scimToken(tx *gorm.DB, r revocation) ([]Event, error) { return RevokeSCIMToken(tx, r.by) }
+
+// naming is all that names a note, whoever has issued it: links, tokens, apps and invitations.
+func naming(note string) credential {
+	return func(tx *gorm.DB, _ revocation) ([]Event, error) {
+		links, err := RevokeLinks(tx.Where("note_id = ?", note), "")
+		if err != nil {
+			return nil, err
+		}
+		tokens, err := RevokeTokens(tx.Where("below = ?", note), "")
+		if err != nil {
+			return nil, err
+		}
+		invitations, err := RevokeInvitations(tx.Where("guest -> 'shares' @> jsonb_build_array(jsonb_build_object('note', ?::text))", note), "")
+		return slices.Concat(links, tokens, invitations), err
+	}
+}
 
 // RevokeTokens deletes the API tokens that a condition selects, and returns their events.
 func RevokeTokens(where *gorm.DB, by person.ID) ([]Event, error) {

@@ -132,6 +132,8 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 	case InvitationRevoked:
 		entry := f.records(audit.InvitationDeleted, audit.Invitation, e.Invitation)
 		entry.ActorID, entry.Details = e.By, invitationDetails(e.Email, false)
+	case NoteDeleted:
+		f.revoke = revocation{}.of(naming(e.Note))
 	case SCIMTokenCreated:
 		f.records(audit.SCIMTokenCreated, audit.Workspace, string(in))
 	case SCIMTokenRevoked:

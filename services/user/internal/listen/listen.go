@@ -8,6 +8,7 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
@@ -15,7 +16,8 @@ import (
 	"noteworks.dev/services/user/internal/tenant"
 )
 
-// RegisterAudit adds an entry for each event, with the event's time.
+// RegisterAudit adds an entry for each event, with the event's time. It also revokes what names a
+// deleted note.
 func RegisterAudit(in *inbox.Inbox, db *postgres.DB) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *notev1.NoteAudited) error {
 		entry := audit.Entry{
@@ -28,7 +30,10 @@ func RegisterAudit(in *inbox.Inbox, db *postgres.DB) {
 		if e.GetHost() != "" {
 			entry.ObjectKind, entry.ObjectID, entry.Details["host"] = audit.Person, e.GetActorId(), e.GetHost()
 		}
-		return audit.Add(tx.DB, db, entry)
+		if err := audit.Add(tx.DB, db, entry); err != nil || entry.Action != audit.NoteDeleted {
+			return err
+		}
+		return change.Publish(tx.DB, db, tenant.ID(tx.Event.WorkspaceID), change.NoteDeleted{Note: e.GetNoteId()})
 	})
 }
 
