@@ -25,6 +25,7 @@ import (
 const (
 	operatorToken = "operator-token-of-the-tests"
 	noteToken     = "note-token-of-the-tests-also"
+	adminToken    = "admin-token-of-the-tests-too"
 	password      = "the owl of minerva"
 	timeout       = 20 * time.Second
 )
@@ -73,7 +74,7 @@ func (w *world) config(changes ...change) server.Config {
 	cfg, err := config.Load[server.Config](config.Map(map[string]string{
 		"HTTP_ADDR": "127.0.0.1:0", "RPC_ADDR": "127.0.0.1:0", "OPS_ADDR": "127.0.0.1:0",
 		"DATABASE_URL":                  w.db.Config.URL.Reveal(),
-		"RPC_CALLERS":                   "operator=" + operatorToken + ",note=" + noteToken,
+		"RPC_CALLERS":                   "operator=" + operatorToken + ",note=" + noteToken + ",admin=" + adminToken,
 		"RATE_LIMIT_ADDRESS_PER_MINUTE": "1000000", "RATE_LIMIT_ADDRESS_BURST": "1000000",
 		"RATE_LIMIT_ACCOUNT_PER_MINUTE": "1000000", "RATE_LIMIT_ACCOUNT_BURST": "1000000",
 		"RATE_LIMIT_RENEWAL_PER_MINUTE": "1000000", "RATE_LIMIT_RENEWAL_BURST": "1000000",
