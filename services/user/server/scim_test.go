@@ -154,11 +154,11 @@ func TestDeletingBySCIMStartsTheLeavingAndDestroysNothing(t *testing.T) {
 	id := p.send(http.MethodPost, scimUsers, ann, http.StatusCreated).ID
 	requireTypes(t, w.since(func() { p.send(http.MethodDelete, scimUsers+"/"+id, "", http.StatusNoContent) }), "user.v1.UserDeactivated user.v1.SessionsRevoked")
 	p.send(http.MethodGet, scimUsers+"/"+id, "", http.StatusNotFound)
-	if got := owner.standingOf(id); got.Leaving != "started" || got.SealedUntil != "" {
+	if got := owner.statusOf(id); got.Leaving != "started" || got.SealedUntil != "" {
 		t.Errorf("she is %+v", got)
 	}
 	p.send(http.MethodPost, scimUsers, `{"userName":"ann@example.org","externalId":"another"}`, http.StatusConflict)
-	if got := p.send(http.MethodPost, scimUsers, ann, http.StatusCreated); got.ID != id || !got.Active || owner.standingOf(id).Leaving != "" {
+	if got := p.send(http.MethodPost, scimUsers, ann, http.StatusCreated); got.ID != id || !got.Active || owner.statusOf(id).Leaving != "" {
 		t.Errorf("she is back as %+v", got)
 	}
 

@@ -48,6 +48,8 @@ import (
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/ratelimit"
 	"noteworks.dev/services/user/internal/rest"
+	"noteworks.dev/services/user/internal/rest/call"
+	"noteworks.dev/services/user/internal/rest/credential"
 	"noteworks.dev/services/user/internal/rpc"
 	"noteworks.dev/services/user/internal/scim"
 	"noteworks.dev/services/user/internal/session"
@@ -138,7 +140,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	factors := s.factors(hasher, jobs)
 	sessions := &session.Sessions{
 		DB: s.db, Hasher: hasher, Signer: signer, Lifetimes: cfg.lifetimes(), Defaults: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
-		Refusals: ratelimit.NewShared("refusal", refusalsPerMinute, refusalsAtOnce, s.db.DB, cfg.Now),
+		Refusals: s.limit("refusal", refusalsPerMinute, refusalsAtOnce),
 	}
 	workspaces := &workspace.Workspaces{
 		DB: s.db, Hasher: hasher, Meter: s.meter(), Base: cfg.BaseDomain, AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
@@ -154,21 +156,19 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	part := archive.Part{DB: s.db, Workspaces: workspaces}
 
 	api := rest.API{
-		Sessions: sessions, Accounts: accounts, Invitations: invitations, Groups: groups, Audit: audit.Log{DB: s.db}, Workspaces: workspaces, APITokens: tokens, Links: links,
-		Archives:  archive.NewDownloads(workspaces, s.archive(part)),
-		SCIM:      &scim.Service{DB: s.db, Accounts: accounts, Groups: groups},
-		Factors:   factors,
-		OAuth:     s.oauth(),
-		Devices:   devices,
-		Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies, PublicURL: cfg.PublicURL,
-		Tokens:    auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
-		Hasher:    hasher,
-		ByAddress: ratelimit.NewShared("address", cfg.AddressPerMinute, cfg.AddressBurst, s.db.DB, cfg.Now),
-		ByAccount: ratelimit.NewShared("account", cfg.AccountPerMinute, cfg.AccountBurst, s.db.DB, cfg.Now),
-		Letters:   ratelimit.NewShared("letter", lettersPerMinute, lettersAtOnce, s.db.DB, cfg.Now), SendsMail: cfg.Mail.Host != "",
-		TryMail:   smtp.NewSender(cfg.Mail, s.db, nil, s.tel).Try,
-		JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"),
-		Renewals:  ratelimit.NewShared("renewal", cfg.RenewalPerMinute, cfg.RenewalBurst, s.db.DB, cfg.Now),
+		Handlers: credential.Handlers{
+			Site: &call.Site{
+				Workspaces: workspaces, Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies,
+				PublicURL: cfg.PublicURL, JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"), SendsMail: cfg.Mail.Host != "",
+				ByAddress: s.limit("address", cfg.AddressPerMinute, cfg.AddressBurst), ByAccount: s.limit("account", cfg.AccountPerMinute, cfg.AccountBurst),
+			},
+			Sessions: sessions, Accounts: accounts, Groups: groups, Factors: factors, APITokens: tokens, OAuth: s.oauth(), Devices: devices, Hasher: hasher,
+			Renewals: s.limit("renewal", cfg.RenewalPerMinute, cfg.RenewalBurst), Letters: s.limit("letter", lettersPerMinute, lettersAtOnce),
+			TryMail: smtp.NewSender(cfg.Mail, s.db, nil, s.tel).Try,
+		},
+		Invitations: invitations, Audit: audit.Log{DB: s.db}, Links: links, Archives: archive.NewDownloads(workspaces, s.archive(part)),
+		SCIM:   &scim.Service{DB: s.db, Accounts: accounts, Groups: groups},
+		Tokens: auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
 	}
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, api.Handler(), s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithLongLived(func(r *http.Request) bool {
@@ -178,7 +178,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.Mount(inner, workspaces, sessions, accounts, groups, links, s.tel)
 	rpc.MountPeople(inner, workspaces, sessions, accounts, factors, cfg.PublicURL, s.tel)
-	rpc.MountTokens(inner, tokens, ratelimit.NewShared("api token", cfg.AddressPerMinute, cfg.AddressBurst, s.db.DB, cfg.Now))
+	rpc.MountTokens(inner, tokens, s.limit("api token", cfg.AddressPerMinute, cfg.AddressBurst))
 	rpc.MountLinks(inner, links)
 	rpc.MountHealth(inner, s.db.DB, s.bus)
 	rpc.MountForwards(inner, forward.Service{DB: s.db.DB, Workspaces: workspaces})
@@ -192,6 +192,10 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	s.Parts = program.NewParts("user service", s.waiting, cfg.ShutdownGrace,
 		s.ops, program.Database(s.db.DB, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(providers.Close),
 		s.db.Outbox, s.keys, jobs, audited, reminded, added, visits, s.inner, s.public)
+}
+
+func (s *Server) limit(name string, perMinute, burst int) *ratelimit.Shared {
+	return ratelimit.NewShared(name, perMinute, burst, s.db.DB, s.cfg.Now)
 }
 
 // consumer returns an inbox for one type of the note service's events.

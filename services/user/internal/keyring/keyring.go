@@ -99,7 +99,7 @@ func (k *Keyring) Find(ctx context.Context, id string) (Key, bool, error) {
 }
 
 // Ring returns all published keys. It uses the cached ring for a short time, and for longer if the
-// store is unavailable.
+// database is unavailable.
 func (k *Keyring) Ring(ctx context.Context) (Ring, error) {
 	k.mu.Lock()
 	ring, age := k.ring, k.now().Sub(k.loadedAt)

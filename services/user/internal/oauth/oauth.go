@@ -1,8 +1,8 @@
 // Package oauth is the authorization server for /mcp: OAuth 2.1 for public clients, as the Model Context
 // Protocol demands it. What it grants is a narrowed API token; package apitoken has those rules.
 //
-// It promises:
-//   - A stranger's request stores nothing and fetches nothing. A registration is its client id, and a client's
+// It guarantees:
+//   - An unauthenticated request stores nothing and fetches nothing. A registration is its client id, and a client's
 //     document is fetched only for a person who is signed in.
 //   - The browser goes to an app's address only after the person has seen it and answered. So a faulty request is
 //     shown on the page, and not redirected.

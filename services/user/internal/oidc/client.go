@@ -1,6 +1,6 @@
 // Package oidc speaks OpenID Connect to identity providers; its Client is an identity.Client.
 //
-// It promises:
+// It guarantees:
 //   - Each call ends within a few seconds, whatever the provider does.
 //   - Requests go to https addresses only; to http only at the host of one provider, for
 //     development.

@@ -9,6 +9,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // ArchivePath is the path of DownloadArchive, which can take longer than other requests.
@@ -16,8 +17,8 @@ const ArchivePath = "/api/v1/archive"
 
 // DownloadArchive sends the whole workspace as a file.
 func (a *API) DownloadArchive(ctx context.Context, _ userrest.DownloadArchiveRequestObject) (userrest.DownloadArchiveResponseObject, error) {
-	_, ctx = incoming(ctx)
-	return archiveFile{a, ctx, actor(ctx)}, nil
+	_, ctx = call.Incoming(ctx)
+	return archiveFile{a, ctx, call.Actor(ctx)}, nil
 }
 
 // archiveFile is a response that is written while the services send their parts.

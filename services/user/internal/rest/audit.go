@@ -9,12 +9,13 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // ListAudit returns a page of the audit log.
 func (a *API) ListAudit(ctx context.Context, request userrest.ListAuditRequestObject) (userrest.ListAuditResponseObject, error) {
-	_, ctx = incoming(ctx)
-	me, p := actor(ctx), request.Params
+	_, ctx = call.Incoming(ctx)
+	me, p := call.Actor(ctx), request.Params
 	q, err := auditQuery(p.From, p.To, p.Person, p.Action)
 	if err != nil {
 		return nil, err
@@ -67,7 +68,7 @@ func auditQuery(from, to *time.Time, who, action *string) (audit.Query, error) {
 		q.To = *to
 	}
 	if who != nil {
-		if !isID(*who) {
+		if !call.IsID(*who) {
 			return q, errs.Invalid("invalid-person", "person should be a person's id.").WithField("person")
 		}
 		q.Person = person.ID(*who)

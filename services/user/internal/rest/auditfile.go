@@ -13,6 +13,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // AuditDownloadPath is the path of DownloadAudit, which can take longer than other requests.
@@ -20,7 +21,7 @@ const AuditDownloadPath = "/api/v1/audit/download"
 
 // DownloadAudit sends the audit log as a file.
 func (a *API) DownloadAudit(ctx context.Context, request userrest.DownloadAuditRequestObject) (userrest.DownloadAuditResponseObject, error) {
-	_, ctx = incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	p, format := request.Params, userrest.Csv
 	if p.Format != nil {
 		format = *p.Format
@@ -32,7 +33,7 @@ func (a *API) DownloadAudit(ctx context.Context, request userrest.DownloadAuditR
 	if err != nil {
 		return nil, err
 	}
-	next, err := a.Audit.Download(ctx, actor(ctx), q, string(format))
+	next, err := a.Audit.Download(ctx, call.Actor(ctx), q, string(format))
 	if err != nil {
 		return nil, err
 	}

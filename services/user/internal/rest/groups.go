@@ -10,18 +10,19 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // ListGroups returns the groups of the workspace.
 func (a *API) ListGroups(ctx context.Context, _ userrest.ListGroupsRequestObject) (userrest.ListGroupsResponseObject, error) {
-	_, ctx = incoming(ctx)
-	all, err := a.Groups.List(ctx, actor(ctx), actor(ctx).ID)
+	_, ctx = call.Incoming(ctx)
+	all, err := a.Groups.List(ctx, call.Actor(ctx), call.Actor(ctx).ID)
 	if err != nil {
 		return nil, err
 	}
 	answer := userrest.ListGroups200JSONResponse{Items: make([]userrest.GroupItem, 0, len(all))}
 	for _, g := range all {
-		item := userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: g.Members, Source: unlessZero(g.Source), CreatedAt: g.CreatedAt.UTC()}
+		item := userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: g.Members, Source: call.UnlessZero(g.Source), CreatedAt: g.CreatedAt.UTC()}
 		var joined []userrest.SelfJoin
 		for _, who := range slices.Sorted(maps.Keys(g.SelfJoined)) {
 			joined = append(joined, userrest.SelfJoin{UserId: string(who), At: g.SelfJoined[who].UTC()})
@@ -34,12 +35,12 @@ func (a *API) ListGroups(ctx context.Context, _ userrest.ListGroupsRequestObject
 
 // CreateGroup creates a group.
 func (a *API) CreateGroup(ctx context.Context, request userrest.CreateGroupRequestObject) (userrest.CreateGroupResponseObject, error) {
-	_, ctx = incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	members, err := peopleIDs("members", request.Body.Members)
 	if err != nil {
 		return nil, err
 	}
-	made, err := a.Groups.Create(ctx, actor(ctx), group.Change{Name: &request.Body.Name, Source: request.Body.Source, Add: members}.Edit)
+	made, err := a.Groups.Create(ctx, call.Actor(ctx), group.Change{Name: &request.Body.Name, Source: request.Body.Source, Add: members}.Edit)
 	if err != nil {
 		return nil, err
 	}
@@ -49,26 +50,26 @@ func (a *API) CreateGroup(ctx context.Context, request userrest.CreateGroupReque
 
 // GetGroup returns a group with its members.
 func (a *API) GetGroup(ctx context.Context, request userrest.GetGroupRequestObject) (userrest.GetGroupResponseObject, error) {
-	_, ctx = incoming(ctx)
-	if !isID(request.GroupId) || !actor(ctx).Can(person.SeeEverybody) {
+	_, ctx = call.Incoming(ctx)
+	if !call.IsID(request.GroupId) || !call.Actor(ctx).Can(person.SeeEverybody) {
 		return nil, group.ErrNotFound
 	}
-	g, members, err := a.Groups.Get(ctx, actor(ctx).Workspace, group.ID(request.GroupId))
+	g, members, err := a.Groups.Get(ctx, call.Actor(ctx).Workspace, group.ID(request.GroupId))
 	if err != nil {
 		return nil, err
 	}
 	answer := userrest.GetGroup200JSONResponse{
-		Id: string(g.ID), Name: string(g.Name), Source: unlessZero(g.Source), CreatedAt: g.CreatedAt.UTC(), Members: make([]userrest.User, 0, len(members)),
+		Id: string(g.ID), Name: string(g.Name), Source: call.UnlessZero(g.Source), CreatedAt: g.CreatedAt.UTC(), Members: make([]userrest.User, 0, len(members)),
 	}
 	for _, p := range members {
-		answer.Members = append(answer.Members, userOf(p))
+		answer.Members = append(answer.Members, call.UserOf(p))
 	}
 	return answer, nil
 }
 
 // UpdateGroup renames a group, and adds and removes members.
 func (a *API) UpdateGroup(ctx context.Context, request userrest.UpdateGroupRequestObject) (userrest.UpdateGroupResponseObject, error) {
-	_, ctx = incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	change := group.Change{Name: request.Body.Name, Source: request.Body.Source}
 	var err error
 	if change.Add, err = peopleIDs("add", request.Body.Add); err != nil {
@@ -77,10 +78,10 @@ func (a *API) UpdateGroup(ctx context.Context, request userrest.UpdateGroupReque
 	if change.Remove, err = peopleIDs("remove", request.Body.Remove); err != nil {
 		return nil, err
 	}
-	if !isID(request.GroupId) {
+	if !call.IsID(request.GroupId) {
 		return nil, group.ErrNotFound
 	}
-	changed, err := a.Groups.Update(ctx, actor(ctx), group.ID(request.GroupId), change.Edit)
+	changed, err := a.Groups.Update(ctx, call.Actor(ctx), group.ID(request.GroupId), change.Edit)
 	if err != nil {
 		return nil, err
 	}
@@ -90,11 +91,11 @@ func (a *API) UpdateGroup(ctx context.Context, request userrest.UpdateGroupReque
 
 // DeleteGroup deletes a group.
 func (a *API) DeleteGroup(ctx context.Context, request userrest.DeleteGroupRequestObject) (userrest.DeleteGroupResponseObject, error) {
-	_, ctx = incoming(ctx)
-	if !isID(request.GroupId) {
+	_, ctx = call.Incoming(ctx)
+	if !call.IsID(request.GroupId) {
 		return nil, group.ErrNotFound
 	}
-	if err := a.Groups.Delete(ctx, actor(ctx), group.ID(request.GroupId)); err != nil {
+	if err := a.Groups.Delete(ctx, call.Actor(ctx), group.ID(request.GroupId)); err != nil {
 		return nil, err
 	}
 	a.logGroup(ctx, "group deleted", group.ID(request.GroupId))
@@ -102,7 +103,7 @@ func (a *API) DeleteGroup(ctx context.Context, request userrest.DeleteGroupReque
 }
 
 func (a *API) logGroup(ctx context.Context, what string, id group.ID) {
-	a.Telemetry.Log.InfoContext(ctx, what, telemetry.GroupID(id), telemetry.WorkspaceID(actor(ctx).Workspace))
+	a.Telemetry.Log.InfoContext(ctx, what, telemetry.GroupID(id), telemetry.WorkspaceID(call.Actor(ctx).Workspace))
 }
 
 // peopleIDs returns the ids in a field. It accepts only their canonical form.
@@ -112,7 +113,7 @@ func peopleIDs(field string, given *userrest.UserIds) ([]person.ID, error) {
 	}
 	all := make([]person.ID, len(*given))
 	for i, id := range *given {
-		if !isID(id) {
+		if !call.IsID(id) {
 			return nil, errNoID(fmt.Sprintf("%s[%d]", field, i))
 		}
 		all[i] = person.ID(id)
@@ -121,5 +122,5 @@ func peopleIDs(field string, given *userrest.UserIds) ([]person.ID, error) {
 }
 
 func groupItem(g group.Group) userrest.GroupItem {
-	return userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: len(g.Members), Source: unlessZero(g.Source), CreatedAt: g.CreatedAt.UTC()}
+	return userrest.GroupItem{Id: string(g.ID), Name: string(g.Name), MemberCount: len(g.Members), Source: call.UnlessZero(g.Source), CreatedAt: g.CreatedAt.UTC()}
 }

@@ -1,7 +1,6 @@
 package rest
 
 import (
-	"context"
 	"net/http"
 	"net/url"
 	"strings"
@@ -13,7 +12,8 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/user/internal/audit"
-	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
+	"noteworks.dev/services/user/internal/rest/credential"
 )
 
 // refuseOddRequests rejects requests that two programs could interpret differently: duplicate
@@ -23,7 +23,7 @@ func refuseOddRequests(c *gin.Context) {
 		fail(c, err)
 		return
 	}
-	if c.FullPath() == logoutPath {
+	if c.FullPath() == credential.LogoutPath {
 		return // a form, as the specification says
 	}
 	if err := httpserver.CheckJSONBody(c.Request); err != nil {
@@ -59,7 +59,7 @@ func printable(name string) string {
 // origins can make a browser call them. The identity provider's page has to; there, the attempt's
 // cookie protects.
 func (a *API) refuseOtherOrigins(c *gin.Context) {
-	if strings.HasPrefix(c.FullPath(), cookiePath+"/") && !navigation(c.FullPath()) && !a.sameOrigin(c.Request) {
+	if strings.HasPrefix(c.FullPath(), credential.CookiePath+"/") && !credential.IsNavigation(c.FullPath()) && !a.sameOrigin(c.Request) {
 		fail(c, errs.Forbidden("cross-origin", "Only the workspace's own pages can send this request. A proxy in front of Noteworks has to pass the Host header."))
 	}
 }
@@ -79,24 +79,13 @@ func (a *API) sameOrigin(r *http.Request) bool {
 	return origins[0] == public || ok && strings.EqualFold(u.Host, r.Host)
 }
 
-type actorKey struct{}
-
-// actor returns the actor. Every route except the anonymous ones has one.
-func actor(ctx context.Context) person.Actor {
-	a, ok := ctx.Value(actorKey{}).(person.Actor)
-	if !ok {
-		panic("rest: a route that needs an actor is anonymous")
-	}
-	return a
-}
-
 // authenticate rejects requests with an invalid token, an ended session or a person without access.
 // It notes the origin of the others for the audit log.
 func (a *API) authenticate(c *gin.Context) {
 	if c.FullPath() == "" {
 		return
 	}
-	client := a.clientOf(c)
+	client := a.ClientOf(c)
 	from := audit.Origin{Address: client.Address, Agent: client.Agent}
 	if anonymous(c.FullPath()) {
 		c.Request = c.Request.WithContext(audit.From(c.Request.Context(), from))
@@ -114,5 +103,5 @@ func (a *API) authenticate(c *gin.Context) {
 		return
 	}
 	from.Actor, from.Session = acting.ID, acting.Session
-	c.Request = c.Request.WithContext(audit.From(context.WithValue(ctx, actorKey{}, acting), from))
+	c.Request = c.Request.WithContext(audit.From(call.WithActor(ctx, acting), from))
 }

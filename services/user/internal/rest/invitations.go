@@ -10,13 +10,14 @@ import (
 	"noteworks.dev/services/user/internal/invitation"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
 // ListInvitations returns the open invitations, newest first.
 func (a *API) ListInvitations(ctx context.Context, request userrest.ListInvitationsRequestObject) (userrest.ListInvitationsResponseObject, error) {
-	_, ctx = incoming(ctx)
-	me := actor(ctx)
+	_, ctx = call.Incoming(ctx)
+	me := call.Actor(ctx)
 	limit, err := limitOf(request.Params.Limit)
 	if err != nil {
 		return nil, err
@@ -49,12 +50,12 @@ func invitationsOf(in tenant.ID) binding { return binding{workspace: in, list: "
 
 // CreateInvitation creates an invitation. Only this response contains the code.
 func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvitationRequestObject) (userrest.CreateInvitationResponseObject, error) {
-	c, ctx := incoming(ctx)
+	c, ctx := call.Incoming(ctx)
 	as, err := a.guestOf(ctx, *request.Body)
 	if err != nil {
 		return nil, err
 	}
-	made, code, err := a.Invitations.Invite(ctx, actor(ctx), request.Body.Email, as, a.postOf(c))
+	made, code, err := a.Invitations.Invite(ctx, call.Actor(ctx), request.Body.Email, as, a.PostOf(c))
 	if err != nil {
 		return nil, err
 	}
@@ -78,10 +79,10 @@ func (a *API) guestOf(ctx context.Context, d userrest.InvitationDraft) (as *invi
 	if d.Share == nil {
 		return as, nil
 	}
-	if as.Note, as.Role = d.Share.NoteId, d.Share.Role; !isID(as.Note) {
+	if as.Note, as.Role = d.Share.NoteId, d.Share.Role; !call.IsID(as.Note) {
 		return nil, link.ErrNoNote
 	}
-	return as, a.Links.RequireSharer(ctx, actor(ctx), link.NoteID(as.Note))
+	return as, a.Links.RequireSharer(ctx, call.Actor(ctx), link.NoteID(as.Note))
 }
 
 // DeleteInvitation deletes an invitation.
@@ -91,9 +92,9 @@ func (a *API) DeleteInvitation(ctx context.Context, request userrest.DeleteInvit
 
 // revoke deletes an invitation or the join link. Only the canonical form of an id matches.
 func (a *API) revoke(ctx context.Context, id string) error {
-	_, ctx = incoming(ctx)
-	me := actor(ctx)
-	if !isID(id) {
+	_, ctx = call.Incoming(ctx)
+	me := call.Actor(ctx)
+	if !call.IsID(id) {
 		return invitation.ErrNotFound
 	}
 	if err := a.Invitations.Revoke(ctx, me, invitation.ID(id)); err != nil {
@@ -105,8 +106,8 @@ func (a *API) revoke(ctx context.Context, id string) error {
 
 // ListJoinLinks returns the join link, if one works.
 func (a *API) ListJoinLinks(ctx context.Context, _ userrest.ListJoinLinksRequestObject) (userrest.ListJoinLinksResponseObject, error) {
-	_, ctx = incoming(ctx)
-	found, err := a.Invitations.JoinLinks(ctx, actor(ctx))
+	_, ctx = call.Incoming(ctx)
+	found, err := a.Invitations.JoinLinks(ctx, call.Actor(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -119,8 +120,8 @@ func (a *API) ListJoinLinks(ctx context.Context, _ userrest.ListJoinLinksRequest
 
 // CreateJoinLink replaces the join link. Only this response contains the code.
 func (a *API) CreateJoinLink(ctx context.Context, request userrest.CreateJoinLinkRequestObject) (userrest.CreateJoinLinkResponseObject, error) {
-	c, ctx := incoming(ctx)
-	made, code, err := a.Invitations.CreateJoinLink(ctx, actor(ctx), request.Body.ExpiresInDays)
+	c, ctx := call.Incoming(ctx)
+	made, code, err := a.Invitations.CreateJoinLink(ctx, call.Actor(ctx), request.Body.ExpiresInDays)
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/link"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // LinkFilePath begins the paths of GetLinkedFile and PlayLinkedFile, which can take longer than other requests.
@@ -19,21 +20,21 @@ const LinkFilePath = "/api/v1/links/file"
 
 // GetLinkedFile returns a file that the note of a public link shows.
 func (a *API) GetLinkedFile(ctx context.Context, request userrest.GetLinkedFileRequestObject) (userrest.GetLinkedFileResponseObject, error) {
-	return a.linkedFile(ctx, link.Key{Secret: request.Body.Secret, Pass: orEmpty(request.Body.Pass), Note: orEmpty(request.Body.NoteId)}, request.Body.Id)
+	return a.linkedFile(ctx, link.Key{Secret: request.Body.Secret, Pass: call.OrEmpty(request.Body.Pass), Note: call.OrEmpty(request.Body.NoteId)}, request.Body.Id)
 }
 
 // PlayLinkedFile does the same for a browser's player. That can send the key only in a cookie or in the
 // address, which proxies write to their logs.
 func (a *API) PlayLinkedFile(ctx context.Context, request userrest.PlayLinkedFileRequestObject) (userrest.PlayLinkedFileResponseObject, error) {
-	c, _ := incoming(ctx)
-	secret, rest, _ := strings.Cut(onlyCookie(c, "nw_file"), ":")
+	c, _ := call.Incoming(ctx)
+	secret, rest, _ := strings.Cut(call.OnlyCookie(c, "nw_file"), ":")
 	pass, note, _ := strings.Cut(rest, ":")
 	return a.linkedFile(ctx, link.Key{Secret: secret, Pass: pass, Note: note}, request.FileId)
 }
 
 func (a *API) linkedFile(ctx context.Context, key link.Key, id string) (*linkedFile, error) {
-	c, ctx := incoming(ctx)
-	in, err := a.here(ctx, c)
+	c, ctx := call.Incoming(ctx)
+	in, err := a.WorkspaceOf(ctx, c)
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/link"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // linkPath is where the web app shows the note of a link; the secret follows.
@@ -14,11 +15,11 @@ const linkPath = "/p/"
 
 // ListLinks returns the public links of a note.
 func (a *API) ListLinks(ctx context.Context, request userrest.ListLinksRequestObject) (userrest.ListLinksResponseObject, error) {
-	_, ctx = incoming(ctx)
-	if !isID(request.Id) {
+	_, ctx = call.Incoming(ctx)
+	if !call.IsID(request.Id) {
 		return nil, link.ErrNoNote
 	}
-	all, err := a.Links.List(ctx, actor(ctx), link.NoteID(request.Id))
+	all, err := a.Links.List(ctx, call.Actor(ctx), link.NoteID(request.Id))
 	if err != nil {
 		return nil, err
 	}
@@ -45,64 +46,64 @@ func linkOf(l link.Link) userrest.Link {
 
 // CreateLink creates a public link. Only its answer contains the address.
 func (a *API) CreateLink(ctx context.Context, request userrest.CreateLinkRequestObject) (userrest.CreateLinkResponseObject, error) {
-	c, ctx := incoming(ctx)
-	if !isID(request.Id) {
+	c, ctx := call.Incoming(ctx)
+	if !call.IsID(request.Id) {
 		return nil, link.ErrNoNote
 	}
-	me, body := actor(ctx), request.Body
+	me, body := call.Actor(ctx), request.Body
 	if body.Password != nil { // hashing it takes as much work as signing in
-		if err := a.admitAccount(ctx, me.Workspace, string(me.ID)); err != nil {
+		if err := a.AdmitAccount(ctx, me.Workspace, string(me.ID)); err != nil {
 			return nil, err
 		}
 	}
-	draft := link.CreateParams{Role: link.Role(body.Role), Days: body.ExpiresInDays, Password: body.Password, Preview: body.Preview != nil && *body.Preview}
-	draft.Below = body.Below != nil && *body.Below
-	made, secret, err := a.Links.Create(ctx, me, link.NoteID(request.Id), draft)
+	params := link.CreateParams{Role: link.Role(body.Role), Days: body.ExpiresInDays, Password: body.Password, Preview: body.Preview != nil && *body.Preview}
+	params.Below = body.Below != nil && *body.Below
+	made, secret, err := a.Links.Create(ctx, me, link.NoteID(request.Id), params)
 	if err != nil {
 		return nil, err
 	}
-	a.Telemetry.Log.InfoContext(ctx, "public link created", append(about(me.Person), telemetry.NoteID(made.Note))...)
+	a.Telemetry.Log.InfoContext(ctx, "public link created", append(call.About(me.Person), telemetry.NoteID(made.Note))...)
 	c.Header("Cache-Control", "no-store")
 	shown := linkOf(made)
 	return userrest.CreateLink201JSONResponse{
 		Id: shown.Id, Role: shown.Role, CreatedBy: shown.CreatedBy, CreatedAt: shown.CreatedAt, ExpiresAt: shown.ExpiresAt,
-		HasPassword: shown.HasPassword, Preview: shown.Preview, Below: shown.Below, Url: a.origin(c) + a.publicPath() + linkPath + secret,
+		HasPassword: shown.HasPassword, Preview: shown.Preview, Below: shown.Below, Url: a.Origin(c) + a.PublicPath() + linkPath + secret,
 	}, nil
 }
 
 // EndLink ends a public link.
 func (a *API) EndLink(ctx context.Context, request userrest.EndLinkRequestObject) (userrest.EndLinkResponseObject, error) {
-	_, ctx = incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	switch {
-	case !isID(request.Id):
+	case !call.IsID(request.Id):
 		return nil, link.ErrNoNote
-	case !isID(request.LinkId):
+	case !call.IsID(request.LinkId):
 		return nil, link.ErrNotFound
 	}
-	me, note := actor(ctx), link.NoteID(request.Id)
+	me, note := call.Actor(ctx), link.NoteID(request.Id)
 	if err := a.Links.Revoke(ctx, me, note, link.ID(request.LinkId)); err != nil {
 		return nil, err
 	}
-	a.Telemetry.Log.InfoContext(ctx, "public link ended", append(about(me.Person), telemetry.NoteID(note))...)
+	a.Telemetry.Log.InfoContext(ctx, "public link ended", append(call.About(me.Person), telemetry.NoteID(note))...)
 	return userrest.EndLink204Response{}, nil
 }
 
 // OpenLink returns the note of a public link to anybody. Only passwords can be guessed, so only
 // their tries are limited.
 func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObject) (userrest.OpenLinkResponseObject, error) {
-	c, ctx := incoming(ctx)
+	c, ctx := call.Incoming(ctx)
 	c.Header("Cache-Control", "no-store")
-	in, err := a.here(ctx, c)
+	in, err := a.WorkspaceOf(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	key := link.Key{Secret: request.Body.Secret, Pass: orEmpty(request.Body.Pass), Note: orEmpty(request.Body.NoteId)}
+	key := link.Key{Secret: request.Body.Secret, Pass: call.OrEmpty(request.Body.Pass), Note: call.OrEmpty(request.Body.NoteId)}
 	if given := request.Body.Password; given != nil && *given != "" {
 		key.Password = *given
-		if err := admit(ctx, a.ByAddress, a.addressOf(c)); err != nil {
+		if err := call.Admit(ctx, a.ByAddress, a.Network(c)); err != nil {
 			return nil, err
 		}
-		if err := a.admitAccount(ctx, in, linkPath+key.Secret); err != nil {
+		if err := a.AdmitAccount(ctx, in, linkPath+key.Secret); err != nil {
 			return nil, err
 		}
 	}
@@ -129,17 +130,17 @@ func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObje
 
 // CommentByLink adds a comment of somebody without an account.
 func (a *API) CommentByLink(ctx context.Context, request userrest.CommentByLinkRequestObject) (userrest.CommentByLinkResponseObject, error) {
-	c, ctx := incoming(ctx)
-	in, err := a.here(ctx, c)
+	c, ctx := call.Incoming(ctx)
+	in, err := a.WorkspaceOf(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	if err := admit(ctx, a.ByAddress, a.addressOf(c)); err != nil {
+	if err := call.Admit(ctx, a.ByAddress, a.Network(c)); err != nil {
 		return nil, err
 	}
 	body := request.Body
-	t, err := a.Links.Comment(ctx, in, link.Key{Secret: body.Secret, Pass: orEmpty(body.Pass), Note: orEmpty(body.NoteId)}, link.Comment{
-		ID: orEmpty(body.Id), Thread: orEmpty(body.ThreadId), Name: body.Name, Body: body.Body,
+	t, err := a.Links.Comment(ctx, in, link.Key{Secret: body.Secret, Pass: call.OrEmpty(body.Pass), Note: call.OrEmpty(body.NoteId)}, link.Comment{
+		ID: call.OrEmpty(body.Id), Thread: call.OrEmpty(body.ThreadId), Name: body.Name, Body: body.Body,
 	})
 	if err != nil {
 		return nil, err
@@ -153,13 +154,6 @@ func titlesOf(titles []link.Title) []commonrest.NoteRef {
 		all[i] = commonrest.NoteRef{Id: t.ID, Title: t.Title}
 	}
 	return all
-}
-
-func orEmpty(s *string) string {
-	if s == nil {
-		return ""
-	}
-	return *s
 }
 
 func threadOf(t link.Thread) userrest.LinkedThread {

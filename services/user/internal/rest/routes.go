@@ -9,6 +9,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
+	"noteworks.dev/services/user/internal/rest/credential"
 	"noteworks.dev/services/user/internal/scim"
 )
 
@@ -20,7 +21,7 @@ import (
 //	POST /api/v1/auth/oidc/logout
 //	POST /api/v1/links/{open,comments}
 func anonymous(route string) bool {
-	return route == "/api/v1/workspace" || strings.HasPrefix(route, "/api/v1/links/") || strings.HasPrefix(route, cookiePath+"/")
+	return route == "/api/v1/workspace" || strings.HasPrefix(route, "/api/v1/links/") || strings.HasPrefix(route, credential.CookiePath+"/")
 }
 
 // Handler returns the handler for all routes of the service:
@@ -67,7 +68,7 @@ func (a *API) Handler() http.Handler {
 	engine.NoRoute(gin.WrapF(httpserver.NotFound))
 	engine.NoMethod(gin.WrapF(httpserver.MethodNotAllowed))
 	engine.Any(scim.Path+"/*resource", a.serveSCIM) // before the guards: it has a token, a media type and errors of its own
-	a.mountOAuth(engine)
+	a.MountOAuth(engine.Group("", route))
 	engine.Use(route, refuseOddRequests, a.refuseOtherOrigins, a.authenticate)
 	countLimits := problem.CountLimits(a.Telemetry, "members")
 	strict := userrest.NewStrictHandlerWithOptions(a, nil, userrest.StrictGinServerOptions{
@@ -92,8 +93,8 @@ func unreadable(c *gin.Context, err error) { fail(c, httpserver.BindError(err)) 
 
 // fail answers with err. All errors leave through it.
 func fail(c *gin.Context, err error) {
-	if navigation(c.FullPath()) {
-		failPage(c, err)
+	if credential.IsNavigation(c.FullPath()) {
+		credential.FailPage(c, err)
 	} else {
 		problem.Write(c.Writer, c.Request, err)
 	}

@@ -7,38 +7,39 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/rest/call"
 	"noteworks.dev/services/user/internal/scim"
 )
 
 // GetScimToken says where SCIM is, and whether it has a token.
 func (a *API) GetScimToken(ctx context.Context, _ userrest.GetScimTokenRequestObject) (userrest.GetScimTokenResponseObject, error) {
-	c, ctx := incoming(ctx)
-	since, err := a.SCIM.Since(ctx, actor(ctx))
-	return userrest.GetScimToken200JSONResponse{Url: a.address(c) + scim.Path, CreatedAt: unlessZero(since.UTC())}, err
+	c, ctx := call.Incoming(ctx)
+	since, err := a.SCIM.Since(ctx, call.Actor(ctx))
+	return userrest.GetScimToken200JSONResponse{Url: a.PublicAddress(c) + scim.Path, CreatedAt: call.UnlessZero(since.UTC())}, err
 }
 
 // CreateScimToken replaces the token. Only this response contains it.
 func (a *API) CreateScimToken(ctx context.Context, _ userrest.CreateScimTokenRequestObject) (userrest.CreateScimTokenResponseObject, error) {
-	c, ctx := incoming(ctx)
-	token, err := a.SCIM.Create(ctx, actor(ctx))
+	c, ctx := call.Incoming(ctx)
+	token, err := a.SCIM.Create(ctx, call.Actor(ctx))
 	c.Header("Cache-Control", "no-store")
 	return userrest.CreateScimToken201JSONResponse{Token: token}, err
 }
 
 // EndScimToken ends the token.
 func (a *API) EndScimToken(ctx context.Context, _ userrest.EndScimTokenRequestObject) (userrest.EndScimTokenResponseObject, error) {
-	_, ctx = incoming(ctx)
-	return userrest.EndScimToken204Response{}, a.SCIM.Revoke(ctx, actor(ctx))
+	_, ctx = call.Incoming(ctx)
+	return userrest.EndScimToken204Response{}, a.SCIM.Revoke(ctx, call.Actor(ctx))
 }
 
 // serveSCIM answers an identity provider, in the workspace of the host.
 func (a *API) serveSCIM(c *gin.Context) {
-	client := a.clientOf(c)
+	client := a.ClientOf(c)
 	ctx := audit.From(c.Request.Context(), audit.Origin{Address: client.Address, Agent: client.Agent, Via: "scim"})
-	in, err := a.here(ctx, c)
+	in, err := a.WorkspaceOf(ctx, c)
 	if err != nil {
 		scim.Fail(c.Writer, c.Request, err)
 		return
 	}
-	a.SCIM.Serve(c.Writer, c.Request.WithContext(ctx), in, a.address(c))
+	a.SCIM.Serve(c.Writer, c.Request.WithContext(ctx), in, a.PublicAddress(c))
 }

@@ -6,14 +6,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/google/uuid"
-
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
-	"noteworks.dev/services/internal/version"
 	"noteworks.dev/services/user/internal/account"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 const (
@@ -24,16 +22,16 @@ const (
 
 // GetMe returns the signed-in person.
 func (a *API) GetMe(ctx context.Context, _ userrest.GetMeRequestObject) (userrest.GetMeResponseObject, error) {
-	_, ctx = incoming(ctx)
-	return userrest.GetMe200JSONResponse(a.selfOf(actor(ctx))), nil
+	_, ctx = call.Incoming(ctx)
+	return userrest.GetMe200JSONResponse(a.SelfOf(call.Actor(ctx))), nil
 }
 
 // UpdateMe changes the signed-in person.
 func (a *API) UpdateMe(ctx context.Context, request userrest.UpdateMeRequestObject) (userrest.UpdateMeResponseObject, error) {
-	_, ctx = incoming(ctx)
-	me := actor(ctx)
+	_, ctx = call.Incoming(ctx)
+	me := call.Actor(ctx)
 	if request.Body.NewPassword != nil {
-		if err := a.admitAccount(ctx, me.Workspace, string(me.ID)); err != nil {
+		if err := a.AdmitAccount(ctx, me.Workspace, string(me.ID)); err != nil {
 			return nil, err
 		}
 	}
@@ -44,15 +42,15 @@ func (a *API) UpdateMe(ctx context.Context, request userrest.UpdateMeRequestObje
 		return nil, err
 	}
 	if request.Body.NewPassword != nil {
-		a.Telemetry.Log.InfoContext(ctx, "password changed", about(changed)...)
+		a.Telemetry.Log.InfoContext(ctx, "password changed", call.About(changed)...)
 	}
-	return userrest.UpdateMe200JSONResponse(a.selfOf(person.Actor{Person: changed})), nil
+	return userrest.UpdateMe200JSONResponse(a.SelfOf(person.Actor{Person: changed})), nil
 }
 
 // ListUsers searches the people of the workspace.
 func (a *API) ListUsers(ctx context.Context, request userrest.ListUsersRequestObject) (userrest.ListUsersResponseObject, error) {
-	_, ctx = incoming(ctx)
-	me := actor(ctx)
+	_, ctx = call.Incoming(ctx)
+	me := call.Actor(ctx)
 	q, err := queryOf(request.Params)
 	if err != nil {
 		return nil, err
@@ -93,11 +91,11 @@ func queryOf(p userrest.ListUsersParams) (account.Query, error) {
 	if p.Ids != nil {
 		q.IDs = strings.Split(*p.Ids, ",")
 	}
-	if len(q.IDs) > maxLimit || slices.ContainsFunc(q.IDs, func(id string) bool { return !isID(id) }) {
+	if len(q.IDs) > maxLimit || slices.ContainsFunc(q.IDs, func(id string) bool { return !call.IsID(id) }) {
 		return q, errs.Invalid("invalid-user-id", "Give up to %d ids of people, separated by commas.", maxLimit).WithField("ids")
 	}
 	if p.Group != nil {
-		if q.Group = *p.Group; !isID(q.Group) {
+		if q.Group = *p.Group; !call.IsID(q.Group) {
 			return q, errs.Invalid("invalid-id", "The id of a group is a UUID in lower case.").WithField("group")
 		}
 	}
@@ -121,7 +119,7 @@ func limitOf(given *int) (int, error) {
 
 // DeactivateUser blocks a person from signing in.
 func (a *API) DeactivateUser(ctx context.Context, request userrest.DeactivateUserRequestObject) (userrest.DeactivateUserResponseObject, error) {
-	_, ctx = incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	if err := a.administer(ctx, request.UserId, "person deactivated", a.Accounts.Deactivate); err != nil {
 		return nil, err
 	}
@@ -130,7 +128,7 @@ func (a *API) DeactivateUser(ctx context.Context, request userrest.DeactivateUse
 
 // ReactivateUser lets a person sign in again.
 func (a *API) ReactivateUser(ctx context.Context, request userrest.ReactivateUserRequestObject) (userrest.ReactivateUserResponseObject, error) {
-	_, ctx = incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	if err := a.administer(ctx, request.UserId, "person reactivated", a.Accounts.Reactivate); err != nil {
 		return nil, err
 	}
@@ -139,7 +137,7 @@ func (a *API) ReactivateUser(ctx context.Context, request userrest.ReactivateUse
 
 // DeleteUser lets a person leave, or without a successor deletes them permanently.
 func (a *API) DeleteUser(ctx context.Context, request userrest.DeleteUserRequestObject) (userrest.DeleteUserResponseObject, error) {
-	_, ctx = incoming(ctx)
+	_, ctx = call.Incoming(ctx)
 	if next := request.Params.Successor; next != nil {
 		return userrest.DeleteUser204Response{}, a.administerWith(ctx, request.UserId, "successor", *next, "person left", a.Accounts.Leave)
 	}
@@ -149,61 +147,24 @@ func (a *API) DeleteUser(ctx context.Context, request userrest.DeleteUserRequest
 // administer calls do for the person with this id, and logs it as what. Only the canonical form of
 // an id matches.
 func (a *API) administer(ctx context.Context, id, what string, do func(context.Context, person.Actor, person.ID) error) error {
-	if !isID(id) {
+	if !call.IsID(id) {
 		return person.ErrNotFound
 	}
-	if err := do(ctx, actor(ctx), person.ID(id)); err != nil {
+	if err := do(ctx, call.Actor(ctx), person.ID(id)); err != nil {
 		return err
 	}
-	a.Telemetry.Log.InfoContext(ctx, what, telemetry.PersonID(id), telemetry.WorkspaceID(actor(ctx).Workspace))
+	a.Telemetry.Log.InfoContext(ctx, what, telemetry.PersonID(id), telemetry.WorkspaceID(call.Actor(ctx).Workspace))
 	return nil
 }
 
-func isID(text string) bool {
-	parsed, err := uuid.Parse(text)
-	return err == nil && parsed.String() == text
-}
-
-func userOf(p person.Person) userrest.User {
-	return userrest.User{
-		Id: string(p.ID), Email: string(p.Email), Name: string(p.Name), Role: userrest.UserRole(p.Role), Active: p.Active, CreatedAt: p.CreatedAt.UTC(),
-		Admin: &p.Admin, Guest: &p.Guest,
-	}
-}
-
-// userFor is userOf with what only those who manage people need.
+// userFor is call.UserOf with what only those who manage people need.
 func userFor(by person.Actor, p person.Person) userrest.User {
-	u := userOf(p)
+	u := call.UserOf(p)
 	if by.Person.Can(person.ManagePeople) {
-		u.GuestUntil, u.Leaving, u.SealedUntil = unlessZero(p.GuestUntil.UTC()), unlessZero(string(p.Leaving)), unlessZero(p.SealedUntil.UTC())
+		u.GuestUntil, u.Leaving, u.SealedUntil = call.UnlessZero(p.GuestUntil.UTC()), call.UnlessZero(string(p.Leaving)), call.UnlessZero(p.SealedUntil.UTC())
 	}
 	if actions := by.Actions(p); actions != nil {
 		u.Actions = &actions
-	}
-	return u
-}
-
-func unlessZero[T comparable](value T) *T {
-	if value == *new(T) {
-		return nil
-	}
-	return &value
-}
-
-// selfOf is userOf for an answer to that person.
-func (a *API) selfOf(p person.Actor) userrest.User {
-	u := userOf(p.Person)
-	u.HasPassword, u.NotificationMail = new(p.Password != ""), new(!p.MailMuted)
-	can := []string{}
-	for _, c := range p.Capabilities() {
-		can = append(can, string(c))
-	}
-	u.Can, u.GuestUntil = &can, unlessZero(p.GuestUntil.UTC())
-	if p.Can(person.ManageSettings) {
-		u.Version = new(version.Of())
-	}
-	if p.Can(person.SeeTraces) && a.JaegerURL != "" {
-		u.JaegerUrl = new(a.JaegerURL)
 	}
 	return u
 }

@@ -1,4 +1,4 @@
-// Package smtp sends the messages that wait in the store through an SMTP server. Imports go-mail,
+// Package smtp sends the messages that wait in the queue through an SMTP server. Imports go-mail,
 // OpenTelemetry, internal packages and package mail.
 package smtp
 

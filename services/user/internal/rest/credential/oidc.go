@@ -1,4 +1,4 @@
-package rest
+package credential
 
 import (
 	"cmp"
@@ -22,14 +22,16 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/onetime"
+	"noteworks.dev/services/user/internal/rest/call"
 	"noteworks.dev/services/user/internal/session"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
 const (
-	oidcPath     = cookiePath + "/oidc"
+	oidcPath     = CookiePath + "/oidc"
 	callbackPath = oidcPath + "/callback"
-	logoutPath   = oidcPath + "/logout"
+	// LogoutPath is where the provider posts a form.
+	LogoutPath = oidcPath + "/logout"
 
 	attemptCookie = "nw_oidc"
 	linkCookie    = "nw_link"
@@ -50,12 +52,12 @@ type attempt struct {
 }
 
 // StartOidc sends the browser to the workspace's identity provider.
-func (a *API) StartOidc(ctx context.Context, request userrest.StartOidcRequestObject) (userrest.StartOidcResponseObject, error) {
-	c, ctx := incoming(ctx)
-	if err := admit(ctx, a.ByAddress, a.addressOf(c)); err != nil {
+func (h *Handlers) StartOidc(ctx context.Context, request userrest.StartOidcRequestObject) (userrest.StartOidcResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	if err := call.Admit(ctx, h.ByAddress, h.Network(c)); err != nil {
 		return nil, err
 	}
-	in, err := a.here(ctx, c)
+	in, err := h.WorkspaceOf(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -63,27 +65,27 @@ func (a *API) StartOidc(ctx context.Context, request userrest.StartOidcRequestOb
 	if to := request.Params.To; to != nil && len(*to) <= maxTo {
 		kept.To = *to
 	}
-	address, err := a.begin(ctx, c, in, kept)
+	address, err := h.begin(ctx, c, in, kept)
 	return userrest.StartOidc303Response{Headers: userrest.StartOidc303ResponseHeaders{Location: &address}}, err
 }
 
 // begin returns the provider's address, and lets the browser keep the attempt.
-func (a *API) begin(ctx context.Context, c *gin.Context, in tenant.ID, kept attempt) (address string, err error) {
-	if address, kept.Attempt, err = a.Sessions.BeginAtProvider(ctx, in, a.callback(c), kept.Attempt); err == nil {
-		a.keepCookie(c, attemptCookie, oidcPath, kept.encode())
+func (h *Handlers) begin(ctx context.Context, c *gin.Context, in tenant.ID, kept attempt) (address string, err error) {
+	if address, kept.Attempt, err = h.Sessions.BeginAtProvider(ctx, in, h.callback(c), kept.Attempt); err == nil {
+		h.keepCookie(c, attemptCookie, oidcPath, kept.encode())
 		c.Header("Cache-Control", "no-store")
 	}
 	return address, err
 }
 
 // callback returns the address to which the provider sends the browser back.
-func (a *API) callback(c *gin.Context) string {
-	return a.address(c) + callbackPath
+func (h *Handlers) callback(c *gin.Context) string {
+	return h.PublicAddress(c) + callbackPath
 }
 
 // followProvider updates the person's groups, if the provider has named them. It waits for groups that many people
 // join at the same moment, but not as long as the request may take: the next renewal tries again.
-func (a *API) followProvider(ctx context.Context, signed session.SignedIn) {
+func (h *Handlers) followProvider(ctx context.Context, signed session.SignedIn) {
 	if signed.Groups == nil {
 		return
 	}
@@ -93,46 +95,46 @@ func (a *API) followProvider(ctx context.Context, signed session.SignedIn) {
 		return errs.KindOf(err) == errs.KindUnavailable
 	}}
 	if err := policy.Do(ctx, func() error {
-		return a.Groups.FollowProvider(ctx, signed.Person.Workspace, signed.Person.ID, signed.Groups)
+		return h.Groups.FollowProvider(ctx, signed.Person.Workspace, signed.Person.ID, signed.Groups)
 	}); err != nil {
-		a.Telemetry.Log.WarnContext(ctx, "cannot update the person's groups", append(about(signed.Person), telemetry.Err(err))...)
+		h.Telemetry.Log.WarnContext(ctx, "cannot update the person's groups", append(call.About(signed.Person), telemetry.Err(err))...)
 	}
 }
 
 // FinishOidc signs the person in and sends the browser to the app.
-func (a *API) FinishOidc(ctx context.Context, _ userrest.FinishOidcRequestObject) (userrest.FinishOidcResponseObject, error) {
-	c, ctx := incoming(ctx)
+func (h *Handlers) FinishOidc(ctx context.Context, _ userrest.FinishOidcRequestObject) (userrest.FinishOidcResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
 	kept, got := attemptOf(c), answerOf(c.Request.URL.Query())
 	if strings.HasPrefix(got.State, identity.TestState) {
 		return toCheck(c), nil
 	}
-	a.keepCookie(c, attemptCookie, oidcPath, "") // an attempt has one answer
-	if err := admit(ctx, a.ByAddress, a.addressOf(c)); err != nil {
+	h.keepCookie(c, attemptCookie, oidcPath, "") // an attempt has one answer
+	if err := call.Admit(ctx, h.ByAddress, h.Network(c)); err != nil {
 		return nil, err
 	}
-	in, err := a.here(ctx, c)
+	in, err := h.WorkspaceOf(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	invitation := onetime.Parse(onlyCookie(c, invitationCookie))
-	signed, err := a.Sessions.FinishAtProvider(ctx, in, a.clientOf(c), a.callback(c), kept.Attempt, got, invitation)
+	invitation := onetime.Parse(call.OnlyCookie(c, invitationCookie))
+	signed, err := h.Sessions.FinishAtProvider(ctx, in, h.ClientOf(c), h.callback(c), kept.Attempt, got, invitation)
 	if again, is := errors.AsType[*session.AgainError](err); is {
-		address, err := a.begin(ctx, c, in, attempt{again.Next, kept.To})
+		address, err := h.begin(ctx, c, in, attempt{again.Next, kept.To})
 		return userrest.FinishOidc303Response{Headers: userrest.FinishOidc303ResponseHeaders{Location: &address}}, err
 	}
 	if invitation != onetime.None {
-		a.keepCookie(c, invitationCookie, oidcPath, "")
+		h.keepCookie(c, invitationCookie, oidcPath, "")
 	}
 	var link *session.LinkError
 	if errors.As(err, &link) {
-		a.keepCookie(c, linkCookie, cookiePath, string(link.Code))
+		h.keepCookie(c, linkCookie, CookiePath, string(link.Code))
 	}
 	if err != nil {
 		return nil, err
 	}
-	a.Telemetry.Log.InfoContext(ctx, "person signed in with the identity provider", about(signed.Person)...)
-	a.followProvider(ctx, signed)
-	c.Writer.Header().Add("Set-Cookie", *a.setCookie(c, signed.Refresh.String(), signed.RefreshExpires))
+	h.Telemetry.Log.InfoContext(ctx, "person signed in with the identity provider", call.About(signed.Person)...)
+	h.followProvider(ctx, signed)
+	c.Writer.Header().Add("Set-Cookie", *h.setCookie(c, signed.Refresh.String(), signed.RefreshExpires))
 	c.Header("Cache-Control", "no-store")
 	query := toPage(kept.To)
 	query.Set("signed-in", "")
@@ -146,12 +148,12 @@ func answerOf(query url.Values) identity.Answer {
 	}
 }
 
-func (a attempt) encode() string {
-	text, _ := json.Marshal(a) // texts and numbers
+func (t attempt) encode() string {
+	text, _ := json.Marshal(t) // texts and numbers
 	return base64.RawURLEncoding.EncodeToString(text)
 }
 
-func attemptOf(c *gin.Context) attempt { return decodeAttempt(onlyCookie(c, attemptCookie)) }
+func attemptOf(c *gin.Context) attempt { return decodeAttempt(call.OnlyCookie(c, attemptCookie)) }
 
 // decodeAttempt returns a zero attempt for what it cannot read. No answer matches that.
 func decodeAttempt(encoded string) (kept attempt) {
@@ -163,16 +165,16 @@ func decodeAttempt(encoded string) (kept attempt) {
 }
 
 // LogoutOidc ends the sessions that have ended at the provider.
-func (a *API) LogoutOidc(ctx context.Context, request userrest.LogoutOidcRequestObject) (userrest.LogoutOidcResponseObject, error) {
-	c, ctx := incoming(ctx)
-	if err := admit(ctx, a.Renewals, a.addressOf(c)); err != nil {
+func (h *Handlers) LogoutOidc(ctx context.Context, request userrest.LogoutOidcRequestObject) (userrest.LogoutOidcResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	if err := call.Admit(ctx, h.Renewals, h.Network(c)); err != nil {
 		return nil, err
 	}
-	in, err := a.here(ctx, c)
+	in, err := h.WorkspaceOf(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.Sessions.LogoutAtProvider(ctx, in, request.Body.LogoutToken); err != nil {
+	if err := h.Sessions.LogoutAtProvider(ctx, in, request.Body.LogoutToken); err != nil {
 		return nil, err
 	}
 	c.Header("Cache-Control", "no-store")
@@ -182,10 +184,10 @@ func (a *API) LogoutOidc(ctx context.Context, request userrest.LogoutOidcRequest
 // keepCookie stores a value in the browser for the time of an attempt. An empty value deletes it.
 // The cookie also comes with the redirect from the provider's site, so it cannot be
 // SameSite=Strict.
-func (a *API) keepCookie(c *gin.Context, name, path, value string) {
+func (h *Handlers) keepCookie(c *gin.Context, name, path, value string) {
 	cookie := http.Cookie{
-		Name: name, Value: value, Path: a.publicPath() + path, HttpOnly: true, SameSite: http.SameSiteLaxMode, MaxAge: int(identity.AttemptLife.Seconds()),
-		Secure: httpserver.Scheme(c.Request, a.TrustedProxies) == "https",
+		Name: name, Value: value, Path: h.PublicPath() + path, HttpOnly: true, SameSite: http.SameSiteLaxMode, MaxAge: int(identity.AttemptLife.Seconds()),
+		Secure: httpserver.Scheme(c.Request, h.TrustedProxies) == "https",
 	}
 	if value == "" {
 		cookie.MaxAge = -1
@@ -195,23 +197,23 @@ func (a *API) keepCookie(c *gin.Context, name, path, value string) {
 
 // link links the account of an earlier attempt, if there was one, to the person who has now proved
 // who they are.
-func (a *API) link(ctx context.Context, c *gin.Context, signed session.SignedIn) {
-	code := onlyCookie(c, linkCookie)
+func (h *Handlers) link(ctx context.Context, c *gin.Context, signed session.SignedIn) {
+	code := call.OnlyCookie(c, linkCookie)
 	if code == "" {
 		return
 	}
-	if err := a.Sessions.Link(ctx, signed.Person, onetime.Parse(code)); err != nil { // they are signed in, and can link it next time
-		a.Telemetry.Log.WarnContext(ctx, "account at the identity provider not linked", telemetry.Err(err))
+	if err := h.Sessions.Link(ctx, signed.Person, onetime.Parse(code)); err != nil { // they are signed in, and can link it next time
+		h.Telemetry.Log.WarnContext(ctx, "account at the identity provider not linked", telemetry.Err(err))
 	}
 }
 
-// navigation reports whether browsers open a route as a page.
-func navigation(route string) bool {
-	return strings.HasPrefix(route, oidcPath+"/") && route != logoutPath
+// IsNavigation reports whether browsers open a route as a page.
+func IsNavigation(route string) bool {
+	return strings.HasPrefix(route, oidcPath+"/") && route != LogoutPath
 }
 
-// failPage sends the browser to the sign-in page, which explains the error.
-func failPage(c *gin.Context, err error) {
+// FailPage sends the browser to the sign-in page, which explains the error.
+func FailPage(c *gin.Context, err error) {
 	reason := errs.As(err)
 	if cause := errors.Unwrap(reason); cause != nil && reason.Kind.Status() < http.StatusInternalServerError { // the others are logged anyway
 		ctx := c.Request.Context()

@@ -1,4 +1,4 @@
-package rest
+package credential
 
 import (
 	"cmp"
@@ -8,12 +8,13 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // RequestEmailChange sends a link to the address that the signed-in person wants.
-func (a *API) RequestEmailChange(ctx context.Context, request userrest.RequestEmailChangeRequestObject) (userrest.RequestEmailChangeResponseObject, error) {
-	c, ctx := incoming(ctx)
-	me := actor(ctx)
+func (h *Handlers) RequestEmailChange(ctx context.Context, request userrest.RequestEmailChangeRequestObject) (userrest.RequestEmailChangeResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	me := call.Actor(ctx)
 	password := *cmp.Or(request.Body.CurrentPassword, new(""))
 	to, err := person.ParseEmail(request.Body.Email)
 	switch {
@@ -23,22 +24,22 @@ func (a *API) RequestEmailChange(ctx context.Context, request userrest.RequestEm
 		return nil, person.ErrWrongPassword
 	case to == me.Email:
 		return nil, person.ErrEmailTaken
-	case !a.SendsMail:
+	case !h.SendsMail:
 		return nil, errs.Conflict("no-mail", "Noteworks sends no e-mail here, so you cannot prove that an address is yours.")
 	}
-	if err := admit(ctx, a.Letters, string(me.ID)); err != nil { // it also limits guessing the password
+	if err := call.Admit(ctx, h.Letters, string(me.ID)); err != nil { // it also limits guessing the password
 		return nil, err
 	}
-	return userrest.RequestEmailChange202Response{}, a.Accounts.RequestEmail(ctx, me, to, password, a.postOf(c))
+	return userrest.RequestEmailChange202Response{}, h.Accounts.RequestEmail(ctx, me, to, password, h.PostOf(c))
 }
 
 // ConfirmEmailChange changes the address of the signed-in person.
-func (a *API) ConfirmEmailChange(ctx context.Context, request userrest.ConfirmEmailChangeRequestObject) (userrest.ConfirmEmailChangeResponseObject, error) {
-	c, ctx := incoming(ctx)
+func (h *Handlers) ConfirmEmailChange(ctx context.Context, request userrest.ConfirmEmailChangeRequestObject) (userrest.ConfirmEmailChangeResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
 	code := onetime.Parse(request.Body.Code)
 	if code == onetime.None || len(code) > 100 {
 		return nil, errs.Invalid("invalid-code", "This is no code for a new address. Please open the whole link.").WithField("code")
 	}
-	changed, err := a.Accounts.ConfirmEmail(ctx, actor(ctx), code, a.postOf(c))
-	return userrest.ConfirmEmailChange200JSONResponse(a.selfOf(person.Actor{Person: changed})), err
+	changed, err := h.Accounts.ConfirmEmail(ctx, call.Actor(ctx), code, h.PostOf(c))
+	return userrest.ConfirmEmailChange200JSONResponse(h.SelfOf(person.Actor{Person: changed})), err
 }

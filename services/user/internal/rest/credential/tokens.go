@@ -1,16 +1,17 @@
-package rest
+package credential
 
 import (
 	"context"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/user/internal/apitoken"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // ListTokens returns the person's API tokens.
-func (a *API) ListTokens(ctx context.Context, _ userrest.ListTokensRequestObject) (userrest.ListTokensResponseObject, error) {
-	_, ctx = incoming(ctx)
-	all, err := a.APITokens.List(ctx, actor(ctx))
+func (h *Handlers) ListTokens(ctx context.Context, _ userrest.ListTokensRequestObject) (userrest.ListTokensResponseObject, error) {
+	_, ctx = call.Incoming(ctx)
+	all, err := h.APITokens.List(ctx, call.Actor(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -41,20 +42,20 @@ func tokenOf(t apitoken.Token) userrest.ApiToken {
 }
 
 // CreateToken creates an API token. Only its answer contains the secret.
-func (a *API) CreateToken(ctx context.Context, request userrest.CreateTokenRequestObject) (userrest.CreateTokenResponseObject, error) {
-	c, ctx := incoming(ctx)
-	me, body := actor(ctx), request.Body
+func (h *Handlers) CreateToken(ctx context.Context, request userrest.CreateTokenRequestObject) (userrest.CreateTokenResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	me, body := call.Actor(ctx), request.Body
 	restrictions := apitoken.Restrictions{OnlySuggest: body.OnlySuggest != nil && *body.OnlySuggest, NoSharing: body.NoSharing != nil && *body.NoSharing}
 	if body.Below != nil {
 		if restrictions.Below = *body.Below; restrictions.Below == "" { // a script's empty variable must not widen the token
 			return nil, apitoken.ErrBelow
 		}
 	}
-	made, secret, err := a.APITokens.Create(ctx, me, apitoken.CreateParams{Name: body.Name, Scope: string(body.Scope), Days: body.ExpiresInDays, Restrictions: restrictions})
+	made, secret, err := h.APITokens.Create(ctx, me, apitoken.CreateParams{Name: body.Name, Scope: string(body.Scope), Days: body.ExpiresInDays, Restrictions: restrictions})
 	if err != nil {
 		return nil, err
 	}
-	a.Telemetry.Log.InfoContext(ctx, "API token created", about(me.Person)...)
+	h.Telemetry.Log.InfoContext(ctx, "API token created", call.About(me.Person)...)
 	c.Header("Cache-Control", "no-store")
 	shown := tokenOf(made)
 	return userrest.CreateToken201JSONResponse{
@@ -64,12 +65,12 @@ func (a *API) CreateToken(ctx context.Context, request userrest.CreateTokenReque
 }
 
 // EndToken ends one of the person's API tokens.
-func (a *API) EndToken(ctx context.Context, request userrest.EndTokenRequestObject) (userrest.EndTokenResponseObject, error) {
-	_, ctx = incoming(ctx)
-	if !isID(request.TokenId) {
+func (h *Handlers) EndToken(ctx context.Context, request userrest.EndTokenRequestObject) (userrest.EndTokenResponseObject, error) {
+	_, ctx = call.Incoming(ctx)
+	if !call.IsID(request.TokenId) {
 		return nil, apitoken.ErrNotFound
 	}
-	if err := a.APITokens.Revoke(ctx, actor(ctx), apitoken.ID(request.TokenId)); err != nil {
+	if err := h.APITokens.Revoke(ctx, call.Actor(ctx), apitoken.ID(request.TokenId)); err != nil {
 		return nil, err
 	}
 	return userrest.EndToken204Response{}, nil

@@ -20,15 +20,15 @@ func read[T any](a answer) (v T) {
 	return v
 }
 
-type standing struct {
+type personStatus struct {
 	Active                           bool
 	Leaving, SealedUntil, GuestUntil string
 	Actions                          []string
 }
 
-func (b *browser) standingOf(id string) standing {
+func (b *browser) statusOf(id string) personStatus {
 	b.w.t.Helper()
-	return read[struct{ Items []standing }](b.get("/api/v1/users?ids=" + id).Want(http.StatusOK)).Items[0]
+	return read[struct{ Items []personStatus }](b.get("/api/v1/users?ids=" + id).Want(http.StatusOK)).Items[0]
 }
 
 // endOverdue runs the hourly job now.
@@ -55,8 +55,8 @@ func TestAnAdministratorManagesPeopleUntilTheOwnerEndsThat(t *testing.T) {
 		ada.get(path).Want(http.StatusOK)
 		bob.get(path).Problem(http.StatusForbidden, "owner-only")
 	}
-	if got := strings.Join(ada.standingOf(bob.user.ID).Actions, " "); got != "deactivate leave delete" || ada.standingOf(al.user.ID).Actions != nil {
-		t.Errorf("she can %s, and %v", got, ada.standingOf(al.user.ID).Actions)
+	if got := strings.Join(ada.statusOf(bob.user.ID).Actions, " "); got != "deactivate leave delete" || ada.statusOf(al.user.ID).Actions != nil {
+		t.Errorf("she can %s, and %v", got, ada.statusOf(al.user.ID).Actions)
 	}
 	ada.post("/api/v1/users/"+al.user.ID+"/deactivate", nil).Problem(http.StatusForbidden, "owner-only")
 	ada.post("/api/v1/users/"+bob.user.ID+"/deactivate", nil).Want(http.StatusNoContent)
@@ -127,7 +127,7 @@ func TestAGuestsAccessEndsOnTime(t *testing.T) {
 	gwen.refresh().Problem(http.StatusUnauthorized, "guest-expired")
 	gwen.login("gwen@example.org", password).Problem(http.StatusUnauthorized, "guest-expired")
 	w.endOverdue(owner.workspaceID())
-	if owner.refresh().Want(http.StatusOK); owner.standingOf(gwen.user.ID).Active {
+	if owner.refresh().Want(http.StatusOK); owner.statusOf(gwen.user.ID).Active {
 		t.Error("she is still active")
 	}
 	owner.post(at+"/reactivate", nil).Want(http.StatusNoContent)
@@ -148,7 +148,7 @@ func TestSealedNotesAreDeletedAfter30DaysUnlessTheirPersonIsBack(t *testing.T) {
 	requireTypes(t, w.since(run), "")
 	w.clock.Move(time.Second)
 	requireTypes(t, w.since(run), "user.v1.UserDeparted")
-	if got := w.owner("default").standingOf(bob.user.ID); got.Leaving != "done" {
+	if got := w.owner("default").statusOf(bob.user.ID); got.Leaving != "done" {
 		t.Errorf("Bob is %+v", got)
 	}
 	requireTypes(t, w.since(run), "")

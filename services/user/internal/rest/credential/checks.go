@@ -1,4 +1,4 @@
-package rest
+package credential
 
 import (
 	"context"
@@ -11,25 +11,26 @@ import (
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
 )
 
 // settingsPage is relative to oidcPath, like signInPage.
 const settingsPage = "../../../../settings"
 
 // CheckSignIn begins the owner's test of the identity provider, or with its answer, finishes it.
-func (a *API) CheckSignIn(ctx context.Context, request userrest.CheckSignInRequestObject) (userrest.CheckSignInResponseObject, error) {
-	c, ctx := incoming(ctx)
+func (h *Handlers) CheckSignIn(ctx context.Context, request userrest.CheckSignInRequestObject) (userrest.CheckSignInResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
 	c.Header("Cache-Control", "no-store")
 	var next identity.Attempt
 	if request.Body.Answer != nil {
 		got, _ := url.ParseQuery(*request.Body.Answer) // what cannot be read matches no attempt
-		check, again, err := a.Sessions.FinishCheck(ctx, actor(ctx), a.callback(c), decodeAttempt(orEmpty(request.Body.Attempt)).Attempt, answerOf(got))
+		check, again, err := h.Sessions.FinishCheck(ctx, call.Actor(ctx), h.callback(c), decodeAttempt(call.OrEmpty(request.Body.Attempt)).Attempt, answerOf(got))
 		if err != nil || again == nil {
 			return userrest.CheckSignIn200JSONResponse(checkOf(check.Works, check.Said, check.Changes...)), err
 		}
 		next = *again
 	}
-	address, begun, check, err := a.Sessions.BeginCheck(ctx, actor(ctx), a.callback(c), next)
+	address, begun, check, err := h.Sessions.BeginCheck(ctx, call.Actor(ctx), h.callback(c), next)
 	answer := checkOf(false, check.Said, check.Changes...)
 	if address != "" {
 		answer.Url, answer.Attempt = &address, new(attempt{Attempt: begun}.encode())
@@ -44,21 +45,21 @@ func toCheck(c *gin.Context) userrest.FinishOidcResponseObject {
 }
 
 // CheckMail sends the owner a message at once.
-func (a *API) CheckMail(ctx context.Context, _ userrest.CheckMailRequestObject) (userrest.CheckMailResponseObject, error) {
-	c, ctx := incoming(ctx)
-	me := actor(ctx)
+func (h *Handlers) CheckMail(ctx context.Context, _ userrest.CheckMailRequestObject) (userrest.CheckMailResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	me := call.Actor(ctx)
 	if err := me.Require(person.ManageSettings); err != nil {
 		return nil, err
 	}
-	if !a.SendsMail {
+	if !h.SendsMail {
 		return nil, errNoMail
 	}
-	if err := admit(ctx, a.Letters, string(me.Workspace)+" test"); err != nil {
+	if err := call.Admit(ctx, h.Letters, string(me.Workspace)+" test"); err != nil {
 		return nil, err
 	}
 	m := mail.Message{ID: uuid.NewString(), To: me.Email}
-	m.Subject, m.Text = a.postOf(c).Test()
-	said, change := a.TryMail(ctx, m)
+	m.Subject, m.Text = h.PostOf(c).Test()
+	said, change := h.TryMail(ctx, m)
 	if change == "" {
 		return userrest.CheckMail200JSONResponse(checkOf(true, said)), nil
 	}

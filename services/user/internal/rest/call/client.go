@@ -1,0 +1,61 @@
+package call
+
+import (
+	"strings"
+	"unicode"
+
+	"github.com/gin-gonic/gin"
+	"golang.org/x/text/language"
+
+	"noteworks.dev/services/internal/httpserver"
+	"noteworks.dev/services/user/internal/mail"
+	"noteworks.dev/services/user/internal/session"
+)
+
+// maxAgent is the length at which a User-Agent is cut, in characters. Those of browsers have about
+// 120.
+const maxAgent = 250
+
+// ClientOf describes where the request comes from.
+func (s *Site) ClientOf(c *gin.Context) session.Client {
+	agent := []rune(strings.Map(func(r rune) rune {
+		if !unicode.IsPrint(r) {
+			return -1
+		}
+		return r
+	}, strings.ToValidUTF8(c.Request.UserAgent(), "")))
+	from := session.Client{Agent: string(agent[:min(len(agent), maxAgent)]), Origin: s.PublicAddress(c), Language: string(languageOf(c))}
+	if addr := httpserver.ClientIP(c.Request, s.TrustedProxies); addr.IsValid() {
+		from.Address = addr.String()
+	}
+	return from
+}
+
+// PostOf returns how to write to people because of this request: with links to its host, and in its
+// language. It returns the zero Post if no e-mail is sent.
+func (s *Site) PostOf(c *gin.Context) mail.Post {
+	if !s.SendsMail {
+		return mail.Post{}
+	}
+	return mail.Post{Origin: s.PublicAddress(c), Language: languageOf(c)}
+}
+
+// languageOf returns the language of the request's sender.
+func languageOf(c *gin.Context) mail.Language {
+	if _, index := language.MatchStrings(languages, c.GetHeader("Accept-Language")); index == 1 {
+		return mail.German
+	}
+	return ""
+}
+
+var languages = language.NewMatcher([]language.Tag{language.English, language.German}) //nolint:gochecknoglobals // a constant
+
+// OnlyCookie returns the value of a request's cookie. If there are two cookies with the name, which
+// a neighbouring domain can cause, it returns "".
+func OnlyCookie(c *gin.Context, name string) string {
+	found := c.Request.CookiesNamed(name)
+	if len(found) != 1 {
+		return ""
+	}
+	return found[0].Value
+}

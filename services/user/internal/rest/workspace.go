@@ -1,0 +1,115 @@
+package rest
+
+import (
+	"context"
+	"net/netip"
+	"net/url"
+	"strings"
+
+	"github.com/gin-gonic/gin"
+
+	"noteworks.dev/services/api/gen/rest/userrest"
+	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/rest/call"
+	"noteworks.dev/services/user/internal/workspace"
+)
+
+// GetAdmission tells who can join.
+func (a *API) GetAdmission(ctx context.Context, _ userrest.GetAdmissionRequestObject) (userrest.GetAdmissionResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	me := call.Actor(ctx)
+	if err := me.Require(person.ManageSettings); err != nil {
+		return nil, err
+	}
+	found, err := a.Workspaces.Get(ctx, me.Workspace)
+	if err != nil {
+		return nil, err
+	}
+	return userrest.GetAdmission200JSONResponse(a.admissionOf(c, found)), nil
+}
+
+// SetAdmission sets who can join.
+func (a *API) SetAdmission(ctx context.Context, request userrest.SetAdmissionRequestObject) (userrest.SetAdmissionResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	rules := admission.Rules{SignUp: admission.SignUp(request.Body.SignUp)}
+	if request.Body.EmailDomains != nil {
+		rules.EmailDomains = *request.Body.EmailDomains
+	}
+	changed, err := a.Workspaces.ChooseAdmission(ctx, call.Actor(ctx), rules)
+	if err != nil {
+		return nil, err
+	}
+	return userrest.SetAdmission200JSONResponse(a.admissionOf(c, changed)), nil
+}
+
+func (a *API) admissionOf(c *gin.Context, w workspace.Workspace) userrest.Admission {
+	rules := w.Policy.Admission
+	answer := userrest.Admission{
+		SignUp: userrest.SignUp(rules.SignUp), EmailDomains: append([]string{}, rules.EmailDomains...), Fixed: w.AdmissionFixed,
+	}
+	if a.PublicURL != "" {
+		answer.PublicUrl = &a.PublicURL
+	}
+	reachable := w.Host != "" || !local(a.PublicAddress(c)) || !local(a.Origin(c))
+	answer.OpenToStrangers = reachable && a.Workspaces.AdmitsAnybody(w)
+	return answer
+}
+
+// local reports whether an address leads only to the machine of the browser.
+func local(address string) bool {
+	u, err := url.Parse(address)
+	if err != nil {
+		return false
+	}
+	ip, _ := netip.ParseAddr(u.Hostname()) // a name is no loopback address
+	return ip.IsLoopback() || strings.HasSuffix("."+strings.ToLower(u.Hostname()), ".localhost")
+}
+
+// GetWorkspace describes the workspace for the sign-in page.
+func (a *API) GetWorkspace(ctx context.Context, _ userrest.GetWorkspaceRequestObject) (userrest.GetWorkspaceResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	id, err := a.WorkspaceOf(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	found, err := a.Workspaces.Get(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	found.Policy.PublicLinksForbidden = found.Policy.PublicLinksForbidden || !a.Links.Possible()
+	methods, err := a.Sessions.Methods(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	answer := workspaceOf(found)
+	answer.SendsMail, answer.SendsPush = &a.SendsMail, new(a.Devices.Enabled())
+	answer.PasswordSignIn = &methods.Password
+	if methods.Provider != nil {
+		name := methods.Provider.DisplayName()
+		answer.IdentityProvider = &name
+	}
+	return userrest.GetWorkspace200JSONResponse(answer), nil
+}
+
+// workspaceOf returns the public data of a workspace: its ways to sign in, and its limits for the
+// gateway.
+func workspaceOf(w workspace.Workspace) userrest.Workspace {
+	suspended := w.Suspended()
+	answer := userrest.Workspace{
+		Id: string(w.ID), Slug: string(w.Slug), Title: w.Title, SignUp: userrest.WorkspaceSignUp(w.Policy.Admission.SignUp), Suspended: &suspended,
+	}
+	if domains := w.Policy.Admission.EmailDomains; len(domains) > 0 {
+		answer.EmailDomains = &domains
+	}
+	if w.Policy.APITokensForbidden {
+		answer.ApiTokensForbidden = &w.Policy.APITokensForbidden
+	}
+	if w.Policy.PublicLinksForbidden {
+		answer.PublicLinksForbidden = &w.Policy.PublicLinksForbidden
+	}
+	if most := int(w.Policy.Limits.RequestsPerMinute); most > 0 {
+		answer.RequestsPerMinute = &most
+	}
+	return answer
+}
