@@ -77,88 +77,58 @@ linters:
 
     depguard:
       rules:
-        # A domain package: the standard library and errs.
+        # The types and permissions of notes: the standard library and errs.
         domain:
           list-mode: strict
-          files:
-            - "**/services/user/internal/**"
-            - "**/services/note/internal/note/**"
-            - "!**/internal/postgres/**"
-            - "!**/internal/rest/**"
-            - "!**/internal/rpc/**"
-            - "!**/internal/listen/**"
-            # Adapters, too: named by their technology, each behind an interface of the domain.
-            - "!**/internal/accesstoken/**"
-            - "!**/internal/argon2id/**"
-            - "!**/internal/authenticator/**"
-            - "!**/internal/forward/**"
-            - "!**/internal/oidc/**"
-            - "!**/internal/oauth/**"
-            - "!**/internal/scim/**"
-            - "!**/internal/smtp/**"
-            - "!**/internal/webpush/**"
-            # What the adapters share of services/api/gen.
-            - "!**/internal/wire/**"
-            - "!$test"
+          files: ["**/services/note/internal/note/**", "!$test"]
           allow:
             - $gostd
             - noteworks.dev/services/api/edit
             - noteworks.dev/services/internal/errs
             - noteworks.dev/services/internal/background
-            - noteworks.dev/services/user/internal
-        # Which does not open the way to an adapter. The note service's packages keep their own rows, by its package postgres.
-        domain-no-adapter:
+        # In both services, a package keeps its own rows and knows no transport.
+        no-transport:
           files:
             - "**/services/user/internal/**"
             - "**/services/note/internal/**"
-            - "!**/internal/postgres/**"
             - "!**/internal/rest/**"
             - "!**/internal/rpc/**"
             - "!**/internal/listen/**"
             - "!$test"
           deny:
-            - { pkg: noteworks.dev/services/user/internal/postgres, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/rpc, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/listen, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/wire, desc: "messages are the adapters' business" }
-            - { pkg: noteworks.dev/services/note/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/rpc, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/listen, desc: "adapters are wired in server" }
-        # Adapters do not know each other.
-        adapter-postgres:
-          files: ["**/services/*/internal/postgres/**", "!$test"]
+            - { pkg: noteworks.dev/services/user/internal/rest, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/user/internal/rpc, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/user/internal/listen, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/rest, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/rpc, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/listen, desc: "transports are wired in server" }
+        # What the user service publishes goes through the table in change. Only a deleted workspace's last event does not.
+        user-one-table:
+          files: ["**/services/user/internal/**", "!**/internal/change/**", "!**/internal/workspace/**", "!$test"]
           deny:
-            - { pkg: noteworks.dev/services/user/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/rpc, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/listen, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/rpc, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/listen, desc: "adapters are wired in server" }
-        adapter-rest:
+            - { pkg: noteworks.dev/services/internal/event, desc: "return a change.Event" }
+        # Transports do not know each other.
+        transport-rest:
           files: ["**/services/*/internal/rest/**", "!$test"]
           deny:
-            - { pkg: noteworks.dev/services/user/internal/postgres, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/rpc, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/listen, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/rpc, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/listen, desc: "adapters are wired in server" }
-        adapter-rpc:
+            - { pkg: noteworks.dev/services/user/internal/rpc, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/user/internal/listen, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/rpc, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/listen, desc: "transports are wired in server" }
+        transport-rpc:
           files: ["**/services/*/internal/rpc/**", "!$test"]
           deny:
-            - { pkg: noteworks.dev/services/user/internal/postgres, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/listen, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/listen, desc: "adapters are wired in server" }
-        adapter-listen:
+            - { pkg: noteworks.dev/services/user/internal/rest, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/user/internal/listen, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/rest, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/listen, desc: "transports are wired in server" }
+        transport-listen:
           files: ["**/services/*/internal/listen/**", "!$test"]
           deny:
-            - { pkg: noteworks.dev/services/user/internal/postgres, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/user/internal/rpc, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/rest, desc: "adapters are wired in server" }
-            - { pkg: noteworks.dev/services/note/internal/rpc, desc: "adapters are wired in server" }
+            - { pkg: noteworks.dev/services/user/internal/rest, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/user/internal/rpc, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/rest, desc: "transports are wired in server" }
+            - { pkg: noteworks.dev/services/note/internal/rpc, desc: "transports are wired in server" }
         # Services know each other by contract only.
         user:
           files: ["**/services/user/**"]
@@ -257,10 +227,10 @@ linters:
             - "!**/services/internal/admin/*_test.go"
           deny:
             - { pkg: gorm.io, desc: "gorm is for the packages that keep rows" }
-        note-no-rows:
-          files: ["**/services/note/internal/rest/**", "**/services/note/internal/rpc/**", "!$test"]
+        transport-no-rows:
+          files: ["**/services/*/internal/rest/**", "**/services/*/internal/rpc/**", "!$test"]
           deny:
-            - { pkg: gorm.io, desc: "rows are the rooms' business" }
+            - { pkg: gorm.io, desc: "transports call use cases, which keep the rows" }
         # River behind job.
         river:
           files: [$all, "!**/services/internal/job/**"]
