@@ -16,6 +16,7 @@ import (
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/rpc"
+	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/keyring"
@@ -166,12 +167,7 @@ func (c *Config) keys() keyring.Policy {
 	return keyring.Policy{MaxAge: c.SigningKeyMaxAge, Lead: c.SigningKeyLead, Retention: 2*c.AccessTokenLife + 2*auth.Leeway}
 }
 
-func (c *Config) keySecrets() keyring.Secrets {
-	if c.SigningKeysSecret == "" {
-		return nil
-	}
-	return strings.Split(c.SigningKeysSecret.Reveal(), ",")
-}
+func (c *Config) keySecrets() secret.Keys { return secret.ParseKeys(c.SigningKeysSecret.Reveal()) }
 
 func (c *Config) hashing() argon2id.Limits {
 	const plenty = 512 << 20

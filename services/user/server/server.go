@@ -130,7 +130,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	jobs := s.jobs()
 	devices := push.Devices{DB: s.db, Services: cfg.pushServices()}
 	added := s.push(devices, jobs)
-	s.keys = keyring.New(s.db.DB, cfg.keySecrets(), cfg.keys(), cfg.Now, s.tel.Log)
+	s.keys = keyring.New(s.db.DB, keyring.Secrets(s.db.Secrets), cfg.keys(), cfg.Now, s.tel.Log)
 	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
 	accounts := account.Accounts{DB: s.db, Hasher: hasher, Collaborators: s.notes.Collaborators}
 	job.Handle(jobs, job.Short, accounts.EndOverdue)

@@ -72,7 +72,8 @@ func (f Factors) read(tx *gorm.DB, who person.ID) (s Set, err error) {
 	err = tx.Where("person_id = ?", who).Order("id").Find(&s.Factors).Error
 	for i, one := range s.Factors {
 		if one.Kind == App {
-			s.Factors[i].Secret, _, _ = f.DB.Secrets.OpenText(one.ID, one.Sealed) // empty if it is lost
+			text, _, _ := f.DB.Secrets.Decrypt(one.ID, one.Sealed) // empty if it is lost
+			s.Factors[i].Secret = string(text)
 		}
 	}
 	return s, err
@@ -97,7 +98,7 @@ func (f Factors) save(tx *gorm.DB, p person.Person, was, is []Factor) (err error
 
 func (f Factors) add(tx *gorm.DB, p person.Person, one Factor) (err error) {
 	if one.WorkspaceID, one.PersonID = p.Workspace, p.ID; one.Kind == App {
-		if one.Sealed, err = f.DB.Secrets.SealText(one.ID, one.Secret); err != nil {
+		if one.Sealed, err = f.DB.Secrets.Encrypt(one.ID, []byte(one.Secret)); err != nil {
 			return err
 		}
 	}
@@ -108,8 +109,8 @@ func (f Factors) add(tx *gorm.DB, p person.Person, one Factor) (err error) {
 func (f Factors) readAttempt(tx *gorm.DB, who person.ID, into *Set) error {
 	last, err := postgres.Take[attempt](tx.Where("person_id = ?", who), nil)
 	into.Wrong, into.WaitUntil = last.Wrong, last.WaitUntil
-	if text, _, lost := f.DB.Secrets.OpenText(string(who), last.Pending); lost == nil {
-		return json.Unmarshal([]byte(text), &into.Pending)
+	if text, _, lost := f.DB.Secrets.Decrypt(string(who), last.Pending); lost == nil {
+		return json.Unmarshal(text, &into.Pending)
 	}
 	return err
 }
@@ -120,7 +121,7 @@ func (f Factors) saveAttempt(tx *gorm.DB, p person.Person, s Set) error {
 		return err
 	}
 	last := attempt{WorkspaceID: p.Workspace, PersonID: p.ID, Wrong: s.Wrong, WaitUntil: s.WaitUntil}
-	if last.Pending, err = f.DB.Secrets.SealText(string(p.ID), string(text)); err != nil {
+	if last.Pending, err = f.DB.Secrets.Encrypt(string(p.ID), text); err != nil {
 		return err
 	}
 	return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&last).Error
@@ -143,14 +144,14 @@ func (f Factors) Encrypt(ctx context.Context, in tenant.ID) (lost int, err error
 		return 0, err
 	}
 	for _, app := range apps {
-		text, current, err := f.DB.Secrets.OpenText(app.ID, app.Sealed)
+		text, current, err := f.DB.Secrets.Decrypt(app.ID, app.Sealed)
 		if err != nil {
 			lost++
 		}
 		if err != nil || current {
 			continue
 		}
-		if app.Sealed, err = f.DB.Secrets.SealText(app.ID, text); err != nil {
+		if app.Sealed, err = f.DB.Secrets.Encrypt(app.ID, text); err != nil {
 			return lost, err
 		}
 		if err := f.DB.In(ctx, in, func(tx *gorm.DB) error { return tx.Select("secret").Updates(&app).Error }); err != nil {

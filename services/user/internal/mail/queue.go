@@ -42,7 +42,7 @@ func Add(tx *gorm.DB, db *postgres.DB, in tenant.ID, m Message) error {
 		return fmt.Errorf("encode mail: %w", err)
 	}
 	r := row{WorkspaceID: in, ID: postgres.NewID[string](), CreatedAt: db.Now()}
-	if r.Body, err = db.Secrets.SealText(r.ID, string(text)); err != nil {
+	if r.Body, err = db.Secrets.Encrypt(r.ID, text); err != nil {
 		return err
 	}
 	if err := tx.Create(&r).Error; err != nil {
@@ -78,11 +78,11 @@ func Find(ctx context.Context, db *postgres.DB, in tenant.ID, id string) (m Mess
 		return m, false, err
 	}
 	m.ID, m.CreatedAt = id, rows[0].CreatedAt
-	text, _, err := db.Secrets.OpenText(id, rows[0].Body)
+	text, _, err := db.Secrets.Decrypt(id, rows[0].Body)
 	if err != nil {
 		return m, true, fmt.Errorf("read mail %s: %w", id, err)
 	}
-	err = json.Unmarshal([]byte(text), &m)
+	err = json.Unmarshal(text, &m)
 	return m, true, err
 }
 

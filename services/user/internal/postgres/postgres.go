@@ -22,7 +22,7 @@ import (
 
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/user/internal/keyring"
+	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/user/internal/tenant"
 )
 
@@ -39,7 +39,7 @@ type DB struct {
 	// Now returns the time in the database's precision.
 	Now func() time.Time
 	// Secrets encrypt waiting mail, second factors and the tokens of identity providers.
-	Secrets keyring.Secrets
+	Secrets secret.Keys
 	// AuditLog also gets each committed entry of the audit log, unless it is nil.
 	AuditLog *slog.Logger
 }

@@ -31,7 +31,7 @@ func (d Devices) Key(ctx context.Context) (*ecdh.PrivateKey, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create a key for web push: %w", err)
 	}
-	var key string
+	var key []byte
 	err = d.DB.Tx(ctx, func(tx *gorm.DB) error {
 		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&keyRow{ID: true, Key: []byte{}}).Error; err != nil {
 			return err
@@ -41,12 +41,12 @@ func (d Devices) Key(ctx context.Context) (*ecdh.PrivateKey, error) {
 			return err
 		}
 		var current bool
-		if key, current, err = d.DB.Secrets.OpenText(keyID, stored.Key); current {
+		if key, current, err = d.DB.Secrets.Decrypt(keyID, stored.Key); current {
 			return nil
 		} else if err != nil {
-			key = string(fresh.Bytes())
+			key = fresh.Bytes()
 		}
-		if stored.Key, err = d.DB.Secrets.SealText(keyID, key); err != nil {
+		if stored.Key, err = d.DB.Secrets.Encrypt(keyID, key); err != nil {
 			return err
 		}
 		return tx.Updates(&stored).Error
@@ -54,5 +54,5 @@ func (d Devices) Key(ctx context.Context) (*ecdh.PrivateKey, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the key for web push: %w", err)
 	}
-	return ecdh.P256().NewPrivateKey([]byte(key))
+	return ecdh.P256().NewPrivateKey(key)
 }

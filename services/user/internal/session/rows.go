@@ -37,7 +37,7 @@ func (s *Sessions) rowOf(on Session) (r row, err error) {
 		AskedAt: g.AskedAt, SilentSince: postgres.NullTime(g.SilentSince),
 	}
 	if g.Refresh != "" {
-		r.ProviderToken, err = s.DB.Secrets.SealText(string(on.ID), string(g.Refresh))
+		r.ProviderToken, err = s.DB.Secrets.Encrypt(string(on.ID), []byte(g.Refresh))
 	}
 	return r, err
 }
@@ -50,7 +50,7 @@ func (s *Sessions) lock(tx *gorm.DB, id ID) (Session, error) {
 	if err != nil || len(r.ProviderToken) == 0 {
 		return r.Session, err
 	}
-	token, _, err := s.DB.Secrets.OpenText(string(id), r.ProviderToken)
+	token, _, err := s.DB.Secrets.Decrypt(string(id), r.ProviderToken)
 	if err != nil {
 		return r.Session, ErrEnded.WithCause(err)
 	}

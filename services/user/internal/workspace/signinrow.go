@@ -50,7 +50,7 @@ func ReadSignIn(tx *gorm.DB, db *postgres.DB, in tenant.ID) (identity.Settings, 
 	if found.Provider == nil {
 		return found, nil
 	}
-	text, current, err := db.Secrets.OpenText(string(in), row.ClientSecret)
+	text, current, err := db.Secrets.Decrypt(string(in), row.ClientSecret)
 	found.Provider.ClientSecret = identity.Secret(text)
 	if err != nil || current {
 		return found, nil //nolint:nilerr // see above
@@ -66,7 +66,7 @@ func putSignIn(tx *gorm.DB, db *postgres.DB, in tenant.ID, own identity.Settings
 			return ErrNoSecret
 		}
 		var err error
-		if sealed, err = db.Secrets.SealText(string(in), string(own.Provider.ClientSecret)); err != nil {
+		if sealed, err = db.Secrets.Encrypt(string(in), []byte(own.Provider.ClientSecret)); err != nil {
 			return err
 		}
 	}
