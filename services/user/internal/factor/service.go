@@ -135,9 +135,6 @@ func (f Factors) Choose(ctx context.Context, by person.Actor, required bool) err
 	if err := by.Require(person.ManageSettings); err != nil {
 		return err
 	}
-	if err := by.RequireSession(); err != nil && !required {
-		return err
-	}
 	return change.Do(ctx, f.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
 		if rule, err := readRule(tx); err != nil || rule.Fixed {
 			return nil, cmp.Or[error](err, errFixed)
@@ -145,6 +142,9 @@ func (f Factors) Choose(ctx context.Context, by person.Actor, required bool) err
 		done := tx.Table("workspaces").Where("second_factor <> ?", required).Update("second_factor", required)
 		if done.RowsAffected == 0 {
 			return nil, done.Error
+		}
+		if err := by.RequireSession(); err != nil && !required {
+			return nil, err
 		}
 		return []change.Event{change.SettingChanged{Setting: "secondFactor"}}, nil
 	})
