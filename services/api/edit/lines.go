@@ -23,42 +23,17 @@ func (d *difference) compare(before, after string) {
 		d.replace(before, after)
 		return
 	}
-	d.compareLines(strings.SplitAfter(before, "\n"), strings.SplitAfter(after, "\n"), maxDepth)
+	d.compareLines(strings.SplitAfter(before, "\n"), strings.SplitAfter(after, "\n"))
 }
 
-func (d *difference) compareLines(before, after []string, depth int) {
-	for len(before) > 0 && len(after) > 0 && before[0] == after[0] {
-		d.keep(before[0])
-		before, after = before[1:], after[1:]
+func (d *difference) compareLines(before, after []string) {
+	var from Match
+	for _, at := range Matches(before, after) {
+		d.replaceLines(before[from.Before:at.Before], after[from.After:at.After])
+		d.keep(before[at.Before])
+		from = at.next()
 	}
-	end, endAfter := len(before), len(after)
-	for end > 0 && endAfter > 0 && before[end-1] == after[endAfter-1] {
-		end--
-		endAfter--
-	}
-	d.compareBetween(before[:end], after[:endAfter], depth)
-	for _, line := range before[end:] {
-		d.keep(line)
-	}
-}
-
-// compareBetween is compareLines for lines that differ at both ends.
-func (d *difference) compareBetween(before, after []string, depth int) {
-	var equal []pair
-	if depth > 0 {
-		equal = equalLines(before, after)
-	}
-	if len(equal) == 0 {
-		d.replaceLines(before, after)
-		return
-	}
-	var from pair
-	for _, at := range equal {
-		d.compareLines(before[from.before:at.before], after[from.after:at.after], depth-1)
-		d.keep(before[at.before])
-		from = pair{at.before + 1, at.after + 1}
-	}
-	d.compareLines(before[from.before:], after[from.after:], depth-1)
+	d.replaceLines(before[from.Before:], after[from.After:])
 }
 
 // replaceLines replaces lines one by one if their number stays the same: most of them then have
@@ -73,12 +48,54 @@ func (d *difference) replaceLines(before, after []string) {
 	}
 }
 
-// pair is the index of a line before and after.
-type pair struct{ before, after int }
+// Match is the index of an equal item before and after.
+type Match struct{ Before, After int }
+
+// Matches returns the items that two lists of lines or words have in common, in order. Like Between, it
+// finds fewer than it could in very long lists with many equal items.
+func Matches(before, after []string) []Match {
+	return appendMatches(nil, before, after, Match{}, maxDepth)
+}
+
+// appendMatches adds those of parts of the lists, which begin at start.
+func appendMatches(all []Match, before, after []string, start Match, depth int) []Match {
+	add := func(at Match) { all = append(all, Match{start.Before + at.Before, start.After + at.After}) }
+	var from Match
+	for ; from.Before < min(len(before), len(after)) && before[from.Before] == after[from.After]; from = from.next() {
+		add(from)
+	}
+	end := Match{len(before), len(after)}
+	for min(end.Before, end.After) > from.Before && before[end.Before-1] == after[end.After-1] {
+		end = Match{end.Before - 1, end.After - 1}
+	}
+	var equal []Match
+	if depth > 0 && min(end.Before, end.After) > from.Before {
+		equal = equalLines(before[from.Before:end.Before], after[from.After:end.After])
+	}
+	between := func(to Match) {
+		all = appendMatches(all, before[from.Before:to.Before], after[from.After:to.After], Match{start.Before + from.Before, start.After + from.After}, depth-1)
+	}
+	head := from.Before
+	for _, at := range equal {
+		at = Match{head + at.Before, head + at.After}
+		between(at)
+		add(at)
+		from = at.next()
+	}
+	if len(equal) > 0 {
+		between(end)
+	}
+	for ; end.Before < len(before); end = end.next() {
+		add(end)
+	}
+	return all
+}
+
+func (m Match) next() Match { return Match{m.Before + 1, m.After + 1} }
 
 // equalLines returns equal lines in an order that is the same before and after. Lines that occur
 // once on each side show best which parts belong together, so the others count only without them.
-func equalLines(before, after []string) []pair {
+func equalLines(before, after []string) []Match {
 	if unique := inOrder(uniqueLines(before, after)); len(unique) > 0 {
 		return unique
 	}
@@ -86,12 +103,12 @@ func equalLines(before, after []string) []pair {
 }
 
 // uniqueLines returns the lines that occur once before and once after, ordered by the index after.
-func uniqueLines(before, after []string) []pair {
+func uniqueLines(before, after []string) []Match {
 	inBefore, inAfter := places(before), places(after)
-	var unique []pair
+	var unique []Match
 	for i, line := range after {
 		if at, ok := inBefore[line]; ok && at != repeated && inAfter[line] != repeated {
-			unique = append(unique, pair{before: at, after: i})
+			unique = append(unique, Match{Before: at, After: i})
 		}
 	}
 	return unique
@@ -113,13 +130,13 @@ func places(lines []string) map[string]int {
 }
 
 // inOrder returns the longest selection of pairs in which the index before ascends, too.
-func inOrder(pairs []pair) []pair {
+func inOrder(pairs []Match) []Match {
 	// best[n] ends the selection of n+1 pairs that has the lowest last index so far. previous leads
 	// from each pair to the one before it in its selection.
 	var best []int
 	previous := make([]int, len(pairs))
 	for i, p := range pairs {
-		n := sort.Search(len(best), func(n int) bool { return pairs[best[n]].before > p.before })
+		n := sort.Search(len(best), func(n int) bool { return pairs[best[n]].Before > p.Before })
 		if n > 0 {
 			previous[i] = best[n-1]
 		}
@@ -129,7 +146,7 @@ func inOrder(pairs []pair) []pair {
 			best[n] = i
 		}
 	}
-	selected := make([]pair, len(best))
+	selected := make([]Match, len(best))
 	for n := len(best) - 1; n >= 0; n-- {
 		selected[n] = pairs[best[n]]
 		if n > 0 {
@@ -140,7 +157,7 @@ func inOrder(pairs []pair) []pair {
 }
 
 // commonLines returns the longest common subsequence, or nothing if that takes more than maxCells.
-func commonLines(before, after []string) []pair {
+func commonLines(before, after []string) []Match {
 	width := len(after) + 1
 	if len(before)*width > maxCells {
 		return nil
@@ -157,11 +174,11 @@ func commonLines(before, after []string) []pair {
 			}
 		}
 	}
-	var common []pair
+	var common []Match
 	for i, j := 0, 0; i < len(before) && j < len(after); {
 		switch at := i*width + j; {
 		case before[i] == after[j]:
-			common = append(common, pair{before: i, after: j})
+			common = append(common, Match{Before: i, After: j})
 			i++
 			j++
 		case longest[at+width] >= longest[at+1]:
