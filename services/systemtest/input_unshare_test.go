@@ -105,7 +105,7 @@ func (a *attacked) unshareDuring(x attempt) map[string]string {
 			a.requireRefusal(x.String()+" while unshared", got, http.StatusForbidden, http.StatusNotFound, http.StatusConflict, http.StatusPreconditionFailed)
 		} else if x.takes("If-Match") {
 			saved++
-		} else if x.id == "changeText" || x.id == "acceptSuggestion" {
+		} else if x.id == "changeText" || x.id == "mergeText" || x.id == "acceptSuggestion" {
 			saved = 1 // both have the same key, or the same suggestion
 		}
 	}

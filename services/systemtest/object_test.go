@@ -94,6 +94,7 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		"duplicateNote":        {{"title", "Copy"}, {"below", true}},
 		"updateNote":           {{"title", "Changed"}, {"body", "text"}, {"tags", []string{"a"}}},
 		"changeText":           {{"version", 1}, {"change", []any{5, []any{0, "!"}}}, {"key", "k"}},
+		"mergeText":            {{"version", 1}, {"base", "first"}, {"edits", []any{map[string]any{"change": []any{5, []any{0, " more"}}, "key": "late"}}}},
 		"createThread":         {{"body", "Why?"}, {"id", threadID}, {"anchor", map[string]int{"version": 2, "from": 0, "to": 2}}},
 		"updateThread":         {{"resolved", true}},
 		"createComment":        {{"body", "Because."}, {"id", threadID}},

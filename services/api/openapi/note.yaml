@@ -427,6 +427,22 @@ paths:
           description: All versions after the edit's, up to the one with the edit.
           content: { application/json: { schema: { $ref: "#/components/schemas/Changes" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/changes/merge:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    post:
+      operationId: mergeText
+      summary: Save edits that were made without seeing those of others (editor)
+      description: >-
+        Merges by whole words. Where others have changed the same words differently, theirs stay, and the late ones become a suggestion. If that
+        cannot be made, nothing is saved. Edits whose keys are in a version after `version` are not made again.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/LateChange" } } }
+      responses:
+        "200":
+          description: The note as it is now, and the conflicts.
+          content: { application/json: { schema: { $ref: "#/components/schemas/MergedNote" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/threads:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     get:
@@ -1163,6 +1179,38 @@ components:
         version: { type: integer, format: int32, minimum: 1, description: The version of the note that the change starts from. }
         change: { $ref: "#/components/schemas/TextChange" }
         key: { type: string, minLength: 1, maxLength: 64, description: Unique for each edit. }
+    LateChange:
+      type: object
+      required: [version, base, edits]
+      properties:
+        version: { type: integer, format: int32, minimum: 1, description: The last version of the note that the author knows. }
+        base: { type: string, description: The text that the first edit starts from. It need not be that of a version. }
+        edits:
+          type: array
+          description: Each starts from the text after the one before.
+          minItems: 1
+          maxItems: 100
+          items: { $ref: "#/components/schemas/LateEdit" }
+    LateEdit:
+      type: object
+      required: [change, key]
+      properties:
+        change: { $ref: "#/components/schemas/TextChange" }
+        key: { type: string, minLength: 1, maxLength: 64, description: Unique for each edit. }
+    MergedNote:
+      type: object
+      required: [note, conflicts]
+      properties:
+        note: { $ref: "#/components/schemas/Note" }
+        conflicts: { type: array, items: { $ref: "#/components/schemas/Conflict" } }
+        other: { $ref: "common.yaml#/components/schemas/Who", description: "Who has made the other edits since `version`, if that is one person." }
+    Conflict:
+      type: object
+      required: [threadId, saved, late]
+      properties:
+        threadId: { type: string, description: The suggestion. }
+        saved: { type: string, description: What the text has. }
+        late: { type: string, description: What is suggested in its place. }
     Changes:
       type: object
       required: [version, versions]

@@ -163,14 +163,14 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	s.keys = auth.NewJWKS(strings.TrimSuffix(cfg.User.URL, "/")+"/.well-known/jwks.json", s.client, cfg.Now)
 	files, trees := file.Store{DB: db, Storage: contents}, tree.Trees{DB: db, Links: users}
 	api := rest.API{
-		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db), Search: search.Notes{DB: db}, History: history.History{DB: db},
+		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db), Rewrite: rewrite.Notes{DB: db}, Search: search.Notes{DB: db}, History: history.History{DB: db},
 		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db, Trees: trees},
 		Trees: trees, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now), Export: &export.Exporter{DB: db, Files: files},
 		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 	}
 	api.MCP = (&mcp.Tools{
-		Notes: api.Notes, Typing: api.Typing, Rewrite: rewrite.Notes{DB: db}, Search: api.Search, History: api.History,
+		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,
 		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Telemetry: s.tel,
 	}).Handler()
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, api.Handler(), s.tel, httpserver.WithLinger(cfg.ShutdownLinger),

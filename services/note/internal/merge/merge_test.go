@@ -94,7 +94,7 @@ func TestNoWordIsInventedOrLostAndUnrelatedChangesNeverConflict(t *testing.T) {
 	}
 }
 
-func FuzzConflictsStandInTheText(f *testing.F) {
+func FuzzAResultFitsItsConflictsAndItsChange(f *testing.F) {
 	random := rand.New(rand.NewPCG(1, 2))
 	text := func() (text string) {
 		for range random.IntN(12) {
@@ -107,7 +107,12 @@ func FuzzConflictsStandInTheText(f *testing.F) {
 		f.Add(base+text(), text()+base, text()+base+text())
 	}
 	f.Fuzz(func(t *testing.T, base, late, saved string) {
-		shown(t, merge.Merge(strings.ToValidUTF8(base, ""), strings.ToValidUTF8(late, ""), strings.ToValidUTF8(saved, "")))
+		base, late, saved = strings.ToValidUTF8(base, ""), strings.ToValidUTF8(late, ""), strings.ToValidUTF8(saved, "")
+		r := merge.Merge(base, late, saved)
+		shown(t, r)
+		if got, err := merge.Between(saved, r.Text).Apply(saved); err != nil || edit.PlainBreaks(got) != r.Text {
+			t.Errorf("the change from %q to %q makes %q, %v", saved, r.Text, got, err)
+		}
 	})
 }
 

@@ -26,6 +26,7 @@ import (
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/param"
+	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
 	"noteworks.dev/services/note/internal/thread"
@@ -39,6 +40,7 @@ import (
 type API struct {
 	Notes         access.Notes
 	Typing        *typing.Queue
+	Rewrite       rewrite.Notes
 	Search        search.Notes
 	History       history.History
 	Shares        share.Shares

@@ -6,10 +6,12 @@ import (
 	"net/http"
 	"strconv"
 
+	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/param"
+	"noteworks.dev/services/note/internal/rewrite"
 )
 
 // maxEditKey is the length of the longest key of an edit, in characters.
@@ -47,11 +49,11 @@ func (a *API) ChangeText(ctx context.Context, r noterest.ChangeTextRequestObject
 	}
 	switch {
 	case r.Body.Version < 1:
-		return nil, errs.Invalid("invalid-version", "A version is a whole number from 1.").WithField("version")
+		return nil, errInvalidVersion()
 	case r.Body.Change.Len() == 0 && r.Body.Change.NewLen() == 0:
 		return nil, errs.Invalid("nothing-to-change", "Give a change of the text.").WithField("change")
 	case !param.IsKey(r.Body.Key, maxEditKey):
-		return nil, errs.Invalid("invalid-key", "The key of an edit has 1 to %d visible ASCII characters.", maxEditKey).WithField("key")
+		return nil, errInvalidKey().WithField("key")
 	}
 	versions, err := a.Typing.Type(ctx, actor, id, r.Body.Version, r.Body.Change, r.Body.Key)
 	if err != nil {
@@ -60,7 +62,45 @@ func (a *API) ChangeText(ctx context.Context, r noterest.ChangeTextRequestObject
 	return changes{version: r.Body.Version, versions: versions, minimal: r.Params.Prefer != nil && *r.Params.Prefer == "return=minimal"}, nil
 }
 
-// changes is the answer to both operations. It copies the versions' JSON, because many people may
+// MergeText is POST /api/v1/notes/{id}/changes/merge.
+func (a *API) MergeText(ctx context.Context, r noterest.MergeTextRequestObject) (noterest.MergeTextResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	id, err := param.NoteID(r.Id)
+	if err != nil {
+		return nil, err
+	}
+	if r.Body.Version < 1 {
+		return nil, errInvalidVersion()
+	}
+	late := rewrite.Late{Base: r.Body.Base, Version: r.Body.Version}
+	for _, e := range r.Body.Edits {
+		if !param.IsKey(e.Key, maxEditKey) {
+			return nil, errInvalidKey().WithField("edits")
+		}
+		late.Edits = append(late.Edits, edit.Edit{Key: e.Key, Change: e.Change})
+	}
+	m, err := a.Rewrite.Merge(ctx, actor, id, late)
+	if err != nil {
+		return nil, err
+	}
+	answer := noterest.MergeText200JSONResponse{Note: noteJSON(&m.Access), Conflicts: each(m.Conflicts, func(c rewrite.Conflict) noterest.Conflict {
+		return noterest.Conflict{ThreadId: string(c.Thread), Saved: c.Saved, Late: c.Late}
+	})}
+	if m.Other != "" {
+		answer.Other = new(who(m.Other, m.OtherName))
+	}
+	return answer, nil
+}
+
+func errInvalidVersion() error {
+	return errs.Invalid("invalid-version", "A version is a whole number from 1.").WithField("version")
+}
+
+func errInvalidKey() *errs.Error {
+	return errs.Invalid("invalid-key", "The key of an edit has 1 to %d visible ASCII characters.", maxEditKey)
+}
+
+// changes is the response of ListChanges and ChangeText. It copies the versions' JSON, because many people may
 // get the same.
 type changes struct {
 	version  int32 // of the request

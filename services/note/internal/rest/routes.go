@@ -31,7 +31,7 @@ const (
 //	PUT  /api/v1/notes/{id}/owner
 //	GET  /api/v1/notes/{id}/groups    PUT | DELETE /api/v1/notes/{id}/groups/{groupId}
 //	GET  /api/v1/notes/{id}/access-requests                             POST, DELETE …/{userId}
-//	GET  /api/v1/notes/{id}/changes   POST
+//	GET  /api/v1/notes/{id}/changes   POST, POST …/merge
 //	GET  /api/v1/notes/{id}/threads   POST, GET | PATCH | DELETE …/{threadId}, POST …/{threadId}/accept
 //	POST /api/v1/notes/{id}/threads/{threadId}/comments                 PATCH | DELETE …/{commentId}, PUT …/reactions
 //	GET  /api/v1/notes/{id}/files     POST                              GET | PATCH /api/v1/files/{fileId}

@@ -9,7 +9,7 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
 )
 
@@ -51,6 +51,7 @@ func locate(text string, c Call) ([]edit.Replacement, error) {
 
 // find returns the only passage with these words. field names them in errors.
 func find(text, words, field string, version int32) (edit.Passage, error) {
+	halfBreak := strings.HasSuffix(words, "\r")
 	words = edit.PlainBreaks(words)
 	switch at, times := edit.Find(text, words); {
 	case words == "":
@@ -59,6 +60,8 @@ func find(text, words, field string, version int32) (edit.Passage, error) {
 		return edit.Passage{}, errs.Unprocessable("words-not-found", "%s is not in version %d. Copy it exactly, with its Markdown and spaces.", field, version)
 	case times > 1:
 		return edit.Passage{}, errs.Unprocessable("words-not-unique", "%s occurs more than once in version %d. Add words around it.", field, version)
+	case halfBreak || merge.CutsCharacter(text, strings.Index(text, words)) || merge.CutsCharacter(text, strings.Index(text, words)+len(words)):
+		return edit.Passage{}, errs.Invalid("invalid-edits", "%s begins or ends inside a character, such as a letter with its accent. Include all of it.", field)
 	default:
 		return edit.Passage{From: at, To: at + edit.Length(words), Words: words}, nil
 	}
@@ -75,27 +78,23 @@ func order(all []edit.Replacement) int {
 	return -1
 }
 
-// follow returns the replacements for the present text, or an error that shows what became of their words.
-func follow(found []edit.Replacement, missed history.Versions, n *note.Access) ([]edit.Replacement, error) {
-	now := slices.Clone(found)
-	for _, v := range missed {
-		for _, e := range v.Edits {
-			for i := range now {
-				now[i].Passage = now[i].Follow(e.Change)
-			}
-		}
-	}
-	overlaps := order(now)
+// wordsChanged returns the error that shows what has become of the words that were found in an earlier text.
+func wordsChanged(text string, found []edit.Replacement, n *note.Access) error {
 	var changed []string
-	for i, r := range now {
-		if (i == overlaps || !r.Stands(n.Body)) && len(changed) < maxShown {
-			changed = append(changed, fmt.Sprintf("Where it had %q, it has: %q.", note.Beginning(r.Words, shown), around(n.Body, r.Passage)))
+	present := edit.PlainBreaks(n.Body)
+	since := merge.Between(text, present)
+	for _, r := range found {
+		seen, _ := merge.ContextOf(text, r.Passage)
+		r.Passage = r.Follow(since)
+		fits := r.Stands(present)
+		if fits {
+			_, fits = seen.Merge(present, r)
+		}
+		if !fits && len(changed) < maxShown {
+			changed = append(changed, fmt.Sprintf("Where it had %q, it has: %q.", note.Beginning(r.Words, shown), around(present, r.Passage)))
 		}
 	}
-	if changed != nil {
-		return nil, errs.Conflict("words-changed", "Somebody has changed these words, so nothing was done. The note is at version %d. %s", n.Version, strings.Join(changed, " "))
-	}
-	return now, nil
+	return errs.Conflict("words-changed", "Somebody has changed these words, so nothing was done. The note is at version %d. %s", n.Version, strings.Join(changed, " "))
 }
 
 // An error shows up to maxShown passages, and this many characters on each side of them.
@@ -103,7 +102,7 @@ const maxShown, shown = 5, 80
 
 // around returns the beginning of a passage's text, with some of its lines before and after it.
 func around(text string, p edit.Passage) string {
-	units := utf16.Encode([]rune(edit.PlainBreaks(text)))
+	units := utf16.Encode([]rune(text))
 	part := func(from, to int) string { return string(utf16.Decode(units[max(0, from):min(to, len(units))])) }
 	before, to := part(p.From-shown, p.From), min(p.To, p.From+10*shown)
 	after, _, _ := strings.Cut(part(to, to+shown), "\n")

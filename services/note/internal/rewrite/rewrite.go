@@ -1,8 +1,10 @@
-// Package rewrite changes a text for callers who name words instead of counting units, as assistants do.
+// Package rewrite changes a text for callers who do not see what others type: assistants, who name words instead of
+// counting units, and editors that were offline or are in a terminal. Package merge has the rule for all of them.
 //
 // It guarantees:
-//   - All pairs of a call apply or none, and the same call again changes nothing.
-//   - What others have typed since the caller's version stays. If it changed the same words, the call is refused.
+//   - All pairs of an assistant's call apply or none. The same call or late change again changes nothing.
+//   - What others have typed since the caller's version stays. If it changed the same words, an assistant's call is
+//     refused, and that part of a late change becomes a suggestion.
 package rewrite
 
 import (
@@ -16,6 +18,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/thread"
@@ -39,7 +42,11 @@ func (c Call) id(actor note.Actor, part int) string {
 
 // Edit makes the replacements, and returns the version that has them.
 func (s Notes) Edit(ctx context.Context, actor note.Actor, c Call) (version int32, err error) {
-	found, err := s.locate(ctx, actor, c, note.ToEdit)
+	text, found, err := s.locate(ctx, actor, c, note.ToEdit)
+	if err != nil {
+		return 0, err
+	}
+	late, err := edit.Replacing(edit.Length(text), found...).Apply(text)
 	if err != nil {
 		return 0, err
 	}
@@ -53,16 +60,19 @@ func (s Notes) Edit(ctx context.Context, actor note.Actor, c Call) (version int3
 			version = c.Version + int32(len(upTo)) //nolint:gosec // at most the note's version
 			return nil, nil
 		}
-		now, err := follow(found, missed, n)
+		merged := merge.Merge(text, late, n.Body)
+		if len(merged.Conflicts) > 0 {
+			return nil, wordsChanged(text, found, n)
+		}
 		version = n.Version + 1
-		return &typing.Amendment{Change: edit.Replacing(edit.Length(n.Body), now...), Key: key}, err
+		return &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key}, nil
 	})
 	return version, err
 }
 
 // Suggest makes a suggestion of each replacement, in the order of the text. The first one gets the comment.
 func (s Notes) Suggest(ctx context.Context, actor note.Actor, c Call, comment string) ([]thread.Thread, error) {
-	found, err := s.locate(ctx, actor, c, note.ToComment)
+	text, found, err := s.locate(ctx, actor, c, note.ToComment)
 	if err != nil {
 		return nil, err
 	}
@@ -72,27 +82,14 @@ func (s Notes) Suggest(ctx context.Context, actor note.Actor, c Call, comment st
 	}
 	proposals[0].Body = comment
 	all, err := thread.Threads{DB: s.DB}.Suggest(ctx, actor, c.Note, c.Version, proposals...)
-	if errs.CodeOf(err) == errs.CodeOf(thread.ErrWordsChanged()) {
-		if shown := s.check(ctx, actor, c, found); shown != nil {
-			return nil, shown
-		}
+	if errs.CodeOf(err) != errs.CodeOf(thread.ErrWordsChanged()) {
+		return all, err
 	}
-	return all, err
-}
-
-// check returns the error that shows the words that have changed, if there are any.
-func (s Notes) check(ctx context.Context, actor note.Actor, c Call, found []edit.Replacement) error {
-	return s.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
-		n, err := access.Read(tx, actor, c.Note, note.ToRead)
-		if err != nil {
-			return err
-		}
-		missed, err := since(tx, &n, c.Version)
-		if err == nil {
-			_, err = follow(found, missed, &n)
-		}
-		return err
-	})
+	n, err := access.Notes{DB: s.DB}.Read(ctx, actor, c.Note, note.ToRead)
+	if err != nil {
+		return nil, err
+	}
+	return nil, wordsChanged(text, found, &n)
 }
 
 // Append adds text to the end, and returns the version that has it.
@@ -119,12 +116,14 @@ func (s Notes) Anchor(ctx context.Context, actor note.Actor, id note.ID, words s
 	return &thread.Anchor{Version: n.Version, From: p.From, To: p.To}, err
 }
 
-func (s Notes) locate(ctx context.Context, actor note.Actor, c Call, want note.Act) ([]edit.Replacement, error) {
+// locate returns the text of the call's version, and the replacements in it.
+func (s Notes) locate(ctx context.Context, actor note.Actor, c Call, want note.Act) (string, []edit.Replacement, error) {
 	text, err := history.History{DB: s.DB}.Text(ctx, actor, c.Note, c.Version, want)
 	if err != nil {
-		return nil, err
+		return "", nil, err
 	}
-	return locate(text, c)
+	found, err := locate(text, c)
+	return text, found, err
 }
 
 // since returns the versions from one to that of n.

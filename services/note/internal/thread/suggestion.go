@@ -10,7 +10,9 @@ import (
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/typing"
@@ -25,9 +27,11 @@ type Suggestion struct {
 	Words       string `json:"words"`
 	Replacement string `json:"replacement"`
 	Accepted    bool   `json:"accepted,omitempty"`
+	// Context is what its author saw around the words; nil in suggestions of earlier releases.
+	Context *merge.Context `json:"context,omitempty"`
 	// Below is the subtree to which its author's token was restricted. It brings no files from outside.
 	Below note.ID `json:"below,omitempty"`
-	// Outdated means that the text no longer has the words there.
+	// Outdated means that somebody has changed the words.
 	Outdated bool `json:"-"`
 }
 
@@ -66,6 +70,44 @@ func (s Threads) Suggest(ctx context.Context, actor note.Actor, id note.ID, vers
 	if err != nil {
 		return nil, err
 	}
+	threads, err := s.newSuggestions(actor, text, version, proposals)
+	if err != nil {
+		return nil, err
+	}
+	return s.startAll(ctx, actor, id, threads)
+}
+
+// SuggestNext saves suggestions about text, which the locked note is about to have as its next version.
+func (s Threads) SuggestNext(tx *gorm.DB, actor note.Actor, n *note.Access, text string, proposals []Proposal) (all change.Discussed, err error) {
+	threads, err := s.newSuggestions(actor, text, n.Version+1, proposals)
+	if err != nil {
+		return all, err
+	}
+	for i := range threads {
+		threads[i].Names = map[note.PersonID]string{n.Viewer: n.ViewerName}
+		one, err := save(tx, actor.Workspace, n, nil, &threads[i])
+		if err != nil {
+			return all, err
+		}
+		all.Messages = append(all.Messages, one.Messages...)
+	}
+	return all, nil
+}
+
+// Suggested returns a stored suggestion, or nil.
+func Suggested(tx *gorm.DB, id note.ID, thread ID) (*Suggestion, error) {
+	all, err := load(tx, id, thread)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	return all[0].Suggestion, nil
+}
+
+// newSuggestions returns the threads for proposals about the text of a version, which has plain line breaks.
+func (s Threads) newSuggestions(actor note.Actor, text string, version int32, proposals []Proposal) ([]Thread, error) {
+	if err := checkLimits(len(proposals), 0); err != nil {
+		return nil, err
+	}
 	threads := make([]Thread, len(proposals))
 	for i, p := range proposals {
 		if err := p.check(); err != nil {
@@ -75,28 +117,61 @@ func (s Threads) Suggest(ctx context.Context, actor note.Actor, id note.ID, vers
 		if err != nil {
 			return nil, errInvalidAnchor()
 		}
+		seen, whole := merge.ContextOf(text, edit.Passage{From: p.From, To: p.To, Words: words})
+		if !whole {
+			return nil, errInvalidAnchor()
+		}
 		threads[i] = s.newThread(actor, p.ID, &Anchor{Version: version, From: p.From, To: p.To}, p.Body)
-		threads[i].Suggestion = &Suggestion{Words: words, Replacement: edit.PlainBreaks(p.Replacement), Below: actor.Restrictions.Below}
+		threads[i].Quote = note.Beginning(words, maxQuote)
+		threads[i].Suggestion = &Suggestion{Words: words, Replacement: edit.PlainBreaks(p.Replacement), Context: &seen, Below: actor.Restrictions.Below}
 		if words == threads[i].Suggestion.Replacement {
 			return nil, errs.Invalid("nothing-to-change", "The replacement is what the text has already.").WithField("replacement")
 		}
 	}
-	return s.startAll(ctx, actor, id, threads)
+	return threads, nil
 }
 
 func (t *Thread) startSuggestion(a *note.Access, missed history.Versions) error {
-	if t.Follow(missed, nil); !t.Anchor.passage(t.Suggestion.Words).Stands(a.Body) {
+	t.Follow(missed, nil)
+	if _, fits := t.merged(a.Body); !fits {
 		return ErrWordsChanged()
 	}
-	t.Quote = note.Beginning(t.Suggestion.Words, maxQuote)
 	return nil
 }
 
 // compare finds out whether a suggestion is outdated. An anchor can be newer than a note that is not locked.
 func (t *Thread) compare(n *note.Note) {
-	if s := t.Suggestion; s != nil && !s.Accepted {
-		s.Outdated = t.Anchor.Gone || t.Anchor.Version == n.Version && !t.Anchor.passage(s.Words).Stands(n.Body)
+	switch s := t.Suggestion; {
+	case s == nil || s.Accepted:
+	case t.Anchor.Version != n.Version:
+		s.Outdated = t.Anchor.Gone
+	default:
+		_, fits := t.merged(n.Body)
+		s.Outdated = !fits
 	}
+}
+
+// merged returns the replacement that accepting makes in the text of the anchor's version, and false if the words
+// have changed. If their line has been moved, it moves the anchor there.
+func (t *Thread) merged(text string) (edit.Replacement, bool) {
+	s, text := t.Suggestion, edit.PlainBreaks(text)
+	r := edit.Replacement{Passage: t.Anchor.passage(s.Words), Text: s.Replacement}
+	stands := r.Stands(text)
+	if s.Context == nil {
+		return r, stands
+	}
+	if stands {
+		if now, fits := s.Context.Merge(text, r); fits {
+			return now, true
+		}
+	}
+	moved, found := s.Context.Find(text, s.Words)
+	if !found {
+		return r, false
+	}
+	r.Passage = moved
+	t.Anchor.at(moved)
+	return s.Context.Merge(text, r)
 }
 
 // Accept makes the edit that a thread suggests, and resolves the thread. A second call changes nothing.
@@ -116,12 +191,13 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 			return nil, ErrWordsChanged()
 		}
 		first := t.Comments[0]
+		r, _ := t.merged(n.Body) // it is not outdated
 		a := &typing.Amendment{
-			Change: edit.Replacing(edit.Length(n.Body), edit.Replacement{Passage: t.Anchor.passage(t.Suggestion.Words), Text: t.Suggestion.Replacement}),
+			Change: edit.Replacing(edit.Length(n.Body), r),
 			Key:    "accept-" + string(t.ID), Credit: history.Credit{SuggestedBy: first.Author, SuggestedByAssistant: first.Assistant},
 			SuggestedBelow: t.Suggestion.Below,
 		}
-		if err := t.accepted(tx, n); err != nil {
+		if err := t.accepted(tx, n, r); err != nil {
 			return nil, err
 		}
 		t.ResolvedAt = s.DB.Now()
@@ -132,10 +208,10 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 }
 
 // accepted gives the thread the new words, in the version that the viewer is about to make.
-func (t *Thread) accepted(tx *gorm.DB, n *note.Access) error {
+func (t *Thread) accepted(tx *gorm.DB, n *note.Access, r edit.Replacement) error {
 	t.Revision++
 	t.Suggestion.Accepted, t.ResolvedBy, t.Names[n.Viewer] = true, n.Viewer, n.ViewerName
-	t.Anchor = &Anchor{Version: n.Version + 1, From: t.Anchor.From, To: t.Anchor.From + edit.Length(t.Suggestion.Replacement)}
+	t.Anchor = &Anchor{Version: n.Version + 1, From: r.From, To: r.From + edit.Length(r.Text)}
 	_, err := postgres.Exec(tx, `update note_threads set anchor_version = $3, anchor_from = $4, anchor_to = $5, anchor_gone = false where note_id = $1 and id = $2`,
 		n.ID, t.ID, t.Anchor.Version, t.Anchor.From, t.Anchor.To)
 	return err

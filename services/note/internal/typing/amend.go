@@ -2,6 +2,7 @@ package typing
 
 import (
 	"context"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -15,10 +16,14 @@ import (
 	"noteworks.dev/services/note/internal/postgres"
 )
 
-// Amendment is an edit of the present text that nobody typed: an accepted suggestion, or an assistant's work.
+// Amendment is an edit of the present text that nobody typed: an accepted suggestion, an assistant's work, or a
+// late change that has been merged.
 type Amendment struct {
 	Change edit.Change
 	Key    string
+	// Includes is the key of an earlier edit that is part of this one, if any. It is recorded with an empty change, so
+	// that a request with it that is still under way does nothing.
+	Includes string
 	// Credit needs only whose suggestion it is.
 	Credit history.Credit
 	// SuggestedBelow is the subtree to which the suggester's token was restricted, if any.
@@ -79,6 +84,10 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	happened = change.Changed{
 		Body: &l.Body, Roles: map[note.PersonID]note.Role{},
 		Edits: []edit.Edit{{Key: a.Key, ActorID: string(actor.Person), Change: a.Change, Assistant: actor.Assistant}},
+	}
+	if a.Includes != "" {
+		nothing := edit.Edit{Key: a.Includes, ActorID: string(actor.Person), Change: edit.Replace(a.Change.Len(), 0, 0, "")}
+		happened.Edits = slices.Insert(happened.Edits, 0, nothing)
 	}
 	mentioned, _ := notification.Mentioned(actor.Workspace, a.Change.Inserted())
 	for _, person := range mentioned {

@@ -2,7 +2,10 @@ package typing
 
 import (
 	"errors"
+	"strings"
 	"time"
+
+	"github.com/google/uuid"
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/internal/errs"
@@ -76,12 +79,33 @@ func (m *merger) Add(t typed) error {
 	m.Note.Body = body
 	m.deleted += change.Deleted()
 	m.edits = append(m.edits, edit.Edit{Key: t.Key, ActorID: string(t.By), Change: change})
+	if change.Deleted() < t.Change.Deleted() {
+		m.countTicksOnce(t, change)
+	}
 	m.Note.Viewer, m.Note.ViewerName = t.By, ""
 	if m.Note.Version == m.first {
 		m.Note.Touch(t.At)
 	}
 	m.Note.UpdatedBy, m.Note.UpdatedByName = t.By, ""
 	return nil
+}
+
+// countTicksOnce mends the boxes of tasks that two people have clicked at the same moment. Both have replaced the
+// box's character, so it has two now. Clients expect their edit as they have mapped it, so another edit deletes one.
+func (m *merger) countTicksOnce(t typed, made edit.Change) {
+	var doubled []edit.Replacement
+	for _, p := range made.Parts() {
+		if p.From != p.To || p.At < 2 || len(p.Text) != 1 || !strings.Contains("xX ", p.Text) {
+			continue
+		}
+		if box, _ := edit.Slice(m.Note.Body, p.At-2, p.At+2); strings.EqualFold(box, "["+p.Text+p.Text+"]") { // empty after an error
+			doubled = append(doubled, edit.Replacement{Passage: edit.Passage{From: p.At, To: p.At + 1, Words: p.Text}})
+		}
+	}
+	mended := edit.Replacing(made.NewLen(), doubled...)
+	if body, err := mended.Apply(m.Note.Body); err == nil && len(doubled) > 0 {
+		m.Note.Body, m.edits = body, append(m.edits, edit.Edit{Key: uuid.NewString(), ActorID: string(t.By), Change: mended})
+	}
 }
 
 // merge returns the change after all edits that it does not know, and the text after it.

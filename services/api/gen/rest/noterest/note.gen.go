@@ -211,6 +211,18 @@ type CommentChange struct {
 	Body string `json:"body"`
 }
 
+// Conflict defines model for Conflict.
+type Conflict struct {
+	// Late What is suggested in its place.
+	Late string `json:"late"`
+
+	// Saved What the text has.
+	Saved string `json:"saved"`
+
+	// ThreadId The suggestion.
+	ThreadId string `json:"threadId"`
+}
+
 // DeletedImports defines model for DeletedImports.
 type DeletedImports struct {
 	Ids []string `json:"ids"`
@@ -311,6 +323,36 @@ type ImportedNote struct {
 // ImportedNotes defines model for ImportedNotes.
 type ImportedNotes struct {
 	Items []ImportedNote `json:"items"`
+}
+
+// LateChange defines model for LateChange.
+type LateChange struct {
+	// Base The text that the first edit starts from. It need not be that of a version.
+	Base string `json:"base"`
+
+	// Edits Each starts from the text after the one before.
+	Edits []LateEdit `json:"edits"`
+
+	// Version The last version of the note that the author knows.
+	Version int32 `json:"version"`
+}
+
+// LateEdit defines model for LateEdit.
+type LateEdit struct {
+	// Change A change of the whole text, as CodeMirror writes a ChangeSet: a number keeps so many UTF-16 units, `[3, "a", "b"]` replaces three by two lines. A line break is one unit.
+	Change TextChange `json:"change"`
+
+	// Key Unique for each edit.
+	Key string `json:"key"`
+}
+
+// MergedNote defines model for MergedNote.
+type MergedNote struct {
+	Conflicts []Conflict `json:"conflicts"`
+	Note      Note       `json:"note"`
+
+	// Other Who has made the other edits since `version`, if that is one person.
+	Other *externalRef0.Who `json:"other,omitempty"`
 }
 
 // Move defines model for Move.
@@ -987,6 +1029,9 @@ type UpdateNoteJSONRequestBody = NoteChange
 // ChangeTextJSONRequestBody defines body for ChangeText for application/json ContentType.
 type ChangeTextJSONRequestBody = NewEdit
 
+// MergeTextJSONRequestBody defines body for MergeText for application/json ContentType.
+type MergeTextJSONRequestBody = LateChange
+
 // DuplicateNoteJSONRequestBody defines body for DuplicateNote for application/json ContentType.
 type DuplicateNoteJSONRequestBody = Duplicate
 
@@ -1141,6 +1186,9 @@ type ServerInterface interface {
 	// ChangeText Edit the text together with others (editor)
 	// (POST /api/v1/notes/{id}/changes)
 	ChangeText(c *gin.Context, id NoteId, params ChangeTextParams)
+	// MergeText Save edits that were made without seeing those of others (editor)
+	// (POST /api/v1/notes/{id}/changes/merge)
+	MergeText(c *gin.Context, id NoteId)
 	// DuplicateNote Copy a note with its files, without shares, comments and history
 	// (POST /api/v1/notes/{id}/duplicate)
 	DuplicateNote(c *gin.Context, id NoteId)
@@ -1914,6 +1962,31 @@ func (siw *ServerInterfaceWrapper) ChangeText(c *gin.Context) {
 	}
 
 	siw.Handler.ChangeText(c, id, params)
+}
+
+// MergeText operation middleware
+func (siw *ServerInterfaceWrapper) MergeText(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.MergeText(c, id)
 }
 
 // DuplicateNote operation middleware
@@ -3298,6 +3371,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.POST(options.BaseURL+"/api/v1/notes/:id/revisions/:version/restore", wrapper.RestoreRevision)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/changes", wrapper.ListChanges)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/changes", wrapper.ChangeText)
+	router.POST(options.BaseURL+"/api/v1/notes/:id/changes/merge", wrapper.MergeText)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/threads", wrapper.ListThreads)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/threads", wrapper.CreateThread)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/threads/:threadId", wrapper.DeleteThread)
@@ -4046,6 +4120,46 @@ type ChangeTextdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response ChangeTextdefaultApplicationProblemPlusJSONResponse) VisitChangeTextResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type MergeTextRequestObject struct {
+	Id   NoteId `json:"id"`
+	Body *MergeTextJSONRequestBody
+}
+
+type MergeTextResponseObject interface {
+	VisitMergeTextResponse(w http.ResponseWriter) error
+}
+
+type MergeText200JSONResponse MergedNote
+
+func (response MergeText200JSONResponse) VisitMergeTextResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type MergeTextdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response MergeTextdefaultApplicationProblemPlusJSONResponse) VisitMergeTextResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -5800,6 +5914,9 @@ type StrictServerInterface interface {
 	// ChangeText Edit the text together with others (editor)
 	// (POST /api/v1/notes/{id}/changes)
 	ChangeText(ctx context.Context, request ChangeTextRequestObject) (ChangeTextResponseObject, error)
+	// MergeText Save edits that were made without seeing those of others (editor)
+	// (POST /api/v1/notes/{id}/changes/merge)
+	MergeText(ctx context.Context, request MergeTextRequestObject) (MergeTextResponseObject, error)
 	// DuplicateNote Copy a note with its files, without shares, comments and history
 	// (POST /api/v1/notes/{id}/duplicate)
 	DuplicateNote(ctx context.Context, request DuplicateNoteRequestObject) (DuplicateNoteResponseObject, error)
@@ -6497,6 +6614,50 @@ func (sh *strictHandler) ChangeText(ctx *gin.Context, id NoteId, params ChangeTe
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ChangeTextResponseObject); ok {
 		if err := validResponse.VisitChangeTextResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// MergeText operation middleware
+func (sh *strictHandler) MergeText(ctx *gin.Context, id NoteId) {
+	var request MergeTextRequestObject
+
+	request.Id = id
+
+	var body MergeTextJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.MergeText(ctx, request.(MergeTextRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "MergeText")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(MergeTextResponseObject); ok {
+		if err := validResponse.VisitMergeTextResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

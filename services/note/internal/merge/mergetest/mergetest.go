@@ -16,6 +16,8 @@ type Case struct {
 	Base, Late, Saved string
 	// Unrelated means that no word was changed by both, and no line was deleted by one and changed by the other.
 	Unrelated bool
+	// Reordered means that the saved side has moved lines.
+	Reordered bool
 	// Untouched are words that occur once, in lines that nobody has deleted, and that nobody has changed.
 	Untouched []string
 	// Pairs are the words that the late side has replaced, each with the new text. Together they are its whole change
@@ -36,7 +38,8 @@ type line struct {
 type version struct {
 	blocks  [][]*line
 	changed map[string]bool // by the word in the base
-	touched map[string]int  // by the line's name: edited or deleted
+	moved   bool
+	touched map[string]int // by the line's name: edited or deleted
 }
 
 const edited, deleted = 1, 2
@@ -54,7 +57,7 @@ func generate(seed uint64, blocks int, lateMoves bool) *Case {
 		base = append(base, c.block())
 	}
 	saved := c.edit(base, true)
-	c.Pairs = nil
+	c.Pairs, c.Reordered = nil, saved.moved
 	late := c.edit(base, lateMoves)
 	c.Base, c.Late, c.Saved = render(base), render(late.blocks), render(saved.blocks)
 	for _, l := range slices.Concat(base...) {
@@ -125,7 +128,7 @@ func (c *Case) edit(base [][]*line, moves bool) *version {
 			lines = append(lines, c.editLine(v, l))
 		}
 		if moves && len(lines) > 1 && c.random.IntN(6) == 0 {
-			lines = append(lines[1:], lines[0])
+			lines, v.moved = append(lines[1:], lines[0]), true
 		}
 		if len(lines) > 0 {
 			v.blocks = append(v.blocks, lines)
@@ -137,6 +140,7 @@ func (c *Case) edit(base [][]*line, moves bool) *version {
 	if moves && len(v.blocks) > 1 && c.random.IntN(2) == 0 {
 		from := c.random.IntN(len(v.blocks))
 		block := v.blocks[from]
+		v.moved = true
 		v.blocks = slices.Delete(v.blocks, from, from+1)
 		v.blocks = slices.Insert(v.blocks, c.random.IntN(len(v.blocks)+1), block)
 	}

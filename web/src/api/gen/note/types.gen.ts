@@ -500,6 +500,53 @@ export type NewEdit = {
     key: string;
 };
 
+export type LateChange = {
+    /**
+     * The last version of the note that the author knows.
+     */
+    version: number;
+    /**
+     * The text that the first edit starts from. It need not be that of a version.
+     */
+    base: string;
+    /**
+     * Each starts from the text after the one before.
+     */
+    edits: Array<LateEdit>;
+};
+
+export type LateEdit = {
+    change: TextChange;
+    /**
+     * Unique for each edit.
+     */
+    key: string;
+};
+
+export type MergedNote = {
+    note: Note;
+    conflicts: Array<Conflict>;
+    /**
+     * Who has made the other edits since `version`, if that is one person.
+     */
+    other?: Who;
+};
+
+export type Conflict = {
+    /**
+     * The suggestion.
+     */
+    threadId: string;
+    /**
+     * What the text has.
+     */
+    saved: string;
+    /**
+     * What is suggested in its place.
+     */
+    late: string;
+};
+
 export type Changes = {
     /**
      * The last one of the list.
@@ -1729,6 +1776,33 @@ export type ChangeTextResponses = {
 };
 
 export type ChangeTextResponse = ChangeTextResponses[keyof ChangeTextResponses];
+
+export type MergeTextData = {
+    body: LateChange;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/changes/merge';
+};
+
+export type MergeTextErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type MergeTextError = MergeTextErrors[keyof MergeTextErrors];
+
+export type MergeTextResponses = {
+    /**
+     * The note as it is now, and the conflicts.
+     */
+    200: MergedNote;
+};
+
+export type MergeTextResponse = MergeTextResponses[keyof MergeTextResponses];
 
 export type ListThreadsData = {
     body?: never;

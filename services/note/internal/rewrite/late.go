@@ -1,0 +1,155 @@
+package rewrite
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/google/uuid"
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/merge"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/thread"
+	"noteworks.dev/services/note/internal/typing"
+)
+
+// maxLateEdits limits a late change, because each edit copies the text.
+const maxLateEdits = 100
+
+// Late is a change whose author could not see what others did meanwhile.
+type Late struct {
+	// Base is the text before the edits. It need not be that of a version, so it does not matter how old it is.
+	Base string
+	// Version is the last one that the author knows. The keys of edits are looked for in those after it.
+	Version int32
+	// Edits each start from the text after the one before. Earlier requests may have saved the first ones.
+	Edits []edit.Edit
+}
+
+// Merged is the note after a late change.
+type Merged struct {
+	note.Access
+	Conflicts []Conflict
+	// Other has made all other edits since the author's version. It is empty if several have, or nobody is known.
+	Other     note.PersonID
+	OtherName string
+}
+
+// Conflict is a part of a late change that has become a suggestion.
+type Conflict struct {
+	Thread      thread.ID
+	Saved, Late string
+}
+
+// Merge merges a late change. Where others have changed the same words, theirs stay, and the late ones become a
+// suggestion of the actor. If that cannot be made, nothing is saved.
+func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Late) (m Merged, err error) {
+	text, err := late.check()
+	if err != nil {
+		return m, err
+	}
+	n, err := typing.Amend(ctx, s.DB, actor, id, func(tx *gorm.DB, n *note.Access) (*typing.Amendment, error) {
+		missed, err := history.Kept(tx, id, late.Version)
+		if err != nil {
+			return nil, err
+		}
+		done := late.saved(missed)
+		if m, err = earlier(tx, actor, id, late.Edits[:done], missed); err != nil || done == len(late.Edits) {
+			return nil, err
+		}
+		base, _ := late.textAfter(done) // check has applied them
+		merged, key := merge.Merge(base, text, n.Body), late.Edits[len(late.Edits)-1].Key
+		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key}
+		if first := late.Edits[done].Key; first != key {
+			a.Includes = first
+		}
+		proposals := make([]thread.Proposal, len(merged.Conflicts))
+		for i, c := range merged.Conflicts {
+			proposals[i] = thread.Proposal{ID: conflictID(actor, key, i), From: c.From, To: c.To, Replacement: c.Late}
+			m.Conflicts = append(m.Conflicts, Conflict{proposals[i].ID, c.Saved, c.Late})
+		}
+		a.Also, err = thread.Threads{DB: s.DB}.SuggestNext(tx, actor, n, merged.Text, proposals)
+		return a, err
+	})
+	m.Access = n
+	return m, err
+}
+
+// check returns the text after all edits.
+func (l Late) check() (string, error) {
+	if len(l.Edits) == 0 || len(l.Edits) > maxLateEdits {
+		return "", errs.Invalid("invalid-edits", "Give 1 to %d edits.", maxLateEdits).WithField("edits")
+	}
+	text, err := l.textAfter(len(l.Edits))
+	if err != nil {
+		return "", errs.Unprocessable("change-invalid", "The edits do not fit the base.").WithField("edits").WithCause(err)
+	}
+	_, err = note.Edit{Body: &text}.Clean()
+	return text, err
+}
+
+// textAfter returns the text after the first edits.
+func (l Late) textAfter(edits int) (text string, err error) {
+	text = l.Base
+	for i := 0; i < edits && err == nil; i++ {
+		text, err = l.Edits[i].Change.Apply(text)
+	}
+	return text, err
+}
+
+// saved returns how many of the edits are in the versions. A merge has the key of the last edit that it includes.
+func (l Late) saved(missed history.Versions) int {
+	for n := len(l.Edits); n > 0; n-- {
+		if _, done := missed.With(l.Edits[n-1].Key); done {
+			return n
+		}
+	}
+	return 0
+}
+
+// earlier returns who else has edited the note, and the conflicts of saved edits, whose response may have been lost.
+func earlier(tx *gorm.DB, actor note.Actor, id note.ID, saved []edit.Edit, missed history.Versions) (m Merged, err error) {
+	for _, e := range saved {
+		for i := 0; ; i++ {
+			s, err := thread.Suggested(tx, id, conflictID(actor, e.Key, i))
+			if err != nil {
+				return m, err
+			}
+			if s == nil {
+				break
+			}
+			m.Conflicts = append(m.Conflicts, Conflict{conflictID(actor, e.Key, i), s.Words, s.Replacement})
+		}
+	}
+	if m.Other = onlyOther(actor.Person, missed); m.Other == "" {
+		return m, nil
+	}
+	names, err := directory.Names(tx, m.Other)
+	m.OtherName = names[m.Other]
+	return m, err
+}
+
+// onlyOther returns the author of all edits that are not the person's, if they have one.
+func onlyOther(person note.PersonID, missed history.Versions) (other note.PersonID) {
+	for _, v := range missed {
+		for _, e := range v.Edits {
+			switch by := note.PersonID(e.ActorID); {
+			case by == person:
+			case other == "":
+				other = by
+			case other != by:
+				return ""
+			}
+		}
+	}
+	return other
+}
+
+// conflictID returns the id of a conflict's suggestion, which is the same when a request is repeated.
+func conflictID(actor note.Actor, key string, number int) thread.ID {
+	return thread.ID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Appendf(nil, "%s conflict %d %s", actor.Person, number, key)).String())
+}
