@@ -173,3 +173,45 @@ func TestPullKeepsAFolderUpToDateAndLeavesOtherFilesAlone(t *testing.T) {
 	s.fails(1, "is a copy of", "", "pull", dir, "--below", top)
 	requireSaid(w, w.fileText(dir, "Mine.md")+s.runs("", "pull", filepath.Join(t.TempDir(), "new"), "--below", "Handbook"), "My own", "New files: 1.")
 }
+
+func TestTheEditorInventsNoWordAndReportsConflicts(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, nil)
+	ann := w.signUp("Ann")
+	s := w.shell(ann)
+	// saves lets Ann replace words in the app while the editor is open, and then saves a text there.
+	saves := func(id, words, by, text string) (status int, said string) {
+		dir, ended := t.TempDir(), make(chan struct{})
+		s.env["EDITOR"] = "f() { mkfifo " + dir + "/in; touch " + dir + "/open; cat " + dir + "/in >" + dir + "/new; mv " + dir + "/new $1; }; f"
+		go func() {
+			defer close(ended)
+			status, _, said = s.tries("", "edit", id)
+		}()
+		servicetest.Eventually(t, "the editor to open", func() bool {
+			_, err := os.Stat(dir + "/open")
+			return err == nil
+		})
+		w.retype(ann, id, words, by)
+		w.must(os.WriteFile(dir+"/in", []byte(text+"\n"), 0o600))
+		<-ended
+		return status, said
+	}
+	const more = "The hedge is cut.\n\nThe roof is new."
+	for _, c := range []struct{ text, words, saved, late, want, conflict string }{
+		{"Price: 100 EUR", "100", "120", "Cost: 150 EUR", "Cost: 120 EUR", "150"},
+		{"on Monday", "Monday", "Friday", "on Tuesday", "on Friday", "Tuesday"},
+		{"- [ ] milk", "[ ]", "[x]", "- [x] milk", "- [x] milk", ""},
+		{"Rent is 900\n\n" + more, "900", "950", more + "\n\nRent is 900", more + "\n\nRent is 950", ""},
+	} {
+		n, err := ann.Create(w.ctx(), "Plan", c.text)
+		w.must(err)
+		status, said := saves(n.ID, c.words, c.saved, c.late)
+		if got := w.note(ann, n.ID).Body; got != c.want || (status == 1) != (c.conflict != "") {
+			t.Errorf("%q has become %q, with status %d: %s", c.text, got, status, said)
+		}
+		if c.conflict != "" {
+			requireSaid(w, said, `"`+c.saved+`"`, `"`+c.conflict+`"`, "1 of your changes", n.ID)
+			requireSaid(w, w.text(ann, noteAt(n.ID, "/threads")), `"replacement":"`+c.conflict+`"`)
+		}
+	}
+}

@@ -35,17 +35,24 @@ func (s *session) edit() *cobra.Command {
 			}
 			// Ctrl-C belongs to the editor, and what it has saved is sent all the same.
 			c := newCopy(a, n)
-			if err := s.editFile(context.WithoutCancel(ctx), f, c); err != nil {
+			err = s.editFile(context.WithoutCancel(ctx), f, c)
+			for _, one := range c.conflicts {
+				s.tell("The note has: %q\nYou wrote:    %q", one.Saved, one.Late)
+			}
+			if err != nil {
 				return err
 			}
 			_ = os.Remove(f.path) // it is in the folder for temporary files
 			switch {
 			case c.version == n.Version:
 				s.tell("Nothing has changed.")
-			case !c.behind.Empty():
+			case c.merged && len(c.conflicts) == 0:
 				s.tell("Saved, and merged with what others typed meanwhile.")
 			}
-			return s.result(changed{ID: n.ID, Version: c.version}, "")
+			if err := s.result(changed{ID: n.ID, Version: c.version, Conflicts: c.conflicts}, ""); err != nil || len(c.conflicts) == 0 {
+				return err
+			}
+			return fmt.Errorf("%d of your changes met somebody else's. The rest is saved. Accept or reject yours as suggestions at %s/n/%s", len(c.conflicts), a.URL, n.ID)
 		}),
 	}
 }

@@ -84,6 +84,8 @@ func (s *session) create() *cobra.Command {
 type changed struct {
 	ID      string `json:"id"`
 	Version int    `json:"version"`
+	// Conflicts are the changes of edit that have become suggestions.
+	Conflicts []conflict `json:"conflicts,omitempty"`
 }
 
 func (s *session) append() *cobra.Command {
