@@ -34,7 +34,7 @@ async function returnsTooLate(person: Person) {
   )
   await offline(person, false)
   await eventually(async () => void (await page.goto(address))) // the service worker learns of the network a moment later
-  await page.locator('[data-test=conflict]').waitFor()
+  await page.locator('[data-test=save-state]').filter({ hasText: 'Saved' }).waitFor()
   await page.unrouteAll()
 }
 
@@ -102,40 +102,47 @@ describe('no text is lost', () => {
     await ann.sees('Saved')
   })
 
-  it('when they changed the same words: both versions stand side by side, and the proposal has both', async () => {
+  it('when both change a figure while one is offline for a minute: the late one is a suggestion, and one click accepts it', { timeout: 180_000 }, async () => {
+    const { ann, ben } = await sharedNote('Price: 100 EUR\n\nValid in May\n\nAsk Ann')
+    const retypes = async (person: Person, words: string, by: string) => {
+      await person.cursorAfter(words)
+      for (let left = words.length; left > 0; left--) await person.page.keyboard.press('Backspace')
+      await person.types(by)
+    }
+    await offline(ann, true)
+    await retypes(ann, '100', '150')
+    await ann.sees('On this device, not sent yet')
+    await retypes(ben, '100', '120')
+    await retypes(ben, 'May', 'June')
+    await ben.sees('Saved')
+    await ann.cursorAfter('Ask Ann')
+    const more = ' on any day of the week'
+    await ann.page.keyboard.type(more, { delay: 60_000 / more.length })
+    await offline(ann, false)
+
+    const merged = `Price: 120 EUR\n\nValid in June\n\nAsk Ann${more}`
+    const notice = ann.page.locator('[data-test=conflict]')
+    await notice.getByText(`1 of your changes met ${ben.account.name}’s.`).waitFor()
+    for (const person of [ann, ben]) await eventually(async () => expect(await person.text()).toBe(merged))
+    await notice.getByRole('button', { name: 'Show' }).click()
+    await ann.page.locator('[data-test=thread][aria-current]').waitFor()
+    await ann.expectAccessibleInLightAndDark('conflict')
+    await notice.getByRole('button', { name: 'Use mine' }).click()
+    for (const person of [ann, ben]) await eventually(async () => expect(await person.text()).toBe(merged.replace('120', '150')))
+    await notice.waitFor({ state: 'detached' })
+  })
+
+  it('when a draft comes after the server has dropped the edits since then: it is merged all the same', async () => {
     const { ann, ben } = await sharedNote('one\ntwo\nthree')
     await leaves(ben)
     await ben.cursorAfter('two')
     await ben.types(' as Ben has it')
     await ben.sees('On this device, not sent yet')
-    await ann.cursorAfter('two')
+    await ann.cursorAfter('one')
     await ann.types(' as Ann has it')
     await ann.sees('Saved')
     await returnsTooLate(ben)
-    expect(await ben.page.locator('[data-test=conflict-theirs]').innerText()).toContain('two as Ann has it')
-    expect(await ben.page.locator('[data-test=conflict-mine]').innerText()).toContain('two as Ben has it')
-    const proposal = await ben.page.locator('[data-test=conflict-proposal]').inputValue()
-    expect(proposal).toBe('one\ntwo as Ann has it\ntwo as Ben has it\nthree')
-    await ben.expectAccessibleInLightAndDark('two-versions')
-    await ben.page.getByRole('button', { name: 'Use the proposal' }).click()
-    await ben.sees('Saved')
-    await eventually(async () => expect(await ann.text()).toBe(proposal))
-  })
-
-  it('when they changed the same words and one keeps the other version: the own one becomes a note', async () => {
-    const { ann, ben } = await sharedNote('one')
-    await leaves(ben)
-    await ben.cursorAfter('one')
-    await ben.types(' mine')
-    await ben.sees('On this device, not sent yet')
-    await ann.cursorAfter('one')
-    await ann.types(' theirs')
-    await ann.sees('Saved')
-    await returnsTooLate(ben)
-    await ben.page.getByRole('button', { name: 'Keep theirs' }).click()
-    await eventually(async () => expect(await ben.text()).toBe('one theirs'))
-    await ben.opens('Together (my version)')
-    await eventually(async () => expect(await ben.text()).toBe('one mine'))
+    for (const person of [ann, ben]) await eventually(async () => expect(await person.text()).toBe('one as Ann has it\ntwo as Ben has it\nthree'))
   })
 
   it('when both write into one sentence at once: every letter stays, in order, and each sees the other', async () => {

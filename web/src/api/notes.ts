@@ -9,6 +9,8 @@ import type {
   GroupShare,
   GroupShareList,
   ListNotesData,
+  LateChange,
+  MergedNote,
   Move,
   MovePreview,
   NewEdit,
@@ -56,6 +58,8 @@ export function notesApi(send: Send) {
       send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version), trace }),
     /** Changes the text. Answers with every version after the edit's, the one with the edit last. */
     type: (id: string, edit: NewEdit) => send<Changes>(`${at(id)}/changes`, { method: 'POST', body: edit, outlivesPage: true }),
+    /** Saves edits that were made without seeing those of others. */
+    merge: (id: string, late: LateChange) => send<MergedNote>(`${at(id)}/changes/merge`, { method: 'POST', body: late }),
     changes: (id: string, since: number) => send<Changes>(`${at(id)}/changes`, { query: { since } }),
     trash: (id: string) => send<void>(at(id), { method: 'DELETE' }),
     deleteForGood: (id: string) => send<void>(at(id), { method: 'DELETE', query: { permanently: true } }),

@@ -21,7 +21,6 @@ import { insertedElement, isPending, type Suggested, useSuggested } from './sugg
 
 /** A note for reading. Words with comments are highlighted, and selected ones can get some. */
 const props = defineProps<{ session: EditSession; source: string; label: string; noteId?: string; canComment: boolean; canEdit: boolean }>()
-const emit = defineEmits<{ typed: [] }>()
 const { t } = useI18n()
 const comments = useComments()
 const threads = useThreads(() => props.noteId).data
@@ -144,7 +143,6 @@ function tick(index: number) {
   const edit = tickOf(source, index)
   if (!edit) return
   props.session.type(ChangeSet.of(edit, source.length).map(changeBetween(source, props.session.doc)))
-  emit('typed')
 }
 
 defineExpose({ reveal: (index: number) => view.value?.reveal(index) })

@@ -1,6 +1,6 @@
 import { onScopeDispose, ref, watch } from 'vue'
 import type { Thread } from '@/api/gen/note'
-import { useRefresh } from '../cache/refresh'
+import { soon, useRefresh } from '../cache/refresh'
 import type { Anchor, Words } from '../merging/words'
 import { keys } from '../runtime/keys'
 import type { EditSession } from '../saving/session'
@@ -13,6 +13,9 @@ interface Followed {
   place?: Anchor
   /** The words of a suggestion have changed. */
   outdated?: boolean
+  /** The line of an open suggestion when the server last had all edits. */
+  line?: string
+  isPending?: boolean
 }
 
 /** Where the words of threads are in the text of a session. */
@@ -27,6 +30,7 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
   function follow(): void {
     let changed = false
     let outdated = false
+    let touched = false
     for (const one of all.values()) {
       const anchor = session.follow(one.anchor, one.version)
       if (anchor) Object.assign(one, { anchor, version: session.version })
@@ -38,16 +42,22 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
       const differs = place.gone || session.doc.sliceString(place.from, place.to) !== place.quote
       changed ||= differs !== one.outdated
       one.outdated = differs
+      if (!one.isPending || !session.isTextSaved) continue
+      // Only the server can say whether its words have grown or were moved.
+      const { text } = session.doc.lineAt(Math.min(place.from, session.doc.length))
+      touched ||= (one.line ?? text) !== text
+      one.line = text
     }
     if (changed) news.value++
     if (outdated && session.id) refresh.stale(keys.threads(session.id))
+    else if (touched && session.id) refresh.stale(keys.threads(session.id), soon)
   }
 
   /** The server does not say where words were that are gone. This page may still know it. */
-  function followedOf({ id, quote, anchor, replaces, replacement, accepted, outdated }: Thread): Followed {
+  function followedOf({ id, quote, anchor, replaces, replacement, accepted, outdated, resolvedAt }: Thread): Followed {
     if (replaces !== undefined) {
       const { from = 0, to = 0, version = session.version } = anchor ?? {}
-      return { anchor: { from, to, quote: accepted ? replacement! : replaces, text: '', exact: true, gone: !anchor && (outdated || accepted) }, version }
+      return { anchor: { from, to, quote: accepted ? replacement! : replaces, text: '', exact: true, gone: !anchor && (outdated || accepted) }, version, isPending: !accepted && !resolvedAt }
     }
     if (anchor) return { anchor: { from: anchor.from, to: anchor.to, quote, text: anchor.to - anchor.from === quote.length ? quote : '' }, version: anchor.version }
     const known = all.get(id)
@@ -78,7 +88,7 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
       return place && !place.gone ? { from: place.from, to: place.to } : undefined
     },
     /** Whether a suggestion cannot be accepted, because its words have changed. */
-    isOutdated: ({ id, outdated, accepted }: Thread): boolean => !accepted && (all.get(id)?.outdated ?? outdated ?? false),
+    isOutdated: ({ id, outdated, accepted }: Thread): boolean => !accepted && !!(all.get(id)?.outdated || outdated),
     /** Whether the words of a thread are not in the text any more. */
     isGone: ({ id }: Thread): boolean => all.get(id)?.place?.gone ?? false,
   }

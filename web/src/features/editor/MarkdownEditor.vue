@@ -36,7 +36,6 @@ import { SharedText } from './shared'
 import { readerWords, showing, words } from './words'
 
 const props = defineProps<{ session: EditSession; noteId?: string }>()
-const emit = defineEmits<{ typed: [] }>()
 const { t, locale } = useI18n()
 const settings = useSettings()
 const account = useSession()
@@ -105,10 +104,7 @@ onMounted(() => {
     moved: () => exchange.move(),
   })
   const shared = new SharedText(editor, {
-    typed: (change) => {
-      session.type(change)
-      emit('typed')
-    },
+    typed: (change) => session.type(change),
     nameOf: (by) => nameOf(writerOf(by)),
   })
   const exchange = new CursorExchange(editor, shared, session, live.select)

@@ -1,5 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state'
-import type { NewEdit, TextVersion } from '@/api/gen/note'
+import type { LateChange, NewEdit, TextVersion } from '@/api/gen/note'
 import { randomHex } from '@/api/random'
 import { wholeCharacters } from './whole'
 import { type Anchor, followed, maxWords } from './words'
@@ -13,7 +13,12 @@ export interface UnsentEdit {
 /** For how many versions positions can be located. */
 const maxPassed = 100
 
+/** After so many milliseconds without an exchange with the server, an edit is late. */
+const lateAfter = 10_000
+
 interface Pending {
+  /** The time since which its author may not have seen what others did. */
+  since: number
   key: string
   change: ChangeSet
   /** It may have been sent, so its key must not be used for more text. */
@@ -53,7 +58,7 @@ export class TextClient {
   ) {
     this.text = saved
     for (const { key, change } of edits) {
-      this.pending.push({ key, change: ChangeSet.fromJSON(change), sealed: true })
+      this.pending.push({ key, change: ChangeSet.fromJSON(change), sealed: true, since: -Infinity })
       this.text = this.pending.at(-1)!.change.apply(this.text)
     }
   }
@@ -67,12 +72,29 @@ export class TextClient {
     return this.pending.length === 0
   }
 
-  /** The person changed the text. */
-  type(typed: ChangeSet): void {
+  /**
+   * Whether the unsent edits were made without seeing those of others. Merging them by characters could
+   * make words that nobody wrote, so the server merges them by words.
+   */
+  get isLate(): boolean {
+    return this.pending.some(({ since }) => Date.now() - since > lateAfter)
+  }
+
+  setLate(late: boolean): void {
+    for (const edit of this.pending) edit.since = late ? -Infinity : Date.now()
+  }
+
+  /** Whether a version has no edit but the one that was sent last. */
+  isOwn({ edits }: TextVersion): boolean {
+    return edits.every(({ key }) => key === this.pending[0]?.key)
+  }
+
+  /** The person changed the text. `since` is when they last saw what others did. */
+  type(typed: ChangeSet, since = Date.now()): void {
     const change = wholeCharacters(typed, this.text)
     this.text = change.apply(this.text)
     const last = this.pending.at(-1)
-    if (!last || last.sealed) this.pending.push({ key: this.newKey(), change, sealed: false })
+    if (!last || last.sealed) this.pending.push({ key: this.newKey(), change, sealed: false, since })
     else last.change = last.change.compose(change)
     if (this.pending.at(-1)!.change.empty) this.pending.pop()
   }
@@ -83,6 +105,17 @@ export class TextClient {
     if (!first) return undefined
     first.sealed = true
     return { version: this.version, key: first.key, change: first.change.toJSON() as unknown[] }
+  }
+
+  /** All unsent edits, for the server to merge. It skips those that it has. */
+  lateChange(): LateChange {
+    for (const edit of this.pending) edit.sealed = true
+    return { version: this.version, base: this.saved.toString(), edits: this.unsent }
+  }
+
+  /** Makes the first edits, which the server has merged, one. It knows them by the last one's key. */
+  join(count: number): void {
+    this.pending.splice(0, count, this.pending.slice(0, count).reduce((all, next) => ({ ...next, since: all.since, change: all.change.compose(next.change) })))
   }
 
   /**
@@ -101,7 +134,7 @@ export class TextClient {
     const news: Theirs[] = []
     for (const [i, change] of changes.entries()) {
       const { key, actorId, assistant } = edits[i]!
-      const mine = this.pending[0]?.key === key ? this.pending.shift()! : undefined
+      const mine = this.pending[0]?.key === key || this.isSameClick(change) ? this.pending.shift()! : undefined
       const after = change.apply(this.saved)
       if (!mine) news.push({ change: this.mapped(change), by: assistant ? actorId + assistantMark : actorId })
       else if (!mine.change.apply(this.saved).eq(after)) {
@@ -158,7 +191,16 @@ export class TextClient {
     const [first, ...rest] = this.pending
     if (!first) return
     const change = rest.reduce((all, next) => all.compose(next.change), first.change)
-    this.pending = change.empty ? [] : [{ key: this.newKey(), change, sealed: false }]
+    this.pending = change.empty ? [] : [{ key: this.newKey(), change, sealed: false, since: first.since }]
+  }
+
+  /** Whether a change of the saved text flips the box of a task as the first unsent edit does. That counts once. */
+  private isSameClick(theirs: ChangeSet): boolean {
+    const mine = this.pending[0]?.change
+    if (!mine || mine.length !== mine.newLength || JSON.stringify(mine) !== JSON.stringify(theirs)) return false
+    let isBox = true
+    mine.iterChangedRanges((from, to) => (isBox &&= /^\[[ xX]\]$/.test(this.saved.sliceString(from - 1, to + 1))))
+    return isBox
   }
 
   /** Maps a change of the saved text over the unsent edits, and these over the change. */

@@ -109,23 +109,3 @@ function changesInText(before: string, after: string, offset: number): Change[] 
     insert: after.slice(bAt[h.bFrom]!, bAt[h.bTo]!),
   }))
 }
-
-/** A part of a text, and whether it is new. */
-export interface Piece {
-  text: string
-  changed: boolean
-}
-
-/** The text `after`, split where it differs from `before`. */
-export function pieces(before: string, after: string): Piece[] {
-  const out: Piece[] = []
-  const push = (text: string, changed: boolean) => text && out.push({ text, changed })
-  let at = 0
-  for (const c of changes(after, before)) {
-    push(after.slice(at, c.from), false)
-    push(after.slice(c.from, c.to), true)
-    at = c.to
-  }
-  push(after.slice(at), false)
-  return out
-}

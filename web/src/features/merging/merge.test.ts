@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { changes, diff, pieces, words, type Change } from './diff'
-import { mergeContent, mergeText } from './merge'
+import { changes, diff, words, type Change } from './diff'
+import { mergeTags, mergeTitle } from './merge'
 
 function apply(text: string, edits: Change[]): string {
   return edits.toReversed().reduce((t, c) => t.slice(0, c.from) + c.insert + t.slice(c.to), text)
@@ -69,73 +69,17 @@ describe('changes', () => {
   })
 })
 
-describe('pieces', () => {
-  it('mark what is new', () => {
-    expect(pieces('a cat', 'a big cat')).toEqual([
-      { text: 'a ', changed: false },
-      { text: 'big ', changed: true },
-      { text: 'cat', changed: false },
-    ])
+describe('two changes of a title', () => {
+  it.each([
+    ['Plan for May', 'Budget for May', 'Plan for June', 'Budget for June'],
+    ['Plan', 'Plan B', 'Plan B', 'Plan B'],
+    ['Plan', 'Plan B', 'Plan Be', 'Plan Be'],
+    ['Plan', 'Mine', 'Theirs', 'Theirs / Mine'],
+  ])('of %j, %j and %j, make %j', (base, mine, theirs, want) => {
+    expect(mergeTitle(base, mine, theirs)).toBe(want)
   })
 })
 
-describe('mergeText', () => {
-  it.each([
-    ['different lines', 'a\nb\nc', 'A\nb\nc', 'a\nb\nC', 'A\nb\nC'],
-    ['neighbouring lines', 'a\nb', 'A\nb', 'a\nB', 'A\nB'],
-    ['an added line and a changed one', 'a', 'a\nb', 'A', 'A\nb'],
-    ['different words of one line', 'the quick brown fox', 'the slow brown fox', 'the quick brown dog', 'the slow brown dog'],
-    ['the same edit twice', 'a\nb', 'a\nB', 'a\nB', 'a\nB'],
-    ['one side only', 'a', 'a', 'b', 'b'],
-    ['a removed line and an added one', 'a\nb\nc\nd', 'a\nc\nd', 'a\nb\nc\nd\ne', 'a\nc\nd\ne'],
-    ['insertions apart', 'a\nb', 'x\na\nb', 'a\nb\ny', 'x\na\nb\ny'],
-  ])('takes both: %s', (_, base, mine, theirs, want) => {
-    expect(mergeText(base, mine, theirs)).toEqual({ text: want, conflicts: 0 })
-  })
-
-  it.each([
-    ['the same word', 'a red hat', 'a blue hat', 'a green hat', 'a green hat\na blue hat'],
-    ['lines added at one place', 'a', 'a\nmine', 'a\ntheirs', 'a\ntheirs\nmine'],
-    ['a changed line that the other removed', 'a\nb\nc', 'a\nB!\nc', 'a\nc', 'a\nB!\nc'],
-    ['a removed line that the other changed', 'a\nb\nc', 'a\nc', 'a\nB!\nc', 'a\nB!\nc'],
-  ])('asks, and keeps both: %s', (_, base, mine, theirs, want) => {
-    expect(mergeText(base, mine, theirs)).toEqual({ text: want, conflicts: 1 })
-  })
-
-  it('never loses a word that either side added', () => {
-    for (let seed = 0; seed < 3_000; seed++) {
-      const random = randomOf(seed)
-      const base = random.text()
-      const mine = `${random.edited(base)}\nmine${seed}`
-      const theirs = `theirs${seed}\n${random.edited(base)}`
-      const { text } = mergeText(base, mine, theirs)
-      expect(text, `seed ${seed}`).toContain(`mine${seed}`)
-      expect(text, `seed ${seed}`).toContain(`theirs${seed}`)
-    }
-  })
-
-  it('does not depend on whose side is whose when nothing is disputed', () => {
-    for (let seed = 0; seed < 2_000; seed++) {
-      const random = randomOf(seed)
-      const base = random.text()
-      const [a, b] = [random.edited(base), random.edited(base)]
-      const merged = mergeText(base, a, b)
-      if (merged.conflicts === 0) expect(mergeText(base, b, a).text, `seed ${seed}`).toBe(merged.text)
-    }
-  })
-})
-
-describe('mergeContent', () => {
-  const base = { title: 'Plan', body: 'a\nb', tags: ['x', 'y'] }
-
-  it('merges each field for itself', () => {
-    const mine = { title: 'Plan', body: 'A\nb', tags: ['x', 'y', 'mine'] }
-    const theirs = { title: 'The Plan', body: 'a\nB', tags: ['y', 'theirs'] }
-    expect(mergeContent(base, mine, theirs)).toEqual({ title: 'The Plan', body: 'A\nB', tags: ['y', 'theirs', 'mine'] })
-  })
-
-  it('keeps both titles on one line', () => {
-    const merged = mergeContent(base, { ...base, title: 'Mine' }, { ...base, title: 'Theirs' })
-    expect(merged).toEqual({ ...base, title: 'Theirs / Mine' })
-  })
+it('two changes of the tags both count', () => {
+  expect(mergeTags(['x', 'y'], ['x', 'y', 'mine'], ['y', 'theirs'])).toEqual(['y', 'theirs', 'mine'])
 })

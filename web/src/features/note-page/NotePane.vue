@@ -4,20 +4,18 @@ import { I18nT, useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import { useNotices } from '@/ui/notices'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import type { Fields } from '../saving/fields'
 import type { EditSession } from '../saving/session'
+import { useEditing } from '../saving/store'
 import { useLive } from '../live/store'
 import { useWriterName, writerOf } from '../people/writer'
 import { useSession } from '../session/store'
 import NoteChildren from '../tree/NoteChildren.vue'
 import NotePath from '../tree/NotePath.vue'
-import { useComparing } from './comparing'
-import ConflictNotice from './ConflictNotice.vue'
 import { useEditorFocus } from '../layout/focus'
 import { useLatePart } from './latePart'
 import { useModes } from '../layout/modes'
 import NoteHeader from './NoteHeader.vue'
-import { CommentedView, ConflictView, MarkdownEditor, RightRail } from './parts'
+import { CommentedView, ConflictNotice, MarkdownEditor, RightRail } from './parts'
 import RefusalNotice from './RefusalNotice.vue'
 import TagField from './TagField.vue'
 import TitleField from './TitleField.vue'
@@ -41,11 +39,8 @@ const canEdit = computed(() => role.value === 'owner' || role.value === 'editor'
 const writing = computed(() => canEdit.value && modes.mode === 'write')
 const isNew = !props.session.id || (props.note?.version === 1 && !props.note.title && !props.note.body && props.note.createdBy.id === account.user?.id)
 
-const { comparing, compare, typed } = useComparing(() => view.value?.conflict !== undefined)
-function edit(change: Partial<Fields>) {
-  typed()
-  props.session.edit(change)
-}
+const editing = useEditing()
+const conflict = computed(() => editing.conflicts.get(props.note?.id ?? ''))
 
 /** Screen readers hear who else writes, at most this often, in milliseconds. */
 const newsPause = 60_000
@@ -64,6 +59,11 @@ watch(
   { immediate: true },
 )
 onBeforeUnmount(() => props.session.setCompany(false))
+watch(
+  () => live.state === 'live',
+  (connected) => props.session.setConnected(connected),
+  { immediate: true },
+)
 
 const editedBy = computed(() => {
   const by = props.note?.updatedBy
@@ -98,16 +98,9 @@ function reveal(heading: { line: number; index: number }) {
   <div v-if="view" class="flex min-w-0 flex-1 flex-col">
     <NoteHeader :session="session" :note="note" :can-edit="canEdit" />
     <div class="relative flex min-h-0 flex-1">
-      <ConflictView
-        v-if="view.conflict && comparing"
-        :session="session"
-        :conflict="view.conflict"
-        :mine="view.mine"
-        @later="compare(false)"
-      />
-      <div v-else class="scroll min-w-0 flex-1" data-test="note-scroll">
+      <div class="scroll min-w-0 flex-1" data-test="note-scroll">
         <div class="mx-auto max-w-[44rem] px-5 pt-6 pb-[30vh] md:px-8 md:pt-10">
-          <ConflictNotice v-if="view.conflict" :conflict="view.conflict" class="mb-6" @compare="compare(true)" />
+          <ConflictNotice v-if="note && conflict" :note-id="note.id" :session="session" v-bind="conflict" class="sticky top-2 z-10 mb-6" />
           <RefusalNotice v-if="view.refusal" :session="session" :refusal="view.refusal" class="mb-6" />
           <p v-if="view.deviceFails" role="alert" class="mb-6 rounded-lg bg-warn-soft px-3 py-2.5">{{ $t('save.tabOnly') }}</p>
           <NotePath v-if="note" :note="note" />
@@ -115,7 +108,7 @@ function reveal(heading: { line: number; index: number }) {
             ref="titleField"
             :title="view.mine.title"
             :readonly="!canEdit"
-            @typed="edit({ title: $event })"
+            @typed="session.edit({ title: $event })"
             @leave="focusEditor"
           />
           <div class="mt-3 mb-7 flex flex-wrap items-center gap-x-4 gap-y-2 text-s text-muted">
@@ -126,10 +119,10 @@ function reveal(heading: { line: number; index: number }) {
                 <template #when><TimeAgo :date="note.updatedAt" /></template>
               </I18nT>
             </span>
-            <TagField :tags="view.mine.tags" :readonly="!canEdit" @change="edit({ tags: $event })" />
+            <TagField :tags="view.mine.tags" :readonly="!canEdit" @change="session.edit({ tags: $event })" />
           </div>
           <p v-if="role === 'viewer' || role === 'commenter'" class="mb-6 text-s text-muted">{{ $t(`note.readOnly.${role}`) }}</p>
-          <MarkdownEditor v-if="writing" ref="editor" :session="session" :note-id="note?.id" @typed="typed" />
+          <MarkdownEditor v-if="writing" ref="editor" :session="session" :note-id="note?.id" />
           <CommentedView
             v-else-if="view.mine.body"
             ref="reader"
@@ -139,7 +132,6 @@ function reveal(heading: { line: number; index: number }) {
             :note-id="note?.id"
             :can-comment="role !== 'viewer'"
             :can-edit="canEdit"
-            @typed="typed"
           />
           <p v-else-if="!note?.hasChildren" class="text-muted">{{ $t('note.nothing') }}</p>
           <NoteChildren v-if="note" :note="note" class="relative" />

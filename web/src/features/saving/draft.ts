@@ -2,7 +2,6 @@ import { TextClient } from '../merging/client'
 import type { Content } from '../merging/merge'
 import { changeBetween, stringOf, textOf } from '../merging/text'
 import type { Draft } from '../offline/drafts'
-import { Proposal } from './conflict'
 import { Copy } from './copy'
 import { FieldEdits } from './fields'
 
@@ -20,17 +19,18 @@ export function copyIn({ base = { ...empty, version: 0 }, mine, edits, first, fi
     text.request()
     text.type(changeBetween(text.text, textOf(mine.body)))
   }
-  return new Copy(text, new FieldEdits(base, fieldsVersion ?? base.version, mine), new Proposal(wanted))
+  if (wanted) text.type(changeBetween(text.text, textOf(wanted.body)))
+  text.setLate(true)
+  return new Copy(text, new FieldEdits(base, fieldsVersion ?? base.version, wanted ?? mine))
 }
 
 /** What a draft keeps of a copy. A note without an id has no base. */
-export function draftOf({ text, fields, mine, proposal: { wanted } }: Copy, noteId: string | undefined): Pick<Draft, 'noteId' | 'base' | 'fieldsVersion' | 'mine' | 'edits' | 'wanted'> {
+export function draftOf({ text, fields, mine }: Copy, noteId: string | undefined): Pick<Draft, 'noteId' | 'base' | 'fieldsVersion' | 'mine' | 'edits'> {
   return {
     noteId,
     base: noteId ? { ...plain({ ...fields.base, body: stringOf(text.saved) }), version: text.version } : undefined,
     fieldsVersion: fields.version,
     mine: plain(mine),
     edits: text.unsent,
-    wanted: wanted && plain(wanted),
   }
 }

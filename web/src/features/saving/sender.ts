@@ -1,4 +1,4 @@
-import type { Changes, NewEdit, Note, NoteChange } from '@/api/gen/note'
+import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import { randomHex } from '@/api/random'
 import type { Content } from '../merging/merge'
@@ -16,6 +16,8 @@ export interface Backend {
   change(id: string, version: number, change: NoteChange): Promise<Note>
   /** Changes the text. */
   type(id: string, edit: NewEdit): Promise<Changes>
+  /** Merges late edits by words. */
+  merge(id: string, late: LateChange): Promise<MergedNote>
   /** The versions after this one. */
   changes(id: string, since: number): Promise<Changes>
 }
@@ -25,6 +27,8 @@ interface Hooks {
   keep(): Promise<void>
   /** The server has returned a newer version of the note. */
   confirmed(note: Note): void
+  /** Parts of a late change have become suggestions. */
+  conflicted(merged: MergedNote): void
 }
 
 /** Knows which request a copy needs next, and what its answer means. */
@@ -52,18 +56,18 @@ export class Sender {
   }
 
   next(): Task | undefined {
-    const { conflict, unsent, outdated, latest, text } = this.copy
-    if (conflict) return undefined
+    const { unsent, outdated, latest, text } = this.copy
     const mayWrite = !this.refusal && unsent
     if (!this.id) return mayWrite ? { kind: 'fields', run: () => this.create() } : undefined
-    if (outdated) return { kind: 'news', run: () => this.reload() }
+    if (outdated && text.isSaved) return { kind: 'news', run: () => this.reload() }
+    if (outdated || text.isLate) return mayWrite ? { kind: 'text', run: () => this.sendLate() } : undefined
     if (mayWrite && !text.isSaved) return { kind: 'text', run: () => this.sendText() }
     if (latest > text.version) return { kind: 'news', run: () => this.catchUp() }
     return mayWrite ? { kind: 'fields', run: () => this.sendFields() } : undefined
   }
 
   rejected(err: ApiError): void {
-    if (err.code === 'changes-gone' || (err.code === 'change-invalid' && !this.reloaded)) {
+    if (!this.copy.outdated && (['changes-gone', 'invalid-since'].includes(err.code) || (err.code === 'change-invalid' && !this.reloaded))) {
       this.copy.outdated = true
       return
     }
@@ -97,7 +101,7 @@ export class Sender {
       this.first = undefined
       this.copy.fields.answered(note)
       this.copy.text.created(note.version, first.body !== '')
-      if (!textOf(note.body).eq(this.copy.text.saved)) this.copy.merge(note)
+      this.copy.outdated = !textOf(note.body).eq(this.copy.text.saved) // it was created earlier, and has changed since
       this.hooks.confirmed(note)
     } catch (err) {
       this.copy.fields.failed()
@@ -117,6 +121,39 @@ export class Sender {
     if (!edit) return
     this.learn(await backend.type(this.id!, edit))
     this.reloaded = false
+  }
+
+  /** If nobody else has edited the text meanwhile, late edits are sent like any others. */
+  private async sendLate(): Promise<void> {
+    const { copy } = this
+    const { text } = copy
+    const versions = copy.outdated ? [] : this.learn(await this.backend.changes(this.id!, text.version))
+    if (copy.text !== text || text.isSaved) return
+    if (!copy.outdated && copy.latest <= text.version) {
+      text.setLate(false)
+      return this.sendText()
+    }
+    const keys = new Set(text.unsent.map(({ key }) => key))
+    if (copy.rejected && !versions.some(({ edits }) => edits.some(({ key }) => keys.has(key)))) text.regroup()
+    copy.rejected = false
+    text.setLate(true)
+    await this.merge()
+  }
+
+  private async merge(): Promise<void> {
+    const { copy } = this
+    const { text } = copy
+    const late = text.lateChange()
+    const merged = await this.backend.merge(this.id!, late)
+    const { note } = merged
+    this.reloaded = true
+    copy.fields.learn(note)
+    copy.heard(note.version)
+    // What was typed meanwhile is late, too.
+    if (text.unsent.length > late.edits.length) text.join(late.edits.length)
+    else if (copy.text === text) copy.restart(note, merged.other?.id)
+    this.hooks.confirmed(note)
+    if (merged.conflicts.length) this.hooks.conflicted(merged)
   }
 
   private async catchUp(): Promise<void> {
@@ -143,14 +180,15 @@ export class Sender {
   /** Loads the note because the server cannot say what has changed since the copy's version. */
   private async reload(): Promise<void> {
     const note = await this.backend.read(this.id!)
-    this.copy.outdated = false
     this.reloaded = true
     this.copy.fields.learn(note)
-    this.copy.merge(note)
+    if (this.copy.text.isSaved) this.copy.restart(note)
     this.hooks.confirmed(note)
   }
 
-  private learn({ versions }: Changes): void {
+  private learn({ versions }: Changes): Changes['versions'] {
     versions.forEach((version) => this.copy.take(version))
+    this.copy.disconnectedAt &&= Date.now()
+    return versions
   }
 }

@@ -1,9 +1,9 @@
 import { ChangeSet, type ChangeSpec } from '@codemirror/state'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { Changes, NewEdit, Note, NoteChange, TextVersion } from '@/api/gen/note'
+import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange, TextVersion } from '@/api/gen/note'
 import { ApiError, unreachable } from '@/api/problem'
-import { textOf } from '../merging/text'
+import { changeBetween, textOf } from '../merging/text'
 import { indexedDrafts, type Draft, type DraftStore } from '../offline/drafts'
 import type { Content } from '../merging/merge'
 import type { Backend } from './sender'
@@ -76,6 +76,21 @@ class Server implements Backend {
       this.commit([{ key, actorId: 'ann', change: change.toJSON() as unknown[] }])
     }
     return this.answer({ version: this.note.version, versions: this.since(version) })
+  }
+
+  /** What the next merge makes of the late text. The rule itself is tested in the note service. */
+  merging: (late: string) => { body: string; conflicts?: MergedNote['conflicts'] } = (body) => ({ body })
+  late: LateChange[] = []
+
+  async merge(_: string, late: LateChange): Promise<MergedNote> {
+    await this.begin('merge')
+    this.late.push(late)
+    const { body, conflicts = [] } = this.merging(late.edits.reduce((text, { change }) => ChangeSet.fromJSON(change).apply(text), textOf(late.base)).toString())
+    const { key } = late.edits.at(-1)!
+    if (!this.log.some(({ edits }) => edits.some((edit) => edit.key === key))) {
+      this.commit([{ key, actorId: 'ann', change: changeBetween(textOf(this.note.body), textOf(body)).toJSON() as unknown[] }])
+    }
+    return this.answer({ note: this.note, conflicts, other: bob })
   }
 
   async changes(_: string, since: number): Promise<Changes> {
@@ -316,6 +331,7 @@ describe('offline', () => {
     server.failing = undefined
     server.byBob({ from: 3, insert: ' theirs' })
     server.byBob({ from: 0, insert: 'zero ' })
+    server.merging = (late) => ({ body: late.replace('one', 'zero one theirs') })
     const again = EditSession.adopt((await stored())!, options())
     expect(again.mine.body).toBe('one mine\ntwo\nthree')
     await settle()
@@ -409,7 +425,16 @@ describe('others', () => {
     await settle()
     expect(server.note.body).toBe('one\ntwo theirs mine\nthree')
     expect(session.mine.body).toBe(server.note.body)
-    expect(session.conflict).toBeUndefined()
+    expect(server.requests).toEqual(['type'])
+  })
+
+  it('and oneself tick the same box, and that counts once', async () => {
+    server.note = noteOf(1, { body: '- [ ] milk' })
+    const session = open()
+    session.type(ChangeSet.of({ from: 3, to: 4, insert: 'x' }, session.doc.length))
+    session.hear(server.byBob({ from: 3, to: 4, insert: 'x' }))
+    await settle()
+    expect([session.mine.body, server.note.body, session.state]).toEqual(['- [x] milk', '- [x] milk', 'saved'])
   })
 
   it('are asked for when an event was missed or does not say what changed', async () => {
@@ -433,71 +458,91 @@ describe('others', () => {
   })
 })
 
-describe('text that was offline for longer than the server keeps edits', () => {
-  /** Both sides change line two while the session is offline. */
-  async function late(theirs: string) {
+describe('a late change', () => {
+  const conflicts = [{ threadId: 't', saved: '120', late: '150' }]
+  const replace = (session: EditSession, from: number, to: number, insert: string) => session.type(ChangeSet.of({ from, to, insert }, session.doc.length))
+
+  /** Both sides change the figure while the session cannot reach the server. */
+  async function late() {
+    server.note = noteOf(1, { body: 'Price: 100 EUR' })
     const session = open()
+    const conflicted = vi.fn()
+    session.listen({ conflicted })
     server.failing = unreachable('t')
-    type(session, ' mine', 2)
+    replace(session, 7, 10, '1')
     await wait(1_100)
+    replace(session, 8, 8, '50')
+    await wait(15_000)
     server.failing = undefined
-    server.note = noteOf(5_000, { body: theirs }, bob)
-    session.retry()
-    await settle()
-    return session
+    server.merging = (text) => ({ body: text.replace('150', '120'), conflicts })
+    server.requests = []
+    return { session, conflicted, bobs: server.byBob({ from: 7, to: 10, insert: '120' }) }
   }
 
-  it('is merged if that needs no decision', async () => {
-    const session = await late('one\ntwo\nthree theirs')
-    expect(server.note.body).toBe('one\ntwo mine\nthree theirs')
-    expect(session.mine.body).toBe(server.note.body)
-    expect(session.state).toBe('saved')
-  })
-
-  it('is otherwise kept beside the other version, and nothing is sent', async () => {
-    const session = await late('one\ntwo theirs\nthree')
-    expect(session.state).toBe('local')
-    expect(session.conflict?.theirs.body).toBe('one\ntwo theirs\nthree')
-    expect(session.mine.body).toBe('one\ntwo mine\nthree')
-    expect(session.conflict?.proposal.body).toBe('one\ntwo theirs\ntwo mine\nthree')
-    const { length } = server.requests
-    await wait(60_000)
-    expect(server.requests).toHaveLength(length)
-    expect(await drafts.all('ann')).toHaveLength(1)
-  })
-
-  it('ends with what the person chose, and with what others typed meanwhile', async () => {
-    const session = await late('one\ntwo theirs\nthree')
-    session.hear(server.byBob({ from: 0, insert: 'zero\n' }))
-    session.resolve(session.conflict!.proposal)
+  it('is merged by the server, and never by characters', async () => {
+    const { session, conflicted, bobs } = await late()
+    session.hear(bobs)
+    expect(session.mine.body).toBe('Price: 150 EUR')
+    session.retry()
     await settle()
-    expect(server.note.body).toBe('zero\none\ntwo theirs\ntwo mine\nthree')
-    expect(session.mine.body).toBe(server.note.body)
-    expect(session.state).toBe('saved')
-  })
-
-  it('keeps what the person made of the proposal, also after a reload', async () => {
-    const session = await late('one\ntwo theirs\nthree')
-    expect(session.conflict?.edited).toBe(false)
-    session.want({ ...session.mine, body: 'one\ntwo of both\nthree' })
-    type(session, '\nfour')
-    expect(session.conflict?.proposal.body).toBe('one\ntwo of both\nthree\nfour')
-    await session.flush()
-    session.close()
-    const again = EditSession.adopt((await stored())!, options())
-    await settle()
-    expect(again.conflict?.proposal.body).toBe('one\ntwo of both\nthree\nfour')
-    expect(again.conflict?.edited).toBe(true)
-    expect(again.mine.body).toBe('one\ntwo mine\nthree\nfour')
-  })
-
-  it('is merged, too, when the server has another text than this page', async () => {
-    const session = open()
-    server.note = noteOf(1, { body: 'restored\none\ntwo\nthree' }, bob)
+    expect(server.requests).toEqual(['changes', 'merge'])
+    expect(server.late).toMatchObject([{ version: 1, base: 'Price: 100 EUR', edits: { length: 2 } }])
+    expect([session.mine.body, session.state]).toEqual(['Price: 120 EUR', 'saved'])
+    expect(conflicted.mock.lastCall?.[0]).toMatchObject({ conflicts })
     type(session, '!')
     await settle()
-    expect(server.note.body).toBe('restored\none\ntwo\nthree!')
-    expect(session.state).toBe('saved')
+    expect([server.note.body, server.requests.at(-1)]).toEqual(['Price: 120 EUR!', 'type'])
+  })
+
+  it('includes what is typed during the merge, and is repeated if the response is lost', async () => {
+    const { session } = await late()
+    const { merging } = server
+    server.merging = (text) => {
+      if (server.late.length === 1) type(session, ' net')
+      server.deaf = server.late.length === 2
+      setTimeout(() => (server.deaf = false))
+      return merging(text)
+    }
+    session.retry()
+    await settle()
+    expect(server.late.map(({ edits }) => edits.length)).toEqual([2, 2, 2])
+    expect([session.mine.body, server.note.body, session.state]).toEqual(['Price: 120 EUR net', 'Price: 120 EUR net', 'saved'])
+  })
+
+  it('is merged, too, when the server no longer keeps the edits since then', async () => {
+    const { session } = await late()
+    server.note = noteOf(5_000, { body: 'Price: 120 EUR' }, bob)
+    session.retry()
+    await settle()
+    expect([session.mine.body, session.version, session.state]).toEqual(['Price: 120 EUR', 5_001, 'saved'])
+  })
+
+  it('stays on the device if no suggestion can be made', async () => {
+    const { session } = await late()
+    server.merge = () => Promise.reject(error(400, 'suggestion-too-long'))
+    session.retry()
+    await wait(60_000)
+    expect([session.mine.body, session.state, ...server.requests]).toEqual(['Price: 150 EUR', 'refused', 'changes'])
+    await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('Price: 150 EUR'))
+  })
+
+  it('is also one that is typed after live events have been missing for a while', async () => {
+    const session = open()
+    session.setConnected(false)
+    server.byBob({ from: 0, to: 3, insert: '1' })
+    await wait(15_000)
+    type(session, '!')
+    await settle()
+    expect(server.requests).toEqual(['changes', 'merge'])
+  })
+
+  it('is merged when the server has another text than this page', async () => {
+    const session = open()
+    server.note = noteOf(1, { body: 'restored\none\ntwo\nthree' }, bob)
+    server.merging = (text) => ({ body: `restored\n${text}` })
+    type(session, '!')
+    await settle()
+    expect([session.mine.body, session.state]).toEqual(['restored\none\ntwo\nthree!', 'saved'])
   })
 })
 

@@ -1,5 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state'
-import type { Note, TextVersion } from '@/api/gen/note'
+import type { MergedNote, Note, TextVersion } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
 import { randomHex } from '@/api/random'
 import { TextClient } from '../merging/client'
@@ -7,7 +7,6 @@ import type { Content } from '../merging/merge'
 import { stringOf, textOf } from '../merging/text'
 import type { Anchor } from '../merging/words'
 import type { Draft, DraftStore } from '../offline/drafts'
-import type { Conflict } from './conflict'
 import { Copy } from './copy'
 import { copyIn, draftOf, empty } from './draft'
 import { FieldEdits, type FieldNews, type Fields } from './fields'
@@ -26,6 +25,8 @@ export interface SessionListener {
   edited?(change: ChangeSet, by: string): void
   /** The server has returned a newer version of the note. */
   confirmed?(note: Note): void
+  /** Parts of a late change have become suggestions. */
+  conflicted?(merged: MergedNote): void
 }
 
 export interface SessionOptions {
@@ -45,9 +46,8 @@ export interface News extends FieldNews {
 
 /**
  * One person's edits to one note. Stores them on the device until the server confirms them, sends
- * them, and takes up other people's edits. No text is dropped: if the server no longer keeps the
- * edits since this session's version, the texts are merged, and there is a Conflict if a person
- * must decide; if the server rejects text, it stays as a draft.
+ * them, and takes up other people's edits. No text is dropped: the server merges late edits by
+ * words, and makes suggestions of those that meet others; if it rejects text, that stays as a draft.
  */
 export class EditSession {
   private lost = false
@@ -64,13 +64,19 @@ export class EditSession {
     draft?: Draft,
   ) {
     copy.edited = (change, by) => this.emit((l) => l.edited?.(change, by))
-    this.sender = new Sender(copy, options.backend, { keep: () => this.keeper.write(), confirmed: (note) => this.emit((l) => l.confirmed?.(note)) }, draft)
+    const hooks = {
+      keep: () => this.keeper.write(),
+      confirmed: (note: Note) => this.emit((l) => l.confirmed?.(note)),
+      conflicted: (merged: MergedNote) => this.emit((l) => l.conflicted?.(merged)),
+    }
+    this.sender = new Sender(copy, options.backend, hooks, draft)
     this.keeper = new DraftKeeper(options.drafts, key, () => (this.unsent ? this.draft() : undefined), () => this.tell(), draft !== undefined)
     this.pace = new Pace(options.now, options.random)
     this.requests = new Requests(this.pace, {
       next: () => (this.lost ? undefined : this.sender.next()),
       rejected: (err) => this.sender.rejected(err),
       changed: () => {
+        this.noticeOffline()
         this.keeper.soon()
         this.tell()
       },
@@ -109,10 +115,6 @@ export class EditSession {
   /** Undefined until the server has a new note. */
   get id(): string | undefined {
     return this.sender.id
-  }
-
-  get conflict(): Conflict | undefined {
-    return this.copy.conflict
   }
 
   /** Why the server rejected the text. The next edit tries again, unless the workspace is full. */
@@ -168,7 +170,7 @@ export class EditSession {
   get state(): SaveState {
     if (this.refusal || (this.lost && this.unsent)) return 'refused'
     if (!this.unsent) return 'saved'
-    return this.requests.failure || this.conflict || this.requests.ended ? 'local' : 'saving'
+    return this.requests.failure || this.requests.ended ? 'local' : 'saving'
   }
 
   /** The browser cannot store drafts. */
@@ -185,17 +187,27 @@ export class EditSession {
 
   /** The person changed the text. The change starts from `doc`. */
   type(change: ChangeSet): void {
-    this.copy.text.type(change)
+    this.copy.text.type(change, this.copy.disconnectedAt)
+    this.noticeOffline()
     if (!this.lost && !this.sender.hasNoRoom) this.sender.refusal = undefined
     this.edited()
   }
 
   private edited(): void {
     this.pace.edited()
-    if (this.conflict) this.copy.compare(this.conflict.base, this.conflict.theirs)
     this.keeper.soon()
     this.requests.later()
     this.tell()
+  }
+
+  /** Without a network, edits are late at once. */
+  private noticeOffline(): void {
+    if (globalThis.navigator?.onLine === false) this.copy.text.setLate(true)
+  }
+
+  /** Whether live events arrive. */
+  setConnected(connected: boolean): void {
+    this.copy.disconnectedAt = connected ? undefined : (this.copy.disconnectedAt ?? Date.now())
   }
 
   /** Whether somebody else has the note open. Then each letter is sent at once. */
@@ -219,10 +231,7 @@ export class EditSession {
   remote(note: Note): void {
     if (!this.id || note.version <= Math.min(this.version, this.copy.fields.version)) return
     this.copy.fields.learn(note)
-    if (note.version > this.version) {
-      if (this.conflict) this.copy.compare(this.conflict.base, note)
-      else if (this.copy.text.isSaved && !this.requests.isRunning) this.copy.restart(note, note.body)
-    }
+    if (note.version > this.version && this.copy.text.isSaved && !this.requests.isRunning) this.copy.restart(note)
     this.heard(note.version)
   }
 
@@ -260,25 +269,6 @@ export class EditSession {
     this.tell()
   }
 
-  /** Stores the person's changes to the proposal, before they decide. */
-  want(content: Content): void {
-    if (!this.conflict) return
-    this.copy.proposal.wanted = content
-    this.copy.conflict = { ...this.conflict, proposal: content, edited: true }
-    this.keeper.soon()
-    this.tell()
-  }
-
-  /** Ends the conflict with this content. The other version stays in the note's history. */
-  resolve(content: Content): void {
-    if (!this.conflict) return
-    const { theirs } = this.conflict
-    this.copy.endConflict()
-    this.copy.fields.edit({ title: content.title, tags: content.tags })
-    this.copy.restart(theirs, content.body)
-    this.heard(theirs.version)
-  }
-
   /** The person can no longer see the note. Unsent changes stay as a draft. */
   lose(): void {
     this.lost = true
@@ -302,7 +292,6 @@ export class EditSession {
 
   /** Deletes the draft: the text was saved elsewhere, or the person wants to delete it. */
   async discard(): Promise<void> {
-    this.copy.endConflict()
     this.sender.refusal = this.requests.failure = undefined
     this.copy.fields.discard()
     this.copy.replace(new TextClient(this.copy.text.version, this.copy.text.saved), this.options.userId)

@@ -1,10 +1,13 @@
 import { useQueryClient } from '@tanstack/vue-query'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowReactive, shallowRef, triggerRef, watch } from 'vue'
+import { useRouter } from 'vue-router'
 import type { LiveData } from '@/api/gen/live/events'
-import type { Note } from '@/api/gen/note'
+import type { MergedNote, Note } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { i18n } from '@/i18n'
 import { loadAhead } from '@/ui/loadAhead'
+import { useNotices } from '@/ui/notices'
 import { settled, useRefresh } from '../cache/refresh'
 import { useNoteCache } from '../cache/cache'
 import { keys } from '../runtime/keys'
@@ -26,6 +29,8 @@ export const useEditing = defineStore('editing', () => {
   const cache = useNoteCache()
   const account = useSession()
   const people = usePeople()
+  const notices = useNotices()
+  const router = useRouter()
   const sessions = shallowReactive(new Map<string, EditSession>())
   /** Tabs that are open and have drafts. */
   const awaited = new Set<string>()
@@ -36,6 +41,8 @@ export const useEditing = defineStore('editing', () => {
   const adopted = ref(false)
   /** The code for editing notes could not be loaded; `open` tries again. */
   const missing = ref(false)
+  /** By the ids of notes: the person's late changes that have become suggestions, until they have dealt with them. */
+  const conflicts = shallowReactive(new Map<string, { threads: string[]; text: string }>())
 
   const options = (): SessionOptions => ({
     userId: account.user?.id ?? '',
@@ -46,6 +53,7 @@ export const useEditing = defineStore('editing', () => {
       read: (id) => notes.read(id),
       change: (id, version, change) => notes.change(id, version, change),
       type: notes.type,
+      merge: notes.merge,
       changes: notes.changes,
     },
   })
@@ -61,8 +69,20 @@ export const useEditing = defineStore('editing', () => {
         if (client.getQueryData(keys.note(note.id))) cache.store(note)
         else cache.add(note)
       },
+      conflicted,
     })
     return session
+  }
+
+  /** The note's page shows the conflicts. If it is not open, a message leads there. */
+  function conflicted({ note: { id, title }, conflicts: all, other }: MergedNote): void {
+    const { t } = i18n.global
+    const threads = [...new Set([...(conflicts.get(id)?.threads ?? []), ...all.map(({ threadId }) => threadId)])]
+    const text = t(other?.name ? 'conflict.met' : 'conflict.metOthers', { n: threads.length, name: other?.name }, threads.length)
+    conflicts.set(id, { threads, text })
+    refresh.stale(keys.threads(id))
+    if (findAll(id).some(({ key }) => watched.get(key))) return
+    notices.show(`${title || t('common.untitled')}: ${text}`, { label: t('conflict.show'), run: () => router.push({ name: 'note', params: { id } }) })
   }
 
   /**
@@ -211,6 +231,7 @@ export const useEditing = defineStore('editing', () => {
       for (const session of sessions.values()) session.close()
       sessions.clear()
       watched.clear()
+      conflicts.clear()
       adopted.value = false
       if (id) void adopt(id)
     },
@@ -230,7 +251,7 @@ export const useEditing = defineStore('editing', () => {
     if (unsent.value.length) event.preventDefault()
   })
 
-  return { sessions, pulse, adopted, missing, unsent, find, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll }
+  return { sessions, conflicts, pulse, adopted, missing, unsent, find, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll }
 })
 
 /** Notes open without their drafts if the device's storage takes more milliseconds. */
