@@ -61,7 +61,7 @@ func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 
 // CutsCharacter reports whether an offset in bytes is inside what people see as one character.
 func CutsCharacter(text string, at int) bool {
-	start := strings.LastIndexByte(text[:at], '\n') + 1
+	start := max(0, strings.LastIndexAny(text[:at], " \n")) // a character begins there
 	for characters := graphemes.FromString(text[start:]); characters.Next() && start+characters.Start() < at; {
 		if start+characters.End() > at {
 			return true

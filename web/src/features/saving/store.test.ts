@@ -10,6 +10,8 @@ import { useSession } from '../session/store'
 import type { Draft } from '../offline/drafts'
 import { useEditing } from './store'
 
+vi.mock('vue-router', () => ({ useRouter: () => ({}) }))
+
 const ann = { id: 'ann', name: 'Ann' }
 const note: Note = {
   id: 'n1',
