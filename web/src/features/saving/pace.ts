@@ -37,9 +37,12 @@ export class Pace {
     this.sentAt = this.now()
   }
 
-  /** `retryAfter`: milliseconds that the server asks to wait. */
+  /**
+   * `retryAfter`: milliseconds that the server asks to wait. The pause doubles with every second failure, so
+   * that waiting does not make edits late after a short outage.
+   */
   failed(retryAfter = 0): void {
-    this.retryAt = this.now() + Math.max(retryAfter, backoff(this.failures++, this.random))
+    this.retryAt = this.now() + Math.max(retryAfter, backoff(Math.floor(this.failures++ / 2), this.random))
   }
 
   /** The last request succeeded, or there is a reason to retry at once. */
