@@ -102,7 +102,7 @@ func TestALateChangeThatCannotBeMadeSavesNothing(t *testing.T) {
 	vic.do("POST", at, lateChange(n, "Free")).Problem(http.StatusForbidden, "role-too-low")
 	misfit := lateChange(n, "Free")
 	misfit.Base = "Other"
-	ann.do("POST", at, misfit).Problem(http.StatusUnprocessableEntity, "change-invalid")
+	ann.do("POST", at, misfit).Problem(http.StatusBadRequest, "invalid-edits")
 	ann.do("POST", at, map[string]any{"version": 1, "base": "", "edits": []any{}}).Problem(http.StatusBadRequest, "invalid-edits")
 	if now := ann.reads(n.Id); now.Version != saved.Version {
 		t.Errorf("the note is %+v", now)

@@ -86,7 +86,7 @@ func (l Late) check() (string, error) {
 	}
 	text, err := l.textAfter(len(l.Edits))
 	if err != nil {
-		return "", errs.Unprocessable("change-invalid", "The edits do not fit the base.").WithField("edits").WithCause(err)
+		return "", errs.Invalid("invalid-edits", "The edits do not fit the base.").WithField("edits").WithCause(err)
 	}
 	_, err = note.Edit{Body: &text}.Clean()
 	return text, err
