@@ -57,6 +57,8 @@ func (o operation) body() any {
 	switch {
 	case o.method == "POST" && strings.HasSuffix(o.path, "/changes"):
 		return map[string]any{"version": 1, "change": []any{4, []any{0, "!"}}, "key": "k"}
+	case strings.HasSuffix(o.path, "/merge"):
+		return map[string]any{"version": 1, "base": "", "edits": []any{map[string]any{"change": []any{[]any{0, "!"}}, "key": "late"}}}
 	case strings.HasSuffix(o.path, "/move"):
 		return map[string]any{"parentId": nil}
 	case strings.HasSuffix(o.path, "/owner"):
