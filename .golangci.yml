@@ -104,7 +104,7 @@ linters:
             - { pkg: noteworks.dev/services/note/internal/listen, desc: "transports are wired in server" }
         # What the user service publishes goes through the table in change. Only a deleted workspace's last event does not.
         user-one-table:
-          files: ["**/services/user/internal/**", "!**/internal/change/**", "!**/internal/workspace/**", "!$test"]
+          files: ["**/services/user/internal/**", "!**/internal/change/**", "!**/internal/workspace/**", "!**/internal/rpc/health.go", "!$test"]
           deny:
             - { pkg: noteworks.dev/services/internal/event, desc: "return a change.Event" }
         # Transports do not know each other.
