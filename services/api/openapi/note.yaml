@@ -14,9 +14,27 @@ paths:
         - name: q
           in: query
           description: >-
-            Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. At most 1,000 are found; for
-            those who see more than 2,000 notes the newest 100, and up to 50 whose titles begin with the words.
+            Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than
+            2,000 notes, the newest 500 with all words are ranked, and as many with the words in their titles.
           schema: { type: string, maxLength: 200 }
+        - name: match
+          in: query
+          description: >-
+            all: a note has every word of `q`. best: notes with all words come first, then those with the rarest. It also finds other forms of a
+            word and archived notes, corrects typing mistakes, and understands `"a phrase"` and `-word`.
+          schema: { type: string, enum: [all, best], x-enum-varnames: [MatchAll, MatchBest], default: all }
+        - name: author
+          in: query
+          description: Only notes that this person (id) has created.
+          schema: { type: string }
+        - name: changedSince
+          in: query
+          description: Only notes whose last change was at this time or later.
+          schema: { type: string, format: date-time }
+        - name: changedBefore
+          in: query
+          description: Only notes whose last change was before this time.
+          schema: { type: string, format: date-time }
         - name: tag
           in: query
           schema: { type: string, maxLength: 64 }
@@ -851,7 +869,7 @@ components:
       properties:
         id: { type: string }
         title: { type: string }
-        excerpt: { type: string, description: "The first 200 characters of the body; in a search, around the hit." }
+        excerpt: { type: string, description: "The first 200 characters of the body; in a search, of the best passage." }
         tags: { type: array, items: { type: string } }
         version: { type: integer, format: int32 }
         owner: { $ref: "common.yaml#/components/schemas/Who" }
@@ -868,6 +886,22 @@ components:
         hasChildren: { type: boolean, description: One sees a note below it. }
         createdBy: { $ref: "common.yaml#/components/schemas/Who" }
         path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: "In a search: the notes above it, the highest first." }
+        hit: { $ref: "#/components/schemas/Hit" }
+    Hit:
+      description: What a search has found in a note. Words are in lower case and without accents.
+      type: object
+      required: [words, missingWords]
+      properties:
+        words: { type: array, items: { type: string }, description: The words as the title and the best passage have them. }
+        missingWords: { type: array, items: { type: string }, description: "With `match=best`: the words of `q` that the note lacks." }
+        line: { type: integer, description: "The best passage, counted from 1. Missing if the body has none of the words." }
+        heading: { type: string, description: The nearest heading at the passage or above it. }
+    Correction:
+      type: object
+      required: [typed, used]
+      properties:
+        typed: { type: string }
+        used: { type: string }
     Path:
       type: object
       required: [items]
@@ -921,6 +955,7 @@ components:
       properties:
         items: { type: array, items: { $ref: "#/components/schemas/NoteItem" } }
         nextCursor: { type: [string, "null"] }
+        corrections: { type: array, items: { $ref: "#/components/schemas/Correction" }, description: "With `match=best`: words that found nothing, and those that were used instead." }
     NewNote:
       type: object
       additionalProperties: false

@@ -18,7 +18,7 @@ func (w *world) seeds(owner *person, count int) {
 		case when i % 100 = 99 then now() end`+all, owner.workspace, owner.id, count)
 	w.db.Exec(w.t, owned)
 	w.db.Exec(w.t, `insert into note_tags select $1, `+id+`, 'rare', 'rare'`+all+` where i % 50 = 49 and $2::uuid is not null`, owner.workspace, owner.id, count)
-	w.db.Exec(w.t, `insert into note_search select $1, `+id+`, 1, i::text, to_tsvector('simple', 'often' || case when i % 10 = 0 then ' usual' else '' end ||
+	w.db.Exec(w.t, `insert into note_search select $1, `+id+`, 1, i::text, to_tsvector('simple', i || ' often' || case when i % 10 = 0 then ' usual' else '' end ||
 		case when i % 500 = 0 then ' rare' else '' end || case when i >= $3 - 1000 then ' former' else '' end), now() - make_interval(secs => i / 2)`+all+
 		` where $2::uuid is not null`, owner.workspace, owner.id, count)
 	w.db.Exec(w.t, `analyze`)
@@ -96,7 +96,7 @@ func (p *person) pagesThrough(query string) []string {
 	return all
 }
 
-// For people who see few notes, up to 1,000 hits are ranked; for others, the newest 100.
+// For people who see few notes, all hits are ranked; for others, the newest 500.
 func TestSearchIsCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
@@ -121,10 +121,10 @@ func TestSearchIsCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 		ranked int
 		sees   func(i int) bool
 	}{
-		{"few", few, 1000, func(i int) bool { return i%100 < 2 && i%500 != 1 }},
-		{"every third", much, 100, func(i int) bool { return i%3 == 0 && i%500 != 1 }},
-		{"old ones", old, 100, func(i int) bool { return i >= 8500 && i%500 != 1 }},
-		{"all", owner, 100, func(int) bool { return true }},
+		{"few", few, count, func(i int) bool { return i%100 < 2 && i%500 != 1 }},
+		{"every third", much, 500, func(i int) bool { return i%3 == 0 && i%500 != 1 }},
+		{"old ones", old, 500, func(i int) bool { return i >= 8500 && i%500 != 1 }},
+		{"all", owner, 500, func(int) bool { return true }},
 	} {
 		for word, has := range words {
 			t.Run(c.name+", "+word, func(t *testing.T) {

@@ -67,7 +67,7 @@ func (s *session) search() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return s.list(ctx, a, url.Values{"q": {words}, "below": {id}}, l)
+			return s.list(ctx, a, url.Values{"q": {words}, "match": {"best"}, "below": {id}}, l)
 		}),
 	}
 	l.flags(c)

@@ -28,9 +28,17 @@ const chunk = 50_000
 
 // document is the SQL for the search document of a note in lower case. It must equal the service's
 // own; the first note is used to check this.
-const document = `setweight(to_tsvector('simple', s.title), 'A') || setweight(to_tsvector('simple', s.tag), 'B') || setweight(to_tsvector('simple', s.body), 'C')
-	|| array_to_tsvector(array(select '#' || s.tag union select substr(s.tag, 2) union select '~' || substr(word, i)
-		from unnest(tsvector_to_array(to_tsvector('simple', s.title || ' ' || s.tag || ' ' || s.body))) word, generate_series(2, length(word) - 1) i))`
+const document = `(select (text.doc::text || ' ' || string_agg(more.term, ' '))::tsvector from (
+	select setweight(to_tsvector('simple', s.title), 'A') || setweight(to_tsvector('simple', s.tag), 'B') || setweight(to_tsvector('simple', s.body), 'C') as doc
+) text, lateral (
+	select '#' || s.tag union all select substr(s.tag, 2)
+	union all select '~' || substr(lexeme, i) from unnest(text.doc), generate_series(2, length(lexeme) - 1) i
+	union all select 'T' || lexeme from unnest(text.doc) where weights[1] = 'A'
+	union all select unnest(array[stem || ':' || place || weight, case when weight = 'A' then 'T' || stem end])
+	from unnest(text.doc), unnest(positions, weights) p (place, weight),
+		unnest(array['E' || (ts_lexize('english_stem', lexeme))[1], 'G' || (ts_lexize('german_stem', lexeme))[1]]) stem
+	where weight <> 'B'
+) more (term) group by text.doc)`
 
 // Fill creates the notes: the first through the API, the others by copying its rows in all tables,
 // including the search index. If there are many, the two search indexes are created afterwards, as

@@ -23,8 +23,9 @@ type paging struct {
 func (p paging) limit() *int { return new(cmp.Or(p.Limit, pageSize)) }
 
 type searchInput struct {
-	Query string `json:"query" jsonschema:"Words that must all occur."`
+	Query string `json:"query" jsonschema:"Words or a question. Notes with all words come first. Use double quotes for a phrase, and -word to exclude."`
 	Below string `json:"below,omitempty" jsonschema:"Only this note (id) and those below it."`
+	Tag   string `json:"tag,omitempty"`
 	paging
 }
 
@@ -37,6 +38,8 @@ type listInput struct {
 type noteList struct {
 	Notes      []listedNote `json:"notes"`
 	NextCursor *string      `json:"nextCursor,omitempty"`
+	// Corrected has the word that was searched for in place of each that found nothing.
+	Corrected map[string]string `json:"corrected,omitempty"`
 }
 
 type listedNote struct {
@@ -47,13 +50,19 @@ type listedNote struct {
 	Tags        []string `json:"tags,omitempty"`
 	Parent      note.ID  `json:"parent,omitempty"`
 	HasChildren bool     `json:"hasChildren,omitempty"`
+	Archived    bool     `json:"archived,omitempty"`
+	// Section is the heading above the excerpt of a hit.
+	Section      string   `json:"section,omitempty"`
+	MissingWords []string `json:"missingWords,omitempty"`
 }
 
 func (t *Tools) searchNotes(ctx context.Context, actor note.Actor, in searchInput) (noteList, error) {
 	if strings.TrimSpace(in.Query) == "" {
 		return noteList{}, errs.Invalid("invalid-q", "Give words to search for, or use list_notes.")
 	}
-	return t.list(ctx, actor, noterest.ListNotesParams{Q: &in.Query, Below: given(in.Below), Limit: in.limit(), Cursor: given(in.Cursor)})
+	return t.list(ctx, actor, noterest.ListNotesParams{
+		Q: &in.Query, Match: new(noterest.MatchBest), Below: given(in.Below), Tag: given(in.Tag), Limit: in.limit(), Cursor: given(in.Cursor),
+	})
 }
 
 func (t *Tools) listNotes(ctx context.Context, actor note.Actor, in listInput) (noteList, error) {
@@ -66,11 +75,19 @@ func (t *Tools) list(ctx context.Context, actor note.Actor, params noterest.List
 		return noteList{}, err
 	}
 	page, err := t.Search.List(ctx, actor, selection)
-	out := noteList{Notes: []listedNote{}, NextCursor: list.Cursor(page.Next)}
+	out := noteList{Notes: []listedNote{}, NextCursor: list.Cursor(page.Next), Corrected: map[string]string{}}
 	for _, i := range page.Items {
-		out.Notes = append(out.Notes, listedNote{
+		n := listedNote{
 			ID: i.ID, Title: i.Title, Excerpt: i.Excerpt, UpdatedAt: stamp(i.UpdatedAt), Tags: i.Tags, Parent: i.Parent, HasChildren: i.HasChildren,
-		})
+			Archived: i.Marks.Archived,
+		}
+		if i.Hit != nil {
+			n.Section, n.MissingWords = i.Hit.Heading, i.Hit.Missing
+		}
+		out.Notes = append(out.Notes, n)
+	}
+	for _, c := range page.Corrections {
+		out.Corrected[c.Typed] = c.Used
 	}
 	return out, err
 }

@@ -2,7 +2,6 @@ package mcp
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -96,36 +95,19 @@ func (out *noteText) show(text, section string, offset int) error {
 	return nil
 }
 
-var (
-	headingLine = regexp.MustCompile(`^ {0,3}(#{1,6})[ \t]+(.*?)(?:[ \t]+#+)?\s*$`)
-	fenceLine   = regexp.MustCompile("^ {0,3}(```+|~~~+)")
-)
-
 // headings returns those of a text, except in blocks of code.
 func headings(text string) (all []heading) {
-	var (
-		at    int
-		fence string
-		open  []int // the sections that have not ended, the deepest last
-	)
-	for line := range strings.Lines(text) {
-		from := at
-		at += len(line)
-		if marks := fenceLine.FindStringSubmatch(line); marks != nil && fence == "" {
-			fence = marks[1]
-		} else if marks != nil && strings.HasPrefix(marks[1], fence) {
-			fence = ""
-		}
-		found := headingLine.FindStringSubmatch(line)
-		if found == nil || fence != "" {
+	var open []int // the sections that have not ended, the deepest last
+	for line := range note.Lines(text) {
+		level, from := line.Level, line.Offset
+		if level == 0 {
 			continue
 		}
-		level := len(found[1])
 		for ; len(open) > 0 && all[open[len(open)-1]].Level >= level; open = open[:len(open)-1] {
 			all[open[len(open)-1]].to = from
 		}
 		open = append(open, len(all))
-		all = append(all, heading{Section: len(all) + 1, Level: level, Heading: note.Beginning(found[2], note.ExcerptLength), from: from, to: len(text)})
+		all = append(all, heading{Section: len(all) + 1, Level: level, Heading: line.Heading, from: from, to: len(text)})
 	}
 	return all
 }

@@ -129,6 +129,9 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, 
 	l := List{Name: "notes", Actor: actor, Of: []string{name, note.TagKey(q.Tag), q.Words}}
 	err := inTree(&q, &l, p)
 	if err == nil {
+		err = filters(&q, &l, p)
+	}
+	if err == nil {
 		q.Window, err = Window(p.Cursor, p.Limit, l)
 	}
 	return q, l, err
@@ -149,6 +152,29 @@ func inTree(q *search.Selection, l *List, p noterest.ListNotesParams) (err error
 		l.Of = append(l.Of, strconv.FormatBool(*p.ForGroup))
 	}
 	return err
+}
+
+// filters reads how words must match, and who changed the notes when.
+func filters(q *search.Selection, l *List, p noterest.ListNotesParams) error {
+	if p.Match != nil && *p.Match != noterest.MatchAll {
+		if *p.Match != noterest.MatchBest {
+			return errs.Invalid("invalid-match", "A match is all or best.").WithField("match")
+		}
+		q.Best, l.Of = true, append(l.Of, "best")
+	}
+	if p.Author != nil {
+		if !Canonical(*p.Author) {
+			return errs.Invalid("invalid-author", "An author is a person's id.").WithField("author")
+		}
+		q.Author, l.Of = note.PersonID(*p.Author), append(l.Of, "author", *p.Author)
+	}
+	if p.ChangedSince != nil {
+		q.Since, l.Of = *p.ChangedSince, append(l.Of, "since", p.ChangedSince.UTC().String())
+	}
+	if p.ChangedBefore != nil {
+		q.Before, l.Of = *p.ChangedBefore, append(l.Of, "before", p.ChangedBefore.UTC().String())
+	}
+	return nil
 }
 
 func viewNamed(name string) (search.View, bool) {

@@ -33,6 +33,12 @@ func itemJSON(i search.Item) noterest.NoteItem {
 	if len(i.Path) > 0 {
 		item.Path = new(each(i.Path, titleJSON))
 	}
+	if h := i.Hit; h != nil {
+		item.Hit = &noterest.Hit{Words: notNull(h.Words), MissingWords: notNull(h.Missing), Heading: present(h.Heading)}
+		if h.Line > 0 {
+			item.Hit.Line = &h.Line
+		}
+	}
 	return item
 }
 
@@ -62,12 +68,12 @@ func roleJSON[T ~string](r note.Role) *T {
 	return new(T(r.String()))
 }
 
-// present returns nil for the empty id.
-func present(id note.ID) *string {
-	if id == "" {
+// present returns nil for the empty text.
+func present[T ~string](text T) *string {
+	if text == "" {
 		return nil
 	}
-	return new(string(id))
+	return new(string(text))
 }
 
 func shareJSON(actor note.Actor) func(share.Share) noterest.Share {

@@ -26,7 +26,11 @@ func (a *API) ListNotes(ctx context.Context, r noterest.ListNotesRequestObject) 
 	if err != nil {
 		return nil, err
 	}
-	return noterest.ListNotes200JSONResponse{Items: each(page.Items, itemJSON), NextCursor: l.Cursor(page.Next)}, nil
+	list := noterest.ListNotes200JSONResponse{Items: each(page.Items, itemJSON), NextCursor: l.Cursor(page.Next)}
+	if len(page.Corrections) > 0 {
+		list.Corrections = new(each(page.Corrections, func(c search.Correction) noterest.Correction { return noterest.Correction(c) }))
+	}
+	return list, nil
 }
 
 // CreateNote is POST /api/v1/notes.

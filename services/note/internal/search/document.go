@@ -1,52 +1,72 @@
 package search
 
 import (
+	"slices"
 	"strconv"
 	"strings"
+
+	"noteworks.dev/services/note/internal/note"
 )
 
 const (
-	// maxDocument limits a tsvector, in bytes: PostgreSQL refuses one over 1 MB. The rest of a longer
-	// note is not found.
-	maxDocument = 512 << 10
+	// maxDocument limits the terms and positions of a tsvector, in bytes: PostgreSQL refuses 1 MiB.
+	maxDocument = 1<<20 - 1<<10
+	// maxTermsWithParts is the number of terms from which no more parts of words are added. Each term is an
+	// entry of the index, and is written again whenever the note changes.
+	maxTermsWithParts = 40_000
 	// maxPlaces is how often one term counts towards the rank. PostgreSQL keeps 255.
 	maxPlaces = 32
-	// maxPosition is PostgreSQL's.
+	// maxPosition is PostgreSQL's. Later words have no position, and count once.
 	maxPosition = 16383
 )
 
-// inner marks a term that is the end of a word. Short queries, which look for beginnings, do not
-// find it.
-const inner = "~"
+const (
+	// inner marks a term that is the end of a word. Short queries, which look for beginnings, do not find it.
+	inner = "~"
+	// inTitle marks a term of the title. The index cannot tell weights apart without reading each hit.
+	inTitle = "T"
+)
 
-// Document returns the tsvector of a note, as a literal. The title has the largest weight (A), then
-// the tags (B), the body (C) and comments (D). Literals and parts of words have no position, and so the
-// smallest.
+// Document returns the tsvector of a note, as a literal. Weights tell the title (A), tags and headings (B),
+// the body (C) and comments (D) apart. Literals and parts of words have no position, and count once. What is added last is left out of a note that is too long.
 func Document(title string, tags []string, body string, comments ...string) string {
 	d := document{terms: map[string]*term{}}
 	d.add('A', title)
+	titled := slices.Clone(d.order)
 	for _, tag := range tags {
 		d.add('B', "#"+tag)
 	}
-	d.add('C', body)
+	for line := range note.Lines(body) {
+		if line.Level > 0 {
+			d.add('B', line.Text) // so it counts twice
+		}
+		d.add('C', line.Text)
+	}
 	for _, comment := range comments {
 		d.add('D', comment)
 	}
-	d.addParts()
+	words := slices.Clone(d.order)
+	spoken := languagesOf(func(word string) bool { return d.terms[word] != nil })
+	d.addTitle(titled, spoken)
+	for _, text := range d.literals {
+		d.term(cut(text))
+	}
+	d.addStems(words, spoken)
+	d.addParts(words)
 	return d.literal()
 }
 
 type document struct {
 	terms    map[string]*term
 	order    []*term
+	literals []string
 	position int
 	size     int
 }
 
 type term struct {
 	text   string
-	word   bool
-	code   bool // a short literal with a digit
+	word   bool // not a pair of characters
 	places []place
 }
 
@@ -55,41 +75,41 @@ type place struct {
 	weight   byte
 }
 
-func (d *document) full() bool { return d.size >= maxDocument }
-
 func (d *document) add(weight byte, text string) {
 	runs(Fold(text), func(run string, unspacedScript bool) bool {
 		if unspacedScript {
 			for at := range run {
 				d.put(weight, first(2, run[at:]), false) // the last stands alone, so that each begins a term
 			}
-			return !d.full()
+			return true
 		}
 		for word := range wordsIn(run) {
 			d.put(weight, cut(word), true)
 		}
 		if text := literal(run); text != "" {
-			for _, part := range within(text) {
-				d.mention(part)
-			}
-			if t := d.terms[text]; t != nil && isCode(text) {
-				t.code = true
-			}
+			d.literals = append(d.literals, text)
 		}
-		return !d.full()
+		return true
 	})
 }
 
 // term returns the term of a text, or nil if the document is full.
 func (d *document) term(text string) *term {
 	t := d.terms[text]
-	if t == nil && !d.full() {
+	if t == nil && d.reserve(len(text)) {
 		t = &term{text: text}
 		d.terms[text] = t
 		d.order = append(d.order, t)
-		d.size += len(text) + 8
 	}
 	return t
+}
+
+func (d *document) reserve(bytes int) bool {
+	if d.size+bytes > maxDocument {
+		return false
+	}
+	d.size += bytes
+	return true
 }
 
 func (d *document) put(weight byte, text string, word bool) {
@@ -98,31 +118,69 @@ func (d *document) put(weight byte, text string, word bool) {
 		return
 	}
 	t.word = word
-	d.position = min(d.position+1, maxPosition)
-	if len(t.places) < maxPlaces {
-		t.places = append(t.places, place{d.position, weight})
-		d.size += 2
+	if d.position < maxPosition {
+		d.position++
+		d.place(t, place{d.position, weight})
 	}
 }
 
-// mention adds a term without a position.
-func (d *document) mention(text string) { d.term(text) }
+func (d *document) place(t *term, p place) {
+	size := 2
+	if len(t.places) == 0 {
+		size += 3 // their number, and padding
+	}
+	if len(t.places) < maxPlaces && d.reserve(size) {
+		t.places = append(t.places, p)
+	}
+}
 
-// addParts adds the ends of all words and codes, after everything else: a long note is found by its words
-// first.
-func (d *document) addParts() {
-	for _, t := range d.order[:len(d.order):len(d.order)] {
-		if t.word || t.code {
-			for _, part := range partsOfCode(t.text) {
-				d.mention(part)
+func (d *document) addTitle(words []*term, spoken []*language) {
+	for _, t := range words {
+		d.term(inTitle + t.text)
+		for _, l := range spoken {
+			if stem := l.stem(t.text); stem != "" {
+				d.term(inTitle + stem)
 			}
 		}
+	}
+}
+
+// addStems adds a term for all forms of each word, at their places.
+func (d *document) addStems(words []*term, spoken []*language) {
+	for _, t := range words {
+		for _, l := range spoken {
+			if stem := l.stem(t.text); stem != "" && d.term(stem) != nil {
+				for _, p := range t.places {
+					d.place(d.terms[stem], p)
+				}
+			}
+		}
+	}
+}
+
+// addParts adds the ends of literals, codes and words.
+func (d *document) addParts(words []*term) {
+	add := func(parts ...string) bool {
+		for _, part := range parts {
+			d.term(part)
+		}
+		return len(d.order) < maxTermsWithParts
+	}
+	for _, text := range d.literals {
+		if !add(within(text)...) || !add(partsOfCode(text)...) {
+			return
+		}
+	}
+	for _, t := range words {
 		if !t.word {
 			continue
 		}
+		if !add(partsOfCode(t.text)...) {
+			return
+		}
 		word := []rune(t.text)
 		for i := 1; i <= len(word)-minEnd; i++ {
-			d.mention(inner + string(word[i:]))
+			add(inner + string(word[i:]))
 		}
 	}
 }

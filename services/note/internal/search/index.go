@@ -145,8 +145,12 @@ type Reindex struct {
 	After note.ID `json:"after,omitempty"`
 }
 
-// Kind implements job.Job.
-func (Reindex) Kind() string { return "reindex" }
+// Kind implements job.Job. It changes with the rules, so that a replica of the release before, which
+// still runs during an upgrade, does not do the job by its own.
+func (Reindex) Kind() string { return "reindex-2" }
+
+// KindAliases makes River run the jobs that earlier releases have left.
+func (Reindex) KindAliases() []string { return []string{"reindex"} }
 
 // Queue implements job.Job.
 func (Reindex) Queue() string { return postgres.SlowQueue }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -20,7 +21,7 @@ type Notes struct{ DB *postgres.DB }
 // View selects a list of notes.
 type View uint8
 
-// Archived notes appear only in ViewArchived and, if pinned, in ViewPinned.
+// Archived notes appear only in ViewArchived, in ViewPinned if they are pinned, and with Selection.Best.
 const (
 	ViewAll      View = iota // all visible notes
 	ViewMine                 // the actor's own notes
@@ -35,6 +36,12 @@ type Selection struct {
 	View  View
 	Tag   string // in any spelling; "" for all
 	Words string // full-text search; "" lists by time, and siblings in their order
+	// Best is for people: see ParseBest. It corrects typing mistakes, and finds archived notes too.
+	Best bool
+	// Author has created the notes.
+	Author note.PersonID
+	// The last change was at Since or later, and before Before. Each may be zero.
+	Since, Before time.Time
 	// Parent selects the children of a note, and Top the notes without a parent that the actor sees.
 	Parent note.ID
 	Top    bool
@@ -50,40 +57,58 @@ type Item struct {
 	note.Access
 	Excerpt string
 	Shared  bool // with others than the owner
-	// Path has the notes above a hit of a search.
-	Path []access.Title
+
+	// Only the hits of a search have these.
+	Path []access.Title // the notes above it
+	Hit  *Match
+}
+
+// Page is a part of a list, or of the hits of a search.
+type Page struct {
+	note.Page[Item]
+	Corrections []Correction
 }
 
 // List returns a page of the selected notes that the actor sees.
-func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (note.Page[Item], error) {
-	words := Parse(sel.Words)
-	if sel.Words != "" && words.Empty() {
-		return note.Page[Item]{}, nil // spaces only
+func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (Page, error) {
+	parse := Parse
+	if sel.Best {
+		parse = ParseBest
 	}
-	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (note.Page[Item], error) {
+	words := parse(sel.Words)
+	if sel.Words != "" && words.Empty() {
+		return Page{}, nil // spaces only
+	}
+	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Page, error) {
 		l := lister{tx: tx, person: actor.Person, restrictions: actor.Restrictions, Selection: sel, words: words}
 		l.Below = cmp.Or(l.Below, actor.Restrictions.Below)
 		if err := l.checkTree(actor); err != nil {
-			return note.Page[Item]{}, err
+			return Page{}, err
 		}
-		find := l.byTime
-		if !words.Empty() {
-			find = l.byRank
-		} else if l.ofSiblings() {
-			find = l.byPlace
+		if words.Empty() {
+			return l.list()
 		}
-		found, err := find()
-		if err != nil {
-			return note.Page[Item]{}, err
-		}
-		page := note.PageOf(found, sel.Limit, func(p note.Position) (string, note.Position) { return p.ID, p })
-		items, err := l.read(page.Items)
-		return note.Page[Item]{Items: items, Next: page.Next}, err
+		return l.search()
 	})
 	if err != nil {
 		return page, fmt.Errorf("list notes: %w", err)
 	}
 	return page, nil
+}
+
+func (l lister) list() (page Page, err error) {
+	find := l.byTime
+	if l.ofSiblings() {
+		find = l.byPlace
+	}
+	found, err := find()
+	if err != nil {
+		return page, err
+	}
+	ids := note.PageOf(found, l.Limit, func(p note.Position) (string, note.Position) { return p.ID, p })
+	page.Next = ids.Next
+	page.Items, err = l.read(ids.Items, note.ExcerptLength, func(i *Item) { i.Excerpt = i.Body })
+	return page, err
 }
 
 // lister finds a page. It can start from the workspace's newest notes, or from the candidates: the notes
@@ -112,18 +137,18 @@ func (l lister) byTime() ([]note.Position, error) {
 	if err != nil || len(found) > l.Limit {
 		return found, err
 	}
-	from, few, err := l.candidates(fewNotes)
+	from, count, err := l.candidates(fewNotes)
 	if err != nil {
 		return nil, err
 	}
-	if !few {
+	if count > fewNotes {
 		if found, err = l.amongNewest(secondLook); err != nil || len(found) > l.Limit {
 			return found, err
 		}
 	}
 	var args postgres.Args
 	return l.positions(`-- SELECT notes
-select n.id, n.updated_at, 0::real from (select distinct id from (`+from(&args)+`) c) c,
+select n.id, n.updated_at from (select distinct id from (`+from(&args)+`) c) c,
 	lateral (select n.id, n.updated_at from notes n where n.id = c.id and `+l.listed(&args)+` and `+l.selected(&args)+` offset 0) n`+
 		newestFirst+args.Add(l.Limit+1), args)
 }
@@ -133,13 +158,13 @@ const newestFirst = ` order by n.updated_at desc, n.id desc limit `
 func (l lister) amongNewest(notes int) ([]note.Position, error) {
 	var args postgres.Args
 	return l.positions(`-- SELECT notes
-select n.id, n.updated_at, 0::real
-from (select n.id, n.updated_at, n.owner_id from notes n where `+l.listed(&args)+newestFirst+strconv.Itoa(notes)+`) n
+select n.id, n.updated_at
+from (select n.id, n.updated_at, n.owner_id, n.created_by from notes n where `+l.listed(&args)+newestFirst+strconv.Itoa(notes)+`) n
 where `+l.selected(&args)+newestFirst+args.Add(l.Limit+1), args)
 }
 
 func (l lister) positions(statement string, args postgres.Args) ([]note.Position, error) {
-	return postgres.Rows(l.tx, func(s postgres.Scanner) (p note.Position, err error) { return p, s.Scan(&p.ID, &p.At, &p.Rank) }, statement, args...)
+	return postgres.Rows(l.tx, func(s postgres.Scanner) (p note.Position, err error) { return p, s.Scan(&p.ID, &p.At) }, statement, args...)
 }
 
 // listed returns the condition on a note n that an index by time can answer.
@@ -147,6 +172,12 @@ func (l lister) listed(args *postgres.Args) string {
 	condition := "n.trashed_at is null"
 	if l.View == ViewTrash {
 		condition = inTrashOf(args.Add(l.person))
+	}
+	if !l.Since.IsZero() {
+		condition += " and n.updated_at >= " + args.Add(l.Since)
+	}
+	if !l.Before.IsZero() {
+		condition += " and n.updated_at < " + args.Add(l.Before)
 	}
 	if l.After != nil && l.words.Empty() {
 		condition += " and (n.updated_at, n.id) < (" + args.Add(l.After.At) + "::timestamptz, " + args.Add(l.After.ID) + "::uuid)"
@@ -158,6 +189,9 @@ func (l lister) listed(args *postgres.Args) string {
 func (l lister) selected(args *postgres.Args) string {
 	person := args.Add(l.person)
 	condition := "n.id not in (" + marked(person, "archived") + ")"
+	if l.words.best && !l.words.Empty() {
+		condition = "true"
+	}
 	switch l.View {
 	case ViewMine:
 		condition += " and n.owner_id = " + person
@@ -170,6 +204,9 @@ func (l lister) selected(args *postgres.Args) string {
 	case ViewTrash:
 		condition = "true"
 	case ViewAll:
+	}
+	if l.Author != "" {
+		condition += " and coalesce(n.created_by, n.owner_id) = " + args.Add(l.Author)
 	}
 	if l.Tag != "" {
 		condition += " and (select true from note_tags t where t.note_id = n.id and t.tag_key = " + args.Add(note.TagKey(l.Tag)) + ")"
@@ -188,8 +225,9 @@ func marked(person, as string) string {
 // source returns a query for notes (id) among which all selected ones are.
 type source func(*postgres.Args) string
 
-// candidates returns a source with up to so many notes, if there is one, and otherwise a larger one.
-func (l lister) candidates(most int) (from source, few bool, err error) {
+// candidates returns a source with up to so many notes, if there is one, and otherwise a larger one. It
+// counts them up to one more.
+func (l lister) candidates(most int) (from source, count int, err error) {
 	sources := append(l.ofTree(), l.ofView)
 	if l.Tag != "" {
 		sources = append(sources, func(args *postgres.Args) string {
@@ -198,12 +236,12 @@ func (l lister) candidates(most int) (from source, few bool, err error) {
 	}
 	for _, from = range sources {
 		var args postgres.Args
-		few, _, err = postgres.Row(l.tx, postgres.Value[bool], fmt.Sprintf(`select count(*) <= %d from (%s limit %d) c`, most, from(&args), most+1), args...)
-		if err != nil || few {
+		count, _, err = postgres.Row(l.tx, postgres.Value[int], fmt.Sprintf(`select count(*) from (%s limit %d) c`, from(&args), most+1), args...)
+		if err != nil || count <= most {
 			break
 		}
 	}
-	return from, few, err
+	return from, count, err
 }
 
 func (l lister) ofView(args *postgres.Args) string {
@@ -224,33 +262,24 @@ func (l lister) ofView(args *postgres.Args) string {
 	return access.NotesOf(person, access.Any)
 }
 
-// excerptWithin is how many characters of the body are searched for an excerpt. If they do not contain
-// the words, the excerpt is the beginning.
-const excerptWithin = 10_000
-
-// read returns notes in this order, without those that the person has lost a moment ago.
-func (l lister) read(ids []string) ([]Item, error) {
+// read returns notes in this order, without those that the person has lost a moment ago. excerpt gets each
+// with the first length characters of its body, which it then loses.
+func (l lister) read(ids []string, length int, excerpt func(*Item)) ([]Item, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	length := note.ExcerptLength
-	if !l.words.Empty() {
-		length = excerptWithin
-	}
 	items, err := postgres.Rows(l.tx, func(s postgres.Scanner) (i Item, err error) {
-		err = access.Scan(s, &i.Access, &i.Shared)
-		l.restrictions.Narrow(&i.Access)
-		if i.Excerpt, i.Body = i.Body, ""; !l.words.Empty() {
-			i.Excerpt = Excerpt(i.Excerpt, l.words, note.ExcerptLength)
+		if err := access.Scan(s, &i.Access, &i.Shared); err != nil {
+			return i, err
 		}
-		return i, err
+		l.restrictions.Narrow(&i.Access)
+		excerpt(&i)
+		i.Body = ""
+		return i, nil
 	}, `-- SELECT notes
 select `+access.NoteColumns("left(n.body, $3)")+`, `+access.ViewColumns("$2")+`, `+access.IsShared("n.id")+`
 from unnest($1::uuid[]) with ordinality page (id, at), lateral (select * from notes where id = page.id offset 0) n order by page.at`, ids, l.person, length)
-	if err != nil {
-		return nil, err
-	}
-	return l.withPaths(slices.DeleteFunc(items, func(i Item) bool { return i.May(note.ToReadTrashed) != nil }))
+	return slices.DeleteFunc(items, func(i Item) bool { return i.May(note.ToReadTrashed) != nil }), err
 }
 
 // TagCount is the number of visible notes with a tag.
@@ -259,7 +288,7 @@ type TagCount struct {
 	Notes int
 }
 
-// maxTagCounts restrictions the list of tags.
+// maxTagCounts limits the list of tags.
 const maxTagCounts = 1_000
 
 // Tags returns the number of visible notes for each tag.

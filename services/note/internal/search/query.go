@@ -1,7 +1,10 @@
 package search
 
 import (
+	"regexp"
+	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -16,90 +19,206 @@ const (
 
 // Query is what somebody looks for.
 type Query struct {
-	// Terms is a tsquery literal; "" if there is nothing to look for.
-	Terms string
-	// Text is the folded text.
-	Text string
+	text  string // folded
+	best  bool   // a note may lack some of the words, and have others in another form
+	words []word
+	// question is set if stop words were left out.
+	question bool
+	// A note must contain all phrases, and none of excludedPhrases and excluded.
+	phrases, excludedPhrases []string
+	excluded                 []word
+}
 
-	seek []string // what an excerpt shows, the most exact first
+// word is a word of a query, a literal, or a pair of characters of a script without spaces.
+type word struct {
+	text string
+	// written is the tsquery that finds it as it is written, also as a part of a word.
+	written string
+	stems   stems
+	// required is set for the words of a phrase.
+	required bool
+	// repeats is how often the query has it again.
+	repeats int
 }
 
 // Parse reads what somebody typed. A note must contain all of it. The last word may be incomplete,
 // and so may the others.
 func Parse(text string) Query {
-	q := Query{Text: Fold(text)}
-	var (
-		terms, symbols []string
-		ends           = map[int]string{} // short words, by their place in terms
-	)
-	runs(q.Text, func(run string, unspacedScript bool) bool {
-		if unspacedScript {
-			q.seek = append(q.seek, cut(run))
-			terms = append(terms, pairs([]rune(run))...)
-			return len(terms) < maxTerms
-		}
-		exact := literal(run)
-		switch {
-		case !strings.ContainsFunc(run, inWord): // a dash or a bullet says nothing beside words
-			symbols = append(symbols, quoted(cut(exact))+":*")
-		case exact != "":
-			q.seek = append(q.seek, cut(exact))
-			terms = append(terms, quoted(cut(exact))+":*")
+	folded := Fold(text)
+	words := wordsOf(folded)
+	return Query{text: folded, words: words[:min(len(words), maxTerms)]}
+}
+
+// operators finds "a phrase", -"a phrase" and -word, but not --option or -5.
+var operators = regexp.MustCompile(`(?:^| )(?:(-?)"([^"]+)"|-(\pL\S*))`)
+
+// ParseBest reads a question, or words of which a note should have as many as possible.
+func ParseBest(text string) Query {
+	q := Query{text: Fold(text), best: true}
+	rest := operators.ReplaceAllStringFunc(q.text, func(found string) string {
+		switch parts := operators.FindStringSubmatch(found); {
+		case parts[3] != "" && len(wordsOf(parts[3])) == 1:
+			q.excluded = append(q.excluded, wordsOf(parts[3])...)
+		case parts[3] != "" || parts[1] != "":
+			q.excludedPhrases = append(q.excludedPhrases, spaced(parts[2]+parts[3]))
 		default:
-			for word := range wordsIn(run) {
-				q.seek = append(q.seek, cut(word))
-				if utf8.RuneCountInString(word) == minEnd {
-					ends[len(terms)] = word
-				}
-				terms = append(terms, anywhere(word))
+			q.phrases = append(q.phrases, spaced(parts[2]))
+			for _, w := range wordsOf(parts[2]) {
+				w.required = true
+				q.words = append(q.words, w)
 			}
 		}
-		return len(terms) < maxTerms
+		return " "
 	})
-	for i, word := range ends {
-		if i < len(terms)-1 {
-			terms[i] = "(" + terms[i] + " | " + quoted(inner+word) + ")"
+	// "IT" is an abbreviation.
+	typed := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) })
+	all := wordsOf(rest)
+	telling := slices.DeleteFunc(slices.Clone(all), func(w word) bool {
+		return isStopWord(w.text) && (len(w.text) == 1 || !slices.Contains(typed, strings.ToUpper(w.text)))
+	})
+	if len(telling)+len(q.words) == 0 {
+		telling = all
+	}
+	q.question = len(telling) < len(all)
+	for _, w := range telling {
+		if at := slices.IndexFunc(q.words, func(known word) bool { return known.text == w.text }); at >= 0 {
+			q.words[at].repeats++
+		} else {
+			q.words = append(q.words, w)
 		}
 	}
-	if len(terms) == 0 {
-		terms = symbols
+	if q.Empty() { // there is nothing to exclude from: "-rf" is what somebody looks for
+		q = Parse(text)
+		q.best = true
+		return q
 	}
-	q.Terms = strings.Join(terms[:min(len(terms), maxTerms)], " & ")
+	q.words = q.words[:min(len(q.words), maxTerms)]
+	q.text = strings.Join(strings.Fields(strings.Join(q.phrases, "")+rest), " ")
 	return q
 }
 
-// anywhere finds a word by its beginning, and a longer part also inside a word.
-func anywhere(word string) string {
-	begins := quoted(cut(word)) + ":*"
-	if utf8.RuneCountInString(word) < minPart {
-		return begins
+// wordsOf returns the words of a folded text.
+func wordsOf(folded string) (words []word) {
+	var symbols []word
+	runs(folded, func(run string, unspacedScript bool) bool {
+		exact := cut(literal(run))
+		switch {
+		case unspacedScript:
+			words = append(words, pairs([]rune(run))...)
+		case !strings.ContainsFunc(run, inWord): // a dash or a bullet says nothing beside words
+			symbols = append(symbols, word{text: exact, written: quoted(exact) + ":*"})
+		case exact != "":
+			words = append(words, word{text: exact, written: quoted(exact) + ":*"})
+		default:
+			for text := range wordsIn(run) {
+				words = append(words, plainWord(cut(text)))
+			}
+		}
+		return true
+	})
+	for i, w := range words {
+		if i < len(words)-1 && w.isPlain() && utf8.RuneCountInString(w.text) == minEnd {
+			words[i].written = "(" + w.written + " | " + quoted(inner+w.text) + ")"
+		}
 	}
-	return "(" + begins + " | " + quoted(inner+cut(word)) + ":*)"
+	if len(words) == 0 {
+		return symbols
+	}
+	return words
 }
 
-func pairs(run []rune) []string {
-	if len(run) == 1 {
-		return []string{quoted(string(run)) + ":*"}
+// plainWord finds a word by its beginning, and a longer part also inside a word.
+func plainWord(text string) word {
+	w := word{text: text, written: quoted(text) + ":*", stems: stemsOf(text)}
+	if utf8.RuneCountInString(text) >= minPart {
+		w.written = "(" + w.written + " | " + quoted(inner+text) + ":*)"
 	}
-	all := make([]string, 0, len(run)-1)
+	return w
+}
+
+func (w word) isPlain() bool {
+	return !strings.ContainsFunc(w.text, func(r rune) bool { return isSymbol(r) || unspaced(r) })
+}
+
+func pairs(run []rune) []word {
+	if len(run) == 1 {
+		return []word{{text: string(run), written: quoted(string(run)) + ":*"}}
+	}
+	all := make([]word, 0, len(run)-1)
 	for i := range run[:len(run)-1] {
-		all = append(all, quoted(string(run[i:i+2])))
+		pair := string(run[i : i+2])
+		all = append(all, word{text: pair, written: quoted(pair)})
 	}
 	return all
 }
 
-// Beginning is a LIKE pattern for folded titles that begin with the text.
-func (q Query) Beginning() string { return likeEscape.Replace(q.Text) + "%" }
-
-// Part is a LIKE pattern for folded titles that contain the text.
-func (q Query) Part() string {
-	if utf8.RuneCountInString(q.Text) < minPart {
-		return q.Beginning()
+// orForms returns a tsquery that also finds the forms of the word, whose terms have this mark.
+func (w word) orForms(query, mark string) string {
+	if w.stems == (stems{}) {
+		return query
 	}
-	return "%" + q.Beginning()
+	for _, stem := range w.stems {
+		query += " | " + quoted(mark+stem)
+	}
+	return "(" + query + ")"
 }
 
-// Empty reports whether there is nothing to look for.
-func (q Query) Empty() bool { return q.Terms == "" }
+// inText returns the tsquery that finds a word anywhere in a note.
+func (q Query) inText(w word) string {
+	if !q.best {
+		return w.written
+	}
+	return w.orForms(w.written, "")
+}
 
-var likeEscape = strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`) //nolint:gochecknoglobals // a constant in all but syntax
+// inTitle returns the tsquery that finds a word in a title.
+func (q Query) inTitle(w word) string { return w.orForms(quoted(inTitle+w.text)+":*", inTitle) }
+
+func joined(words []word, operator string, query func(word) string) string {
+	all := make([]string, len(words))
+	for i, w := range words {
+		all[i] = query(w)
+	}
+	return strings.Join(all, " "+operator+" ")
+}
+
+// Terms returns the tsquery for the notes that have all words.
+func (q Query) Terms() string { return joined(q.words, "&", q.inText) }
+
+// Empty reports whether there is nothing to look for.
+func (q Query) Empty() bool { return len(q.words) == 0 }
+
+// spaced returns the words of a folded text between single spaces. So one such text contains another
+// if it has the same words in a row, whatever stands between them.
+func spaced(folded string) string {
+	var b strings.Builder
+	b.WriteByte(' ')
+	space := true
+	for _, r := range folded {
+		alone := unspaced(r)
+		if !space && (alone || !inWord(r)) {
+			b.WriteByte(' ')
+			space = true
+		}
+		if alone || inWord(r) {
+			b.WriteRune(r)
+			if space = alone; alone {
+				b.WriteByte(' ')
+			}
+		}
+	}
+	if !space {
+		b.WriteByte(' ')
+	}
+	return b.String()
+}
+
+// hasPhrases reports whether the texts of a note have all phrases, and none of the excluded ones.
+func (q Query) hasPhrases(texts ...string) bool {
+	for i, text := range texts {
+		texts[i] = spaced(Fold(text))
+	}
+	all := strings.Join(texts, "\n")
+	has := func(phrase string) bool { return strings.Contains(all, phrase) }
+	return !slices.ContainsFunc(q.excludedPhrases, has) && !slices.ContainsFunc(q.phrases, func(phrase string) bool { return !has(phrase) })
+}

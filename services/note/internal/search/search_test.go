@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -48,12 +49,13 @@ func TestDocument(t *testing.T) {
 		want  string
 	}{
 		{"", nil, "", ""},
-		{"Plan", nil, "", "'plan':1A '~lan' '~an'"},
-		{"Go", []string{"B-side"}, "the go", "'go':1A,5C 'b':2B 'side':3B '#b-side' 'b-side' '-side' 'the':4C '~ide' '~de' '~he'"},
-		{"计划书", nil, "", "'计划':1A '划书':2A '书':3A"},
-		{"Go语言", nil, "it's", "'go':1A '语言':2A '言':3A 'it':4C 's':5C"},
-		{"C++", nil, "**C++**, (a.b)!", "'c':1A,2C 'c++' '++' 'a':3C 'b':4C 'a.b' '.b'"},
-		{`a\'b`, nil, "", `'a':1A 'b':2A 'a\\''b' '\\''b'`},
+		{"Plan", nil, "", "'plan':1A 'Tplan' 'TEplan' 'TGplan' 'Eplan':1A 'Gplan':1A '~lan' '~an'"},
+		{"Go", []string{"B-2"}, "# Up\ngo", "'go':1A,6C 'b':2B '2':3B 'up':4B,5C 'Tgo' '#b-2' '#' 'b-2' '-2'"},
+		{"", nil, "计划书", "'计划':1C '划书':2C '书':3C"},
+		{"", nil, "Go语言 it's", "'go':1C '语言':2C '言':3C 'it':4C 's':5C"},
+		{"", nil, "C++ **C++**, (a.b)!", "'c':1C,2C 'a':3C 'b':4C 'c++' 'a.b' '++' '.b'"},
+		{"", nil, `a\'b`, `'a':1C 'b':2C 'a\\''b' '\\''b'`},
+		{"", nil, "it is as we do ups", "'it':1C 'is':2C 'as':3C 'we':4C 'do':5C 'ups':6C 'Eup':6C '~ps'"}, // English only
 	} {
 		if got := Document(c.title, c.tags, c.body); got != c.want {
 			t.Errorf("Document(%q, %q, %q) = %s, want %s", c.title, c.tags, c.body, got, c.want)
@@ -77,7 +79,7 @@ func TestParse(t *testing.T) {
 		"it's 1.2.3": "('it':* | '~it') & 's':* & '1.2.3':*",
 		`a\'b`:       `'a\\''b':*`,
 	} {
-		if got := Parse(in).Terms; got != want {
+		if got := Parse(in).Terms(); got != want {
 			t.Errorf("Parse(%q) = %s, want %s", in, got, want)
 		}
 	}
@@ -91,7 +93,7 @@ func TestEveryPartIsFound(t *testing.T) {
 		from := rapid.IntRange(0, len(sentence)-1).Draw(t, "from")
 		to := rapid.IntRange(from+1, len(sentence)).Draw(t, "to")
 		document := Document("", nil, string(sentence))
-		for _, term := range strings.Split(Parse(string(sentence[from:to])).Terms, " & ") {
+		for _, term := range strings.Split(Parse(string(sentence[from:to])).Terms(), " & ") {
 			term = strings.TrimSuffix(strings.TrimSuffix(term, ":*"), "'") // "'计" begins a term of the document
 			if !strings.Contains(document, term) {
 				t.Fatalf("%s is not in %s", term, document)
@@ -106,27 +108,32 @@ func TestALongDocumentIsBounded(t *testing.T) {
 	for r := rune(0x4e00); body.Len() < 1<<20; r = 0x4e00 + (r*31)%0x5000 {
 		body.WriteRune(r)
 	}
-	if n := len(Document("title", nil, body.String())); n > 2*maxDocument {
+	if n := len(Document("title", nil, body.String())); n > 2<<20 {
 		t.Fatalf("%d bytes", n)
 	}
+}
+
+func excerpt(body string, q Query, n int) string {
+	_, text := reader{q, slices.Repeat([]float64{1}, len(q.words)), map[string]stems{}}.passage("", body, n)
+	return text
 }
 
 func TestExcerpt(t *testing.T) {
 	t.Parallel()
 	body := strings.Repeat("a ", 100) + "the Nëedle here" + strings.Repeat(" b", 200)
-	got := Excerpt(body, Parse("needle"), 80)
+	got := excerpt(body, Parse("needle"), 80)
 	if utf8.RuneCountInString(got) != 80 || !strings.Contains(got, "Nëedle") || !strings.HasPrefix(got, "…") || !strings.HasSuffix(got, "…") {
 		t.Errorf("around the hit: %q", got)
 	}
-	if got := Excerpt("short", Parse("missing"), 80); got != "short" {
+	if got := excerpt("short", Parse("missing"), 80); got != "short" {
 		t.Errorf("without a hit: %q", got)
 	}
-	if got := Excerpt(body, Parse("missing"), 10); got != "a a a a a…" {
+	if got := excerpt(body, Parse("missing"), 10); got != "a a a a a…" {
 		t.Errorf("the beginning: %q", got)
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		text, q, n := rapid.String().Draw(t, "text"), rapid.String().Draw(t, "q"), rapid.IntRange(2, 300).Draw(t, "n")
-		if got := Excerpt(text, Parse(q), n); utf8.RuneCountInString(got) > n || !utf8.ValidString(got) {
+		if got := excerpt(text, Parse(q), n); utf8.RuneCountInString(got) > n || !utf8.ValidString(got) {
 			t.Fatalf("%d characters: %q", utf8.RuneCountInString(got), got)
 		}
 	})
@@ -138,7 +145,7 @@ func BenchmarkExcerpt(b *testing.B) {
 		body, q := strings.Repeat(letter, 10_000), Parse("missing")
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				Excerpt(body, q, 200)
+				excerpt(body, q, 200)
 			}
 		})
 	}

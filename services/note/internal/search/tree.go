@@ -86,10 +86,10 @@ func (l lister) inTree(args *postgres.Args) (condition string) {
 	return condition
 }
 
-// withPaths adds the paths to the hits of a search.
-func (l lister) withPaths(items []Item) ([]Item, error) {
-	if l.words.Empty() || !slices.ContainsFunc(items, func(i Item) bool { return i.Parent != "" }) {
-		return items, nil
+// addPaths adds the paths to the hits of a search.
+func (l lister) addPaths(items []Item) error {
+	if !slices.ContainsFunc(items, func(i Item) bool { return i.Parent != "" }) {
+		return nil
 	}
 	ids := make([]string, len(items))
 	for n, i := range items {
@@ -99,5 +99,5 @@ func (l lister) withPaths(items []Item) ([]Item, error) {
 	for n := range items {
 		items[n].Path = access.TitlesWithin(l.restrictions, items[n].ID, paths[items[n].ID])
 	}
-	return items, err
+	return err
 }

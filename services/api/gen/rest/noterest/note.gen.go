@@ -137,6 +137,24 @@ func (e WebhookDraftFormat) Valid() bool {
 	}
 }
 
+// Defines values for ListNotesParamsMatch.
+const (
+	MatchAll  ListNotesParamsMatch = "all"
+	MatchBest ListNotesParamsMatch = "best"
+)
+
+// Valid indicates whether the value is a known member of the ListNotesParamsMatch enum.
+func (e ListNotesParamsMatch) Valid() bool {
+	switch e {
+	case MatchAll:
+		return true
+	case MatchBest:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for ListNotesParamsView.
 const (
 	All      ListNotesParamsView = "all"
@@ -221,6 +239,12 @@ type Conflict struct {
 
 	// ThreadId The suggestion.
 	ThreadId string `json:"threadId"`
+}
+
+// Correction defines model for Correction.
+type Correction struct {
+	Typed string `json:"typed"`
+	Used  string `json:"used"`
 }
 
 // DeletedImports defines model for DeletedImports.
@@ -310,6 +334,21 @@ type GroupShare struct {
 // GroupShareList defines model for GroupShareList.
 type GroupShareList struct {
 	Items []GroupShare `json:"items"`
+}
+
+// Hit What a search has found in a note. Words are in lower case and without accents.
+type Hit struct {
+	// Heading The nearest heading at the passage or above it.
+	Heading *string `json:"heading,omitempty"`
+
+	// Line The best passage, counted from 1. Missing if the body has none of the words.
+	Line *int `json:"line,omitempty"`
+
+	// MissingWords With `match=best`: the words of `q` that the note lacks.
+	MissingWords []string `json:"missingWords"`
+
+	// Words The words as the title and the best passage have them.
+	Words []string `json:"words"`
 }
 
 // ImportedNote defines model for ImportedNote.
@@ -504,12 +543,15 @@ type NoteItem struct {
 	// CreatedBy A person as others see them.
 	CreatedBy externalRef0.Who `json:"createdBy"`
 
-	// Excerpt The first 200 characters of the body; in a search, around the hit.
+	// Excerpt The first 200 characters of the body; in a search, of the best passage.
 	Excerpt string `json:"excerpt"`
 
 	// HasChildren One sees a note below it.
-	HasChildren bool   `json:"hasChildren"`
-	Id          string `json:"id"`
+	HasChildren bool `json:"hasChildren"`
+
+	// Hit What a search has found in a note. Words are in lower case and without accents.
+	Hit *Hit   `json:"hit,omitempty"`
+	Id  string `json:"id"`
 
 	// Owner A person as others see them.
 	Owner externalRef0.Who `json:"owner"`
@@ -539,8 +581,10 @@ type NoteItem struct {
 
 // NoteList defines model for NoteList.
 type NoteList struct {
-	Items      []NoteItem `json:"items"`
-	NextCursor *string    `json:"nextCursor"`
+	// Corrections With `match=best`: words that found nothing, and those that were used instead.
+	Corrections *[]Correction `json:"corrections,omitempty"`
+	Items       []NoteItem    `json:"items"`
+	NextCursor  *string       `json:"nextCursor"`
 }
 
 // NoteTitle defines model for NoteTitle.
@@ -874,9 +918,21 @@ type ContinueFileParams struct {
 
 // ListNotesParams defines parameters for ListNotes.
 type ListNotesParams struct {
-	// Q Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. At most 1,000 are found; for those who see more than 2,000 notes the newest 100, and up to 50 whose titles begin with the words.
-	Q   *string `form:"q,omitempty" json:"q,omitempty"`
-	Tag *string `form:"tag,omitempty" json:"tag,omitempty"`
+	// Q Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 2,000 notes, the newest 500 with all words are ranked, and as many with the words in their titles.
+	Q *string `form:"q,omitempty" json:"q,omitempty"`
+
+	// Match all: a note has every word of `q`. best: notes with all words come first, then those with the rarest. It also finds other forms of a word and archived notes, corrects typing mistakes, and understands `"a phrase"` and `-word`.
+	Match *ListNotesParamsMatch `form:"match,omitempty" json:"match,omitempty"`
+
+	// Author Only notes that this person (id) has created.
+	Author *string `form:"author,omitempty" json:"author,omitempty"`
+
+	// ChangedSince Only notes whose last change was at this time or later.
+	ChangedSince *time.Time `form:"changedSince,omitempty" json:"changedSince,omitempty"`
+
+	// ChangedBefore Only notes whose last change was before this time.
+	ChangedBefore *time.Time `form:"changedBefore,omitempty" json:"changedBefore,omitempty"`
+	Tag           *string    `form:"tag,omitempty" json:"tag,omitempty"`
 
 	// View all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees.
 	View *ListNotesParamsView `form:"view,omitempty" json:"view,omitempty"`
@@ -896,6 +952,9 @@ type ListNotesParams struct {
 	// Limit How many items a page holds.
 	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
 }
+
+// ListNotesParamsMatch defines parameters for ListNotes.
+type ListNotesParamsMatch string
 
 // ListNotesParamsView defines parameters for ListNotes.
 type ListNotesParamsView string
@@ -1454,6 +1513,38 @@ func (siw *ServerInterfaceWrapper) ListNotes(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "q", c.Request.URL.Query(), &params.Q, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter q: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "match" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "match", c.Request.URL.Query(), &params.Match, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter match: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "author" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "author", c.Request.URL.Query(), &params.Author, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter author: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "changedSince" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "changedSince", c.Request.URL.Query(), &params.ChangedSince, runtime.BindQueryParameterOptions{Type: "string", Format: "date-time"})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter changedSince: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "changedBefore" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "changedBefore", c.Request.URL.Query(), &params.ChangedBefore, runtime.BindQueryParameterOptions{Type: "string", Format: "date-time"})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter changedBefore: %w", err), http.StatusBadRequest)
 		return
 	}
 

@@ -1,0 +1,43 @@
+package note
+
+import (
+	"iter"
+	"regexp"
+	"strings"
+)
+
+// Line is a line of a note's body, with its line break.
+type Line struct {
+	Text   string
+	Offset int // in bytes
+	// A heading has a Level from 1 to 6, and its words.
+	Level   int
+	Heading string
+}
+
+var (
+	headingLine = regexp.MustCompile(`^ {0,3}(#{1,6})[ \t]+(.*?)(?:[ \t]+#+)?\s*$`)
+	fenceLine   = regexp.MustCompile("^ {0,3}(```+|~~~+)")
+)
+
+// Lines yields the lines of Markdown. A comment in a block of code is not a heading.
+func Lines(body string) iter.Seq[Line] {
+	return func(yield func(Line) bool) {
+		offset, fence := 0, ""
+		for text := range strings.Lines(body) {
+			line := Line{Text: text, Offset: offset}
+			offset += len(text)
+			if marks := fenceLine.FindStringSubmatch(text); marks != nil && fence == "" {
+				fence = marks[1]
+			} else if marks != nil && strings.HasPrefix(marks[1], fence) {
+				fence = ""
+			}
+			if found := headingLine.FindStringSubmatch(text); found != nil && fence == "" {
+				line.Level, line.Heading = len(found[1]), Beginning(found[2], ExcerptLength)
+			}
+			if !yield(line) {
+				return
+			}
+		}
+	}
+}

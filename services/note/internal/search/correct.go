@@ -1,0 +1,122 @@
+package search
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+const (
+	// A word may have one typing mistake from oneMistake letters on, and two from twoMistakes on. Its
+	// first head letters may have only one.
+	oneMistake, twoMistakes, head = 4, 8, 6
+	// maxCorrections limits the words of a query that are corrected, and notesForCorrection the notes whose
+	// words are compared with one of them.
+	maxCorrections, notesForCorrection = 3, 30
+)
+
+// Correction is a word that was searched for in place of one that finds nothing.
+type Correction struct{ Typed, Used string }
+
+// correct replaces the words that no hit has by similar ones. Those come only from the selected notes, so
+// a correction tells nothing about others.
+func (l lister) correct(hits []hit) (q Query, made []Correction, err error) {
+	q = l.words
+	q.words = slices.Clone(q.words)
+	tried := 0
+	for i, w := range q.words {
+		letters := []rune(w.text)
+		isWord := w.isPlain() && len(letters) >= oneMistake && !strings.ContainsFunc(w.text, unicode.IsDigit)
+		if !isWord || w.required || tried == maxCorrections || slices.ContainsFunc(hits, func(h hit) bool { return h.has(l.words, i) }) {
+			continue
+		}
+		tried++
+		used, err := l.nearest(letters, anyVariant(letters, ""), 1)
+		if err == nil && used == "" && len(letters) >= twoMistakes {
+			used, err = l.nearest(letters, anyVariant(letters[:head], ":*"), 2)
+		}
+		if err != nil {
+			return q, nil, err
+		}
+		if used != "" && used != w.text {
+			q.words[i], q.text, made = plainWord(used), strings.Replace(q.text, w.text, used, 1), append(made, Correction{w.text, used})
+		}
+	}
+	return q, made, nil
+}
+
+// nearest returns the word with the fewest differences, and then the most usual one, of the notes that terms
+// finds. It returns "" if all have more than so many.
+func (l lister) nearest(typed []rune, terms string, mistakes int) (string, error) {
+	ids, err := l.newestOf(inIndex, terms, notesForCorrection)
+	if err != nil || len(ids) == 0 {
+		return "", err
+	}
+	words, err := postgres.Rows(l.tx, postgres.Value[string], `-- SELECT note_search
+select word from unnest($1::uuid[]) hit (id), lateral (select doc from note_search where note_id = hit.id offset 0) s, unnest(tsvector_to_array(s.doc)) word
+where octet_length(word) between $2::int - 4 and $2::int + 4 and ascii(word) <> ascii('`+inner+`') and ascii(word) >= ascii('a')
+group by word order by count(*) desc, word`, ids, len(string(typed)))
+	words = slices.DeleteFunc(words, func(w string) bool { return strings.ContainsFunc(w, isSymbol) || distance(typed, []rune(w)) > mistakes })
+	if len(words) == 0 {
+		return "", err
+	}
+	return slices.MinFunc(words, func(a, b string) int { return cmp.Compare(distance(typed, []rune(a)), distance(typed, []rune(b))) }), err
+}
+
+// anyVariant returns a tsquery for a word and all that differ from it by one mistake. Each term ends with suffix.
+func anyVariant(word []rune, suffix string) string {
+	var all []string
+	add := func(parts ...[]rune) { all = append(all, quoted(string(slices.Concat(parts...)))+suffix) }
+	alphabet := append([]rune("abcdefghijklmnopqrstuvwxyz"), word...)
+	for i := range len(word) + 1 {
+		before, after := word[:i], word[i:]
+		if len(after) > 0 {
+			add(before, after[1:])
+		}
+		if len(after) > 1 {
+			add(before, after[1:2], after[:1], after[2:])
+		}
+		for n := range alphabet {
+			add(before, alphabet[n:n+1], after)
+			if len(after) > 0 {
+				add(before, alphabet[n:n+1], after[1:])
+			}
+		}
+	}
+	slices.Sort(all)
+	return balanced(slices.Compact(all))
+}
+
+// balanced joins terms by "or" as a flat tree, because PostgreSQL evaluates it by recursion.
+func balanced(terms []string) string {
+	if len(terms) == 1 {
+		return terms[0]
+	}
+	return "(" + balanced(terms[:len(terms)/2]) + "|" + balanced(terms[len(terms)/2:]) + ")"
+}
+
+// distance returns how many letters must be added, removed, replaced or swapped with the next to turn a into b.
+func distance(a, b []rune) int {
+	earlier, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
+	for j := range last {
+		last[j] = j
+	}
+	for i := range a {
+		row[0] = i + 1
+		for j := range b {
+			replaced := last[j]
+			if a[i] != b[j] {
+				replaced++
+			}
+			row[j+1] = min(replaced, last[j+1]+1, row[j]+1)
+			if i > 0 && j > 0 && a[i] == b[j-1] && a[i-1] == b[j] {
+				row[j+1] = min(row[j+1], earlier[j-1]+1)
+			}
+		}
+		earlier, last, row = last, row, earlier
+	}
+	return last[len(b)]
+}
