@@ -205,6 +205,36 @@ describe('the main job', () => {
     await find('度回', '季度回顾', '度回')
   })
 
+  it('leads from the palette to all results, and from a hit to its passage', async () => {
+    const ann = await signedUp(0, 'Ann')
+    const filler = Array.from({ length: 80 }, (_, i) => `Paragraph ${i}.`).join('\n\n')
+    await ann.writes('Old herbs', 'A receipt.')
+    await ann.writes('Handbook', `${filler}\n\n## Expenses\n\nKeep the receipt for the marzipan.\n\n${filler}`)
+    await ann.page.keyboard.press('ControlOrMeta+k')
+    await ann.page.getByRole('combobox', { name: 'Search and commands' }).fill('receipts marzpian')
+    await ann.page.getByRole('option').locator('mark', { hasText: 'marzipan' }).waitFor()
+    await ann.page.getByRole('option', { name: 'All results, with filters' }).click()
+    await ann.page.waitForURL(/search\?q=/)
+    await ann.page.reload()
+    await ann.page.getByText('No note has “marzpian”. These results are for “marzipan”.').waitFor()
+    const hits = ann.page.getByRole('list', { name: 'Results' }).getByRole('link')
+    expect(await hits.allInnerTexts()).toEqual([expect.stringContaining('Expenses: Keep the receipt'), expect.stringContaining('Without: marzipan')])
+    await ann.expectAccessibleInLightAndDark('results')
+
+    await ann.page.getByLabel('Changed until').fill('2020-01-01')
+    await ann.page.getByRole('button', { name: 'Clear the filters' }).click()
+    const isOnScreen = () => ann.page.getByText('Keep the receipt for').evaluate((e) => e.getBoundingClientRect().top > 0 && e.getBoundingClientRect().bottom < innerHeight)
+    await hits.first().click()
+    await ann.page.locator('.nw-passage', { hasText: 'Keep the receipt' }).waitFor()
+    await eventually(async () => expect(await isOnScreen()).toBe(true))
+
+    await ann.page.getByRole('button', { name: 'Read', exact: true }).click()
+    await ann.page.goBack()
+    await hits.first().click()
+    await eventually(async () => expect(await ann.page.evaluate(() => [...CSS.highlights.get('nw-passage')!].join())).toContain('Keep the receipt for the marzipan'))
+    expect(await isOnScreen()).toBe(true)
+  })
+
   it('brings an earlier version back', async () => {
     const ann = await signedUp(0, 'Ann')
     const first = 'The first words. '.repeat(8) // the server keeps a version at once if 100 bytes are deleted

@@ -14,6 +14,7 @@ const inside: RouteRecordRaw[] = [
   { path: 'trash/:id?', name: 'trash', component: notes, meta: { view: 'trash' } },
   { path: 'tags/:tag', name: 'tag', component: notes, meta: { view: 'all' } },
   { path: 'n/:id', name: 'note', component: notes },
+  { path: 'search', name: 'search', component: () => import('./features/search/SearchPage.vue') },
   { path: 'inbox', name: 'inbox', component: () => import('./features/inbox/InboxPage.vue') },
   { path: 'settings', name: 'settings', component: () => import('./features/settings/SettingsPage.vue') },
   { path: 'move', name: 'moving', component: () => import('./features/import/ImportPage.vue') },

@@ -396,6 +396,9 @@ const de: typeof en = {
     count: '{n} Treffer | {n} Treffer',
     recent: 'Zuletzt geändert',
     failed: 'Die Suche ist fehlgeschlagen',
+    all: 'Alle Treffer, mit Filtern',
+    archived: 'Archiviert',
+    missing: 'Ohne: {words}',
   },
   commands: {
     new: 'Neue Notiz',

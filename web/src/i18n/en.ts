@@ -387,6 +387,9 @@ export default {
     count: '{n} result | {n} results',
     recent: 'Recently changed',
     failed: 'The search failed',
+    all: 'All results, with filters',
+    archived: 'Archived',
+    missing: 'Without: {words}',
   },
   commands: {
     new: 'New note',

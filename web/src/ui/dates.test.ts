@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { fullDate, relativeDate } from './dates'
+import { fullDate, periodOf, relativeDate } from './dates'
 
 const now = Date.parse('2026-06-15T12:00:00Z')
 const ago = (seconds: number) => relativeDate(new Date(now - seconds * 1000).toISOString(), now, 'en', 'just now')
@@ -35,4 +35,13 @@ it('makes one format for all rows of a list', () => {
   expect(fullDate('2026-06-16T12:00:00Z', 'de')).toContain('Juni 2026')
   expect(make).toHaveBeenCalledTimes(1)
   make.mockRestore()
+})
+
+describe('the period', () => {
+  it('contains its last day', () => {
+    const { from, to } = periodOf('2026-12-01', '2026-12-31')
+    expect(new Date(from!)).toEqual(new Date(2026, 11, 1))
+    expect(new Date(to!)).toEqual(new Date(2027, 0, 1))
+    expect(periodOf('', 'no date')).toEqual({})
+  })
 })

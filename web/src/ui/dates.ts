@@ -35,3 +35,11 @@ export const fullDate = (iso: string, language: string) =>
 
 export const shortDate = (iso: string, language: string) =>
   formatOf(language, { dateStyle: 'medium', timeStyle: 'short' }).format(Date.parse(iso))
+
+/** The times of a filter's dates. Those are days of the browser's time zone; `to` is the last one. */
+export function periodOf(from: string, to: string): { from?: string; to?: string } {
+  const end = new Date(`${to}T00:00`)
+  end.setDate(end.getDate() + 1)
+  const timeOf = (date: Date) => (isNaN(date.getTime()) ? undefined : date.toISOString())
+  return { from: timeOf(new Date(`${from}T00:00`)), to: timeOf(end) }
+}

@@ -8,6 +8,7 @@ import type { AuditFilter } from '@/api/people'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
+import { periodOf } from '@/ui/dates'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { saveFile } from '@/ui/file'
@@ -18,7 +19,7 @@ import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import PageFrame from '../layout/PageFrame.vue'
 import AuditRow from './AuditRow.vue'
-import { actions, periodOf } from './entry'
+import { actions } from './entry'
 
 const { people } = useRuntime()
 const session = useSession()

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { AuditEntry } from '@/api/gen/user'
-import { namesIn, periodOf } from './entry'
+import { namesIn } from './entry'
 
 const entry = (more: Partial<AuditEntry>): AuditEntry => ({
   id: '1', at: '2026-12-23T12:00:00Z', action: 'note.shared', objectKind: 'note', details: {}, address: '', agent: '', traceId: '', ...more,
@@ -12,14 +12,5 @@ describe('an entry of the audit log', () => {
     expect(namesIn(entry({ details: { group: 'everybody' } }), 'Everybody')).toEqual(['Everybody'])
     expect(namesIn(entry({ actorId: 'a', objectId: 'a', objectName: 'Ann' }), '')).toEqual([])
     expect(namesIn(entry({ actorId: 'a', objectId: 'g', objectName: 'Sales', details: { name: 'Bob' } }), '')).toEqual(['Sales', 'Bob'])
-  })
-})
-
-describe('the period', () => {
-  it('contains its last day', () => {
-    const { from, to } = periodOf('2026-12-01', '2026-12-31')
-    expect(new Date(from!)).toEqual(new Date(2026, 11, 1))
-    expect(new Date(to!)).toEqual(new Date(2027, 0, 1))
-    expect(periodOf('', '')).toEqual({})
   })
 })

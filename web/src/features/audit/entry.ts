@@ -27,10 +27,3 @@ export function namesIn({ actorId, objectId, objectName, details }: AuditEntry, 
   const names = [objectId === actorId ? '' : objectName, details.name, details.host, details.group === 'everybody' ? everybody : '']
   return names.filter((name) => !!name) as string[]
 }
-
-/** The filter's dates are days of the browser's time zone; `to` is the last one. */
-export function periodOf(from: string, to: string): { from?: string; to?: string } {
-  const end = to ? new Date(`${to}T00:00`) : undefined
-  end?.setDate(end.getDate() + 1)
-  return { from: from ? new Date(`${from}T00:00`).toISOString() : undefined, to: end?.toISOString() }
-}

@@ -126,6 +126,7 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
     const item = known(id)
     editLists((list, key) => (filterOf(key).view === except ? list : without(list, id)))
     edit<NoteItem[]>(keys.searches, (found) => (found.some((one) => one.id === id) ? found.filter((one) => one.id !== id) : found))
+    refresh.stale(keys.results, soon)
     for (const key of [keys.note(id), keys.shares(id), keys.readers(id), keys.revisions(id)]) client.removeQueries({ queryKey: key })
     count(item, undefined)
     tree.remove(id)

@@ -105,7 +105,7 @@ watch(
   () => reveal(page.value?.querySelector(`[data-thread="${comments.active}"]`) ?? marked.get(comments.active ?? '')?.startContainer.parentElement, 'center'),
   { flush: 'post' },
 )
-onBeforeUnmount(() => ['nw-comments', 'nw-comment-active', 'nw-struck'].forEach((name) => highlight(name, [])))
+onBeforeUnmount(() => ['nw-comments', 'nw-comment-active', 'nw-struck', 'nw-passage'].forEach((name) => highlight(name, [])))
 
 function open({ clientX: x, clientY: y, target }: MouseEvent) {
   if (!getSelection()?.isCollapsed) return
@@ -145,7 +145,17 @@ function tick(index: number) {
   props.session.type(ChangeSet.of(edit, source.length).map(changeBetween(source, props.session.doc)))
 }
 
-defineExpose({ reveal: (index: number) => view.value?.reveal(index) })
+/** Scrolls to a line of the source, counted from 0, and marks it. */
+function showPassage(line: number) {
+  const aligned = align()
+  const source = textOf(aligned.source)
+  const words = aligned.words.inRendered(source.line(Math.min(line + 1, source.lines)))
+  const range = words && rangeOf(aligned, words)
+  highlight('nw-passage', range ? [range] : [])
+  reveal(range?.startContainer.parentElement, 'center')
+}
+
+defineExpose({ reveal: (index: number) => view.value?.reveal(index), showPassage })
 </script>
 
 <template>
@@ -154,7 +164,8 @@ defineExpose({ reveal: (index: number) => view.value?.reveal(index) })
 </template>
 
 <style>
-::highlight(nw-comments) {
+::highlight(nw-comments),
+::highlight(nw-passage) {
   background: var(--mark);
 }
 ::highlight(nw-comment-active) {

@@ -32,6 +32,7 @@ import { linkCompletion } from './complete'
 import { createEditor, revealLine, showMarkdown } from './editor'
 import { CursorExchange } from './exchange'
 import { showHeading, usePage } from './page'
+import { showPassage } from './passage'
 import { SharedText } from './shared'
 import { readerWords, showing, words } from './words'
 
@@ -134,6 +135,7 @@ onBeforeUnmount(() => close())
 defineExpose({
   focus: () => view?.focus(),
   revealLine: (line: number) => view && revealLine(view, line),
+  showPassage: (line: number) => view && showPassage(view, line),
 })
 </script>
 

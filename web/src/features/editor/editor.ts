@@ -10,6 +10,7 @@ import { typingInFormats } from './format/typing'
 import { noteLanguage } from '../markdown/syntax'
 import { keepCounting } from './lists/keep'
 import { listKeys } from './lists/keys'
+import { passage } from './passage'
 import { pasteAddress, pasteRichText } from './paste'
 import { styling } from './styling'
 import { typeOver } from './typeOver'
@@ -73,6 +74,7 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
         typeOver,
         typingInFormats,
         otherCursors,
+        passage,
         styling,
         drawn.of(options.markdown ? [] : drawing),
         EditorView.updateListener.of((update) => {

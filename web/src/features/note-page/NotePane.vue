@@ -16,6 +16,7 @@ import { useLatePart } from './latePart'
 import { useModes } from '../layout/modes'
 import NoteHeader from './NoteHeader.vue'
 import { CommentedView, ConflictNotice, MarkdownEditor, RightRail } from './parts'
+import { usePassage } from './passage'
 import RefusalNotice from './RefusalNotice.vue'
 import TagField from './TagField.vue'
 import TitleField from './TitleField.vue'
@@ -87,6 +88,8 @@ watch(editor, async (arrived) => {
 })
 watch(() => focus.wanted, focusEditor)
 watch(titleField, (field) => isNew && field?.focus(), { once: true })
+
+usePassage(() => (writing.value ? editor.value : reader.value))
 
 function reveal(heading: { line: number; index: number }) {
   if (writing.value) editor.value?.revealLine(heading.line)

@@ -14,7 +14,9 @@ export const keys = {
   lists: ['notes', 'list'] as const,
   list: (filter: NoteFilter) => ['notes', 'list', filter.view, filter.tag ?? ''] as const,
   searches: ['notes', 'search'] as const,
-  search: (q: string) => ['notes', 'search', q] as const,
+  search: (q: string, match: 'all' | 'best' = 'all') => ['notes', 'search', q, match] as const,
+  /** What the page of results shows. */
+  results: ['notes', 'results'] as const,
   templates: ['notes', 'templates'] as const,
   tree: ['tree'] as const,
   /** The notes of a section of the rail, or the children of a note. */

@@ -9,13 +9,12 @@ import { ApiError } from '@/api/problem'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useChoice } from '@/ui/choice'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import TimeAgo from '@/ui/TimeAgo.vue'
 import { useNotices } from '@/ui/notices'
-import { preview } from '../markdown/plain'
 import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { useCommands, type Command } from './commands'
-import MarkedText from './MarkedText.vue'
+import HitText from './HitText.vue'
+import { placeOf } from './place'
 
 type Entry = { kind: 'note'; id: string; note: NoteItem } | { kind: 'command'; id: string; command: Command }
 
@@ -38,8 +37,8 @@ watch(text, (now) => {
 watch(open, (now) => !now && (text.value = wanted.value = ''))
 
 const query = useQuery<NoteItem[]>({
-  queryKey: computed(() => keys.search(wanted.value)),
-  queryFn: ({ signal }) => notes.list({ q: wanted.value || undefined, limit: wanted.value ? 20 : 6 }, signal).then((page) => page.items),
+  queryKey: computed(() => keys.search(wanted.value, 'best')),
+  queryFn: ({ signal }) => notes.list({ q: wanted.value || undefined, match: 'best', limit: wanted.value ? 8 : 6 }, signal).then((page) => page.items),
   enabled: open,
   placeholderData: (before: NoteItem[] | undefined) => before,
   staleTime: 0,
@@ -50,8 +49,11 @@ const query = useQuery<NoteItem[]>({
 const error = computed(() => (query.error.value instanceof ApiError ? query.error.value : undefined))
 const found = computed<NoteItem[]>(() => query.data.value ?? [])
 const matching = computed(() => {
-  const words = text.value.toLocaleLowerCase().split(/\s+/).filter(Boolean)
-  return commands.value.filter((command) => words.every((word) => command.label.toLocaleLowerCase().includes(word)))
+  const q = text.value.trim()
+  const words = q.toLocaleLowerCase().split(/\s+/).filter(Boolean)
+  const named = commands.value.filter((command) => words.every((word) => command.label.toLocaleLowerCase().includes(word)))
+  const all = { id: 'results', label: t('search.all'), icon: Search, run: () => router.push({ name: 'search', query: { q } }) }
+  return q && found.value.length ? [all, ...named] : named
 })
 const entries = computed<Entry[]>(() => [
   ...found.value.map((note) => ({ kind: 'note' as const, id: note.id, note })),
@@ -82,7 +84,7 @@ watch(active, async () => {
 async function choose(entry: Entry) {
   open.value = false
   await nextTick()
-  if (entry.kind === 'note') await router.push({ name: 'note', params: { id: entry.note.id } })
+  if (entry.kind === 'note') await router.push(placeOf(entry.note))
   else await entry.command.run()
 }
 </script>
@@ -130,16 +132,7 @@ async function choose(entry: Entry) {
           >
             <template v-if="entry.kind === 'note'">
               <FileText class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
-              <span class="min-w-0 flex-1">
-                <span class="flex items-baseline gap-2">
-                  <MarkedText class="min-w-0 truncate font-medium" :text="entry.note.title || $t('common.untitled')" :query="wanted" />
-                  <TimeAgo :date="entry.note.updatedAt" class="ms-auto shrink-0 text-s text-muted" />
-                </span>
-                <bdi v-if="entry.note.path" class="block truncate text-s text-muted" data-test="path">{{
-                  entry.note.path.map(({ title }) => title || $t('common.untitled')).join(' / ')
-                }}</bdi>
-                <MarkedText v-if="wanted" class="block truncate text-s text-muted" :text="preview(entry.note)" :query="wanted" />
-              </span>
+              <HitText :note="entry.note" short />
             </template>
             <template v-else>
               <component :is="entry.command.icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ entry.command.label }}

@@ -62,7 +62,7 @@ export type NoteItem = {
     id: string;
     title: string;
     /**
-     * The first 200 characters of the body; in a search, around the hit.
+     * The first 200 characters of the body; in a search, of the best passage.
      */
     excerpt: string;
     tags: Array<string>;
@@ -96,6 +96,34 @@ export type NoteItem = {
      * In a search: the notes above it, the highest first.
      */
     path?: Array<NoteRef>;
+    hit?: Hit;
+};
+
+/**
+ * What a search has found in a note. Words are in lower case and without accents.
+ */
+export type Hit = {
+    /**
+     * The words as the title and the best passage have them.
+     */
+    words: Array<string>;
+    /**
+     * With `match=best`: the words of `q` that the note lacks.
+     */
+    missingWords: Array<string>;
+    /**
+     * The best passage, counted from 1. Missing if the body has none of the words.
+     */
+    line?: number;
+    /**
+     * The nearest heading at the passage or above it.
+     */
+    heading?: string;
+};
+
+export type Correction = {
+    typed: string;
+    used: string;
 };
 
 export type Path = {
@@ -164,6 +192,10 @@ export type Duplicate = {
 export type NoteList = {
     items: Array<NoteItem>;
     nextCursor: string | null;
+    /**
+     * With `match=best`: words that found nothing, and those that were used instead.
+     */
+    corrections?: Array<Correction>;
 };
 
 export type NewNote = {
@@ -805,9 +837,25 @@ export type ListNotesData = {
     path?: never;
     query?: {
         /**
-         * Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. At most 1,000 are found; for those who see more than 2,000 notes the newest 100, and up to 50 whose titles begin with the words.
+         * Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 2,000 notes, the newest 500 with all words are ranked, and as many with the words in their titles.
          */
         q?: string;
+        /**
+         * all: a note has every word of `q`. best: notes with all words come first, then those with the rarest. It also finds other forms of a word and archived notes, corrects typing mistakes, and understands `"a phrase"` and `-word`.
+         */
+        match?: 'all' | 'best';
+        /**
+         * Only notes that this person (id) has created.
+         */
+        author?: string;
+        /**
+         * Only notes whose last change was at this time or later.
+         */
+        changedSince?: string;
+        /**
+         * Only notes whose last change was before this time.
+         */
+        changedBefore?: string;
         tag?: string;
         /**
          * all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees.
