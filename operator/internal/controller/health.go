@@ -41,6 +41,14 @@ func (h health) about(parts ...string) string {
 	return strings.Join(all, "; ")
 }
 
+// unregistrable returns why each call to the user service would only wait for its timeout, or nil.
+func (h health) unregistrable() error {
+	if down := h.about(outage.Postgres, outage.User); down != "" {
+		return &registry.Failure{Kind: registry.Unavailable, Detail: down}
+	}
+	return nil
+}
+
 // blocking is about the parts without which people cannot open or save notes.
 func (h health) blocking() string {
 	return h.about(outage.Postgres, outage.User, outage.Note, outage.Gateway)
@@ -55,7 +63,7 @@ type platformCheck struct {
 
 // checkHealth finds the parts of the workspace's stack that are down.
 func (r *Reconciler) checkHealth(ctx context.Context, w *work) (err error) {
-	if w.platform, err = r.platformHealth(ctx); err != nil || !w.dedicated() {
+	if w.platform, err = r.platformHealth(ctx, healthInterval); err != nil || !w.dedicated() {
 		w.health = w.platform
 		return err
 	}
@@ -74,10 +82,11 @@ func (r *Reconciler) checkHealth(ctx context.Context, w *work) (err error) {
 	return nil
 }
 
-func (r *Reconciler) platformHealth(ctx context.Context) (health, error) {
+// platformHealth returns the last check of the platform, or makes a new one if that is older than maxAge.
+func (r *Reconciler) platformHealth(ctx context.Context, maxAge time.Duration) (health, error) {
 	r.platform.Lock()
 	defer r.platform.Unlock()
-	if r.Now().Sub(r.platform.at) >= healthInterval {
+	if r.Now().Sub(r.platform.at) >= maxAge {
 		result, err := r.healthOf(ctx, r.Config.PlatformNamespace, r.Config.PlatformRelease, r.Config.Platform)
 		if err != nil {
 			return health{}, err
@@ -111,7 +120,7 @@ func (r *Reconciler) watchPlatform(ctx context.Context, queue workqueue.TypedRat
 	go func() {
 		var last health
 		for tick := time.Tick(healthInterval / 2); ; {
-			now, err := r.platformHealth(ctx)
+			now, err := r.platformHealth(ctx, healthInterval)
 			var all v1alpha1.NoteWorkspaceList
 			if err == nil && (now.installed != last.installed || !slices.Equal(now.outages, last.outages)) {
 				err = r.Client.List(ctx, &all, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)

@@ -118,7 +118,7 @@ func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (result ct
 	}
 	defer func() { w.endTrace(err, r.Now()) }()
 	if w.deleted() {
-		if w.health, err = r.platformHealth(ctx); err != nil {
+		if w.health, err = r.platformHealth(ctx, time.Second); err != nil { // somebody is waiting for the answer
 			return ctrl.Result{}, err
 		}
 		return r.remove(ctx, w)

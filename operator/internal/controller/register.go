@@ -35,8 +35,8 @@ func (r *Reconciler) register(ctx context.Context, w *work) error {
 	if want.SignIn, err = r.signIn(ctx, w.ws); err != nil {
 		return r.unregistered(w, err)
 	}
-	if down := w.health.about(outage.Postgres, outage.User); down != "" { // each call would only wait for its timeout
-		return r.unregistered(w, &registry.Failure{Kind: registry.Unavailable, Detail: down})
+	if err := w.health.unregistrable(); err != nil {
+		return r.unregistered(w, err)
 	}
 	have, err := r.Registry.Get(ctx, to, want.GetWorkspaceId())
 	if err == nil && fits(have, want) {

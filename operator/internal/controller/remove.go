@@ -88,7 +88,10 @@ func (r *Reconciler) releaseRows(ctx context.Context, w *work, forGood bool) err
 	if forGood {
 		do, verb = r.Registry.Delete, "delete"
 	}
-	err := do(w.changing(ctx), r.at(w), w.id())
+	err := w.health.unregistrable()
+	if err == nil {
+		err = do(w.changing(ctx), r.at(w), w.id())
+	}
 	var f *registry.Failure
 	if !errors.As(err, &f) {
 		return wrap(verb, err)
