@@ -166,7 +166,7 @@ linters:
         # The charts are data: what reads them knows Helm and Kubernetes. The operator may import them.
         charts:
           list-mode: strict
-          files: ["**/charts/**", "!$test"]
+          files: ["**/charts/**", "!**/tools/charts/**", "!$test"]
           allow:
             - $gostd
             - helm.sh/helm/v4

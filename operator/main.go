@@ -29,7 +29,7 @@ func main() {
 		os.Exit(cli.Run(ctx, args, io.MultiWriter(os.Stdout, terminationLog{}), os.Stderr))
 	}
 	if len(os.Args) == 2 && slices.Contains([]string{"--version", "-version", "version"}, os.Args[1]) {
-		fmt.Println("operator", cli.Version())
+		_, _ = fmt.Fprintln(os.Stdout, "operator", cli.Version())
 		return
 	}
 	run := func() error { return server.Main(ctx, os.Environ(), os.Stdout) }

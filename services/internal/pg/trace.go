@@ -32,6 +32,8 @@ func InSpan(ctx context.Context, span trace.Span) context.Context {
 
 // traceTransaction starts the span of a transaction, named after the use case that runs it. Without a
 // parent span it records nothing. end takes the transaction's result.
+//
+//nolint:spancheck // end ends the span
 func (db *DB) traceTransaction(ctx context.Context) (_ context.Context, end func(error)) {
 	if !trace.SpanFromContext(ctx).IsRecording() || ctx.Value(inSpanKey{}) != nil {
 		return ctx, func(error) {}

@@ -14,8 +14,8 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/version"
 	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/version"
 )
 
 func TestTheWordsAfterAProgramsName(t *testing.T) {

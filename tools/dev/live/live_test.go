@@ -109,6 +109,7 @@ func programsInMemory(t *testing.T) (n int) {
 }
 
 func TestANewerWebAppReplacesAllFilesOfTheEarlierOne(t *testing.T) {
+	t.Parallel()
 	site := t.TempDir()
 	for _, name := range []string{"./assets/old.js", "./assets/new.js"} {
 		if err := unpack(archive(t, siteArchive, archive(t, name, []byte("code")).Bytes()), "", site); err != nil {

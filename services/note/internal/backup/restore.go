@@ -48,22 +48,30 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 		} else if err != nil {
 			return fmt.Errorf("derive the roles: %w", err)
 		}
-		if !hasUses {
-			if _, err := postgres.Exec(tx, `select find_file_uses()`); err != nil {
-				return fmt.Errorf("find the files that notes show: %w", err)
-			}
-		}
-		if _, err := postgres.Exec(tx, `select repair_deleted_notes()`); err != nil {
-			return fmt.Errorf("retire the ids of deleted notes: %w", err)
-		}
-		if err := search.Restored(tx); err != nil {
-			return fmt.Errorf("index the notes: %w", err)
-		}
-		if _, err := usage.Correct(tx, workspace); err != nil {
-			return fmt.Errorf("count the notes: %w", err)
+		if err := derive(tx, workspace, hasUses); err != nil {
+			return err
 		}
 		return commit()
 	})
+}
+
+// derive calculates what an archive does not hold, or did not in earlier releases.
+func derive(tx *gorm.DB, workspace note.WorkspaceID, hasUses bool) error {
+	if !hasUses {
+		if _, err := postgres.Exec(tx, `select find_file_uses()`); err != nil {
+			return fmt.Errorf("find the files that notes show: %w", err)
+		}
+	}
+	if _, err := postgres.Exec(tx, `select repair_deleted_notes()`); err != nil {
+		return fmt.Errorf("retire the ids of deleted notes: %w", err)
+	}
+	if err := search.Restored(tx); err != nil {
+		return fmt.Errorf("index the notes: %w", err)
+	}
+	if _, err := usage.Correct(tx, workspace); err != nil {
+		return fmt.Errorf("count the notes: %w", err)
+	}
+	return nil
 }
 
 // clearForgotten makes an empty workspace really empty. Notes that none of its people see are left

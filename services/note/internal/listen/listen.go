@@ -85,6 +85,17 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		events, err := access.DeleteGroup(tx.DB, workspaceOf(tx), note.GroupID(e.GetGroupId()), db.Now())
 		return last{events: events}.gather(tx, db, err)
 	})
+	inbox.Ignore[*userv1.GroupUpdated](in) // see RegisterGroups
+	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.SessionsRevoked) error {
+		if !e.GetTakenBack() {
+			return nil
+		}
+		return revoke(tx, db, e.GetUserId())
+	})
+	registerWorkspaces(in)
+}
+
+func registerWorkspaces(in *inbox.Inbox) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *workspacev1.WorkspaceApplied) error {
 		limits, retention := e.GetPolicy().GetLimits(), e.GetPolicy().GetRetention() // a missing or invalid value is no limit
 		return directory.SaveWorkspace(tx.DB, directory.Workspace{
@@ -99,13 +110,6 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 			return err
 		}
 		return job.Add(tx.DB, cleanup.DeleteWorkspace{})
-	})
-	inbox.Ignore[*userv1.GroupUpdated](in) // see RegisterGroups
-	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.SessionsRevoked) error {
-		if !e.GetTakenBack() {
-			return nil
-		}
-		return revoke(tx, db, e.GetUserId())
 	})
 }
 
