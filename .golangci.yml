@@ -222,7 +222,7 @@ linters:
             - "!**/services/internal/migration/**"
             - "!**/services/internal/pg/**"
             - "!**/services/internal/pgcopy/**"
-            - "!**/services/internal/pgtest/**"
+            - "!**/services/internal/testing/pgtest/**"
             - "!**/services/*/server/*_test.go"
             - "!**/services/internal/admin/*_test.go"
           deny:
@@ -243,7 +243,7 @@ linters:
             - "!**/services/internal/event/**"
             - "!**/services/internal/embeddednats/**"
             - "!**/services/internal/outbox/*_test.go"
-            - "!**/services/internal/natstest/**"
+            - "!**/services/internal/testing/natstest/**"
             - "!**/services/noteworks/**"
             # Reads the server's configuration as the server does.
             - "!**/charts/*_test.go"
@@ -258,13 +258,7 @@ linters:
           files:
             - $all
             - "!$test"
-            - "!**/services/internal/pgtest/**"
-            - "!**/services/internal/natstest/**"
-            - "!**/services/internal/oidctest/**"
-            - "!**/services/internal/s3test/**"
-            - "!**/services/internal/spantest/**"
-            - "!**/services/internal/lifecycletest/**"
-            - "!**/services/internal/servicetest/**"
+            - "!**/services/internal/testing/**"
             - "!**/services/systemtest/**"
             - "!**/operator/internal/apitest/**"
             - "!**/operator/internal/platformtest/**"
@@ -272,19 +266,13 @@ linters:
           deny:
             - { pkg: noteworks.dev/operator/internal/apitest, desc: "test-only" }
             - { pkg: noteworks.dev/operator/internal/platformtest, desc: "test-only" }
-            - { pkg: noteworks.dev/services/internal/pgtest, desc: "test-only" }
-            - { pkg: noteworks.dev/services/internal/natstest, desc: "test-only" }
-            - { pkg: noteworks.dev/services/internal/oidctest, desc: "test-only" }
-            - { pkg: noteworks.dev/services/internal/s3test, desc: "test-only" }
-            - { pkg: noteworks.dev/services/internal/spantest, desc: "test-only" }
-            - { pkg: noteworks.dev/services/internal/lifecycletest, desc: "test-only" }
-            - { pkg: noteworks.dev/services/internal/servicetest, desc: "test-only" }
+            - { pkg: noteworks.dev/services/internal/testing, desc: "test-only" }
             - { pkg: github.com/Shopify/toxiproxy, desc: "test-only" }
             - { pkg: github.com/anishathalye/porcupine, desc: "test-only" }
             - { pkg: testing$, desc: "test-only" }
         # The server's side of OAuth: for /mcp, and for the tests' identity provider.
         zitadel:
-          files: [$all, "!$test", "!**/services/user/internal/oauth/**", "!**/services/internal/oidctest/**"]
+          files: [$all, "!$test", "!**/services/user/internal/oauth/**", "!**/services/internal/testing/oidctest/**"]
           deny:
             - { pkg: github.com/zitadel/oidc, desc: "it is for the packages oauth and oidctest" }
         # OpenTelemetry's globals would mix the services of one process; the old packages have better successors.

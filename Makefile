@@ -26,8 +26,8 @@ IMAGE_LOAD ?= kind load image-archive --name "$$(kubectl config current-context 
 FUZZTIME ?= 60s
 # The packages that `make test` runs with the race detector: those that share memory between goroutines. The detector makes
 # tests several times slower, so the services' own tests get it only in `make test-all`.
-RACE ?= $(addprefix ./services/internal/,auth background balance breaker event groupcommit httpserver inbox job outbox pg rpc telemetry) \
-	./services/gateway/... ./services/note/internal/typing $(addprefix ./services/user/internal/,argon2id keyring ratelimit)
+RACE ?= $(addprefix ./services/internal/,auth background balance/... event httpserver inbox job outbox pg rpc telemetry) \
+	./services/gateway/... ./services/note/internal/groupcommit ./services/note/internal/typing $(addprefix ./services/user/internal/,argon2id keyring ratelimit)
 # What `make test-go` runs, and with which flags
 PKG ?= $$(go list ./services/... ./operator/... ./test/... | grep -vxF "$$(go list $(RACE) $(BUILDERS))")
 GOTEST ?= -timeout 20m
@@ -51,7 +51,7 @@ comma := ,
 # Where `make test` notes how long things took, for `make times`
 export TIMES := $(CURDIR)/dist/times
 # go_test FLAGS,PACKAGES: on a PostgreSQL of their own; the race detector needs C.
-go_test = go run ./services/internal/pgtest/run env CGO_ENABLED=$(if $(findstring -race,$(1)),1,0) go test $(1) $(2)
+go_test = go run ./services/internal/testing/pgtest/run env CGO_ENABLED=$(if $(findstring -race,$(1)),1,0) go test $(1) $(2)
 with_browser = CHROMIUM="$$(tools/chromium)"
 say = printf '\033[1m==> %s\033[0m\n'
 # quietly COMMAND: shows its output only if it fails.
@@ -354,7 +354,7 @@ generate-web: $(WEB_MODULES)
 
 .PHONY: metrics
 metrics: $(POSTGRES) ## Write docs/metrics.md anew, from what the running programs expose
-	@UPDATE=1 go run ./services/internal/pgtest/run go test -count=1 -run TestTheInventoryOfMetrics ./services/systemtest
+	@UPDATE=1 go run ./services/internal/testing/pgtest/run go test -count=1 -run TestTheInventoryOfMetrics ./services/systemtest
 
 .PHONY: fmt
 fmt: $(TOOLS)/golangci-lint $(TOOLS)/buf ## Format Go and protobuf files

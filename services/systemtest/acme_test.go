@@ -17,7 +17,7 @@ import (
 	"github.com/miekg/dns"
 	"golang.org/x/crypto/acme"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/noteworks/server"
 	"noteworks.dev/test/client"
 )

@@ -14,7 +14,7 @@ import (
 	"connectrpc.com/connect"
 
 	"noteworks.dev/services/internal/archive"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/noteworks/cli"
 	"noteworks.dev/test/client"

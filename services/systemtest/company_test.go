@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"noteworks.dev/services/internal/archive"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
 )
 

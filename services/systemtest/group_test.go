@@ -13,7 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
 )
 

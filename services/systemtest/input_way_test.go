@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"noteworks.dev/services/internal/oidctest"
+	"noteworks.dev/services/internal/testing/oidctest"
 	"noteworks.dev/test/client"
 )
 

@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"noteworks.dev/services/internal/oidctest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/oidctest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
 )
 

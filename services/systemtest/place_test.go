@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"noteworks.dev/services/internal/s3test"
+	"noteworks.dev/services/internal/testing/s3test"
 	"noteworks.dev/services/noteworks/cli"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // proxy is how a test starts a proxy with the manual's configuration.

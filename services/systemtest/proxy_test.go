@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/noteworks/server"
 	"noteworks.dev/test/client"
 )

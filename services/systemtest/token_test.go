@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
 )
 

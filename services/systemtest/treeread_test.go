@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
 )
 

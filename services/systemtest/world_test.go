@@ -17,8 +17,8 @@ import (
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/freeport"
-	"noteworks.dev/services/internal/s3test"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/s3test"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/noteworks/server"
 	"noteworks.dev/test/client"
 )

@@ -11,7 +11,7 @@ import (
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/auth"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func with(h http.Header, name, value string) http.Header {

@@ -16,7 +16,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // browser is a client on the live socket.

@@ -17,7 +17,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/secret"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // tokens simulates the user service's exchange of API tokens.

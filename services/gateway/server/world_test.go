@@ -26,11 +26,11 @@ import (
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/natstest"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // errBug is the handler's error.

@@ -21,13 +21,13 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/inbox"
-	"noteworks.dev/services/internal/natstest"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 )
 
 const (

@@ -17,8 +17,8 @@ import (
 
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/lifecycletest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/lifecycletest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // issuer is a transport that simulates a user service with published keys.

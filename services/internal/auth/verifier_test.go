@@ -19,7 +19,7 @@ import (
 
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 const (

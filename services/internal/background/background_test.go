@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/background"
-	"noteworks.dev/services/internal/lifecycletest"
+	"noteworks.dev/services/internal/testing/lifecycletest"
 )
 
 func TestLifecycle(t *testing.T) { //nolint:paralleltest // compares goroutines

@@ -30,7 +30,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 
-	"noteworks.dev/services/internal/breaker"
+	"noteworks.dev/services/internal/balance/breaker"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 )

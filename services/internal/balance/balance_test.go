@@ -17,8 +17,8 @@ import (
 
 	"noteworks.dev/services/internal/balance"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // names is a resolver whose results tests can change.

@@ -14,7 +14,7 @@ import (
 	"gocloud.dev/gcerrors"
 
 	"noteworks.dev/services/internal/bucket"
-	"noteworks.dev/services/internal/s3test"
+	"noteworks.dev/services/internal/testing/s3test"
 )
 
 func TestMain(m *testing.M) {

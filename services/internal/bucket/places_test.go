@@ -14,7 +14,7 @@ import (
 
 	"noteworks.dev/services/internal/bucket"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/s3test"
+	"noteworks.dev/services/internal/testing/s3test"
 )
 
 func TestPlacesReadPartsOfWhatTheyWrote(t *testing.T) {

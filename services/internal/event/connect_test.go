@@ -14,9 +14,9 @@ import (
 
 	"noteworks.dev/services/internal/embeddednats"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/natstest"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestNATSMayComeLater(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/freeport"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // Without a setting, a manual choice remains.

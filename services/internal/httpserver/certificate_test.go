@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // issue writes a new certificate with this serial number, and its key.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // draining returns a server with a long linger, and the number of its calls.

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/httpserver"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestProfilesAreThereOnRequest(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestBodyLimit(t *testing.T) {

@@ -19,11 +19,11 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
-	"noteworks.dev/services/internal/natstest"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/pgtest"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // TestNATSFaults requires after each fault under load that every event took effect once. The order

@@ -16,9 +16,9 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
-	"noteworks.dev/services/internal/lifecycletest"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/lifecycletest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestEachEventTakesEffectOnceAndInOrder(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 )
 
 // One trace covers the transaction, two events and two handlers, including database statements.

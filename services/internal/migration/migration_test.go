@@ -13,8 +13,8 @@ import (
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/migration"
-	"noteworks.dev/services/internal/pgtest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/version"
 )
 

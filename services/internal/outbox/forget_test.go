@@ -15,8 +15,8 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // secret is part of every event of a workspace that is to be forgotten.

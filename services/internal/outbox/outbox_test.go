@@ -12,11 +12,11 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/lifecycletest"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/lifecycletest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestWhatIsCommittedIsPublishedInOrder(t *testing.T) {

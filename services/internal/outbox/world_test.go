@@ -13,11 +13,11 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/natstest"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/pgtest"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 const (

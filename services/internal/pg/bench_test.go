@@ -6,7 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 )
 
 // BenchmarkInWorkspace measures the overhead of each use case before its own first statement.

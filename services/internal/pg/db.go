@@ -115,7 +115,7 @@ type DB struct {
 	tracer trace.Tracer
 	log    *slog.Logger
 	health *health
-	line   *line
+	queue  *waitQueue
 	skew   skew
 }
 
@@ -132,7 +132,7 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 		return nil, fmt.Errorf("database pool: %w", err)
 	}
 	db := &DB{cfg: cfg, pool: pool, sql: openSQL(pool), tracer: tel.Tracers.Tracer(scope), log: tel.Log, health: newHealth(cfg.Now)}
-	db.line = &line{timeout: cfg.AcquireTimeout, max: cfg.MaxConns * waitersPerConn, spare: &spare{config: db.ConnConfig}}
+	db.queue = &waitQueue{timeout: cfg.AcquireTimeout, max: cfg.MaxConns * waitersPerConn, probe: &probe{config: db.ConnConfig}}
 	db.gorm, err = gorm.Open(postgres.New(postgres.Config{Conn: db.sql}), &gorm.Config{
 		SkipDefaultTransaction: true, // every statement already runs in a transaction
 		DisableAutomaticPing:   true,
@@ -220,7 +220,7 @@ func (db *DB) ConnConfig(ctx context.Context) (*pgx.ConnConfig, error) {
 
 // Close waits for connections in use, then closes all. Do not use the DB after it.
 func (db *DB) Close() {
-	db.line.spare.close()
+	db.queue.probe.close()
 	_ = db.sql.Close() // it has no connection of its own
 	db.pool.Close()
 }

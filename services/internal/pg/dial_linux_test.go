@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 )
 
 // Without a limit, TCP retransmits data to a vanished machine for a quarter of an hour.

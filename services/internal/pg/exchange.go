@@ -87,14 +87,14 @@ type asked struct {
 	err  error
 }
 
-// ask waits in line for a connection, and then for the answer to first, at most as long as a lock
+// ask waits for a connection, and then for the answer to first, at most as long as a lock
 // may take; compare begin. The returned connection is in a transaction, and the caller must abandon
 // it.
 func (db *DB) ask(ctx context.Context, first *First) (*pgxpool.Conn, error) {
 	answers := make(chan asked)
 	var acquired atomic.Int64
 	go db.open(ctx, first, &acquired, answers)
-	a, err := await(ctx, db.line, answers, &acquired, db.cfg.LockTimeout+lockGrace)
+	a, err := await(ctx, db.queue, answers, &acquired, db.cfg.LockTimeout+lockGrace)
 	if err == nil {
 		err = a.err
 	}

@@ -95,12 +95,12 @@ func (db *DB) attempt(ctx context.Context, begin string, fn func(tx *gorm.DB) er
 	return after, nil
 }
 
-// begin waits in line for a connection and its first answer. The caller ends the context, which
+// begin waits for a connection and its first answer. The caller ends the context, which
 // rolls back a transaction that starts too late.
 func (db *DB) begin(ctx context.Context) (*gorm.DB, error) {
 	begun := make(chan *gorm.DB, 1)
 	go func() { begun <- db.gorm.WithContext(ctx).Begin() }()
-	tx, err := await(ctx, db.line, begun, nil, 0)
+	tx, err := await(ctx, db.queue, begun, nil, 0)
 	if err == nil {
 		err = tx.Error
 	}

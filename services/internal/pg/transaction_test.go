@@ -12,9 +12,9 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/pgtest"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // Two transactions lock two rows in opposite order, and neither continues before both hold their

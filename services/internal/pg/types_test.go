@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 )
 
 func TestTimesAreUTC(t *testing.T) {

@@ -19,11 +19,11 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/problem"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 )
 
 // quickly is the time limit for an error: twice the promised time, because other tests run on the

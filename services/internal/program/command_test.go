@@ -12,9 +12,9 @@ import (
 	"testing/fstest"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/program"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/version"
 )
 

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/spantest"
+	"noteworks.dev/services/internal/testing/spantest"
 )
 
 func TestJSONIsTakenAtItsWord(t *testing.T) {

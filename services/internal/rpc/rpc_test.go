@@ -20,9 +20,9 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 )
 
 const (

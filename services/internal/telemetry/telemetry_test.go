@@ -16,8 +16,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/internal/version"
 )
 

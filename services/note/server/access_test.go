@@ -13,7 +13,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/internal/auth"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // with returns the same person with a token whose claims are changed.

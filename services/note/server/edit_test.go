@@ -8,7 +8,7 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/server"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/backup"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"

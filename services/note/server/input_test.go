@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestBodies(t *testing.T) {

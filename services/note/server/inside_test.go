@@ -17,8 +17,8 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
 	"noteworks.dev/services/api/gen/rest/noterest"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/note/server"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	userv1 "noteworks.dev/services/api/gen/user/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestOnlyThePrivateNotesOfSomebodyWhoHasLeftAreDeleted(t *testing.T) {

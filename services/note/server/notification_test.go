@@ -15,7 +15,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 const notifications = "/api/v1/notifications"

@@ -9,7 +9,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestNamesFollowTheUserService(t *testing.T) {

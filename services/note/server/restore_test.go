@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	userv1 "noteworks.dev/services/api/gen/user/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/server"
 )

@@ -7,7 +7,7 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // tidied restarts the service at a later time and waits until it has cleaned up these workspaces.

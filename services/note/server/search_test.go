@@ -14,7 +14,7 @@ import (
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/search"
 )

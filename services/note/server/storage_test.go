@@ -20,8 +20,8 @@ import (
 	"noteworks.dev/services/api/gen/admin/v1/adminv1connect"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
-	"noteworks.dev/services/internal/s3test"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/s3test"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/server"
 )

@@ -10,7 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/note/server"
 )
 

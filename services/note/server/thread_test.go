@@ -12,7 +12,7 @@ import (
 	"noteworks.dev/services/api/edit"
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func threads(noteID string) string { return notes + "/" + noteID + "/threads" }

@@ -15,7 +15,7 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func (p *person) writesBelow(parent noterest.Note, title, body string) noterest.Note {

@@ -13,7 +13,7 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func changes(n noterest.Note) string { return notes + "/" + n.Id + "/changes" }

@@ -14,7 +14,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/usage"
 )

@@ -19,7 +19,7 @@ import (
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/secret"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/webhook"
 	"noteworks.dev/services/note/server"

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/archive"
-	"noteworks.dev/services/internal/s3test"
+	"noteworks.dev/services/internal/testing/s3test"
 	"noteworks.dev/services/noteworks/command"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // bodies returns JSON that every route must reject.

@@ -7,9 +7,9 @@ import (
 	"go.uber.org/goleak"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/natstest"
-	"noteworks.dev/services/internal/pgtest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
 )
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"noteworks.dev/services/internal/oidctest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/oidctest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
 )
 

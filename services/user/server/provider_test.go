@@ -3,7 +3,7 @@ package server_test
 import (
 	"testing"
 
-	"noteworks.dev/services/internal/oidctest"
+	"noteworks.dev/services/internal/testing/oidctest"
 	"noteworks.dev/services/user/server"
 )
 

@@ -25,7 +25,7 @@ import (
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
 )
 

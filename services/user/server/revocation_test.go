@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestALeaverCannotReturnByTheirOwnInvitationOrJoinLink(t *testing.T) {

@@ -13,9 +13,9 @@ import (
 
 	adminv1 "noteworks.dev/services/api/gen/admin/v1"
 	"noteworks.dev/services/api/gen/admin/v1/adminv1connect"
-	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/user/server"
 )
 

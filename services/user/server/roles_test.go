@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/internal/person"
 )
 

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/migration"
-	"noteworks.dev/services/internal/natstest"
-	"noteworks.dev/services/internal/pgtest"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/user/server"
 )
 

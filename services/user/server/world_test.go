@@ -13,12 +13,12 @@ import (
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/natstest"
-	"noteworks.dev/services/internal/pgtest"
 	"noteworks.dev/services/internal/rpc"
-	"noteworks.dev/services/internal/servicetest"
-	"noteworks.dev/services/internal/spantest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/user/server"
 )
 

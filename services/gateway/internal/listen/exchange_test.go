@@ -7,7 +7,7 @@ import (
 
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/quota"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // Each gateway has its own sockets. Their users have the same notes open.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func start() (*Quota, *servicetest.Clock) {

@@ -9,7 +9,7 @@ import (
 
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/socket"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // poller is a browser without WebSocket.

@@ -17,9 +17,9 @@ import (
 
 	"noteworks.dev/services/gateway/internal/live"
 	"noteworks.dev/services/gateway/internal/socket"
-	"noteworks.dev/services/internal/lifecycletest"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/lifecycletest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func TestLifecycle(t *testing.T) { //nolint:paralleltest // compares goroutines

@@ -14,7 +14,7 @@ import (
 
 	"noteworks.dev/services/gateway/internal/tenant"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // users simulates the user service: it answers by host.

@@ -6,7 +6,7 @@ import (
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/note/internal/backup"
 	"noteworks.dev/services/note/internal/postgres"
 )

@@ -11,7 +11,7 @@ import (
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"

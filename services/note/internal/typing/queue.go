@@ -10,8 +10,8 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/groupcommit"
 	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/note/internal/groupcommit"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/internal/lifecycletest"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/pgtest"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/lifecycletest"
+	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/internal/keyring"
 	"noteworks.dev/services/user/internal/postgres"
 )

@@ -12,7 +12,7 @@ import (
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/postgres"

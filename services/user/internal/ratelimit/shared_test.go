@@ -8,7 +8,7 @@ import (
 
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/ratelimit"
 )

@@ -12,10 +12,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"noteworks.dev/services/internal/breaker"
+	"noteworks.dev/services/internal/balance/breaker"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 var errBoom = errors.New("connection refused")

@@ -20,8 +20,8 @@ import (
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/embeddedpg"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/servicetest"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 const (

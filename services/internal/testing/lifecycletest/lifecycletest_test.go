@@ -6,7 +6,7 @@ import (
 	"sync"
 	"testing"
 
-	"noteworks.dev/services/internal/lifecycletest"
+	"noteworks.dev/services/internal/testing/lifecycletest"
 )
 
 // ticker is the smallest component with a goroutine.

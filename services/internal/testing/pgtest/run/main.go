@@ -12,7 +12,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 )
 
 func main() {

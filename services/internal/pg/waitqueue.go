@@ -23,13 +23,13 @@ const (
 	pings = 4
 )
 
-// line is what callers stand in until they have a connection and its first answer. While the server
+// waitQueue holds callers until they have a connection and its first answer. While the server
 // answers, they wait for their turn. If it is silent for timeout, all of them fail, so that no
 // queue builds up in front of a server that is away.
-type line struct {
+type waitQueue struct {
 	timeout time.Duration
 	max     int32
-	spare   *spare
+	probe   *probe
 
 	waiting  atomic.Int32
 	answered atomic.Int64 // when the server last answered, in Unix nanoseconds
@@ -40,27 +40,27 @@ type line struct {
 // await returns the first value of answers. It gives up when ctx ends, or when the caller has
 // waited too long. acquired is the time at which the caller got a connection (0: not yet), in Unix
 // nanoseconds; from then on, only answerWithin counts. It may be nil.
-func await[T any](ctx context.Context, l *line, answers <-chan T, acquired *atomic.Int64, answerWithin time.Duration) (none T, err error) {
-	if l.waiting.Add(1) > l.max {
-		l.waiting.Add(-1)
-		return none, l.refusal()
+func await[T any](ctx context.Context, q *waitQueue, answers <-chan T, acquired *atomic.Int64, answerWithin time.Duration) (none T, err error) {
+	if q.waiting.Add(1) > q.max {
+		q.waiting.Add(-1)
+		return none, q.refusal()
 	}
-	defer l.waiting.Add(-1)
+	defer q.waiting.Add(-1)
 	began := time.Now()
-	timer := time.NewTimer(l.timeout / pings)
+	timer := time.NewTimer(q.timeout / pings)
 	defer timer.Stop()
 	for {
 		select {
 		case answer := <-answers:
 			now := time.Now()
-			l.answered.Store(now.UnixNano())
-			l.took.Store(int64(now.Sub(began)))
+			q.answered.Store(now.UnixNano())
+			q.took.Store(int64(now.Sub(began)))
 			return answer, nil
 		case <-ctx.Done():
 			return none, ctx.Err()
 		case <-timer.C:
 		}
-		left, err := l.left(began)
+		left, err := q.left(began)
 		if acquired != nil && acquired.Load() != 0 {
 			left, err = time.Until(time.Unix(0, acquired.Load()).Add(answerWithin)), nil
 			if left <= 0 {
@@ -76,42 +76,42 @@ func await[T any](ctx context.Context, l *line, answers <-chan T, acquired *atom
 
 // left returns after how much time to look again, or why a caller who has waited since began should
 // wait no longer.
-func (l *line) left(began time.Time) (time.Duration, error) {
+func (q *waitQueue) left(began time.Time) (time.Duration, error) {
 	if time.Since(began) >= maxWait {
-		return 0, l.refusal()
+		return 0, q.refusal()
 	}
-	silent := min(time.Since(began), l.silent())
-	if silent >= l.timeout {
+	silent := min(time.Since(began), q.silent())
+	if silent >= q.timeout {
 		return 0, errNoConnection
 	}
-	if silent >= l.timeout/pings && l.pinging.CompareAndSwap(false, true) {
-		go l.ping()
+	if silent >= q.timeout/pings && q.pinging.CompareAndSwap(false, true) {
+		go q.ping()
 	}
-	return min(l.timeout/pings, l.timeout-silent), nil
+	return min(q.timeout/pings, q.timeout-silent), nil
 }
 
 // ping finds out whether the server answers while all connections of the pool are taken by
 // statements that last. All callers wait for the result, so it does not end with one of them.
-func (l *line) ping() {
-	defer l.pinging.Store(false)
-	ctx, cancel := context.WithTimeout(context.Background(), l.timeout)
+func (q *waitQueue) ping() {
+	defer q.pinging.Store(false)
+	ctx, cancel := context.WithTimeout(context.Background(), q.timeout)
 	defer cancel()
-	if l.spare.ping(ctx) == nil {
-		l.answered.Store(time.Now().UnixNano())
+	if q.probe.ping(ctx) == nil {
+		q.answered.Store(time.Now().UnixNano())
 	}
 }
 
 // silent returns for how long the server has not answered.
-func (l *line) silent() time.Duration { return time.Since(time.Unix(0, l.answered.Load())) }
+func (q *waitQueue) silent() time.Duration { return time.Since(time.Unix(0, q.answered.Load())) }
 
 // refusal is the error for a caller who cannot wait any longer. After its delay, those who wait now
 // have had their turn.
-func (l *line) refusal() error {
-	if l.silent() >= l.timeout {
+func (q *waitQueue) refusal() error {
+	if q.silent() >= q.timeout {
 		return errNoConnection
 	}
 	return errs.Unavailable(codeBusy, "Too many requests at the moment. Please try again.").
-		WithRetryAfter(max(retryAfter, time.Duration(l.took.Load()))).WithCause(errBusy)
+		WithRetryAfter(max(retryAfter, time.Duration(q.took.Load()))).WithCause(errBusy)
 }
 
 var errBusy = errors.New("too many callers wait for a database connection")
@@ -125,8 +125,8 @@ func (db *DB) reached(ctx context.Context, err error) {
 	db.health.record(ctx, reaching(err))
 }
 
-// spare is a connection outside the pool, opened when it is first needed.
-type spare struct {
+// probe is a connection outside the pool, opened when it is first needed.
+type probe struct {
 	config func(context.Context) (*pgx.ConnConfig, error)
 
 	mu     sync.Mutex
@@ -134,31 +134,31 @@ type spare struct {
 	closed bool
 }
 
-func (s *spare) ping(ctx context.Context) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.closed {
+func (p *probe) ping(ctx context.Context) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.closed {
 		return net.ErrClosed
 	}
-	if s.conn == nil || s.conn.IsClosed() {
-		cfg, err := s.config(ctx)
+	if p.conn == nil || p.conn.IsClosed() {
+		cfg, err := p.config(ctx)
 		if err != nil {
 			return err
 		}
-		if s.conn, err = pgx.ConnectConfig(ctx, cfg); err != nil {
+		if p.conn, err = pgx.ConnectConfig(ctx, cfg); err != nil {
 			return err
 		}
 	}
-	return s.conn.Ping(ctx) // closes the connection if ctx ends
+	return p.conn.Ping(ctx) // closes the connection if ctx ends
 }
 
-func (s *spare) close() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.closed = true
-	if s.conn != nil {
+func (p *probe) close() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.closed = true
+	if p.conn != nil {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
-		_ = s.conn.Close(ctx) // it has no open statements
+		_ = p.conn.Close(ctx) // it has no open statements
 	}
 }

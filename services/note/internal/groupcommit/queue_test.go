@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/groupcommit"
+	"noteworks.dev/services/note/internal/groupcommit"
 )
 
 type entry = groupcommit.Entry[string]

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 const key, secret = "test", "test-secret"

@@ -11,7 +11,7 @@ import (
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/servicetest"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // PgBouncer starts a real PgBouncer in front of the world's server, and returns the configuration

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"noteworks.dev/services/internal/pgtest"
+	"noteworks.dev/services/internal/testing/pgtest"
 )
 
 // envPanic makes a second run of this binary panic in a test while a server runs.
