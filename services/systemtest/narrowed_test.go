@@ -64,6 +64,9 @@ func TestATokenForASubtreeLearnsNothingOfOtherNotes(t *testing.T) {
 	for _, path := range []string{"notes?parent=none", "notes?q=plan", "notes?q=zebra", "notes?view=mine", "notes?view=trash", "titles?ids=" + above + "," + beside + "," + top} {
 		seen.WriteString(a.shown(narrow, "/api/v1/"+path))
 	}
+	if found := a.shown(narrow, "/api/v1/notes?match=best&q=ohters"); strings.Contains(found, "others") {
+		t.Errorf("a correction names a word from outside: %s", found)
+	}
 	seen.WriteString(a.exported(narrow))
 	assistant := a.assistant(narrow.Token())
 	seen.WriteString(assistant.calls("list_notes", args{}).text + assistant.calls("search_notes", args{"query": "zebra"}).text)
