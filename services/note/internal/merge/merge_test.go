@@ -49,7 +49,7 @@ func TestALateChangeIsMergedByWholeWords(t *testing.T) {
 		{"the rest is applied", "a 1 b 2 c", "a 3 b 2 c", "a 4 b 5 c", "a {3→4} b 5 c"},
 		{"the rest of a phrase is applied", "pay 100 EUR", "pay 120 EUR", "pay 150 USD", "pay {120→150} USD"},
 		{"the same tick", "- [ ] milk\n- [ ] tea", "- [x] milk\n- [ ] tea", "- [x] milk\n- [x] tea", "- [x] milk\n- [x] tea"},
-		{"the same correction", "teh cat sat", "the cat sat", "the big cat lay", "the big cat lay"},
+		{"the same correction", "thw cat sat", "the cat sat", "the big cat lay", "the big cat lay"},
 		{"the same new line", "a\nb 1", "a\nnew\nb 1", "a\nnew\nb 2", "a\nnew\nb 2"},
 		{"new lines at one place", "a", "a\nsaved", "a\nlate", "a\nsaved\nlate"},
 		{"new words at one place", "two", "two saved", "two late", "two saved late"},
