@@ -21,7 +21,7 @@ func (w *world) applyDedicated(change ...func(*v1alpha1.NoteWorkspace)) (*v1alph
 	ws := w.apply("acme", append(change, dedicated)...)
 	user := platformtest.Start(w, w.Client, stack.Audience(ws))
 	w.faults.dedicated = strings.TrimPrefix(user.URL, "http://")
-	w.stacks.set(stack.State{Ready: true, Reason: stack.Ready, Version: "1"})
+	w.stacks.set(stack.State{Ready: true, Reason: stack.Ready, Message: stack.ReadyMessage, Version: "1"})
 	return ws, user
 }
 

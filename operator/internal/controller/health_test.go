@@ -6,6 +6,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -112,11 +113,11 @@ func TestADedicatedStackStaysReadyDuringARolloutAndNamesAnOutage(t *testing.T) {
 	ws, _ := w.applyDedicated()
 	setReady, inPlatform := w.install(w.namespace, stack.Name(ws)), w.install(w.releasedIn, "noteworks")
 	w.reconcile(ws)
-	before := w.get(ws).ResourceVersion
+	before := w.get(ws).Status
 
 	w.stacks.set(stack.State{Reason: stack.Progressing, Message: "Deployment note: 1 of 2 pods ready", Version: "1"})
-	if w.reconcile(ws); w.get(ws).ResourceVersion != before {
-		t.Errorf("a rollout has changed the status: %+v", w.get(ws).Status.Conditions)
+	if w.reconcile(ws); !equality.Semantic.DeepEqual(w.get(ws).Status, before) {
+		t.Errorf("a rollout has changed the status from %+v to %+v", before, w.get(ws).Status)
 	}
 	setReady("postgres", false)
 	w.reconcile(ws)
