@@ -37,7 +37,7 @@ func TestEveryFileOfTheChartsIsEmbedded(t *testing.T) {
 // `make images` builds the versions that the charts use by default.
 func TestChartsAndImagesHaveOneVersion(t *testing.T) {
 	t.Parallel()
-	makefile, err := os.ReadFile("../Makefile")
+	version, err := os.ReadFile("../VERSION")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,8 +46,8 @@ func TestChartsAndImagesHaveOneVersion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if line := "\nVERSION ?= " + c.Metadata.AppVersion + "\n"; !bytes.Contains(makefile, []byte(line)) {
-			t.Errorf("the Makefile lacks %q, %s's appVersion", strings.TrimSpace(line), dir)
+		if want := strings.TrimSpace(string(version)); c.Metadata.AppVersion != want {
+			t.Errorf("%s has the appVersion %s, want %s", dir, c.Metadata.AppVersion, want)
 		}
 	}
 }

@@ -108,7 +108,7 @@ func (a *attacked) attackFields(p procedure, token string) {
 				a.t.Errorf("%s works as the owner's password", w)
 			}
 		case p.Name() == "FindForward":
-			if got.status != http.StatusOK || got.text != "{}" {
+			if got.status != http.StatusOK || got.text != "{}" && w.raw != `"a.b"` { // that one is a host, which SetForward has accepted
 				a.t.Errorf("%s is forwarded: %d %.200s", w, got.status, got.text)
 			}
 		case w.at[0] == "topId" && strings.HasSuffix(w.String(), "as nothing"): // it is optional
