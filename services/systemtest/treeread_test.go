@@ -79,10 +79,12 @@ func (g *garden) compareLists(c *client.Client) {
 	servicetest.Eventually(g.t, "the search index", func() bool { return len(g.list(c, notes+"q=garden")) >= len(names(g.pages, sees)) })
 	for path, is := range map[string]func(*node) bool{
 		notes: sees, notes + "q=garden": sees, notes + "q=" + g.linked: sees, "/api/v1/tags": sees,
-		notes + "view=mine":   func(p *node) bool { return sees(p) && g.role(who, p) == owner },
-		notes + "view=shared": func(p *node) bool { return sees(p) && g.role(who, p) < owner },
-		notes + "view=trash":  func(p *node) bool { return g.seesTrashed(who, p) && p.trashed.first == p },
-		notes + "parent=none": func(p *node) bool { return sees(p) && !sees(p.parent) },
+		notes + "match=best&q=gardens+elsewhere": sees, notes + "match=best&q=gadren": sees, notes + "match=best&q=%22garden%22+-elsewhere": sees,
+		notes + "match=best&q=garden&author=" + who: func(p *node) bool { return sees(p) && p.author == who },
+		notes + "view=mine":                         func(p *node) bool { return sees(p) && g.role(who, p) == owner },
+		notes + "view=shared":                       func(p *node) bool { return sees(p) && g.role(who, p) < owner },
+		notes + "view=trash":                        func(p *node) bool { return g.seesTrashed(who, p) && p.trashed.first == p },
+		notes + "parent=none":                       func(p *node) bool { return sees(p) && !sees(p.parent) },
 	} {
 		g.same(c.User().Name+" lists "+path, sorted(g.list(c, path)), sorted(names(g.pages, is)))
 	}
@@ -99,7 +101,7 @@ func (g *garden) compareNote(c *client.Client, p *node) {
 	}
 	var got shownNote
 	if !g.tries(c, hidden, http.MethodGet, noteAt(p.id), nil, &got) {
-		for _, path := range []string{"/api/v1/notes?parent=", "/api/v1/notes?q=garden&below=", "/api/v1/export?note="} {
+		for _, path := range []string{"/api/v1/notes?parent=", "/api/v1/notes?q=garden&below=", "/api/v1/notes?match=best&q=gadren&below=", "/api/v1/export?note="} {
 			g.tries(c, hidden, http.MethodGet, path+p.id, nil, nil)
 		}
 		return

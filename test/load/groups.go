@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
-	"net/url"
 	"time"
 
 	"noteworks.dev/test/client"
@@ -42,7 +41,7 @@ func groups(ctx context.Context, s *suite) (*measure.Result, error) {
 		Text:    "One request at a time, in pages of 50. Each group sees one note in 200. A change of access counts until reads agree.",
 		Columns: []measure.Column{{Key: "p50", Title: "p50", Format: "%.1f"}, {Key: "p95", Title: "p95", Format: "%.1f"}},
 	}
-	if err := readInGroups(r, w, c); err != nil {
+	if err := readInGroups(ctx, r, w, c); err != nil {
 		return r, err
 	}
 	if err := changeAccess(ctx, r, c); err != nil {
@@ -55,17 +54,21 @@ func putTimes(r *measure.Result, label string, took *measure.Latencies) {
 	put(r, label, map[string]float64{"p50": measure.Millis(took.At(50)), "p95": measure.Millis(took.At(95))})
 }
 
-func readInGroups(r *measure.Result, w *world.World, c *world.Company) error {
+func readInGroups(ctx context.Context, r *measure.Result, w *world.World, c *world.Company) error {
+	text, err := world.ReadText(ctx)
+	if err != nil {
+		return err
+	}
 	random := rand.New(rand.NewPCG(1, 1)) // a fixed seed for the same requests in each run
-	word := func(from, n int) func() string {
-		return func() string { return "&q=" + url.QueryEscape(world.Word(from+random.IntN(n))) }
+	search := func(words ...string) func() string {
+		return func() string { return searching(oneOf(random, words)()) }
 	}
 	for _, q := range []struct {
 		label string
 		query func() string
 	}{
 		{"list", func() string { return "" }},
-		{"search, a rare word", word(8000, 4000)}, {"search, a usual word", word(80, 40)}, {"search, the frequent word", word(0, 1)},
+		{"search, a rare word", search(text.WordsIn(1000)...)}, {"search, a usual word", search(text.WordsIn(40)...)}, {"search, the frequent word", search("the")},
 	} {
 		for _, who := range []struct {
 			sees string

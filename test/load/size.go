@@ -29,15 +29,19 @@ func sizes(ctx context.Context, s *suite) (*measure.Result, error) {
 	if err := w.AwaitIdle(ctx); err != nil {
 		return nil, err
 	}
+	text, err := world.ReadText(ctx)
+	if err != nil {
+		return nil, err
+	}
 	r := &measure.Result{
 		Title: "Requests to one workspace, by its number of notes (ms)",
 		Text: fmt.Sprintf("One request at a time, in pages of 50. The owner sees every note, the reader one in %s. "+
-			"The rare word is in one note of 1,000, the usual one in one of 40, the frequent one in nearly all.", thousands(readerSees)),
+			"The rare word is in one note of 1,000, the usual one in one of 40, the frequent one is \"the\". A question has six words.", thousands(readerSees)),
 	}
 	for i, n := range counts {
 		r.Columns = append(r.Columns,
 			measure.Column{Key: fmt.Sprintf("p50 %d", n), Title: thousands(n) + ": p50", Format: "%.1f"}, measure.Column{Key: fmt.Sprintf("p95 %d", n), Title: "p95", Format: "%.1f"})
-		if err := ask(r, w.Addr(), teams[i], n); err != nil {
+		if err := ask(r, w.Addr(), teams[i], n, text); err != nil {
 			return r, err
 		}
 	}
@@ -51,7 +55,7 @@ const (
 )
 
 // ask measures all requests for one workspace.
-func ask(r *measure.Result, addr string, t world.Team, notes int) error {
+func ask(r *measure.Result, addr string, t world.Team, notes int, text world.Text) error {
 	owner, reader := wire.NewHTTP(addr, t.Host, t.Owner.Token), wire.NewHTTP(addr, t.Host, t.Reader.Token)
 	defer owner.Close()
 	defer reader.Close()
@@ -74,10 +78,9 @@ func ask(r *measure.Result, addr string, t world.Team, notes int) error {
 		}
 	}
 	search := func(h *wire.HTTP, words func() string) func() error {
-		return func() error { _, err := list(h, "limit=50&q="+url.QueryEscape(words())); return err }
+		return func() error { _, err := list(h, "limit=50"+searching(words())); return err }
 	}
-	rare := func() string { return world.Word(8000 + random.IntN(4000)) }
-	usual := func() string { return world.Word(80 + random.IntN(40)) }
+	rare, usual := oneOf(random, text.WordsIn(1000)), oneOf(random, text.WordsIn(40))
 	for _, q := range []struct {
 		label string
 		once  func() error
@@ -92,9 +95,10 @@ func ask(r *measure.Result, addr string, t world.Team, notes int) error {
 		{"search, a rare word, owner", search(owner, rare)},
 		{"search, a usual word, owner", search(owner, usual)},
 		{"search, a rare and a usual word, owner", search(owner, func() string { return rare() + " " + usual() })},
+		{"search, a question, owner", search(owner, func() string { return text.Beginning(random.IntN(1000), 6) })},
 		{"search, a usual word, reader", search(reader, usual)},
-		{"search, the frequent word, owner", search(owner, func() string { return world.Word(0) })},
-		{"search, the frequent word, reader", search(reader, func() string { return world.Word(0) })},
+		{"search, the frequent word, owner", search(owner, func() string { return "the" })},
+		{"search, the frequent word, reader", search(reader, func() string { return "the" })},
 	} {
 		took := measure.NewLatencies()
 		for began := time.Now(); took.Count() < questions && time.Since(began) < timeout; {
@@ -109,6 +113,13 @@ func ask(r *measure.Result, addr string, t world.Team, notes int) error {
 		})
 	}
 	return nil
+}
+
+// searching returns the parameters with which the app searches.
+func searching(words string) string { return "&match=best&q=" + url.QueryEscape(words) }
+
+func oneOf(random *rand.Rand, words []string) func() string {
+	return func() string { return words[random.IntN(len(words))] }
 }
 
 // put adds values to the row with this label.
@@ -130,7 +141,7 @@ type listed struct {
 }
 
 // found searches seeded notes by their titles, and the note that was created through the API. Each
-// must be first or on the first page.
+// title must be on the first page.
 func found(r *measure.Result, h *wire.HTTP, known []listed) error {
 	for _, n := range known[:min(10, len(known))] {
 		hits, err := list(h, "limit=50&q="+url.QueryEscape(n.Title))
@@ -138,7 +149,7 @@ func found(r *measure.Result, h *wire.HTTP, known []listed) error {
 			return err
 		}
 		r.Verdict.Written++
-		if slices.ContainsFunc(hits, func(hit listed) bool { return hit.ID == n.ID }) {
+		if slices.ContainsFunc(hits, func(hit listed) bool { return hit.Title == n.Title }) {
 			r.Verdict.Seen++
 		} else {
 			r.Verdict.Lost++

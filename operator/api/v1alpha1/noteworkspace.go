@@ -103,6 +103,13 @@ type NoteWorkspaceSpec struct {
 	// +optional
 	NotificationText NotificationText `json:"notificationText,omitempty"`
 
+	// The languages whose word forms the search finds. Default: en and de.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=3
+	// +kubebuilder:validation:items:Enum=da;de;en;es;fi;fr;it;nl;"no";pt;ru;sv
+	SearchLanguages []string `json:"searchLanguages,omitempty"`
+
 	// How long deleted notes and old versions are kept.
 	// +optional
 	Retention Retention `json:"retention,omitzero"`

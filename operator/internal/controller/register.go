@@ -157,7 +157,7 @@ func specField(field string) string {
 	if field == "owner.initial_password" {
 		return "the password in the owner's Secret"
 	}
-	return "spec." + strings.NewReplacer("policy.sign_up", "access.signUp", "policy.email_domains", "access.emailDomains", "policy.", "",
+	return "spec." + strings.NewReplacer("policy.sign_up", "access.signUp", "policy.email_domains", "access.emailDomains", "policy.search_languages", "searchLanguages", "policy.", "",
 		"sign_in.identity_provider.allowed_domains", "signIn.oidc.allowedDomains", "sign_in.identity_provider", "signIn.oidc", "sign_in.", "signIn.").Replace(field)
 }
 
@@ -189,6 +189,7 @@ func policyOf(spec *v1alpha1.NoteWorkspaceSpec) *workspacev1.Policy {
 		ApiTokensForbidden:   spec.APITokens == v1alpha1.APITokensForbidden,
 		PublicLinksForbidden: spec.PublicLinks == v1alpha1.PublicLinksForbidden,
 		NotificationText:     spec.NotificationText == v1alpha1.NotificationTextAllowed,
+		SearchLanguages:      slices.Sorted(slices.Values(spec.SearchLanguages)),
 	}
 	if b := spec.Limits.Bytes; b != nil {
 		policy.Limits.Bytes = b.Value()
@@ -238,7 +239,7 @@ func same(a, b *workspacev1.Policy) bool {
 			p.GetApiTokensForbidden(), p.GetPublicLinksForbidden(), p.GetNotificationText(),
 		}
 	}
-	return of(a) == of(b)
+	return of(a) == of(b) && slices.Equal(a.GetSearchLanguages(), b.GetSearchLanguages())
 }
 
 // usageOf converts the usage. While the user service has no numbers about notes, it keeps the last

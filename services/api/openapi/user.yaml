@@ -828,6 +828,7 @@ components:
         signUp: { type: string, enum: [open, invitation, closed], description: "Who can sign up: everybody, invited people, or nobody." }
         emailDomains: { type: array, items: { type: string }, description: "If not empty, addresses of these domains only, unless invited." }
         suspended: { type: boolean, description: Nobody comes in for the time being. }
+        moving: { type: boolean, description: "With `suspended`: only for some seconds, while the workspace moves to another stack." }
         sendsPush: { type: boolean, description: "Browsers can be told of new notifications by web push." }
         sendsMail: { type: boolean, description: "Invitations, links for forgotten passwords and unread notifications go out by e-mail." }
         apiTokensForbidden: { type: boolean, description: Nobody can create or use API tokens. }

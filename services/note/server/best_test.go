@@ -9,7 +9,12 @@ import (
 	"testing"
 	"time"
 
+	"gorm.io/gorm"
+
 	"noteworks.dev/services/api/gen/rest/noterest"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/note/internal/note"
 )
 
 func (p *person) asks(q string) noterest.NoteList {
@@ -116,6 +121,14 @@ func TestAnOldNoteIsRankedAmongManyNewerHits(t *testing.T) {
 			t.Errorf("%s finds %q", q, got)
 		}
 	}
+	// In a much larger workspace, the index is not asked for a word that all notes have.
+	w.indexed(ann.writes("Just written", "often, often and often"))
+	w.db.Exec(t, `update note_usage set notes = 1000000`)
+	for q, want := range map[string]string{"often": "Just written", "often+meet": "How often we meet", "often+walrus": "Animals"} {
+		if got := titles(ann.lists("?limit=100&match=best&q=" + q)); !slices.Contains(got, want) {
+			t.Errorf("among a million, %s finds %q", q, got)
+		}
+	}
 }
 
 func TestArchivedNotesAreFoundLast(t *testing.T) {
@@ -174,6 +187,36 @@ func TestTheEndOfALongTableIsFoundWithItsHeading(t *testing.T) {
 	for _, q := range []string{fmt.Sprintf("host-%d.example.org", rows-1), `"in the safe"`} {
 		if len(ann.asks(q).Items) != 1 {
 			t.Errorf("%s is not found", q)
+		}
+	}
+}
+
+func TestAWorkspaceChoosesTheLanguagesOfItsSearch(t *testing.T) {
+	t.Parallel()
+	g := startWorld(t).governed()
+	ann := g.person("Ann")
+	g.indexed(ann.writes("Frais", "Les chevaux sont dans le pré"))
+	if got := titles(ann.asks("cheval")); len(got) > 0 {
+		t.Fatalf("without French: %q", got)
+	}
+	g.applies(&workspacev1.Policy{SearchLanguages: []string{"en", "fr"}})
+	servicetest.Eventually(t, "the earlier note in French", func() bool { return len(ann.asks("cheval").Items) == 1 })
+	g.indexed(ann.writes("Presse", "Nous lisons des journaux"))
+	if hits := ann.asks("où est le journal").Items; len(hits) != 1 || len(hits[0].Hit.MissingWords) > 0 {
+		t.Errorf("a French question finds %+v", hits)
+	}
+}
+
+func TestTheRulesOfAccessAreInlinedIntoStatements(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	for _, call := range []string{"roles_in(n.id, n.owner_id)", "readers_of(n.id)", "notes_of(n.owner_id, false)", "tops_of(n.owner_id)"} {
+		var plan []string
+		err := w.database().In(t.Context(), note.WorkspaceID(w.workspace), func(tx *gorm.DB) error {
+			return tx.Raw("explain select (select count(*) from " + call + ") from notes n").Scan(&plan).Error
+		})
+		if text := strings.Join(plan, "\n"); err != nil || strings.Contains(text, "Function Scan") || !strings.Contains(text, "scope_roles") {
+			t.Errorf("%s: %v\n%s", call, err, text)
 		}
 	}
 }

@@ -52,6 +52,8 @@ type Options struct {
 	Title string
 	// SignUp says who can join each workspace; nil leaves the choice to its owner.
 	SignUp *workspacev1.Policy
+	// SearchLanguages are those of each workspace; none for the default.
+	SearchLanguages []string
 	// Now is the clock of the services in this process; nil means time.Now. Only tests set it.
 	Now func() time.Time
 	// Launch starts one service with its settings and returns how to stop it; nil starts it in this process.
@@ -93,6 +95,7 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 	owner := f.String("owner", setting("NOTEWORKS_OWNER"), "the first owner, as ann@example.org or 'Ann Lee <ann@example.org>'; only for a new data directory (NOTEWORKS_OWNER)")
 	f.StringVar(&o.Title, "title", setting("NOTEWORKS_TITLE"), "name of the workspace (NOTEWORKS_TITLE)")
 	signUp := f.String("sign-up", setting("NOTEWORKS_SIGN_UP"), "who can join: open, invitation, closed, or domains such as example.org,example.com; without it the owner chooses, and a new data directory with --listen or --url begins with invitation (NOTEWORKS_SIGN_UP)")
+	languages := f.String("search-languages", setting("NOTEWORKS_SEARCH_LANGUAGES"), "up to three languages whose word forms the search finds, such as fr,en; without it en,de (NOTEWORKS_SEARCH_LANGUAGES)")
 	f.StringVar(&o.Data, "data", "data", "directory that keeps everything")
 	f.StringVar(&o.Web, "web", terminal.WebDir(), "directory of the built web app")
 	f.Func("workspace", "one more workspace, as `SLUG` or SLUG=TITLE; its address is http://SLUG.localhost:PORT (may be repeated)", func(s string) error {
@@ -114,6 +117,7 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 				return o, fmt.Errorf("--owner %q: it should be an e-mail address such as ann@example.org", *owner)
 			}
 		}
+		o.SearchLanguages = strings.Fields(strings.ToLower(strings.ReplaceAll(*languages, ",", " ")))
 		if o.SignUp, err = parseSignUp(*signUp); err != nil {
 			return o, err
 		}

@@ -27,7 +27,10 @@ func (s *Server) applyWorkspaces(ctx context.Context) error {
 	const timeout = 10 * time.Second // long enough for a busy laptop, because the call hashes a password
 	httpClient, options := rpc.NewClient(rpc.Config{URL: url, Token: config.Secret(token), Timeout: timeout}, tel)
 	workspaces := workspacev1connect.NewWorkspaceServiceClient(httpClient, url, options...)
-	flags := map[string]string{"title": "--title", "policy.email_domains": "--sign-up", "owner.email": "--owner", "owner.name": "--owner"}
+	flags := map[string]string{
+		"title": "--title", "policy.email_domains": "--sign-up", "policy.search_languages": "--search-languages",
+		"owner.email": "--owner", "owner.name": "--owner",
+	}
 	for _, w := range s.options.Workspaces {
 		done, err := s.apply(ctx, workspaces, w)
 		if err != nil {
@@ -55,7 +58,10 @@ func (s *Server) apply(ctx context.Context, workspaces workspacev1connect.Worksp
 	}
 	workspace, err := workspaces.ApplyWorkspace(ctx, connect.NewRequest(&workspacev1.ApplyWorkspaceRequest{
 		WorkspaceId: r.ID, Slug: w.Slug, Title: cmp.Or(r.Title, w.Title), Owner: owner,
-		Policy: s.options.SignUp, BeginsByInvitation: s.options.public(),
+		Policy: &workspacev1.Policy{
+			SignUp: s.options.SignUp.GetSignUp(), EmailDomains: s.options.SignUp.GetEmailDomains(), SearchLanguages: s.options.SearchLanguages,
+		},
+		BeginsByInvitation: s.options.public(),
 	}))
 	if err != nil {
 		return applied{}, err

@@ -3,6 +3,7 @@ package world
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 )
@@ -26,26 +27,12 @@ type Team struct {
 // chunk is the number of notes created in one transaction.
 const chunk = 50_000
 
-// document is the SQL for the search document of a note in lower case. It must equal the service's
-// own; the first note is used to check this.
-const document = `(select (text.doc::text || ' ' || string_agg(more.term, ' '))::tsvector from (
-	select setweight(to_tsvector('simple', s.title), 'A') || setweight(to_tsvector('simple', s.tag), 'B') || setweight(to_tsvector('simple', s.body), 'C') as doc
-) text, lateral (
-	select '#' || s.tag union all select substr(s.tag, 2)
-	union all select '~' || substr(lexeme, i) from unnest(text.doc), generate_series(2, length(lexeme) - 1) i
-	union all select 'T' || lexeme from unnest(text.doc) where weights[1] = 'A'
-	union all select unnest(array[stem || ':' || place || weight, case when weight = 'A' then 'T' || stem end])
-	from unnest(text.doc), unnest(positions, weights) p (place, weight),
-		unnest(array['E' || (ts_lexize('english_stem', lexeme))[1], 'G' || (ts_lexize('german_stem', lexeme))[1]]) stem
-	where weight <> 'B'
-) more (term) group by text.doc)`
-
 // Fill creates the notes: the first through the API, the others by copying its rows in all tables,
-// including the search index. If there are many, the two search indexes are created afterwards, as
+// including the search index. If there are many, the index of words is created afterwards, as
 // when a database is restored.
 func (w *World) Fill(ctx context.Context, s Seed) error {
 	first := s.Workspaces[0]
-	like, err := w.Write(first.Owner, Word(1)+" "+Word(2), Word(3)+" "+Word(1)+" "+Word(4), "t1")
+	like, err := w.Write(first.Owner, "The first note", "All others are copies of its rows.", "t1")
 	if err != nil {
 		return err
 	}
@@ -53,10 +40,11 @@ func (w *World) Fill(ctx context.Context, s Seed) error {
 		return err
 	}
 	return w.in(ctx, notes, func(conn *pgx.Conn) error {
-		if err := w.alike(ctx, conn, like.ID); err != nil {
+		if err := appears(ctx, conn, `select exists (select from note_search where note_id = $1)`, like.ID); err != nil {
 			return err
 		}
-		if err := prepareTexts(ctx, conn); err != nil {
+		halves, err := w.writeHalves(ctx, conn, s.Count)
+		if err != nil {
 			return err
 		}
 		rebuild := func() error { return nil }
@@ -66,7 +54,7 @@ func (w *World) Fill(ctx context.Context, s Seed) error {
 			}
 		}
 		for made := 0; made < s.Count; made += chunk {
-			if err := deal(ctx, conn, s, like.ID, made, min(chunk, s.Count-made)); err != nil {
+			if err := deal(ctx, conn, s, like.ID, halves, made, min(chunk, s.Count-made)); err != nil {
 				return fmt.Errorf("create notes: %w", err)
 			}
 		}
@@ -74,20 +62,40 @@ func (w *World) Fill(ctx context.Context, s Seed) error {
 	})
 }
 
-// alike waits until the service has indexed the note, and compares its search document with the
-// seed's.
-func (w *World) alike(ctx context.Context, conn *pgx.Conn, note string) error {
-	if err := appears(ctx, conn, `select exists (select from note_search where note_id = $1)`, note); err != nil {
-		return err
+// writeHalves lets the service index the halves of which notes are made, in the default workspace. It leaves
+// them in the temporary table half, and returns how many of each there are. A first half has an even number,
+// a title and a tag.
+func (w *World) writeHalves(ctx context.Context, conn *pgx.Conn, notes int) (int, error) {
+	text, err := ReadText(ctx)
+	if err != nil {
+		return 0, err
 	}
-	var same bool
-	err := conn.QueryRow(ctx, `
-select t.doc = (`+document+`) and t.title = s.title
-from note_search t, (select title, body, tags ->> 0 as tag from notes where id = $1) s where t.note_id = $1`, note).Scan(&same)
-	if err == nil && !same {
-		err = fmt.Errorf("the seed's search documents differ from the service's")
+	authors, err := w.Members(ctx, 1)
+	if err != nil {
+		return 0, err
 	}
-	return err
+	ids := make([]string, 2*min(notes, len(text)/2))
+	for i := range ids {
+		title, tags := "", []string{}
+		if i%2 == 0 {
+			title, tags = text.Beginning(i, 4), []string{fmt.Sprint("t", i/2%50)}
+		}
+		n, err := w.Write(authors[0], title, text[i], tags...)
+		if err != nil {
+			return 0, err
+		}
+		ids[i] = n.ID
+	}
+	if err := appearsWithin(ctx, conn, time.Minute, `select count(*) = $2 from note_search where workspace_id = $1 and note_id = any($3)`,
+		authors[0].Workspace, len(ids), ids); err != nil {
+		return 0, err
+	}
+	_, err = conn.Exec(ctx, `
+create temporary table half as
+select number::int - 1 as number, n.title, n.body, n.tags ->> 0 as tag, s.title as folded, s.doc
+from unnest($2::uuid[]) with ordinality i (id, number) join notes n using (id) join note_search s on s.note_id = n.id
+where n.workspace_id = $1 and s.workspace_id = $1`, authors[0].Workspace, ids)
+	return len(ids) / 2, err
 }
 
 func dropSearch(ctx context.Context, conn *pgx.Conn) (rebuild func() error, err error) {
@@ -119,7 +127,7 @@ func dropSearch(ctx context.Context, conn *pgx.Conn) (rebuild func() error, err 
 }
 
 // deal creates count notes, starting with number begin.
-func deal(ctx context.Context, conn *pgx.Conn, s Seed, like string, begin, count int) error {
+func deal(ctx context.Context, conn *pgx.Conn, s Seed, like string, halves, begin, count int) error {
 	var spaces, owners, readers []string
 	for _, t := range s.Workspaces {
 		spaces, owners, readers = append(spaces, t.ID), append(owners, t.Owner.ID), append(readers, t.Reader.ID)
@@ -131,12 +139,11 @@ func deal(ctx context.Context, conn *pgx.Conn, s Seed, like string, begin, count
 	defer func() { _ = tx.Rollback(ctx) }() // has no effect after a commit
 	_, err = tx.Exec(ctx, `
 create temporary table seed on commit drop as
-with picked as (select i, k, 1 + floor(random() * $7)::int as p from generate_series($1::int, $1::int + $2::int - 1) i, generate_series(1, 6) k),
-	bodies as (select i, string_agg(text, ' ') as body from picked join long_phrase using (p) where k <= 4 group by i),
-	titles as (select i, string_agg(text, ' ') as title from picked join short_phrase using (p) where k > 4 group by i)
-select i, uuidv7() as id, 't' || i % 50 as tag, ($4::uuid[])[1 + i % $3] as workspace, ($5::uuid[])[1 + i % $3] as owner, ($6::uuid[])[1 + i % $3] as reader,
-	title, body, now() - make_interval(secs => i * 20) as at
-from bodies join titles using (i) order by i`, begin, count, len(spaces), spaces, owners, readers, phraseCount)
+select i, uuidv7() as id, ($4::uuid[])[1 + i % $3] as workspace, ($5::uuid[])[1 + i % $3] as owner, ($6::uuid[])[1 + i % $3] as reader,
+	a.title, a.folded, a.tag, a.body || E'\n\n' || b.body as body, a.number as first, b.number as second, now() - make_interval(secs => i * 20) as at
+from generate_series($1::int, $1::int + $2::int - 1) i
+	join half a on a.number = 2 * abs(hashint4(i) % $7) join half b on b.number = 2 * abs(hashint4(-i - 1) % $7) + 1
+order by i`, begin, count, len(spaces), spaces, owners, readers, halves)
 	if err != nil {
 		return err
 	}
@@ -156,7 +163,10 @@ from bodies join titles using (i) order by i`, begin, count, len(spaces), spaces
 		{"scope_roles", "t.scope_id = $1 and t.role < 4", shared, with(note, "scope_id", "s.id", "principal_id", "s.reader")},
 		{"note_revisions", "t.note_id = $1 and t.version = 1", "seed s", with(note, "title", "s.title", "body", "s.body", "tags", "jsonb_build_array(s.tag)", "author_id", "s.owner")},
 		{"note_tags", "t.note_id = $1", "seed s", with(note, "tag", "s.tag", "tag_key", "s.tag")},
-		{"note_search", "t.note_id = $1", "seed s", with(note, "title", "s.title", "version", "1", "at", "s.at", "doc", document)},
+		{
+			"note_search", "t.note_id = $1", "seed s join half a on a.number = s.first join half b on b.number = s.second",
+			with(note, "title", "s.folded", "version", "1", "at", "s.at", "doc", "a.doc || b.doc"),
+		},
 	} {
 		if _, err := (cloning{table: c.table, like: c.like, from: c.of, set: c.set}).run(ctx, tx.Conn(), like); err != nil {
 			return err

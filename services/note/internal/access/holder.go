@@ -59,7 +59,7 @@ func grantsIn(id string) string {
 
 // ReadPrincipals returns a person, their groups and everybody, if they are one of everybody.
 func ReadPrincipals(tx *gorm.DB, who note.PersonID) ([]string, error) {
-	return postgres.Rows(tx, postgres.Value[string], "-- SELECT memberships\nselect unnest("+Principals("$1")+`)`, who)
+	return postgres.Rows(tx, postgres.Value[string], "-- SELECT memberships\nselect unnest(ids) from principals_of($1)", who)
 }
 
 // ReadRole returns the role of a person in a note.

@@ -155,9 +155,9 @@ func (n Notes) Collaborators(ctx context.Context, in note.WorkspaceID, guest not
 		return postgres.Rows(tx, postgres.Value[string], `
 select granted_by from grants where principal_id = $1
 union select one.id from (
-	select distinct held.principal_id, held.is_group from (`+ScopesOf("$1", Any)+`) mine,
+	select distinct held.principal_id, held.is_group from scopes_of($1) mine,
 		lateral (select * from scope_roles where scope_id = mine.scope_id offset 0) held
 	where held.principal_id <> held.workspace_id
-) holder, lateral (`+PeopleOf("holder.principal_id", "holder.is_group")+`) one limit $2`, guest, most)
+) holder, people_of(holder.principal_id, holder.is_group) one limit $2`, guest, most)
 	})
 }

@@ -38,6 +38,8 @@ type Workspace struct {
 	TrashDays, RevisionDays int32
 	// NotificationText allows e-mails and push messages to quote notes and comments.
 	NotificationText bool
+	// SearchLanguages are codes with commas between them; empty for the default.
+	SearchLanguages string
 }
 
 // ErrNoPerson is the error for a person who does not exist, belongs to another workspace or is

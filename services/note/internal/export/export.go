@@ -46,7 +46,7 @@ func (e *Exporter) All(ctx context.Context, actor note.Actor) (*Archive, error) 
 	if top := actor.Restrictions.Below; top != "" {
 		return e.One(ctx, actor, top)
 	}
-	return e.archive(ctx, actor, "", access.NotesOf("$1", access.Any))
+	return e.archive(ctx, actor, "", `select id from notes_of($1)`)
 }
 
 // One returns an archive of a note and the notes below it, with their files.

@@ -7,6 +7,7 @@ package listen
 
 import (
 	"context"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -21,6 +22,7 @@ import (
 	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/webhook"
@@ -98,11 +100,21 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 func registerWorkspaces(in *inbox.Inbox) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *workspacev1.WorkspaceApplied) error {
 		limits, retention := e.GetPolicy().GetLimits(), e.GetPolicy().GetRetention() // a missing or invalid value is no limit
+		was, err := directory.ThisWorkspace(tx.DB)
+		if err != nil {
+			return err
+		}
+		languages := strings.Join(e.GetPolicy().GetSearchLanguages(), ",")
+		if languages != was.SearchLanguages && e.GetVersion() > was.Version {
+			if err := job.Add(tx.DB, search.Reindex{}); err != nil {
+				return err
+			}
+		}
 		return directory.SaveWorkspace(tx.DB, directory.Workspace{
 			WorkspaceID: workspaceOf(tx), Slug: e.GetSlug(), Title: e.GetTitle(), Version: e.GetVersion(),
 			LimitNotes: max(0, limits.GetNotes()), LimitBytes: max(0, limits.GetBytes()),
 			TrashDays: max(0, retention.GetTrashDays()), RevisionDays: max(0, retention.GetRevisionDays()),
-			NotificationText: e.GetPolicy().GetNotificationText(),
+			NotificationText: e.GetPolicy().GetNotificationText(), SearchLanguages: languages,
 		})
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, _ *workspacev1.WorkspaceDeleted) error {

@@ -132,9 +132,9 @@ func (c Cause) members(tx *gorm.DB, in note.WorkspaceID, limit int) ([]note.Pers
 	args := postgres.Args{limit}
 	var people string
 	if slices.Contains(c.Groups, note.Everybody(in)) {
-		people = access.Readers(args.Add(c.Note))
+		people = `select id from readers_of(` + args.Add(c.Note) + `)`
 	} else {
-		people = `select one.id from unnest(` + args.Add(postgres.IDs(c.Groups)) + `::uuid[]) g (id), lateral (` + access.PeopleOf("g.id", "true") + `) one`
+		people = `select one.id from unnest(` + args.Add(postgres.IDs(c.Groups)) + `::uuid[]) g (id), people_of(g.id, true) one`
 	}
 	all, err := postgres.Rows(tx, postgres.Value[note.PersonID], people+` limit $1`, args...)
 	if err != nil {
@@ -197,7 +197,7 @@ func (n Notice) insert(in note.WorkspaceID, people []note.PersonID) (s postgres.
 	args := postgres.Args{in, n.Note, postgres.NullID(n.Thread), postgres.NullID(n.Comment), n.By, n.Guest, n.At, postgres.IDs(people), ids, kinds, n.Why}
 	concerned := access.Sees("$2", "t.person")
 	if n.Why == KindShare && len(n.Groups) > 0 {
-		concerned += ` and ` + access.RoleWithout("$2", "t.person", args.Add(n.Groups[0])) + ` = 0`
+		concerned += ` and (select count(*) from roles_in($2, t.person) where principal_id <> ` + args.Add(n.Groups[0]) + `) = 0`
 	}
 	return postgres.NewStatement(`
 insert into notifications (workspace_id, note_id, thread_id, comment_id, actor_id, actor_name, created_at, person_id, id, kind)

@@ -42,7 +42,7 @@ func (l lister) correct(hits []hit) (q Query, made []Correction, err error) {
 			return q, nil, err
 		}
 		if used != "" && used != w.text {
-			q.words[i], q.text, made = plainWord(used), strings.Replace(q.text, w.text, used, 1), append(made, Correction{w.text, used})
+			q.words[i], q.text, made = q.languages.plainWord(used), strings.Replace(q.text, w.text, used, 1), append(made, Correction{w.text, used})
 		}
 	}
 	return q, made, nil
@@ -51,7 +51,7 @@ func (l lister) correct(hits []hit) (q Query, made []Correction, err error) {
 // nearest returns the word with the fewest differences, and then the most usual one, of the notes that terms
 // finds. It returns "" if all have more than so many.
 func (l lister) nearest(typed []rune, terms string, mistakes int) (string, error) {
-	ids, err := l.newestOf(inIndex, terms, notesForCorrection)
+	ids, err := l.heaviest([]question{{terms: terms}}, notesForCorrection)
 	if err != nil || len(ids) == 0 {
 		return "", err
 	}

@@ -28,8 +28,9 @@ const (
 )
 
 // Document returns the tsvector of a note, as a literal. Weights tell the title (A), tags and headings (B),
-// the body (C) and comments (D) apart. Literals and parts of words have no position, and count once. What is added last is left out of a note that is too long.
-func Document(title string, tags []string, body string, comments ...string) string {
+// the body (C) and comments (D) apart. Literals and parts of words have no position, and count once.
+// What is added last is left out of a note that is too long.
+func (ls Languages) Document(title string, tags []string, body string, comments ...string) string {
 	d := document{terms: map[string]*term{}}
 	d.add('A', title)
 	titled := slices.Clone(d.order)
@@ -46,7 +47,7 @@ func Document(title string, tags []string, body string, comments ...string) stri
 		d.add('D', comment)
 	}
 	words := slices.Clone(d.order)
-	spoken := languagesOf(func(word string) bool { return d.terms[word] != nil })
+	spoken := ls.of(func(word string) bool { return d.terms[word] != nil })
 	d.addTitle(titled, spoken)
 	for _, text := range d.literals {
 		d.term(cut(text))
@@ -134,7 +135,7 @@ func (d *document) place(t *term, p place) {
 	}
 }
 
-func (d *document) addTitle(words []*term, spoken []*language) {
+func (d *document) addTitle(words []*term, spoken Languages) {
 	for _, t := range words {
 		d.term(inTitle + t.text)
 		for _, l := range spoken {
@@ -146,7 +147,7 @@ func (d *document) addTitle(words []*term, spoken []*language) {
 }
 
 // addStems adds a term for all forms of each word, at their places.
-func (d *document) addStems(words []*term, spoken []*language) {
+func (d *document) addStems(words []*term, spoken Languages) {
 	for _, t := range words {
 		for _, l := range spoken {
 			if stem := l.stem(t.text); stem != "" && d.term(stem) != nil {

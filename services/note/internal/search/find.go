@@ -11,104 +11,125 @@ import (
 )
 
 const (
-	// fewSearched is the number of candidates up to which all of them are ranked. Of more, a sample of
-	// sampled notes tells how rare the words are, and the index chooses which are ranked.
-	fewSearched, sampled = 2_000, 500
-	// maxFound limits the notes, the newest, that one question to the index adds.
+	// sampled is the number of candidates that are ranked in any case. If there are more, they tell how rare
+	// the words are, and the index chooses which others are ranked.
+	sampled = 1_000
+	// maxFound limits the notes that the index adds for their texts, and those that it adds for their titles.
 	maxFound = 500
-	// Words are frequent if one in frequency notes has them. The index would return a large part of the
-	// workspace for those. So the newestDocuments are searched first, and then up to manySearched candidates.
-	frequency, newestDocuments, manySearched = 50, 20_000, 30_000
-
-	newestDocumentFirst = ` order by s.at desc, s.note_id desc limit `
+	// maxMatches limits the entries of the index that are read for each of the two, as the sample estimates them.
+	maxMatches = 30_000
 )
 
 // find returns the selected notes that have one of the words, and how rare the words are. Only notes that
 // the person sees count, because the order of the hits would tell about others.
 func (l lister) find() ([]hit, sample, error) {
-	from, count, err := l.candidates(fewSearched)
+	from, count, err := l.candidates(sampled)
 	if err != nil {
 		return nil, sample{}, err
 	}
-	if count <= fewSearched {
-		hits, err := l.measure(from)
-		return hits, sample{hits, count}, err
-	}
-	some := sample{size: sampled}
+	some := sample{size: min(count, sampled)}
 	some.hits, err = l.measure(func(args *postgres.Args) string {
 		return `select id from (` + from(args) + `) c limit ` + strconv.Itoa(sampled)
 	})
-	if err != nil {
-		return nil, some, err
+	if err != nil || count <= sampled {
+		return some.hits, some, err
 	}
 	ids, err := l.promising(some)
 	if err != nil {
 		return nil, some, err
 	}
-	hits, err := l.measure(func(args *postgres.Args) string { return `select unnest(` + args.Add(ids) + `::uuid[]) as id` })
-	return hits, some, err
+	others, err := l.measure(func(args *postgres.Args) string {
+		return `select unnest(` + args.Add(ids) + `::uuid[]) as id except select unnest(` + args.Add(idsOf(some.hits)) + `::uuid[])`
+	})
+	return slices.Concat(some.hits, others), some, err
 }
 
-// promising returns the notes that are worth ranking, among many: those with the words in their titles,
-// with all words, and with the rare ones.
+// question is a tsquery for the index, with what a match adds to a note's weight, and its matches in the sample.
+type question struct {
+	terms   string
+	weight  float64
+	matches int
+}
+
+// promising returns the notes that are worth ranking, among many: those with the most important words in
+// their titles and in their texts. The index is not asked for a word that a large part of a large workspace
+// has. The newest notes stand in for its answer.
 func (l lister) promising(some sample) ([]string, error) {
-	q := l.words
-	ids, err := l.withAllWords(some)
+	args := postgres.Args{l.words.text}
+	ids, err := l.ids(`select s.note_id from (select * from note_search_titled($1) offset 0) s where `+l.wanted(&args), args)
 	if err != nil {
 		return nil, err
 	}
-	questions := []string{joined(q.words, "&", q.inTitle)}
-	if q.best && len(q.words) > 1 {
-		questions = append(questions, joined(q.words, "|", q.inTitle))
-		if rare := some.rare(q); len(rare) > 0 {
-			questions = append(questions, joined(rare, "|", q.inText))
-		}
+	notes, _, err := postgres.Row(l.tx, postgres.Value[int], "-- SELECT note_usage\nselect coalesce(sum(notes), 0) from note_usage")
+	if err != nil {
+		return nil, err
 	}
-	for _, terms := range questions {
-		more, err := l.newestOf(inIndex, terms, maxFound)
+	complete := true
+	for _, all := range [][]question{
+		some.questions(l.words, l.words.inTitle, hit.hasInTitle),
+		some.questions(l.words, l.words.inText, func(h hit, word int) bool { return h.has(l.words, word) }),
+	} {
+		asked := rarest(all, maxMatches*some.size/max(notes, 1))
+		more, err := l.heaviest(asked, maxFound)
 		if err != nil {
 			return nil, err
 		}
-		ids = append(ids, more...)
+		ids, complete = append(ids, more...), complete && len(asked) == len(all)
 	}
-	args := postgres.Args{q.text}
-	titled, err := l.ids(`select s.note_id from (select * from note_search_titled($1) offset 0) s where `+l.wanted(&args), args)
-	return append(ids, titled...), err
+	if complete {
+		return ids, nil
+	}
+	l.Limit = firstLook
+	newest, err := l.amongNewest(firstLook)
+	for _, p := range newest {
+		ids = append(ids, p.ID)
+	}
+	return ids, err
 }
 
-func (l lister) withAllWords(some sample) ([]string, error) {
-	terms := l.words.Terms()
-	if some.count(func(h hit) bool { return len(h.missing(l.words)) == 0 })*frequency < some.size {
-		return l.newestOf(inIndex, terms, maxFound)
+// questions returns one for all words together, and one for each word if a note may lack some.
+func (s sample) questions(q Query, terms func(word) string, has func(h hit, word int) bool) []question {
+	all := []question{{terms: joined(q.words, "&", terms), weight: 1, matches: s.count(func(h hit) bool {
+		for i := range q.words {
+			if !has(h, i) {
+				return false
+			}
+		}
+		return true
+	})}}
+	if !q.best || len(q.words) == 1 {
+		return all
 	}
-	args := postgres.Args{terms}
-	found, err := l.ids(`select s.note_id from (
-	select s.note_id from (select * from note_search s`+newestDocumentFirst+strconv.Itoa(newestDocuments)+`) s where s.doc @@ (select $1::text::tsquery) offset 0
-) s where `+l.wanted(&args)+` limit `+strconv.Itoa(maxFound), args)
-	if err != nil || len(found) == maxFound {
-		return found, err
+	for i, rarity := range s.rarities(q) {
+		all[0].weight += rarity
+		all = append(all, question{terms(q.words[i]), float64(1+q.words[i].repeats) * rarity, s.count(func(h hit) bool { return has(h, i) })})
 	}
-	from, count, err := l.candidates(manySearched)
-	if err != nil {
-		return nil, err
-	}
-	if count > manySearched {
-		return l.newestOf(inIndex, terms, maxFound)
-	}
-	return l.newestOf(func(args *postgres.Args) string {
-		return `select s.* from (select distinct id from (` + from(args) + `) c) c,
-	lateral (select note_id, at from note_search where note_id = c.id and doc @@ (select $1::text::tsquery) offset 0) s`
-	}, terms, maxFound)
+	return all
 }
 
-// inIndex is for newestOf. The migrations say why it is a function.
-func inIndex(*postgres.Args) string { return `select * from note_search_matches($1::text::tsquery)` }
+// rarest returns the questions with the fewest matches, up to so many matches in all.
+func rarest(all []question, matches int) []question {
+	slices.SortStableFunc(all, func(a, b question) int { return a.matches - b.matches })
+	for i, q := range all {
+		if matches -= q.matches; matches < 0 {
+			return all[:i]
+		}
+	}
+	return all
+}
 
-// newestOf returns the newest selected notes among the hits (note_id, at) of a query for the terms $1.
-func (l lister) newestOf(hits func(*postgres.Args) string, terms string, most int) ([]string, error) {
-	args := postgres.Args{terms}
-	return l.ids(`select s.note_id from (select s.note_id, s.at from (`+hits(&args)+`) s order by s.at desc, s.note_id desc offset 0) s
-where `+l.wanted(&args)+newestDocumentFirst+strconv.Itoa(most), args)
+// heaviest returns the selected notes with the most weight, and among equals the newest. The migrations say why
+// the index is read by a function.
+func (l lister) heaviest(questions []question, most int) ([]string, error) {
+	terms, weights := make([]string, len(questions)), make([]float64, len(questions))
+	for i, q := range questions {
+		terms[i], weights[i] = q.terms, q.weight
+	}
+	args := postgres.Args{terms, weights, most}
+	return l.ids(`select s.note_id from (
+	select note_id, at, sum(q.weight) as weight from unnest($1::text[]::tsquery[], $2::float8[]) q (terms, weight), note_search_matches(q.terms)
+	group by at, note_id order by weight desc, at desc, note_id desc offset 0
+) s where `+l.wanted(&args)+` order by weight desc, at desc, note_id desc limit $3`, args)
 }
 
 // measure returns the selected notes of a source that have one of the words. A stored document is
@@ -121,11 +142,18 @@ func (l lister) measure(from source) ([]hit, error) {
 	}
 	args := postgres.Args{terms, probesOf(q)}
 	return postgres.Rows(l.tx, func(s postgres.Scanner) (h hit, err error) {
-		var ranks []byte
-		if err := s.Scan(&h.id, &h.at, &h.title, &h.length, &h.archived, &ranks); err != nil {
+		var (
+			text  []byte
+			ranks []float64
+		)
+		if err := s.Scan(&h.id, &h.at, &h.title, &h.length, &h.archived, &text); err != nil {
 			return h, err
 		}
-		return h, json.Unmarshal(ranks, &h.ranks)
+		if err := json.Unmarshal(text, &ranks); err != nil {
+			return h, err
+		}
+		h.ranks = slices.Collect(slices.Chunk(ranks, len(ranks)/len(q.words)))
+		return h, nil
 	}, `-- SELECT note_search
 select s.note_id, s.at, s.title, length(s.doc), s.note_id in (`+marked(args.Add(l.person), "archived")+`),
 	to_json(array(select ts_rank('{1, 1, 1, 1}', s.doc, probe) from unnest((select $2::text[]::tsquery[])) probe))

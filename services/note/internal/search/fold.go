@@ -5,7 +5,7 @@
 //   - Case, diacritics, vowel marks of Arabic and Hebrew, and the kinds of quotes and dashes do not
 //     matter: "strasse" finds "Straße".
 //   - Rare words, titles and headings rank a note higher. Its age decides only near ties.
-//   - Neither the order of the hits nor a correction depends on notes that the person does not see.
+//   - Neither the order of the hits nor a correction depends on the words of notes that the person does not see.
 //   - Words are found by any part of three letters or more, and by their beginning.
 //   - Scripts without spaces (Chinese, Japanese, Thai and others) and emoji are found by any part.
 //   - What has symbols is found as it is written: "C++", ".NET", "#tag", "1.2.3", addresses.

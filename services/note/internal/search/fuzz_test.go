@@ -25,15 +25,15 @@ func FuzzSearch(f *testing.F) {
 		f.Add(seed, "The "+seed+" of it", 200)
 	}
 	f.Fuzz(func(t *testing.T, typed, body string, n int) {
-		q := Parse(typed)
+		q := ParseLanguages("").Parse(typed)
 		if !query.MatchString(q.Terms()) {
 			t.Fatalf("%q asks for %q", typed, q.Terms())
 		}
-		if d := Document(typed, []string{typed}, body, typed); !vector.MatchString(d) || len(d) > 2<<20 {
+		if d := ParseLanguages("").Document(typed, []string{typed}, body, typed); !vector.MatchString(d) || len(d) > 2<<20 {
 			t.Fatalf("%q and %q are the document %.300q", typed, body, d)
 		}
 		n = 2 + (n%1000+1000)%1000
-		if e := excerpt(body, ParseBest(typed), n); !utf8.ValidString(e) || utf8.RuneCountInString(e) > n {
+		if e := excerpt(body, ParseLanguages("").ParseBest(typed), n); !utf8.ValidString(e) || utf8.RuneCountInString(e) > n {
 			t.Fatalf("%d characters of %q around %q are %q", n, body, typed, e)
 		}
 	})

@@ -26,11 +26,11 @@ type Index struct {
 func IndexIn(tx *gorm.DB, workspace note.WorkspaceID) Index { return Index{tx, workspace} }
 
 const (
-	// indexedColumns are those of a note n. The last one has all comments.
+	// indexedColumns are those of a note n, its comments, and the languages of its workspace.
 	indexedColumns = `
 select n.id, n.version, n.updated_at, n.title, n.body, n.tags, coalesce((
 	select jsonb_agg(c ->> 'body') from note_threads t, jsonb_array_elements(t.comments::jsonb) c where t.workspace_id = n.workspace_id and t.note_id = n.id
-), '[]')`
+), '[]'), coalesce((select w.search_languages from workspaces w where w.workspace_id = n.workspace_id), '')`
 
 	outdatedDocuments = indexedColumns + `
 from notes n where n.id = any($1::uuid[])
@@ -53,11 +53,12 @@ type indexed struct {
 	body    string
 	tags    postgres.Texts
 
-	comments postgres.Texts
+	comments  postgres.Texts
+	languages string
 }
 
 func readIndexed(s postgres.Scanner) (n indexed, err error) {
-	err = s.Scan(&n.id, &n.version, &n.at, &n.title, &n.body, &n.tags, &n.comments)
+	err = s.Scan(&n.id, &n.version, &n.at, &n.title, &n.body, &n.tags, &n.comments, &n.languages)
 	return n, err
 }
 
@@ -119,7 +120,8 @@ func (i Index) write(outdated []indexed, anew bool) error {
 		titles, docs = make([]string, len(outdated)), make([]string, len(outdated))
 	)
 	for n, d := range outdated {
-		which[n], have[n], at[n], titles[n], docs[n] = string(d.id), d.version, d.at, Fold(d.title), Document(d.title, d.tags, d.body, d.comments...)
+		which[n], have[n], at[n], titles[n] = string(d.id), d.version, d.at, Fold(d.title)
+		docs[n] = ParseLanguages(d.languages).Document(d.title, d.tags, d.body, d.comments...)
 	}
 	_, err := postgres.Exec(i.tx, upsertDocuments, i.workspace, which, have, at, titles, docs, anew)
 	return err
@@ -138,7 +140,7 @@ func (i Index) Clear() error {
 }
 
 // Reindex is the job that indexes many existing notes: those of a restored workspace, and all after an
-// update has changed the rules. Until a note is indexed again, the search finds it by the old rules, or
+// update or the workspace has changed the rules. Until a note is indexed again, the search finds it by the old rules, or
 // not at all if it was restored.
 type Reindex struct {
 	// After is the last note that is done; empty at first.

@@ -36,7 +36,7 @@ type Selection struct {
 	View  View
 	Tag   string // in any spelling; "" for all
 	Words string // full-text search; "" lists by time, and siblings in their order
-	// Best is for people: see ParseBest. It corrects typing mistakes, and finds archived notes too.
+	// Best is for people: see Languages.ParseBest. It corrects typing mistakes, and finds archived notes too.
 	Best bool
 	// Author has created the notes.
 	Author note.PersonID
@@ -71,21 +71,13 @@ type Page struct {
 
 // List returns a page of the selected notes that the actor sees.
 func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (Page, error) {
-	parse := Parse
-	if sel.Best {
-		parse = ParseBest
-	}
-	words := parse(sel.Words)
-	if sel.Words != "" && words.Empty() {
-		return Page{}, nil // spaces only
-	}
 	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Page, error) {
-		l := lister{tx: tx, person: actor.Person, restrictions: actor.Restrictions, Selection: sel, words: words}
+		l := lister{tx: tx, person: actor.Person, restrictions: actor.Restrictions, Selection: sel}
 		l.Below = cmp.Or(l.Below, actor.Restrictions.Below)
 		if err := l.checkTree(actor); err != nil {
 			return Page{}, err
 		}
-		if words.Empty() {
+		if sel.Words == "" {
 			return l.list()
 		}
 		return l.search()
@@ -111,10 +103,10 @@ func (l lister) list() (page Page, err error) {
 	return page, err
 }
 
-// lister finds a page. It can start from the workspace's newest notes, or from the candidates: the notes
-// of the person, or of the tag. Which is faster depends on how many notes the person sees, and PostgreSQL
-// does not know that when it plans. So the lister tries and counts, and each statement has one way to run:
-// "offset 0" keeps PostgreSQL from reading all notes of the workspace to join them.
+// lister finds a page in one of two ways. It starts from an index of the workspace, by time or by words, or from
+// the candidates: the notes of the person, of the tree or of the tag. Which is faster depends on how many notes
+// the person sees, and PostgreSQL does not know that when it plans. So the lister counts, and each statement
+// has one way to run: "offset 0" keeps PostgreSQL from reading all notes of the workspace to join them.
 type lister struct {
 	tx           *gorm.DB
 	person       note.PersonID
@@ -147,23 +139,24 @@ func (l lister) byTime() ([]note.Position, error) {
 		}
 	}
 	var args postgres.Args
-	return l.positions(`-- SELECT notes
-select n.id, n.updated_at from (select distinct id from (`+from(&args)+`) c) c,
-	lateral (select n.id, n.updated_at from notes n where n.id = c.id and `+l.listed(&args)+` and `+l.selected(&args)+` offset 0) n`+
-		newestFirst+args.Add(l.Limit+1), args)
+	return l.firstSelected(`select n.* from (select distinct id from (`+from(&args)+`) c) c,
+	lateral (`+listedColumns+` where n.id = c.id and `+l.listed(&args)+` offset 0) n`+newestFirst+` offset 0`, args)
 }
 
-const newestFirst = ` order by n.updated_at desc, n.id desc limit `
+const (
+	listedColumns = `select n.id, n.updated_at, n.owner_id, n.created_by from notes n`
+	newestFirst   = ` order by n.updated_at desc, n.id desc`
+)
 
 func (l lister) amongNewest(notes int) ([]note.Position, error) {
 	var args postgres.Args
-	return l.positions(`-- SELECT notes
-select n.id, n.updated_at
-from (select n.id, n.updated_at, n.owner_id, n.created_by from notes n where `+l.listed(&args)+newestFirst+strconv.Itoa(notes)+`) n
-where `+l.selected(&args)+newestFirst+args.Add(l.Limit+1), args)
+	return l.firstSelected(listedColumns+` where `+l.listed(&args)+newestFirst+` limit `+strconv.Itoa(notes), args)
 }
 
-func (l lister) positions(statement string, args postgres.Args) ([]note.Position, error) {
+// firstSelected checks sorted notes until it has a page and one more.
+func (l lister) firstSelected(sorted string, args postgres.Args) ([]note.Position, error) {
+	statement := `-- SELECT notes
+select n.id, n.updated_at from (` + sorted + `) n where ` + l.selected(&args) + newestFirst + ` limit ` + args.Add(l.Limit+1)
 	return postgres.Rows(l.tx, func(s postgres.Scanner) (p note.Position, err error) { return p, s.Scan(&p.ID, &p.At) }, statement, args...)
 }
 
@@ -189,7 +182,7 @@ func (l lister) listed(args *postgres.Args) string {
 func (l lister) selected(args *postgres.Args) string {
 	person := args.Add(l.person)
 	condition := "n.id not in (" + marked(person, "archived") + ")"
-	if l.words.best && !l.words.Empty() {
+	if l.words.best {
 		condition = "true"
 	}
 	switch l.View {
@@ -247,19 +240,23 @@ func (l lister) candidates(most int) (from source, count int, err error) {
 func (l lister) ofView(args *postgres.Args) string {
 	person := args.Add(l.person)
 	switch l.View {
-	case ViewMine:
-		return access.NotesOf(person, access.Owned)
-	case ViewShared:
-		return access.NotesOf(person, access.Shared)
 	case ViewPinned:
 		return marked(person, "pinned")
 	case ViewArchived:
 		return marked(person, "archived")
 	case ViewTrash:
 		return "select id from notes n where " + inTrashOf(person)
-	case ViewAll:
+	case ViewAll, ViewMine, ViewShared:
 	}
-	return access.NotesOf(person, access.Any)
+	return "select id from notes_of(" + person + ", " + l.owned() + ")"
+}
+
+// owned returns the view as the argument of that name of notes_of and tops_of.
+func (l lister) owned() string {
+	if l.View != ViewMine && l.View != ViewShared {
+		return "null"
+	}
+	return strconv.FormatBool(l.View == ViewMine)
 }
 
 // read returns notes in this order, without those that the person has lost a moment ago. excerpt gets each
@@ -280,28 +277,4 @@ func (l lister) read(ids []string, length int, excerpt func(*Item)) ([]Item, err
 select `+access.NoteColumns("left(n.body, $3)")+`, `+access.ViewColumns("$2")+`, `+access.IsShared("n.id")+`
 from unnest($1::uuid[]) with ordinality page (id, at), lateral (select * from notes where id = page.id offset 0) n order by page.at`, ids, l.person, length)
 	return slices.DeleteFunc(items, func(i Item) bool { return i.May(note.ToReadTrashed) != nil }), err
-}
-
-// TagCount is the number of visible notes with a tag.
-type TagCount struct {
-	Tag   string
-	Notes int
-}
-
-// maxTagCounts limits the list of tags.
-const maxTagCounts = 1_000
-
-// Tags returns the number of visible notes for each tag.
-func (s Notes) Tags(ctx context.Context, actor note.Actor) ([]TagCount, error) {
-	args, seen := postgres.Args{actor.Person, maxTagCounts}, access.NotesOf("$1", access.Any)
-	if top := actor.Restrictions.Below; top != "" {
-		seen += ` intersect select note_id from (` + access.Below(args.Add(top), "$1") + `) below`
-	}
-	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]TagCount, error) {
-		return postgres.Rows(tx, func(r postgres.Scanner) (t TagCount, err error) { return t, r.Scan(&t.Tag, &t.Notes) }, `-- SELECT note_tags
-select min(t.tag), count(*)
-from (`+seen+` except `+marked("$1", "archived")+` except select id from notes where trashed_at is not null) n,
-	lateral (select tag, tag_key from note_tags where note_id = n.id offset 0) t
-group by t.tag_key order by t.tag_key limit $2`, args...)
-	})
 }

@@ -81,11 +81,11 @@ func (r reader) formIn(line string, w word) string {
 		}
 		stems, known := r.stems[text]
 		if !known {
-			stems = stemsOf(text)
+			stems = r.languages.stemsOf(text)
 			r.stems[strings.Clone(text)] = stems
 		}
 		for i := range stems {
-			if stems[i] == w.stems[i] {
+			if stems[i] != "" && stems[i] == w.stems[i] {
 				return strings.Clone(text) // not the whole line
 			}
 		}

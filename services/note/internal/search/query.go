@@ -19,6 +19,8 @@ const (
 
 // Query is what somebody looks for.
 type Query struct {
+	languages Languages
+
 	text  string // folded
 	best  bool   // a note may lack some of the words, and have others in another form
 	words []word
@@ -43,27 +45,27 @@ type word struct {
 
 // Parse reads what somebody typed. A note must contain all of it. The last word may be incomplete,
 // and so may the others.
-func Parse(text string) Query {
+func (ls Languages) Parse(text string) Query {
 	folded := Fold(text)
-	words := wordsOf(folded)
-	return Query{text: folded, words: words[:min(len(words), maxTerms)]}
+	words := ls.wordsOf(folded)
+	return Query{languages: ls, text: folded, words: words[:min(len(words), maxTerms)]}
 }
 
 // operators finds "a phrase", -"a phrase" and -word, but not --option or -5.
 var operators = regexp.MustCompile(`(?:^| )(?:(-?)"([^"]+)"|-(\pL\S*))`)
 
 // ParseBest reads a question, or words of which a note should have as many as possible.
-func ParseBest(text string) Query {
-	q := Query{text: Fold(text), best: true}
+func (ls Languages) ParseBest(text string) Query {
+	q := Query{languages: ls, text: Fold(text), best: true}
 	rest := operators.ReplaceAllStringFunc(q.text, func(found string) string {
 		switch parts := operators.FindStringSubmatch(found); {
-		case parts[3] != "" && len(wordsOf(parts[3])) == 1:
-			q.excluded = append(q.excluded, wordsOf(parts[3])...)
+		case parts[3] != "" && len(ls.wordsOf(parts[3])) == 1:
+			q.excluded = append(q.excluded, ls.wordsOf(parts[3])...)
 		case parts[3] != "" || parts[1] != "":
 			q.excludedPhrases = append(q.excludedPhrases, spaced(parts[2]+parts[3]))
 		default:
 			q.phrases = append(q.phrases, spaced(parts[2]))
-			for _, w := range wordsOf(parts[2]) {
+			for _, w := range ls.wordsOf(parts[2]) {
 				w.required = true
 				q.words = append(q.words, w)
 			}
@@ -72,9 +74,9 @@ func ParseBest(text string) Query {
 	})
 	// "IT" is an abbreviation.
 	typed := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) })
-	all := wordsOf(rest)
+	all := ls.wordsOf(rest)
 	telling := slices.DeleteFunc(slices.Clone(all), func(w word) bool {
-		return isStopWord(w.text) && (len(w.text) == 1 || !slices.Contains(typed, strings.ToUpper(w.text)))
+		return ls.isStopWord(w.text) && (len(w.text) == 1 || !slices.Contains(typed, strings.ToUpper(w.text)))
 	})
 	if len(telling)+len(q.words) == 0 {
 		telling = all
@@ -88,7 +90,7 @@ func ParseBest(text string) Query {
 		}
 	}
 	if q.Empty() { // there is nothing to exclude from: "-rf" is what somebody looks for
-		q = Parse(text)
+		q = ls.Parse(text)
 		q.best = true
 		return q
 	}
@@ -98,7 +100,7 @@ func ParseBest(text string) Query {
 }
 
 // wordsOf returns the words of a folded text.
-func wordsOf(folded string) (words []word) {
+func (ls Languages) wordsOf(folded string) (words []word) {
 	var symbols []word
 	runs(folded, func(run string, unspacedScript bool) bool {
 		exact := cut(literal(run))
@@ -111,7 +113,7 @@ func wordsOf(folded string) (words []word) {
 			words = append(words, word{text: exact, written: quoted(exact) + ":*"})
 		default:
 			for text := range wordsIn(run) {
-				words = append(words, plainWord(cut(text)))
+				words = append(words, ls.plainWord(cut(text)))
 			}
 		}
 		return true
@@ -128,8 +130,8 @@ func wordsOf(folded string) (words []word) {
 }
 
 // plainWord finds a word by its beginning, and a longer part also inside a word.
-func plainWord(text string) word {
-	w := word{text: text, written: quoted(text) + ":*", stems: stemsOf(text)}
+func (ls Languages) plainWord(text string) word {
+	w := word{text: text, written: quoted(text) + ":*", stems: ls.stemsOf(text)}
 	if utf8.RuneCountInString(text) >= minPart {
 		w.written = "(" + w.written + " | " + quoted(inner+text) + ":*)"
 	}
@@ -158,7 +160,9 @@ func (w word) orForms(query, mark string) string {
 		return query
 	}
 	for _, stem := range w.stems {
-		query += " | " + quoted(mark+stem)
+		if stem != "" {
+			query += " | " + quoted(mark+stem)
+		}
 	}
 	return "(" + query + ")"
 }

@@ -30,7 +30,7 @@ type hit struct {
 	title    string // folded
 	length   int    // in terms
 	archived bool
-	ranks    []float64 // for each of probesOf
+	ranks    [][]float64 // for each word, those of its probesOf
 
 	class int
 	score float64
@@ -44,14 +44,12 @@ func idsOf(hits []hit) []string {
 	return ids
 }
 
-const probesPerWord = 3 + len(languages)
-
 // probesOf returns the tsqueries whose ranks are measured: for each word, in the title, itself, as it is
 // written, and its stems.
 func probesOf(q Query) (all []string) {
 	for _, w := range q.words {
 		all = append(all, q.inTitle(w), quoted(w.text), w.written)
-		for _, stem := range w.stems {
+		for _, stem := range w.stems[:len(q.languages)] {
 			all = append(all, quoted(cmp.Or(stem, w.text)))
 		}
 	}
@@ -59,14 +57,19 @@ func probesOf(q Query) (all []string) {
 }
 
 func (h hit) ranksOf(word int) (exact, written, form float64) {
-	ranks := h.ranks[word*probesPerWord:][:probesPerWord]
-	return ranks[1], ranks[2], slices.Max(ranks[3:])
+	ranks := h.ranks[word]
+	for _, rank := range ranks[3:] {
+		form = max(form, rank)
+	}
+	return ranks[1], ranks[2], form
 }
 
 func (h hit) has(q Query, word int) bool {
 	_, written, form := h.ranksOf(word)
 	return written > 0 || q.best && !q.words[word].required && form > 0
 }
+
+func (h hit) hasInTitle(word int) bool { return h.ranks[word][0] > 0 }
 
 // missing returns the words that the note lacks.
 func (h hit) missing(q Query) (words []word) {
@@ -92,7 +95,7 @@ func (h hit) about(word int, mean float64) float64 {
 		return 0
 	}
 	score := count * (saturation + 1) / (count + saturation*(1-lengthWeight+lengthWeight*float64(h.length)/mean))
-	if h.ranks[word*probesPerWord] > 0 {
+	if h.hasInTitle(word) {
 		score += titleBonus
 	}
 	return weight * score
@@ -131,16 +134,6 @@ func (s sample) rarities(q Query) []float64 {
 		all[i] = math.Log(1 + (float64(max(s.size-n, 0))+0.5)/(float64(n)+0.5))
 	}
 	return all
-}
-
-// rare returns the words that are not frequent.
-func (s sample) rare(q Query) (words []word) {
-	for i, w := range q.words {
-		if s.count(func(h hit) bool { return h.has(q, i) })*frequency < s.size {
-			words = append(words, w)
-		}
-	}
-	return words
 }
 
 // ranked returns the hits that answer the query, the best first: those whose title has its text, then

@@ -3,11 +3,23 @@ package search
 import (
 	"slices"
 
+	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
 )
 
 // search returns a page of the hits of the query.
 func (l lister) search() (page Page, err error) {
+	w, err := directory.ThisWorkspace(l.tx)
+	if err != nil {
+		return page, err
+	}
+	parse := ParseLanguages(w.SearchLanguages).Parse
+	if l.Best {
+		parse = ParseLanguages(w.SearchLanguages).ParseBest
+	}
+	if l.words = parse(l.Words); l.words.Empty() {
+		return page, nil // spaces only
+	}
 	hits, some, err := l.find()
 	if err == nil && l.words.best {
 		if l.words, page.Corrections, err = l.correct(hits); err == nil && len(page.Corrections) > 0 {

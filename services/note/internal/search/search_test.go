@@ -57,7 +57,7 @@ func TestDocument(t *testing.T) {
 		{"", nil, `a\'b`, `'a':1C 'b':2C 'a\\''b' '\\''b'`},
 		{"", nil, "it is as we do ups", "'it':1C 'is':2C 'as':3C 'we':4C 'do':5C 'ups':6C 'Eup':6C '~ps'"}, // English only
 	} {
-		if got := Document(c.title, c.tags, c.body); got != c.want {
+		if got := ParseLanguages("").Document(c.title, c.tags, c.body); got != c.want {
 			t.Errorf("Document(%q, %q, %q) = %s, want %s", c.title, c.tags, c.body, got, c.want)
 		}
 	}
@@ -79,7 +79,7 @@ func TestParse(t *testing.T) {
 		"it's 1.2.3": "('it':* | '~it') & 's':* & '1.2.3':*",
 		`a\'b`:       `'a\\''b':*`,
 	} {
-		if got := Parse(in).Terms(); got != want {
+		if got := ParseLanguages("").Parse(in).Terms(); got != want {
 			t.Errorf("Parse(%q) = %s, want %s", in, got, want)
 		}
 	}
@@ -92,8 +92,8 @@ func TestEveryPartIsFound(t *testing.T) {
 		sentence := []rune(rapid.StringMatching(`[一-龥]{1,30}`).Draw(t, "sentence"))
 		from := rapid.IntRange(0, len(sentence)-1).Draw(t, "from")
 		to := rapid.IntRange(from+1, len(sentence)).Draw(t, "to")
-		document := Document("", nil, string(sentence))
-		for _, term := range strings.Split(Parse(string(sentence[from:to])).Terms(), " & ") {
+		document := ParseLanguages("").Document("", nil, string(sentence))
+		for _, term := range strings.Split(ParseLanguages("").Parse(string(sentence[from:to])).Terms(), " & ") {
 			term = strings.TrimSuffix(strings.TrimSuffix(term, ":*"), "'") // "'计" begins a term of the document
 			if !strings.Contains(document, term) {
 				t.Fatalf("%s is not in %s", term, document)
@@ -108,7 +108,7 @@ func TestALongDocumentIsBounded(t *testing.T) {
 	for r := rune(0x4e00); body.Len() < 1<<20; r = 0x4e00 + (r*31)%0x5000 {
 		body.WriteRune(r)
 	}
-	if n := len(Document("title", nil, body.String())); n > 2<<20 {
+	if n := len(ParseLanguages("").Document("title", nil, body.String())); n > 2<<20 {
 		t.Fatalf("%d bytes", n)
 	}
 }
@@ -121,19 +121,19 @@ func excerpt(body string, q Query, n int) string {
 func TestExcerpt(t *testing.T) {
 	t.Parallel()
 	body := strings.Repeat("a ", 100) + "the Nëedle here" + strings.Repeat(" b", 200)
-	got := excerpt(body, Parse("needle"), 80)
+	got := excerpt(body, ParseLanguages("").Parse("needle"), 80)
 	if utf8.RuneCountInString(got) != 80 || !strings.Contains(got, "Nëedle") || !strings.HasPrefix(got, "…") || !strings.HasSuffix(got, "…") {
 		t.Errorf("around the hit: %q", got)
 	}
-	if got := excerpt("short", Parse("missing"), 80); got != "short" {
+	if got := excerpt("short", ParseLanguages("").Parse("missing"), 80); got != "short" {
 		t.Errorf("without a hit: %q", got)
 	}
-	if got := excerpt(body, Parse("missing"), 10); got != "a a a a a…" {
+	if got := excerpt(body, ParseLanguages("").Parse("missing"), 10); got != "a a a a a…" {
 		t.Errorf("the beginning: %q", got)
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		text, q, n := rapid.String().Draw(t, "text"), rapid.String().Draw(t, "q"), rapid.IntRange(2, 300).Draw(t, "n")
-		if got := excerpt(text, Parse(q), n); utf8.RuneCountInString(got) > n || !utf8.ValidString(got) {
+		if got := excerpt(text, ParseLanguages("").Parse(q), n); utf8.RuneCountInString(got) > n || !utf8.ValidString(got) {
 			t.Fatalf("%d characters: %q", utf8.RuneCountInString(got), got)
 		}
 	})
@@ -142,7 +142,7 @@ func TestExcerpt(t *testing.T) {
 // What a page of a search costs beside the database: an excerpt of a long text, in the script that takes longest.
 func BenchmarkExcerpt(b *testing.B) {
 	for name, letter := range map[string]string{"Latin": "a ", "Cyrillic": "ж ", "Chinese": "计"} {
-		body, q := strings.Repeat(letter, 10_000), Parse("missing")
+		body, q := strings.Repeat(letter, 10_000), ParseLanguages("").Parse("missing")
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				excerpt(body, q, 200)
@@ -154,6 +154,6 @@ func BenchmarkExcerpt(b *testing.B) {
 func BenchmarkDocument(b *testing.B) {
 	body := strings.Repeat("The quick brown fox jumps over the lazy dog. ", 200)
 	for b.Loop() {
-		Document("Title", nil, body)
+		ParseLanguages("").Document("Title", nil, body)
 	}
 }

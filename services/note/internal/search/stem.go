@@ -1,83 +1,72 @@
 package search
 
 import (
+	"cmp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/blevesearch/snowballstem"
-	"github.com/blevesearch/snowballstem/english"
-	"github.com/blevesearch/snowballstem/german"
+
+	chosen "noteworks.dev/services/api/language"
 )
 
-// language tells the forms of a word from other words.
-type language struct {
-	// mark begins the terms that are its stems. Folded text has no capital letters.
-	mark string
-	// spelling unifies what the stemmer takes for different words.
-	spelling *strings.Replacer
-	stemmer  func(*snowballstem.Env) bool
-	// stopWords say nothing about a note's subject, but tell its language.
-	stopWords map[string]bool
-}
+// Languages are those of a workspace.
+type Languages []*language
 
-//nolint:gochecknoglobals // a constant in all but syntax
-var languages = [...]language{
-	{
-		mark: "E", spelling: strings.NewReplacer(), stemmer: english.Stem,
-		stopWords: setOf(`a about am an and any are as at be been but by can could did do does for from had has have how i if in into is it its
-			me my of on or our s should so that the their there these they this those to was we were what when where which who why with would you your`),
-	},
-	{
-		mark: "G", spelling: strings.NewReplacer("ae", "a", "oe", "o", "que", "que", "ue", "u"), stemmer: german.Stem,
-		stopWords: setOf(`aber als auch auf aus bei das dass dem den der des die ein eine einem einen einer es fur gibt habe ich im ist kann mein meine
-			meinen mit muss nach nicht oder sich sie sind und unser unsere von wann warum welche wer werden wie wir wird wo zu zum zur`),
-	},
-}
-
-func setOf(words string) map[string]bool {
-	set := map[string]bool{}
-	for word := range strings.FieldsSeq(words) {
-		set[word] = true
-	}
-	return set
-}
-
-// stem returns the term that all forms of a folded word have, or "" if the word has no forms.
-func (l *language) stem(word string) string {
-	if len(word) < minPart || strings.ContainsFunc(word, func(r rune) bool { return r < 'a' || r > 'z' }) {
-		return ""
-	}
-	env := snowballstem.NewEnv(l.spelling.Replace(word))
-	l.stemmer(env)
-	return l.mark + env.Current()
-}
-
-// stems has a word's stem in each language.
-type stems [len(languages)]string
-
-func stemsOf(word string) (all stems) {
-	for i := range languages {
-		all[i] = languages[i].stem(word)
+// ParseLanguages reads codes with commas between them. Without any, they are English and German.
+func ParseLanguages(codes string) (all Languages) {
+	for code := range strings.SplitSeq(cmp.Or(codes, "en,de"), ",") {
+		if l := known[code]; l != nil && len(all) < chosen.Max { // a later release may know more
+			all = append(all, l)
+		}
 	}
 	return all
 }
 
-func isStopWord(word string) bool {
-	for i := range languages {
-		if languages[i].stopWords[word] {
+// stem returns the term that all forms of a folded word have, or "" if the word has no forms.
+func (l *language) stem(word string) string {
+	foreign := func(r rune) bool { return r < 'a' || r > 'z' }
+	if l.cyrillic {
+		foreign = func(r rune) bool { return !unicode.Is(unicode.Cyrillic, r) }
+	}
+	if utf8.RuneCountInString(word) < minPart || strings.ContainsFunc(word, foreign) {
+		return ""
+	}
+	if l.spelling != nil {
+		word = strings.TrimSpace(l.spelling.Replace(word + " "))
+	}
+	env := snowballstem.NewEnv(word)
+	l.stemmer(env)
+	return l.mark + env.Current()
+}
+
+// stems has a word's stem in each of the languages in which it has one.
+type stems [chosen.Max]string
+
+func (ls Languages) stemsOf(word string) (all stems) {
+	for i, l := range ls {
+		all[i] = l.stem(word)
+	}
+	return all
+}
+
+func (ls Languages) isStopWord(word string) bool {
+	for _, l := range ls {
+		if l.stopWords[word] {
 			return true
 		}
 	}
 	return false
 }
 
-// languagesOf returns the languages in which a text may be written, given which words it has. Another
+// of returns the languages in which a text may be written, given which words it has. Another
 // language's stemmer would join unrelated words, such as "corn" and "corner". Without enough stop words,
 // as in a list, all are possible.
-func languagesOf(has func(word string) bool) (possible []*language) {
-	var counts [len(languages)]int
-	most := 0
-	for i := range languages {
-		for word := range languages[i].stopWords {
+func (ls Languages) of(has func(word string) bool) (possible Languages) {
+	counts, most := make([]int, len(ls)), 0
+	for i, l := range ls {
+		for word := range l.stopWords {
 			if has(word) {
 				counts[i]++
 			}
@@ -86,7 +75,7 @@ func languagesOf(has func(word string) bool) (possible []*language) {
 	}
 	for i, count := range counts {
 		if most < 4*(count+1) || count >= 3 {
-			possible = append(possible, &languages[i])
+			possible = append(possible, ls[i])
 		}
 	}
 	return possible

@@ -32,15 +32,7 @@ func (l lister) siblings(args *postgres.Args) string {
 	if l.restrictions.Below != "" {
 		return `select note_id, position from places where note_id = ` + args.Add(l.restrictions.Below)
 	}
-	held := access.Any
-	switch l.View {
-	case ViewMine:
-		held = access.Owned
-	case ViewShared:
-		held = access.Shared
-	default:
-	}
-	return access.Tops(args.Add(l.person), held)
+	return `select * from tops_of(` + args.Add(l.person) + `, ` + l.owned() + `)`
 }
 
 // byPlace is byTime for siblings. A cursor has the position in place of the time.

@@ -67,7 +67,7 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 			return nil, err
 		}
 		args := postgres.Args{id}
-		page := `select one.id, min(g.granted_at) as at from holding g, lateral (` + access.PeopleOf("g.principal_id", "g.is_group") + `) one
+		page := `select one.id, min(g.granted_at) as at from holding g, people_of(g.principal_id, g.is_group) one
 	where one.id <> (select owner_id from notes where id = $1)`
 		if q.Own {
 			page += ` and not g.is_group`
@@ -157,7 +157,7 @@ from (`+page+`) page, lateral (
 		coalesce(jsonb_agg(g.principal_id order by g.granted_at) filter (where g.is_group and g.nearest), '[]') as groups,
 		(array_agg(g.granted_by order by g.is_group, g.steps, g.granted_at))[1] as by, `+best("note_id")+` as note_id, `+best("principal_id")+` as principal_id
 	from (
-		select *, steps = min(steps) over (partition by principal_id) as nearest from holding where principal_id = any(`+access.Principals("page.id")+`)
+		select *, steps = min(steps) over (partition by principal_id) as nearest from holding where principal_id = any((select ids from principals_of(page.id))::uuid[])
 	) g
 ) given order by page.at, page.id`, args...)
 	if err != nil {
@@ -197,13 +197,13 @@ func groupShares(tx *gorm.DB, actor note.Actor, id note.ID, only note.GroupID) (
 		err = r.Scan(&s.GroupID, &s.Role, &s.Own, &s.At, &s.By, &s.From.ID, &s.Name, &s.Members, &s.ByName)
 		return s, err
 	}, holding()+`
-select given.*, coalesce(groups.name, ''), (select count(*) from (`+access.PeopleOf("given.id", "true")+`) one), `+directory.Name("given.by")+`
+select given.*, coalesce(groups.name, ''), (select count(*) from people_of(given.id, true)), `+directory.Name("given.by")+`
 from (
 	select g.principal_id as id, max(g.role), coalesce(max(g.role) filter (where g.steps = 0), 0), min(g.granted_at) as at,
 		`+best("granted_by")+` as by, `+best("note_id")+`
 	from holding g where g.is_group and g.principal_id = coalesce($3, g.principal_id) group by g.principal_id
 ) given left join groups on groups.id = given.id
-where (given.id = $2 or not groups.deleted) and (not $4 or given.id = any(`+access.Principals("$5")+`))
+where (given.id = $2 or not groups.deleted) and (not $4 or given.id = any((select ids from principals_of($5))::uuid[]))
 order by given.at, given.id`, id, note.Everybody(actor.Workspace), postgres.NullID(only), actor.Outsider, actor.Person)
 	if err != nil {
 		return nil, fmt.Errorf("read the shares with groups: %w", err)

@@ -87,7 +87,7 @@ func newRoles(tx *gorm.DB, actor note.Actor, had access.Roles, at access.Place, 
 			all = append(all, one)
 		}
 		return err
-	}, `select i.id, coalesce((select name from groups where id = i.id), `+directory.Name("i.id")+`), to_jsonb(`+access.Principals("i.id")+`)
+	}, `select i.id, coalesce((select name from groups where id = i.id), `+directory.Name("i.id")+`), (select to_jsonb(ids) from principals_of(i.id))
 from unnest($1::uuid[]) i (id)`, ids)
 	slices.SortFunc(all, func(a, b NewRole) int {
 		if a.IsGroup != b.IsGroup {

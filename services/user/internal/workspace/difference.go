@@ -21,9 +21,10 @@ func (w *Workspace) differences(was Workspace) []string {
 	differ("emailDomains", !slices.Equal(is.Admission.EmailDomains, had.Admission.EmailDomains))
 	differ("limits", is.Limits != had.Limits)
 	differ("retention", is.Retention != had.Retention)
-	differ("suspended", is.Suspended != had.Suspended)
+	differ("suspended", is.Suspended != had.Suspended || is.Moving != had.Moving)
 	differ("publicLinksForbidden", is.PublicLinksForbidden != had.PublicLinksForbidden)
 	differ("notificationText", is.NotificationText != had.NotificationText)
 	differ("apiTokensForbidden", is.APITokensForbidden != had.APITokensForbidden)
+	differ("searchLanguages", !slices.Equal(is.SearchLanguages, had.SearchLanguages))
 	return names
 }

@@ -2,7 +2,10 @@ package workspace
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
+	"noteworks.dev/services/api/language"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/admission"
 )
@@ -22,6 +25,10 @@ type Policy struct {
 	PublicLinksForbidden bool
 	// NotificationText allows e-mails and push messages to quote notes and comments.
 	NotificationText bool
+	// SearchLanguages are codes of package language; none for the default.
+	SearchLanguages []string
+	// Moving is the reason for Suspended: the workspace runs in another stack.
+	Moving bool
 }
 
 // Limits are a workspace's limits; 0 means no limit.
@@ -38,11 +45,16 @@ type Retention struct {
 }
 
 // checked returns the policy in normalised form: with a default for SignUp, and with sorted, unique
-// domains.
+// domains and languages.
 func (p Policy) checked() (_ Policy, err error) {
 	p.Admission.SignUp = cmp.Or(p.Admission.SignUp, admission.Open)
 	if p.Admission, err = checkedRules(p.Admission, "policy.sign_up", "policy.email_domains"); err != nil {
 		return Policy{}, err
+	}
+	p.SearchLanguages = slices.Compact(slices.Sorted(slices.Values(p.SearchLanguages)))
+	unknown := func(code string) bool { return !slices.Contains(language.Codes(), code) }
+	if len(p.SearchLanguages) > language.Max || slices.ContainsFunc(p.SearchLanguages, unknown) {
+		return Policy{}, invalidPolicy("policy.search_languages", "Choose up to %d of these languages: %s.", language.Max, strings.Join(language.Codes(), ", "))
 	}
 	for _, n := range []struct {
 		field    string

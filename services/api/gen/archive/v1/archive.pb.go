@@ -80,9 +80,13 @@ type WorkspaceDescription struct {
 	WorkspaceId string `protobuf:"bytes,3,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
 	Title       string `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`
 	// The people who are there, at most two.
-	PersonIds     []string `protobuf:"bytes,5,rep,name=person_ids,json=personIds,proto3" json:"person_ids,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	PersonIds []string `protobuf:"bytes,5,rep,name=person_ids,json=personIds,proto3" json:"person_ids,omitempty"`
+	// The program's version.
+	Version string `protobuf:"bytes,6,opt,name=version,proto3" json:"version,omitempty"`
+	// The issuer of the identity provider with which people sign in, if any. Only from the user service.
+	IdentityProvider string `protobuf:"bytes,7,opt,name=identity_provider,json=identityProvider,proto3" json:"identity_provider,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *WorkspaceDescription) Reset() {
@@ -150,9 +154,26 @@ func (x *WorkspaceDescription) GetPersonIds() []string {
 	return nil
 }
 
+func (x *WorkspaceDescription) GetVersion() string {
+	if x != nil {
+		return x.Version
+	}
+	return ""
+}
+
+func (x *WorkspaceDescription) GetIdentityProvider() string {
+	if x != nil {
+		return x.IdentityProvider
+	}
+	return ""
+}
+
 type DumpWorkspaceRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	WorkspaceId   string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	// Sends what a move needs besides the archive, such as sessions and decrypted secrets, as the entries
+	// below state/. LoadWorkspace takes them after the others. FAILED_PRECONDITION "not-frozen".
+	State         bool `protobuf:"varint,2,opt,name=state,proto3" json:"state,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -194,6 +215,110 @@ func (x *DumpWorkspaceRequest) GetWorkspaceId() string {
 	return ""
 }
 
+func (x *DumpWorkspaceRequest) GetState() bool {
+	if x != nil {
+		return x.State
+	}
+	return false
+}
+
+type FreezeWorkspaceRequest struct {
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	Frozen      bool                   `protobuf:"varint,2,opt,name=frozen,proto3" json:"frozen,omitempty"`
+	// When the caller decided it, in microseconds since 1970. It orders calls that arrive late.
+	DecidedAt     int64 `protobuf:"varint,3,opt,name=decided_at,json=decidedAt,proto3" json:"decided_at,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FreezeWorkspaceRequest) Reset() {
+	*x = FreezeWorkspaceRequest{}
+	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FreezeWorkspaceRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FreezeWorkspaceRequest) ProtoMessage() {}
+
+func (x *FreezeWorkspaceRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FreezeWorkspaceRequest.ProtoReflect.Descriptor instead.
+func (*FreezeWorkspaceRequest) Descriptor() ([]byte, []int) {
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *FreezeWorkspaceRequest) GetWorkspaceId() string {
+	if x != nil {
+		return x.WorkspaceId
+	}
+	return ""
+}
+
+func (x *FreezeWorkspaceRequest) GetFrozen() bool {
+	if x != nil {
+		return x.Frozen
+	}
+	return false
+}
+
+func (x *FreezeWorkspaceRequest) GetDecidedAt() int64 {
+	if x != nil {
+		return x.DecidedAt
+	}
+	return 0
+}
+
+type FreezeWorkspaceResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FreezeWorkspaceResponse) Reset() {
+	*x = FreezeWorkspaceResponse{}
+	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FreezeWorkspaceResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FreezeWorkspaceResponse) ProtoMessage() {}
+
+func (x *FreezeWorkspaceResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FreezeWorkspaceResponse.ProtoReflect.Descriptor instead.
+func (*FreezeWorkspaceResponse) Descriptor() ([]byte, []int) {
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{4}
+}
+
 // Part is a piece of an entry.
 type Part struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -208,7 +333,7 @@ type Part struct {
 
 func (x *Part) Reset() {
 	*x = Part{}
-	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	mi := &file_archive_v1_archive_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -220,7 +345,7 @@ func (x *Part) String() string {
 func (*Part) ProtoMessage() {}
 
 func (x *Part) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	mi := &file_archive_v1_archive_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -233,7 +358,7 @@ func (x *Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Part.ProtoReflect.Descriptor instead.
 func (*Part) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{3}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Part) GetEntry() string {
@@ -272,7 +397,7 @@ type LoadWorkspaceRequest struct {
 
 func (x *LoadWorkspaceRequest) Reset() {
 	*x = LoadWorkspaceRequest{}
-	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	mi := &file_archive_v1_archive_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -284,7 +409,7 @@ func (x *LoadWorkspaceRequest) String() string {
 func (*LoadWorkspaceRequest) ProtoMessage() {}
 
 func (x *LoadWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	mi := &file_archive_v1_archive_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -297,7 +422,7 @@ func (x *LoadWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*LoadWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{4}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *LoadWorkspaceRequest) GetWorkspaceId() string {
@@ -343,7 +468,7 @@ type LoadWorkspaceResponse struct {
 
 func (x *LoadWorkspaceResponse) Reset() {
 	*x = LoadWorkspaceResponse{}
-	mi := &file_archive_v1_archive_proto_msgTypes[5]
+	mi := &file_archive_v1_archive_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -355,7 +480,7 @@ func (x *LoadWorkspaceResponse) String() string {
 func (*LoadWorkspaceResponse) ProtoMessage() {}
 
 func (x *LoadWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[5]
+	mi := &file_archive_v1_archive_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -368,7 +493,7 @@ func (x *LoadWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*LoadWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{5}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{7}
 }
 
 var File_archive_v1_archive_proto protoreflect.FileDescriptor
@@ -378,16 +503,25 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\x18archive/v1/archive.proto\x12\n" +
 	"archive.v1\x1a\x1fgoogle/protobuf/timestamp.proto\".\n" +
 	"\x18DescribeWorkspaceRequest\x12\x12\n" +
-	"\x04slug\x18\x01 \x01(\tR\x04slug\"\xa2\x01\n" +
+	"\x04slug\x18\x01 \x01(\tR\x04slug\"\xe9\x01\n" +
 	"\x14WorkspaceDescription\x12\x18\n" +
 	"\aservice\x18\x01 \x01(\tR\aservice\x12\x18\n" +
 	"\aentries\x18\x02 \x03(\tR\aentries\x12!\n" +
 	"\fworkspace_id\x18\x03 \x01(\tR\vworkspaceId\x12\x14\n" +
 	"\x05title\x18\x04 \x01(\tR\x05title\x12\x1d\n" +
 	"\n" +
-	"person_ids\x18\x05 \x03(\tR\tpersonIds\"9\n" +
+	"person_ids\x18\x05 \x03(\tR\tpersonIds\x12\x18\n" +
+	"\aversion\x18\x06 \x01(\tR\aversion\x12+\n" +
+	"\x11identity_provider\x18\a \x01(\tR\x10identityProvider\"O\n" +
 	"\x14DumpWorkspaceRequest\x12!\n" +
-	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"m\n" +
+	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x14\n" +
+	"\x05state\x18\x02 \x01(\bR\x05state\"r\n" +
+	"\x16FreezeWorkspaceRequest\x12!\n" +
+	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x16\n" +
+	"\x06frozen\x18\x02 \x01(\bR\x06frozen\x12\x1d\n" +
+	"\n" +
+	"decided_at\x18\x03 \x01(\x03R\tdecidedAt\"\x19\n" +
+	"\x17FreezeWorkspaceResponse\"m\n" +
 	"\x04Part\x12\x14\n" +
 	"\x05entry\x18\x01 \x01(\tR\x05entry\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12;\n" +
@@ -400,11 +534,12 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\x04part\x18\x03 \x01(\v2\x10.archive.v1.PartR\x04part\x12\x1a\n" +
 	"\bcomplete\x18\x04 \x01(\bR\bcomplete\x12\x16\n" +
 	"\x06commit\x18\x05 \x01(\bR\x06commit\"\x17\n" +
-	"\x15LoadWorkspaceResponse2\x93\x02\n" +
+	"\x15LoadWorkspaceResponse2\xf4\x02\n" +
 	"\x0eArchiveService\x12`\n" +
 	"\x11DescribeWorkspace\x12$.archive.v1.DescribeWorkspaceRequest\x1a .archive.v1.WorkspaceDescription\"\x03\x90\x02\x01\x12E\n" +
 	"\rDumpWorkspace\x12 .archive.v1.DumpWorkspaceRequest\x1a\x10.archive.v1.Part0\x01\x12X\n" +
-	"\rLoadWorkspace\x12 .archive.v1.LoadWorkspaceRequest\x1a!.archive.v1.LoadWorkspaceResponse(\x010\x01B5Z3noteworks.dev/services/api/gen/archive/v1;archivev1b\x06proto3"
+	"\rLoadWorkspace\x12 .archive.v1.LoadWorkspaceRequest\x1a!.archive.v1.LoadWorkspaceResponse(\x010\x01\x12_\n" +
+	"\x0fFreezeWorkspace\x12\".archive.v1.FreezeWorkspaceRequest\x1a#.archive.v1.FreezeWorkspaceResponse\"\x03\x90\x02\x02B5Z3noteworks.dev/services/api/gen/archive/v1;archivev1b\x06proto3"
 
 var (
 	file_archive_v1_archive_proto_rawDescOnce sync.Once
@@ -418,27 +553,31 @@ func file_archive_v1_archive_proto_rawDescGZIP() []byte {
 	return file_archive_v1_archive_proto_rawDescData
 }
 
-var file_archive_v1_archive_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_archive_v1_archive_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_archive_v1_archive_proto_goTypes = []any{
 	(*DescribeWorkspaceRequest)(nil), // 0: archive.v1.DescribeWorkspaceRequest
 	(*WorkspaceDescription)(nil),     // 1: archive.v1.WorkspaceDescription
 	(*DumpWorkspaceRequest)(nil),     // 2: archive.v1.DumpWorkspaceRequest
-	(*Part)(nil),                     // 3: archive.v1.Part
-	(*LoadWorkspaceRequest)(nil),     // 4: archive.v1.LoadWorkspaceRequest
-	(*LoadWorkspaceResponse)(nil),    // 5: archive.v1.LoadWorkspaceResponse
-	(*timestamppb.Timestamp)(nil),    // 6: google.protobuf.Timestamp
+	(*FreezeWorkspaceRequest)(nil),   // 3: archive.v1.FreezeWorkspaceRequest
+	(*FreezeWorkspaceResponse)(nil),  // 4: archive.v1.FreezeWorkspaceResponse
+	(*Part)(nil),                     // 5: archive.v1.Part
+	(*LoadWorkspaceRequest)(nil),     // 6: archive.v1.LoadWorkspaceRequest
+	(*LoadWorkspaceResponse)(nil),    // 7: archive.v1.LoadWorkspaceResponse
+	(*timestamppb.Timestamp)(nil),    // 8: google.protobuf.Timestamp
 }
 var file_archive_v1_archive_proto_depIdxs = []int32{
-	6, // 0: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
-	3, // 1: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
+	8, // 0: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
+	5, // 1: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
 	0, // 2: archive.v1.ArchiveService.DescribeWorkspace:input_type -> archive.v1.DescribeWorkspaceRequest
 	2, // 3: archive.v1.ArchiveService.DumpWorkspace:input_type -> archive.v1.DumpWorkspaceRequest
-	4, // 4: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
-	1, // 5: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
-	3, // 6: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
-	5, // 7: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
-	5, // [5:8] is the sub-list for method output_type
-	2, // [2:5] is the sub-list for method input_type
+	6, // 4: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
+	3, // 5: archive.v1.ArchiveService.FreezeWorkspace:input_type -> archive.v1.FreezeWorkspaceRequest
+	1, // 6: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
+	5, // 7: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
+	7, // 8: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
+	4, // 9: archive.v1.ArchiveService.FreezeWorkspace:output_type -> archive.v1.FreezeWorkspaceResponse
+	6, // [6:10] is the sub-list for method output_type
+	2, // [2:6] is the sub-list for method input_type
 	2, // [2:2] is the sub-list for extension type_name
 	2, // [2:2] is the sub-list for extension extendee
 	0, // [0:2] is the sub-list for field type_name
@@ -455,7 +594,7 @@ func file_archive_v1_archive_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_archive_v1_archive_proto_rawDesc), len(file_archive_v1_archive_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

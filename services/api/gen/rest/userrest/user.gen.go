@@ -1090,6 +1090,9 @@ type Workspace struct {
 	// IdentityProvider The name of the identity provider, if people can sign in with one.
 	IdentityProvider *string `json:"identityProvider,omitempty"`
 
+	// Moving With `suspended`: only for some seconds, while the workspace moves to another stack.
+	Moving *bool `json:"moving,omitempty"`
+
 	// PasswordSignIn False: people sign in with the identity provider only.
 	PasswordSignIn *bool `json:"passwordSignIn,omitempty"`
 

@@ -101,8 +101,14 @@ type Policy struct {
 	// E-mails and push messages about notifications may quote notes and comments. The note service gives
 	// the text away only then.
 	NotificationText bool `protobuf:"varint,10,opt,name=notification_text,json=notificationText,proto3" json:"notification_text,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// The languages whose word forms the search finds, as at most three ISO 639-1 codes. None means English
+	// and German.
+	SearchLanguages []string `protobuf:"bytes,11,rep,name=search_languages,json=searchLanguages,proto3" json:"search_languages,omitempty"`
+	// With suspended: the workspace is closed in this stack because it runs in another one, from which or
+	// to which it is moving. The gateway responds with 503 "workspace-moving".
+	Moving        bool `protobuf:"varint,12,opt,name=moving,proto3" json:"moving,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Policy) Reset() {
@@ -187,6 +193,20 @@ func (x *Policy) GetPublicLinksForbidden() bool {
 func (x *Policy) GetNotificationText() bool {
 	if x != nil {
 		return x.NotificationText
+	}
+	return false
+}
+
+func (x *Policy) GetSearchLanguages() []string {
+	if x != nil {
+		return x.SearchLanguages
+	}
+	return nil
+}
+
+func (x *Policy) GetMoving() bool {
+	if x != nil {
+		return x.Moving
 	}
 	return false
 }
@@ -326,7 +346,7 @@ var File_workspace_v1_policy_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x19workspace/v1/policy.proto\x12\fworkspace.v1\"\xf4\x02\n" +
+	"\x19workspace/v1/policy.proto\x12\fworkspace.v1\"\xb7\x03\n" +
 	"\x06Policy\x12-\n" +
 	"\asign_up\x18\x01 \x01(\x0e2\x14.workspace.v1.SignUpR\x06signUp\x12#\n" +
 	"\remail_domains\x18\x02 \x03(\tR\femailDomains\x12,\n" +
@@ -336,7 +356,9 @@ const file_workspace_v1_policy_proto_rawDesc = "" +
 	"\x14api_tokens_forbidden\x18\b \x01(\bR\x12apiTokensForbidden\x124\n" +
 	"\x16public_links_forbidden\x18\t \x01(\bR\x14publicLinksForbidden\x12+\n" +
 	"\x11notification_text\x18\n" +
-	" \x01(\bR\x10notificationText\"~\n" +
+	" \x01(\bR\x10notificationText\x12)\n" +
+	"\x10search_languages\x18\v \x03(\tR\x0fsearchLanguages\x12\x16\n" +
+	"\x06moving\x18\f \x01(\bR\x06moving\"~\n" +
 	"\x06Limits\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x05R\amembers\x12\x14\n" +
 	"\x05notes\x18\x02 \x01(\x05R\x05notes\x12\x14\n" +

@@ -97,8 +97,12 @@ type ApplyWorkspaceRequest struct {
 	// A new workspace admits only invited people, not everybody, until its owner chooses. Ignored if
 	// the workspace exists.
 	BeginsByInvitation bool `protobuf:"varint,9,opt,name=begins_by_invitation,json=beginsByInvitation,proto3" json:"begins_by_invitation,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// For the target of a move: the workspace is created with this id, which no stack has used before, and
+	// without an owner. It adopts nothing: FAILED_PRECONDITION "workspace-exists" if another workspace has
+	// workspace_id or the slug.
+	NewId         string `protobuf:"bytes,10,opt,name=new_id,json=newId,proto3" json:"new_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ApplyWorkspaceRequest) Reset() {
@@ -192,6 +196,13 @@ func (x *ApplyWorkspaceRequest) GetBeginsByInvitation() bool {
 		return x.BeginsByInvitation
 	}
 	return false
+}
+
+func (x *ApplyWorkspaceRequest) GetNewId() string {
+	if x != nil {
+		return x.NewId
+	}
+	return ""
 }
 
 // How people sign in to one workspace.
@@ -965,7 +976,7 @@ var File_workspace_v1_workspace_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\n" +
-	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x19workspace/v1/policy.proto\"\xd8\x02\n" +
+	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x19workspace/v1/policy.proto\"\xef\x02\n" +
 	"\x15ApplyWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -975,7 +986,9 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\radministrator\x18\x06 \x01(\tR\radministrator\x12,\n" +
 	"\x06policy\x18\a \x01(\v2\x14.workspace.v1.PolicyR\x06policy\x12-\n" +
 	"\asign_in\x18\b \x01(\v2\x14.workspace.v1.SignInR\x06signIn\x120\n" +
-	"\x14begins_by_invitation\x18\t \x01(\bR\x12beginsByInvitation\"\xc5\x01\n" +
+	"\x14begins_by_invitation\x18\t \x01(\bR\x12beginsByInvitation\x12\x15\n" +
+	"\x06new_id\x18\n" +
+	" \x01(\tR\x05newId\"\xc5\x01\n" +
 	"\x06SignIn\x128\n" +
 	"\bpassword\x18\x01 \x01(\x0e2\x1c.workspace.v1.PasswordSignInR\bpassword\x12K\n" +
 	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\x124\n" +

@@ -44,6 +44,9 @@ const (
 	// ArchiveServiceLoadWorkspaceProcedure is the fully-qualified name of the ArchiveService's
 	// LoadWorkspace RPC.
 	ArchiveServiceLoadWorkspaceProcedure = "/archive.v1.ArchiveService/LoadWorkspace"
+	// ArchiveServiceFreezeWorkspaceProcedure is the fully-qualified name of the ArchiveService's
+	// FreezeWorkspace RPC.
+	ArchiveServiceFreezeWorkspaceProcedure = "/archive.v1.ArchiveService/FreezeWorkspace"
 )
 
 // ArchiveServiceClient is a client for the archive.v1.ArchiveService service.
@@ -57,6 +60,10 @@ type ArchiveServiceClient interface {
 	// when everything is written. It commits after the message with commit, and answers again. If the
 	// call ends earlier, nothing has changed. FAILED_PRECONDITION "workspace-not-empty".
 	LoadWorkspace(context.Context) *connect.BidiStreamForClient[v1.LoadWorkspaceRequest, v1.LoadWorkspaceResponse]
+	// Stops or resumes a workspace's writes in the database. After stopping them, it returns when the
+	// service has published its events and processed those of the other one; UNAVAILABLE if that takes
+	// long. FAILED_PRECONDITION "outdated-freeze" if a later decision has arrived first.
+	FreezeWorkspace(context.Context, *connect.Request[v1.FreezeWorkspaceRequest]) (*connect.Response[v1.FreezeWorkspaceResponse], error)
 }
 
 // NewArchiveServiceClient constructs a client for the archive.v1.ArchiveService service. By
@@ -89,6 +96,13 @@ func NewArchiveServiceClient(httpClient connect.HTTPClient, baseURL string, opts
 			connect.WithSchema(archiveServiceMethods.ByName("LoadWorkspace")),
 			connect.WithClientOptions(opts...),
 		),
+		freezeWorkspace: connect.NewClient[v1.FreezeWorkspaceRequest, v1.FreezeWorkspaceResponse](
+			httpClient,
+			baseURL+ArchiveServiceFreezeWorkspaceProcedure,
+			connect.WithSchema(archiveServiceMethods.ByName("FreezeWorkspace")),
+			connect.WithIdempotency(connect.IdempotencyIdempotent),
+			connect.WithClientOptions(opts...),
+		),
 	}
 }
 
@@ -97,6 +111,7 @@ type archiveServiceClient struct {
 	describeWorkspace *connect.Client[v1.DescribeWorkspaceRequest, v1.WorkspaceDescription]
 	dumpWorkspace     *connect.Client[v1.DumpWorkspaceRequest, v1.Part]
 	loadWorkspace     *connect.Client[v1.LoadWorkspaceRequest, v1.LoadWorkspaceResponse]
+	freezeWorkspace   *connect.Client[v1.FreezeWorkspaceRequest, v1.FreezeWorkspaceResponse]
 }
 
 // DescribeWorkspace calls archive.v1.ArchiveService.DescribeWorkspace.
@@ -114,6 +129,11 @@ func (c *archiveServiceClient) LoadWorkspace(ctx context.Context) *connect.BidiS
 	return c.loadWorkspace.CallBidiStream(ctx)
 }
 
+// FreezeWorkspace calls archive.v1.ArchiveService.FreezeWorkspace.
+func (c *archiveServiceClient) FreezeWorkspace(ctx context.Context, req *connect.Request[v1.FreezeWorkspaceRequest]) (*connect.Response[v1.FreezeWorkspaceResponse], error) {
+	return c.freezeWorkspace.CallUnary(ctx, req)
+}
+
 // ArchiveServiceHandler is an implementation of the archive.v1.ArchiveService service.
 type ArchiveServiceHandler interface {
 	// Returns what the other calls need to know. NOT_FOUND if the user service has no such workspace.
@@ -125,6 +145,10 @@ type ArchiveServiceHandler interface {
 	// when everything is written. It commits after the message with commit, and answers again. If the
 	// call ends earlier, nothing has changed. FAILED_PRECONDITION "workspace-not-empty".
 	LoadWorkspace(context.Context, *connect.BidiStream[v1.LoadWorkspaceRequest, v1.LoadWorkspaceResponse]) error
+	// Stops or resumes a workspace's writes in the database. After stopping them, it returns when the
+	// service has published its events and processed those of the other one; UNAVAILABLE if that takes
+	// long. FAILED_PRECONDITION "outdated-freeze" if a later decision has arrived first.
+	FreezeWorkspace(context.Context, *connect.Request[v1.FreezeWorkspaceRequest]) (*connect.Response[v1.FreezeWorkspaceResponse], error)
 }
 
 // NewArchiveServiceHandler builds an HTTP handler from the service implementation. It returns the
@@ -153,6 +177,13 @@ func NewArchiveServiceHandler(svc ArchiveServiceHandler, opts ...connect.Handler
 		connect.WithSchema(archiveServiceMethods.ByName("LoadWorkspace")),
 		connect.WithHandlerOptions(opts...),
 	)
+	archiveServiceFreezeWorkspaceHandler := connect.NewUnaryHandler(
+		ArchiveServiceFreezeWorkspaceProcedure,
+		svc.FreezeWorkspace,
+		connect.WithSchema(archiveServiceMethods.ByName("FreezeWorkspace")),
+		connect.WithIdempotency(connect.IdempotencyIdempotent),
+		connect.WithHandlerOptions(opts...),
+	)
 	return "/archive.v1.ArchiveService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case ArchiveServiceDescribeWorkspaceProcedure:
@@ -161,6 +192,8 @@ func NewArchiveServiceHandler(svc ArchiveServiceHandler, opts ...connect.Handler
 			archiveServiceDumpWorkspaceHandler.ServeHTTP(w, r)
 		case ArchiveServiceLoadWorkspaceProcedure:
 			archiveServiceLoadWorkspaceHandler.ServeHTTP(w, r)
+		case ArchiveServiceFreezeWorkspaceProcedure:
+			archiveServiceFreezeWorkspaceHandler.ServeHTTP(w, r)
 		default:
 			http.NotFound(w, r)
 		}
@@ -180,4 +213,8 @@ func (UnimplementedArchiveServiceHandler) DumpWorkspace(context.Context, *connec
 
 func (UnimplementedArchiveServiceHandler) LoadWorkspace(context.Context, *connect.BidiStream[v1.LoadWorkspaceRequest, v1.LoadWorkspaceResponse]) error {
 	return connect.NewError(connect.CodeUnimplemented, errors.New("archive.v1.ArchiveService.LoadWorkspace is not implemented"))
+}
+
+func (UnimplementedArchiveServiceHandler) FreezeWorkspace(context.Context, *connect.Request[v1.FreezeWorkspaceRequest]) (*connect.Response[v1.FreezeWorkspaceResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("archive.v1.ArchiveService.FreezeWorkspace is not implemented"))
 }

@@ -5,18 +5,6 @@ import (
 	"testing"
 )
 
-func TestNoWordIsTheBeginningOfAnother(t *testing.T) {
-	t.Parallel()
-	seen := map[string]bool{}
-	for n := range vocabulary {
-		w := Word(n)
-		if len(w) != 6 || seen[w] {
-			t.Fatalf("the %d. word is %q", n, w)
-		}
-		seen[w] = true
-	}
-}
-
 func TestAStatementClonesWhatIsNotOverridden(t *testing.T) {
 	t.Parallel()
 	c := cloning{table: "notes", like: "t.id = $1", from: "seed s", set: map[string]string{"id": "s.id"}}

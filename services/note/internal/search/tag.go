@@ -1,0 +1,53 @@
+package search
+
+import (
+	"context"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// TagCount is the number of visible notes with a tag.
+type TagCount struct {
+	Tag   string
+	Notes int
+}
+
+// maxTagCounts limits the list of tags.
+const maxTagCounts = 1_000
+
+// tagsOfMany reads the workspace's tables once, which is faster than looking up each of many notes.
+const tagsOfMany = `-- SELECT note_tags
+select min(t.tag), count(*) from note_tags t join places p using (note_id)
+where p.scope_id in (select scope_id from scopes_of($1))
+	and not exists (select from note_marks where note_id = t.note_id and person_id = $1 and archived)
+	and not exists (select from notes where id = t.note_id and trashed_at is not null)
+group by t.tag_key order by t.tag_key limit $2`
+
+// Tags returns the number of visible notes for each tag.
+func (s Notes) Tags(ctx context.Context, actor note.Actor) ([]TagCount, error) {
+	read := func(r postgres.Scanner) (t TagCount, err error) { return t, r.Scan(&t.Tag, &t.Notes) }
+	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]TagCount, error) {
+		args, seen := postgres.Args{actor.Person, maxTagCounts}, `select id from notes_of($1)`
+		_, count, err := lister{tx: tx, person: actor.Person}.candidates(fewNotes)
+		switch top := actor.Restrictions.Below; {
+		case err != nil:
+			return nil, err
+		case top != "":
+			seen += ` intersect select note_id from (` + access.Below(args.Add(top), "$1") + `) below`
+		case count > fewNotes:
+			if _, err := postgres.Exec(tx, `set local enable_nestloop = off; set local work_mem = '16MB'`); err != nil {
+				return nil, err
+			}
+			return postgres.Rows(tx, read, tagsOfMany, args...)
+		}
+		return postgres.Rows(tx, read, `-- SELECT note_tags
+select min(t.tag), count(*)
+from (`+seen+` except `+marked("$1", "archived")+` except select id from notes where trashed_at is not null) n,
+	lateral (select tag, tag_key from note_tags where note_id = n.id offset 0) t
+group by t.tag_key order by t.tag_key limit $2`, args...)
+	})
+}
