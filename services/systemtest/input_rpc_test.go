@@ -145,6 +145,7 @@ func (a *attacked) goodMessage(p procedure) map[string]any {
 		"FindPersonByEmail": {"workspaceId": in, "email": a.bob.User().Email}, "GetPerson": {"workspaceId": in, "userId": a.bob.User().ID},
 		"SetForward":        {"workspaceId": own, "hosts": []any{own + ".example.org"}, "target": "http://gateway:8084"},
 		"FindForward":       {"host": "nobody.example.org"},
+		"FreezeWorkspace":   {"workspaceId": own},
 		"GetHealth":         {},
 		"CheckOwner":        {"workspaceId": in, "password": password},
 		"GetGroup":          {"workspaceId": in, "groupId": a.ids["groupId"]},

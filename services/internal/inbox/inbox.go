@@ -239,3 +239,8 @@ func shouldPark(err error) bool {
 	var park *parkError
 	return errors.As(err, &park)
 }
+
+// CatchUp returns when all events that the stream has now are processed, by any replica.
+func (in *Inbox) CatchUp(ctx context.Context) error {
+	return in.bus.AwaitConsumer(ctx, in.cfg.Stream, in.cfg.Consumer)
+}

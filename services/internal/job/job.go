@@ -104,11 +104,18 @@ func Repeat(ctx context.Context, batch func() (more bool, err error)) error {
 		if more, err := batch(); err != nil || !more {
 			return err
 		}
-		if end, limited := ctx.Deadline(); limited && ctx.Value(runningKey{}) != nil && time.Until(end) < margin {
+		hold, running := ctx.Value(runningKey{}).(func() error)
+		if !running {
+			continue
+		}
+		if end, limited := ctx.Deadline(); limited && time.Until(end) < margin {
 			return river.JobSnooze(0)
+		}
+		if err := hold(); err != nil {
+			return err
 		}
 	}
 }
 
-// runningKey marks the context of a job.
+// runningKey marks the context of a job. Its value returns an error if the job must wait.
 type runningKey struct{}

@@ -39,6 +39,10 @@ const (
 // Runner runs a service's jobs from Start to Stop. Register them before Start.
 type Runner struct {
 	*background.Work
+	// Hold, if set, reports whether a job must wait because the workspace of tx is frozen. It is asked before
+	// the job begins, and between the batches of Repeat.
+	Hold func(tx *gorm.DB, j Job) (bool, error)
+
 	db    *pg.DB
 	tel   *telemetry.Telemetry
 	log   *slog.Logger
@@ -147,7 +151,9 @@ func (r *Runner) config() *river.Config {
 	cfg := &river.Config{
 		Workers: r.workers, Queues: r.queues, Logger: slog.New(muted{r.log.Handler()}),
 		PollOnly: true, FetchCooldown: 10 * time.Millisecond,
-		FetchOnlyKnownKinds: true, // during an upgrade, a newer replica may add other kinds
+		// During an upgrade, a newer replica may add other kinds. An older leader still discards such a job if it
+		// has run for a minute, so register a kind that runs long, and is not periodic, one release before its use.
+		FetchOnlyKnownKinds: true,
 		JobTimeout:          Short, RescueStuckJobsAfter: Short,
 		CompletedJobRetentionPeriod: time.Minute,
 		ReindexerSchedule:           river.NeverSchedule(), // the service's role owns no index
@@ -206,8 +212,12 @@ func (w *worker[J]) Work(ctx context.Context, j *river.Job[J]) error {
 	if err := json.Unmarshal(j.Metadata, &cause); err != nil {
 		return fmt.Errorf("metadata: %w", err)
 	}
-	ctx = context.WithValue(ctx, runningKey{}, true)
-	span := trace.SpanFromContext(context.Background()) // periodic work makes no traces
+	hold := func() error { return w.runner.hold(ctx, cause.Workspace, j.Args) }
+	if err := hold(); err != nil {
+		return err
+	}
+	ctx = pg.DespiteFreeze(context.WithValue(ctx, runningKey{}, hold)) // what it has begun, it may finish
+	span := trace.SpanFromContext(context.Background())                // periodic work makes no traces
 	if cause.Traceparent != "" {
 		ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": cause.Traceparent, "tracestate": cause.Tracestate})
 		ctx, span = w.runner.tel.Tracer().Start(ctx, "run "+j.Kind, trace.WithSpanKind(trace.SpanKindConsumer), trace.WithAttributes(
@@ -228,6 +238,23 @@ func (w *worker[J]) Work(ctx context.Context, j *river.Job[J]) error {
 			slog.Int("attempt", j.Attempt), telemetry.WorkspaceID(cause.Workspace), telemetry.Err(err))
 	}
 	return err
+}
+
+// hold returns the error that postpones a job, if it must wait or that is unknown.
+func (r *Runner) hold(ctx context.Context, workspace string, j Job) error {
+	const pause = 2 * time.Second
+	if r.Hold == nil || workspace == "" {
+		return nil
+	}
+	held := false
+	err := r.db.InWorkspace(ctx, workspace, func(tx *gorm.DB) (err error) {
+		held, err = r.Hold(tx, j)
+		return err
+	})
+	if held || err != nil {
+		return river.JobSnooze(pause)
+	}
+	return nil
 }
 
 // call returns a panic as an error, so that it is counted and logged like one.

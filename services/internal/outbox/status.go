@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/retry"
 )
 
 // Status is the state of an outbox.
@@ -66,6 +67,24 @@ func (o *Outbox) Status(ctx context.Context) (Status, error) {
 	}
 	s.Lanes, err = j.lanes(ctx, published, s.Known)
 	return s, err
+}
+
+// Flush returns when all events that are committed now are published, by any replica.
+func (o *Outbox) Flush(ctx context.Context) error {
+	first, err := o.Status(ctx)
+	for now := first; err == nil; now, err = o.Status(ctx) {
+		published := now.Known
+		for i, lane := range now.Lanes {
+			published = published && lane.Published >= first.Lanes[i].Newest
+		}
+		if published {
+			return nil
+		}
+		if !retry.Wait(ctx, 100*time.Millisecond) {
+			return fmt.Errorf("events are not published: %w", ctx.Err())
+		}
+	}
+	return err
 }
 
 // readEnd adds the state of NATS, and returns the published cursor.

@@ -94,6 +94,8 @@ func meaning(ctx context.Context, err error) error {
 		return err
 	case ctx.Err() != nil:
 		return fmt.Errorf("%w (%w)", ctx.Err(), err)
+	case IsFrozen(err):
+		return ErrMoving().WithCause(err)
 	case sqlState(err) == codeLockNotAvailable, retryable(err):
 		return errs.Unavailable(codeBusy, "the same data is being changed; try again").WithRetryAfter(retryAfter).WithCause(err)
 	case unavailable(err):

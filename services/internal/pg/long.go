@@ -23,10 +23,10 @@ func (db *DB) Snapshot(ctx context.Context, workspaceID string, fn func(tx *gorm
 // patiently lets a transaction wait for a slow client.
 const patiently = "set_config('idle_in_transaction_session_timeout', '10min', true)"
 
-// Fill is InWorkspace for a transaction that writes what a slow client sends. It is not run again
-// after a failure.
+// Fill is InWorkspace for a transaction that writes what a slow client sends, also to a frozen
+// workspace. It is not run again after a failure.
 func (db *DB) Fill(ctx context.Context, workspaceID string, fn func(tx *gorm.DB) error) error {
-	return db.InWorkspace(ctx, workspaceID, onlyOnce(func(tx *gorm.DB) error {
+	return db.InWorkspace(DespiteFreeze(ctx), workspaceID, onlyOnce(func(tx *gorm.DB) error {
 		if err := tx.Exec("select " + patiently).Error; err != nil {
 			return fmt.Errorf("set the timeout: %w", err)
 		}

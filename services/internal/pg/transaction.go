@@ -31,7 +31,11 @@ func (db *DB) InWorkspace(ctx context.Context, workspaceID string, fn func(tx *g
 		return err
 	}
 	// The id is a UUID, so it is safe in the statement's text.
-	return db.transact(ctx, "begin; select set_config('noteworks.workspace_id', '"+workspaceID+"', true)", fn)
+	begin := "begin; select set_config('noteworks.workspace_id', '" + workspaceID + "', true)"
+	if ctx.Value(despiteFreezeKey{}) != nil {
+		begin += ", " + despiteFreeze
+	}
+	return db.transact(ctx, begin, fn)
 }
 
 func checkWorkspace(id string) error {

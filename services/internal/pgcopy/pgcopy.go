@@ -1,5 +1,5 @@
-// Package pgcopy copies a workspace's rows out of a table and into it, for archives. Imports gorm, pgx and
-// errs.
+// Package pgcopy copies a workspace's rows out of a table and into it, for archives. Imports gorm, pgx,
+// errs and secret.
 package pgcopy
 
 import (
@@ -32,6 +32,11 @@ type Table struct {
 	Out, In map[string]string
 	// Insert replaces the whole statement. $1 is the workspace's id, and $2 a JSON list of rows.
 	Insert string
+	// Encrypted is a column that secret.Keys has encrypted for the row's id. See Reencrypting.
+	Encrypted string
+
+	whole   bool // all columns
+	convert func(line []byte) ([]byte, error)
 }
 
 const (
@@ -54,6 +59,11 @@ func (t Table) Dump(tx *gorm.DB, to io.Writer) error {
 		if err := rows.Scan(&line); err != nil {
 			return fmt.Errorf("read %s: %w", t.Name, err)
 		}
+		if t.convert != nil {
+			if line, err = t.convert(line); err != nil {
+				return fmt.Errorf("read %s: %w", t.Name, err)
+			}
+		}
 		if _, err := to.Write(append(line, '\n')); err != nil {
 			return err
 		}
@@ -75,6 +85,9 @@ func (t Table) selection() string {
 	where := ""
 	if t.Where != "" {
 		where = " where " + t.Where
+	}
+	if t.whole {
+		return "select (to_jsonb(r) - 'workspace_id')::text from " + t.Name + " r" + where + " order by " + t.Order
 	}
 	return "select row_to_json(r)::text from (select " + strings.Join(columns, ", ") + " from " + t.Name + where + ") r order by " + t.Order
 }
@@ -129,7 +142,7 @@ type insertion struct {
 	list      []byte // of them, in JSON
 }
 
-func (i *insertion) add(row []byte) error {
+func (i *insertion) add(row []byte) (err error) {
 	i.line++
 	if len(row) == 0 || row[0] != '{' || row[len(row)-1] != '}' {
 		return errs.Invalid("invalid-archive", "Line %d of %s is not a JSON object.", i.line, i.Name)
@@ -137,6 +150,11 @@ func (i *insertion) add(row []byte) error {
 	if i.line == 1 {
 		if err := i.checkColumns(row); err != nil {
 			return err
+		}
+	}
+	if i.convert != nil {
+		if row, err = i.convert(row); err != nil {
+			return errs.Invalid("invalid-archive", "Line %d of %s cannot be read.", i.line, i.Name).WithCause(err)
 		}
 	}
 	i.list = append(append(i.list, ','), row...)

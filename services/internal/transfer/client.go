@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"connectrpc.com/connect"
+	"go.opentelemetry.io/otel/propagation"
 
 	archivev1 "noteworks.dev/services/api/gen/archive/v1"
 	"noteworks.dev/services/api/gen/archive/v1/archivev1connect"
@@ -37,7 +38,7 @@ func NewClientThrough(client connect.HTTPClient, url string, options ...connect.
 	return Client{archivev1connect.NewArchiveServiceClient(client, url, options...)}
 }
 
-// bearer is the value of the header Authorization.
+// bearer is the value of the header Authorization. Streams also continue the trace of their context.
 type bearer string
 
 // WrapUnary implements connect.Interceptor.
@@ -53,6 +54,7 @@ func (b bearer) WrapStreamingClient(next connect.StreamingClientFunc) connect.St
 	return func(ctx context.Context, spec connect.Spec) connect.StreamingClientConn {
 		conn := next(ctx, spec)
 		conn.RequestHeader().Set("Authorization", string(b))
+		propagation.TraceContext{}.Inject(ctx, propagation.HeaderCarrier(conn.RequestHeader()))
 		return conn
 	}
 }
@@ -72,7 +74,10 @@ func (c Client) Describe(ctx context.Context, slug string) (service string, d De
 		return "", d, err
 	}
 	m := res.Msg
-	return m.GetService(), Description{Entries: m.GetEntries(), Workspace: m.GetWorkspaceId(), Title: m.GetTitle(), People: m.GetPersonIds()}, nil
+	return m.GetService(), Description{
+		Entries: m.GetEntries(), Workspace: m.GetWorkspaceId(), Title: m.GetTitle(), People: m.GetPersonIds(),
+		Version: m.GetVersion(), IdentityProvider: m.GetIdentityProvider(),
+	}, nil
 }
 
 // Dump is a running DumpWorkspace. Its end is that of its context.
@@ -83,7 +88,16 @@ type Dump struct {
 
 // Dump returns when later changes are no longer included.
 func (c Client) Dump(ctx context.Context, workspace string) (*Dump, error) {
-	stream, err := c.calls.DumpWorkspace(ctx, connect.NewRequest(&archivev1.DumpWorkspaceRequest{WorkspaceId: workspace}))
+	return c.dump(ctx, &archivev1.DumpWorkspaceRequest{WorkspaceId: workspace})
+}
+
+// DumpState is Dump for the State of a frozen workspace.
+func (c Client) DumpState(ctx context.Context, workspace string) (*Dump, error) {
+	return c.dump(ctx, &archivev1.DumpWorkspaceRequest{WorkspaceId: workspace, State: true})
+}
+
+func (c Client) dump(ctx context.Context, m *archivev1.DumpWorkspaceRequest) (*Dump, error) {
+	stream, err := c.calls.DumpWorkspace(ctx, connect.NewRequest(m))
 	if err != nil {
 		return nil, err
 	}

@@ -13,11 +13,13 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/version"
 )
 
 type service struct {
 	name  string
 	store Store
+	state State
 	log   *slog.Logger
 }
 
@@ -26,12 +28,14 @@ type service struct {
 const operatorName, backupName = "operator", "backup"
 
 // Mount adds the service with this name to s.
-func Mount(s *rpc.Server, name string, store Store, tel *telemetry.Telemetry) {
-	s.Mount(archivev1connect.NewArchiveServiceHandler(service{name, store, tel.Log.With(telemetry.Component("archive"))}, s.Options()...))
+func Mount(s *rpc.Server, name string, store Store, state State, tel *telemetry.Telemetry) {
+	s.Mount(archivev1connect.NewArchiveServiceHandler(service{name, store, state, tel.Log.With(telemetry.Component("archive"))}, s.Options()...))
 	for _, caller := range []string{admin.CallerName, operatorName, backupName} {
 		s.Allow(caller, archivev1connect.ArchiveServiceDescribeWorkspaceProcedure,
 			archivev1connect.ArchiveServiceDumpWorkspaceProcedure, archivev1connect.ArchiveServiceLoadWorkspaceProcedure)
 	}
+	s.Allow(admin.CallerName, archivev1connect.ArchiveServiceFreezeWorkspaceProcedure)
+	s.Allow(operatorName, archivev1connect.ArchiveServiceFreezeWorkspaceProcedure)
 }
 
 // DescribeWorkspace implements archivev1connect.ArchiveServiceHandler.
@@ -42,13 +46,20 @@ func (s service) DescribeWorkspace(ctx context.Context, req *connect.Request[arc
 	}
 	return connect.NewResponse(&archivev1.WorkspaceDescription{
 		Service: s.name, Entries: d.Entries, WorkspaceId: d.Workspace, Title: d.Title, PersonIds: d.People,
+		Version: version.Of(), IdentityProvider: d.IdentityProvider,
 	}), nil
 }
 
 // DumpWorkspace implements archivev1connect.ArchiveServiceHandler.
 func (s service) DumpWorkspace(ctx context.Context, req *connect.Request[archivev1.DumpWorkspaceRequest], to *connect.ServerStream[archivev1.Part]) error {
-	out := &sender{send: to.Send}
-	err := s.store.Dump(ctx, req.Msg.GetWorkspaceId(), func() error { return to.Send(&archivev1.Part{}) }, out)
+	out, dump := &sender{send: to.Send}, s.store.Dump
+	if req.Msg.GetState() {
+		if caller := rpc.CallerFrom(ctx).Name; caller != admin.CallerName && caller != operatorName {
+			return errs.Forbidden("forbidden", "Only the operator and administrators may move a workspace.")
+		}
+		dump = s.state.dump
+	}
+	err := dump(ctx, req.Msg.GetWorkspaceId(), func() error { return to.Send(&archivev1.Part{}) }, out)
 	if err == nil {
 		err = out.flush()
 	}
@@ -86,6 +97,22 @@ func (s service) LoadWorkspace(ctx context.Context, stream *connect.BidiStream[a
 		return err
 	}
 	return stream.Send(&archivev1.LoadWorkspaceResponse{})
+}
+
+// FreezeWorkspace implements archivev1connect.ArchiveServiceHandler.
+func (s service) FreezeWorkspace(ctx context.Context, req *connect.Request[archivev1.FreezeWorkspaceRequest]) (*connect.Response[archivev1.FreezeWorkspaceResponse], error) {
+	m, what := req.Msg, "workspace thawed"
+	if m.GetFrozen() {
+		what = "workspace frozen"
+	}
+	err := s.state.Freeze.Set(ctx, m.GetWorkspaceId(), m.GetFrozen(), m.GetDecidedAt())
+	if errs.KindOf(err) != errs.KindInvalid { // its id could be any text
+		s.administered(ctx, what, m.GetWorkspaceId(), err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return connect.NewResponse(&archivev1.FreezeWorkspaceResponse{}), nil
 }
 
 // errBroken does not wrap the stream's error: io.EOF would look like the end of the entries.

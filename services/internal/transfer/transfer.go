@@ -6,9 +6,10 @@
 //   - A load that breaks off commits nothing.
 //   - Only the callers named admin and operator have access, unless the service allows another one. Each
 //     call is logged with its caller.
+//   - Nobody else can freeze a workspace or read its State.
 //
-// Imports connect, the generated messages, and the internal packages admin, archive, errs, rpc, telemetry
-// and version.
+// Imports connect, the generated messages, and the internal packages admin, archive, errs, freeze, pgcopy,
+// rpc, secret, telemetry and version.
 package transfer
 
 import (
@@ -31,6 +32,10 @@ type Description struct {
 	// The others are empty in all services but user. People has at most two.
 	Workspace, Title string
 	People           []string
+	// IdentityProvider is its issuer, if there is one.
+	IdentityProvider string
+	// Version is that of the service. Only the client gets it.
+	Version string
 }
 
 // Target is the workspace to fill.

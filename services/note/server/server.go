@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/freeze"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
@@ -130,6 +131,7 @@ func (s *Server) webhooks(db *postgres.DB) webhook.Webhooks {
 // work connects the jobs with what runs them.
 func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	s.jobs = job.NewRunner(s.db, s.tel)
+	s.jobs.Hold = backup.Holds
 	notifications := notification.Notifications{DB: db}
 	old := cleanup.Cleanup{DB: db, Storage: contents, TrashRetention: s.cfg.TrashRetention, Log: s.tel.Log}
 
@@ -185,7 +187,10 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	rpc.MountNotifications(inner, api.Notifications)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{s.people.Consumer(), s.groups.Consumer(), s.search.Consumer()}}, s.tel)
 	rpc.MountFiles(inner, contents, s.tel)
-	transfer.Mount(inner, name, backup.Archive{DB: db, Storage: contents, Limit: limiter(cfg.BackupRate)}, s.tel)
+	state := transfer.State{
+		Freeze: freeze.Switch{DB: s.db, Outbox: s.outbox, Inboxes: []*inbox.Inbox{s.people, s.groups, s.search}}, Keys: cfg.webhookKeys(), Tables: backup.Moved(),
+	}
+	transfer.Mount(inner, name, backup.Archive{DB: db, Storage: contents, Limit: limiter(cfg.BackupRate), State: state}, state, s.tel)
 	inner.Allow("user", archivev1connect.ArchiveServiceDumpWorkspaceProcedure) // for the owner of the workspace
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(func(r *http.Request) bool {
 		return transfer.Streams(r) || rpc.MovesFiles(r)

@@ -41,6 +41,7 @@ func (o *options) file() (string, error) {
 
 // service is a target that has a part of the workspace.
 type service struct {
+	name string
 	target
 	transfer.Description
 }
@@ -61,7 +62,7 @@ func (s *session) services(ctx context.Context) (user, note service, err error) 
 		if err != nil {
 			return user, note, t.explain(err)
 		}
-		found[name] = service{t, d}
+		found[name] = service{name, t, d}
 	}
 	user, note = found["user"], found["note"]
 	if user.url == "" || note.url == "" {

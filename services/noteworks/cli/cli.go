@@ -4,7 +4,7 @@
 // given addresses and tokens.
 //
 // It prints the contents of an event only on request. Empty results are a sentence, and errors say
-// what to do. Imports cobra, connect, the generated clients, gocloud.dev, package command, and the
+// what to do. Imports cobra, connect, the generated clients, gocloud.dev, OpenTelemetry, package command, and the
 // internal packages archive, bucket, retry, transfer and version, and no service.
 package cli
 
@@ -42,6 +42,7 @@ func definitions() []definition {
 		{"make-owner", "EMAIL", "give a workspace whose owner is gone to one of its members", workspaceFlag, makeOwner},
 		{"backup", "FILE", "write a workspace into an archive, while people go on", backupFlags, backup},
 		{"restore", "FILE", "fill a new workspace from an archive", restoreFlags, restore},
+		{copyCommand, "FILE", "copy a frozen workspace to another stack, by way of an archive", copyFlags, copyWorkspace},
 		{"archive verify", "FILE", "check an archive; no Noteworks has to run", nil, verify},
 	}
 }
@@ -69,7 +70,7 @@ func Commands() []*cobra.Command {
 
 func (d definition) command() *cobra.Command {
 	o := &options{program: "noteworks"}
-	c := &cobra.Command{Use: strings.TrimSpace(d.name[strings.IndexByte(d.name, ' ')+1:] + " " + d.args), Short: d.does}
+	c := &cobra.Command{Use: strings.TrimSpace(d.name[strings.IndexByte(d.name, ' ')+1:] + " " + d.args), Short: d.does, Hidden: d.name == copyCommand}
 	c.RunE = func(c *cobra.Command, args []string) error {
 		o.words = args
 		if err := d.check(o); err != nil {

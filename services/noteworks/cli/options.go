@@ -30,6 +30,10 @@ type options struct {
 	ifNew, compare      bool
 	compareFor, waitFor time.Duration
 
+	toServers, toTokenFiles []string
+	toID                    string
+	checkBytes              int64
+
 	url string
 }
 

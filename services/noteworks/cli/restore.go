@@ -44,7 +44,7 @@ func restore(ctx context.Context, s *session) error {
 	}
 	err = errNotEmpty
 	if len(user.People) <= 1 {
-		err = s.fill(ctx, from, user, note)
+		err = s.fill(ctx, from, user, note, func(string, *transfer.Load) error { return nil })
 	}
 	if s.ifNew && errors.Is(err, errNotEmpty) {
 		return s.leave(ctx, path, from, user, note)
@@ -101,10 +101,13 @@ func checkKnown(from *archive.Reader, services ...service) error {
 // errDisturbed is the error for a restore that met other work of the services.
 var errDisturbed = errors.New("nothing was restored")
 
+// addition sends more than the archive has to the service with this name.
+type addition func(name string, to *transfer.Load) error
+
 // fill tries again after a disturbance, because nothing has changed then.
-func (s *session) fill(ctx context.Context, from *archive.Reader, user, note service) (err error) {
+func (s *session) fill(ctx context.Context, from *archive.Reader, user, note service, more addition) (err error) {
 	for range 3 {
-		if err = s.fillOnce(ctx, from, user, note); !errors.Is(err, errDisturbed) {
+		if err = s.fillOnce(ctx, from, user, note, more); !errors.Is(err, errDisturbed) {
 			break
 		}
 	}
@@ -113,13 +116,16 @@ func (s *session) fill(ctx context.Context, from *archive.Reader, user, note ser
 
 // fillOnce commits when both services have written everything. People come last: until then, nobody but
 // the first owner can enter, and the command can be repeated.
-func (s *session) fillOnce(ctx context.Context, from *archive.Reader, user, note service) error {
+func (s *session) fillOnce(ctx context.Context, from *archive.Reader, user, note service, more addition) error {
 	target := transfer.Target{Workspace: user.Workspace, People: user.People}
 	var loads []*transfer.Load
 	for _, to := range []service{note, user} {
 		load := to.archives.Load(ctx, target)
 		defer load.Close() // rolls back what is not committed
 		err := s.send(from, to.Entries, load)
+		if err == nil {
+			err = more(to.name, load)
+		}
 		if err == nil {
 			err = load.Complete()
 		}

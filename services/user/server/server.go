@@ -15,12 +15,14 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/proto"
+	"gorm.io/gorm"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/admin"
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/freeze"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
@@ -153,7 +155,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	links := link.Links{DB: s.db, Notes: s.linked(), Hasher: hasher, Visits: visits}
 	tokens := apitoken.Tokens{DB: s.db, Signer: signer}
 
-	part := archive.Part{DB: s.db, Workspaces: workspaces}
+	part := archive.Part{DB: s.db, Workspaces: workspaces, State: transfer.State{
+		Freeze: freeze.Switch{DB: s.db.DB, Outbox: s.db.Outbox, Inboxes: []*inbox.Inbox{audited, reminded, added}}, Keys: s.db.Secrets, Tables: archive.Moved(),
+	}}
 
 	api := rest.API{
 		Handlers: credential.Handlers{
@@ -184,7 +188,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	rpc.MountForwards(inner, forward.Service{DB: s.db.DB, Workspaces: workspaces})
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.db.Outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))
-	transfer.Mount(inner, name, part, s.tel)
+	transfer.Mount(inner, name, part, part.State, s.tel)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(transfer.Streams))
 
 	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)
@@ -206,6 +210,7 @@ func (s *Server) consumer(name string, of proto.Message) *inbox.Inbox {
 // jobs returns the runner of the jobs for mail and the audit log.
 func (s *Server) jobs() *job.Runner {
 	jobs := job.NewRunner(s.db.DB, s.tel)
+	jobs.Hold = func(tx *gorm.DB, _ job.Job) (bool, error) { return freeze.Is(tx) }
 	if sender := smtp.NewSender(s.cfg.Mail, s.db, s.unread(), s.tel); s.cfg.Mail.Host != "" {
 		job.Handle(jobs, job.Short, sender.Send)
 		jobs.SetWorkers(mail.Send{}.Queue(), 1) // mail servers limit the connections of a client

@@ -126,7 +126,7 @@ func (d *Handler) page(w http.ResponseWriter, r *http.Request) {
 	}
 	workspace, err := d.find(r.Context(), r.Host)
 	switch {
-	case workspace.Suspended && web.IsNavigation(r):
+	case workspace.Suspended && !workspace.Moving && web.IsNavigation(r):
 		web.Suspended(w, r)
 	case errs.KindOf(err) != errs.KindNotFound && strings.HasPrefix(r.URL.Path, linkPrefix):
 		d.Site.Link(w, r, d.preview(r, workspace))
@@ -148,7 +148,7 @@ func (d *Handler) AuthorizeSocket(r *http.Request) (socket.Visit, error) {
 	case err != nil:
 		return socket.Visit{}, err
 	case w.Suspended:
-		return socket.Visit{}, tenant.ErrSuspended()
+		return socket.Visit{}, w.ErrSuspended()
 	}
 	visit := socket.Visit{Host: r.Host, Workspace: w.ID, Client: httpserver.ClientIP(r, d.Trusted)}
 	if token, err := auth.Bearer(r.Header); err == nil && apitoken.Is(token) {
@@ -176,7 +176,7 @@ func (d *Handler) admit(r *http.Request) error {
 	case r.URL.Path == workspacePath:
 		return d.identify(r, w)
 	case w.Suspended:
-		return tenant.ErrSuspended()
+		return w.ErrSuspended()
 	}
 	if err := d.identify(r, w); err != nil {
 		return err

@@ -158,6 +158,7 @@ func translate(e event.Event) (*live.Event, error) {
 	if e.Type == typeOf(&workspacev1.WorkspaceApplied{}) {
 		m, err := event.Decode[*workspacev1.WorkspaceApplied](e)
 		known.Suspended, known.APITokensForbidden = new(m.GetPolicy().GetSuspended()), m.GetPolicy().GetApiTokensForbidden()
+		known.Moving = m.GetPolicy().GetMoving()
 		return known, err
 	}
 	return known, nil

@@ -44,6 +44,8 @@ type Event struct {
 	Revoked *Revocation
 	// Suspended is the workspace's new state; nil means that the event does not change it.
 	Suspended *bool
+	// Moving means that it is suspended because it runs in another stack.
+	Moving bool
 	// APITokensForbidden means that the workspace accepts no API tokens any more.
 	APITokensForbidden bool
 }

@@ -58,6 +58,8 @@ const (
 	// CodeWorkspaceSuspended does not revoke the session: it can connect again when the workspace
 	// is resumed.
 	CodeWorkspaceSuspended = "workspace-suspended"
+	// CodeWorkspaceMoving means that the next connection leads to another stack, which does not know the cursor.
+	CodeWorkspaceMoving = "workspace-moving"
 	// CodeTokensForbidden ends the sockets of API tokens.
 	CodeTokensForbidden = "api-tokens-forbidden"
 	// CodeScope ends an API token's socket that sent what its scope does not allow.

@@ -71,7 +71,7 @@ type Hub struct {
 	early         map[*Client]struct{} // clients ahead of this process
 	// suspended contains recently suspended workspaces. New sockets are checked by their host; this
 	// is for sockets that were already open.
-	suspended expiring[string, struct{}]
+	suspended expiring[string, string] // the code for sockets
 	// holding is true while behind is, or an overtaken event was the last of its stream.
 	holding, behind bool
 	overtaken       [streams]time.Time // when the last overtaken event came, or zero
@@ -129,8 +129,8 @@ func (h *Hub) Join(c *Client, who Identity, since string, brief bool) error {
 	if h.revocations.Revoked(who) {
 		return errs.Unauthenticated(CodeSessionEnded, "The session has ended.")
 	}
-	if _, suspended := h.suspended.get(who.Workspace, h.now()); suspended {
-		return errs.Unavailable(CodeWorkspaceSuspended, "The workspace is suspended.")
+	if code, suspended := h.suspended.get(who.Workspace, h.now()); suspended {
+		return errs.Unavailable(code, "The workspace is suspended.")
 	}
 	if c.joined {
 		return h.rejoin(c, who)
@@ -218,7 +218,7 @@ func (h *Hub) Publish(e *Event) (sockets int) {
 		h.endSockets(e.Workspace, e.Revoked.Person)
 	}
 	if e.Suspended != nil {
-		h.suspend(e.Workspace, *e.Suspended)
+		h.suspend(e.Workspace, *e.Suspended, e.Moving)
 	}
 	if e.APITokensForbidden {
 		h.endTokens(e.Workspace)
@@ -345,19 +345,23 @@ func (h *Hub) endSockets(workspace, person string) {
 }
 
 // suspend disconnects everyone in workspace, or allows them to connect again.
-func (h *Hub) suspend(workspace string, is bool) {
+func (h *Hub) suspend(workspace string, is, moving bool) {
 	if !is {
 		h.suspended.remove(workspace)
 		return
 	}
-	h.suspended.put(workspace, struct{}{}, h.now().Add(suspensionTTL))
+	code := CodeWorkspaceSuspended
+	if moving {
+		code = CodeWorkspaceMoving
+	}
+	h.suspended.put(workspace, code, h.now().Add(suspensionTTL))
 	r := h.rooms[workspace]
 	if r == nil {
 		return
 	}
 	for _, m := range r.people {
 		for _, c := range m.clients {
-			c.End(CodeWorkspaceSuspended)
+			c.End(code)
 		}
 	}
 }

@@ -310,7 +310,8 @@ func (p *peer) renew(token string) {
 // wait.
 func refusal(err error) string {
 	switch code := errs.CodeOf(err); code {
-	case live.CodeSessionEnded, live.CodeTokenExpired, live.CodeWrongWorkspace, live.CodeOtherPerson, live.CodeWorkspaceSuspended, live.CodeTokensForbidden, live.CodeScope:
+	case live.CodeSessionEnded, live.CodeTokenExpired, live.CodeWrongWorkspace, live.CodeOtherPerson, live.CodeWorkspaceSuspended,
+		live.CodeWorkspaceMoving, live.CodeTokensForbidden, live.CodeScope:
 		return code
 	}
 	if errs.KindOf(err) == errs.KindUnauthenticated {

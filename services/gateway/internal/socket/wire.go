@@ -138,7 +138,7 @@ func closeCode(code string) ws.StatusCode {
 		return 1003
 	case live.CodeMalformedFrame:
 		return 1007
-	case live.CodeUnavailable, live.CodeTooSlow, live.CodeWorkspaceSuspended:
+	case live.CodeUnavailable, live.CodeTooSlow, live.CodeWorkspaceSuspended, live.CodeWorkspaceMoving:
 		return 1013
 	}
 	return 1008

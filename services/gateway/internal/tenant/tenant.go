@@ -36,6 +36,8 @@ type Workspace struct {
 	Title string `json:"title"`
 	// Suspended workspaces reject all requests.
 	Suspended bool `json:"suspended"`
+	// Moving means that it is suspended here because it runs in another stack.
+	Moving bool `json:"moving"`
 	// RequestsPerMinute is the request limit; 0 means none.
 	RequestsPerMinute int `json:"requestsPerMinute"`
 	// APITokensForbidden means that API tokens are not accepted.
@@ -60,8 +62,11 @@ func ErrUnknown() *errs.Error {
 	return errs.NotFound("workspace-not-found", "There is no workspace at this address.")
 }
 
-// ErrSuspended returns errs.Unavailable "workspace-suspended".
-func ErrSuspended() *errs.Error {
+// ErrSuspended returns errs.Unavailable "workspace-suspended" or "workspace-moving".
+func (w Workspace) ErrSuspended() *errs.Error {
+	if w.Moving {
+		return errs.Unavailable("workspace-moving", "This workspace is moving. Please try again in a moment.").WithRetryAfter(time.Second)
+	}
 	return errs.Unavailable("workspace-suspended",
 		"This workspace is suspended. Its data is kept. Ask its administrator why it is suspended and for how long.").
 		WithRetryAfter(time.Minute)

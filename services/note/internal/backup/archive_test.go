@@ -15,6 +15,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 	t.Parallel()
 	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations).RequireCopied(t, backup.Archived(), map[string]string{
 		"workspaces":               "the user service's event has filled it",
+		"freezes":                  "it belongs to the stack",
 		"people":                   "they are in the user service's part",
 		"groups":                   "likewise",
 		"memberships":              "likewise",
@@ -44,4 +45,9 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"note_files.keep_metadata": "it matters while a file is sent",
 		"note_files.used_at":       "a restored file counts as used",
 	})
+}
+
+func TestAFreezeForgetsNoTable(t *testing.T) {
+	t.Parallel()
+	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations).RequireFreezable(t)
 }

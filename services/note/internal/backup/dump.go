@@ -30,6 +30,7 @@ type Archive struct {
 	Storage *storage.Storage
 	// Limit is in bytes a second, for the files and pages of all dumps together.
 	Limit *rate.Limiter
+	State transfer.State
 }
 
 // Describe implements transfer.Store.

@@ -13,7 +13,6 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/pg"
-	"noteworks.dev/services/internal/pgcopy"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/cleanup"
@@ -96,7 +95,7 @@ select count(*) from notes n, unnest($1::uuid[]) p (id) where `+access.Sees("n.i
 
 // load loads all entries. Archives of earlier releases do not say which notes use the files of others.
 func (a Archive) load(tx *gorm.DB, workspace note.WorkspaceID, from transfer.Reader) (hasUses bool, err error) {
-	tables := map[string]pgcopy.Table{}
+	tables := a.State.Loaders()
 	for _, t := range slices.Concat(copied(), Archived(), earlier()) {
 		tables[transfer.TableEntry(t.Name)] = t
 	}

@@ -149,7 +149,7 @@ func (w *writes) run(group []*entry) error {
 		switch {
 		case err == nil:
 			one.Done(one.Value.err)
-		case errs.KindOf(err) == errs.KindInternal:
+		case errs.KindOf(err) == errs.KindInternal, pg.IsFrozen(err): // others may be of another workspace
 			one.Done(errAlone)
 		default:
 			one.Done(err)

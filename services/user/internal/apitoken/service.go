@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/onetime"
@@ -112,7 +113,7 @@ func (s Tokens) Exchange(ctx context.Context, in tenant.ID, text, from string) (
 		p person.Person
 	)
 	now := s.DB.Now()
-	err = s.DB.In(ctx, in, func(tx *gorm.DB) (err error) {
+	err = s.DB.In(pg.DespiteFreeze(ctx), in, func(tx *gorm.DB) (err error) {
 		if t, err = bySecret(tx, onetime.Hash(text)); err != nil {
 			return err
 		}

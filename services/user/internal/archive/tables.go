@@ -67,6 +67,7 @@ func Tables() []pgcopy.Table {
 type Part struct {
 	DB         *postgres.DB
 	Workspaces *workspace.Workspaces
+	State      transfer.State
 }
 
 // Describe implements transfer.Store.
@@ -76,6 +77,9 @@ func (a Part) Describe(ctx context.Context, slug string) (d transfer.Description
 		return d, err
 	}
 	d = transfer.Description{Workspace: string(w.ID), Title: w.Title}
+	if at := a.Workspaces.Methods.With(w.SignIn).Provider; at != nil {
+		d.IdentityProvider = at.Issuer
+	}
 	for _, t := range Tables() {
 		d.Entries = append(d.Entries, transfer.TableEntry(t.Name))
 	}
@@ -119,7 +123,7 @@ func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Re
 		if err != nil {
 			return err
 		}
-		if err := load(tx, target.Workspace, from); err != nil {
+		if err := a.load(tx, target.Workspace, from); err != nil {
 			return err
 		}
 		if err := a.replaced(tx, first); err != nil {
@@ -129,8 +133,8 @@ func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Re
 	})
 }
 
-func load(tx *gorm.DB, id string, from transfer.Reader) error {
-	tables := map[string]pgcopy.Table{}
+func (a Part) load(tx *gorm.DB, id string, from transfer.Reader) error {
+	tables := a.State.Loaders()
 	for _, t := range Tables() {
 		tables[transfer.TableEntry(t.Name)] = t
 	}
@@ -158,7 +162,7 @@ func removeFirstOwner(tx *gorm.DB) (first person.Person, err error) {
 // replaced publishes that the archive's owner has taken the place of the first one.
 func (a Part) replaced(tx *gorm.DB, first person.Person) error {
 	owner, err := postgres.Take[person.Person](tx.Where("role = ?", person.Owner), errs.Invalid("invalid-archive", "The archive has no owner."))
-	if err != nil {
+	if err != nil || first.ID == "" { // the target of a move has none
 		return err
 	}
 	e := change.FirstOwnerReplaced{Person: first}

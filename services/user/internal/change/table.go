@@ -147,9 +147,11 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 		f.records(audit.GroupDeleted, audit.Group, e.Group).ObjectName = string(e.Name)
 	case WorkspaceApplied:
 		f.publishes(e.State)
-		if e.State.GetVersion() == 1 {
+		switch {
+		case e.State.GetPolicy().GetMoving(): // the log is in the other stack
+		case e.State.GetVersion() == 1:
 			f.records(audit.WorkspaceCreated, audit.Workspace, string(in))
-		} else {
+		default:
 			f.records(audit.WorkspaceChanged, audit.Workspace, string(in), "settings", strings.Join(e.Settings, ", "))
 		}
 	case SettingChanged:

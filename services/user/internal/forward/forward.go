@@ -68,7 +68,7 @@ func (s Service) requireFree(ctx context.Context, host string) error {
 		return err
 	}
 	local, err := s.Workspaces.Get(ctx, id)
-	if err != nil || local.Released() {
+	if err != nil || local.Released() || local.Policy.Moving {
 		return err
 	}
 	return workspace.ErrHostTaken

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/background"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
@@ -83,7 +84,7 @@ func (v *Visits) save(ctx context.Context) {
 	var failed error
 	for link, counted := range all {
 		if failed == nil {
-			failed = v.db.In(ctx, link.in, func(tx *gorm.DB) error {
+			failed = v.db.In(pg.DespiteFreeze(ctx), link.in, func(tx *gorm.DB) error {
 				return tx.Model(&Link{ID: link.id}).Updates(map[string]any{
 					"visits": gorm.Expr("visits + ?", counted.n), "visited_at": gorm.Expr("greatest(visited_at, ?)", counted.last),
 				}).Error

@@ -25,6 +25,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireCopied(t, archive.Tables(), map[string]string{
 		"workspaces":              "the workspace to fill is there, with the settings of its administrator",
 		"slugs":                   "likewise",
+		"freezes":                 "it belongs to the stack",
 		"sessions":                "people sign in again",
 		"push_subscriptions":      "they belong to sessions",
 		"factor_attempts":         "they last for minutes",
@@ -174,4 +175,9 @@ func TestDownloadsNeedLimitedMemory(t *testing.T) {
 	if err := d.Download(t.Context(), by, io.Discard); !errors.Is(err, archive.ErrTooLarge) {
 		t.Errorf("more notes: %v", err)
 	}
+}
+
+func TestAFreezeForgetsNoTable(t *testing.T) {
+	t.Parallel()
+	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireFreezable(t)
 }

@@ -102,6 +102,9 @@ func workspaceOf(w workspace.Workspace) userrest.Workspace {
 	if domains := w.Policy.Admission.EmailDomains; len(domains) > 0 {
 		answer.EmailDomains = &domains
 	}
+	if w.Policy.Moving {
+		answer.Moving = &w.Policy.Moving
+	}
 	if w.Policy.APITokensForbidden {
 		answer.ApiTokensForbidden = &w.Policy.APITokensForbidden
 	}

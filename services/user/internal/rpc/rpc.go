@@ -81,6 +81,9 @@ func specOf(m *workspacev1.ApplyWorkspaceRequest) (workspace.Spec, error) {
 		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: workspace.ParseDesiredPolicy(m.GetPolicy()),
 		SignIn: workspace.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(),
 	}
+	if m.GetNewId() != "" && err == nil {
+		spec.NewID, err = tenantID(m.GetNewId())
+	}
 	if o := m.GetOwner(); o != nil {
 		spec.Owner = &person.Registration{
 			Email: o.GetEmail(), Name: o.GetName(), Password: o.GetInitialPassword(), PasswordField: "initial_password",

@@ -11,6 +11,7 @@ import (
 
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/factor"
@@ -255,14 +256,23 @@ func (s *Sessions) Refresh(ctx context.Context, in tenant.ID, from Client, cooki
 	}
 	var on Session
 	var next Token
-	var ask bool
+	var ask, replaced bool
 	p, err := s.update(ctx, in, token.Session, func(have *Session) (events []change.Event, err error) {
+		replaced = token.Generation == have.Generation
 		next, events, err = have.Refresh(token, s.DB.Now(), s.Lifetimes)
 		ask = have.Grant.Ask(s.DB.Now())
 		have.Client = from
 		on = *have
 		return events, err
 	})
+	if pg.IsFrozen(err) && next != (Token{}) {
+		// Reading goes on while the workspace moves. The token is not replaced, and the provider is not asked,
+		// because the other stack would not learn of either.
+		if replaced {
+			next = token
+		}
+		return s.signed(ctx, p, &on, next)
+	}
 	if err != nil {
 		return SignedIn{}, err
 	}

@@ -24,7 +24,7 @@ func (w *Workspaces) ChooseAdmission(ctx context.Context, by person.Actor, rules
 	if err != nil {
 		return Workspace{}, err
 	}
-	return w.update(ctx, by.Workspace, noSlug, func(have *Workspace) (*person.Person, error) {
+	return w.update(ctx, by.Workspace, noSlug, "", func(have *Workspace) (*person.Person, error) {
 		switch {
 		case have.Version == 0:
 			return nil, ErrNotFound

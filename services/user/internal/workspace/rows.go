@@ -56,37 +56,37 @@ func (w *Workspaces) resolve(ctx context.Context, condition string, value any) (
 
 // find returns the workspace that homeOf names, or ErrNotFound.
 func (w *Workspaces) find(ctx context.Context, claim tenant.ID, slug Slug) (Workspace, error) {
-	home, err := w.home(ctx, claim, slug)
+	home, err := w.home(ctx, claim, slug, "")
 	if err != nil {
 		return Workspace{}, err
 	}
 	return w.Get(ctx, home)
 }
 
-func (w *Workspaces) home(ctx context.Context, claim tenant.ID, slug Slug) (home tenant.ID, err error) {
+func (w *Workspaces) home(ctx context.Context, claim tenant.ID, slug Slug, newID tenant.ID) (home tenant.ID, err error) {
 	err = w.DB.Tx(ctx, func(tx *gorm.DB) error {
-		home, err = homeOf(tx, claim, slug)
+		home, err = homeOf(tx, claim, slug, newID)
 		return err
 	})
 	return home, err
 }
 
-// homeOf returns the workspace that claim refers to, else the one with the slug, else claim itself,
-// which is then the id of an existing or a new workspace.
-func homeOf(tx *gorm.DB, claim tenant.ID, slug Slug) (tenant.ID, error) {
+// homeOf returns the workspace that claim refers to, else the one with the slug, else newID if there is
+// one, else claim itself, which is then the id of an existing or a new workspace.
+func homeOf(tx *gorm.DB, claim tenant.ID, slug Slug, newID tenant.ID) (tenant.ID, error) {
 	claimedFirst := clause.OrderBy{Expression: gorm.Expr("coalesce(claim, workspace_id) <> ?", claim)}
 	found, err := postgres.Take[address](tx.Where("coalesce(claim, workspace_id) = ? or slug = ?", claim, slug).Order(claimedFirst), nil)
-	return cmp.Or(found.WorkspaceID, claim), err
+	return cmp.Or(found.WorkspaceID, newID, claim), err
 }
 
 // locked runs fn with the workspace that homeOf names, and locks it meanwhile, also before its row
 // exists; it then has only ID and Claim. The workspace to lock is known only after a read, and may
 // change before the lock. So locked reads again under the lock, and repeats if it has changed.
-func (w *Workspaces) locked(ctx context.Context, claim tenant.ID, slug Slug, fn func(*gorm.DB, Workspace) error) error {
+func (w *Workspaces) locked(ctx context.Context, claim tenant.ID, slug Slug, newID tenant.ID, fn func(*gorm.DB, Workspace) error) error {
 	const attempts = 3
 	errMoved := errors.New("the claim or the slug has moved")
 	for range attempts {
-		home, err := w.home(ctx, claim, slug)
+		home, err := w.home(ctx, claim, slug, newID)
 		if err != nil {
 			return err
 		}
@@ -94,12 +94,12 @@ func (w *Workspaces) locked(ctx context.Context, claim tenant.ID, slug Slug, fn 
 			if err := tx.Exec("select pg_advisory_xact_lock(hashtextextended(?, 0))", "workspace:"+string(home)).Error; err != nil {
 				return err
 			}
-			if now, err := homeOf(tx, claim, slug); err != nil || now != home {
+			if now, err := homeOf(tx, claim, slug, newID); err != nil || now != home {
 				return cmp.Or(err, errMoved)
 			}
 			have, err := w.read(tx, home)
 			if errors.Is(err, ErrNotFound) {
-				return fn(tx, Workspace{ID: home, Claim: home})
+				return fn(tx, Workspace{ID: home, Claim: claim})
 			} else if err != nil {
 				return err
 			}
@@ -114,8 +114,10 @@ func (w *Workspaces) locked(ctx context.Context, claim tenant.ID, slug Slug, fn 
 
 // update lets do change a locked workspace. It saves a new version, and the first owner if do returns
 // one. It takes the place of change.Do, which needs a workspace that exists.
-func (w *Workspaces) update(ctx context.Context, claim tenant.ID, slug Slug, do func(*Workspace) (owner *person.Person, err error)) (have Workspace, err error) {
-	err = w.locked(ctx, claim, slug, func(tx *gorm.DB, was Workspace) error {
+func (w *Workspaces) update(
+	ctx context.Context, claim tenant.ID, slug Slug, newID tenant.ID, do func(*Workspace) (owner *person.Person, err error),
+) (have Workspace, err error) {
+	err = w.locked(ctx, claim, slug, newID, func(tx *gorm.DB, was Workspace) error {
 		have = was
 		owner, err := do(&have)
 		var events []change.Event

@@ -10,6 +10,7 @@ import (
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/person"
@@ -48,6 +49,8 @@ type Spec struct {
 	SignIn identity.Settings
 	// Owner is required for a workspace without an owner, otherwise ignored.
 	Owner *person.Registration
+	// NewID makes it the target of a move: it gets this id, adopts nothing, and needs no owner.
+	NewID tenant.ID
 }
 
 // Workspaces has the use cases for workspaces.
@@ -115,7 +118,10 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 	if err != nil {
 		return Workspace{}, err
 	}
-	return w.update(ctx, d.claim, d.slug, func(have *Workspace) (*person.Person, error) {
+	return w.update(pg.DespiteFreeze(ctx), d.claim, d.slug, spec.NewID, func(have *Workspace) (*person.Person, error) {
+		if spec.NewID != "" && have.ID != spec.NewID {
+			return nil, errExists
+		}
 		if have.Version == 0 {
 			have.CreatedAt, have.OwnAdmission.SignUp = w.DB.Now(), admission.Open
 			if spec.BeginsByInvitation {
@@ -125,7 +131,7 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 		if err := have.accepts(d); err != nil {
 			return nil, err
 		}
-		if have.apply(d); have.OwnerID != "" {
+		if have.apply(d); have.OwnerID != "" || spec.NewID != "" {
 			return nil, nil
 		}
 		if owner == nil || owner.Workspace != have.ID { // created or deleted between the first read and the lock
@@ -163,6 +169,9 @@ func (w *Workspaces) validate(spec Spec) (d desired, err error) {
 // newOwner returns the owner for a workspace without one. It runs before the transaction, because
 // hashing the password is slow.
 func (w *Workspaces) newOwner(ctx context.Context, spec Spec, d desired) (*person.Person, error) {
+	if spec.NewID != "" {
+		return nil, nil
+	}
 	have, err := w.find(ctx, d.claim, d.slug)
 	switch {
 	case errors.Is(err, ErrNotFound):
@@ -220,7 +229,7 @@ func (w *Workspaces) Usage(ctx context.Context, id tenant.ID) (Usage, error) {
 // Release closes the claimed workspace and keeps its data until it is applied again. If claim no
 // longer claims a workspace, or it is already released, nothing changes.
 func (w *Workspaces) Release(ctx context.Context, claim tenant.ID) error {
-	_, err := w.update(ctx, claim, noSlug, func(have *Workspace) (*person.Person, error) {
+	_, err := w.update(pg.DespiteFreeze(ctx), claim, noSlug, "", func(have *Workspace) (*person.Person, error) {
 		if have.Version > 0 && have.Claim == claim && !have.Released() {
 			have.ReleasedAt, have.Version = w.DB.Now(), have.Version+1
 		}
@@ -232,7 +241,7 @@ func (w *Workspaces) Release(ctx context.Context, claim tenant.ID) error {
 // Delete deletes the claimed workspace with its people. If claim no longer claims a workspace,
 // nothing changes.
 func (w *Workspaces) Delete(ctx context.Context, claim tenant.ID) error {
-	return w.locked(ctx, claim, noSlug, func(tx *gorm.DB, have Workspace) error {
+	return w.locked(pg.DespiteFreeze(ctx), claim, noSlug, "", func(tx *gorm.DB, have Workspace) error {
 		if have.Version == 0 || have.Claim != claim {
 			return nil
 		}

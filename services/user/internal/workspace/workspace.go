@@ -69,6 +69,7 @@ var (
 	// errNotReleased tells an administrator that the slug belongs to another workspace of theirs.
 	// Its code is that of ErrSlugTaken, which other administrators get.
 	errNotReleased = errs.Conflict("slug-taken", "Another workspace of yours has this slug. Release it first to use it again.").WithField("slug")
+	errExists      = errs.Conflict("workspace-exists", "The stack has another workspace with this slug, or its retained data.").WithField("slug")
 	errAdopted     = errs.Conflict("workspace-adopted", "This workspace was adopted and now has another id.").WithField("workspace_id")
 )
 

@@ -1,0 +1,92 @@
+// Package freeze stops the writes of a workspace in the database, while it moves to another stack. A trigger
+// on each table refuses them, whichever process sends them. Each service's migration "freezes" has it.
+//
+// It guarantees:
+//   - When Set returns, every write that was acknowledged is committed, and its event is published.
+//   - A decision that arrives after a later one changes nothing.
+//   - Reading goes on, and so do consumers of events and running jobs: they finish what was acknowledged.
+//
+// Imports gorm and the internal packages errs, inbox, outbox, pg and retry.
+package freeze
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/inbox"
+	"noteworks.dev/services/internal/outbox"
+	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/internal/retry"
+)
+
+// Switch freezes and thaws the workspaces of one service.
+type Switch struct {
+	DB      *pg.DB
+	Outbox  *outbox.Outbox
+	Inboxes []*inbox.Inbox
+}
+
+// settleTime is shorter than the timeout of a call.
+const settleTime = 8 * time.Second
+
+var errBusy = errors.New("a transaction still writes")
+
+// Set freezes or thaws a workspace. decidedAt is in microseconds.
+func (s Switch) Set(ctx context.Context, workspace string, frozen bool, decidedAt int64) error {
+	err := s.DB.InWorkspace(ctx, workspace, func(tx *gorm.DB) error {
+		saved := tx.Exec(`
+insert into freezes as f (workspace_id, frozen, decided_at) values (?, ?, ?)
+on conflict (workspace_id) do update set frozen = excluded.frozen, decided_at = excluded.decided_at
+	where f.decided_at < excluded.decided_at or f.decided_at = excluded.decided_at and f.frozen = excluded.frozen`, workspace, frozen, decidedAt)
+		if saved.Error == nil && saved.RowsAffected == 0 {
+			return errs.Conflict("outdated-freeze", "A later call has decided whether the workspace accepts writes.")
+		}
+		return saved.Error
+	})
+	if pg.IsForeignKeyViolation(err, "freezes_workspace") {
+		return errs.NotFound("workspace-not-found", "This workspace does not exist.")
+	}
+	if err != nil || !frozen {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, settleTime)
+	defer cancel()
+	if err := s.settle(ctx, workspace); err != nil {
+		return errs.Unavailable("busy", "The workspace's last changes are still being processed. Is NATS available?").WithCause(err)
+	}
+	return nil
+}
+
+// settle waits for the transactions that began to write before, for the events of the other service, and
+// for its own. It only tries the lock: waiting for it would hold up groups of edits with other workspaces.
+func (s Switch) settle(ctx context.Context, workspace string) error {
+	again := retry.Policy{FirstPause: 5 * time.Millisecond, MaxPause: 100 * time.Millisecond}
+	err := again.Do(ctx, func() error {
+		return s.DB.Tx(ctx, func(tx *gorm.DB) error {
+			var free bool
+			if err := tx.Raw(`select pg_try_advisory_xact_lock(freeze_lock(?))`, workspace).Scan(&free).Error; err != nil || free {
+				return err
+			}
+			return errBusy
+		})
+	})
+	for _, in := range s.Inboxes {
+		if err == nil {
+			err = in.CatchUp(ctx)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return s.Outbox.Flush(ctx)
+}
+
+// Is reports whether the workspace of tx is frozen.
+func Is(tx *gorm.DB) (frozen bool, err error) {
+	err = tx.Raw(`select exists (select from freezes where frozen)`).Scan(&frozen).Error
+	return frozen, err
+}

@@ -1,0 +1,37 @@
+package backup
+
+import (
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/freeze"
+	"noteworks.dev/services/internal/job"
+	"noteworks.dev/services/internal/pgcopy"
+	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/search"
+	"noteworks.dev/services/note/internal/webhook"
+)
+
+// Moved returns what a move copies besides the archive, in the order in which it is loaded.
+func Moved() []pgcopy.Table {
+	return []pgcopy.Table{
+		pgcopy.Table{Name: "webhooks", Order: "id", Encrypted: "encrypted"}.Whole(),
+		pgcopy.Table{Name: "webhook_deliveries", Order: "webhook_id, id"}.Whole(),
+		pgcopy.Table{Name: "idempotency_keys", Order: `person_id, key collate "C"`}.Whole(),
+		pgcopy.Table{Name: "notifications", Columns: []string{"person_id", "id", "told"}, Where: "not told", Order: "person_id, id"}.
+			Updating("t.workspace_id = $1 and t.person_id = r.person_id and t.id = r.id"),
+		pgcopy.Jobs(webhook.Send{}.Kind()),
+	}
+}
+
+// Holds is for job.Runner.Hold. The target of a move builds its search index before it opens, and the source
+// stays frozen while it is deleted.
+func Holds(tx *gorm.DB, j job.Job) (bool, error) {
+	if _, indexes := j.(search.Reindex); indexes {
+		return false, nil
+	}
+	if frozen, err := freeze.Is(tx); err != nil || !frozen {
+		return false, err
+	}
+	w, err := directory.ThisWorkspace(tx)
+	return !w.Deleted, err
+}

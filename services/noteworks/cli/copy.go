@@ -1,0 +1,185 @@
+package cli
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+	"go.opentelemetry.io/otel/propagation"
+
+	"noteworks.dev/services/internal/archive"
+	"noteworks.dev/services/internal/transfer"
+
+	"noteworks.dev/services/noteworks/command"
+)
+
+// copyCommand is what the operator's Jobs run to move a workspace. The help does not list it.
+const copyCommand = "copy"
+
+func copyFlags(o *options, f *pflag.FlagSet) {
+	archiveFlags(o, f)
+	f.StringArrayVar(&o.toServers, "to-server", nil, "like --server, for the target")
+	f.StringArrayVar(&o.toTokenFiles, "to-token-file", nil, "like --token-file, for the target")
+	f.StringVar(&o.toID, "to-id", "", "the workspace's id in the target")
+	f.Int64Var(&o.checkBytes, "check", 0, "only check both stacks, and that there is room for an archive of so many bytes")
+}
+
+// stack is the two services of a workspace.
+type stack struct{ user, note service }
+
+// copyWorkspace copies a frozen workspace into an empty one, by way of an archive, and compares the two.
+func copyWorkspace(ctx context.Context, s *session) error {
+	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": os.Getenv("TRACEPARENT")})
+	path, err := s.file()
+	if err != nil {
+		return err
+	}
+	from, to, err := s.stacks(ctx)
+	if err != nil {
+		return err
+	}
+	if s.checkBytes > 0 {
+		if err := checkRoom(ctx, path, s.checkBytes); err != nil {
+			return err
+		}
+		return indented(s.out, struct{}{})
+	}
+	if _, err := from.stateHashes(ctx); err != nil { // it must be frozen before the archive is written
+		return err
+	}
+	written, err := s.write(ctx, path, func(w io.Writer) error {
+		_, err := s.collect(ctx, from.user, from.note, w)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	defer func() { _ = written.Close() }() // it was only read
+	sent := hashes{}
+	err = s.fill(ctx, written, to.user, to.note, func(name string, load *transfer.Load) error { return from.sendState(ctx, name, sent, load) })
+	if err != nil {
+		return err
+	}
+	if err := s.compareCopy(ctx, written.Manifest, sent, to); err != nil {
+		return err
+	}
+	return s.summarize(path, written)
+}
+
+// stacks returns the source and the target, if the workspace can move between them.
+func (s *session) stacks(ctx context.Context) (from, to stack, err error) {
+	if len(s.toServers) == 0 || len(s.toServers) != len(s.toTokenFiles) {
+		return from, to, command.Misused("give --to-server and --to-token-file once for user, and once for note")
+	}
+	if from.user, from.note, err = s.services(ctx); err != nil {
+		return from, to, err
+	}
+	target := *s.options
+	target.servers, target.tokenFiles = s.toServers, s.toTokenFiles
+	if to.user, to.note, err = (&session{options: &target}).services(ctx); err != nil {
+		return from, to, err
+	}
+	switch versions := slices.Compact([]string{from.user.Version, from.note.Version, to.user.Version, to.note.Version}); {
+	case to.user.Workspace != s.toID:
+		err = errors.New("the target has another workspace with this slug")
+	case len(versions) > 1:
+		err = fmt.Errorf("the two stacks run different versions (%s): finish the upgrade first", command.Printable(strings.Join(versions, ", ")))
+	case from.user.IdentityProvider != "" && from.user.IdentityProvider != to.user.IdentityProvider:
+		err = fmt.Errorf("people sign in with %s, which the target does not have: set spec.signIn.oidc", command.Printable(from.user.IdentityProvider))
+	}
+	return from, to, err
+}
+
+// checkRoom writes and deletes a small file beside the archive. A folder must also have room.
+func checkRoom(ctx context.Context, path string, bytes int64) error {
+	file, isLocal := local(path)
+	if isLocal {
+		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+			return fmt.Errorf("the place for the archive: %w", err)
+		}
+		if free, known := freeBytes(filepath.Dir(file)); known && free < bytes {
+			return fmt.Errorf("the volume for backups has %d MB free, and the archive may need %d MB", free>>20, bytes>>20)
+		}
+	}
+	b, name, err := folderOf(ctx, path)
+	if err != nil {
+		return err
+	}
+	if err = b.WriteAll(ctx, name+".check", nil, nil); err == nil {
+		err = b.Delete(ctx, name+".check")
+	}
+	if err = errors.Join(err, b.Close()); err != nil {
+		return fmt.Errorf("the place for the archive: %w", err)
+	}
+	return nil
+}
+
+// hashes has the SHA-256 of each entry of the state, by service and name.
+type hashes map[string]string
+
+// sendState passes the state of the service with this name on, and adds it to sent.
+func (s stack) sendState(ctx context.Context, name string, sent hashes, to transfer.Writer) error {
+	ctx, cancel := context.WithCancel(ctx) // ends the stream
+	defer cancel()
+	from := s.note
+	if name == "user" {
+		from = s.user
+	}
+	dump, err := from.archives.DumpState(ctx, s.user.Workspace)
+	if err != nil {
+		return from.explain(err)
+	}
+	return transfer.Each(dump, func(entry string, content io.Reader) error {
+		w, err := to.Create(entry, time.Time{})
+		if err != nil {
+			return err
+		}
+		sum := sha256.New()
+		_, err = io.Copy(io.MultiWriter(w, sum), content)
+		sent[name+" "+entry] = string(sum.Sum(nil))
+		return err
+	})
+}
+
+func (s stack) stateHashes(ctx context.Context) (hashes, error) {
+	all := hashes{}
+	return all, errors.Join(s.sendState(ctx, "user", all, nowhere{}), s.sendState(ctx, "note", all, nowhere{}))
+}
+
+// nowhere is a transfer.Writer that discards everything.
+type nowhere struct{}
+
+// Create implements transfer.Writer.
+func (nowhere) Create(string, time.Time) (io.Writer, error) { return io.Discard, nil }
+
+// compareCopy reads everything back. Both workspaces are frozen, so all hashes are equal, except that of the
+// factors: their secrets are encrypted anew, and are compared as a part of the state.
+func (s *session) compareCopy(ctx context.Context, written archive.Manifest, sent hashes, to stack) error {
+	now, err := s.collect(ctx, to.user, to.note, io.Discard)
+	if err != nil {
+		return err
+	}
+	state, err := to.stateHashes(ctx)
+	if err != nil {
+		return err
+	}
+	different := slices.DeleteFunc(differences(written, now), func(name string) bool { return name == transfer.TableEntry("factors") })
+	for _, name := range slices.Sorted(maps.Keys(sent)) {
+		if state[name] != sent[name] {
+			different = append(different, command.Printable(name))
+		}
+	}
+	if len(different) > 0 {
+		return fmt.Errorf("the copy differs from the workspace in %s", strings.Join(different[:min(3, len(different))], ", "))
+	}
+	return nil
+}
