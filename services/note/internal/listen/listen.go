@@ -29,29 +29,7 @@ import (
 // RegisterPeople updates the copies of people, groups and workspaces from the user service's events. The
 // owner of a new workspace gets a first note.
 func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
-	save := func(tx inbox.Tx, id string, p directory.Person) error {
-		p.WorkspaceID, p.ID = workspaceOf(tx), note.PersonID(id)
-		return directory.Save(tx.DB, p)
-	}
-	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserRegistered) error {
-		who, then := note.PersonID(e.GetUserId()), last{}
-		if e.GetRole() == "owner" {
-			if err := directory.LockFirstOwner(tx.DB, workspaceOf(tx)); err != nil {
-				return err
-			}
-			then.founder = who
-		}
-		err := save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true, ActiveVersion: e.GetVersion(), Guest: e.GetGuest()})
-		if err == nil && !e.GetGuest() {
-			then.events, err = access.Registered(tx.DB, workspaceOf(tx), who)
-		}
-		for _, s := range e.GetShares() {
-			if err == nil {
-				err = job.Add(tx.DB, share.Pending{Note: note.ID(s.GetNoteId()), To: who, Role: s.GetRole(), By: note.PersonID(s.GetById())})
-			}
-		}
-		return then.gather(tx, db, err)
-	})
+	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserRegistered) error { return registered(tx, db, e) })
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserRenamed) error {
 		return save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true, Guest: e.GetGuest()})
 	})
@@ -93,6 +71,31 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		return revoke(tx, db, e.GetUserId())
 	})
 	registerWorkspaces(in)
+}
+
+func save(tx inbox.Tx, id string, p directory.Person) error {
+	p.WorkspaceID, p.ID = workspaceOf(tx), note.PersonID(id)
+	return directory.Save(tx.DB, p)
+}
+
+func registered(tx inbox.Tx, db *postgres.DB, e *userv1.UserRegistered) error {
+	who, then := note.PersonID(e.GetUserId()), last{}
+	if e.GetRole() == "owner" {
+		if err := directory.LockFirstOwner(tx.DB, workspaceOf(tx)); err != nil {
+			return err
+		}
+		then.founder = who
+	}
+	err := save(tx, e.GetUserId(), directory.Person{Name: e.GetName(), NameVersion: e.GetVersion(), Active: true, ActiveVersion: e.GetVersion(), Guest: e.GetGuest()})
+	if err == nil && !e.GetGuest() {
+		then.events, err = access.Registered(tx.DB, workspaceOf(tx), who)
+	}
+	for _, s := range e.GetShares() {
+		if err == nil {
+			err = job.Add(tx.DB, share.Pending{Note: note.ID(s.GetNoteId()), To: who, Role: s.GetRole(), By: note.PersonID(s.GetById())})
+		}
+	}
+	return then.gather(tx, db, err)
 }
 
 func registerWorkspaces(in *inbox.Inbox) {
