@@ -64,6 +64,9 @@ route:
   kind: none
   # For httproute: the Gateways, as ParentReferences.
   parentRefs: []
+  # For httproute: switches the Gateway's request timeout off.
+  # Set it to false if the Gateway refuses that field, as GKE's does.
+  timeouts: true
   # For ingress: the Ingress class. Default: the cluster's default class.
   ingressClass: ""
   # For ingress: the Secret with the certificate for *.<global.baseDomain>. It must exist in the

@@ -3,7 +3,7 @@
 #   kubectl --namespace flux-system patch kustomization NAME --type merge --patch-file config/gitops/flux.yaml
 spec:
   healthCheckExprs:
-    - apiVersion: noteworks.dev/v1alpha1
+    - apiVersion: noteworks.dev/v1
       kind: NoteWorkspace
       inProgress: status.observedGeneration != metadata.generation
       failed: status.conditions.exists(c, c.type == 'Stalled')

@@ -207,6 +207,8 @@ spec:
           value: 10h
         - name: ROUTE_KIND
           value: none
+        - name: ROUTE_TIMEOUTS
+          value: "true"
         - name: UPGRADE_AT_ONCE
           value: "3"
         - name: UPGRADE_TIMEOUT
@@ -339,8 +341,13 @@ spec:
     to:
     - namespaceSelector: {}
       podSelector:
+        matchExpressions:
+        - key: app.kubernetes.io/name
+          operator: In
+          values:
+          - user
+          - note
         matchLabels:
-          app.kubernetes.io/name: user
           app.kubernetes.io/part-of: noteworks
   - ports:
     - port: 4318

@@ -1,6 +1,6 @@
 # A workspace that is backed up each night. The platform needs a place for backups
 # (docs/workspaces.md#back-up).
-apiVersion: noteworks.dev/v1alpha1
+apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:
   name: hooli

@@ -1,5 +1,5 @@
 # A workspace with its own user, note, gateway, NATS and PostgreSQL in this namespace.
-apiVersion: noteworks.dev/v1alpha1
+apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:
   name: globex

@@ -1,5 +1,5 @@
 # A dedicated stack that uses your own PostgreSQL and NATS (with JetStream). It has no volumes.
-apiVersion: noteworks.dev/v1alpha1
+apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:
   name: umbrella

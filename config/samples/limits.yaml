@@ -1,5 +1,5 @@
 # A workspace with rules for joining, limits, and retention times.
-apiVersion: noteworks.dev/v1alpha1
+apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:
   name: initech
@@ -20,6 +20,8 @@ spec:
   # Allowed or Forbidden: whether people without an account can read a note by its public link.
   publicLinks: Allowed
   notificationText: Forbidden
+  # The languages whose word forms the search finds.
+  searchLanguages: [en, fr]
   # An unset limit is unlimited. Lowering a limit removes nothing; it only stops new data.
   limits:
     members: 50

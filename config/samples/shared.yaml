@@ -3,7 +3,7 @@
 #   kubectl apply -f config/samples/shared.yaml
 #   kubectl get nw -w
 #   kubectl get secret acme-owner -o jsonpath='{.data.password}' | base64 -d
-apiVersion: noteworks.dev/v1alpha1
+apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:
   name: acme

@@ -1,7 +1,7 @@
 # A suspended workspace: nobody can use it, and its data is kept. To resume it, set suspended to
 # false. To suspend an existing workspace:
 #   kubectl patch nw hooli --type=merge -p '{"spec": {"suspended": true}}'
-apiVersion: noteworks.dev/v1alpha1
+apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:
   name: hooli

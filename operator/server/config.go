@@ -44,6 +44,7 @@ type Config struct {
 
 	RouteKind         string     `env:"ROUTE_KIND" envDefault:"none" should:"none, httproute or ingress"`
 	RouteParentRefs   ParentRefs `env:"ROUTE_PARENT_REFS" should:"ParentReferences as JSON, such as [{\"name\":\"public\",\"namespace\":\"infra\"}]"`
+	RouteTimeouts     bool       `env:"ROUTE_TIMEOUTS" envDefault:"true" should:"true or false"`
 	RouteIngressClass string     `env:"ROUTE_INGRESS_CLASS" should:"the name of an IngressClass"`
 	RouteAnnotations  StringMap  `env:"ROUTE_ANNOTATIONS" should:"annotations as JSON, such as {\"example.org/timeout\":\"1h\"}"`
 	RouteTLSSecret    string     `env:"ROUTE_TLS_SECRET" should:"the name of a TLS Secret beside the route"`

@@ -213,7 +213,7 @@ func (c *Config) controller() controller.Config {
 		Scheme:            c.PublicScheme,
 		Port:              c.PublicPort,
 		Route: controller.RouteConfig{
-			Kind: c.RouteKind, ParentRefs: c.RouteParentRefs,
+			Kind: c.RouteKind, ParentRefs: c.RouteParentRefs, OmitTimeouts: !c.RouteTimeouts,
 			IngressClass: c.RouteIngressClass, TLSSecret: c.RouteTLSSecret, Annotations: c.RouteAnnotations,
 		},
 		UsageInterval:   c.UsageInterval,

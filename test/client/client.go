@@ -98,6 +98,11 @@ func (c *Client) Token() string {
 	return c.token
 }
 
+// At returns the same browser for a workspace that has moved to another port of the same host.
+func (c *Client) At(base string) *Client {
+	return &Client{base: base, http: c.http, token: c.Token(), user: c.User()}
+}
+
 // WithToken returns a program of the same person that sends an API token.
 func (c *Client) WithToken(token string) *Client {
 	return &Client{base: c.base, http: &http.Client{Transport: c.http.Transport, Timeout: c.http.Timeout}, token: token, user: c.User()}

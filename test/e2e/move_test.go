@@ -3,134 +3,284 @@
 package e2e
 
 import (
-	"archive/zip"
-	"bufio"
-	"bytes"
 	"context"
-	"encoding/json"
+	"crypto/rand"
 	"errors"
 	"fmt"
+	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"reflect"
-	"regexp"
+	"strings"
+	"sync"
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 
-	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/test/client"
 )
 
-func moveFromOneMachine(t *testing.T) {
-	s := ownStack(t)
-	ctx := t.Context()
-	home, data := s.oneMachine(t)
-	ann, bob := client.New(home, nil), client.New(home, nil)
-	must(t, ann.Register(ctx, "ann@example.com", "Ann", password))
-	must(t, bob.Register(ctx, "bob@example.com", "Bob", password))
-	note, err := ann.Create(ctx, "Hello", "hello, Bob")
-	must(t, err)
-	must(t, ann.Share(ctx, note.ID, bob.User().ID, "viewer"))
-	file, before := archiveAtRest(t, func(path string) { runCommand(t, "backup", path, "--data", data) })
+// moving is a workspace in which people type all the time.
+type moving struct {
+	*team
+	w     *v1alpha1.NoteWorkspace
+	url   string
+	owner *client.Client
+	note  client.Note
 
-	account := s.namespace + "/oncall"
-	_, err = s.kube.CoreV1().ServiceAccounts(s.namespace).Create(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "oncall"}}, metav1.CreateOptions{})
-	must(t, err)
-	must(t, s.install("--wait", "--set", "user.rpc.callers.admin="+account, "--set", "note.rpc.callers.admin="+account))
-	var there []string
-	for _, service := range []string{"user", "note"} {
-		token := filepath.Join(t.TempDir(), service)
-		must(t, os.WriteFile(token, []byte(s.token(t, "oncall", "noteworks-"+service)), 0o600))
-		there = append(there, "--server", "http://"+s.service(t, service, "8082"), "--token-file", token)
-	}
-	runCommand(t, append([]string{"restore", file}, there...)...)
-
-	moved := client.New(s.gateway(t), nil)
-	must(t, moved.Login(ctx, "bob@example.com", password))
-	read, err := moved.Note(ctx, note.ID)
-	must(t, err)
-	if read.Body != "hello, Bob" {
-		t.Errorf("Bob reads %q", read.Body)
-	}
-	eventually(t, time.Minute, "all hashes are equal", func(context.Context) error {
-		_, again := archiveAtRest(t, func(path string) { runCommand(t, append([]string{"backup", path}, there...)...) })
-		if !reflect.DeepEqual(again, before) {
-			return errors.New("the archive of the cluster differs")
-		}
-		return nil
-	})
-
-	var made struct{ URL string }
-	must(t, json.Unmarshal(runCommand(t, append([]string{"reset-password", "owner@noteworks.example", "-o", "json"}, there...)...), &made))
-	must(t, client.New(s.gateway(t), nil).ResetPassword(ctx, made.URL, password))
+	mu      sync.Mutex
+	typed   []string      // the words that were acknowledged
+	longest time.Duration // that one of them waited
 }
 
-// oneMachine starts the program that `make up` runs. It returns its address and its data folder.
-func (s *stack) oneMachine(t *testing.T) (url, data string) {
+// moving applies a shared workspace, which people reach at this port of the loopback interface.
+func (m *team) moving(t *testing.T, port string) *moving {
 	t.Helper()
-	data, err := os.MkdirTemp("", "noteworks-e2e-") // PostgreSQL's account cannot enter t.TempDir
+	w := sample(t, m.root, "shared.yaml", newSlug("move"))
+	w.Spec.Limits, w.Spec.Access, w.Spec.DeletionPolicy = v1alpha1.Limits{}, v1alpha1.Access{}, v1alpha1.DeletionDelete
+	m.apply(t, w)
+	m.ready(t, w, 2*time.Minute)
+	v := &moving{team: m, w: w, url: "http://" + w.SlugOrName() + ".localhost:" + port}
+	v.owner = client.New(v.url, nil)
+	email, secret := v.credentials(t)
+	eventually(t, time.Minute, "the owner signs in", func(ctx context.Context) error { return v.owner.Login(ctx, email, secret) })
+	var err error
+	v.note, err = v.owner.Create(t.Context(), "Together", ".")
 	must(t, err)
-	t.Cleanup(func() { _ = os.RemoveAll(data) })
-	must(t, os.Chmod(data, 0o755))
-	program := exec.CommandContext(s.ctx, "bin/noteworks", "--port", "0", "--data", data)
-	program.Dir = s.root
-	program.Cancel = func() error { return program.Process.Signal(os.Interrupt) }
-	out, err := program.StdoutPipe()
+	v.send(t, v.owner, http.MethodPut, "/api/v1/notes/"+v.note.ID+"/groups/everybody", map[string]string{"role": "editor"}, nil)
+	return v
+}
+
+func (m *team) platformPort(t *testing.T) string {
+	t.Helper()
+	_, port, err := net.SplitHostPort(m.service(t, "gateway", "http"))
 	must(t, err)
-	must(t, program.Start())
-	t.Cleanup(func() {
-		_ = program.Process.Signal(os.Interrupt)
-		_ = program.Wait()
+	return port
+}
+
+func (v *moving) credentials(t *testing.T) (email, password string) {
+	t.Helper()
+	secret, err := v.kube.CoreV1().Secrets(v.ns).Get(t.Context(), v.w.Name+"-owner", metav1.GetOptions{})
+	must(t, err)
+	return string(secret.Data["email"]), string(secret.Data["password"])
+}
+
+// send does what the app does: it repeats a request that may work later, and renews the access token. It never signs in.
+func (v *moving) send(t *testing.T, c *client.Client, method, path string, body, into any) {
+	t.Helper()
+	var final error
+	_, err := within(t.Context(), 5*time.Minute, func(ctx context.Context) error {
+		_, err := c.Do(ctx, method, path, nil, body, into)
+		if client.StatusOf(err) == http.StatusUnauthorized {
+			if err = c.Refresh(ctx); err == nil {
+				return errors.New("the token was renewed")
+			}
+		}
+		if client.StatusOf(err)/100 == 4 {
+			final, err = err, nil
+		}
+		return err
 	})
-	address := regexp.MustCompile(`http://localhost:\d+`)
-	for lines := bufio.NewScanner(out); lines.Scan(); {
-		if url = address.FindString(lines.Text()); url != "" {
-			go func() {
-				for lines.Scan() { // otherwise the program would wait for a reader
+	if err = errors.Join(err, final); err != nil {
+		t.Errorf("%s %s: %v", method, path, err)
+	}
+}
+
+// typing lets people add a word to the note twice a second each. end requires that each word is there once.
+func (v *moving) typing(t *testing.T, people int) (end func()) {
+	t.Helper()
+	var all sync.WaitGroup
+	ctx, stop := context.WithCancel(t.Context())
+	t.Cleanup(func() { stop(); all.Wait() })
+	path := "/api/v1/notes/" + v.note.ID
+	for range people {
+		c := colleague(t, v.owner)
+		eventually(t, 20*time.Second, "a colleague sees the note", func(ctx context.Context) error { _, err := c.Note(ctx, v.note.ID); return err })
+		all.Go(func() {
+			for tick := time.Tick(time.Second / 2); ctx.Err() == nil && !t.Failed(); <-tick {
+				var n client.Note
+				word, began := rand.Text()[:8], time.Now()
+				v.send(t, c, http.MethodGet, path, nil, &n)
+				v.send(t, c, http.MethodPost, path+"/changes", map[string]any{"version": n.Version, "change": []any{[]any{0, word + " "}, len(n.Body)}, "key": word}, nil)
+				v.mu.Lock()
+				v.typed, v.longest = append(v.typed, word), max(v.longest, time.Since(began))
+				v.mu.Unlock()
+			}
+		})
+	}
+	return func() {
+		stop()
+		all.Wait()
+		var n client.Note
+		v.send(t, v.owner, http.MethodGet, path, nil, &n)
+		for _, word := range v.typed {
+			if count := strings.Count(n.Body, word); count != 1 {
+				t.Fatalf("%s is there %d times", word, count)
+			}
+		}
+		if len(n.Body) != 1+9*len(v.typed) {
+			t.Errorf("the text has %d letters for %d words", len(n.Body), len(v.typed))
+		}
+		t.Logf("each of the %d words of %d people is there once", len(v.typed), people)
+	}
+}
+
+func (v *moving) wants(t *testing.T, to v1alpha1.Isolation) {
+	t.Helper()
+	dev := ""
+	if to == v1alpha1.IsolationDedicated {
+		dev = `,"dedicated":{"profile":"dev"}`
+	}
+	v.change(t, v.w, fmt.Sprintf(`{"spec":{"isolation":%q%s}}`, to, dev))
+}
+
+// moves moves the workspace, and requires that nothing is left where it was.
+func (v *moving) moves(t *testing.T, to v1alpha1.Isolation) {
+	t.Helper()
+	id := v.w.Status.WorkspaceID
+	v.wants(t, to)
+	took := v.ready(t, v.w, 10*time.Minute)
+	v.mu.Lock()
+	t.Logf("moving %d notes and %d MB to %s took %v, and a write waited for at most %v",
+		v.w.Status.Usage.Notes, v.w.Status.Usage.Bytes>>20, to, took.Round(time.Second), v.longest.Round(time.Second))
+	v.longest = 0
+	v.mu.Unlock()
+	if to == v1alpha1.IsolationShared {
+		eventually(t, time.Minute, "the stack is gone", v.without(&corev1.PodList{}, &corev1.PersistentVolumeClaimList{}))
+		return
+	}
+	v.requireNoRows(t, id)
+}
+
+// requireNoRows looks into all tables of the platform, except those that remember a deletion.
+func (v *moving) requireNoRows(t *testing.T, id string) {
+	t.Helper()
+	secret, err := v.kube.CoreV1().Secrets(v.namespace).Get(t.Context(), v.name("postgres"), metav1.GetOptions{})
+	must(t, err)
+	for _, database := range []string{"users", "notes"} {
+		conn, err := pgx.Connect(t.Context(), fmt.Sprintf("postgres://postgres:%s@%s/%s?sslmode=disable", secret.Data["password"], v.service(t, "postgres", "postgres"), database))
+		must(t, err)
+		eventually(t, 5*time.Minute, "no row is left in "+database, func(ctx context.Context) error {
+			rows, _ := conn.Query(ctx, `select table_name from information_schema.columns
+				where table_schema = 'public' and column_name = 'workspace_id' and table_name !~ '^(outbox|river_job|workspaces|freezes)'`)
+			tables, err := pgx.CollectRows(rows, pgx.RowTo[string])
+			for _, table := range tables {
+				left := false
+				if err := conn.QueryRow(ctx, `select exists (select from `+table+` where workspace_id = $1)`, id).Scan(&left); err != nil || left {
+					return errors.Join(err, errors.New(table+" has rows"))
 				}
-			}()
-			return url, data
-		}
+			}
+			return err
+		})
+		must(t, conn.Close(t.Context()))
 	}
-	t.Fatal("noteworks ended without an address")
-	return "", ""
 }
 
-// runCommand runs a command for operators, and returns what it printed.
-func runCommand(t *testing.T, args ...string) []byte {
+// fills adds 10,000 notes and 100 MB of files.
+func (v *moving) fills(t *testing.T) {
 	t.Helper()
-	var out bytes.Buffer
-	if status := cli.Run(t.Context(), args, &out, &out); status != 0 {
-		t.Fatalf("noteworks %v: status %d\n%s", args, status, &out)
+	top, err := v.owner.Create(t.Context(), "Handbook", "")
+	must(t, err)
+	for i := range 99 {
+		text := strings.Repeat(fmt.Sprintf("The minutes of meeting %d say what we have decided, and who does it. ", i), 15)
+		v.send(t, v.owner, http.MethodPost, "/api/v1/notes", map[string]any{"title": fmt.Sprint("Page ", i), "body": text, "parentId": top.ID}, nil)
 	}
-	return out.Bytes()
+	for range 99 {
+		v.send(t, v.owner, http.MethodPost, "/api/v1/notes/"+top.ID+"/duplicate", map[string]any{"below": true}, nil)
+	}
+	for i := range 100 {
+		content := make([]byte, 1<<20)
+		_, _ = rand.Read(content)
+		_, err := v.owner.Do(t.Context(), http.MethodPost, fmt.Sprintf("/api/v1/notes/%s/files?name=%d.bin", top.ID, i), http.Header{"Content-Type": {"application/octet-stream"}}, content, nil)
+		must(t, err)
+	}
 }
 
-// archiveAtRest calls write until it has written an archive in which no background job waits. It
-// returns the file, and the names, sizes and hashes in its manifest.
-func archiveAtRest(t *testing.T, write func(path string)) (path string, entries []any) {
+// inBrowser lets the owner type in a real browser until end: web/e2e/move.cluster.ts.
+func (v *moving) inBrowser(t *testing.T) (end func()) {
 	t.Helper()
-	eventually(t, time.Minute, "no job waits", func(context.Context) error {
-		path = filepath.Join(t.TempDir(), "workspace.zip")
-		write(path)
-		z, err := zip.OpenReader(path)
-		must(t, err)
-		defer func() { _ = z.Close() }()
-		f, err := z.Open("manifest.json")
-		must(t, err)
-		var manifest struct {
-			Counts  map[string]int
-			Entries []any
+	email, secret := v.credentials(t)
+	title := newSlug("Typed")
+	var out strings.Builder
+	browser := exec.CommandContext(t.Context(), "npm", "run", "--silent", "e2e", "--", "move")
+	browser.Dir, browser.Stdout, browser.Stderr = filepath.Join(v.root, "web"), &out, &out
+	browser.Env = append(os.Environ(), "KIND=cluster", "NO_COLOR=1", "BASE_URL="+v.url, "OWNER_EMAIL="+email, "OWNER_PASSWORD="+secret, "NOTE_TITLE="+title)
+	must(t, browser.Start())
+	eventually(t, 3*time.Minute, "the browser types", func(context.Context) error {
+		var newest struct {
+			Items []struct{ Title, Excerpt string }
 		}
-		must(t, json.NewDecoder(f).Decode(&manifest))
-		if entries = manifest.Entries; len(entries) == 0 || manifest.Counts["jobs"] > 0 {
-			return fmt.Errorf("the archive has %d entries, and the rows %v", len(entries), manifest.Counts)
+		v.send(t, v.owner, http.MethodGet, "/api/v1/notes?limit=5", nil, &newest)
+		for _, n := range newest.Items {
+			if n.Title == title && strings.Contains(n.Excerpt, "w1") {
+				return nil
+			}
 		}
-		return nil
+		return errors.New("not yet")
 	})
-	return path, entries
+	return func() {
+		v.send(t, v.owner, http.MethodPost, "/api/v1/notes", map[string]string{"title": "Moved " + title}, nil)
+		if err := browser.Wait(); err != nil {
+			t.Errorf("the browser: %v\n%s", err, &out)
+		}
+	}
+}
+
+func TestAWorkspaceMovesThereAndBackWhilePeopleType(t *testing.T) {
+	m := thePlatform(t).team(t)
+	v := m.moving(t, m.platformPort(t))
+	v.fills(t)
+	browser, people := v.inBrowser(t), v.typing(t, 20)
+	v.moves(t, v1alpha1.IsolationDedicated)
+	v.moves(t, v1alpha1.IsolationShared)
+	people()
+	browser()
+}
+
+func TestAMoveEndsWholeWhenItsPartsAreKilled(t *testing.T) {
+	m := thePlatform(t).team(t)
+	v := m.moving(t, m.platformPort(t))
+	people := v.typing(t, 3)
+	kill := func(namespace, name string) {
+		eventually(t, time.Minute, "a pod of "+name+" is killed", func(ctx context.Context) error {
+			var pods corev1.PodList
+			if err := v.api.List(ctx, &pods, ctrl.InNamespace(namespace), ctrl.MatchingLabels{"app.kubernetes.io/name": name}); err != nil {
+				return err
+			}
+			for _, p := range pods.Items {
+				if p.Status.Phase != corev1.PodSucceeded && p.Status.Phase != corev1.PodFailed {
+					return v.api.Delete(ctx, &p, ctrl.GracePeriodSeconds(1))
+				}
+			}
+			return errors.New("there is none")
+		})
+	}
+	for _, victim := range []struct{ namespace, name string }{
+		{v.namespace, "noteworks-operator-backup"}, {v.ns, "postgres"}, {v.namespace, "postgres"}, {v.namespace, operatorRelease},
+	} {
+		to := v1alpha1.IsolationDedicated
+		if v.w.Status.Isolation == to {
+			to = v1alpha1.IsolationShared
+		}
+		v.wants(t, to)
+		v.becomes(t, v.w, 5*time.Minute, v1alpha1.ConditionReady, metav1.ConditionFalse, "MoveCopying")
+		kill(victim.namespace, victim.name)
+		eventually(t, 6*time.Minute, "the move ends", func(ctx context.Context) error {
+			if err := v.api.Get(ctx, ctrl.ObjectKeyFromObject(v.w), v.w); err != nil || v.w.Status.Move.IsRunning() {
+				return errors.Join(err, fmt.Errorf("%+v", v.w.Status.Conditions))
+			}
+			return nil
+		})
+		t.Logf("without %s, the move to %s ends in %s: %s", victim.name, to, v.w.Status.Isolation, v.w.Status.Conditions[0].Message)
+		v.wants(t, v.w.Status.Isolation)
+		v.ready(t, v.w, 2*time.Minute)
+		v.send(t, v.owner, http.MethodPost, "/api/v1/notes", map[string]string{"title": "It accepts writes"}, nil)
+	}
+	people()
 }

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/test/client"
 )
 
 // This is the short run of .ci/run: see e2e-short in tools/make/cluster.mk.
@@ -40,7 +41,17 @@ func TestTiltTutorialWorksInBrowsersForASharedAndADedicatedWorkspace(t *testing.
 		return nil
 	})
 
-	remove, _, _ := strings.Cut(step("10. Delete everything"), "kind delete")
+	ann := d.ownerOf(t, shared)
+	d.shell(t, d.clone, step("10. Move a workspace"))
+	eventually(t, 20*time.Second, "the session goes on", ann.Refresh)
+	found, err := ann.List(t.Context(), "q=beans")
+	if must(t, err); len(found) != 1 {
+		t.Errorf("after the move, the search finds %+v", found)
+	}
+	_, err = ann.Create(t.Context(), "Moved", "")
+	must(t, err)
+
+	remove, _, _ := strings.Cut(step("11. Delete everything"), "kind delete")
 	d.shell(t, d.clone, remove)
 }
 
@@ -51,7 +62,7 @@ func (d *developer) inBrowsers(t *testing.T, name string) *v1alpha1.NoteWorkspac
 	(&team{platform: d.platform}).ready(t, w, time.Minute)
 	owner, err := d.kube.CoreV1().Secrets(d.namespace).Get(t.Context(), w.Status.OwnerSecret, metav1.GetOptions{})
 	must(t, err)
-	browsers := exec.CommandContext(t.Context(), "npm", "run", "--silent", "e2e")
+	browsers := exec.CommandContext(t.Context(), "npm", "run", "--silent", "e2e", "--", "tutorial")
 	browsers.Dir = filepath.Join(d.root, "web")
 	browsers.Env = append(os.Environ(), "KIND=cluster", "NO_COLOR=1", "BASE_URL="+w.Status.URL,
 		"OWNER_EMAIL="+string(owner.Data["email"]), "OWNER_PASSWORD="+string(owner.Data["password"]))
@@ -61,4 +72,13 @@ func (d *developer) inBrowsers(t *testing.T, name string) *v1alpha1.NoteWorkspac
 	}
 	t.Logf("the browsers took %v at %s", time.Since(began).Round(time.Second), w.Status.URL)
 	return w
+}
+
+func (d *developer) ownerOf(t *testing.T, w *v1alpha1.NoteWorkspace) *client.Client {
+	t.Helper()
+	owner, err := d.kube.CoreV1().Secrets(d.namespace).Get(t.Context(), w.Status.OwnerSecret, metav1.GetOptions{})
+	must(t, err)
+	c := client.New(w.Status.URL, nil)
+	must(t, c.Login(t.Context(), string(owner.Data["email"]), string(owner.Data["password"])))
+	return c
 }

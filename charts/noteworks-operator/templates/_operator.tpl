@@ -17,6 +17,7 @@ PUBLIC_SCHEME: {{ .Values.public.scheme }}
 PUBLIC_PORT: {{ .Values.public.port | quote }}
 ROUTE_KIND: {{ .Values.route.kind }}
 ROUTE_PARENT_REFS: {{ ternary "" (toJson .Values.route.parentRefs) (empty .Values.route.parentRefs) | quote }}
+ROUTE_TIMEOUTS: {{ .Values.route.timeouts | quote }}
 ROUTE_INGRESS_CLASS: {{ .Values.route.ingressClass | quote }}
 ROUTE_TLS_SECRET: {{ .Values.route.tlsSecret | quote }}
 ROUTE_ANNOTATIONS: {{ ternary "" (toJson .Values.route.annotations) (empty .Values.route.annotations) | quote }}

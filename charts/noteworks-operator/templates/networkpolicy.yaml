@@ -20,12 +20,13 @@ spec:
   egress:
     {{- include "kit.egressDNS" . | nindent 4 }}
     {{- include "kit.egressAPIServer" . | nindent 4 }}
-    # The user services of the platform and of each dedicated stack.
+    # The services of the platform and of each dedicated stack.
     - to:
         - namespaceSelector: {}
           podSelector:
+            matchExpressions:
+              - {key: app.kubernetes.io/name, operator: In, values: [user, note]}
             matchLabels:
-              app.kubernetes.io/name: user
               app.kubernetes.io/part-of: noteworks
       ports:
         - {port: 8082, protocol: TCP}

@@ -15,12 +15,14 @@ import (
 // +kubebuilder:resource:shortName=nw,categories={noteworks}
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
-// +kubebuilder:printcolumn:name="Isolation",type=string,JSONPath=`.spec.isolation`
+// +kubebuilder:printcolumn:name="Isolation",type=string,JSONPath=`.status.isolation`
 // +kubebuilder:printcolumn:name="Members",type=integer,JSONPath=`.status.usage.members`
 // +kubebuilder:printcolumn:name="Notes",type=integer,JSONPath=`.status.usage.notes`
 // +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.status.url`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:fieldPath=".spec.slug",rule="(has(self.spec.slug) ? self.spec.slug : self.metadata.name) == (has(oldSelf.spec.slug) ? oldSelf.spec.slug : self.metadata.name)",message="slug is immutable: create another NoteWorkspace instead"
+// +kubebuilder:validation:XValidation:fieldPath=".spec.isolation",rule="self.spec.isolation == oldSelf.spec.isolation || has(oldSelf.status) && has(oldSelf.status.isolation) && has(oldSelf.status.workspaceID)",message="isolation can be changed once an operator of version 0.4.0 or later has registered the workspace"
+// +kubebuilder:validation:XValidation:fieldPath=".spec.dedicated",rule="self.spec.isolation == 'Dedicated' || has(self.spec.dedicated) || !has(oldSelf.spec.dedicated) || !has(oldSelf.status) || !has(oldSelf.status.isolation) || oldSelf.status.isolation == 'Shared'",message="keep dedicated until the workspace has moved: its stack needs these settings until then"
 // +kubebuilder:validation:XValidation:rule="self.metadata.name.size() <= 63",message="the name of a NoteWorkspace has at most 63 characters"
 // +kubebuilder:validation:XValidation:fieldPath=".spec.slug",rule="(has(self.spec.slug) ? self.spec.slug : self.metadata.name).matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')",message="a slug consists of lower-case letters, digits and inner hyphens, such as sales-emea; without spec.slug, the name is the slug"
 // +kubebuilder:validation:XValidation:fieldPath=".spec.slug",rule="!((has(self.spec.slug) ? self.spec.slug : self.metadata.name) in ['www','api','admin','app','auth','login','static','assets','cdn','mail','smtp','ftp','ns','ns1','ns2','live','status','health','metrics','internal','localhost','noteworks','operator','root','support','system'] || (has(self.spec.slug) ? self.spec.slug : self.metadata.name).startsWith('xn--'))",message="this slug is reserved for the platform: set another spec.slug"
@@ -47,8 +49,7 @@ type NoteWorkspaceList struct {
 
 // NoteWorkspaceSpec is the desired state of a workspace.
 //
-// +kubebuilder:validation:XValidation:rule="self.isolation == oldSelf.isolation",message="isolation is immutable: create another NoteWorkspace instead"
-// +kubebuilder:validation:XValidation:rule="self.isolation == 'Dedicated' || !has(self.dedicated)",message="dedicated requires isolation: Dedicated; remove it, or set isolation to Dedicated"
+// +kubebuilder:validation:XValidation:rule="self.isolation == 'Dedicated' || !has(self.dedicated) || oldSelf.hasValue() && has(oldSelf.value().dedicated)",optionalOldSelf=true,message="dedicated requires isolation: Dedicated; remove it, or set isolation to Dedicated"
 // +kubebuilder:validation:XValidation:rule="!has(self.restoreFrom) || has(oldSelf.restoreFrom)",message="restoreFrom fills only a new workspace: create another NoteWorkspace with it"
 type NoteWorkspaceSpec struct {
 	// The first label of the address, <slug>.<base domain>. Default: the object's name. Cannot be
@@ -68,7 +69,7 @@ type NoteWorkspaceSpec struct {
 	Owner Owner `json:"owner"`
 
 	// Shared: in the platform's stack. Dedicated: with its own services, NATS and PostgreSQL.
-	// Cannot be changed.
+	// A change moves it.
 	// +optional
 	// +kubebuilder:default=Shared
 	Isolation Isolation `json:"isolation,omitempty"`
@@ -463,6 +464,12 @@ type NoteWorkspaceStatus struct {
 	// The workspace's URL.
 	// +optional
 	URL string `json:"url,omitempty"`
+	// Where the workspace runs now.
+	// +optional
+	Isolation Isolation `json:"isolation,omitempty"`
+	// The move to the isolation of the spec.
+	// +optional
+	Move *Move `json:"move,omitempty"`
 	// The id in tokens, events and tables.
 	// +optional
 	WorkspaceID string `json:"workspaceID,omitempty"`

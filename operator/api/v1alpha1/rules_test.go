@@ -170,6 +170,7 @@ func TestWhatCannotChangeSaysWhyAndWhatToDo(t *testing.T) {
 	w := apitest.Start(t)
 	for _, c := range []struct {
 		changes  string
+		runsIn   string // in the status, if the workspace is registered
 		from, to string
 		says     string // empty if the change is allowed
 	}{
@@ -177,8 +178,11 @@ func TestWhatCannotChangeSaysWhyAndWhatToDo(t *testing.T) {
 		{changes: "the slug, from the name", from: owner, to: owner + "slug: other", says: "create another NoteWorkspace instead"},
 		{changes: "the slug, to the name", from: owner + "slug: other", to: owner, says: "slug is immutable"},
 		{changes: "nothing: the slug is said that was the name", from: owner, to: owner + "slug: acme"},
-		{changes: "the isolation", from: owner, to: owner + "isolation: Dedicated", says: "isolation is immutable"},
-		{changes: "the isolation, back to what it is if not set", from: owner + "isolation: Dedicated", to: owner, says: "isolation is immutable"},
+		{changes: "the isolation, before the registration", from: owner, to: owner + "isolation: Dedicated", says: "has registered the workspace"},
+		{changes: "the isolation", runsIn: "Shared", from: owner, to: dedicated("profile: dev")},
+		{changes: "the isolation back", runsIn: "Dedicated", from: dedicated("profile: dev"), to: owner + "dedicated: {profile: dev}"},
+		{changes: "the isolation back, without the stack's settings", runsIn: "Dedicated", from: dedicated("profile: dev"), to: owner, says: "keep dedicated until"},
+		{changes: "the isolation back, to cancel a move", runsIn: "Shared", from: dedicated("profile: dev"), to: owner},
 		{changes: "the size of a volume, up", from: dedicated("storage: {postgres: 1Gi}"), to: dedicated("storage: {postgres: 2048Mi}")},
 		{changes: "the size of a volume, down", from: dedicated("storage: {postgres: 2Gi}"), to: dedicated("storage: {postgres: 1Gi}"), says: "postgres cannot shrink"},
 		{changes: "the size of NATS's volume, down", from: dedicated("storage: {nats: 2Gi}"), to: dedicated("storage: {nats: 1Gi}"), says: "nats cannot shrink"},
@@ -190,6 +194,12 @@ func TestWhatCannotChangeSaysWhyAndWhatToDo(t *testing.T) {
 			ws := workspace(t, w.Namespace(t), "acme", c.from)
 			if err := w.Client.Create(t.Context(), ws); err != nil {
 				t.Fatal(err)
+			}
+			if c.runsIn != "" {
+				ws.Object["status"] = map[string]any{"isolation": c.runsIn, "workspaceID": "id"}
+				if err := w.Client.Status().Update(t.Context(), ws); err != nil {
+					t.Fatal(err)
+				}
 			}
 			ws.Object["spec"] = workspace(t, "", "", c.to).Object["spec"]
 			err := w.Client.Update(t.Context(), ws)

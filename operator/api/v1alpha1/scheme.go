@@ -6,14 +6,23 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// GroupVersion is the API group and version of this package's types.
+// GroupVersion is the version in which the objects are stored, and which the operator uses. GroupVersionV1 has the same
+// schema, and is the one for people.
 //
-//nolint:gochecknoglobals // a constant, had Go constant structs
-var GroupVersion = schema.GroupVersion{Group: "noteworks.dev", Version: "v1alpha1"}
+//nolint:gochecknoglobals // constants, had Go constant structs
+var (
+	GroupVersion   = schema.GroupVersion{Group: "noteworks.dev", Version: "v1alpha1"}
+	GroupVersionV1 = schema.GroupVersion{Group: "noteworks.dev", Version: "v1"}
+)
 
 // AddToScheme adds this package's types to s.
 func AddToScheme(s *runtime.Scheme) error {
-	s.AddKnownTypes(GroupVersion, &NoteWorkspace{}, &NoteWorkspaceList{}, &NoteWorkspaceBackup{}, &NoteWorkspaceBackupList{})
-	metav1.AddToGroupVersion(s, GroupVersion)
+	AddToSchemeAs(s, GroupVersion)
 	return nil
+}
+
+// AddToSchemeAs adds them as one of the two versions.
+func AddToSchemeAs(s *runtime.Scheme, version schema.GroupVersion) {
+	s.AddKnownTypes(version, &NoteWorkspace{}, &NoteWorkspaceList{}, &NoteWorkspaceBackup{}, &NoteWorkspaceBackupList{})
+	metav1.AddToGroupVersion(s, version)
 }

@@ -98,8 +98,8 @@ func (r *Reconciler) backupsOf(ctx context.Context, w *work) ([]*v1alpha1.NoteWo
 
 // isDue reports whether the schedule asks for a backup now. Those that were missed count as one.
 func (r *Reconciler) isDue(w *work, schedule cron.Schedule, all []*v1alpha1.NoteWorkspaceBackup) bool {
-	if !w.registered.is() || w.isFilling() || w.ws.Spec.Suspended {
-		return false // nothing can be read, or nothing changes
+	if !w.registered.is() || w.isFilling() || w.ws.Spec.Suspended || w.found.Move.IsRunning() {
+		return false // nothing can be read, nothing changes, or the move writes an archive
 	}
 	if len(all) > 0 && !all[0].Complete() && !all[0].Failed() {
 		return false

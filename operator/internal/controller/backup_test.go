@@ -22,9 +22,10 @@ import (
 
 // transfers replaces the Jobs, which have their own tests: without a kubelet, they never end.
 type transfers struct {
-	mu    sync.Mutex
-	state transfer.State
-	last  transfer.Task
+	mu     sync.Mutex
+	state  transfer.State
+	last   transfer.Task
+	copied func(workspaceID string)
 }
 
 func (f *transfers) set(state transfer.State) {
@@ -42,7 +43,9 @@ func (f *transfers) asked() transfer.Task {
 func (f *transfers) Run(_ context.Context, t transfer.Task) (transfer.State, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.last = t
+	if f.last = t; t.Move != nil && t.Move.CheckBytes == 0 && f.state.Done && !f.state.Failed {
+		f.copied(t.Move.WorkspaceID)
+	}
 	return f.state, nil
 }
 

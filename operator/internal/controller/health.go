@@ -41,8 +41,8 @@ func (h health) about(parts ...string) string {
 	return strings.Join(all, "; ")
 }
 
-// unregistrable returns why each call to the user service would only wait for its timeout, or nil.
-func (h health) unregistrable() error {
+// userServiceDown returns why each call to the user service would only wait for its timeout, or nil.
+func (h health) userServiceDown() error {
 	if down := h.about(outage.Postgres, outage.User); down != "" {
 		return &registry.Failure{Kind: registry.Unavailable, Detail: down}
 	}

@@ -47,7 +47,7 @@ func (m *Metrics) Collect(to chan<- prometheus.Metric) {
 	type kind struct{ isolation, ready, reason string }
 	count, backups := map[kind]int{}, map[kind]int{}
 	for i := range all.Items {
-		k := kind{string(all.Items[i].Spec.Isolation), "Unknown", "New"}
+		k := kind{string(all.Items[i].RunsIn()), "Unknown", "New"}
 		if c := meta.FindStatusCondition(all.Items[i].Status.Conditions, v1alpha1.ConditionReady); c != nil {
 			k.ready, k.reason = string(c.Status), c.Reason
 		}

@@ -25,12 +25,17 @@ type work struct {
 	taken                     string // the reason if another workspace has its slug or host
 	stack, registered, routed verdict
 	restored, backedUp        verdict
+	moved                     verdict                      // only while the workspace is not where its spec says
 	found                     v1alpha1.NoteWorkspaceStatus // the new status without its conditions
 
 	health, platform health // of its own stack, and of the platform
 	// hasRun means that its dedicated stack has been ready with the present spec.
 	hasRun bool
 
+	// again means that the next reconcile follows at once.
+	again bool
+
+	parent *work // whose trace this belongs to; see other
 	tracer trace.Tracer
 	span   trace.Span
 	// unanswered is the error of reading the workspace from the user service.
@@ -47,6 +52,7 @@ func (r *Reconciler) observe(ctx context.Context, key types.NamespacedName) (*wo
 		return nil, nil //nolint:nilnil // cleanupOrphan checks what is left
 	}
 	w := &work{ws: ws, began: r.Now(), tracer: r.Tracer, found: *ws.Status.DeepCopy()}
+	w.found.Isolation = ws.RunsIn()
 	w.stack = w.before(v1alpha1.ConditionStackReady)
 	w.registered = w.before(v1alpha1.ConditionRegistered)
 	if ws.Spec.RestoreFrom != nil {
@@ -78,7 +84,7 @@ func lockedTo(from client.Object) client.Patch {
 }
 
 func (w *work) deleted() bool   { return w.ws.DeletionTimestamp != nil }
-func (w *work) dedicated() bool { return w.ws.Spec.Isolation == v1alpha1.IsolationDedicated }
+func (w *work) dedicated() bool { return w.ws.RunsIn() == v1alpha1.IsolationDedicated }
 
 // id is the workspace's id in the user service. A dedicated stack's database belongs to one slug in
 // one namespace, so its id comes from these two: the next workspace with the slug finds the data,

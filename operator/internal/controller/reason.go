@@ -76,6 +76,17 @@ const (
 	// NotRestored: the workspace had data already, which is kept.
 	ReasonNotRestored = "NotRestored"
 
+	// The steps of a move to the other isolation.
+	ReasonMovePreparing  = "MovePreparing"
+	ReasonMoveChecking   = "MoveChecking"
+	ReasonMovePausing    = "MovePausing"
+	ReasonMoveCopying    = "MoveCopying"
+	ReasonMoveSwitching  = "MoveSwitching"
+	ReasonMoveCleaningUp = "MoveCleaningUp"
+	ReasonMoveCancelling = "MoveCancelling"
+	// MoveFailed: the workspace runs where it ran before; the message names the reason.
+	ReasonMoveFailed = "MoveFailed"
+
 	// BackedUp: the last backup is complete.
 	ReasonBackedUp = "BackedUp"
 	// BackupRunning: there is no backup yet.
@@ -103,7 +114,7 @@ func needsSomebody(reason string) bool {
 	switch reason {
 	case stack.Invalid, stack.PodsFailing, ReasonSecretMissing, ReasonStackRefused, ReasonSlugTaken, ReasonHostTaken,
 		ReasonInvalidSpec, ReasonOwnerSecretTaken, ReasonOwnerSecretRefused, ReasonNotPermitted, ReasonRestoreFailed,
-		ReasonRouteNotAccepted, ReasonRouteRefused, ReasonDeletionBlocked:
+		ReasonRouteNotAccepted, ReasonRouteRefused, ReasonDeletionBlocked, ReasonMoveFailed:
 		return true
 	}
 	return false
@@ -119,6 +130,12 @@ const (
 	EventRouteRestored = "RouteRestored"
 	// EventStackRestored: objects of the stack had been changed or deleted.
 	EventStackRestored = "StackRestored"
+	// EventWritesResumed: the target of a move accepts writes; the message says how long they were paused.
+	EventWritesResumed = "WritesResumed"
+	// EventMoved: a move is complete; the message names its archive.
+	EventMoved = "Moved"
+	// EventMoveCancelled: a move is undone, because the spec has changed.
+	EventMoveCancelled = "MoveCancelled"
 	// EventDataKept: the object is deleted and its data is kept; the message says how to get it
 	// back.
 	EventDataKept = "DataKept"

@@ -23,6 +23,9 @@ import (
 // Finalizer keeps a deleted object until its data is deleted, too.
 const Finalizer = "noteworks.dev/data"
 
+// soon is the pause before a reconcile that has work to do at once.
+const soon = 100 * time.Millisecond
+
 // stackInterval is the longest time between two checks of a dedicated stack, and so the longest
 // time that a manual change lasts.
 const stackInterval = 30 * time.Second
@@ -31,6 +34,7 @@ const stackInterval = 30 * time.Second
 type Stacks interface {
 	Apply(ctx context.Context, ws *v1alpha1.NoteWorkspace) (stack.State, error)
 	Remove(ctx context.Context, ws *v1alpha1.NoteWorkspace, keepData bool) (stack.State, error)
+	Exists(ctx context.Context, ws *v1alpha1.NoteWorkspace) (bool, error)
 }
 
 // Config are the platform's settings for all workspaces.
@@ -87,7 +91,6 @@ type Reconciler struct {
 // the middle, or somebody changes or deletes the object meanwhile, that is no error: the next one
 // continues.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	const soon = 100 * time.Millisecond
 	result, err := r.reconcile(ctx, req)
 	switch {
 	case errors.Is(ctx.Err(), context.Canceled):
@@ -123,7 +126,9 @@ func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (result ct
 		}
 		return r.remove(ctx, w)
 	}
-	for _, step := range []func(context.Context, *work) error{r.ensureFinalizer, r.claim, r.stack, r.checkHealth, r.register, r.restore, r.route, r.backup, r.status} {
+	for _, step := range []func(context.Context, *work) error{
+		r.ensureFinalizer, r.claim, r.stack, r.checkHealth, r.register, r.restore, r.move, r.route, r.backup, r.status,
+	} {
 		if err := step(ctx, w); err != nil {
 			return ctrl.Result{}, err
 		}
@@ -134,6 +139,12 @@ func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (result ct
 // requeueAfter returns the time until the next reconcile. The longer a problem lasts, the longer it
 // is.
 func (r *Reconciler) requeueAfter(w *work) time.Duration {
+	switch m := w.found.Move; {
+	case w.again:
+		return soon
+	case m.IsRunning() && m.Step != v1alpha1.MovePreparing:
+		return time.Second // people may be waiting to write
+	}
 	longest := r.Config.UsageInterval
 	if w.dedicated() {
 		longest = min(longest, stackInterval)

@@ -34,8 +34,12 @@ const (
 )
 
 // ensureFinalizer adds the finalizer or writes the record, so that a deletion is followed by its cleanup.
+// A move needs the finalizer, because the record knows only one stack.
 func (r *Reconciler) ensureFinalizer(ctx context.Context, w *work) error {
-	if w.ws.Spec.DeletionPolicy.RemovesData() {
+	if w.found.Move.IsRunning() {
+		r.recorded.Delete(client.ObjectKeyFromObject(w.ws))
+	}
+	if w.ws.Spec.DeletionPolicy.RemovesData() || w.found.Move.IsRunning() {
 		return r.addFinalizer(ctx, w)
 	}
 	if err := r.record(ctx, w); err != nil || !controllerutil.ContainsFinalizer(w.ws, Finalizer) {
@@ -63,7 +67,7 @@ func (r *Reconciler) record(ctx context.Context, w *work) error {
 			return err
 		}
 	}
-	if before == nil || before.UID != w.ws.UID {
+	if before == nil || before.UID != w.ws.UID || before.RunsIn() != w.ws.RunsIn() {
 		if err := r.writeRecord(w.changing(ctx), configMap, w.ws); err != nil {
 			return err
 		}
@@ -96,7 +100,7 @@ func recordedIn(c *corev1.ConfigMap) (*v1alpha1.NoteWorkspace, error) {
 func (r *Reconciler) writeRecord(ctx context.Context, into *corev1.ConfigMap, ws *v1alpha1.NoteWorkspace) error {
 	text, err := json.Marshal(&v1alpha1.NoteWorkspace{
 		ObjectMeta: metav1.ObjectMeta{Namespace: ws.Namespace, Name: ws.Name, UID: ws.UID},
-		Spec:       v1alpha1.NoteWorkspaceSpec{Slug: ws.Spec.Slug, Isolation: ws.Spec.Isolation},
+		Spec:       v1alpha1.NoteWorkspaceSpec{Slug: ws.Spec.Slug, Isolation: ws.RunsIn()},
 	})
 	if err != nil {
 		return err

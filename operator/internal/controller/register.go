@@ -35,7 +35,7 @@ func (r *Reconciler) register(ctx context.Context, w *work) error {
 	if want.SignIn, err = r.signIn(ctx, w.ws); err != nil {
 		return r.unregistered(w, err)
 	}
-	if err := w.health.unregistrable(); err != nil {
+	if err := w.health.userServiceDown(); err != nil {
 		return r.unregistered(w, err)
 	}
 	have, err := r.Registry.Get(ctx, to, want.GetWorkspaceId())
@@ -67,7 +67,7 @@ func (r *Reconciler) apply(ctx context.Context, w *work, want *workspacev1.Apply
 		return nil, err
 	}
 	r.Log.InfoContext(ctx, "workspace applied", logged(w), slog.String("id", got.GetWorkspaceId()), slog.Int("version", int(got.GetVersion())))
-	if w.registered.is() && w.registered.generation == w.ws.Generation && got.GetVersion() != have.GetVersion() {
+	if w.registered.is() && w.registered.generation == w.ws.Generation && got.GetVersion() != have.GetVersion() && !have.GetPolicy().GetMoving() {
 		r.event(w, corev1.EventTypeWarning, EventRegisteredAgain, "The user service had lost or changed the workspace, for example after a restored backup. It is registered again.")
 	}
 	return got, nil
@@ -82,7 +82,7 @@ func (r *Reconciler) registeredAs(ctx context.Context, w *work, have *workspacev
 	if !first {
 		return nil
 	}
-	adopted := have.GetWorkspaceId() != w.id()
+	adopted := have.GetWorkspaceId() != w.id() && have.GetWorkspaceId() != w.ws.Status.WorkspaceID // a move gives a new id
 	if adopted {
 		r.event(w, corev1.EventTypeNormal, EventAdopted, "Took over the data of the earlier workspace with this slug. People sign in as before.")
 	}

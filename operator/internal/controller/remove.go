@@ -59,6 +59,9 @@ func (r *Reconciler) finish(ctx context.Context, w *work) error {
 // release removes the route first, so that people lose access before their data. It returns
 // *blocked if the deletion must wait.
 func (r *Reconciler) release(ctx context.Context, w *work) error {
+	if err := r.endMove(ctx, w); err != nil {
+		return err
+	}
 	if err := r.removeRoute(ctx, w); err != nil {
 		return err
 	}
@@ -88,7 +91,7 @@ func (r *Reconciler) releaseRows(ctx context.Context, w *work, forGood bool) err
 	if forGood {
 		do, verb = r.Registry.Delete, "delete"
 	}
-	err := w.health.unregistrable()
+	err := w.health.userServiceDown()
 	if err == nil {
 		err = do(w.changing(ctx), r.at(w), w.id())
 	}
@@ -137,7 +140,7 @@ func (r *Reconciler) removeStack(ctx context.Context, w *work, forGood bool) err
 // external returns a note about data that the operator does not delete.
 func (r *Reconciler) external(w *work) string {
 	d := w.ws.Spec.Dedicated
-	if d == nil || d.Postgres == nil && d.NATS == nil {
+	if !w.dedicated() || d == nil || d.Postgres == nil && d.NATS == nil {
 		return ""
 	}
 	return " Delete the data in your own PostgreSQL or NATS yourself."

@@ -79,7 +79,7 @@ func (r *Reconciler) taskFor(w *work, what string) transfer.Task {
 // StackOf returns a task for the stack of ws.
 func (r *Reconciler) StackOf(ws *v1alpha1.NoteWorkspace) transfer.Task {
 	t := transfer.Task{Workspace: ws, User: r.Config.Platform, Note: r.Config.PlatformNotes}
-	if ws.Spec.Isolation == v1alpha1.IsolationDedicated {
+	if ws.RunsIn() == v1alpha1.IsolationDedicated {
 		t.User = registry.Stack{URL: stack.UserRPC(ws), Audience: stack.Audience(ws)}
 		t.Note = registry.Stack{URL: stack.NoteRPC(ws), Audience: stack.NoteAudience(ws)}
 	}

@@ -36,6 +36,8 @@ type RouteConfig struct {
 	Kind string
 	// ParentRefs are the Gateways of an HTTPRoute.
 	ParentRefs []gatewayv1.ParentReference
+	// OmitTimeouts is for Gateways that refuse an HTTPRoute with timeouts.
+	OmitTimeouts bool
 	// IngressClass and TLSSecret apply to an Ingress. Empty means the cluster's default class, and
 	// no TLS.
 	IngressClass string
@@ -57,6 +59,8 @@ const (
 // route creates the workspace's route and checks whether it is accepted.
 func (r *Reconciler) route(ctx context.Context, w *work) error {
 	switch {
+	case w.found.Isolation != w.ws.RunsIn(): // the status must record the switch first
+		return nil
 	case !w.registered.is():
 		if w.routed.status == "" {
 			w.routed = w.no(ReasonWaitingForRegistration, "the route is created as soon as the workspace is registered")
@@ -97,7 +101,8 @@ func (r *Reconciler) repair(ctx context.Context, w *work, want, have client.Obje
 		return wrap("route", err)
 	}
 	dropUnset(wanted)
-	if covers(there, wanted) {
+	route, isHTTP := have.(*gatewayv1.HTTPRoute)
+	if covers(there, wanted) && (!isHTTP || !r.Config.Route.OmitTimeouts || route.Spec.Rules[0].Timeouts == nil) {
 		return nil
 	}
 	return r.reapplyRoute(ctx, w, want, have)
@@ -228,6 +233,9 @@ func (r *Reconciler) httpRoute(ws *v1alpha1.NoteWorkspace, service string, port 
 		Timeouts:    &gatewayv1.HTTPRouteTimeouts{Request: new(gatewayv1.Duration("0s"))},
 		BackendRefs: []gatewayv1.HTTPBackendRef{backend},
 	}}
+	if r.Config.Route.OmitTimeouts {
+		spec.Rules[0].Timeouts = nil
+	}
 	return spec
 }
 
@@ -261,8 +269,7 @@ func (r *Reconciler) backend(w *work) (service, namespace string, port int32) {
 
 // removeRoute deletes the route, if there is one.
 func (r *Reconciler) removeRoute(ctx context.Context, w *work) error {
-	if r.Config.Route.Kind == RouteNone {
-		r.stopForwarding(ctx, w)
+	if r.stopForwarding(ctx, w); r.Config.Route.Kind == RouteNone { // a move leaves a forward with each kind
 		return nil
 	}
 	route, have := r.routeOf(w), emptyRoute(r.Config.Route.Kind)

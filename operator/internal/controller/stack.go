@@ -20,7 +20,9 @@ func (r *Reconciler) stack(ctx context.Context, w *work) error {
 		return nil
 	}
 	settled := w.stack.is() && w.stack.generation == w.ws.Generation
-	state, err := r.Stacks.Apply(ctx, w.ws)
+	ws := w.ws.DeepCopy()
+	ws.Spec.Suspended = ws.Spec.Suspended && !w.found.Move.IsRunning() // a move needs the pods until it has ended
+	state, err := r.Stacks.Apply(ctx, ws)
 	if refusal(err) {
 		w.stack = w.no(ReasonStackRefused, err.Error())
 		return nil

@@ -20,7 +20,7 @@ func (w *work) ready() verdict {
 	if w.ws.Spec.Suspended && !w.dedicated() && w.registered.is() {
 		return w.no(ReasonSuspended, "the workspace is closed and its data is kept; set spec.suspended to false to resume")
 	}
-	steps := []verdict{w.stack, w.registered, w.restored, w.routed}
+	steps := []verdict{w.stack, w.registered, w.restored, w.moved, w.routed}
 	// An outage is the cause of all that waits. What needs somebody's decision stays first.
 	if !slices.ContainsFunc(steps, func(v verdict) bool { return needsSomebody(v.reason) && v.reason != stack.PodsFailing }) {
 		steps = slices.Insert(steps, 0, w.unavailable())
@@ -134,6 +134,7 @@ func (r *Reconciler) announce(ctx context.Context, w *work, now verdict) {
 	kind := corev1.EventTypeWarning
 	switch now.reason {
 	case ReasonReady, ReasonSuspended, ReasonDeleting, ReasonWaitingForStack, ReasonRestoring, ReasonRoutePending,
+		ReasonMovePreparing, ReasonMoveChecking, ReasonMovePausing, ReasonMoveCopying, ReasonMoveSwitching, ReasonMoveCleaningUp,
 		stack.Progressing, stack.Suspending, stack.Upgrading, stack.UpgradeQueued:
 		kind = corev1.EventTypeNormal // expected to pass
 	}

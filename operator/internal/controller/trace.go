@@ -7,6 +7,7 @@ import (
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
+	"go.opentelemetry.io/otel/propagation"
 	"go.opentelemetry.io/otel/trace"
 )
 
@@ -19,15 +20,29 @@ func (w *work) changing(ctx context.Context) context.Context {
 	return trace.ContextWithSpan(ctx, w.traced())
 }
 
-// traced returns the reconcile's span, and starts it if necessary.
+// traced returns the reconcile's span, and starts it if necessary. All reconciles of a move are one trace.
 func (w *work) traced() trace.Span {
+	if w.parent != nil {
+		return w.parent.traced()
+	}
 	if w.span == nil {
-		_, w.span = w.tracer.Start(context.Background(), "reconcile NoteWorkspace", trace.WithTimestamp(w.began), trace.WithAttributes( //nolint:spancheck // endTrace ends it
+		ctx := context.Background()
+		if m := w.ws.Status.Move; m.IsRunning() {
+			ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": m.TraceParent})
+		}
+		_, w.span = w.tracer.Start(ctx, "reconcile NoteWorkspace", trace.WithTimestamp(w.began), trace.WithAttributes( //nolint:spancheck // endTrace ends it
 			attribute.String("k8s.namespace.name", w.ws.Namespace),
 			attribute.String("noteworks.workspace.name", w.ws.Name),
 			attribute.String("noteworks.workspace.id", w.id())))
 	}
 	return w.span
+}
+
+// traceParent returns the reconcile's span as the value of the header traceparent.
+func (w *work) traceParent() string {
+	header := propagation.MapCarrier{}
+	propagation.TraceContext{}.Inject(w.changing(context.Background()), header)
+	return header["traceparent"]
 }
 
 // withTrace adds the id of the reconcile's trace to the message of an event, if it is recorded.

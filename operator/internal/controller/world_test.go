@@ -236,6 +236,8 @@ type stacks struct {
 	removal stack.State
 	applied int
 	kept    []bool
+	exists  bool
+	erase   func() // called when the volumes are removed
 }
 
 func (s *stacks) set(state stack.State) {
@@ -255,8 +257,13 @@ func (s *stacks) Remove(_ context.Context, _ *v1alpha1.NoteWorkspace, keepData b
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.kept = append(s.kept, keepData)
+	if !keepData && s.erase != nil {
+		s.erase()
+	}
 	return s.removal, nil
 }
+
+func (s *stacks) Exists(context.Context, *v1alpha1.NoteWorkspace) (bool, error) { return s.exists, nil }
 
 // spans records ended spans.
 type spans struct {

@@ -8,6 +8,7 @@
 package platformtest
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -26,6 +27,7 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"noteworks.dev/services/api/gen/archive/v1/archivev1connect"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 )
@@ -34,6 +36,7 @@ import (
 type Platform struct {
 	workspacev1connect.UnimplementedWorkspaceServiceHandler
 	workspacev1connect.UnimplementedForwardServiceHandler
+	archivev1connect.UnimplementedArchiveServiceHandler
 
 	// URL is the service's URL.
 	URL string
@@ -42,8 +45,8 @@ type Platform struct {
 	// Refuses, if set, is the error of every call.
 	Refuses atomic.Pointer[connect.Error]
 
-	api      client.Client
-	audience string
+	api       client.Client
+	audiences []string
 
 	mu          sync.Mutex
 	rows        map[string]*Row // by their ids
@@ -61,16 +64,20 @@ type Row struct {
 	Administrator, Email, Password string
 
 	asked []string // other ids that it was requested with
+
+	frozen    bool
+	decidedAt int64
 }
 
 // Start serves until the test ends. api checks the tokens.
-func Start(t testing.TB, api client.Client, audience string) *Platform {
+func Start(t testing.TB, api client.Client, audiences ...string) *Platform {
 	t.Helper()
-	p := &Platform{api: api, audience: audience, rows: map[string]*Row{}, known: map[string]bool{}, forwards: map[string]*workspacev1.SetForwardRequest{}}
+	p := &Platform{api: api, audiences: audiences, rows: map[string]*Row{}, known: map[string]bool{}, forwards: map[string]*workspacev1.SetForwardRequest{}}
 	mux := http.NewServeMux()
 	admit := connect.WithInterceptors(connect.UnaryInterceptorFunc(p.admit))
 	mux.Handle(workspacev1connect.NewWorkspaceServiceHandler(p, admit))
 	mux.Handle(workspacev1connect.NewForwardServiceHandler(p, admit))
+	mux.Handle(archivev1connect.NewArchiveServiceHandler(p, admit))
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	p.URL = server.URL
@@ -92,7 +99,7 @@ func (p *Platform) admit(next connect.UnaryFunc) connect.UnaryFunc {
 		known := p.known[token]
 		p.mu.Unlock()
 		if !known {
-			review := &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token, Audiences: []string{p.audience}}}
+			review := &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token, Audiences: p.audiences}}
 			if err := p.api.Create(ctx, review); err != nil || !review.Status.Authenticated || !operator(review.Status.User.Username) {
 				return nil, Refusal(connect.CodeUnauthenticated, "caller-unknown", "", "The caller is unknown.")
 			}
@@ -161,9 +168,12 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 			return nil, Refusal(connect.CodeFailedPrecondition, "host-taken", "host", "Another workspace has this host.")
 		}
 	}
+	if r != nil && m.GetNewId() != "" && r.GetWorkspaceId() != m.GetNewId() {
+		return nil, Refusal(connect.CodeFailedPrecondition, "workspace-exists", "slug", "The stack has another workspace with this slug.")
+	}
 	if r == nil {
-		r = &Row{Workspace: &workspacev1.Workspace{WorkspaceId: m.GetWorkspaceId(), Usage: &workspacev1.Usage{AsOf: timestamppb.Now()}}, asked: []string{m.GetWorkspaceId()}}
-		p.rows[m.GetWorkspaceId()] = r
+		r = &Row{Workspace: &workspacev1.Workspace{WorkspaceId: cmp.Or(m.GetNewId(), m.GetWorkspaceId()), Usage: &workspacev1.Usage{AsOf: timestamppb.Now()}}, asked: []string{m.GetWorkspaceId()}}
+		p.rows[r.GetWorkspaceId()] = r
 	}
 	before, ok := proto.Clone(r.Workspace).(*workspacev1.Workspace)
 	if !ok {

@@ -35,9 +35,7 @@ func clusterOf(flags *genericclioptions.ConfigFlags) (c cluster, err error) {
 		return c, err
 	}
 	scheme := runtime.NewScheme()
-	if err := v1alpha1.AddToScheme(scheme); err != nil {
-		return c, err
-	}
+	v1alpha1.AddToSchemeAs(scheme, v1alpha1.GroupVersionV1)
 	c.custom, err = client.New(c.config, client.Options{Scheme: scheme})
 	return c, err
 }
@@ -73,5 +71,5 @@ func (c *cluster) workspaces(ctx context.Context, namespace string, name []strin
 func absent(err error) bool { return apierrors.IsNotFound(err) || meta.IsNoMatchError(err) }
 
 func isDedicated(ws *v1alpha1.NoteWorkspace) bool {
-	return ws != nil && ws.Spec.Isolation == v1alpha1.IsolationDedicated
+	return ws != nil && ws.RunsIn() == v1alpha1.IsolationDedicated
 }

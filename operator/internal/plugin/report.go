@@ -102,7 +102,7 @@ func operatorNamespaces(stacks []*stack) []string {
 
 func (r *report) conditions(ws *v1alpha1.NoteWorkspace) {
 	r.line("\n## Workspace %s/%s\n\n%s %s; generation %d, observed %d; last trace %s", ws.Namespace, ws.Name,
-		ws.Spec.Isolation, ws.Status.StackVersion, ws.Generation, ws.Status.ObservedGeneration, cmp.Or(ws.Status.LastTraceID, "-"))
+		ws.RunsIn(), ws.Status.StackVersion, ws.Generation, ws.Status.ObservedGeneration, cmp.Or(ws.Status.LastTraceID, "-"))
 	for _, c := range ws.Status.Conditions {
 		r.line("%s %s=%s %s: %s", c.LastTransitionTime.UTC().Format(time.RFC3339), c.Type, c.Status, c.Reason, c.Message)
 	}

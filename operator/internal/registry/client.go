@@ -26,6 +26,8 @@ import (
 	"go.opentelemetry.io/otel/propagation"
 	"go.opentelemetry.io/otel/trace"
 
+	archivev1 "noteworks.dev/services/api/gen/archive/v1"
+	"noteworks.dev/services/api/gen/archive/v1/archivev1connect"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 )
@@ -35,6 +37,8 @@ const (
 	applyTimeout = 5 * time.Second
 	// callTimeout is for all other calls. A blocked deletion must be reported within five seconds.
 	callTimeout = 3 * time.Second
+	// freezeTimeout is a little longer than a service waits for its events.
+	freezeTimeout = 9 * time.Second
 	// healthTimeout is a little longer than the service waits for its database.
 	healthTimeout = 1500 * time.Millisecond
 
@@ -98,6 +102,13 @@ func (c *Client) Forward(ctx context.Context, to Stack, id string, hosts []strin
 	return err
 }
 
+// Freeze stops or resumes a workspace's writes in the user or the note service. Of two calls, the one that was decided
+// later wins.
+func (c *Client) Freeze(ctx context.Context, to Stack, id string, frozen bool, decided time.Time) error {
+	_, err := call(ctx, c, to, freezeTimeout, service.FreezeWorkspace, &archivev1.FreezeWorkspaceRequest{WorkspaceId: id, Frozen: frozen, DecidedAt: decided.UnixMicro()})
+	return err
+}
+
 // Health asks whether the stack's database and NATS answer.
 func (c *Client) Health(ctx context.Context, to Stack) (*workspacev1.Health, error) {
 	return call(ctx, c, to, healthTimeout, service.GetHealth, &workspacev1.GetHealthRequest{})
@@ -108,6 +119,7 @@ type service struct {
 	workspacev1connect.WorkspaceServiceClient
 	workspacev1connect.ForwardServiceClient
 	workspacev1connect.HealthServiceClient
+	archivev1connect.ArchiveServiceClient
 }
 
 type procedure[Req, Res any] func(service, context.Context, *connect.Request[Req]) (*connect.Response[Res], error)
@@ -126,6 +138,7 @@ func call[Req, Res any](ctx context.Context, c *Client, to Stack, limit time.Dur
 		workspacev1connect.NewWorkspaceServiceClient(c.http, to.URL, limits),
 		workspacev1connect.NewForwardServiceClient(c.http, to.URL, limits),
 		workspacev1connect.NewHealthServiceClient(c.http, to.URL, limits),
+		archivev1connect.NewArchiveServiceClient(c.http, to.URL, limits),
 	}
 	var answered *Failure // the service's own reason says more than the timeout of a later try
 	for try := 1; ; try++ {

@@ -105,6 +105,12 @@ func (e *Engine) parent(ctx context.Context, ws *v1alpha1.NoteWorkspace) (parent
 	return parentIn(configMap), nil
 }
 
+// Exists reports whether the namespace of ws has a stack for its slug, or the retained data of one.
+func (e *Engine) Exists(ctx context.Context, ws *v1alpha1.NoteWorkspace) (bool, error) {
+	p, err := e.parent(ctx, ws)
+	return p.configMap != nil, err
+}
+
 func parentIn(c *corev1.ConfigMap) parent {
 	p := parent{
 		slug: c.Annotations[slugAnnotation], owner: c.Annotations[ownerAnnotation], ownerUID: types.UID(c.Annotations[ownerUIDAnnotation]),

@@ -29,7 +29,11 @@ func (j *Jobs) grant(ctx context.Context, t Task, job *batchv1.Job) error {
 	if secret.Data, err = j.credentials(ctx, t); err != nil {
 		return err
 	}
-	for name, audience := range map[string]string{"user": t.User.Audience, "note": t.Note.Audience} {
+	audiences := map[string]string{"user": t.User.Audience, "note": t.Note.Audience}
+	if t.Move != nil {
+		audiences["to-user"], audiences["to-note"] = t.Move.User.Audience, t.Move.Note.Audience
+	}
+	for name, audience := range audiences {
 		token, err := j.Tokens.New(ctx, audience, tokenLife)
 		if err != nil {
 			return err

@@ -1,11 +1,11 @@
-// Package transfer backs up and restores workspaces, each by a Kubernetes Job in the operator's own
+// Package transfer backs up, restores and copies workspaces, each by a Kubernetes Job in the operator's own
 // namespace. The Job runs the operator's image with the commands of package cli, and the chart
 // noteworks-operator describes its pod in a suspended CronJob.
 //
 // It guarantees:
 //   - Run is idempotent: it starts a task once, and then reports how far it is. Another replica of the
 //     operator can go on at any time.
-//   - A Job's tokens are valid for the stack of its workspace only, and end with it.
+//   - A Job's tokens are valid for the stacks of its workspace only, and end with it.
 //   - With the credentials of the platform's bucket, a workspace reaches only the archives of its own
 //     namespace.
 //
@@ -18,6 +18,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -44,7 +45,7 @@ type Config struct {
 	AtOnce int
 }
 
-// Task is a backup or a restore.
+// Task is a backup, a restore, or a part of a move.
 type Task struct {
 	// ID is the task's own, and becomes a part of the Job's name.
 	ID string
@@ -58,12 +59,25 @@ type Task struct {
 	Restore bool
 	// Keep is how many backups of the workspace are kept. 0 keeps all.
 	Keep int32
+	// Move copies the frozen workspace to another stack, by way of the archive.
+	Move *Move
+}
+
+// Move is the target of a copy.
+type Move struct {
+	User, Note  registry.Stack
+	WorkspaceID string
+	// CheckBytes, if set, only checks both stacks, and that there is room for an archive of this size.
+	CheckBytes  int64
+	TraceParent string
 }
 
 // State says how far a task is.
 type State struct {
 	// Blocked means that somebody has to solve what Message says before the task can start.
 	Blocked bool
+	// Running means that its pod has started.
+	Running bool
 	// Done means that the task has ended, and Failed that it did so without success.
 	Done, Failed bool
 	// Message says what the task waits for, or why it has failed.
@@ -156,7 +170,7 @@ func (j *Jobs) start(ctx context.Context, t Task) (*batchv1.Job, error) {
 			running++
 		}
 	}
-	if running >= j.Config.AtOnce {
+	if running >= j.Config.AtOnce && (t.Move == nil || t.Move.CheckBytes > 0) { // people wait for a copy
 		return nil, nil //nolint:nilnil // Run says so
 	}
 	job, err := j.build(&template, t)
@@ -185,13 +199,16 @@ func (j *Jobs) build(template *batchv1.CronJob, t Task) (*batchv1.Job, error) {
 	}
 	job.Labels[label] = template.Name
 	job.Annotations = map[string]string{"noteworks.dev/workspace": client.ObjectKeyFromObject(t.Workspace).String()}
-	if t.Restore { // a second pod could not tell what the first one has done from what was there before
+	if t.Restore || t.Move != nil { // a second pod could not tell what the first one has done from what was there before
 		once := int32(0)
 		job.Spec.BackoffLimit = &once
 	}
 	pod := &job.Spec.Template.Spec
 	container := &pod.Containers[0]
 	container.Args = arguments(t, at)
+	if t.Move != nil {
+		container.Env = append(container.Env, corev1.EnvVar{Name: "TRACEPARENT", Value: t.Move.TraceParent})
+	}
 	readable := int32(0o440) // for the pod's user
 	for i := range pod.Volumes {
 		if pod.Volumes[i].Name == accessVolume {
@@ -236,6 +253,11 @@ func arguments(t Task, archive string) []string {
 		args[0] = "restore"
 		return append(args, "--if-new", "--compare")
 	}
+	if m := t.Move; m != nil {
+		args[0] = "copy"
+		return append(args, "--to-server", m.User.URL, "--to-token-file", accessPath+"/to-user", "--to-server", m.Note.URL, "--to-token-file", accessPath+"/to-note",
+			"--to-id", m.WorkspaceID, "--check", strconv.FormatInt(m.CheckBytes, 10))
+	}
 	if t.Keep > 0 {
 		args = append(args, "--keep", strconv.Itoa(int(t.Keep)))
 	}
@@ -264,10 +286,11 @@ func (j *Jobs) state(ctx context.Context, t Task, job *batchv1.Job) (State, erro
 	if err := j.Client.List(ctx, &pods, client.InNamespace(job.Namespace), client.MatchingLabels{batchv1.JobNameLabel: job.Name}); err != nil {
 		return State{}, err
 	}
-	said := lastWords(pods.Items)
+	said := terminationLog(pods.Items)
 	switch {
 	case !ended:
-		return State{Message: cmp.Or(waiting(pods.Items), "runs as the Job "+job.Namespace+"/"+job.Name)}, nil
+		started := slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool { return p.Status.Phase != corev1.PodPending })
+		return State{Running: started, Message: cmp.Or(waiting(pods.Items), "runs as the Job "+job.Namespace+"/"+job.Name)}, nil
 	case how == batchv1.JobFailed:
 		return State{Done: true, Failed: true, Message: cmp.Or(strings.TrimSpace(strings.TrimPrefix(said, "noteworks: ")), "the Job "+job.Namespace+"/"+job.Name+" has failed")}, nil
 	}
@@ -278,8 +301,8 @@ func (j *Jobs) state(ctx context.Context, t Task, job *batchv1.Job) (State, erro
 	return s, nil
 }
 
-// lastWords returns what the newest container that has ended said.
-func lastWords(pods []corev1.Pod) (said string) {
+// terminationLog returns what the newest container that has ended said.
+func terminationLog(pods []corev1.Pod) (said string) {
 	var at time.Time
 	for _, p := range pods {
 		for _, c := range p.Status.ContainerStatuses {

@@ -59,8 +59,8 @@ export class Suspension {
   private async question(): Promise<void> {
     const before = this.begun
     try {
-      const { suspended = false } = await this.ask()
-      if (before === this.begun) this.set(suspended)
+      const { suspended = false, moving } = await this.ask()
+      if (before === this.begun) this.set(suspended && !moving)
     } catch {
       // The server is unreachable, too; the next check finds out.
     }

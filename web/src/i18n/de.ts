@@ -491,6 +491,7 @@ const de: typeof en = {
     waiting: 'Der Server antwortet nicht. Deine Änderungen bleiben auf diesem Gerät und werden gesendet, sobald er wieder antwortet.',
     slow: 'Änderungen anderer kommen verspätet an: Der Proxy vor Noteworks lässt keine WebSockets durch. Im Handbuch steht eine Konfiguration, die es tut.',
     suspended: 'Dieser Arbeitsbereich ist gesperrt. Deine Änderungen bleiben auf diesem Gerät und werden gesendet, sobald er wieder da ist.',
+    moving: 'Dieser Arbeitsbereich zieht um. Deine Änderungen bleiben auf diesem Gerät und werden gleich gesendet.',
     back: 'Wieder verbunden',
     now: 'Jetzt versuchen',
   },

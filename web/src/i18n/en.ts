@@ -481,6 +481,7 @@ export default {
     waiting: 'The server does not respond. Your changes are kept on this device and sent when it responds again.',
     slow: 'Changes of others arrive late: the proxy in front of Noteworks passes no WebSockets. Its manual has a configuration that does.',
     suspended: 'This workspace is suspended. Your changes are kept on this device and sent when the workspace is back.',
+    moving: 'This workspace is moving. Your changes are kept on this device and sent in a moment.',
     back: 'Connected again',
     now: 'Try now',
   },

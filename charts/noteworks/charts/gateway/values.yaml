@@ -70,6 +70,8 @@ route:
   enabled: false
   # The Gateways, as ParentReferences.
   parentRefs: []
+  # Switches the Gateway's request timeout off. Set it to false if the Gateway refuses that field, as GKE's does.
+  timeouts: true
   hostnames: []
   annotations: {}
 

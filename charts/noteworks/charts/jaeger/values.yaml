@@ -18,8 +18,7 @@ fullnameOverride: ""
 nameOverride: ""
 
 image:
-  # Default: the container runtime's default, docker.io.
-  registry: ""
+  registry: docker.io
   repository: jaegertracing/jaeger
   # Default: the chart's appVersion.
   tag: ""

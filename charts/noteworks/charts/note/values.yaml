@@ -144,12 +144,12 @@ networkPolicy:
   enabled: true
   # Clients that may read metrics, as NetworkPolicyPeers. Default: all pods of this namespace.
   metricsFrom: []
-  # Other clients of the internal port, as NetworkPolicyPeers: the operator's backups.
+  # Other clients of the internal port, as NetworkPolicyPeers: the operator and its backups.
   rpcFrom:
     - namespaceSelector: {}
       podSelector:
-        matchLabels:
-          app.kubernetes.io/name: noteworks-operator-backup
+        matchExpressions:
+          - {key: app.kubernetes.io/name, operator: In, values: [noteworks-operator, noteworks-operator-backup]}
   # Ports of the API server. Its keys verify the callers' tokens.
   apiServerPorts: [443, 6443]
   # Additional rules, as NetworkPolicyEgressRules and NetworkPolicyIngressRules.

@@ -30,7 +30,7 @@ func Tables() []string { return []string{"grants", "places", "scope_roles", "mem
 // of their trees.
 func GivenTo(tx *gorm.DB, who note.PersonID, owned bool) ([]note.ID, error) {
 	return postgres.Rows(tx, postgres.Value[note.ID],
-		`select note_id from grants where principal_id = $1 union all select note_id from (`+Tops("$1", Owned)+`) top where $2 limit $3`, who, owned, postgres.Batch)
+		`select note_id from grants where principal_id = $1 union all select note_id from tops_of($1, true) top where $2 limit $3`, who, owned, postgres.Batch)
 }
 
 // Created returns the statements that put a new note at its place. The author of a restricted one is its editor.

@@ -26,7 +26,7 @@ func (s Siblings) query() (string, any) {
 	if s.Parent != "" {
 		return `select note_id, position from places where parent_id = $1`, s.Parent
 	}
-	return Tops("$1", Any), s.Person
+	return `select * from tops_of($1)`, s.Person
 }
 
 // Is reports whether a position would leave a sibling where it is.
@@ -59,7 +59,7 @@ func (s Siblings) After(p Place) (int64, error) {
 		return p.Position + (next-p.Position)/2, err
 	}
 	if s.Parent == "" {
-		later += ` and note_id in (select note_id from (` + Tops("$1", Owned) + `) own)`
+		later += ` and note_id in (select note_id from tops_of($1, true) own)`
 	}
 	if _, err := postgres.Exec(s.Tx, `update places set position = position + $4 where note_id = any(array(select note_id `+later+`))`, of, p.Position, p.ID, gap); err != nil {
 		return 0, fmt.Errorf("make room after note %s: %w", p.ID, err)

@@ -66,6 +66,19 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 describe('the live socket', () => {
+  it('forgets its cursor when the workspace has moved to another stack', async () => {
+    const w = world()
+    const tokenOf = (wid: string) => `x.${btoa(JSON.stringify({ wid }))}.y`
+    w.options.token.mockResolvedValue(tokenOf('before'))
+    await w.live()
+    w.options.token.mockResolvedValue(tokenOf('after'))
+    w.client.renewed(tokenOf('after'))
+    await w.last().opens()
+    w.last().says({ type: 'ready', cursor: '2' })
+    expect(w.last().sent).toEqual([{ type: 'auth', token: tokenOf('after'), brief: true }])
+    expect(w.heard).toEqual(['resync', 'resync'])
+  })
+
   it('authenticates first and fetches again what was read before it was ready', async () => {
     const w = world()
     await w.live()

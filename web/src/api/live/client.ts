@@ -92,7 +92,9 @@ export class LiveClient {
    * expires.
    */
   renewed(token: string): void {
-    if (this.ready) this.present(token)
+    if (!this.ready) return
+    if (this.hasMoved(token)) this.reconnect()
+    else this.present(token)
   }
 
   /**
@@ -111,6 +113,11 @@ export class LiveClient {
 
   private tellNote(): void {
     this.socket?.send(JSON.stringify({ type: 'viewing', note: this.note }))
+  }
+
+  /** A workspace that has moved to another stack has another id, and the cursor means nothing there. */
+  private hasMoved(token: string): boolean {
+    return this.presented !== undefined && workspaceOf(token) !== workspaceOf(this.presented)
   }
 
   private present(token: string, since?: string): void {
@@ -138,6 +145,7 @@ export class LiveClient {
     try {
       const token = await this.options.token(this.refused)
       if (this.socket !== socket) return
+      if (this.hasMoved(token)) this.cursor = undefined
       this.present(token, this.cursor)
     } catch {
       if (this.socket === socket) this.lost()
@@ -213,5 +221,13 @@ export class LiveClient {
     const socket = this.socket
     this.socket = undefined
     socket?.close()
+  }
+}
+
+function workspaceOf(token: string): unknown {
+  try {
+    return (JSON.parse(atob(token.split('.')[1]!.replaceAll('-', '+').replaceAll('_', '/'))) as { wid: unknown }).wid
+  } catch {
+    return undefined
   }
 }

@@ -187,6 +187,7 @@ export const useLive = defineStore('live', () => {
     if (state.value === 'off') return undefined
     if (!online.value) return 'offline'
     if (suspension.on) return 'suspended'
+    if (suspension.moving) return 'moving'
     if (overdue.value) return 'waiting'
     return lacking.value && session.can('manage-settings') ? 'slow' : undefined
   })

@@ -4,6 +4,7 @@ import { notesApi, type NotesApi } from '@/api/notes'
 import { peopleApi, readWorkspace, type PeopleApi } from '@/api/people'
 import { randomHex } from '@/api/random'
 import { acrossTabs, SessionKeeper } from '@/api/session'
+import { Moving } from '@/api/moving'
 import { Suspension } from '@/api/suspension'
 import { indexedDrafts, type DraftStore } from '../offline/drafts'
 
@@ -15,6 +16,7 @@ export interface Runtime {
   send: Send
   keeper: SessionKeeper
   suspension: Suspension
+  moving: Moving
   notes: NotesApi
   people: PeopleApi
   drafts: DraftStore
@@ -28,7 +30,8 @@ export const runtimeKey = key
 export function createRuntime(): Runtime {
   const plain = sender()
   const suspension = new Suspension(() => readWorkspace(plain))
-  const anonymous = suspension.watching(plain)
+  const moving = new Moving()
+  const anonymous = suspension.watching(moving.watching(plain))
   const keeper = new SessionKeeper(anonymous, acrossTabs)
   const send = authorized(anonymous, keeper)
   return {
@@ -36,6 +39,7 @@ export function createRuntime(): Runtime {
     send,
     keeper,
     suspension,
+    moving,
     notes: notesApi(send),
     people: peopleApi(send),
     drafts: indexedDrafts(),

@@ -11,7 +11,7 @@ export function useWorkspace() {
     queryKey: keys.workspace,
     queryFn: async () => {
       const workspace = await readWorkspace(anonymous)
-      if (workspace.suspended) suspension.begin()
+      if (workspace.suspended && !workspace.moving) suspension.begin()
       return workspace
     },
     retry: (count, err) => err instanceof ApiError && err.temporary && count < 3,

@@ -12,8 +12,11 @@ metadata:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
+  {{- /* The API server's defaults are written out, or Argo CD would show a difference for good. */}}
   parentRefs:
-    {{- toYaml .Values.route.parentRefs | nindent 4 }}
+    {{- range .Values.route.parentRefs }}
+    - {{ merge (deepCopy .) (dict "group" "gateway.networking.k8s.io" "kind" "Gateway") | toJson }}
+    {{- end }}
   hostnames:
     {{- include "gateway.hosts" (list . .Values.route.hostnames) | fromJsonArray | toYaml | nindent 4 }}
   rules:
@@ -21,7 +24,9 @@ spec:
     # gateway limits all other requests itself.
     - matches:
         - path: {type: PathPrefix, value: /}
+      {{- if .Values.route.timeouts }}
       timeouts: {request: 0s}
+      {{- end }}
       backendRefs:
-        - {name: {{ include "kit.fullname" . }}, port: {{ .Values.service.port }}}
+        - {group: "", kind: Service, name: {{ include "kit.fullname" . }}, port: {{ .Values.service.port }}, weight: 1}
 {{- end }}

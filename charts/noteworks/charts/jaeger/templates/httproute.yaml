@@ -11,10 +11,15 @@ metadata:
   labels:
     {{- include "kit.labels" . | nindent 4 }}
 spec:
+  {{- /* The API server's defaults are written out, or Argo CD would show a difference for good. */}}
   parentRefs:
-    {{- toYaml .Values.route.parentRefs | nindent 4 }}
+    {{- range .Values.route.parentRefs }}
+    - {{ merge (deepCopy .) (dict "group" "gateway.networking.k8s.io" "kind" "Gateway") | toJson }}
+    {{- end }}
   hostnames: [{{ quote $url.hostname }}]
   rules:
-    - backendRefs:
-        - {name: {{ include "kit.fullname" . }}, port: 16686}
+    - matches:
+        - path: {type: PathPrefix, value: /}
+      backendRefs:
+        - {group: "", kind: Service, name: {{ include "kit.fullname" . }}, port: 16686, weight: 1}
 {{- end }}

@@ -21,6 +21,10 @@ export type Workspace = {
      */
     suspended?: boolean;
     /**
+     * With `suspended`: only for some seconds, while the workspace moves to another stack.
+     */
+    moving?: boolean;
+    /**
      * Browsers can be told of new notifications by web push.
      */
     sendsPush?: boolean;
