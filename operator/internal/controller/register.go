@@ -229,13 +229,13 @@ func same(a, b *workspacev1.Policy) bool {
 		members, notes, requests  int32
 		bytes                     int64
 		trash, revisions          int32
-		suspended                 bool
+		suspended, moving         bool
 		noTokens, noLinks, quotes bool
 	}
 	of := func(p *workspacev1.Policy) flat {
 		return flat{
 			p.GetLimits().GetMembers(), p.GetLimits().GetNotes(), p.GetLimits().GetRequestsPerMinute(), p.GetLimits().GetBytes(),
-			p.GetRetention().GetTrashDays(), p.GetRetention().GetRevisionDays(), p.GetSuspended(),
+			p.GetRetention().GetTrashDays(), p.GetRetention().GetRevisionDays(), p.GetSuspended(), p.GetMoving(),
 			p.GetApiTokensForbidden(), p.GetPublicLinksForbidden(), p.GetNotificationText(),
 		}
 	}

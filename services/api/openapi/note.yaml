@@ -15,7 +15,7 @@ paths:
           in: query
           description: >-
             Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than
-            2,000 notes, the newest 500 with all words are ranked, and as many with the words in their titles.
+            1,000 notes, there are at most 500 hits.
           schema: { type: string, maxLength: 200 }
         - name: match
           in: query

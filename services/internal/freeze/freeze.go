@@ -55,24 +55,23 @@ on conflict (workspace_id) do update set frozen = excluded.frozen, decided_at = 
 	}
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
-	if err := s.settle(ctx, workspace); err != nil {
-		return errs.Unavailable("busy", "The workspace's last changes are still being processed. Is NATS available?").WithCause(err)
+	var waitsFor error
+	again := retry.Policy{FirstPause: 5 * time.Millisecond, MaxPause: 200 * time.Millisecond}
+	if again.Do(ctx, func() error { waitsFor = s.settle(ctx, workspace); return waitsFor }) != nil {
+		return errs.Unavailable("busy", "The workspace's last changes are still being processed: %v.", waitsFor).WithCause(waitsFor)
 	}
 	return nil
 }
 
-// settle waits for the transactions that began to write before, for the events of the other service, and
-// for its own. It only tries the lock: waiting for it would hold up groups of edits with other workspaces.
+// settle fails while a transaction writes that began before. Then it waits for the events of the other
+// service, and for its own. It only tries the lock: waiting for it would hold up groups of edits with other workspaces.
 func (s Switch) settle(ctx context.Context, workspace string) error {
-	again := retry.Policy{FirstPause: 5 * time.Millisecond, MaxPause: 100 * time.Millisecond}
-	err := again.Do(ctx, func() error {
-		return s.DB.Tx(ctx, func(tx *gorm.DB) error {
-			var free bool
-			if err := tx.Raw(`select pg_try_advisory_xact_lock(freeze_lock(?))`, workspace).Scan(&free).Error; err != nil || free {
-				return err
-			}
-			return errBusy
-		})
+	err := s.DB.Tx(ctx, func(tx *gorm.DB) error {
+		var free bool
+		if err := tx.Raw(`select pg_try_advisory_xact_lock(freeze_lock(?))`, workspace).Scan(&free).Error; err != nil || free {
+			return err
+		}
+		return errBusy
 	})
 	for _, in := range s.Inboxes {
 		if err == nil {

@@ -121,10 +121,9 @@ func TestAnOldNoteIsRankedAmongManyNewerHits(t *testing.T) {
 			t.Errorf("%s finds %q", q, got)
 		}
 	}
-	// In a much larger workspace, the index is not asked for a word that all notes have.
-	w.indexed(ann.writes("Just written", "often, often and often"))
+	// In a much larger workspace, the index is not asked for a word that all notes have. "1" is among the newest.
 	w.db.Exec(t, `update note_usage set notes = 1000000`)
-	for q, want := range map[string]string{"often": "Just written", "often+meet": "How often we meet", "often+walrus": "Animals"} {
+	for q, want := range map[string]string{"often": "1", "often+meet": "How often we meet", "often+walrus": "Animals"} {
 		if got := titles(ann.lists("?limit=100&match=best&q=" + q)); !slices.Contains(got, want) {
 			t.Errorf("among a million, %s finds %q", q, got)
 		}

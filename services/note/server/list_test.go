@@ -96,7 +96,7 @@ func (p *person) pagesThrough(query string) []string {
 	return all
 }
 
-// For people who see few notes, all hits are ranked; for others, the newest 500.
+// For people who see few notes, all hits are ranked; others get the best 500, and among equals the newest.
 func TestSearchIsCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

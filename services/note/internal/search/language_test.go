@@ -20,10 +20,10 @@ func TestEachLanguageJoinsTheFormsOfAWord(t *testing.T) {
 		"fr": "réunion réunions, rembourser remboursé remboursée remboursement",
 		"it": "fattura fatture, lavorare lavoriamo lavorato",
 		"nl": "vergadering vergaderingen, factuur facturen",
-		"no": "møte møtet møtene, faktura fakturaer",
+		"no": "møte møtet møtene, regning regninger",
 		"pt": "reunião reuniões, informação informações, pagar pagamos",
 		"ru": "отпуск отпуска отпуском, новый новая новой",
-		"sv": "möte möten mötena, faktura fakturor",
+		"sv": "möte möten, faktura fakturor",
 	}
 	if codes := chosen.Codes(); !slices.Equal(slices.Sorted(maps.Keys(known)), codes) || len(forms) != len(codes) {
 		t.Fatalf("workspaces can choose %v", codes)

@@ -31,6 +31,9 @@ func (l lister) search() (page Page, err error) {
 	}
 	rarities := some.rarities(l.words)
 	all := ranked(hits, l.words, rarities)
+	if some.size == sampled { // behind these, the hits of the sample are not the next best
+		all = all[:min(len(all), maxFound)]
+	}
 	if hits, err = l.withPhrases(behind(all, l.After), l.Limit+1); err != nil {
 		return page, err
 	}

@@ -918,7 +918,7 @@ type ContinueFileParams struct {
 
 // ListNotesParams defines parameters for ListNotes.
 type ListNotesParams struct {
-	// Q Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 2,000 notes, the newest 500 with all words are ranked, and as many with the words in their titles.
+	// Q Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 1,000 notes, there are at most 500 hits.
 	Q *string `form:"q,omitempty" json:"q,omitempty"`
 
 	// Match all: a note has every word of `q`. best: notes with all words come first, then those with the rarest. It also finds other forms of a word and archived notes, corrects typing mistakes, and understands `"a phrase"` and `-word`.

@@ -837,7 +837,7 @@ export type ListNotesData = {
     path?: never;
     query?: {
         /**
-         * Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 2,000 notes, the newest 500 with all words are ranked, and as many with the words in their titles.
+         * Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 1,000 notes, there are at most 500 hits.
          */
         q?: string;
         /**
