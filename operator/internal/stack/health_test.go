@@ -62,7 +62,7 @@ func TestTheWorstThatIsWrongIsTold(t *testing.T) {
 		reason  string
 		says    []string
 	}{
-		"all is well":           {[]string{whole}, nil, claim(corev1.ClaimBound, nil), Ready, []string{"all pods"}},
+		"all is well":           {[]string{whole}, nil, claim(corev1.ClaimBound, nil), Ready, []string{"is running"}},
 		"one of two":            {[]string{half}, nil, nil, Progressing, []string{"Deployment acme-nw-note: 1 of 2 pods ready"}},
 		"a change not yet seen": {[]string{whole, unseen}, nil, nil, Progressing, []string{"StatefulSet acme-nw-nats"}},
 		"no pod can be made":    {[]string{half, quota}, nil, nil, PodsFailing, []string{"acme-nw-user", "exceeded quota"}},

@@ -43,7 +43,11 @@ func (r reader) passage(title, body string, n int) (best Match, excerpt string) 
 			most, from, chosen, best = score, line.Offset, line.Text, Match{Line: number, Heading: strings.Clone(heading), Words: found}
 		}
 	}
-	excerpt = around(body[from:from+len(chosen)+len(first(n+1, body[from+len(chosen):]))], append([]string{r.text}, best.Words...), n)
+	end := from + len(chosen) + len(first(n+1, body[from+len(chosen):]))
+	if !r.best { // released clients get what stands before the word, too
+		from = 0
+	}
+	excerpt = around(body[from:end], append([]string{r.text}, best.Words...), n)
 	titled, _ := r.wordsIn(Fold(title))
 	best.Words = slices.Compact(slices.Sorted(slices.Values(append(best.Words, titled...))))
 	return best, excerpt
