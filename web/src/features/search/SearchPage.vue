@@ -12,6 +12,7 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { unique, useTags } from '../cache/queries'
 import PageFrame from '../layout/PageFrame.vue'
+import { usePeopleList } from '../people/list'
 import { useRuntime } from '../runtime'
 import { keys } from '../runtime/keys'
 import HitText from './HitText.vue'
@@ -50,9 +51,10 @@ const error = computed(() => (list.error.value instanceof ApiError ? list.error.
 
 const tags = useTags().data
 const trees = useQuery({ queryKey: [...keys.results, 'trees'], queryFn: ({ signal }) => notes.list({ parent: 'none', limit: 100 }, signal) }).data
-/** The authors of all hits so far. They stay on offer when a filter hides their notes. */
+/** The authors of all hits so far, and the first page of people. They stay on offer when a filter hides their notes. */
 const authors = ref(new Map<string, string>())
 watch(hits, (now) => now.forEach(({ createdBy }) => authors.value.set(createdBy.id, createdBy.name)), { immediate: true })
+watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach(({ id, name }) => authors.value.set(id, name)), { immediate: true })
 </script>
 
 <template>
@@ -81,7 +83,7 @@ watch(hits, (now) => now.forEach(({ createdBy }) => authors.value.set(createdBy.
         <span class="font-medium">{{ $t('results.author') }}</span>
         <select v-model="author" class="field">
           <option value="">{{ $t('results.anybody') }}</option>
-          <option v-for="[id, name] in authors" :key="id" :value="id">{{ name }}</option>
+          <option v-for="[id, name] in [...authors].sort((a, b) => a[1].localeCompare(b[1]))" :key="id" :value="id">{{ name }}</option>
         </select>
       </label>
       <label class="flex min-w-0 flex-col gap-1 sm:col-span-3">
