@@ -50,7 +50,7 @@ func main() {
 	flag.DurationVar(&o.duration, "duration", 10*time.Second, "measured time for each rate")
 	flag.DurationVar(&o.soak, "soak", 30*time.Minute, "duration of the soak")
 	flag.Float64Var(&o.sampled, "sampled", 0.01, "share of changes that are traced and exported; negative: tracing is off")
-	flag.StringVar(&o.data, "data", "", "`directory` that keeps the seeded stack of sizes and groups for the next run; 1 million notes need 5 GB")
+	flag.StringVar(&o.data, "data", "", "`directory` that keeps the seeded stack of sizes and groups for the next run; 1 million notes need 10 GB")
 	flag.StringVar(&o.only, "only", "", "of peers, only the rows and engines with this `text`, such as \"20 people in pairs Noteworks\"")
 	flag.BoolVar(&o.docs, "docs", false, "with all or peers: write the results into "+document)
 	flag.BoolVar(&o.verbose, "v", false, "print the stack's log")

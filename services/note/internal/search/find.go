@@ -30,7 +30,7 @@ func (l lister) find() ([]hit, sample, error) {
 	some := sample{size: min(count, sampled)}
 	some.hits, err = l.measure(func(args *postgres.Args) string {
 		return `select id from (` + from(args) + `) c limit ` + strconv.Itoa(sampled)
-	})
+	}, l.wanted)
 	if err != nil || count <= sampled {
 		return some.hits, some, err
 	}
@@ -40,7 +40,7 @@ func (l lister) find() ([]hit, sample, error) {
 	}
 	others, err := l.measure(func(args *postgres.Args) string {
 		return `select unnest(` + args.Add(ids) + `::uuid[]) as id except select unnest(` + args.Add(idsOf(some.hits)) + `::uuid[])`
-	})
+	}, func(*postgres.Args) string { return "true" }) // promising has checked them
 	return slices.Concat(some.hits, others), some, err
 }
 
@@ -132,9 +132,9 @@ func (l lister) heaviest(questions []question, most int) ([]string, error) {
 ) s where `+l.wanted(&args)+` order by weight desc, at desc, note_id desc limit $3`, args)
 }
 
-// measure returns the selected notes of a source that have one of the words. A stored document is
+// measure returns the notes of a source that have one of the words, and meet a condition. A stored document is
 // compressed, and each function would expand it again: appending nothing does it once.
-func (l lister) measure(from source) ([]hit, error) {
+func (l lister) measure(from source, condition func(*postgres.Args) string) ([]hit, error) {
 	q := l.words
 	terms := joined(q.words, "|", q.inText)
 	if len(q.excluded) > 0 {
@@ -161,14 +161,14 @@ from (
 	select s.* from (select distinct id from (`+from(&args)+`) c) c,
 		lateral (select note_id, at, title, doc || '' as doc from note_search where note_id = c.id offset 0) s
 	where s.doc @@ (select $1::text::tsquery) offset 0
-) s where `+l.wanted(&args), args...)
+) s where `+condition(&args), args...)
 }
 
 // wanted returns the condition that the note of a document s is selected. Access comes first, because for
 // most notes it fails.
 func (l lister) wanted(args *postgres.Args) string {
 	return `case when ` + access.Sees("s.note_id", args.Add(l.person)) + `
-	then (select true from notes n where n.id = s.note_id and ` + l.listed(args) + ` and ` + l.selected(args) + `) end`
+	then (select true from notes n where n.id = s.note_id and ` + l.listed(args) + ` and ` + l.filtered(args) + `) end`
 }
 
 func (l lister) ids(statement string, args postgres.Args) ([]string, error) {

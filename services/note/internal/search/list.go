@@ -180,23 +180,25 @@ func (l lister) listed(args *postgres.Args) string {
 
 // selected returns the rest of the condition on a note n, with the person's access.
 func (l lister) selected(args *postgres.Args) string {
-	person := args.Add(l.person)
-	condition := "n.id not in (" + marked(person, "archived") + ")"
-	if l.words.best {
-		condition = "true"
-	}
+	return l.filtered(args) + " and " + access.Sees("n.id", args.Add(l.person))
+}
+
+// filtered is selected without the access.
+func (l lister) filtered(args *postgres.Args) string {
+	condition := "true"
 	switch l.View {
-	case ViewMine:
-		condition += " and n.owner_id = " + person
-	case ViewShared:
-		condition += " and n.owner_id <> " + person
 	case ViewPinned:
-		condition = "(n.id in (" + marked(person, "pinned") + ")) is true"
+		condition = "(n.id in (" + marked(args.Add(l.person), "pinned") + ")) is true"
 	case ViewArchived:
-		condition = "(n.id in (" + marked(person, "archived") + ")) is true"
-	case ViewTrash:
-		condition = "true"
-	case ViewAll:
+		condition = "(n.id in (" + marked(args.Add(l.person), "archived") + ")) is true"
+	case ViewMine:
+		condition = "n.owner_id = " + args.Add(l.person)
+	case ViewShared:
+		condition = "n.owner_id <> " + args.Add(l.person)
+	case ViewAll, ViewTrash:
+	}
+	if !l.words.best && (l.View == ViewAll || l.View == ViewMine || l.View == ViewShared) {
+		condition += " and n.id not in (" + marked(args.Add(l.person), "archived") + ")"
 	}
 	if l.Author != "" {
 		condition += " and coalesce(n.created_by, n.owner_id) = " + args.Add(l.Author)
@@ -204,7 +206,7 @@ func (l lister) selected(args *postgres.Args) string {
 	if l.Tag != "" {
 		condition += " and (select true from note_tags t where t.note_id = n.id and t.tag_key = " + args.Add(note.TagKey(l.Tag)) + ")"
 	}
-	return condition + l.inTree(args) + " and " + access.Sees("n.id", person)
+	return condition + l.inTree(args)
 }
 
 func inTrashOf(person string) string {
