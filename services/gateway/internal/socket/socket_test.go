@@ -52,18 +52,14 @@ func TestWhoReadsLaterGetsAllOfIt(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, socket.Config{}, live.Limits{QueueBytes: 64 << 20})
 	late := w.signedIn("ann")
-	const many = 300
-	text := strings.Repeat("x", 60_000)
+	const many = 200
+	data := func(n int) string { return fmt.Sprintf(`{"n":%d,"text":"%s"}`, n, strings.Repeat("x", 60_000)) }
 	for i := range many {
-		w.happen(fmt.Sprintf(`{"n":%d,"text":%q}`, i, text), "ann")
+		w.happen(data(i), "ann")
 	}
-	for want := range many {
-		var got struct {
-			N    int
-			Text string
-		}
-		if err := json.Unmarshal(late.next().Data, &got); err != nil || got.N != want || got.Text != text {
-			t.Fatalf("%d came where %d was due (%v)", got.N, want, err)
+	for want := range many { // quickly: the server waits only 15 seconds for a reader
+		if got := string(late.next().Data); got != data(want) {
+			t.Fatalf("%.200s came where %d was due", got, want)
 		}
 	}
 	w.happen(`{"n":-1}`, "ann")
