@@ -48,7 +48,7 @@ func operate(w *world) *operated {
 func (o *operated) freeze(frozen bool, decided int64) error {
 	for _, service := range []string{"note", "user", "note", "user"} {
 		calls := archivev1connect.NewArchiveServiceClient(&http.Client{Transport: bearer{o.admin.Token, http.DefaultTransport}}, o.admin.Services[service])
-		if _, err := calls.FreezeWorkspace(o.ctx(), connect.NewRequest(&archivev1.FreezeWorkspaceRequest{WorkspaceId: o.id, Frozen: frozen, DecidedAt: decided})); err != nil {
+		if _, err := calls.FreezeWorkspace(o.ctx(), connect.NewRequest(&archivev1.FreezeWorkspaceRequest{WorkspaceId: o.id, Frozen: frozen, Settle: frozen, DecidedAt: decided})); err != nil {
 			return err
 		}
 	}

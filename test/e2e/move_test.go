@@ -87,7 +87,7 @@ func (v *moving) send(t *testing.T, c *client.Client, method, path string, body,
 		}
 		return err
 	})
-	if err = errors.Join(err, final); err != nil {
+	if err = errors.Join(err, final); err != nil && t.Context().Err() == nil {
 		t.Errorf("%s %s: %v", method, path, err)
 	}
 }
@@ -140,12 +140,30 @@ func (v *moving) wants(t *testing.T, to v1alpha1.Isolation) {
 	v.change(t, v.w, fmt.Sprintf(`{"spec":{"isolation":%q%s}}`, to, dev))
 }
 
+// settles waits until the move has ended, with or without success.
+func (v *moving) settles(t *testing.T) {
+	t.Helper()
+	eventually(t, 10*time.Minute, "the move ends", func(ctx context.Context) error {
+		now := &v1alpha1.NoteWorkspace{} // decoding into the earlier one would keep its move
+		if err := v.api.Get(ctx, ctrl.ObjectKeyFromObject(v.w), now); err != nil || now.Status.Move.IsRunning() || now.Status.ObservedGeneration != now.Generation {
+			return errors.Join(err, fmt.Errorf("%+v", now.Status.Conditions))
+		}
+		v.w = now
+		return nil
+	})
+}
+
 // moves moves the workspace, and requires that nothing is left where it was.
 func (v *moving) moves(t *testing.T, to v1alpha1.Isolation) {
 	t.Helper()
 	id := v.w.Status.WorkspaceID
 	v.wants(t, to)
-	took := v.ready(t, v.w, 10*time.Minute)
+	began := time.Now()
+	if v.settles(t); v.w.Status.Isolation != to {
+		t.Fatal(v.w.Status.Conditions[0].Message)
+	}
+	v.ready(t, v.w, time.Minute)
+	took := time.Since(began)
 	v.mu.Lock()
 	t.Logf("moving %d notes and %d MB to %s took %v, and a write waited for at most %v",
 		v.w.Status.Usage.Notes, v.w.Status.Usage.Bytes>>20, to, took.Round(time.Second), v.longest.Round(time.Second))
@@ -271,12 +289,7 @@ func TestAMoveEndsWholeWhenItsPartsAreKilled(t *testing.T) {
 		v.wants(t, to)
 		v.becomes(t, v.w, 5*time.Minute, v1alpha1.ConditionReady, metav1.ConditionFalse, "MoveCopying")
 		kill(victim.namespace, victim.name)
-		eventually(t, 6*time.Minute, "the move ends", func(ctx context.Context) error {
-			if err := v.api.Get(ctx, ctrl.ObjectKeyFromObject(v.w), v.w); err != nil || v.w.Status.Move.IsRunning() {
-				return errors.Join(err, fmt.Errorf("%+v", v.w.Status.Conditions))
-			}
-			return nil
-		})
+		v.settles(t)
 		t.Logf("without %s, the move to %s ends in %s: %s", victim.name, to, v.w.Status.Isolation, v.w.Status.Conditions[0].Message)
 		v.wants(t, v.w.Status.Isolation)
 		v.ready(t, v.w, 2*time.Minute)

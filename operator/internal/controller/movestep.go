@@ -9,8 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	archivev1 "noteworks.dev/services/api/gen/archive/v1"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 
+	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/registry"
 	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/operator/internal/transfer"
@@ -68,16 +70,17 @@ func (r *Reconciler) closeIn(ctx context.Context, in *work, newID string) (err e
 }
 
 // setFrozen freezes or thaws the workspace with this id in one stack. Each service waits for the events that the other
-// has published, and may publish some itself, so a freeze asks each of them twice.
+// has published, and may publish some itself, so a freeze asks each of them twice. The check waits for them, too.
 func (r *Reconciler) setFrozen(ctx context.Context, w, in *work, id string, frozen bool) error {
-	task := r.StackOf(in.ws)
+	m, task := w.found.Move, r.StackOf(in.ws)
+	want := &archivev1.FreezeWorkspaceRequest{WorkspaceId: id, Frozen: frozen, DecidedAt: m.StepStartedAt.UnixMicro(), Settle: frozen || m.Step == v1alpha1.MoveChecking}
 	services := []registry.Stack{task.Note, task.User}
 	if frozen {
 		services = append(services, services...)
 	}
 	var failed error
 	for _, service := range services {
-		if err := r.Registry.Freeze(w.changing(ctx), service, id, frozen, w.found.Move.StepStartedAt.Time); err != nil {
+		if err := r.Registry.Freeze(w.changing(ctx), service, want); err != nil {
 			if failed = fmt.Errorf("%s: %w", service.URL, err); frozen {
 				break
 			}
@@ -96,7 +99,8 @@ func (r *Reconciler) checkMove(ctx context.Context, w *work) error {
 	if err := r.runMove(ctx, task); err != nil {
 		return err
 	}
-	return failIfRefused(r.setFrozen(ctx, w, w, w.found.WorkspaceID, false)) // it changes nothing, and shows that the operator could
+	// This changes nothing. It shows that the operator reaches both services, and waits for a backlog of events.
+	return failIfRefused(r.setFrozen(ctx, w, w, w.found.WorkspaceID, false))
 }
 
 // checkVolume compares the workspace with the volume of a new stack's PostgreSQL, which holds it once in its tables

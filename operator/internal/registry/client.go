@@ -104,8 +104,8 @@ func (c *Client) Forward(ctx context.Context, to Stack, id string, hosts []strin
 
 // Freeze stops or resumes a workspace's writes in the user or the note service. Of two calls, the one that was decided
 // later wins.
-func (c *Client) Freeze(ctx context.Context, to Stack, id string, frozen bool, decided time.Time) error {
-	_, err := call(ctx, c, to, freezeTimeout, service.FreezeWorkspace, &archivev1.FreezeWorkspaceRequest{WorkspaceId: id, Frozen: frozen, DecidedAt: decided.UnixMicro()})
+func (c *Client) Freeze(ctx context.Context, to Stack, want *archivev1.FreezeWorkspaceRequest) error {
+	_, err := call(ctx, c, to, freezeTimeout, service.FreezeWorkspace, want)
 	return err
 }
 

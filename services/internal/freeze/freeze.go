@@ -2,7 +2,7 @@
 // on each table refuses them, whichever process sends them. Each service's migration "freezes" has it.
 //
 // It guarantees:
-//   - When Set returns, every write that was acknowledged is committed, and its event is published.
+//   - When Settle returns for a frozen workspace, every write that was acknowledged is committed, and its event is published.
 //   - A decision that arrives after a later one changes nothing.
 //   - Reading goes on, and so do consumers of events and running jobs: they finish what was acknowledged.
 //
@@ -50,9 +50,11 @@ on conflict (workspace_id) do update set frozen = excluded.frozen, decided_at = 
 	if pg.IsForeignKeyViolation(err, "freezes_workspace") {
 		return errs.NotFound("workspace-not-found", "This workspace does not exist.")
 	}
-	if err != nil || !frozen {
-		return err
-	}
+	return err
+}
+
+// Settle waits for some seconds until the service has no events to process or to publish.
+func (s Switch) Settle(ctx context.Context, workspace string) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
 	var waitsFor error
@@ -63,12 +65,13 @@ on conflict (workspace_id) do update set frozen = excluded.frozen, decided_at = 
 	return nil
 }
 
-// settle fails while a transaction writes that began before. Then it waits for the events of the other
+// settle fails while a transaction writes that began before a freeze. Then it waits for the events of the other
 // service, and for its own. It only tries the lock: waiting for it would hold up groups of edits with other workspaces.
 func (s Switch) settle(ctx context.Context, workspace string) error {
-	err := s.DB.Tx(ctx, func(tx *gorm.DB) error {
+	err := s.DB.InWorkspace(ctx, workspace, func(tx *gorm.DB) error {
 		var free bool
-		if err := tx.Raw(`select pg_try_advisory_xact_lock(freeze_lock(?))`, workspace).Scan(&free).Error; err != nil || free {
+		if err := tx.Raw(`select case when exists (select from freezes where frozen) then pg_try_advisory_xact_lock(freeze_lock(?)) else true end`,
+			workspace).Scan(&free).Error; err != nil || free {
 			return err
 		}
 		return errBusy

@@ -109,6 +109,9 @@ func (s service) FreezeWorkspace(ctx context.Context, req *connect.Request[archi
 	if errs.KindOf(err) != errs.KindInvalid { // its id could be any text
 		s.administered(ctx, what, m.GetWorkspaceId(), err)
 	}
+	if err == nil && m.GetSettle() {
+		err = s.state.Freeze.Settle(ctx, m.GetWorkspaceId())
+	}
 	if err != nil {
 		return nil, err
 	}

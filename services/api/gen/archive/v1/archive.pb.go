@@ -227,7 +227,10 @@ type FreezeWorkspaceRequest struct {
 	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
 	Frozen      bool                   `protobuf:"varint,2,opt,name=frozen,proto3" json:"frozen,omitempty"`
 	// When the caller decided it, in microseconds since 1970. It orders calls that arrive late.
-	DecidedAt     int64 `protobuf:"varint,3,opt,name=decided_at,json=decidedAt,proto3" json:"decided_at,omitempty"`
+	DecidedAt int64 `protobuf:"varint,3,opt,name=decided_at,json=decidedAt,proto3" json:"decided_at,omitempty"`
+	// Then waits until the service has processed the events of the other one and published its own, and
+	// if frozen, until no transaction writes. UNAVAILABLE if that takes long.
+	Settle        bool `protobuf:"varint,4,opt,name=settle,proto3" json:"settle,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -281,6 +284,13 @@ func (x *FreezeWorkspaceRequest) GetDecidedAt() int64 {
 		return x.DecidedAt
 	}
 	return 0
+}
+
+func (x *FreezeWorkspaceRequest) GetSettle() bool {
+	if x != nil {
+		return x.Settle
+	}
+	return false
 }
 
 type FreezeWorkspaceResponse struct {
@@ -515,12 +525,13 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\x11identity_provider\x18\a \x01(\tR\x10identityProvider\"O\n" +
 	"\x14DumpWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x14\n" +
-	"\x05state\x18\x02 \x01(\bR\x05state\"r\n" +
+	"\x05state\x18\x02 \x01(\bR\x05state\"\x8a\x01\n" +
 	"\x16FreezeWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x16\n" +
 	"\x06frozen\x18\x02 \x01(\bR\x06frozen\x12\x1d\n" +
 	"\n" +
-	"decided_at\x18\x03 \x01(\x03R\tdecidedAt\"\x19\n" +
+	"decided_at\x18\x03 \x01(\x03R\tdecidedAt\x12\x16\n" +
+	"\x06settle\x18\x04 \x01(\bR\x06settle\"\x19\n" +
 	"\x17FreezeWorkspaceResponse\"m\n" +
 	"\x04Part\x12\x14\n" +
 	"\x05entry\x18\x01 \x01(\tR\x05entry\x12\x12\n" +

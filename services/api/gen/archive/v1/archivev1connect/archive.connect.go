@@ -60,9 +60,8 @@ type ArchiveServiceClient interface {
 	// when everything is written. It commits after the message with commit, and answers again. If the
 	// call ends earlier, nothing has changed. FAILED_PRECONDITION "workspace-not-empty".
 	LoadWorkspace(context.Context) *connect.BidiStreamForClient[v1.LoadWorkspaceRequest, v1.LoadWorkspaceResponse]
-	// Stops or resumes a workspace's writes in the database. After stopping them, it returns when the
-	// service has published its events and processed those of the other one; UNAVAILABLE if that takes
-	// long. FAILED_PRECONDITION "outdated-freeze" if a later decision has arrived first.
+	// Stops or resumes a workspace's writes in the database. FAILED_PRECONDITION "outdated-freeze" if a
+	// later decision has arrived first.
 	FreezeWorkspace(context.Context, *connect.Request[v1.FreezeWorkspaceRequest]) (*connect.Response[v1.FreezeWorkspaceResponse], error)
 }
 
@@ -145,9 +144,8 @@ type ArchiveServiceHandler interface {
 	// when everything is written. It commits after the message with commit, and answers again. If the
 	// call ends earlier, nothing has changed. FAILED_PRECONDITION "workspace-not-empty".
 	LoadWorkspace(context.Context, *connect.BidiStream[v1.LoadWorkspaceRequest, v1.LoadWorkspaceResponse]) error
-	// Stops or resumes a workspace's writes in the database. After stopping them, it returns when the
-	// service has published its events and processed those of the other one; UNAVAILABLE if that takes
-	// long. FAILED_PRECONDITION "outdated-freeze" if a later decision has arrived first.
+	// Stops or resumes a workspace's writes in the database. FAILED_PRECONDITION "outdated-freeze" if a
+	// later decision has arrived first.
 	FreezeWorkspace(context.Context, *connect.Request[v1.FreezeWorkspaceRequest]) (*connect.Response[v1.FreezeWorkspaceResponse], error)
 }
 
