@@ -21,6 +21,7 @@ type passkey struct {
 	key     *ecdsa.PrivateKey
 	id      []byte
 	counter uint32
+	backup  byte // flags
 }
 
 func newPasskey() *passkey {
@@ -43,7 +44,7 @@ func (d *passkey) answer(options, origin string) string {
 	client, _ := json.Marshal(map[string]string{"type": kind, "challenge": asked.Challenge, "origin": origin})
 	d.counter++
 	partyHash, clientHash := sha256.Sum256([]byte(party)), sha256.Sum256(client)
-	data := binary.BigEndian.AppendUint32(append(partyHash[:], flags), d.counter)
+	data := binary.BigEndian.AppendUint32(append(partyHash[:], flags|d.backup), d.counter)
 	response := map[string]string{"clientDataJSON": text(client)}
 	if asked.RP != nil {
 		point, _ := d.key.PublicKey.Bytes()
@@ -113,5 +114,15 @@ func TestAPasskeyOfAnotherHostIsNotOfferedAndStillProtects(t *testing.T) {
 	}
 	if offer := ann.offered(); offer.Passkey != "" || offer.Secret == "" {
 		t.Errorf("at an IP address she is offered %+v", offer)
+	}
+}
+
+func TestAPasskeyWorksAfterItWasSyncedToAnotherProgram(t *testing.T) {
+	t.Parallel()
+	ann := startWorld(t).signUp("Ann")
+	laptop := ann.addsPasskey()
+	const eligible, backedUp = 0x08, 0x10
+	for _, laptop.backup = range []byte{eligible | backedUp, 0, eligible} {
+		ann.proves("passkey", laptop.answer(ann.asked().Passkey, "http://localhost:8080")).Want(http.StatusOK)
 	}
 }

@@ -82,6 +82,11 @@ func (Passkeys) FinishAssertion(at factor.Site, p person.Person, have []factor.F
 	if err != nil {
 		return factor.Factor{}, err
 	}
+	// The library refuses a passkey whose flag "backup eligible" has changed. That happens when it is synced to
+	// another program, and no rule here depends on the flag.
+	for i := range c.credentials {
+		c.credentials[i].Flags.BackupEligible = parsed.Response.AuthenticatorData.Flags.HasBackupEligible()
+	}
 	valid, err := c.party.ValidateLogin(c, c.state, parsed)
 	if err != nil {
 		return factor.Factor{}, err
