@@ -98,10 +98,10 @@ func TestEntraProvisionsPeopleAndGroups(t *testing.T) {
 		t.Errorf("without members: %+v", got)
 	}
 
+	entra.change(scimUsers+"/"+bob.user.ID, `{"op":"Add","path":"externalId","value":"bob"}`, http.StatusOK)
 	requireTypes(t, w.since(func() {
 		entra.change(scimUsers+"/"+bob.user.ID, `{"op":"Replace","path":"active","value":"False"}`, http.StatusOK)
 	}), "user.v1.UserDeactivated user.v1.SessionsRevoked")
-	bob.get("/api/v1/me").Problem(http.StatusUnauthorized, "session-ended")
 	entra.send(http.MethodDelete, sales, "", http.StatusNoContent)
 	entra.change(sales, `{"op":"Replace","path":"displayName","value":"Gone"}`, http.StatusNotFound)
 }
@@ -238,5 +238,95 @@ func TestSCIMGivesNobodyTheAccountOfAPersonWithoutAnExternalID(t *testing.T) {
 	owner.post("/api/v1/users/"+lea.user.ID+"/reactivate", nil).Want(http.StatusNoContent) // it is Lea after all
 	if got := p.send(http.MethodPost, scimUsers, colleague, http.StatusCreated); got.ID != lea.user.ID {
 		t.Errorf("she is back as %+v", got)
+	}
+}
+
+func TestSCIMAdoptsAMemberWithAnotherUserNameAndDeactivatesThem(t *testing.T) {
+	t.Parallel()
+	idp := startProvider(t)
+	w := startWorld(t, idp.using())
+	owner, ann := w.owner("default"), w.browser("default").visit().mustSignIn(idp)
+	entra := w.provisioner(owner)
+	person := func(userName, email string) string {
+		return `{"userName":"` + userName + `","emails":[{"type":"work","value":"` + email + `"}]}`
+	}
+	if got := entra.send(http.MethodPost, scimUsers, person("alee@corp.example", "ann@example.org"), http.StatusCreated); got.ID != ann.user.ID {
+		t.Errorf("she is created as %+v", got)
+	}
+	entra.send(http.MethodPost, scimUsers, person("another@corp.example", "ann@example.org"), http.StatusConflict)
+	entra.send(http.MethodPost, scimUsers, person("boss", ownerEmail("default")), http.StatusCreated)
+	owner.get("/api/v1/me").Want(http.StatusOK)
+	ann.get("/api/v1/me").Want(http.StatusOK)
+	entra.change(scimUsers+"/"+entra.find(scimUsers, `userName eq "alee@corp.example"`)[0].ID, `{"op":"Replace","path":"active","value":"False"}`, http.StatusOK)
+	ann.get("/api/v1/me").Problem(http.StatusUnauthorized, "session-ended")
+
+	gone := w.signUp("Lea") // a new colleague may get her address
+	owner.post("/api/v1/users/"+gone.user.ID+"/deactivate", nil).Want(http.StatusNoContent)
+	entra.send(http.MethodPost, scimUsers, person("lray@corp.example", "lea@example.org"), http.StatusConflict)
+}
+
+func TestAdoptingTakesTheAccountFromWhoeverSignedUpWithTheAddress(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	p := w.provisioner(w.owner("default"))
+	for name, adopt := range map[string]func(at, body string){
+		"post":  func(_, body string) { p.send(http.MethodPost, scimUsers, body, http.StatusCreated) },
+		"put":   func(at, body string) { p.send(http.MethodPut, at, body, http.StatusOK) },
+		"patch": func(at, _ string) { p.change(at, `{"op":"add","path":"externalId","value":"1"}`, http.StatusOK) },
+	} {
+		stranger := w.signUp(name)
+		here, token := stranger.place().ID, stranger.createToken("write")
+		adopt(scimUsers+"/"+stranger.user.ID, `{"userName":"`+name+`","emails":[{"value":"`+name+`@example.org"}]}`)
+		stranger.get("/api/v1/me").Problem(http.StatusUnauthorized, "session-ended")
+		stranger.login(name+"@example.org", password).Problem(http.StatusUnauthorized, "wrong-credentials")
+		w.requireRefused(here, token.Token, "invalid-token")
+	}
+}
+
+func TestAdoptingSparesAMemberWhoHasSignedInAtTheProvider(t *testing.T) {
+	t.Parallel()
+	idp := startProvider(t)
+	w := startWorld(t, idp.using())
+	owner, ann := w.owner("default"), w.browser("default").visit().mustSignIn(idp)
+	ann.resets(owner.allowed(ann.browser), newPassword).Want(http.StatusOK)
+	w.provisioner(owner).send(http.MethodPost, scimUsers, `{"userName":"alee","emails":[{"value":"ann@example.org"}]}`, http.StatusCreated)
+	ann.get("/api/v1/me").Want(http.StatusOK)
+	ann.login("ann@example.org", newPassword).Want(http.StatusOK)
+}
+
+func TestAnAddressFollowsTheUserNameOnlyWithoutEmails(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	p := w.provisioner(w.owner("default"))
+	const deleted = "283405f5083a4f1b9c0e5d6a7b8c9d0e"
+	for _, c := range []struct{ created, userName, want string }{
+		{`{"userName":"ann@example.org","emails":[{"type":"work","value":"ann@example.org"}]}`, "alee@example.org", "ann@example.org"},
+		{`{"userName":"bob@example.org","emails":[{"type":"work","value":"bob@example.org"}]}`, deleted + "bob@example.org", "bob@example.org"},
+		{`{"userName":"cem@example.org"}`, deleted + "cem@example.org", "cem@example.org"},
+		{`{"userName":"dan@example.org"}`, "daniel@example.org", "daniel@example.org"},
+	} {
+		at := scimUsers + "/" + p.send(http.MethodPost, scimUsers, c.created, http.StatusCreated).ID
+		if got := p.change(at, `{"op":"Replace","path":"userName","value":"`+c.userName+`"}`, http.StatusOK); got.Emails[0].Value != c.want {
+			t.Errorf("%s became %+v", c.created, got)
+		}
+	}
+}
+
+func TestSCIMTakesAnyNameAndKnowsNoManagers(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	p := w.provisioner(w.owner("default"))
+	ann := p.send(http.MethodPost, scimUsers, `{"userName":"ann@example.org","displayName":"\u200eAnn\tLee"}`, http.StatusCreated)
+	if ann.DisplayName != "Ann Lee" || len(p.find(scimUsers, `id eq "`+ann.ID+`" and manager eq "`+ann.ID+`"`)) > 0 {
+		t.Errorf("she is %+v, or has a manager", ann)
+	}
+	long := strings.Repeat("é", 300)
+	got := p.change(scimUsers+"/"+ann.ID, `{"op":"replace","value":{"displayName":"`+long+`","name.givenName":"`+long+`","active":false}}`, http.StatusOK)
+	if got.Active || got.DisplayName != strings.Repeat("é", 100) {
+		t.Errorf("she is %+v", got)
+	}
+	p.send(http.MethodPost, scimGroups, `{"displayName":"`+long+`"}`, http.StatusCreated)
+	if len(p.find(scimGroups, `displayName eq "`+long+`"`)) != 1 {
+		t.Error("a group is not found by the name that it was given")
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -26,8 +27,8 @@ type Spec struct {
 var errOwnerProvisioned = errs.Conflict("owner-stays",
 	"SCIM cannot deactivate or delete the workspace's owner, or change their address. Hand the workspace over first.")
 
-// Provision creates a member, who is active unless spec says otherwise. If SCIM had deleted the same
-// person, it lists them again.
+// Provision creates a member, who is active unless spec says otherwise. It adopts a member with that
+// address whom SCIM has never written. If SCIM had deleted the same person, it lists them again.
 func (s Accounts) Provision(ctx context.Context, by person.Actor, spec Spec) (p person.Person, err error) {
 	if err := by.Require(person.Provision); err != nil {
 		return p, err
@@ -52,19 +53,20 @@ func (s Accounts) Provision(ctx context.Context, by person.Actor, spec Spec) (p 
 		if err != nil {
 			return nil, err
 		}
-		p, events, err = change.Update(tx, p.ID, func(p *person.Person) ([]change.Event, error) { return spec.apply(p, limit) })
+		p, events, err = change.Update(tx, p.ID, func(p *person.Person) ([]change.Event, error) { return spec.apply(tx, p, limit) })
 		return append(joined, events...), err
 	})
 	return p, err
 }
 
-// requireSame returns an error unless spec is about p, whom SCIM has deleted. An address is no proof,
-// because a new colleague may get it. Without an external id, somebody has to reactivate p first.
+// requireSame returns an error unless spec is about p: an active member whom SCIM has never written, or
+// somebody whom it has deleted. For those who are gone, an address is no proof, because a new colleague may
+// get it. Without an external id, somebody has to reactivate p first.
 func (spec Spec) requireSame(p person.Person) error {
 	switch was := p.Provisioned; {
 	case p.Guest:
 		return errs.Conflict("email-taken", "A guest has this e-mail address. Delete them on the page People first.")
-	case !was.Unlisted:
+	case was.UserName != "" && !was.Unlisted:
 		return person.ErrEmailTaken
 	case was.ExternalID == "" && !p.Active:
 		return errs.Conflict("email-taken", "Somebody who has left has this e-mail address. On the page People, reactivate them if this is the same person, or else delete them.")
@@ -82,7 +84,7 @@ func (s Accounts) Reprovision(ctx context.Context, by person.Actor, id person.ID
 			if err := cmp.Or(by.Require(person.Provision), p.RequireListed(), err); err != nil {
 				return nil, err
 			}
-			return spec.apply(p, limit)
+			return spec.apply(tx, p, limit)
 		})
 		return events, err
 	})
@@ -91,13 +93,17 @@ func (s Accounts) Reprovision(ctx context.Context, by person.Actor, id person.ID
 
 // apply is the one way in which SCIM reactivates. Providers say "active" with every change, so that
 // never undoes a decision of the owner or an administrator.
-func (spec Spec) apply(p *person.Person, limit person.MemberLimit) ([]change.Event, error) {
+func (spec Spec) apply(tx *gorm.DB, p *person.Person, limit person.MemberLimit) ([]change.Event, error) {
 	deactivates := spec.Active != nil && !*spec.Active
 	if p.Role == person.Owner && (spec.Email != p.Email || deactivates) {
 		return nil, errOwnerProvisioned
 	}
+	events, err := adopt(tx, p)
+	if err != nil {
+		return nil, err
+	}
 	p.Provisioned = spec.Provisioned
-	events := append(setEmail(p, spec.Email, mail.Post{}), rename(p, spec.Name)...)
+	events = slices.Concat(events, setEmail(p, spec.Email, mail.Post{}), rename(p, spec.Name))
 	switch {
 	case deactivates:
 		return append(events, deactivate(p)...), nil
@@ -106,4 +112,17 @@ func (spec Spec) apply(p *person.Person, limit person.MemberLimit) ([]change.Eve
 	}
 	back, err := reactivate(p, limit)
 	return append(events, back...), err
+}
+
+// adopt treats SCIM's first write of a person like their first sign-in at the provider, unless that has
+// happened. Otherwise the provider's groups would go to whoever has signed up with the address.
+func adopt(tx *gorm.DB, p *person.Person) ([]change.Event, error) {
+	if p.Provisioned.UserName != "" {
+		return nil, nil
+	}
+	var accounts int64
+	if err := tx.Table("identities").Where("person_id = ? and link_hash = ''", p.ID).Count(&accounts).Error; err != nil || accounts > 0 {
+		return nil, err
+	}
+	return change.Reclaim(p), nil
 }

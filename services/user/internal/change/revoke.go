@@ -97,6 +97,17 @@ func naming(note string) credential {
 	}
 }
 
+// Reclaim removes the password of a locked person for whose address a provider vouches, because somebody else
+// may have signed up with it. Its event revokes all their credentials. The owner's address and first password
+// come from the administrator, so they stay.
+func Reclaim(p *person.Person) []Event {
+	if p.Password == "" || p.Role == person.Owner {
+		return nil
+	}
+	p.Password = ""
+	return []Event{AccountReclaimed{Person: *p}}
+}
+
 // RevokeTokens deletes the API tokens that a condition selects, and returns their events.
 func RevokeTokens(where *gorm.DB, by person.ID) ([]Event, error) {
 	return deleteFrom(where, "api_tokens", func(r row) Event { return TokenRevoked{Token: r.ID, Person: r.PersonID, By: by} })

@@ -28,6 +28,22 @@ func ParseName(s string) (Name, error) {
 	return Name(s), nil
 }
 
+// FitName makes a name of s, for a source that cannot correct it: it cuts s, and leaves out what
+// ParseName rejects. It returns "" if nothing is left.
+func FitName(s string) Name {
+	letters := []rune(strings.TrimSpace(strings.Map(func(r rune) rune {
+		switch {
+		case !notInName(r):
+			return r
+		case unicode.IsSpace(r):
+			return ' '
+		}
+		return -1
+	}, s)))
+	name, _ := ParseName(string(letters[:min(len(letters), maxName)]))
+	return name
+}
+
 // SortKey returns the key for sorting by name, which ignores case. People with the same key are
 // sorted by id.
 func SortKey(n Name) string { return strings.ToLower(string(n)) }

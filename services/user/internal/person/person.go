@@ -63,6 +63,8 @@ type NextEmail struct {
 // Provisioned is what an identity provider has said about a person by SCIM. Without a UserName, it has said nothing.
 type Provisioned struct {
 	UserName, ExternalID, GivenName, FamilyName string
+	// HasEmails means that it has sent their address as such, and not only as their user name.
+	HasEmails bool
 	// Unlisted means that it has deleted them.
 	Unlisted bool
 }

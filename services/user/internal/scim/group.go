@@ -62,7 +62,8 @@ func (s *Service) matchingGroups(ctx context.Context, r request, conditions []Co
 	return slices.DeleteFunc(all, func(g group.Summary) bool {
 		return slices.ContainsFunc(conditions, func(c Condition) bool {
 			return !map[string]bool{
-				"displayname": strings.EqualFold(string(g.Name), c.Value), "externalid": g.ExternalID == c.Value, "id": string(g.ID) == c.Value, "members": g.Member,
+				"displayname": strings.EqualFold(string(g.Name), string(person.FitName(c.Value))),
+				"externalid":  g.ExternalID == c.Value, "id": string(g.ID) == c.Value, "members": g.Member,
 			}[c.Attribute]
 		})
 	}), err
@@ -116,7 +117,7 @@ func changeOf(g group.Group, whole bool, operations []operation) (c group.Change
 	for _, o := range operations {
 		switch o.path {
 		case "displayname":
-			name, err = o.text()
+			name, err = o.name()
 		case "externalid":
 			external, err = o.text()
 		case "members":

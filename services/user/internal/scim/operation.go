@@ -14,6 +14,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
+	"noteworks.dev/services/user/internal/person"
 )
 
 const add, replace, remove = "add", "replace", "remove"
@@ -113,6 +114,15 @@ func (o operation) text() (string, error) {
 		return "", errs.Invalid("invalid-value", "%s should be a text of at most %d characters.", o.path, maxText)
 	}
 	return strings.TrimSpace(text), nil
+}
+
+// name is text for the name of a person or a group. It cuts a long one, because the request may also
+// deactivate somebody.
+func (o operation) name() (string, error) {
+	if text, is := o.value.(string); is {
+		o.value = string(person.FitName(text))
+	}
+	return o.text()
 }
 
 // items returns the objects of a list. One alone is a list, too.

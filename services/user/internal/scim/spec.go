@@ -2,6 +2,7 @@ package scim
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -33,35 +34,48 @@ func specOf(p person.Person, whole bool, operations []operation) (_ account.Spec
 	if d.UserName == "" {
 		return d.Spec, errs.Invalid("invalid-value", "userName is missing.")
 	}
+	d.HasEmails = was.HasEmails || d.address != ""
 	address := string(p.Email)
-	if _, err := person.ParseEmail(d.UserName); address == "" || err == nil && strings.EqualFold(address, was.UserName) {
-		address = d.UserName // it was that before, too
+	if address == "" || !d.HasEmails && strings.EqualFold(address, was.UserName) && isNewAddress(d.UserName, was.UserName) {
+		address = d.UserName
 	}
 	if d.Email, err = person.ParseEmail(cmp.Or(d.address, address)); err != nil {
 		return d.Spec, errs.Invalid("invalid-email", "emails, or else userName, should have an e-mail address.")
 	}
-	name := string(p.Name)
+	name := p.Name
 	if whole || name == fullName(was) || fullName(was) == "" {
 		name = cmp.Or(fullName(d.Provisioned), name)
 	}
 	local, _, _ := strings.Cut(string(d.Email), "@")
-	d.Name, err = person.ParseName(cmp.Or(d.displayName, d.formatted, name, local))
-	return d.Spec, err
+	d.Name = cmp.Or(person.FitName(d.displayName), person.FitName(d.formatted), name, person.FitName(local))
+	return d.Spec, nil
 }
 
-func fullName(p person.Provisioned) string {
-	return strings.TrimSpace(p.GivenName + " " + p.FamilyName)
+// deletedPrefix is what Entra puts before the user name of a deleted person.
+var deletedPrefix = regexp.MustCompile(`^[0-9a-fA-F]{32}`)
+
+// isNewAddress reports whether a user name that replaces an address is the person's new address.
+func isNewAddress(userName, was string) bool {
+	_, err := person.ParseEmail(userName)
+	return err == nil && !strings.EqualFold(deletedPrefix.ReplaceAllString(userName, ""), was)
+}
+
+func fullName(p person.Provisioned) person.Name {
+	return person.FitName(p.GivenName + " " + p.FamilyName)
 }
 
 func (d *desired) take(o operation) (err error) {
 	if into := map[string]*string{
-		"username": &d.UserName, "externalid": &d.ExternalID, "displayname": &d.displayName,
-		"name.formatted": &d.formatted, "name.givenname": &d.GivenName, "name.familyname": &d.FamilyName,
+		"displayname": &d.displayName, "name.formatted": &d.formatted, "name.givenname": &d.GivenName, "name.familyname": &d.FamilyName,
 	}[o.path]; into != nil {
-		*into, err = o.text()
+		*into, err = o.name()
 		return err
 	}
 	switch o.path {
+	case "username":
+		d.UserName, err = o.text()
+	case "externalid":
+		d.ExternalID, err = o.text()
 	case "name":
 		return d.takeName(o)
 	case "emails":

@@ -26,6 +26,7 @@ func (s *Service) listUsers(ctx context.Context, r request) (object, error) {
 	filters := map[string]string{
 		"username": "lower(coalesce(nullif(user_name, ''), email)) = lower(?)", "emails": "email = lower(?)", "displayname": "lower(name) = lower(?)",
 		"externalid": "nullif(external_id, '') = ?", "id": "id::text = ?",
+		"manager": "?::text is null", // nobody has one, but Entra asks before it sets one
 	}
 	q, err := r.query(slices.Sorted(maps.Keys(filters))...)
 	if err != nil {

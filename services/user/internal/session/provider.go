@@ -115,24 +115,12 @@ func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by iden
 	case !linked && passwords && p.Password != "":
 		return SignedIn{}, s.offerLink(ctx, p, by.ID)
 	case !linked:
-		if p, err = s.reclaim(ctx, p); err != nil {
+		p, err = change.DoPerson(ctx, s.DB, in, p.ID, func(p *person.Person) ([]change.Event, error) { return change.Reclaim(p), nil })
+		if err != nil {
 			return SignedIn{}, err
 		}
 	}
 	return s.open(ctx, postgres.NewID[ID](), p, from, &by, unchanged(p.Password))
-}
-
-// reclaim revokes the password and all credentials of a person who has proved only their address:
-// somebody else may have signed up with it. The owner's address and first password come from the
-// administrator, so they stay.
-func (s *Sessions) reclaim(ctx context.Context, p person.Person) (person.Person, error) {
-	if p.Password == "" || p.Role == person.Owner {
-		return p, nil
-	}
-	return change.DoPerson(ctx, s.DB, p.Workspace, p.ID, func(p *person.Person) ([]change.Event, error) {
-		p.Password = ""
-		return []change.Event{change.AccountReclaimed{Person: *p}}, nil
-	})
 }
 
 // offerLink returns a LinkError.
