@@ -50,6 +50,10 @@ paths:
           in: query
           description: Only this note and those below it.
           schema: { type: string }
+        - name: linksTo
+          in: query
+          description: In place of `q`, only notes whose text links to this note (id). A page may be shorter than `limit` and still have a next one.
+          schema: { type: string }
         - name: forGroup
           in: query
           description: Only notes in which a group or everybody has a role; with false, only the others.
@@ -1082,7 +1086,7 @@ components:
         noteId: { type: string, description: Only this note and those below it. }
     Webhook:
       type: object
-      required: [id, url, format, events, failing, createdAt]
+      required: [id, url, format, events, failing, switchedOff, createdAt]
       properties:
         id: { type: string }
         url: { type: string }
@@ -1091,6 +1095,7 @@ components:
         noteId: { type: string }
         noteTitle: { type: string, description: Missing if one no longer sees the note. }
         failing: { type: boolean, description: The latest delivery has failed. }
+        switchedOff: { type: boolean, description: The receiver has answered 410. Sending a delivery again switches it on. }
         createdAt: { type: string, format: date-time }
         secret: { type: string, description: "For verifying signatures, as Standard Webhooks says. Only in the answer that creates it." }
     WebhookList:

@@ -36,6 +36,7 @@ type receiver struct {
 	noterest.Webhook
 	of     *person
 	status atomic.Int32
+	after  atomic.Value // the header Retry-After
 	hold   sync.RWMutex // answers wait while it is locked
 
 	mu  sync.Mutex
@@ -45,6 +46,7 @@ type receiver struct {
 type received struct {
 	header http.Header
 	body   []byte
+	at     time.Time
 	Type   string
 	Data   struct {
 		Title, URL, ActorName string
@@ -59,7 +61,7 @@ func (p *person) subscribes(changes map[string]any) *receiver {
 	r := &receiver{of: p}
 	r.status.Store(http.StatusNoContent)
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
-		one := received{header: req.Header}
+		one := received{header: req.Header, at: time.Now()}
 		one.body, _ = io.ReadAll(req.Body)
 		json.Unmarshal(one.body, &one)
 		status := int(r.status.Load())
@@ -68,6 +70,9 @@ func (p *person) subscribes(changes map[string]any) *receiver {
 		r.mu.Unlock()
 		r.hold.RLock()
 		defer r.hold.RUnlock()
+		if after, is := r.after.Load().(string); is {
+			w.Header().Set("Retry-After", after)
+		}
 		w.WriteHeader(status)
 	}))
 	p.t.Cleanup(s.Close)
@@ -185,7 +190,7 @@ func TestADeliveryIsTriedForADayAndCanBeSentAgain(t *testing.T) {
 	w := startWorld(t, reachingLoopback)
 	ann, began := w.person("Ann"), w.clock.Now()
 	r := ann.subscribes(nil)
-	r.status.Store(http.StatusServiceUnavailable)
+	r.status.Store(http.StatusInternalServerError)
 	ann.writes("Plan", "")
 	d := r.logged(1)
 	for d.NextAttemptAt != nil {
@@ -193,7 +198,7 @@ func TestADeliveryIsTriedForADayAndCanBeSentAgain(t *testing.T) {
 		ann.renews()
 		d = r.logged(d.Attempts + 1)
 	}
-	if took := w.clock.Now().Sub(began); took < 24*time.Hour || took > 26*time.Hour || d.Status != http.StatusServiceUnavailable {
+	if took := w.clock.Now().Sub(began); took < 24*time.Hour || took > 26*time.Hour || d.Status != http.StatusInternalServerError {
 		t.Errorf("given up after %v: %+v", took, d)
 	}
 	if list := read[noterest.WebhookList](ann.do(http.MethodGet, webhooksAt, nil)); !list.Items[0].Failing || list.Items[0].Secret != nil {

@@ -70,7 +70,9 @@ func (a *API) SendAgain(ctx context.Context, r noterest.SendAgainRequestObject) 
 }
 
 func webhookJSON(h webhook.Webhook) noterest.Webhook {
-	shown := noterest.Webhook{Id: h.ID, Url: h.URL, Format: h.Format, Events: h.Events, NoteTitle: h.Title, CreatedAt: h.CreatedAt.UTC(), Failing: h.Failing}
+	shown := noterest.Webhook{
+		Id: h.ID, Url: h.URL, Format: h.Format, Events: h.Events, NoteTitle: h.Title, CreatedAt: h.CreatedAt.UTC(), Failing: h.Failing, SwitchedOff: h.SwitchedOff,
+	}
 	if h.Note != "" {
 		shown.NoteId = new(string(h.Note))
 	}

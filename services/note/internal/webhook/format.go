@@ -24,6 +24,8 @@ type message struct {
 		ActorID     string           `json:"actorId,omitempty"`
 		ActorName   string           `json:"actorName,omitempty"`
 	} `json:"data"`
+	// summary is set if the message to a chat stands for several deliveries. Data is that of the first.
+	summary string
 }
 
 // bodyFor returns the function that writes a format; nil for an unknown one. In a chat, titles and names
@@ -34,10 +36,19 @@ func bodyFor(format string) func(message) any {
 	}[format]
 }
 
+func isChat(format string) bool { return format != "json" }
+
 // lead returns the words before the title: "Ann changed ".
 func (m message) lead() string {
-	did := map[string]string{Created: "created", Changed: "changed", Commented: "commented on", Moved: "moved", Trashed: "trashed"}[m.Type]
-	return cmp.Or(m.Data.ActorName, "Somebody") + " " + did + " "
+	who := cmp.Or(m.Data.ActorName, "Somebody")
+	if m.summary != "" {
+		return who + " " + m.summary + ", starting with "
+	}
+	return who + " " + verbFor(m.Type) + " "
+}
+
+func verbFor(event string) string {
+	return map[string]string{Created: "created", Changed: "changed", Commented: "commented on", Moved: "moved", Trashed: "trashed"}[event]
 }
 
 func (m message) title() string { return cmp.Or(m.Data.Title, "Untitled") }

@@ -41,12 +41,13 @@ func (w Webhooks) Log(ctx context.Context, actor note.Actor, hook string) ([]Del
 		return postgres.Rows(tx, func(s postgres.Scanner) (d Delivery, err error) {
 			return d, s.Scan(&d.ID, &d.Event, &d.Note, &d.Title, &d.At, &d.Attempts, &d.DueAt, &d.Status, &d.Failure)
 		}, `-- SELECT webhook_deliveries
-select d.id, d.event, d.note_id, `+titleFor("d.note_id")+`, d.at, d.attempts, d.due_at, d.status, d.failure
+select d.id, d.event, d.note_id, `+titleFor("d.note_id")+`, d.at, d.attempts,
+	case when d.due_at < h.paused_until then h.paused_until else d.due_at end, d.status, d.failure
 from (select * from webhook_deliveries where webhook_id = $1 order by at desc limit $2) d join webhooks h on h.id = d.webhook_id order by d.at desc`, hook, shownLog)
 	})
 }
 
-// SendAgain makes a delivery due now, with the same id.
+// SendAgain makes a delivery due now, with the same id, and switches its webhook on.
 func (w Webhooks) SendAgain(ctx context.Context, actor note.Actor, hook, delivery string) error {
 	if w.Disabled {
 		return errDisabled()
@@ -59,6 +60,9 @@ func (w Webhooks) SendAgain(ctx context.Context, actor note.Actor, hook, deliver
 		found, err := postgres.Exec(tx, `update webhook_deliveries set due_at = $3 where webhook_id = $1 and id = $2`, hook, delivery, now)
 		if err != nil || found == 0 {
 			return cmp.Or(err, ErrNotFound())
+		}
+		if _, err := postgres.Exec(tx, `update webhooks set switched_off = false where id = $1`, hook); err != nil {
+			return err
 		}
 		return w.wake(tx, hook, now)
 	})

@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"os"
 	"strconv"
+	"time"
 
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
@@ -29,6 +30,8 @@ type outcome struct {
 	status int
 	// failure is empty, "status", "private-address", "certificate", "timeout" or "unreachable".
 	failure string
+	// retryAfter is the pause that the receiver asks for; not positive without one.
+	retryAfter time.Duration
 }
 
 // post makes one attempt, in a span of the change's trace. The span names only the host, because the rest of
@@ -68,9 +71,19 @@ func (s Sender) post(ctx context.Context, d *due) (got outcome) {
 	_, _ = io.CopyN(io.Discard, res.Body, 4<<10) // to use the connection again
 	span.SetAttributes(attribute.Int("http.response.status_code", res.StatusCode))
 	if res.StatusCode/100 != 2 {
-		return outcome{res.StatusCode, "status"}
+		return outcome{res.StatusCode, "status", retryAfter(res.Header, s.DB.Now())}
 	}
 	return outcome{status: res.StatusCode}
+}
+
+// retryAfter reads the header of this name, which has seconds or a date.
+func retryAfter(h http.Header, now time.Time) time.Duration {
+	value := h.Get("Retry-After")
+	if date, err := http.ParseTime(value); err == nil {
+		return date.Sub(now)
+	}
+	seconds, _ := strconv.ParseInt(value, 10, 32) // 0 if it is no number, and the limit if it is too large
+	return time.Duration(seconds) * time.Second
 }
 
 // sign adds the headers of https://www.standardwebhooks.com.

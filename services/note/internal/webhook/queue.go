@@ -58,21 +58,23 @@ func (w Webhooks) Add(tx *gorm.DB, all []Event) error {
 	return nil
 }
 
-func lockWanting(tx *gorm.DB, h Event) ([]string, error) {
+type subscriber struct{ id, format string }
+
+func lockWanting(tx *gorm.DB, h Event) ([]subscriber, error) {
 	path, err := access.ReadPath(tx, h.Note)
 	if err != nil {
 		return nil, err
 	}
-	return postgres.Rows(tx, postgres.Value[string], `-- LOCK webhooks
-select h.id from webhooks h
-where h.events @> to_jsonb($2::text) and h.created_at <= $3
+	return postgres.Rows(tx, func(row postgres.Scanner) (s subscriber, err error) { return s, row.Scan(&s.id, &s.format) }, `-- LOCK webhooks
+select h.id, h.format from webhooks h
+where not h.switched_off and h.events @> to_jsonb($2::text) and h.created_at <= $3
 	and (h.note_id is null or h.note_id = any($4::uuid[]) and `+access.Sees("h.note_id", "h.person_id")+`) and `+access.Sees("$1", "h.person_id")+`
 order by h.id for no key update of h`, h.Note, h.Type, h.At, access.IDs(path))
 }
 
 // add adds a delivery to a locked webhook. A change replaces an earlier one that still waits for the pause.
-func (w Webhooks) add(tx *gorm.DB, hook string, h Event) error {
-	due := w.DB.Now()
+func (w Webhooks) add(tx *gorm.DB, to subscriber, h Event) error {
+	hook, due := to.id, w.DB.Now()
 	if h.Type == Changed {
 		const changes = `webhook_deliveries where webhook_id = $1 and note_id = $2 and event = '` + Changed + `'`
 		if _, known, err := postgres.Row(tx, postgres.Value[bool], `select true from `+changes+` and version >= $3 limit 1`, hook, h.Note, h.Version); err != nil || known {
@@ -82,6 +84,8 @@ func (w Webhooks) add(tx *gorm.DB, hook string, h Event) error {
 			return err
 		}
 		due = due.Add(pause)
+	} else if isChat(to.format) {
+		due = due.Add(chatDelay)
 	}
 	cause := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(trace.ContextWithSpanContext(context.Background(), h.Span), cause)

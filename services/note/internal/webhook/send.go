@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"log/slog"
 	"net/http"
+	"strconv"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -22,6 +23,11 @@ const (
 	Timeout = 10 * time.Second
 	// AtOnce is the number of receivers to which one replica sends at the same time. Waiting costs only a socket.
 	AtOnce = 500
+
+	// minPause and maxPause limit the pause for a receiver that is busy and does not say for how long.
+	minPause, maxPause = 5 * time.Second, time.Hour
+	// tryFor is how long a delivery waits for a busy receiver.
+	tryFor = 24 * time.Hour
 )
 
 // retries returns the pauses after failed attempts. Together they are a little over a day.
@@ -57,6 +63,8 @@ type due struct {
 	id, hook, format, origin, traceparent string
 	target                                []byte // encrypted
 	attempts                              int
+	// at is the earliest time to send it.
+	at time.Time
 	// allowed means that the person is active and sees the note, which is still in the webhook's subtree.
 	allowed bool
 }
@@ -64,63 +72,127 @@ type due struct {
 // Send runs the job.
 func (s Sender) Send(ctx context.Context, in note.WorkspaceID, j Send) error {
 	return job.Repeat(ctx, func() (more bool, err error) {
-		d, err := postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (*due, error) { return s.next(tx, j) })
-		if err != nil || d == nil {
-			return false, err
+		var all []due
+		err = s.DB.In(ctx, in, func(tx *gorm.DB) (err error) {
+			all, more, err = s.next(tx, j)
+			return err
+		})
+		if err != nil || len(all) == 0 {
+			return more, err
 		}
-		if !d.allowed || s.Disabled {
-			return true, s.DB.In(ctx, in, func(tx *gorm.DB) error {
-				_, err := postgres.Exec(tx, `delete from webhook_deliveries where webhook_id = $1 and id = $2`, j.Webhook, d.id)
-				return err
-			})
+		first := &all[0]
+		if first.Data.WorkspaceID = in; len(all) > 1 {
+			first.summary = summaryOf(all)
 		}
-		d.Data.WorkspaceID = in
-		got := s.post(ctx, d)
+		got := s.post(ctx, first)
 		if ctx.Err() != nil { // the service stops, which is not the receiver's failure
 			return false, ctx.Err()
 		}
-		return true, s.DB.In(ctx, in, func(tx *gorm.DB) error { return s.record(tx, j.Webhook, d, got) })
+		return true, s.DB.In(ctx, in, func(tx *gorm.DB) error { return s.record(tx, all, got) })
 	})
 }
 
-// next returns the delivery that is due first. If none is, it leaves the rest to a later job, and returns nil.
-func (s Sender) next(tx *gorm.DB, j Send) (*due, error) {
+// next returns the deliveries of the next request, if any. more is false if nothing is due; the rest is then
+// left to a later job.
+func (s Sender) next(tx *gorm.DB, j Send) (all []due, more bool, _ error) {
 	if own, err := postgres.Exec(tx, `update webhooks set wake_at = '-infinity' where id = $1 and run = $2`, j.Webhook, j.Run); err != nil || own == 0 {
-		return nil, err
+		return nil, false, err
 	}
-	var at time.Time
-	d, waits, err := postgres.Row(tx, func(row postgres.Scanner) (d due, err error) {
+	all, err := waiting(tx, `webhook_id = $1 and due_at is not null`, 1, j.Webhook)
+	if err != nil {
+		return nil, false, err
+	}
+	if len(all) == 0 || all[0].at.After(s.DB.Now()) {
+		if _, err := postgres.Exec(tx, `update webhooks set run = null, wake_at = null where id = $1`, j.Webhook); err != nil || len(all) == 0 {
+			return nil, false, err
+		}
+		return nil, false, s.wake(tx, j.Webhook, all[0].at)
+	}
+	if isChat(all[0].format) {
+		if all, err = s.gather(tx, all[0]); err != nil {
+			return nil, false, err
+		}
+	}
+	all, err = s.dropForbidden(tx, j.Webhook, all)
+	return all, true, err
+}
+
+// waiting returns the deliveries that a condition selects, the one that is due first at the beginning.
+func waiting(tx *gorm.DB, condition string, limit int, args ...any) ([]due, error) {
+	return postgres.Rows(tx, func(row postgres.Scanner) (d due, err error) {
 		about := &d.Data
-		return d, row.Scan(&at, &d.id, &d.Type, &d.Timestamp, &d.traceparent, &d.attempts, &d.hook, &d.format, &d.origin, &d.target,
+		return d, row.Scan(&d.at, &d.id, &d.Type, &d.Timestamp, &d.traceparent, &d.attempts, &d.hook, &d.format, &d.origin, &d.target,
 			&about.NoteID, &about.Title, &about.Version, &about.ThreadID, &about.CommentID, &about.ActorID, &about.ActorName, &d.allowed)
 	}, `-- SELECT webhook_deliveries
-select d.due_at, d.id, d.event, d.at, d.traceparent, d.attempts, h.id, h.format, h.origin, `+storedTarget+`,
+select greatest(d.due_at, h.paused_until), d.id, d.event, d.at, d.traceparent, d.attempts, h.id, h.format, h.origin, `+storedTarget+`,
 	d.note_id, coalesce(n.title, ''), d.version, coalesce(d.thread_id::text, ''), coalesce(d.comment_id::text, ''), coalesce(d.actor_id::text, ''), `+directory.Name("d.actor_id")+`,
 	n.id is not null and exists (select from people p where p.id = h.person_id and p.active) and `+access.Sees("d.note_id", "h.person_id")+`
 		and (d.event = '`+Trashed+`' or `+access.Shown("d.note_id", "h.person_id")+`)
 		and (h.note_id is null or `+access.Within("d.note_id", "h.note_id")+` and `+access.Sees("h.note_id", "h.person_id")+`)
-from (select * from webhook_deliveries where webhook_id = $1 and due_at is not null order by due_at, at limit 1) d
-	join webhooks h on h.id = d.webhook_id left join notes n on n.id = d.note_id`, j.Webhook)
-	if err != nil {
-		return nil, err
-	}
-	if waits && !at.After(s.DB.Now()) {
-		return &d, nil
-	}
-	if _, err := postgres.Exec(tx, `update webhooks set run = null, wake_at = null where id = $1`, j.Webhook); err != nil || !waits {
-		return nil, err
-	}
-	return nil, s.wake(tx, j.Webhook, at)
+from (select * from webhook_deliveries where `+condition+` order by due_at, at limit `+strconv.Itoa(limit)+`) d
+	join webhooks h on h.id = d.webhook_id left join notes n on n.id = d.note_id
+order by d.due_at, d.at`, args...)
 }
 
-// record saves how an attempt ended, and when the next one is. With 410, a receiver asks for none.
-func (s Sender) record(tx *gorm.DB, hook string, d *due, got outcome) error {
-	now, again := s.DB.Now(), sql.NullTime{}
-	if pauses := retries(); got.failure != "" && got.status != http.StatusGone && d.attempts < len(pauses) {
+// dropForbidden deletes the deliveries that must not be sent, and returns the others.
+func (s Sender) dropForbidden(tx *gorm.DB, hook string, all []due) (allowed []due, err error) {
+	var forbidden []due
+	for _, d := range all {
+		if d.allowed && !s.Disabled {
+			allowed = append(allowed, d)
+		} else {
+			forbidden = append(forbidden, d)
+		}
+	}
+	if len(forbidden) > 0 {
+		_, err = postgres.Exec(tx, `delete from webhook_deliveries where webhook_id = $1 and id = any($2::uuid[])`, hook, idsOf(forbidden))
+	}
+	return allowed, err
+}
+
+func idsOf(all []due) []string {
+	ids := make([]string, len(all))
+	for i, d := range all {
+		ids[i] = d.id
+	}
+	return ids
+}
+
+// record saves how a request ended, and when the next one is. A busy receiver pauses the whole webhook; its
+// deliveries keep their order and their attempts. With 410, a receiver switches the webhook off.
+func (s Sender) record(tx *gorm.DB, all []due, got outcome) error {
+	now, d := s.DB.Now(), all[0]
+	rest, waited := time.Duration(0), now.Sub(d.Timestamp)
+	if isChat(d.format) {
+		rest = chatInterval
+	}
+	busy, gone := got.status == http.StatusTooManyRequests || got.status == http.StatusServiceUnavailable, got.status == http.StatusGone
+	switch {
+	case got.retryAfter > 0:
+		rest = max(rest, min(got.retryAfter, tryFor))
+	case busy:
+		rest = min(max(waited, minPause), maxPause) // each pause doubles the time waited
+	}
+	if _, err := postgres.Exec(tx, `update webhooks set paused_until = $2, switched_off = $3 where id = $1`, d.hook, now.Add(rest), gone); err != nil {
+		return err
+	}
+	if busy && waited < tryFor {
+		_, err := postgres.Exec(tx, `update webhook_deliveries set attempted_at = $3, status = $4, failure = $5 where webhook_id = $1 and id = any($2::uuid[])`,
+			d.hook, idsOf(all), now, got.status, got.failure)
+		return err
+	}
+	var again sql.NullTime
+	if pauses := retries(); got.failure != "" && !busy && d.attempts < len(pauses) {
 		again = postgres.NullTime(now.Add(pauses[d.attempts]))
 	}
 	_, err := postgres.Exec(tx, `
-update webhook_deliveries set attempts = attempts + 1, attempted_at = $3, due_at = $4, status = $5, failure = $6 where webhook_id = $1 and id = $2`,
-		hook, d.id, now, again, got.status, got.failure)
+update webhook_deliveries set attempts = attempts + 1, attempted_at = $3, due_at = $4, status = $5, failure = $6 where webhook_id = $1 and id = any($2::uuid[])`,
+		d.hook, idsOf(all), now, again, got.status, got.failure)
+	if err != nil || !gone {
+		return err
+	}
+	_, err = postgres.Exec(tx, `
+with unsent as (delete from webhook_deliveries where webhook_id = $1 and attempts = 0)
+update webhook_deliveries set due_at = null where webhook_id = $1 and attempts > 0 and due_at is not null`, d.hook)
 	return err
 }

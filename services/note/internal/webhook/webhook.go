@@ -6,6 +6,8 @@
 //   - A delivery is sent at least once, always with the same id, and tried again for a day.
 //   - Each webhook has one job that sends, one delivery at a time. So a slow receiver holds one worker,
 //     however much waits for it.
+//   - A receiver that asks for a pause, or for an end, gets it.
+//   - A chat gets at most one message a second, and one summary for a burst of changes.
 package webhook
 
 import (
@@ -40,6 +42,8 @@ const (
 	Trashed   = "note.trashed"
 )
 
+func events() []string { return []string{Created, Changed, Commented, Moved, Trashed} }
+
 const (
 	maxWebhooks = 10 // of a person
 	maxURL      = 2000
@@ -64,6 +68,8 @@ type Webhook struct {
 	CreatedAt time.Time
 	// Failing means that the last attempt failed.
 	Failing bool
+	// SwitchedOff means that the receiver has answered 410. SendAgain switches it on.
+	SwitchedOff bool
 }
 
 // Webhooks has the use cases.
@@ -125,9 +131,7 @@ select $1, $2, $3, $4, $5, $6::text::jsonb, $7, $8, $9, $10 where (select count(
 
 // check returns the host of valid parameters. A name is not looked up: only the connection shows where it leads.
 func (w Webhooks) check(d CreateParams) (host string, _ error) {
-	unknown := func(event string) bool {
-		return !slices.Contains([]string{Created, Changed, Commented, Moved, Trashed}, event)
-	}
+	unknown := func(event string) bool { return !slices.Contains(events(), event) }
 	u, err := url.Parse(d.URL)
 	switch {
 	case err != nil || len(d.URL) > maxURL || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "":
@@ -151,7 +155,7 @@ func (w Webhooks) List(ctx context.Context, actor note.Actor) ([]Webhook, error)
 	return postgres.Get(ctx, w.DB, actor.Workspace, func(tx *gorm.DB) ([]Webhook, error) {
 		return postgres.Rows(tx, func(s postgres.Scanner) (h Webhook, err error) {
 			var stored []byte
-			err = s.Scan(&h.ID, &h.URL, &stored, &h.Format, (*postgres.Texts)(&h.Events), &h.Note, &h.Title, &h.CreatedAt, &h.Failing)
+			err = s.Scan(&h.ID, &h.URL, &stored, &h.Format, (*postgres.Texts)(&h.Events), &h.Note, &h.Title, &h.CreatedAt, &h.SwitchedOff, &h.Failing)
 			if t, _, unreadable := w.decrypt(h.ID, stored); unreadable == nil {
 				h.URL = t.url
 			} else {
@@ -159,7 +163,7 @@ func (w Webhooks) List(ctx context.Context, actor note.Actor) ([]Webhook, error)
 			}
 			return h, err
 		}, `-- SELECT webhooks
-select h.id, coalesce(h.receiver, ''), `+storedTarget+`, h.format, h.events, coalesce(h.note_id::text, ''), `+titleFor("h.note_id")+`, h.created_at,
+select h.id, coalesce(h.receiver, ''), `+storedTarget+`, h.format, h.events, coalesce(h.note_id::text, ''), `+titleFor("h.note_id")+`, h.created_at, h.switched_off,
 	coalesce((select d.failure <> '' from webhook_deliveries d where d.webhook_id = h.id and d.attempted_at is not null order by d.at desc limit 1), false)
 from webhooks h where h.person_id = $1 order by h.id`, actor.Person)
 	})

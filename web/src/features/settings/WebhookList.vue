@@ -54,7 +54,7 @@ function closeLog() {
             <p class="font-medium">{{ hostOf(hook) }}</p>
             <p class="text-s text-muted">{{ $t(`webhooks.formats.${hook.format}`) }} · <bdi>{{ notesOf(hook) }}</bdi></p>
             <p class="text-s text-muted">{{ hook.events.map((event) => $t(`webhooks.${event}`)).join(', ') }}</p>
-            <p v-if="hook.failing" class="text-s text-danger">{{ $t('webhooks.failing') }}</p>
+            <p v-if="hook.failing || hook.switchedOff" class="text-s text-danger">{{ $t(hook.switchedOff ? 'webhooks.switchedOff' : 'webhooks.failing') }}</p>
           </div>
           <AppButton :aria-label="$t('webhooks.logOf', { host: hostOf(hook) })" @click="shown = hook">{{ $t('webhooks.log') }}</AppButton>
           <AppButton :aria-label="$t('webhooks.removeOf', { host: hostOf(hook) })" @click="removing = hook">{{ $t('webhooks.remove') }}</AppButton>

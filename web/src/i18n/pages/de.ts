@@ -244,6 +244,7 @@ const de: typeof en = {
     secretHint: 'Damit prüft dein Programm, ob eine Anfrage von hier kommt. Du siehst es nur jetzt.',
     signed: 'Anfragen sind nach Standard Webhooks signiert.',
     failing: 'Die letzte Zustellung ist fehlgeschlagen.',
+    switchedOff: 'Abgeschaltet, weil es die Adresse laut Empfänger nicht mehr gibt. Wird eine Zustellung im Protokoll erneut gesendet, ist der Webhook wieder an.',
     log: 'Protokoll',
     logOf: 'Protokoll von {host}',
     empty: 'In der letzten Woche wurde nichts gesendet.',

@@ -243,6 +243,7 @@ export default {
     secretHint: 'With it, your program checks that a request comes from here. You see it only now.',
     signed: 'Requests are signed as Standard Webhooks says.',
     failing: 'The latest delivery has failed.',
+    switchedOff: 'Switched off, because the receiver says that its address is gone. To switch it on, send a delivery in the log again.',
     log: 'Log',
     logOf: 'Log of {host}',
     empty: 'Nothing was sent in the last week.',

@@ -862,7 +862,10 @@ type Webhook struct {
 
 	// Secret For verifying signatures, as Standard Webhooks says. Only in the answer that creates it.
 	Secret *string `json:"secret,omitempty"`
-	Url    string  `json:"url"`
+
+	// SwitchedOff The receiver has answered 410. Sending a delivery again switches it on.
+	SwitchedOff bool   `json:"switchedOff"`
+	Url         string `json:"url"`
 }
 
 // WebhookDraft defines model for WebhookDraft.
@@ -942,6 +945,9 @@ type ListNotesParams struct {
 
 	// Below Only this note and those below it.
 	Below *string `form:"below,omitempty" json:"below,omitempty"`
+
+	// LinksTo In place of `q`, only notes whose text links to this note (id). A page may be shorter than `limit` and still have a next one.
+	LinksTo *string `form:"linksTo,omitempty" json:"linksTo,omitempty"`
 
 	// ForGroup Only notes in which a group or everybody has a role; with false, only the others.
 	ForGroup *bool `form:"forGroup,omitempty" json:"forGroup,omitempty"`
@@ -1577,6 +1583,14 @@ func (siw *ServerInterfaceWrapper) ListNotes(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "below", c.Request.URL.Query(), &params.Below, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter below: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "linksTo" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "linksTo", c.Request.URL.Query(), &params.LinksTo, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter linksTo: %w", err), http.StatusBadRequest)
 		return
 	}
 

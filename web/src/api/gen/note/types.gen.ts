@@ -367,6 +367,10 @@ export type Webhook = {
      * The latest delivery has failed.
      */
     failing: boolean;
+    /**
+     * The receiver has answered 410. Sending a delivery again switches it on.
+     */
+    switchedOff: boolean;
     createdAt: string;
     /**
      * For verifying signatures, as Standard Webhooks says. Only in the answer that creates it.
@@ -869,6 +873,10 @@ export type ListNotesData = {
          * Only this note and those below it.
          */
         below?: string;
+        /**
+         * In place of `q`, only notes whose text links to this note (id). A page may be shorter than `limit` and still have a next one.
+         */
+        linksTo?: string;
         /**
          * Only notes in which a group or everybody has a role; with false, only the others.
          */
