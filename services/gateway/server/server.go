@@ -118,6 +118,8 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 		PublicPath:  s.cfg.PublicPath,
 		Links:       userv1connect.NewLinkServiceClient(exchange, s.cfg.UserRPCURL, options...),
 		Trusted:     s.cfg.TrustedProxies,
+
+		AllowedOrigins: s.cfg.Live.AllowedOrigins,
 	}
 	s.sockets = socket.NewServer(s.cfg.Live, s.hub, edgeHandler, s.tel, s.cfg.Now)
 	edgeHandler.Live, edgeHandler.Polls = s.sockets, http.HandlerFunc(s.sockets.Poll)

@@ -3,6 +3,7 @@ package server
 import (
 	"fmt"
 	"maps"
+	"strings"
 
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/freeport"
@@ -100,11 +101,15 @@ func (s *Server) limits() map[string]string {
 }
 
 // environment looks up a setting first in the service's own ones. Those that passesThrough names can
-// also come from the process's environment. The service's name always comes from its own settings: a
-// shared name would merge the services in traces.
+// also come from the process's environment, which also adds to ALLOWED_ORIGINS. The service's name always
+// comes from its own settings: a shared name would merge the services in traces.
 func environment(own map[string]string, process config.LookupFunc) config.LookupFunc {
 	return func(key string) (string, bool) {
 		if v, ok := own[key]; ok {
+			if key == "ALLOWED_ORIGINS" {
+				more, _ := process(key)
+				v = strings.Trim(v+","+more, ",")
+			}
 			return v, true
 		}
 		if key == "OTEL_SERVICE_NAME" || !passesThrough(key) {

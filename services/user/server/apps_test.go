@@ -267,6 +267,9 @@ func TestAnAppIsKnownByItsDocument(t *testing.T) {
 	ann.addr = w.start(allowing).HTTPAddr()
 	refused(site.URL+"/moved", 1)
 	refused(site.URL+"/another.json", 1)
+	if a := ann.post(appsAt+"/request", helper.request("client_id", site.URL+"/moved")); !strings.Contains(string(a.Body), "OAUTH_CLIENT_DOCUMENTS=false") {
+		t.Errorf("the refusal names no way out: %s", a.Body)
+	}
 	var asked struct{ Name, Publisher string }
 	if ann.post(appsAt+"/request", helper.request()).Want(http.StatusOK).Decode(&asked); asked.Name != "Published" || asked.Publisher != "127.0.0.1" {
 		t.Errorf("she is asked about %+v", asked)
@@ -288,4 +291,42 @@ func TestForbiddingAppsEndsThem(t *testing.T) {
 	ann.post(appsAt+"/request", helper.request()).Problem(http.StatusForbidden, "apps-forbidden")
 	rule(owner, "allowed").Want(http.StatusNoContent)
 	helper.allowedBy(ann, "read")
+}
+
+func TestAnAppThatInsistsOnASecretGetsOneAndStillNeedsItsVerifier(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann, helper := w.signUp("Ann"), w.app()
+	var made struct {
+		ID     string `json:"client_id"`
+		Secret string `json:"client_secret"`
+		Method string `json:"token_endpoint_auth_method"`
+	}
+	for _, c := range [][2]string{{"none", "none"}, {"client_secret_post", "client_secret_post"}, {"private_key_jwt", "client_secret_basic"}, {"", "client_secret_basic"}} {
+		helper.post("/oauth/register", fields{"redirect_uris": []string{helper.redirect}, "token_endpoint_auth_method": c[0]}).Want(http.StatusCreated).Decode(&made)
+		if made.Method != c[1] || (made.Secret == "") != (c[1] == "none") {
+			t.Errorf("asking for %q gives %+v", c[0], made)
+		}
+	}
+	helper.id = made.ID
+	code := helper.allowedBy(ann, "read")
+	byBasic := func(pairs ...string) answer {
+		return helper.do(http.MethodPost, "/oauth/token", changed(url.Values{}, pairs...), func(r *http.Request) {
+			r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+			r.SetBasicAuth(made.ID, made.Secret)
+		})
+	}
+	requireOAuthError(t, byBasic("grant_type", "authorization_code", "code", code), "invalid_request")
+	got := issuedIn(byBasic("grant_type", "authorization_code", "code", code, "code_verifier", helper.verifier))
+	issuedIn(byBasic("grant_type", "refresh_token", "refresh_token", got.Refresh))
+}
+
+func TestTheWorkspacesAddressIsAResource(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann, helper := w.signUp("Ann"), w.app()
+	for _, resource := range []string{"http://localhost:8080", "http://localhost:8080/", "http://localhost:8080/mcp/"} {
+		ann.post(appsAt+"/request", helper.request("resource", resource)).Want(http.StatusOK)
+		issuedIn(helper.redeems(helper.allowedBy(ann, "read"), "resource", resource))
+	}
 }

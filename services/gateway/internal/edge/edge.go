@@ -58,6 +58,8 @@ type Handler struct {
 	Site        *web.Site
 	Links       userv1connect.LinkServiceClient
 	Trusted     []netip.Prefix
+	// AllowedOrigins are the other sites whose pages may use /mcp.
+	AllowedOrigins []string
 	// PublicPath is the path below which people reach the gateway, or empty.
 	PublicPath string
 }
@@ -70,7 +72,7 @@ func (d *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		problem.Write(w, r, errs.Invalid("path-too-long", "The address is too long."))
 		return
 	}
-	if path == proxy.MCPPath {
+	if path == proxy.MCPPath || path == proxy.MCPPath+"/" {
 		d.mcp(w, r)
 		return
 	}

@@ -15,9 +15,14 @@ func isOAuth(path string) bool {
 	return strings.HasPrefix(path, "/oauth/") || strings.HasPrefix(path, "/.well-known/oauth-") || strings.HasPrefix(path, "/.well-known/openid-configuration")
 }
 
-// oauth passes an app's request to the user service. None of them has a token.
+// oauth passes an app's request to the user service. None of them has a token or a cookie, so the pages
+// of any site may send them.
 func (d *Handler) oauth(w http.ResponseWriter, r *http.Request, path string) {
 	httpserver.SetRoute(r, proxy.Template(path))
+	if allowOrigin(w, r, "*") {
+		return
+	}
+	client, secret, basic := r.BasicAuth()
 	r.Header.Del("Authorization")
 	err := error(errs.NotFound("not-found", "There is nothing at this address."))
 	if proxy.PlainPath(path) {
@@ -26,6 +31,9 @@ func (d *Handler) oauth(w http.ResponseWriter, r *http.Request, path string) {
 	if err != nil {
 		problem.Write(w, r, err)
 		return
+	}
+	if basic {
+		r.SetBasicAuth(client, secret)
 	}
 	d.API.ServeHTTP(w, r)
 }

@@ -55,7 +55,7 @@ func (t *Tools) Handler() http.Handler {
 		Instructions: instructions, Capabilities: &sdk.ServerCapabilities{Tools: &sdk.ToolCapabilities{}},
 		SetCacheable: func(_ context.Context, _ sdk.Request, c *sdk.Cacheable) { c.CacheScope = "private" }, // the tools depend on the token
 	})
-	s.AddReceivingMiddleware(s.offerPermitted)
+	s.AddReceivingMiddleware(s.offerPermitted, dropNulls)
 
 	add(s, toRead, "search_notes", "Find notes by words in their title, text or comments, best first.", t.searchNotes)
 	add(s, toRead, "list_notes", "List notes, last changed first, or the children of a note in their order.", t.listNotes)

@@ -2,6 +2,7 @@ package oauth
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -32,9 +33,12 @@ type metadata struct {
 	ID        string   `json:"client_id,omitempty"`
 	Name      string   `json:"client_name,omitempty"`
 	Redirects []string `json:"redirect_uris"`
+
+	AuthMethod oidc.AuthMethod `json:"token_endpoint_auth_method,omitempty"`
 }
 
-// Register is the endpoint of RFC 7591. Each client becomes a public one, whatever it asks for.
+// Register is the endpoint of RFC 7591. Some clients insist on a secret, so each gets one unless it asks for
+// the method "none". The secret is neither stored nor checked: anybody could get one, and PKCE is the proof.
 func Register(w http.ResponseWriter, r *http.Request) {
 	refuse := func(code, why string) {
 		write(w, http.StatusBadRequest, map[string]string{"error": code, "error_description": why})
@@ -54,10 +58,17 @@ func Register(w http.ResponseWriter, r *http.Request) {
 		refuse("invalid_client_metadata", "client_name and redirect_uris can have 1,000 bytes together.")
 		return
 	}
-	write(w, http.StatusCreated, map[string]any{
+	client := map[string]any{
 		"client_id": id, "client_name": m.Name, "redirect_uris": m.Redirects,
-		"token_endpoint_auth_method": oidc.AuthMethodNone, "grant_types": grantTypes(), "response_types": responseTypes(),
-	})
+		"token_endpoint_auth_method": m.AuthMethod, "grant_types": grantTypes(), "response_types": responseTypes(),
+	}
+	if !slices.Contains(authMethods(), m.AuthMethod) {
+		client["token_endpoint_auth_method"] = oidc.AuthMethodBasic // the standard's default
+	}
+	if m.AuthMethod != oidc.AuthMethodNone {
+		client["client_secret"], client["client_secret_expires_at"] = rand.Text(), 0
+	}
+	write(w, http.StatusCreated, client)
 }
 
 func readMetadata(from io.Reader) (m metadata, _ error) {
@@ -87,7 +98,8 @@ func (s Server) client(ctx context.Context, id string) (m metadata, publisher st
 	case errors.Is(err, outbound.ErrPrivate):
 		return m, "", errRequest("Its client_id is a private address. The setting OUTBOUND_PRIVATE_NETWORKS can allow it.")
 	case err != nil:
-		return m, "", errRequest("The document at its client_id cannot be read.").WithCause(err)
+		return m, "", errRequest("The document at its client_id cannot be read from this server. " +
+			"With the setting OAUTH_CLIENT_DOCUMENTS=false, apps register instead.").WithCause(err)
 	case m.ID != id:
 		return m, "", errRequest("The document at its client_id names another client_id.")
 	}

@@ -33,10 +33,11 @@ type Issuer string
 
 func (i Issuer) resource() string { return string(i) + "/mcp" }
 
-// grants reports whether a request is for this workspace's /mcp. Earlier clients name no resource.
+// grants reports whether a request is for this workspace's /mcp. Earlier clients name no resource,
+// and some name the workspace's address.
 func (i Issuer) grants(resources []string) bool {
 	for _, r := range resources {
-		if !strings.EqualFold(strings.TrimSuffix(r, "/"), i.resource()) {
+		if r = strings.TrimSuffix(r, "/"); !strings.EqualFold(r, i.resource()) && !strings.EqualFold(r, string(i)) {
 			return false
 		}
 	}
@@ -57,7 +58,7 @@ func (s Server) Metadata(w http.ResponseWriter, at Issuer, asOpenID bool) {
 	document := map[string]any{
 		"issuer": at, "authorization_endpoint": at + "/connect", "token_endpoint": at + "/oauth/token", "registration_endpoint": at + "/oauth/register",
 		"scopes_supported": apitoken.Accesses(), "response_types_supported": responseTypes(), "response_modes_supported": []oidc.ResponseMode{oidc.ResponseModeQuery},
-		"grant_types_supported": grantTypes(), "token_endpoint_auth_methods_supported": []oidc.AuthMethod{oidc.AuthMethodNone},
+		"grant_types_supported": grantTypes(), "token_endpoint_auth_methods_supported": authMethods(),
 		"code_challenge_methods_supported":               []oidc.CodeChallengeMethod{oidc.CodeChallengeMethodS256},
 		"authorization_response_iss_parameter_supported": true, "client_id_metadata_document_supported": s.Documents != nil,
 	}
@@ -69,6 +70,10 @@ func (s Server) Metadata(w http.ResponseWriter, at Issuer, asOpenID bool) {
 
 // Keys answers with no keys, because nothing is signed for clients.
 func Keys(w http.ResponseWriter) { write(w, http.StatusOK, map[string][]any{"keys": {}}) }
+
+func authMethods() []oidc.AuthMethod {
+	return []oidc.AuthMethod{oidc.AuthMethodNone, oidc.AuthMethodBasic, oidc.AuthMethodPost}
+}
 
 func responseTypes() []oidc.ResponseType { return []oidc.ResponseType{oidc.ResponseTypeCode} }
 

@@ -37,12 +37,16 @@ func (s Server) issue(r *http.Request, in tenant.ID, at Issuer) (none apitoken.I
 		return none, oidc.ErrInvalidRequest().WithDescription("The body must be a form in which no parameter is given twice.")
 	}
 	form := r.PostForm
+	if user, _, basic := r.BasicAuth(); basic && form.Get("client_id") == "" {
+		id, _ := url.QueryUnescape(user) // an unreadable one is missing
+		form.Set("client_id", id)
+	}
 	grant := oidc.GrantType(form.Get("grant_type"))
 	switch {
 	case grant != oidc.GrantTypeCode && grant != oidc.GrantTypeRefreshToken:
 		return none, oidc.ErrUnsupportedGrantType().WithDescription("The grant_type must be authorization_code or refresh_token.")
 	case form.Get("client_id") == "":
-		return none, oidc.ErrInvalidRequest().WithDescription("The client_id is missing in the form.")
+		return none, oidc.ErrInvalidRequest().WithDescription("The client_id is missing.")
 	case !at.grants(form["resource"]):
 		return none, oidc.ErrInvalidTarget().WithDescription("The resource must be %s.", at.resource())
 	case grant == oidc.GrantTypeCode:
