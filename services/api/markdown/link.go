@@ -1,0 +1,107 @@
+package markdown
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/util"
+)
+
+// Link is a link or a picture.
+type Link struct {
+	// Address is Written without the backslashes and entities of Markdown.
+	Address, Written string
+	Picture          bool
+	// Bare means that the address stands in the text, alone or in angle brackets. The link has no words then.
+	Bare bool
+
+	// The bytes [from:to] of the text are the address; for a reference, in its definition.
+	from, to   int
+	definition bool
+}
+
+// Links returns the links and pictures that the reader shows, in their order.
+func Links(text string) []Link {
+	return slices.DeleteFunc(addresses(text), func(l Link) bool { return l.definition })
+}
+
+// addresses returns the links, the pictures and the link definitions.
+func addresses(text string) (all []Link) {
+	add := func(l Link, written, source []byte) bool {
+		if l.Address, l.Written = unescape(written), string(written); !linkAddress.MatchString(l.Address) {
+			return false
+		}
+		// goldmark has no position for an address, but returns a slice of the source.
+		if at := cap(source) - cap(written); at >= 0 && at < len(source) && &source[at] == &written[0] {
+			l.from, l.to = at, at+len(written)
+		}
+		if !l.Picture || pictureAddress.MatchString(l.Address) {
+			all = append(all, l)
+		}
+		return true
+	}
+	defined := map[string]bool{}
+	var link ast.Node // the latest one, whose words make no bare address
+	walk(structure, text, func(n ast.Node, source []byte) bool {
+		switch n := n.(type) {
+		case *ast.Link:
+			if add(Link{}, n.Destination, source) {
+				link = n
+			}
+		case *ast.Image:
+			return !add(Link{Picture: true}, n.Destination, source) // its words are only text
+		case *ast.LinkReferenceDefinition:
+			if label := util.ToLinkReference(n.Label); !defined[label] { // the first one counts
+				defined[label] = add(Link{definition: true}, n.Destination, source)
+			}
+		case *ast.AutoLink:
+			if address := string(n.URL(source)); linkAddress.MatchString(address) && n.AutoLinkType == ast.AutoLinkURL {
+				all = append(all, Link{Address: address, Written: address, Bare: true, from: n.Pos(), to: n.Pos() + len("<>") + len(address)})
+			}
+		case *bare:
+			if n.Parent() != link {
+				all = append(all, Link{Address: text[n.from:n.to], Written: text[n.from:n.to], Bare: true, from: n.from, to: n.to})
+			}
+		}
+		return true
+	})
+	return all
+}
+
+// Relink returns a text with other addresses, and leaves each other byte as it is. It calls replace once for
+// each place where an address is written, also in a definition that nothing uses. replace returns the new
+// address, or "" to keep it. It is written as it is. words, unless they are empty,
+// make a bare address a link with these words.
+func Relink(text string, replace func(Link) (address, words string)) string {
+	all := addresses(text)
+	slices.SortStableFunc(all, func(a, b Link) int { return cmp.Compare(a.from, b.from) })
+	var out strings.Builder
+	done := 0
+	for _, l := range slices.CompactFunc(all, func(a, b Link) bool { return a.from == b.from }) {
+		if l.to == 0 || l.from < done {
+			continue
+		}
+		address, words := replace(l)
+		before := text[done:l.from]
+		switch {
+		case address == "":
+			continue
+		case l.Bare && words != "":
+			if strings.HasSuffix(before, "!") && !strings.HasSuffix(before, `\!`) {
+				before = strings.TrimSuffix(before, "!") + `\!` // it would make a picture
+			}
+			address = "[" + punctuation.ReplaceAllString(words, `\$0`) + "](" + address + ")"
+		case l.Bare && text[l.from] == '<':
+			address = "<" + address + ">"
+		}
+		out.WriteString(before + address)
+		done = l.to
+	}
+	return out.String() + text[done:]
+}
+
+// punctuation matches what could be Markdown in the words of a link.
+var punctuation = regexp.MustCompile("[\\\\`*_\\[\\]<>~$=&|]")

@@ -1,0 +1,77 @@
+// Package markdown finds the links, pictures, mentions and headings of a note as the web app's reader does.
+// A test holds the two together on the CommonMark examples.
+//
+// goldmark parses. This package adds what the reader adds to CommonMark and what decides about links: tables,
+// footnotes, formulas, <img>, <details> and bare addresses. Other HTML is text. Whatever a text holds, the
+// time is about linear in its length, and the memory is limited.
+//
+// Imports goldmark and the standard library. Knows nothing of storage or the network.
+package markdown
+
+import (
+	"regexp"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
+)
+
+// structure knows no emphasis, which never decides what is a link.
+var structure = newParser(paragraphs{})
+
+func newParser(p paragraphs, more ...parser.InlineParser) parser.Parser {
+	var blocks, marks []util.PrioritizedValue
+	for priority, b := range []parser.BlockParser{
+		parser.NewSetextHeadingParser(), parser.NewThematicBreakParser(), parser.NewListParser(), parser.NewListItemParser(), parser.NewCodeBlockParser(), parser.NewATXHeadingParser(),
+		parser.NewFencedCodeBlockParser(), parser.NewBlockquoteParser(), footnotes{extension.NewFootnoteBlockParser()}, parser.NewParagraphParser(),
+	} {
+		blocks = append(blocks, util.Prioritized(limitedBlocks{b}, priority))
+	}
+	for priority, m := range append([]parser.InlineParser{
+		codeSpans{parser.NewCodeSpanParser()}, brackets{parser.NewLinkParser()}, parser.NewAutoLinkParser(), formulas{}, pictureTags{}, bareAddresses{},
+	}, more...) {
+		marks = append(marks, util.Prioritized(limitedMarks{m}, priority))
+	}
+	return parser.NewParser(parser.WithBlockParsers(blocks...), parser.WithInlineParsers(marks...), parser.WithParagraphTransformers(util.Prioritized(p, 0)))
+}
+
+// walk parses a text, and calls visit for each node, and for its children if visit returns true. Offsets in
+// source are those in the text.
+func walk(p parser.Parser, markdown string, visit func(n ast.Node, source []byte) bool) {
+	source := []byte(markdown)
+	for i, c := range source {
+		if c == '\r' && (i+1 == len(source) || source[i+1] != '\n') {
+			source[i] = '\n' // goldmark does not take it for a line break
+		}
+	}
+	root := p.Parse(text.NewReader(source), parser.WithContext(definitions{parser.NewContext()}))
+	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) { // it returns only the errors of this function
+		if entering && !visit(n, source) {
+			return ast.WalkSkipChildren, nil
+		}
+		return ast.WalkContinue, nil
+	})
+}
+
+// linkAddress matches the addresses that make a link. With others, the reader shows the source.
+var linkAddress = regexp.MustCompile(`(?i)^(?:https?:|mailto:|tel:|#|/(?:[^/]|$))`)
+
+// definitions ignores the link definitions that the reader shows as text.
+type definitions struct{ parser.Context }
+
+func (d definitions) AddReference(r parser.Reference) {
+	if linkAddress.MatchString(unescape(r.Destination())) {
+		d.Context.AddReference(r)
+	}
+}
+
+// footnotes leaves each footnote where it is written. The reader also shows those that nothing refers to.
+type footnotes struct{ parser.BlockParser }
+
+func (footnotes) Close(ast.Node, text.Reader, parser.Context) {}
+
+func unescape(written []byte) string {
+	return string(util.ResolveEntityNames(util.ResolveNumericReferences(util.UnescapePunctuations(written))))
+}

@@ -1,0 +1,77 @@
+package markdown
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/parser"
+)
+
+// Heading is a heading of a text.
+type Heading struct {
+	Level int // from 1 to 6
+	// Words are as they are written, in one line.
+	Words string
+	// Offset is the first byte of its first line.
+	Offset int
+}
+
+// Headings returns the headings that the reader shows.
+func Headings(text string) (all []Heading) {
+	walk(structure, text, func(n ast.Node, source []byte) bool {
+		if h, is := n.(*ast.Heading); is {
+			words := strings.Join(strings.Fields(string(h.Lines().Value(source))), " ")
+			all = append(all, Heading{Level: h.Level, Words: words, Offset: bytes.LastIndexByte(source[:h.Pos()], '\n') + 1})
+		}
+		return n.Type() != ast.TypeInline
+	})
+	return all
+}
+
+var (
+	formatted = newParser(paragraphs{allCells: true}, parser.NewEmphasisParser(), extension.NewStrikethroughParser())
+	taskBox   = regexp.MustCompile(`^\[[ xX]\][ \t]`)
+)
+
+// maxBeginning is how many bytes Beginning reads. The work for emphasis is not linear.
+const maxBeginning = 4_000
+
+// Beginning returns the first words of a text in one line, without marks and without the addresses of links.
+func Beginning(text string) string {
+	text = strings.ToValidUTF8(text[:min(len(text), maxBeginning)], "")
+	var words []string
+	var block strings.Builder
+	endBlock := func() {
+		words = append(words, strings.Fields(taskBox.ReplaceAllString(block.String(), ""))...)
+		block.Reset()
+	}
+	walk(formatted, text, func(n ast.Node, source []byte) bool {
+		if n.Type() == ast.TypeBlock {
+			endBlock()
+		}
+		switch n := n.(type) {
+		case *ast.CodeBlock, *ast.FencedCodeBlock:
+			block.Write(n.Lines().Value(source))
+		case *ast.AutoLink:
+			block.Write(n.Label(source))
+		case *bare:
+			_, rest, _ := strings.Cut(text[n.from:n.to], ":")
+			block.WriteString(":" + rest)
+		case *ast.Text:
+			if n.IsRaw() {
+				block.Write(n.Value(source))
+			} else {
+				block.WriteString(unescape(n.Value(source)))
+			}
+			if n.SoftLineBreak() || n.HardLineBreak() {
+				block.WriteByte(' ')
+			}
+		}
+		return true
+	})
+	endBlock()
+	return strings.Join(words, " ")
+}
