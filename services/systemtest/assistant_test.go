@@ -40,10 +40,10 @@ func (w *world) assistant(token string) assistant {
 	return w.assistantAt(w.stack.URL(), client.Loopback(), token)
 }
 
-func (w *world) assistantAt(base string, transport http.RoundTripper, token string) assistant {
+func (w *world) assistantAt(base string, transport http.RoundTripper, token string, ending ...string) assistant {
 	w.t.Helper()
 	session, err := mcp.NewClient(&mcp.Implementation{Name: "test"}, nil).Connect(w.ctx(), &mcp.StreamableClientTransport{
-		Endpoint: base + "/mcp", HTTPClient: &http.Client{Transport: bearer{token, transport}},
+		Endpoint: base + "/mcp" + strings.Join(ending, ""), HTTPClient: &http.Client{Transport: bearer{token, transport}},
 	}, nil)
 	w.must(err)
 	w.t.Cleanup(func() { _ = session.Close() })
@@ -289,6 +289,10 @@ func TestMCPSpeaksOlderRevisionsAndRefusesStrangers(t *testing.T) {
 			requireSaid(w, agreed+listed, revision, `"notes":[`)
 			w.collector.requirePaths(w.t, began.trace, []string{"gateway: POST /mcp", "note: tools/call list_notes"})
 		}
+		slash := w.assistantAt(w.stack.URL(), client.Loopback(), token, "/")
+		slash.calls("list_notes", args{"parent": nil, "tag": nil})
+		slash.calls("read_note", args{"id": w.stack.URL() + "/n/" + w.assistant(w.apiToken(w.owner(), "write").Token).calls("create_note", args{"title": "Plan"}).ID})
+		slash.isRefused("read_note", args{"id": nil}, "id")
 		for want, got := range map[int][]string{
 			http.StatusUnauthorized: {call},
 			http.StatusForbidden:    {call, "Authorization", "Bearer " + token, "Origin", "https://elsewhere.example"},

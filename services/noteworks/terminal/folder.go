@@ -75,7 +75,7 @@ func (f *folder) update(files []*zip.File) (pulled, error) {
 	if err := f.list(slices.Concat(earlier, names)); err != nil { // a pull that ends early leaves no file that seems to be somebody else's
 		return done, err
 	}
-	for _, name := range earlier { // first, because a new name may differ only in its capitals
+	for _, name := range earlier { // first, because a new name may be the same one for the system
 		if wanted[name] {
 			continue
 		}
@@ -109,20 +109,17 @@ func (f *folder) check(files []*zip.File) error {
 		if err != nil {
 			return err
 		}
-		if there && !same && !f.isOursInOtherCapitals(one.Name) {
+		if there && !same && !f.isOursByAnotherName(one.Name) {
 			return fmt.Errorf("%s is not from an earlier pull, and a note has its name. Move it away; the folder is as it was", one.Name)
 		}
 	}
 	return nil
 }
 
-// isOursInOtherCapitals is for systems that do not tell capitals.
-func (f *folder) isOursInOtherCapitals(name string) bool {
+// isOursByAnotherName is for systems that ignore capitals, or how accents are encoded.
+func (f *folder) isOursByAnotherName(name string) bool {
 	this, err := f.root.Stat(name)
 	return err == nil && slices.ContainsFunc(f.Files, func(other string) bool {
-		if !strings.EqualFold(name, other) {
-			return false
-		}
 		that, err := f.root.Stat(other)
 		return err == nil && os.SameFile(this, that)
 	})

@@ -95,8 +95,8 @@ func (a *Archive) writeNote(ctx context.Context, z *zip.Writer, n *note.Access) 
 	if err != nil {
 		return err
 	}
-	path := a.paths[string(n.ID)]
-	body, files, err := a.relink(ctx, path, n.Body)
+	path := a.paths[n.ID]
+	body, files, err := a.relinkWithFiles(ctx, path, n.Body)
 	if err != nil {
 		return err
 	}

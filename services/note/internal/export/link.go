@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -8,12 +9,11 @@ import (
 	"regexp"
 	"strings"
 
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/note"
 )
-
-// target matches the address of a link to a note or a file, after the link's text or in an <img>.
-var target = regexp.MustCompile(`(\]\(|\ssrc=["']?)/(n|files)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})((?:#[^\s)"'>]*)?)`)
 
 // attachment is a file on its way into the archive.
 type attachment struct {
@@ -22,47 +22,61 @@ type attachment struct {
 	path    string
 }
 
-// relink makes links to notes and files in the archive relative to path. It returns the files that
-// are not in the archive yet. Links to what the person does not see stay as they are. Any other error
-// of a file is returned.
-func (a *Archive) relink(ctx context.Context, path, body string) (text string, fresh []attachment, failed error) {
-	text = linked(path, body, func(kind, id string) (string, bool) {
-		to, here := a.paths[id]
-		if here || kind != "files" || failed != nil {
-			return to, here
+// relinkWithFiles is relink, and also returns the files that are not in the archive yet. It leaves out those that
+// the person does not see. Any other error of a file is returned.
+func (a *Archive) relinkWithFiles(ctx context.Context, path, body string) (text string, fresh []attachment, failed error) {
+	text = a.relink(path, body, func(id string) {
+		if failed != nil {
+			return
 		}
-		f, content, err := a.from.Files.Open(ctx, a.actor, file.ID(id))
-		if err != nil {
-			if errs.KindOf(err) != errs.KindNotFound {
-				failed = fmt.Errorf("file %s: %w", id, err)
-			}
-			return "", false
+		switch f, content, err := a.from.Files.Open(ctx, a.actor, file.ID(id)); {
+		case err == nil:
+			stem, ending := splitName(f.Name)
+			a.files[id] = a.names.take("files/", stem, ending)
+			fresh = append(fresh, attachment{f, content, a.files[id]})
+		case errs.KindOf(err) != errs.KindNotFound:
+			failed = fmt.Errorf("file %s: %w", id, err)
 		}
-		stem, ending := splitName(f.Name)
-		to = a.names.take("files/", stem, ending)
-		a.paths[id], fresh = to, append(fresh, attachment{f, content, to})
-		return to, true
 	})
 	return text, fresh, failed
 }
 
-// linked makes links relative to path if find knows where they lead.
-func linked(path, body string, find func(kind, id string) (to string, here bool)) string {
+// relink makes the links to notes and files in the archive relative to path. Others stay as they are. It first
+// calls missing for a file that has no path.
+func (l *layout) relink(path, body string, missing func(file string)) string {
+	if !strings.Contains(body, "/n/") && !strings.Contains(body, "/files/") {
+		return body
+	}
 	up := strings.Repeat("../", strings.Count(path, "/"))
-	return target.ReplaceAllStringFunc(body, func(link string) string {
-		part := target.FindStringSubmatch(link)
-		to, here := find(part[2], part[3])
-		if !here {
-			return link
+	return markdown.Relink(body, func(link markdown.Link) (address, words string) {
+		to := markdown.TargetOf(link.Address)
+		if to.Kind == markdown.File && l.files[to.ID] == "" {
+			missing(to.ID)
 		}
-		return part[1] + up + escaped(to) + part[4]
+		switch to.Kind {
+		case markdown.Note:
+			address, words = l.paths[note.ID(to.ID)], cmp.Or(l.titles[note.ID(to.ID)], "Untitled")
+		case markdown.File:
+			address = l.files[to.ID]
+		case markdown.Person, markdown.Group:
+		}
+		if address == "" {
+			return "", ""
+		}
+		return up + escaped(address) + unsafeInFragment.ReplaceAllStringFunc(to.Fragment, url.PathEscape), words
 	})
 }
 
-// escaped returns a path as an address in Markdown.
+var (
+	unsafeInFragment = regexp.MustCompile(`[\s()<>"'\\|]`)
+	entity           = regexp.MustCompile(`&(\w+;)`)
+)
+
+// escaped returns a path as an address in Markdown. Obsidian does not read "%26", so that stands only where
+// "&" would begin an entity.
 func escaped(path string) string {
-	address := (&url.URL{Path: path}).EscapedPath()
-	return strings.NewReplacer("(", "%28", ")", "%29").Replace(address)
+	address := entity.ReplaceAllString((&url.URL{Path: path}).EscapedPath(), "%26$1")
+	return strings.NewReplacer("(", "%28", ")", "%29", "'", "%27").Replace(address)
 }
 
 func splitName(name string) (stem, ending string) {

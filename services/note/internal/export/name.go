@@ -6,17 +6,32 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"golang.org/x/text/cases"
+	"golang.org/x/text/unicode/norm"
 )
 
-// names are those that are taken, in lower case: many systems do not tell capitals. Each has
+// names are those that are taken, by their keys. Each has
 // the last number that was tried for it, so that equal titles do not try all numbers again.
 type names map[string]int
 
 // maxName is the length of a name without its ending, in bytes. Systems allow 255 for all of it.
 const maxName = 120
 
-// reserved are names that Windows gives to devices.
-var reserved = regexp.MustCompile(`(?i)^(?:con|prn|aux|nul|com\d|lpt\d)$`)
+// device matches the names of Windows' devices, which are reserved with any ending.
+var device = regexp.MustCompile(`(?i)^(con|conin\$|conout\$|prn|aux|nul|(?:com|lpt)[\d¹²³])( *(?:\.|$))`)
+
+// keyOf is equal for names that some system takes for the same. Windows compares capitals. macOS folds the case
+// in full, so that "ß" is "ss", and ignores how accents are encoded, and some invisible characters.
+func keyOf(name string) string {
+	visible := strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.Cf, r) {
+			return -1
+		}
+		return unicode.ToUpper(r)
+	}, norm.NFD.String(name))
+	return norm.NFD.String(cases.Fold().String(visible))
+}
 
 // take returns a new name in folder, made of a title.
 func (n names) take(folder, title, ending string) string {
@@ -28,28 +43,26 @@ func (n names) take(folder, title, ending string) string {
 	if stem = strings.Trim(stem, " ."); stem == "" {
 		stem = "Untitled"
 	}
-	if reserved.MatchString(stem) {
-		stem += "_"
-	}
+	stem = device.ReplaceAllString(stem, "${1}_$2")
 	name := folder + stem + ending
-	for wanted := strings.ToLower(name); n[strings.ToLower(name)] > 0; {
+	for wanted := keyOf(name); !n.claim(name); {
 		n[wanted]++
 		name = fmt.Sprintf("%s%s %d%s", folder, stem, n[wanted], ending)
 	}
-	n[strings.ToLower(name)] = 1
 	return name
 }
 
 // claim takes exactly this name, and reports whether it was free.
 func (n names) claim(name string) bool {
-	free := n[strings.ToLower(name)] == 0
+	key := keyOf(name)
+	free := n[key] == 0
 	if free {
-		n[strings.ToLower(name)] = 1
+		n[key] = 1
 	}
 	return free
 }
 
-// clean removes what some system does not allow in a name, or Obsidian in a link.
+// clean removes what some system does not allow in a name, or Obsidian in a link. It composes accents, as Git does.
 func clean(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -59,5 +72,5 @@ func clean(text string) string {
 			return -1
 		}
 		return r
-	}, text)
+	}, norm.NFC.String(text))
 }

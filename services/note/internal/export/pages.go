@@ -21,19 +21,16 @@ func NamePages(tx *gorm.DB) (*Pages, error) {
 func (p *Pages) AddFile(id file.ID, folder, name string) string {
 	stem, ending := splitName(name)
 	path := names{}.take(folder, stem, ending)
-	p.paths[string(id)] = path
+	p.files[string(id)] = path
 	return path
 }
 
 // Share gives a file the path of another one with the same content.
-func (p *Pages) Share(id file.ID, path string) { p.paths[string(id)] = path }
+func (p *Pages) Share(id file.ID, path string) { p.files[string(id)] = path }
 
 // Write returns the path of a note, or nothing if it was not named, and the note with its comments and
 // working links.
 func (p *Pages) Write(n *note.Access, threads []thread.Thread) (path, text string) {
-	path = p.paths[string(n.ID)]
-	return path, frontMatter(n, p.positions[n.ID], threads) + linked(path, n.Body, func(_, id string) (string, bool) {
-		to, here := p.paths[id]
-		return to, here
-	})
+	path = p.paths[n.ID]
+	return path, frontMatter(n, p.positions[n.ID], threads) + p.relink(path, n.Body, func(string) {})
 }

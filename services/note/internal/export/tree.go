@@ -31,8 +31,9 @@ from notes n, lateral (select parent_id, position from places where note_id = n.
 
 // layout says where notes and files are in an archive.
 type layout struct {
-	// paths has the names of notes and files, by their ids.
-	paths map[string]string
+	paths, titles map[note.ID]string
+	// files has the paths of files, by their ids.
+	files map[string]string
 	// positions counts the children of each note from 1.
 	positions map[note.ID]int
 	names     names
@@ -42,7 +43,9 @@ type layout struct {
 
 // newLayout names notes. The children of "Title.md" are in the folder "Title".
 func newLayout(entries []entry) *layout {
-	l := &layout{paths: map[string]string{}, positions: map[note.ID]int{}, names: names{"files": 1, "shared": 1}}
+	l := &layout{
+		paths: map[note.ID]string{}, titles: map[note.ID]string{}, files: map[string]string{}, positions: map[note.ID]int{}, names: names{"files": 1, "shared": 1},
+	}
 	slices.SortFunc(entries, func(a, b entry) int { return cmp.Or(cmp.Compare(a.position, b.position), cmp.Compare(a.id, b.id)) })
 	folders := make(map[note.ID]string, len(entries))
 	for _, e := range entries {
@@ -66,7 +69,7 @@ func (l *layout) add(e entry, folder string, children map[note.ID][]entry) {
 	for len(children[e.id]) > 0 && !l.names.claim(strings.TrimSuffix(path, ".md")) {
 		path = l.names.take(folder, e.title, ".md")
 	}
-	l.paths[string(e.id)], l.notes = path, append(l.notes, e.id)
+	l.paths[e.id], l.titles[e.id], l.notes = path, e.title, append(l.notes, e.id)
 	for i, child := range children[e.id] {
 		l.positions[child.id] = i + 1
 		l.add(child, strings.TrimSuffix(path, ".md")+"/", children)

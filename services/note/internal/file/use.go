@@ -5,43 +5,29 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
-	"regexp"
-	"strings"
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
 
-const addressStart, idLength = "/files/", 36
-
-var canonical = regexp.MustCompile(`^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
-
 // NewIn returns the files whose addresses are in a text, and were not in the text before. It runs for each typed
-// version, so it checks only the new ones.
+// version, so it does not parse. A note thus has a file also while the Markdown around it is half typed.
 func NewIn(text, before string) (ids []string) {
-	if !strings.Contains(text, addressStart) {
+	has := markdown.Candidates(text, markdown.File)
+	if len(has) == 0 {
 		return nil
 	}
-	had := addressesIn(before)
-	for id := range addressesIn(text) {
-		if !had[id] && canonical.MatchString(id) {
+	had := markdown.Candidates(before, markdown.File)
+	for id := range has {
+		if !had[id] {
 			ids = append(ids, id)
 		}
 	}
 	return ids
-}
-
-func addressesIn(text string) map[string]bool {
-	all := map[string]bool{}
-	for {
-		if _, text, _ = strings.Cut(text, addressStart); len(text) < idLength {
-			return all
-		}
-		all[text[:idLength]] = true
-	}
 }
 
 // notesOf returns a query for the notes (note_id) that have the file in a row of note_files.

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/note"
@@ -45,7 +46,16 @@ type heading struct {
 	from, to int
 }
 
+// bareID returns the id in the address of a note, which people paste and texts have. Other texts stay as they are.
+func bareID(given string) string {
+	if to := markdown.TargetOf(given); to.Kind == markdown.Note {
+		return to.ID
+	}
+	return given
+}
+
 func noteID(ctx context.Context, id string) (note.ID, error) {
+	id = bareID(id)
 	telemetry.Tag(ctx, telemetry.NoteTag, id)
 	return param.NoteID(id)
 }
@@ -95,19 +105,16 @@ func (out *noteText) show(text, section string, offset int) error {
 	return nil
 }
 
-// headings returns those of a text, except in blocks of code.
+// headings returns those of a text, with their sections.
 func headings(text string) (all []heading) {
 	var open []int // the sections that have not ended, the deepest last
-	for line := range note.Lines(text) {
-		level, from := line.Level, line.Offset
-		if level == 0 {
-			continue
-		}
+	for _, h := range markdown.Headings(text) {
+		level, from := h.Level, h.Offset
 		for ; len(open) > 0 && all[open[len(open)-1]].Level >= level; open = open[:len(open)-1] {
 			all[open[len(open)-1]].to = from
 		}
 		open = append(open, len(all))
-		all = append(all, heading{Section: len(all) + 1, Level: level, Heading: line.Heading, from: from, to: len(text)})
+		all = append(all, heading{Section: len(all) + 1, Level: level, Heading: note.Beginning(h.Words, note.ExcerptLength), from: from, to: len(text)})
 	}
 	return all
 }

@@ -37,3 +37,11 @@ func TestALongNoteIsReadByOutlineAndSectionOrPageByPage(t *testing.T) {
 		t.Error("a section in code or an offset after the end was accepted")
 	}
 }
+
+func TestSectionsAreThoseThatTheReaderShows(t *testing.T) {
+	t.Parallel()
+	var out noteText
+	if err := out.show("One\n===\n- ```\n  # code\n  ```\n\nTwo\n===\nEnd", "2", 0); err != nil || out.Body != "Two\n===\nEnd" {
+		t.Errorf("the second section is %q: %v", out.Body, err)
+	}
+}

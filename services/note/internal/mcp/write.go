@@ -35,7 +35,7 @@ func parentID(id string) (note.ID, error) {
 	if id == "" || id == "none" {
 		return "", nil
 	}
-	return param.NoteID(id)
+	return param.NoteID(bareID(id))
 }
 
 type editInput struct {

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/note/internal/access"
@@ -104,7 +105,7 @@ func (s Notifications) Quotes(ctx context.Context, in note.WorkspaceID, about ..
 	for i, a := range about {
 		quotes[i] = strings.Join(strings.Fields(a.NoteTitle), " ")
 		if a.Excerpt != "" {
-			quotes[i] += ": " + strings.Join(strings.Fields(spoken.ReplaceAllString(a.Excerpt, "$1")), " ")
+			quotes[i] += ": " + markdown.Beginning(a.Excerpt)
 		}
 	}
 	return quotes, nil

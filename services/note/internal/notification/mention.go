@@ -1,39 +1,55 @@
 package notification
 
 import (
-	"regexp"
+	"maps"
 	"slices"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/note"
 )
 
-// mention is a link to a person or a group in Markdown. Its text is the name at that time.
-var mention = regexp.MustCompile(`\]\(/(people|groups)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|everybody)\)`)
-
-// spoken is a mention with the name that is read.
-var spoken = regexp.MustCompile(`\[(@[^\]]*)\]\([^)]*\)`)
-
 // Mentioned returns the people and groups to which a text links.
-func Mentioned(in note.WorkspaceID, text string) (people []note.PersonID, groups []note.GroupID) {
-	for _, found := range mention.FindAllStringSubmatch(text, -1) {
-		switch kind, id := found[1], found[2]; {
-		case kind == "groups" && id == "everybody":
+func Mentioned(in note.WorkspaceID, text string) ([]note.PersonID, []note.GroupID) {
+	return principals(in, markdown.IDs(text, markdown.Person), markdown.IDs(text, markdown.Group))
+}
+
+// Candidates returns the people whom a piece of a text may mention. Only the whole text tells.
+func Candidates(piece string) []note.PersonID {
+	people, _ := principals("", slices.Collect(maps.Keys(markdown.Candidates(piece, markdown.Person))), nil)
+	return people
+}
+
+func principals(in note.WorkspaceID, personIDs, groupIDs []string) (people []note.PersonID, groups []note.GroupID) {
+	for _, id := range personIDs {
+		people = append(people, note.PersonID(id))
+	}
+	for _, id := range groupIDs {
+		if id == markdown.Everybody {
 			groups = append(groups, note.Everybody(in))
-		case kind == "groups":
+		} else {
 			groups = append(groups, note.GroupID(id))
-		case id != "everybody":
-			people = append(people, note.PersonID(id))
 		}
 	}
 	return people, groups
 }
 
-// OfEdits returns a notice for each author of edits that mention somebody. roles has those of the
-// mentioned people.
+// OfEdits returns a notice for each author of edits that have inserted the address of somebody whom n then
+// mentions. roles has those of the Candidates. It parses the text only if an edit has such an address.
 func OfEdits(in note.WorkspaceID, n *note.Note, edits []edit.Edit, roles map[note.PersonID]note.Role) (all []Notice) {
+	linked := map[markdown.Kind][]string{}
+	mentioned := func(e edit.Edit, kind markdown.Kind) []string {
+		inserted := markdown.Candidates(e.Change.Inserted(), kind)
+		if len(inserted) == 0 {
+			return nil
+		}
+		if _, parsed := linked[kind]; !parsed {
+			linked[kind] = markdown.IDs(n.Body, kind)
+		}
+		return slices.DeleteFunc(slices.Clone(linked[kind]), func(id string) bool { return !inserted[id] })
+	}
 	for _, e := range edits {
-		people, groups := Mentioned(in, e.Change.Inserted())
+		people, groups := principals(in, mentioned(e, markdown.Person), mentioned(e, markdown.Group))
 		if len(people)+len(groups) == 0 {
 			continue
 		}

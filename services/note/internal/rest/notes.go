@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/note/internal/backlink"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
 	"noteworks.dev/services/note/internal/search"
@@ -18,11 +19,18 @@ import (
 // ListNotes is GET /api/v1/notes.
 func (a *API) ListNotes(ctx context.Context, r noterest.ListNotesRequestObject) (noterest.ListNotesResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
+	linked, err := linksTo(&r.Params)
+	if err != nil {
+		return nil, err
+	}
 	q, l, err := param.Selection(actor, r.Params)
 	if err != nil {
 		return nil, err
 	}
 	page, err := a.Search.List(ctx, actor, q)
+	if err == nil && linked != "" {
+		page.Items, err = backlink.Filter(ctx, a.Search.DB, actor, linked, page.Items)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -31,6 +39,19 @@ func (a *API) ListNotes(ctx context.Context, r noterest.ListNotesRequestObject) 
 		list.Corrections = new(each(page.Corrections, func(c search.Correction) noterest.Correction { return noterest.Correction(c) }))
 	}
 	return list, nil
+}
+
+// linksTo returns the note whose backlinks are wanted, if any, and makes p search for them.
+func linksTo(p *noterest.ListNotesParams) (note.ID, error) {
+	if p.LinksTo == nil {
+		return "", nil
+	}
+	if p.Q != nil {
+		return "", errs.Invalid("invalid-query", "Give q or linksTo, not both.").WithField("linksTo")
+	}
+	id, err := param.NoteID(*p.LinksTo)
+	p.Q = new(backlink.Query(id))
+	return id, err
 }
 
 // CreateNote is POST /api/v1/notes.

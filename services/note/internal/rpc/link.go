@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"slices"
 	"strings"
 
 	"connectrpc.com/connect"
@@ -12,6 +13,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/note/internal/access"
@@ -124,7 +126,7 @@ func (l links) GetSharedPiece(ctx context.Context, req *connect.Request[notev1.G
 	if err != nil {
 		return nil, err
 	}
-	if has, err := l.files.Has(ctx, actor.Workspace, shared.ID, file.ID(m.GetFileId())); err != nil || !has || !strings.Contains(shared.Body, m.GetFileId()) {
+	if has, err := l.files.Has(ctx, actor.Workspace, shared.ID, file.ID(m.GetFileId())); err != nil || !has || !slices.Contains(markdown.IDs(shared.Body, markdown.File), m.GetFileId()) {
 		return nil, cmp.Or(err, file.ErrNotFound())
 	}
 	f, content, err := l.files.Open(ctx, actor, file.ID(m.GetFileId()))

@@ -3,12 +3,12 @@ package tree
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strconv"
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -84,6 +84,8 @@ func (t Trees) Published(ctx context.Context, actor note.Actor, top, id note.ID)
 
 // Ways returns those from a note that Published has returned.
 func (t Trees) Ways(ctx context.Context, actor note.Actor, top note.ID, from *note.Access) (Ways, error) {
+	linked := markdown.IDs(from.Body, markdown.Note)
+	linked = linked[:min(len(linked), maxTitles)]
 	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (p Ways, err error) {
 		id := from.ID
 		above, err := access.Titles(tx, actor.Person, string(id))
@@ -96,16 +98,10 @@ func (t Trees) Ways(ctx context.Context, actor note.Actor, top note.ID, from *no
 		if p.Children, err = titles(tx, `select note_id as id from places where parent_id = $1 and not restricted order by position, note_id`, id); err != nil {
 			return p, err
 		}
-		linked := []string{}
-		for _, link := range noteLink.FindAllStringSubmatch(from.Body, maxTitles) {
-			linked = append(linked, link[1])
-		}
 		p.Linked, err = titles(tx, `select distinct i.id from unnest($1::uuid[]) i (id) where exists (select from (`+access.Sources("i.id")+`) s where s.note_id = $2)`, linked, top)
 		return p, err
 	})
 }
-
-var noteLink = regexp.MustCompile(`/n/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})`)
 
 // titles returns the notes (id) of a query that are not in the trash.
 func titles(tx *gorm.DB, query string, args ...any) ([]access.Title, error) {

@@ -3,11 +3,11 @@ package typing
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
@@ -120,7 +120,19 @@ order by p.steps, p.position, p.note_id limit $4`, id, actor.Person, below, maxC
 	return all, err
 }
 
-var noteAddress = regexp.MustCompile(`/n/[0-9a-f-]{36}`)
+// linkToCopies makes the links to copied notes lead to the copies.
+func linkToCopies(body string, copies map[note.ID]note.ID) string {
+	if !strings.Contains(body, "/n/") {
+		return body
+	}
+	return markdown.Relink(body, func(l markdown.Link) (address, words string) {
+		to := markdown.TargetOf(l.Address)
+		if id, copied := copies[note.ID(to.ID)]; copied && to.Kind == markdown.Note {
+			address = strings.Replace(l.Written, to.ID, string(id), 1)
+		}
+		return address, ""
+	})
+}
 
 // addCopies adds a note like first for each original, and returns the first one.
 func (p *plan) addCopies(first creation, originals []original) (*locked, error) {
@@ -138,12 +150,7 @@ func (p *plan) addCopies(first creation, originals []original) (*locked, error) 
 			c.above, c.at = copies[o.Parent], access.Place{Position: o.position, Restricted: o.restricted}
 		}
 		c.source, c.note.ID, c.note.Title, c.note.Tags = o.ID, ids[o.ID], o.Title, o.Tags
-		c.note.Body = noteAddress.ReplaceAllStringFunc(o.Body, func(address string) string {
-			if id, copied := ids[note.ID(strings.TrimPrefix(address, "/n/"))]; copied {
-				return "/n/" + string(id)
-			}
-			return address
-		})
+		c.note.Body = linkToCopies(o.Body, ids)
 		copies[o.ID] = &locked{}
 		if err := c.decide(copies[o.ID], p); err != nil {
 			return nil, err

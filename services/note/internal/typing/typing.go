@@ -42,7 +42,7 @@ func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, version 
 		return nil, err
 	}
 	one := &write{actor: actor, id: id, typing: typed{By: actor.Person, At: q.db.Now(), Version: version, Change: c, Key: key}}
-	one.mentioned, _ = notification.Mentioned(actor.Workspace, c.Inserted())
+	one.mentioned = notification.Candidates(c.Inserted())
 	if err := q.writes.do(ctx, one); err != nil {
 		return nil, fmt.Errorf("type into note %s: %w", id, err)
 	}
@@ -75,7 +75,7 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		return p.add(actor, got, got.apply(e, q.db.Now()))
 	}}
 	if e.Body != nil {
-		one.mentioned, _ = notification.Mentioned(actor.Workspace, *e.Body)
+		one.mentioned = notification.Candidates(*e.Body)
 	}
 	if err := q.writes.do(ctx, one); err != nil {
 		return note.Access{}, err

@@ -13,7 +13,7 @@ func TestFirstWordsArePlainText(t *testing.T) {
 		"- [ ] Salad\n- [x] Plates\n1. Bread":   "Salad Plates Bread",
 		"> See [the map](https://x.example/a) ": "See the map",
 		"![The tent](https://x.example/a.png)":  "The tent",
-		"| Who | What |\n| --- | --- |\n\n---":  "| Who | What |",
+		"| Who | What |\n| --- | --- |\n\n---":  "Who What",
 		"2 * 3 - 1 = 5":                         "2 * 3 - 1 = 5",
 		strings.Repeat("é", 300):                strings.Repeat("é", 200) + "…",
 	} {

@@ -1,0 +1,36 @@
+// Package backlink finds the notes that link to a note. The search index names the notes that have its address
+// anywhere, and their Markdown decides.
+package backlink
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/search"
+)
+
+// Query returns the words that find the candidates.
+func Query(to note.ID) string { return "n/" + string(to) }
+
+// Filter returns those of the hits for Query that link to the note. It holds one text in memory at a time.
+func Filter(ctx context.Context, db *postgres.DB, actor note.Actor, to note.ID, hits []search.Item) (linking []search.Item, _ error) {
+	for _, hit := range hits {
+		body, err := postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (string, error) {
+			body, _, err := postgres.Row(tx, postgres.Value[string], "-- SELECT notes\nselect body from notes where id = $1", hit.ID)
+			return body, err
+		})
+		if err != nil {
+			return nil, fmt.Errorf("read note %s: %w", hit.ID, err)
+		}
+		if slices.Contains(markdown.IDs(body, markdown.Note), string(to)) {
+			linking = append(linking, hit)
+		}
+	}
+	return linking, nil
+}
