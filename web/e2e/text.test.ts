@@ -1,7 +1,8 @@
 // What people do with text: formats, links, comments that move, versions, the clipboard, and sound.
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { eventually, newAccount, type Person, twoBrowsers } from './world'
+import { ask } from './command'
+import { eventually, newAccount, type Person, stack, twoBrowsers } from './world'
 
 const { at, signedUp } = twoBrowsers({ worker: false })
 
@@ -223,4 +224,47 @@ it('24 MB of sound start at once and seek, on a line of 1 MB a second', async ()
     await plays(seconds - 99.9)
     expect(received).toBeLessThan(sound.length / 2)
   }
+})
+
+it('the address from Copy link is a link to the note: pasted, typed, and for a guest', async () => {
+  const ann = await signedUp(0, 'Ann')
+  const { page } = ann
+  await ann.writes('Guide', 'Read ')
+  const guide = page.url()
+  const { accessToken } = await ask<{ accessToken: string }>('/api/v1/auth/login', '', { email: ann.account.email, password: ann.account.password })
+  const { id } = await ask<{ id: string }>('/api/v1/notes', accessToken, { title: 'Setup', parentId: idOf(ann) })
+  const address = `${stack().url}/n/${id}`
+
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.evaluate((text) => navigator.clipboard.writeText(text), address)
+  await press(ann, 'ControlOrMeta+v')
+  await hasText(ann, `Read [Setup](/n/${id})`)
+  await page.keyboard.insertText(` or ${address} first.`)
+  await ann.sees('Saved')
+  await eventually(async () => expect(await ann.body.innerText()).toBe('Read Setup or Setup first.'))
+
+  await mode(page, 'Read')
+  await page.locator('.prose').getByRole('link', { name: 'Setup', exact: true }).nth(1).click()
+  await eventually(async () => expect(await ann.title.inputValue()).toBe('Setup'))
+  expect(page.context().pages()).toHaveLength(1)
+
+  await page.goto(guide)
+  await page.getByRole('button', { name: 'Share', exact: true }).first().click()
+  await page.getByRole('button', { name: 'Create public link' }).click()
+  await page.getByLabel('Also show the notes below').check()
+  await page.getByRole('button', { name: 'Create link' }).click()
+  const guest = await at(1, newAccount('Guest'))
+  await guest.page.goto(await page.locator('[data-test=hand-over]').inputValue())
+  await guest.page.getByRole('article').getByRole('link', { name: 'Setup', exact: true }).nth(1).click()
+  await guest.page.getByRole('heading', { name: 'Setup' }).waitFor()
+})
+
+it('a note whose only picture is a tag downloads as a zip file', async () => {
+  const ann = await signedUp(0, 'Ann')
+  const { page } = ann
+  ann.mayComplain(/404.*\/files\//)
+  await ann.writes('Map', '<img src="/files/0190a5b4-0000-7000-8000-000000000001" width="100">')
+  await page.getByRole('button', { name: 'More about this note' }).click()
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: 'Download as Markdown' }).click()])
+  expect(download.suggestedFilename()).toBe('Map.zip')
 })

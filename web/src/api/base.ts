@@ -7,5 +7,8 @@ export const base = import.meta.env.PROD ? new URL(/* @vite-ignore */ '..', impo
 /** The whole address of one of the app's pages, to hand to others. */
 export const addressOf = (page: string) => location.origin + base + page
 
+/** The reverse of `addressOf`. Other addresses stay as they are. */
+export const pageAt = (address: string) => (address.startsWith(addressOf('/')) ? address.slice(addressOf('').length) : address)
+
 /** A name for what this browser keeps, since other installations below the same host share its storage. */
 export const ours = (name: string) => name + base

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { shallowReactive, watch } from 'vue'
 import type { LiveEvent } from '@/api/live/events'
-import { namedAt } from '../markdown/links'
+import { namedAt } from '../markdown/named'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 

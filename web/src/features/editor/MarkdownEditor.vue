@@ -6,6 +6,7 @@ import { useI18n } from 'vue-i18n'
 import type { Language } from '@/i18n'
 import { editorWords } from '@/i18n/editor'
 import { cspNonce } from '@/ui/nonce'
+import { useNames } from '../cache/names'
 import { useAnchors } from '../comments/anchors'
 import { useNewThread } from '../comments/begin'
 import { useMentionable } from '../comments/mentionable'
@@ -29,6 +30,7 @@ import EditorBars from './bars/EditorBars.vue'
 import { blockCompletion } from './blocks'
 import { type Commented, comments, markComments } from './comments'
 import { linkCompletion } from './complete'
+import { pasteNoteAddress } from './paste'
 import { createEditor, revealLine, showMarkdown } from './editor'
 import { CursorExchange } from './exchange'
 import { showHeading, usePage } from './page'
@@ -65,6 +67,9 @@ async function notesWith(words: string) {
   return items.filter(({ id, title }) => title && id !== props.noteId)
 }
 
+const names = useNames()
+const titleAt = (address: string) => names.want(address).then(() => names.at(address)?.present)
+
 const attachments = useAttachments(() => view, props.session)
 const app = getCurrentInstance()!.appContext
 const asOnThePage = showing.of({
@@ -100,7 +105,7 @@ onMounted(() => {
     placeholder: own.placeholder,
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
-    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
+    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, pasteNoteAddress(titleAt), comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
     typed: (change) => shared.typed(change),
     moved: () => exchange.move(),
   })

@@ -1,10 +1,13 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
+import { linkTo } from '../markdown/links'
+import { noteAt } from '../markdown/named'
 import { fenced } from '../paste/code'
 import { markdownOf, markdownOfText } from '../paste/convert'
 import { destination } from '../paste/links'
 import { type Insertion, placed } from '../paste/place'
+import { linkAt } from './bars/places'
 import { ownCopy } from './copy'
 import { linkable } from './format/link'
 import { tableNode } from './table/find'
@@ -88,7 +91,7 @@ export const pasteAddress: Extension = EditorView.domEventHandlers({
     const words = !view.state.sliceDoc(from, to).trim().includes('\n') && linkable(view.state)
     if (!words) return false
     event.preventDefault()
-    const target = /^www\./i.test(address) ? `https://${address}` : address
+    const target = /^www\./i.test(address) ? `https://${address}` : (noteAt(address) ?? address)
     const changes = [
       { from: words.from, insert: '[' },
       { from: words.to, insert: `](${destination(target)})` },
@@ -97,6 +100,27 @@ export const pasteAddress: Extension = EditorView.domEventHandlers({
     return true
   },
 })
+
+/**
+ * The whole address of a note becomes a link as `[[` makes it, as soon as its title is known. Until then, and
+ * if the text has moved meanwhile, it stays an address, which leads to the note as well.
+ */
+export const pasteNoteAddress = (titleAt: (address: string) => Promise<string | undefined>): Extension =>
+  EditorView.domEventHandlers({
+    paste(event, view) {
+      const whole = event.clipboardData?.getData('text/plain').trim() ?? ''
+      const [address, { from, empty }] = [/^\S+$/.test(whole) && noteAt(whole), view.state.selection.main]
+      const isAddressOfLink = /\](?:\(<?|: *)$/.test(view.state.sliceDoc(Math.max(0, from - 4), from))
+      if (!address || !empty || view.state.readOnly || isInCode(view.state) || linkAt(view.state) || isAddressOfLink) return false
+      event.preventDefault()
+      view.dispatch(view.state.replaceSelection(whole), { scrollIntoView: true, userEvent: 'input.paste' })
+      void titleAt(address).then((title) => {
+        const to = from + whole.length
+        if (title !== undefined && view.dom.isConnected && !view.state.readOnly && view.state.sliceDoc(from, to) === whole) view.dispatch({ changes: { from, to, insert: linkTo(title, destination(address)) }, userEvent: 'input.complete' })
+      })
+      return true
+    },
+  })
 
 function isInCode(state: EditorState): boolean {
   for (let node = syntaxTree(state).resolveInner(state.selection.main.from, -1); node.parent; node = node.parent) {

@@ -1,6 +1,7 @@
 import type { Note } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { saveFile } from '@/ui/file'
+import { renderMarkdown } from '../markdown/render'
 
 /** Milliseconds that the export of many files may take. */
 export const exportTimeout = 30 * 60_000
@@ -11,9 +12,11 @@ export const archiveTimeout = 12 * 60 * 60_000
 /** The title, without what some systems do not allow in the name of a file. */
 export const fileNameOf = (title: string) => title.replace(/[/\\:*?"<>|\p{Cc}]/gu, '-').slice(0, 100) || 'note'
 
+const hasFiles = (body: string) => !!renderMarkdown(body).querySelector('[data-image^="/files/"], a[href^="/files/"]')
+
 /** Saves a note as Markdown; with files or children, as a zip file. */
 export async function downloadNote(send: Send, { id, hasChildren }: Note, { title, body }: { title: string; body: string }): Promise<void> {
   const name = fileNameOf(title)
-  if (!hasChildren && !body.includes('](/files/')) return saveFile(new Blob([title ? `# ${title}\n\n${body}` : body], { type: 'text/markdown' }), `${name}.md`)
+  if (!hasChildren && !hasFiles(body)) return saveFile(new Blob([title ? `# ${title}\n\n${body}` : body], { type: 'text/markdown' }), `${name}.md`)
   saveFile(await send<Blob>('/api/v1/export', { query: { note: id }, file: true, timeout: exportTimeout }), `${name}.zip`)
 }

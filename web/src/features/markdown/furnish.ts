@@ -1,4 +1,5 @@
 import { base } from '@/api/base'
+import { noteAt } from './named'
 
 /** Returns a text of the interface. */
 export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done' | 'open' | 'copy'}`, values?: Record<string, string>) => string
@@ -12,9 +13,12 @@ export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done'
 export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick?: (task: HTMLElement) => void): void {
   for (const holder of content.querySelectorAll<HTMLElement>('.remote-image')) offerImage(holder, t, wanted)
   for (const link of content.querySelectorAll('a[href^="/people/"], a[href^="/groups/"]')) link.replaceWith(nameIn(link))
-  for (const link of content.querySelectorAll<HTMLElement>('a[href^="/n/"]')) {
-    link.dataset.address = link.getAttribute('href')!
-    link.setAttribute('href', base + link.dataset.address)
+  for (const link of content.querySelectorAll<HTMLElement>('a[href*="/n/"]')) {
+    const written = link.getAttribute('href')!
+    const address = noteAt(written) ?? written
+    if (!address.startsWith('/n/')) continue
+    link.dataset.address = address
+    link.setAttribute('href', base + address)
   }
   for (const holder of content.querySelectorAll<HTMLElement>('[data-width]')) holder.style.width = holder.dataset.width!.replace(/\d$/, '$&px')
   for (const task of content.querySelectorAll<HTMLElement>('li.task')) markBox(task, t, tick)

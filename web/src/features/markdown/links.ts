@@ -8,9 +8,3 @@ export const linkTo = (text: string, address: string): string => `[${escaped(tex
 export const mentionAddress = ({ id, group }: { id: string; group?: boolean }): string => `/${group ? 'groups' : 'people'}/${id}`
 export const mentionLink = (name: string, address: string): string => linkTo(`@${name}`, address)
 export const noteLink = (id: string, title: string): string => linkTo(title, `/n/${id}`)
-
-/** The kind and id of what an address names: a note, a person or a group. */
-export function namedAt(address: string): { kind: 'n' | 'people' | 'groups'; id: string } | undefined {
-  const [, kind, id] = /^\/(n|people|groups)\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|(?<=groups\/)everybody)(?:[?#].*)?$/.exec(address) ?? []
-  return id ? { kind: kind as 'n' | 'people' | 'groups', id } : undefined
-}

@@ -9,13 +9,12 @@ import { useRuntime } from '../runtime'
 /** The notes that link to one, of those that the person sees. */
 const props = defineProps<{ noteId: string }>()
 const { notes } = useRuntime()
-const address = computed(() => `n/${props.noteId}`)
 const indexedWithin = 2_500
 let shown = Date.now()
-watch(address, () => (shown = Date.now()))
+watch(() => props.noteId, () => (shown = Date.now()))
 const linked = useQuery({
-  queryKey: computed(() => keys.search(address.value)),
-  queryFn: ({ signal }) => notes.list({ q: address.value, limit: 50 }, signal).then((page) => page.items),
+  queryKey: computed(() => keys.backlinks(props.noteId)),
+  queryFn: ({ signal }) => notes.list({ linksTo: props.noteId, limit: 50 }, signal).then((page) => page.items),
   // The search knows a new link up to two seconds after it was saved, so it is asked a second time.
   refetchInterval: ({ state }) => (state.dataUpdatedAt < shown + indexedWithin ? indexedWithin : false),
   staleTime: 0,

@@ -1,5 +1,6 @@
 import { base } from '@/api/base'
 import type { LinkNavigation, NoteRef } from '@/api/gen/user'
+import { noteAt } from '../markdown/named'
 import { element } from './dom'
 import { t } from './words'
 
@@ -30,9 +31,10 @@ export function addNavigation(page: HTMLElement, { above, children }: LinkNaviga
 
 /** Lets the links of a text lead to the notes that the public link shows, too. */
 export function linkWithin(body: HTMLElement, { linked }: LinkNavigation): void {
-  for (const { id } of linked) {
+  for (const { id, title } of linked) {
     for (const link of body.querySelectorAll<HTMLAnchorElement>(`a[href^="${base}/n/${id}"]`)) {
       link.href = addressOf(id) + link.hash
+      if (title && noteAt(link.textContent)) link.textContent = title
       link.removeAttribute('target') // this tab has the link's pass
     }
   }

@@ -1,6 +1,7 @@
 import { watchEffect } from 'vue'
 import { i18n } from '@/i18n'
 import { type Name, useNames } from '../cache/names'
+import { noteAt } from '../markdown/named'
 
 const stops = new WeakMap<Element, () => void>()
 const linksIn = (content: ParentNode) => [...content.querySelectorAll<HTMLElement>('[data-address]')]
@@ -29,7 +30,7 @@ function show(link: HTMLElement, written: string, name: Name | null | undefined)
   if (name === null || name?.left) link.dataset.dead = i18n.global.t(isMention ? 'reader.nobody' : 'reader.noNote')
   else delete link.dataset.dead
   // Other words are the writer's choice.
-  const isName = isMention ? written.startsWith('@') : !written || name?.earlier?.includes(written)
+  const isName = isMention ? written.startsWith('@') : !written || noteAt(written) || name?.earlier?.includes(written)
   const words = name?.present && isName ? (isMention ? '@' : '') + name.present : written
   let holder: Element = link
   while (holder.childNodes.length === 1 && holder.firstElementChild) holder = holder.firstElementChild

@@ -13,6 +13,7 @@ export const keys = {
   notes: ['notes'] as const,
   lists: ['notes', 'list'] as const,
   list: (filter: NoteFilter) => ['notes', 'list', filter.view, filter.tag ?? ''] as const,
+  backlinks: (id: string) => ['notes', 'search', id, 'backlinks'] as const,
   searches: ['notes', 'search'] as const,
   search: (q: string, match: 'all' | 'best' = 'all') => ['notes', 'search', q, match] as const,
   /** What the page of results shows. */

@@ -1,5 +1,5 @@
 import type { SyntaxNode } from '@lezer/common'
-import { namedAt } from '../../markdown/links'
+import { namedAt, noteAt } from '../../markdown/named'
 import type { Canvas, Draw } from './canvas'
 import { definitionOf } from './references'
 import { Rendered } from './rendered'
@@ -31,8 +31,18 @@ const link: Draw = ({ node, from, to }, canvas) => {
   } else if (target && !canvas.touches(target.from, target.to)) canvas.replace(target.from, target.to, address)
 }
 
+/** The whole address of a note shows its title, unless the cursor is at it. */
+const bare: Draw = ({ node, from, to }, canvas) => {
+  const source = canvas.state.sliceDoc(from, to)
+  if (!noteAt(source.replace(/^<|>$/g, '')) || /Link|Image|Autolink/.test(node.parent!.name) || canvas.touches(from, to)) return
+  canvas.replace(from, to, new Rendered(source, 'nw-named'))
+  return false
+}
+
 /** The marks around an address: <https://example.org>. */
-const angles: Draw = ({ from, to }, canvas) => {
+const angles: Draw = (place, canvas) => {
+  const { from, to } = place
+  if (bare(place, canvas) === false) return false
   if (canvas.touches(from, to)) return
   canvas.hide(from, from + 1)
   canvas.hide(to - 1, to)
@@ -47,4 +57,4 @@ const picture: Draw = ({ node, from, to }, canvas) => {
   else canvas.hide(from, to)
 }
 
-export const links: Record<string, Draw> = { Link: link, Autolink: angles, Image: picture }
+export const links: Record<string, Draw> = { Link: link, Autolink: angles, URL: bare, Image: picture }

@@ -1,5 +1,5 @@
 import { IterMode, type SyntaxNodeRef } from '@lezer/common'
-import { namedAt } from '../../markdown/links'
+import { namedAt } from '../../markdown/named'
 import { noteLanguage } from '../../markdown/syntax'
 
 /** The formats of words, as bits. Where two are equally long, the first one is outside. */
