@@ -6,6 +6,7 @@ import { namesOf } from '../markdown/headings'
 import { linkTo } from '../markdown/links'
 import { markdownOfText } from '../paste/convert'
 import { hasScheme } from './addresses'
+import { exactLinksIn, relinkExact } from './exact'
 import { type Attachment, endingOf, type Found, nameOf, paragraphs, placeOf } from './found'
 import { idFor } from './id'
 import { isTooLong } from './limits'
@@ -42,9 +43,9 @@ export class Draft {
   async write(source?: Source): Promise<this> {
     const { found, plan } = this
     for (const [at, file] of (found.attachments ?? []).entries()) await this.attach(`attachment:${at}`, file)
-    for (const link of linksIn(found.body)) await this.read(link, plan.finder.find(link, found.path))
+    for (const link of (found.isExact ? exactLinksIn : linksIn)(found.body)) await this.read(link, plan.finder.find(link, found.path))
     const used = new Set<Attached>()
-    const text = relink(found.body, (link) => this.relinked(link, found.path, used, 0))
+    const text = (found.isExact ? relinkExact : relink)(found.body, (link) => this.relinked(link, found.path, used, 0))
     const isWhole = !isTooLong(text)
     if (!isWhole) this.problems.push({ path: placeOf(found), why: 'asFile' })
     if (source && (!isWhole || found.losses?.some(({ why }) => ['partly', 'damaged', 'unreadable'].includes(why)))) {

@@ -1,5 +1,6 @@
 import { needsTarget } from './addresses'
 import { dateOf, type Order, orderOf } from './dates'
+import { exactLinksIn } from './exact'
 import { Finder } from './finder'
 import { Folders } from './folders'
 import { type Found, type Loss, placeOf } from './found'
@@ -110,7 +111,7 @@ function readOf(found: Found, source: Source, identities: Identities): Read {
   const { path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames } = found
   const identity = identities.of(found)
   const losses = !identity.isKnown ? (found.losses ?? []) : identities.differs(found, identity.flatId) ? [{ why: 'differs' as const }] : []
-  const links = linksIn(found.body).filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.isExact))
+  const links = (found.isExact ? exactLinksIn : linksIn)(found.body).filter(({ address }) => !address.startsWith('attachment:'))
   return { ...identity, source, path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames, links, losses }
 }
 
