@@ -109,13 +109,19 @@ $(S3_SERVER): tools/s3/go.sum tools/s3/main.go
 
 PROXIES := .tools/caddy/caddy .tools/traefik/traefik .tools/apache2/apache2
 TILT := .tools/tilt/tilt
-$(TILT) .tools/actionlint/actionlint .tools/geckodriver/geckodriver $(filter-out %apache2,$(PROXIES)): tools/conda/fetch
+$(TILT) .tools/actionlint/actionlint .tools/geckodriver/geckodriver .tools/mailpit/mailpit $(filter-out %apache2,$(PROXIES)): tools/conda/fetch
 	@$(say) 'fetching $(@F)'
 	@tools/conda/fetch $(@F) $(@D)
 
 .tools/apache2/apache2: tools/debian/fetch
 	@$(say) 'fetching $(@F), for tests'
 	@tools/debian/fetch $(@F) $(@D) apache2-bin
+
+MCP_REMOTE := tools/mcp-remote/node_modules/.package-lock.json
+$(MCP_REMOTE): tools/mcp-remote/package-lock.json
+	@$(say) 'fetching mcp-remote, for tests'
+	@npm ci --prefix tools/mcp-remote --ignore-scripts --no-audit --no-fund --loglevel=error
+	@touch $@
 
 WEB_MODULES := web/node_modules/.package-lock.json
 $(WEB_MODULES): web/package.json web/package-lock.json
@@ -229,6 +235,7 @@ test-web: $(WEB_MODULES) ## Unit tests of the web app
 	@npm run --prefix web --silent test
 
 .PHONY: test-e2e
+test-e2e: $(if $(filter programs,$(or $(STORIES),programs)),.tools/mailpit/mailpit $(MCP_REMOTE))
 test-e2e: need-chromium ready .tools/nginx/nginx $(if $(filter browsers,$(or $(STORIES),browsers)),need-browsers) ## The main stories in two real browsers; writes screenshots: STORIES=looks, STORIES= for all
 	@$(say) 'web tests in two browsers'
 	@$(with_browser) npm run --prefix web --silent e2e -- $(STORIES:%=e2e/%.test.ts)

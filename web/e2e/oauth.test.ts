@@ -7,9 +7,9 @@ import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/
 import type { OAuthClientInformationMixed, OAuthTokens } from '@modelcontextprotocol/sdk/shared/auth.js'
 import { expect, it, onTestFinished } from 'vitest'
 import { startStack } from './stack'
-import { eventually, twoBrowsers } from './world'
+import { eventually, stack, twoBrowsers } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at, signedUp } = twoBrowsers({ worker: false })
 
 /** A server that listens on a free port of the loopback interface until the test ends. */
 async function listening(): Promise<{ port: number; close(): Promise<unknown> }> {
@@ -84,4 +84,13 @@ it.each(['', '/notes'])('an assistant connects by OAuth at "%s/mcp", works only 
   await page.getByRole('button', { name: 'Disconnect Helper' }).click()
   await eventually(() => expect(client.listTools()).rejects.toThrow(UnauthorizedError))
   await page.goto('about:blank')
+})
+
+it('the site that opens the consent page in a pop-up keeps its window', async () => {
+  const { page } = await signedUp(0, 'Ann')
+  await page.goto(`http://127.0.0.1:${(await listening()).port}`)
+  const [popup, opened] = await Promise.all([page.waitForEvent('popup'), page.evaluateHandle((url) => ({ window: window.open(url)! }), `${stack().url}/connect?client_id=a`)])
+  await popup.getByRole('heading').waitFor()
+  expect(await page.evaluate((kept) => kept.window.closed, opened)).toBe(false)
+  await popup.close()
 })

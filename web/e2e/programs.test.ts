@@ -1,0 +1,124 @@
+// The other side is a program that people really use: Mailpit as the mail server, and mcp-remote as an assistant's client.
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { createServer, type AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Client } from '@modelcontextprotocol/sdk/client/index.js'
+import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
+import { expect, it, onTestFinished } from 'vitest'
+import { root } from './command'
+import { startStack } from './stack'
+import { eventually, newAccount, stack, twoBrowsers } from './world'
+
+const { at, signedUp } = twoBrowsers({ worker: false })
+
+async function freePort(): Promise<string> {
+  const server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  await new Promise((closed) => server.close(closed))
+  return String(port)
+}
+
+async function newFolder(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'noteworks-programs-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  return folder
+}
+
+interface Message {
+  Subject: string
+  Text: string
+  Username: string
+  To: { Address: string }[]
+}
+
+/** Mailpit demands TLS and a password. */
+async function startMailpit(tls: 'starttls' | 'implicit') {
+  const [folder, smtp, web] = [await newFolder(), await freePort(), await freePort()]
+  const [certificate, key, passwords] = [join(folder, 'certificate'), join(folder, 'key'), join(folder, 'passwords')]
+  execFileSync('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=mail', '-addext', 'subjectAltName=IP:127.0.0.1', '-keyout', key, '-out', certificate], { stdio: 'ignore' })
+  await writeFile(passwords, 'noteworks:secret\n')
+  const program = spawn(join(root, '.tools/mailpit/mailpit'), [
+    '--smtp', `127.0.0.1:${smtp}`, '--listen', `127.0.0.1:${web}`, '--database', join(folder, 'mail'), '--disable-version-check', '--smtp-disable-rdns', '--smtp-strict-rfc-headers',
+    '--smtp-auth-file', passwords, '--smtp-tls-cert', certificate, '--smtp-tls-key', key, tls === 'starttls' ? '--smtp-require-starttls' : '--smtp-require-tls',
+  ], { stdio: 'ignore' })
+  onTestFinished(async () => void (await Promise.all([once(program, 'exit'), program.kill()])))
+  await eventually(async () => expect((await fetch(`http://127.0.0.1:${web}/readyz`)).ok).toBe(true))
+
+  async function latest(): Promise<Message> {
+    const address = `http://127.0.0.1:${web}/api/v1/message/latest`
+    await eventually(async () => expect((await fetch(address)).ok).toBe(true))
+    return (await (await fetch(address)).json()) as Message
+  }
+  const settings = { SMTP_HOST: '127.0.0.1', SMTP_PORT: smtp, SMTP_TLS: tls, SMTP_USER: 'noteworks', SMTP_PASSWORD: 'secret', SMTP_FROM: 'noteworks@example.org', SSL_CERT_FILE: certificate }
+  return { settings, latest }
+}
+
+it.each(['starttls', 'implicit'] as const)('Mailpit with %s TLS gets a German message, whose link replaces a forgotten password', async (tls) => {
+  const mailpit = await startMailpit(tls)
+  const own = await startStack(mailpit.settings)
+  onTestFinished(() => own.stop())
+  const ann = await at(0, newAccount('Ann'), { baseURL: own.stack.url })
+  await ann.signsUp()
+  const post = (path: string, body: object) =>
+    fetch(`${own.stack.url}/api/v1/auth/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json', 'Accept-Language': 'de' }, body: JSON.stringify(body) })
+  await post('send-password-reset', { email: ann.account.email })
+
+  const message = await mailpit.latest()
+  expect(message).toMatchObject({ Username: 'noteworks', To: [{ Address: ann.account.email }] })
+  expect(message.Subject + message.Text).toMatch(/Passwort.*[äöü]/s)
+  const link = new URL(/http\S+/.exec(message.Text)![0])
+  expect(link.origin + link.pathname).toBe(`${own.stack.url}/reset-password`)
+  expect((await post('reset-password', { code: link.hash.split('=')[1], password: 'quite another passphrase' })).status).toBe(200)
+})
+
+/** In milliseconds. It is a large script. */
+const startTimeout = 60_000
+
+/** Starts mcp-remote as an assistant does. All with the same folder share their tokens. */
+function terminal(folder: string, ...args: string[]) {
+  const transport = new StdioClientTransport({
+    command: process.execPath,
+    args: [join(root, 'tools/mcp-remote/node_modules/mcp-remote/dist/proxy.js'), ...args],
+    env: { MCP_REMOTE_CONFIG_DIR: folder, BROWSER: 'true' }, // the test opens the address that it prints
+    stderr: 'pipe',
+  })
+  let said = ''
+  transport.stderr!.on('data', (chunk) => (said += String(chunk)))
+  const client = new Client({ name: 'terminal', version: '1' })
+  onTestFinished(() => client.close())
+  async function consent(): Promise<string> {
+    await eventually(async () => expect(said).toMatch(/visiting:\s+\S+\s/), startTimeout)
+    return /visiting:\s+(\S+)/.exec(said)![1]!
+  }
+  return { consent, connected: client.connect(transport, { timeout: 2 * startTimeout }).then(() => client) }
+}
+
+it.each([
+  ['/mcp', 'none'],
+  ['/mcp/', 'client_secret_basic'],
+])('two processes of mcp-remote share one connection to %s, as a client with the method %s', async (path, method) => {
+  const [ann, folder] = [await signedUp(0, 'Ann'), await newFolder()]
+  const args = [stack().url + path, await freePort(), '--host', '127.0.0.1', '--static-oauth-client-metadata', JSON.stringify({ token_endpoint_auth_method: method })]
+  ann.mayComplain(/Scripts may close only/) // mcp-remote's page
+  const first = terminal(folder, ...args)
+  await ann.page.goto(await first.consent())
+  await ann.page.getByLabel(/^Read and write/).check()
+  await ann.page.getByRole('button', { name: 'Allow' }).click()
+  const one = await first.connected
+  expect((await one.callTool({ name: 'create_note', arguments: { title: 'From a terminal', parent: null } })).isError).toBeFalsy()
+  await one.close()
+
+  // Each finds the same stored tokens, of which only the refresh token still works.
+  const stored = join(folder, (await readdir(folder, { recursive: true })).find((name) => name.endsWith('tokens.json'))!)
+  const stale = JSON.stringify({ ...(JSON.parse(await readFile(stored, 'utf8')) as object), access_token: 'no-longer-valid' })
+  await writeFile(stored, stale)
+  const early = await terminal(folder, ...args).connected
+  await writeFile(stored, stale)
+  const late = await terminal(folder, ...args).connected
+  for (const client of [early, late]) expect(JSON.stringify(await client.callTool({ name: 'list_notes', arguments: {} }))).toContain('From a terminal')
+  await ann.page.goto('about:blank')
+}, 5 * startTimeout)
