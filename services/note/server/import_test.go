@@ -2,6 +2,8 @@ package server_test
 
 import (
 	"net/http"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -33,4 +35,23 @@ func TestManyNotesAreWrittenWithOneRequest(t *testing.T) {
 	}
 	sends(refused).Problem(http.StatusBadRequest, "title-too-long")
 	sends([]any{}...).Problem(http.StatusBadRequest, "invalid-items")
+}
+
+func TestImportedNotesAtTheTopKeepTheirOrder(t *testing.T) {
+	t.Parallel()
+	ann := startWorld(t).person("Ann")
+	var items []any
+	var want, got []string
+	for i := range 40 {
+		want = append(want, strconv.Itoa(i))
+		items = append(items, map[string]any{"id": newID(), "title": want[i]})
+	}
+	ann.do("POST", "/api/v1/import", map[string]any{"items": items}).Want(http.StatusOK)
+
+	for _, n := range ann.lists("?parent=none&limit=100").Items {
+		got = append(got, n.Title)
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("the order is %v", got)
+	}
 }

@@ -2,53 +2,34 @@ package rest
 
 import (
 	"context"
-	"slices"
-	"sync"
-
-	"golang.org/x/sync/errgroup"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/note"
 )
 
-const (
-	// maxImported is the number of notes that one request can write.
-	maxImported = 100
-	// importers is how many of them are written at the same time, so that others can write, too.
-	importers = 2
-)
+// maxImported is the number of notes that one request can write.
+const maxImported = 100
 
-// ImportNotes is POST /api/v1/import. Each note is written on its own. The answer is an error only if
-// none could be written.
+// ImportNotes is POST /api/v1/import. Each note is written on its own, one after the other, so that
+// siblings keep their order. The answer is an error only if none could be written.
 func (a *API) ImportNotes(ctx context.Context, r noterest.ImportNotesRequestObject) (noterest.ImportNotesResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
 	if n := len(r.Body.Items); n == 0 || n > maxImported {
 		return nil, errs.Invalid("invalid-items", "Give 1 to 100 notes.").WithField("items")
 	}
 	var (
-		mu      sync.Mutex
-		there   = []noterest.ImportedNote{}
+		there   []noterest.ImportedNote
 		refused error
-		work    errgroup.Group
 	)
-	if work.SetLimit(importers); slices.ContainsFunc(r.Body.Items, func(n noterest.NewNote) bool { return n.ParentId != nil }) {
-		work.SetLimit(1) // parents before their children, and siblings in their order
+	for _, item := range r.Body.Items {
+		n, err := a.importNote(ctx, actor, item)
+		if err != nil {
+			refused = err
+			continue
+		}
+		there = append(there, n)
 	}
-	for i := range r.Body.Items {
-		work.Go(func() error {
-			n, err := a.importNote(ctx, actor, r.Body.Items[i])
-			mu.Lock()
-			defer mu.Unlock()
-			if err != nil {
-				refused = err
-				return nil // the others are written all the same
-			}
-			there = append(there, n)
-			return nil
-		})
-	}
-	_ = work.Wait() // no function returns an error
 	if len(there) == 0 {
 		return nil, refused
 	}
