@@ -39,6 +39,10 @@ async function everyFormat(): Promise<Uint8Array> {
     'Vault/Page.html': '<p>[&amp;copy;] <mark>marked</mark></p><details><summary>More</summary>x<sup>n</sup></details>',
     'Vault/Word.html': await pasted('word.html'),
     'Vault/Excel.html': await pasted('excel.html'),
+    'Book/mkdocs.yml': 'nav:\n- Rules:\n  - pay.md\n  - keys/index.md',
+    'Book/docs/pay.md': '# Pay\n\n!!! tip "Ask"\n    See\n    [keys](../keys/#lost){.more}.\n\n<table><tr><th>a</th><th>b</th></tr><tr><td><pre>c</pre></td><td><a href="keys/">d</a></td></tr></table>',
+    'Book/docs/keys/index.md': '# Keys\n\n## If it is gone {#lost}\n\n![Key](.assets/key.png =30x)',
+    'Book/docs/keys/.assets/key.png': picture,
     'Keep/Shop.json': JSON.stringify({ title: 'Shop', listContent: [{ text: 'milk * 2', isChecked: true }], labels: [{ name: 'Home' }], userEditedTimestampUsec: 1556704800000000 }),
     'takeout.tgz': gzipSync(tarOf({ 'Takeout/Keep/Bench.json': JSON.stringify({ textContent: 'By the pond', isPinned: true, userEditedTimestampUsec: 1556704800000000 }) })),
     'Clip.enex': webClip(5).replace('</title>', '</title><created>20190501T100000Z</created>'),
@@ -60,7 +64,7 @@ async function notesOf(token: string, top = 'none'): Promise<string[]> {
   )
 }
 
-const count = 45
+const count = 47
 
 it('the command imports the same notes as the browser, in both of its engines', async () => {
   const ann = await signedUp(0, 'Ann')

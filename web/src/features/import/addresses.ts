@@ -16,6 +16,7 @@ const programs: [RegExp, (id: string, text: string) => string[]][] = [
   [/^https?:\/\/(?:[\w-]+\.)?notion\.(?:so|site|com)\/[^?#]*([0-9a-f]{32})/, (id) => [`notion:${id}`]],
   [/^\/doc\/([^/#?]+)-\w{10}(?:$|[#?])/, (slug, text) => [`title:${plainly(decoded(slug))}`, `title:${plainly(text)}`]],
   [/^(?:https?:\/\/[^/]+)?\/[^?]*(?:spaces\/[^/]+\/pages\/|viewpage\.action\?pageId=)(\d+)/, (id) => [`confluence:${id}`]],
+  [/^(?:https?:\/\/[^/]+)?(?:\/[\w-]+)?\/display\/([^/~]+\/[^/?#]+)/, (page) => [`confluence title:${decoded(page).split('/').map(plainly).join('/')}`]],
   [/^(?:bear|joplin):\/\/x-callback-url\/open-?note\?(?:.*&)?(?:id|title)=([^&]+)/i, (id) => [decoded(id)]],
 ]
 

@@ -9,9 +9,10 @@ export class Masked {
   text: string
   private readonly hidden: string[] = []
 
-  /** Hides code and formulas. */
-  constructor(source: string) {
-    this.text = this.withoutBlocks(source.replace(/[\ufdd2\ufdd3]/g, '')).replace(inline, (found) => (found.startsWith('\\') ? found : this.hide(found)))
+  /** Hides code and formulas. With `onlyFences`, indented lines are no code. */
+  constructor(source: string, { onlyFences = false } = {}) {
+    const plain = source.replace(/[\ufdd2\ufdd3]/g, '')
+    this.text = (onlyFences ? this.withoutFences(plain) : this.withoutBlocks(plain)).replace(inline, (found) => (found.startsWith('\\') ? found : this.hide(found)))
   }
 
   /** Returns what stands for a part. */
@@ -28,6 +29,11 @@ export class Masked {
     this.text = this.text.replace(pattern, by)
   }
 
+  private withoutFences(source: string): string {
+    const lines = source.split('\n')
+    return fencedLines(lines).map((isCode, at) => (isCode ? this.hide(lines[at]!) : lines[at])).join('\n')
+  }
+
   private withoutBlocks(source: string): string {
     if (!/```|~~~|^(?: {4}|\t)/m.test(source)) return source
     const [tokens, lines] = [[] as Token[], source.split('\n')]
@@ -37,4 +43,16 @@ export class Masked {
     }
     return lines.join('\n')
   }
+}
+
+/** For each line, whether it belongs to a block of code between fences, however far that is indented. */
+export function fencedLines(lines: string[]): boolean[] {
+  let open = ''
+  return lines.map((line) => {
+    const [, fence = '', rest = ''] = /^[\s>]*(?:(?:[-*+]|\d+\.) +)?(`{3,}(?=[^`]*$)|~{3,})(.*)/.exec(line) ?? []
+    const isCode = !!(open || fence)
+    if (!open) open = fence
+    else if (fence.startsWith(open) && !rest.trim()) open = ''
+    return isCode
+  })
 }

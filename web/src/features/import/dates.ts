@@ -1,23 +1,33 @@
-import type { Found } from './found'
+import { type Found, plainly } from './found'
 
 /** Which number comes first in dates such as 04/03/2021. */
 export type Order = 'day' | 'month'
 
-const months = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
+/** How the names of the months begin in the languages of Europe that wikis are translated into, without accents. */
+const months = [
+  'jan|ene|gen|sty|led|tammi|янв', 'feb|fev|lut|uno|helmi|фев', 'mar|mrz|mrt|maa|bre|мар', 'apr|abr|avr|kwi|dub|huhti|апр', 'may|mai|mag|mei|maj|kve|touko|ма[ия]', 'jun|juin|giu|cze|cvn|kesa|июн',
+  'jul|juil|lug|lip|cvc|heina|июл', 'aug|ago|aou|sie|srp|elo|авг', 'sep|set|wrz|zar|syys|сен', 'oct|okt|out|ott|paz|rij|loka|окт', 'nov|lis|marras|ноя', 'dec|dez|dic|des|gru|pro|joulu|дек',
+].map((starts) => new RegExp(`^(?:${starts})`))
+
+/** From 1; 0 if the name is none of a month. The last match counts, because `marras` begins as March does. */
+const monthOf = (name: string) => months.map((starts) => starts.test(plainly(name))).lastIndexOf(true) + 1
+
 const clock = /(?:T|,? +(?:at +)?)(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d+))?)? *([ap]m)? *(Z|UTC|GMT|[+-]\d\d:?\d\d)?$/i
 const numbers = /^(\d\d?)[./-] ?(\d\d?)[./-] ?(\d{4})$/
 
 /** The year, month and day of a date without a time. */
 function dayOf(text: string, order?: Order): number[] | undefined {
-  const iso = /^(\d{4})[./-](\d\d?)[./-](\d\d?)$/.exec(text)
+  const iso = /^(\d{4}) ?[./年년-] ?(\d\d?) ?[./月월-] ?(\d\d?) ?[日일]?$/.exec(text)
   if (iso) return iso.slice(1).map(Number)
   const [a, b, year] = numbers.exec(text)?.slice(1).map(Number) ?? []
   if (year) {
     const first = orderOf(text) ?? (a === b ? 'day' : order)
     return first && (first === 'day' ? [year, b!, a!] : [year, a!, b!])
   }
-  const named = /^(?:[a-z]+, )?(?:(\d\d?)(?:st|nd|rd|th|\.)? ([a-z]+)|([a-z]+)\.? (\d\d?)(?:st|nd|rd|th)?),? (\d{4})$/i.exec(text)
-  return named ? [Number(named[5]), months.indexOf((named[2] ?? named[3]!).slice(0, 3).toLowerCase()) + 1, Number(named[1] ?? named[4])] : undefined
+  const eastern = /^(\d\d?)[月월] (\d\d?), (\d{4})$/.exec(text)
+  if (eastern) return [eastern[3], eastern[1], eastern[2]].map(Number)
+  const named = /^(?:\p{L}+, )?(?:(\d\d?)(?:st|nd|rd|th|\.)? (?:de )?(\p{L}+)\.?(?: de)?|(\p{L}+)\.? (\d\d?)(?:st|nd|rd|th)?),? (\d{4})$/iu.exec(text)
+  return named ? [Number(named[5]), monthOf(named[2] ?? named[3]!), Number(named[1] ?? named[4])] : undefined
 }
 
 /**

@@ -5,8 +5,9 @@ import { sizeInWords } from '../files/size'
 import { namesOf } from '../markdown/headings'
 import { linkTo } from '../markdown/links'
 import { markdownOfText } from '../paste/convert'
-import { hasScheme } from './addresses'
-import { type Attachment, endingOf, type Found, nameOf, paragraphs, placeOf } from './found'
+import { hasScheme, needsTarget } from './addresses'
+import { anchorFor } from './formats/attributes'
+import { type Attachment, endingOf, type Found, nameOf, paragraphs, placeOf, plainly, stemOf } from './found'
 import { idFor } from './id'
 import { isTooLong } from './limits'
 import { type Link, linksIn, relink } from './links'
@@ -47,7 +48,7 @@ export class Draft {
     const text = relink(found.body, (link) => this.relinked(link, found.path, used, 0))
     const isWhole = !isTooLong(text)
     if (!isWhole) this.problems.push({ path: placeOf(found), why: 'asFile' })
-    if (source && (!isWhole || found.losses?.some(({ why }) => ['partly', 'damaged', 'unreadable'].includes(why)))) {
+    if (source && (!isWhole || found.losses?.some(({ why, cause }) => ['partly', 'damaged', 'unreadable'].includes(why) && cause !== 'marks'))) {
       await this.attach('original', found.original?.() ?? { name: nameOf(source.path), content: await source.read() })
     }
     const unshown = [...this.files.values()].filter((file) => !isWhole || !used.has(file)).map(({ id, name, shown }) => markdownFor(id, name, shown))
@@ -92,7 +93,7 @@ export class Draft {
     if (!note || (!link.to && !block && (!byName || (part.startsWith('^') && !this.plan.blocks.has(path + part))))) return this.withoutTarget(link)
 
     const quoted = (block ?? this.plan.blocks.get(path + part))?.text
-    const anchor = part.startsWith('^') || !part ? '' : (note.anchors ? note.anchors[part] : namesOf([{ text: part }])[0])
+    const anchor = part.startsWith('^') || !part ? '' : (note.anchors ? anchorFor(note.anchors, part) : namesOf([{ text: part }])[0])
     const target = (path === this.found.path && anchor ? '' : `/n/${this.idOf(note)}`) + (anchor ? `#${anchor}` : '')
     if (text && !byName) return `[${text}](${target})`
     const name = link.to && byName ? link.to : note.title || nameOf(path)
@@ -102,9 +103,12 @@ export class Draft {
   }
 
   /** An address that this app cannot open stays readable. */
-  private withoutTarget({ address, to, text, byName, isPicture }: Link): string | undefined {
+  private withoutTarget(link: Link): string | undefined {
+    const { address, to, text, byName, isPicture } = link
     if (byName) return this.found.linksAreNames && to && !isPicture ? text || markdownOfText(address) : undefined
-    if (!hasScheme(address) || /^(?:https?|mailto|tel):/i.test(address)) return undefined
+    const isDead = this.found.isOfSite && !isPicture && needsTarget(link)
+    if (!isDead && (!hasScheme(address) || /^(?:https?|mailto|tel):/i.test(address))) return undefined
+    if (isDead && text && plainly(text) === plainly(stemOf(to))) return text
     const shown = markdownOfText(address)
     return text && text !== shown ? `${text} (${shown})` : shown
   }

@@ -1,5 +1,6 @@
 import { aliasesFor, hasScheme } from './addresses'
-import { folderOf, nameOf } from './found'
+import { isIndex, withoutNumber } from './formats/handbook'
+import { endingOf, folderOf, nameOf, resolved } from './found'
 import type { Link } from './links'
 
 const loosely = (path: string) => path.normalize('NFC').toLowerCase().replace(/\s/g, ' ')
@@ -11,7 +12,11 @@ export class Finder {
   private readonly aliases = new Map<string, string[]>()
 
   constructor(paths: Iterable<string>) {
-    for (const path of paths) for (const index of [this.exact, this.loose]) index.add(path)
+    const all = [...paths]
+    for (const index of [this.exact, this.loose]) {
+      for (const path of all) index.add(path)
+      for (const path of all) if (isIndex(path) && /\.(?:mdx?|html)$/.test(path)) index.addAs(folderOf(path).slice(0, -1), path)
+    }
   }
 
   /** Gives a note another name. */
@@ -42,7 +47,16 @@ export class Finder {
       if (path) return path
     }
     const end = resolved('', to)
-    return byAlias() ?? this.exact.endingIn(end) ?? this.loose.endingIn(end) ?? (byName || to.startsWith('/') ? undefined : this.loose.onlyOneNamed(nameOf(end)))
+    const path = byAlias() ?? this.exact.endingIn(end) ?? this.loose.endingIn(end)
+    return path ?? (byName ? undefined : (this.onSite(bare, from) ?? (to.startsWith('/') ? undefined : this.loose.onlyOneNamed(nameOf(end)))))
+  }
+
+  /** Handbooks also link to the addresses that pages have on their site: without the ending, with a language, or by a slug. */
+  private onSite(to: string, from: string): string | undefined {
+    const page = to.replace(/^@site|^\/[a-z]{2}(?:-[a-z]{2})?(?=\/.)|(?:\/index)?\.(?:html|mdx?)$|\/_?index$/gi, '')
+    const end = resolved('', page)
+    const path = page === to || !end ? undefined : (this.near(page, false, from) ?? this.loose.endingIn(end))
+    return path ?? (endingOf(page) && page === to ? undefined : this.named(`slug:${withoutNumber(nameOf(end))}`, from))
   }
 
   private near(to: string, byName: boolean | undefined, from: string): string | undefined {
@@ -75,11 +89,23 @@ class Index {
     const whole = this.spelled(path)
     for (const key of new Set([whole, whole.replace(/\.[a-z0-9]+$/i, '')])) {
       // `Plan` means a note anywhere before `Plan.pdf` beside the link.
-      if (!this.byPath.has(key) && (key === whole || /\.md$/i.test(path))) this.byPath.set(key, path)
-      const others = this.byName.get(nameOf(key))
-      if (others) others.push({ key, path })
-      else this.byName.set(nameOf(key), [{ key, path }])
+      if (!this.byPath.has(key) && (key === whole || /\.(?:mdx?|markdown)$/i.test(path))) this.byPath.set(key, path)
+      this.name(key, path)
     }
+  }
+
+  /** Lets another path lead to a file, unless it leads to one already. */
+  addAs(other: string, path: string): void {
+    const key = this.spelled(other)
+    if (this.byPath.has(key)) return
+    this.byPath.set(key, path)
+    this.name(key, path)
+  }
+
+  private name(key: string, path: string): void {
+    const others = this.byName.get(nameOf(key))
+    if (others) others.push({ key, path })
+    else this.byName.set(nameOf(key), [{ key, path }])
   }
 
   at(path: string): string | undefined {
@@ -94,13 +120,4 @@ class Index {
   onlyOneNamed(name: string): string | undefined {
     return this.byName.get(this.spelled(name))?.length === 1 ? this.endingIn(name) : undefined
   }
-}
-
-function resolved(folder: string, to: string): string {
-  const parts: string[] = []
-  for (const part of (folder + to).split('/')) {
-    if (part === '..') parts.pop()
-    else if (part && part !== '.') parts.push(part)
-  }
-  return parts.join('/')
 }

@@ -12,9 +12,20 @@ export interface Attachment {
   content: Blob
 }
 
+export interface Structure {
+  headings: { level: number; text: string }[]
+  /** The texts of the cells, row by row. */
+  tables: string[][][]
+  /** Their number. */
+  pictures: number
+}
+
 /** What a reader of the source sees. It is taken before anything is converted. */
 export interface Seen {
   text: string
+  /** Text that may be anywhere in the note, such as footnotes. */
+  aside?: string
+  structure?: Structure
   /** Where its links and pictures lead. */
   addresses: string[]
   /** The text is Markdown, so its marks are compared, too. */
@@ -22,7 +33,7 @@ export interface Seen {
 }
 
 /** How surely a file is a note. A file that a surer note links to stays a file. */
-export const Rank = { document: 0, page: 1, markdown: 2, exported: 3 } as const
+export const Rank = { document: 0, page: 1, markdown: 2, exported: 3, ours: 4 } as const
 
 /** A note that was found in somebody's files. */
 export interface Found {
@@ -43,11 +54,17 @@ export interface Found {
   position?: number
   /** It only holds other notes. */
   isFolder?: boolean
+  /** It is the note of the folder that it is in, as `README.md` is. */
+  isIndex?: boolean
+  /** Its title is only made of its path. A table of contents may have a better one. */
+  isUntitled?: boolean
   /** Without a tree, its title is no tag of the notes below it. */
   isNoTag?: boolean
   title: string
   /** Markdown. Links to other files are relative to `path`, or `attachment:<index>`. */
   body: string
+  /** The start of the text in the file, with the heading that became the title. */
+  start?: string
   tags: string[]
   createdAt?: Date
   updatedAt?: Date
@@ -56,12 +73,14 @@ export interface Found {
   pinned?: boolean
   archived?: boolean
   attachments?: Attachment[]
-  /** The names of its headings, by the ids that links of the source use. */
+  /** The names of its headings, by the ids that links of the source use, or by `plainly` of their words. */
   anchors?: Record<string, string>
   /** The Markdown of the paragraphs that other notes can quote, by their ids. */
   blocks?: Record<string, string>
   /** A link may name a page that has no file, which is no fault. */
   linksAreNames?: boolean
+  /** It is a page of a site. A link to another page that is not in the export becomes text. */
+  isOfSite?: boolean
   /** The comments on a note of Noteworks. */
   threads?: Discussion[]
   seen?: Seen
@@ -111,3 +130,13 @@ export function decoded(address: string): string {
 /** Joins the blocks of Markdown that are not empty. */
 export const paragraphs = (...blocks: (string | false | undefined)[]): string =>
   blocks.flatMap((block) => (block && block.replace(/^\n+/, '').trimEnd()) || []).join('\n\n')
+
+/** The path that an address leads to from a folder, without a last slash. */
+export function resolved(folder: string, to: string): string {
+  const parts: string[] = []
+  for (const part of (folder + to).split('/')) {
+    if (part === '..') parts.pop()
+    else if (part && part !== '.') parts.push(part)
+  }
+  return parts.join('/')
+}

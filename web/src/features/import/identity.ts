@@ -46,7 +46,7 @@ export class Identities {
   /** Whether the note with this id begins with another text. Only the words before a link can tell. */
   differs(found: Found, id: string): boolean {
     const there = this.known.get(id)
-    return !!there && id !== found.id && !beginsAlike(there.excerpt, found.body) && !isTooLong(found.body)
+    return !!there && id !== found.id && ![found.body, found.start ?? found.body].some((text) => beginsAlike(there.excerpt, text)) && !isTooLong(found.body)
   }
 
   private byExport({ id }: Found): string | undefined {

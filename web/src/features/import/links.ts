@@ -22,7 +22,7 @@ export interface Link {
   withAddress?(address: string): string
 }
 
-function linkAt(address: string, text: string, isPicture?: boolean): Link {
+export function linkAt(address: string, text: string, isPicture?: boolean): Link {
   const [to = '', ...part] = address.replace(/\\(?=[!-/:-@[-`{-~])/g, '').split('#')
   return { address, to: decoded(to), part: decoded(part.join('#')), text, isPicture }
 }
@@ -40,7 +40,7 @@ export const attributeOf = (tag: string, name: string): string | undefined =>
 
 function tag([all]: string[]): Link {
   const address = attributeOf(all!, 'src') ?? ''
-  return { ...linkAt(address, attributeOf(all!, 'alt') ?? '', true), width: /^\d+/.exec(attributeOf(all!, 'width') ?? '')?.[0], withAddress: (other) => all!.replace(`"${address}"`, () => `"${other}"`) }
+  return { ...linkAt(address, attributeOf(all!, 'alt') ?? '', true), width: /^\d+%?/.exec(attributeOf(all!, 'width') ?? '')?.[0], withAddress: (other) => all!.replace(`"${address}"`, () => `"${other}"`) }
 }
 
 /** [[Note#Part|words]] and ![[picture.png|300]]. In a table, the bar has a backslash. */
@@ -60,7 +60,7 @@ const forms: [RegExp, (found: string[]) => Link][] = [
   [/(?<!\\)(!?)\[\[([^[\]\n]+)\]\]/g, wiki],
   [/\(\(([0-9a-f-]{36})\)\)/g, ([address, id]) => ({ address: address!, to: '', part: `^${id}`, byName: true, text: '', isPicture: true })],
 ]
-const definition = /^( {0,3}\[(?!\^)[^[\]\n]+\]: +)(<[^<>\n]+>|\S+\.\w+)(?= *$| +["'])/gm
+const definition = /^( {0,3}\[(?!\^)[^[\]\n]+\]: +)(<[^<>\n]+>|\S*[./][\w#/-]\S*)(?= *$| +["'])/gm
 
 /** Markdown that shows a file beside the note, by its name. */
 export const linkToFile = (path: string): string => `![](<${path.split('/').map(encodeURIComponent).join('/')}>)`
@@ -84,3 +84,7 @@ export function linksIn(body: string): Link[] {
   relink(body, (link) => void links.push({ ...link, withAddress: undefined }))
   return links
 }
+
+/** The links that have a line or an item to themselves, as in a list of pages. */
+export const listedIn = (body: string): Link[] =>
+  linksIn((body.match(/(?<=^[ \t>*+#-]{0,40}(?:\d+\. )?\*{0,2})(?:\[(?:[^\]\\\n]|\\.)*\]\((?:\S+|<[^<>\n]+>)\)|\[\[[^[\]\n]+\]\])(?=\**[ \t]*$)/gm) ?? []).join('\n'))

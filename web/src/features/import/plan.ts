@@ -1,12 +1,13 @@
 import { needsTarget } from './addresses'
+import { Arrangement } from './contents'
 import { dateOf, type Order, orderOf } from './dates'
 import { Finder } from './finder'
 import { Folders } from './folders'
-import { type Found, type Loss, placeOf } from './found'
+import { folderOf, type Found, type Loss, nameOf, placeOf, Rank, resolved } from './found'
 import { Identities, type Identity } from './identity'
 import { unknownKind } from './kinds'
 import type { Known } from './known'
-import { type Link, linksIn } from './links'
+import { type Link, linksIn, listedIn } from './links'
 import { pause } from './pause'
 import { type Problem, someOf, whyOf } from './problem'
 import { holdsNotes, isCompanion, notesIn } from './read'
@@ -41,9 +42,11 @@ export interface Plan {
 }
 
 /** A note while it is planned. */
-interface Read extends Planned, Pick<Found, 'rank' | 'aliases' | 'typedDates' | 'blocks' | 'linksAreNames'> {
+interface Read extends Planned, Pick<Found, 'rank' | 'aliases' | 'typedDates' | 'blocks' | 'linksAreNames' | 'isUntitled'> {
   source: Source
   links: Link[]
+  /** Those that have a line to themselves. */
+  lines: Link[]
   losses: Loss[]
 }
 
@@ -55,12 +58,12 @@ export async function planFor({ sources, problems }: Opened, user: string, known
   const folders = new Folders(sources)
   const identities = new Identities(user, known, deleted)
   const held = new Map<string, Found>()
-  const [others, failures] = [[] as Source[], [] as Problem[]]
-  let [all, room] = [[] as Read[], mostHeld]
+  const failures: Problem[] = []
+  let [all, others, room] = [[] as Read[], [] as Source[], mostHeld]
 
   for (const [seen, source] of sources.entries()) {
     progress(seen / sources.length)
-    if (await isCompanion(source, folders)) continue
+    if (source.isHidden || (await isCompanion(source, folders))) continue
     const before = all.length
     const isHeld = holdsNotes(source) && source.size <= room
     if (isHeld) room -= source.size
@@ -77,17 +80,27 @@ export async function planFor({ sources, problems }: Opened, user: string, known
     if (all.length === before) others.push(source)
   }
 
+  const attached = attachedToOurs(all, folders)
+  all = all.filter(({ source }) => !attached.has(source))
+  others = [...new Set([...others, ...attached, ...sources.filter(isHiddenAsset)])]
+
   const finder = new Finder(new Set([...all.map(({ path }) => path), ...others.map(({ path }) => path)]))
   for (const { path, aliases } of all) for (const name of aliases ?? []) finder.alias(name, path)
   for (const { path, links } of all) for (const link of links) finder.learn(link, path)
-  for (const note of all) note.targets = note.links.flatMap((link) => finder.find(link, note.path) ?? [])
+  for (const note of all) [note.targets, note.listed] = [note.links, note.lines].map((links) => links.flatMap((link) => finder.find(link, note.path) ?? []))
 
   const linked = linkedFiles(all, others)
   const isPacked = (source?: Source): boolean => !!source && (linked.has(source.path) || isPacked(source.archive))
-  const files = [...others, ...all.filter(({ path }) => linked.has(path)).map(({ source }) => source)].filter((file) => linked.has(file.path) || !(file.isArchive || isPacked(file)))
-  all = all.filter(({ source }) => !isPacked(source))
+  const contents = await new Arrangement(all.filter(({ rank, source }) => rank === Rank.markdown && !isPacked(source)), finder, folders).read(sources.filter((source) => !isPacked(source)))
+  // A table of contents that a note links to stays a note.
+  const targets = new Set(all.flatMap(({ path, targets = [] }) => targets.filter((target) => target !== path)))
+  const isDone = ({ path }: Source) => contents.used.has(path) && !targets.has(path)
+  const isLeftOut = (file: Source) => file.isArchive || file.isHidden || isPacked(file) || isDone(file)
+  const files = [...others, ...all.filter(({ path }) => linked.has(path)).map(({ source }) => source)].filter((file) => linked.has(file.path) || !isLeftOut(file))
+  all = all.filter(({ source }) => !isPacked(source) && !isDone(source))
 
-  const tree = arranged<Planned>(all, (folder) => ({ ...folder, ...identities.ofFolder(folder.path) }))
+  const asNote = (folder: Placed): Planned => ({ ...folder, ...identities.ofFolder(folder.path) })
+  const tree = arranged<Planned>([...all, ...contents.sections.map(asNote)], (folder) => asNote(contents.described(folder)), contents.wrappers)
   const orders = new Set(all.flatMap(({ typedDates = {} }) => Object.values(typedDates).flatMap((text) => orderOf(text) ?? [])))
   const plan: Plan = {
     folders,
@@ -98,7 +111,7 @@ export async function planFor({ sources, problems }: Opened, user: string, known
     blocks: blocksOf(all),
     order: orders.size === 1 ? [...orders][0] : undefined,
     held,
-    problems: [...problems, ...failures].filter(({ path }) => !isPacked(folders.at(path.split(': ')[0]!))),
+    problems: [...problems, ...failures, ...contents.problems].filter(({ path }) => !isPacked(folders.at(path.split(': ')[0]!))),
   }
   const failed = new Set(plan.problems.map(({ path }) => path))
   for (const { path } of files) if (failed.has(path)) plan.files.delete(path)
@@ -106,12 +119,24 @@ export async function planFor({ sources, problems }: Opened, user: string, known
   return plan
 }
 
+/** Whether a note may link to a hidden file, as to GitBook's `.gitbook/assets`. Hidden notes, the trash and files such as `.env` stay out. */
+const isHiddenAsset = ({ path, isHidden }: Source) => !!isHidden && !nameOf(path).startsWith('.') && !/\.md$|(?:^|\/)(?:\.trash|logseq)\//i.test(path)
+
+/** The files that notes of Noteworks link to. They stay files, whatever is in them and whatever they are called. */
+function attachedToOurs(notes: Read[], folders: Folders): Set<Source> {
+  const ours = notes.filter(({ rank }) => rank === Rank.ours)
+  const sources = new Set(ours.map(({ source }) => source))
+  const linked = ours.flatMap(({ path, links }) => links.flatMap(({ to }) => (/(?:^|\/)files\/[^/]+$/.test(to) && folders.at(resolved(folderOf(path), to))) || []))
+  return new Set(linked.filter((source) => !sources.has(source)))
+}
+
 function readOf(found: Found, source: Source, identities: Identities): Read {
-  const { path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames } = found
+  const { path, key, title, rank, aliases, parent, position, isFolder, isNoTag, isIndex, isUntitled, anchors, blocks, typedDates, linksAreNames } = found
   const identity = identities.of(found)
   const losses = !identity.isKnown ? (found.losses ?? []) : identities.differs(found, identity.flatId) ? [{ why: 'differs' as const }] : []
   const links = linksIn(found.body).filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.isExact))
-  return { ...identity, source, path, key, title, rank, aliases, parent, position, isFolder, isNoTag, anchors, blocks, typedDates, linksAreNames, links, losses }
+  const lines = links.length > 1 || isIndex ? listedIn(found.body) : []
+  return { ...identity, source, path, key, title, rank, aliases, parent, position, isFolder, isNoTag, isIndex, isUntitled, anchors, blocks, typedDates, linksAreNames, links, lines, losses }
 }
 
 /** The files that notes link to. Among them are those that would be notes if no surer note linked to them. */

@@ -118,7 +118,7 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     from: 'Word',
     files: programs.word,
     notes: [{ title: 'Kitchen', tags: ['house', 'to do', 'Plans'], ...dates, body: '**Bold** and not\n\n- [x] Measure\n- [ ] Order\n\n![Plan](file:Plan)\n\n[Kitchen.docx](file:Kitchen.docx)' }],
-    report: ['export/Kitchen.docx: partly lacking draft'],
+    report: ['export/Kitchen.docx: partly header Draft'],
   },
 ]
 

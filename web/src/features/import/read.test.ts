@@ -36,6 +36,8 @@ describe('a Markdown file', () => {
     ['a.md', 'Use a <div>, `<u>a</u> #no`, $a %% b %% c$ and x ^2', { body: 'Use a <div>, `<u>a</u> #no`, $a %% b %% c$ and x ^2', tags: [] }],
     ['a.md', '10<sup>3</sup> <b>and <i>more</i></b>^[or less]', { body: '10³ **and *more***[^note-1]\n\n[^note-1]: or less' }],
     ['a.md', '<table>\n<tr><td>a</td><td>b</td></tr>\n</table>', { body: '| a | b |\n| --- | --- |\n' }],
+    ['a.md', '---\n---\ntext\n\n---\n', { body: 'text\n\n---\n' }],
+    [`A ${'a'.repeat(32)}.md`, '**a [b**](c) [**d](e) f** **g****h **i `****`', { body: '**a [b](c)** **[d](e) f** **gh** i `****`' }],
     ['a.md', '---\n\ntext', { title: 'a', body: '---\n\ntext', tags: [] }],
   ])('%s with %j', async (path, text, want) => {
     expect(await one(path, text)).toMatchObject(want)
@@ -80,6 +82,12 @@ it.each([
   ['2021-03-04', new Date(2021, 2, 4)],
   ['Thursday, March 4th, 2021 at 12:30 am', new Date(2021, 2, 4, 0, 30)],
   ['3/13/2021 1:05 PM', new Date(2021, 2, 13, 13, 5)],
+  ['févr. 04, 2021', new Date(2021, 1, 4)],
+  ['4. März 2021', new Date(2021, 2, 4)],
+  ['4 de diciembre de 2021', new Date(2021, 11, 4)],
+  ['мая 04, 2021', new Date(2021, 4, 4)],
+  ['2021年3月4日', new Date(2021, 2, 4)],
+  ['Room 4, 2021', undefined],
   ['04.03.2021', undefined],
   ['2021-02-30', undefined],
   ['chapter 1', undefined],

@@ -5,14 +5,16 @@ import { bundleNote, isBundled, isBundleRecord } from './formats/bundle'
 import { confluenceNote, isConfluence, isConfluenceStyle } from './formats/confluence'
 import { isDocmostList, withDocmostFields } from './formats/docmost'
 import { evernoteNotes } from './formats/evernote'
+import { handbookOf } from './formats/handbook'
 import { htmlNote, parsed } from './formats/html'
 import { isJoplinRecord, joplinNote } from './formats/joplin'
 import { isTakeoutCopy, keepNote } from './formats/keep'
 import { isLogseq, isLogseqSetting, logseqNote } from './formats/logseq'
 import { markdownNote } from './formats/markdown'
 import { isMemosRecord, memoNote } from './formats/memos'
-import { asNotionPage, isNotionCopy, isNotionHtml, notionHtmlNote, notionTableNote } from './formats/notion'
+import { asNotionPage, isNotionContents, isNotionCopy, isNotionHtml, notionHtmlNote, notionTableNote } from './formats/notion'
 import { withOutlineFields } from './formats/outline'
+import { pageNote, wikiJsHtmlNote } from './formats/page'
 import { tableNote } from './formats/table'
 import { wordNote } from './formats/word'
 import { endingOf, type Found, notionIdOf, Rank } from './found'
@@ -22,7 +24,7 @@ import type { Source } from './source'
 import { textOf } from './text'
 
 /** Whether a file may hold notes. Others are attached to the notes that link to them. */
-export const holdsNotes = ({ path }: Source): boolean => /^(?:md|markdown|mdown|txt|html?|enex|json|csv|docx)$/.test(endingOf(path)) && !unknownKind(path)
+export const holdsNotes = ({ path }: Source): boolean => /^(?:mdx?|markdown|mdown|txt|html?|enex|json|csv|docx)$/.test(endingOf(path)) && !unknownKind(path)
 
 /** Whether a file only describes or repeats the notes in other files. */
 export async function isCompanion(source: Source, folders: Folders): Promise<boolean> {
@@ -35,6 +37,8 @@ export async function isCompanion(source: Source, folders: Folders): Promise<boo
       return (await isDocmostList(source, folders)) || isMemosRecord(source, folders)
     case 'csv':
       return isAppleList(source, folders)
+    case 'html':
+      return (await isNotionContents(source, folders)) || isTakeoutCopy(path, folders)
     default:
       return isTakeoutCopy(path, folders)
   }
@@ -65,12 +69,13 @@ async function noteIn({ path, bytes }: Source, folders: Folders): Promise<Found 
       return notionIdOf(path) ? notionTableNote(path, text, folders) : tableNote(path, text)
     case 'html':
     case 'htm': {
+      if (handbookOf(path, text, folders) === 'Wiki.js') return wikiJsHtmlNote(path, text)
       const page = await parsed(text)
       return (isNotionHtml(page) ? notionHtmlNote : isConfluence(page) ? confluenceNote : htmlNote)(path, page, folders)
     }
     case 'txt':
       return (await appleNote(path, text, folders)) ?? { ...markdownNote(path, text), rank: Rank.document }
     default:
-      return (await joplinNote(path, text, folders)) ?? (await memoNote(path, text, folders)) ?? (isLogseq(path, text, folders) ? logseqNote(path, text, folders) : markdownNote(path, text))
+      return (await joplinNote(path, text, folders)) ?? (await memoNote(path, text, folders)) ?? (isLogseq(path, text, folders) ? logseqNote(path, text, folders) : pageNote(path, text, folders))
   }
 }

@@ -80,6 +80,13 @@ it('a web page is left out only beside its note of Google Keep', async () => {
   expect(report).toEqual(['K/c.json: trashed', 'K/a.json: notLinked'])
 })
 
+it("only Notion's own list of pages is left out", async () => {
+  const page = `A ${'a'.repeat(32)}.md`
+  const link = `<a href="${page}">A</a>`
+  const files = { [`N/${page}`]: '', 'N/index.html': `<ul><li>${link}</ul>`, [`O/${page}`]: '', 'O/index.html': `<title>Mine</title>Read ${link} first.` }
+  expect((await imported(files)).notes.map(({ title }) => title).toSorted()).toEqual(['A', 'A', 'Mine'])
+})
+
 it('films in a web page become links, and a broken picture is named', async () => {
   expect(await imported({ 'a.html': '<p><video src="b.mp4"></video><img alt="Map" src="data:image/png;base64,%"></p>', 'b.mp4': 'film' })).toMatchObject({
     report: ['a.html: Map: unreadable'],
@@ -128,6 +135,26 @@ describe('the check of a note against its source', () => {
   ])('if the converter gives %j', async (markdown, report) => {
     vi.spyOn(convert, 'converted').mockResolvedValueOnce(markdown)
     expect(await imported({ 'a.html': page })).toMatchObject({ report, notes: [{ body: markdown + (report.length ? '\n\n[a.html](file:a.html)' : '') }] })
+  })
+
+  const whole = '<h2>Beds</h2><p>Water the roses early.</p><table><tr><th>Day</th><th>Who</th></tr><tr><td>Monday</td><td>Ann</td></tr></table><p>Close the gate at night.<img src="data:image/png;base64,YQ=="></p>'
+  const [heading, first, table, last, picture] = ['## Beds', 'Water the roses early.', '| Day | Who |\n| - | - |\n| Monday | Ann |', 'Close the gate at night.', '![](attachment:0)']
+
+  it.each([
+    [[heading, first, table, last, picture], []],
+    [['**Beds**', first, table, last, picture], ['a.html: partly headings Beds']],
+    [['# Beds', first, table, last, picture], ['a.html: partly headings Beds']],
+    [[heading, first, 'Day Who\nMonday Ann', last, picture], ['a.html: partly tables Day']],
+    [[heading, first, '| Day Who |\n| - |\n| Monday Ann |', last, picture], ['a.html: partly tables Day']],
+    [[heading, first, table, last], ['a.html: partly pictures 1']],
+    [[heading, last, table, first, picture], ['a.html: partly order day who monday']],
+  ])('if the converter gives the blocks %j', async (blocks, report) => {
+    vi.spyOn(convert, 'converted').mockResolvedValueOnce(blocks.join('\n\n'))
+    expect((await imported({ 'a.html': `<title>Garden</title>${whole}` })).report).toEqual(report)
+  })
+
+  it('tags that a Markdown file is left with are named', async () => {
+    expect(await imported({ 'a.md': 'Use a <div>. <td>a</td>' })).toMatchObject({ report: ['a.md: partly marks </td>'], notes: [{ body: 'Use a <div>. <td>a</td>' }] })
   })
 
   it('a note that takes too long keeps its words and its original, and costs no other', async () => {

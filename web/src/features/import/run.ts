@@ -112,7 +112,7 @@ export class Import {
     const read = await this.read(note)
     const folders: string[] = []
     for (let at = this.place.isFlat ? above : undefined; at; at = at.above) if (!at.note.isNoTag) folders.unshift(at.note.title)
-    const found = fitted(withDates({ ...read, tags: [...read.tags, ...folders] }, read.typedDates?.createdAt, read.typedDates?.updatedAt, this.plan.order))
+    const found = fitted(withDates({ ...read, title: note.title, tags: [...read.tags, ...folders] }, read.typedDates?.createdAt, read.typedDates?.updatedAt, this.plan.order))
     const draft = await new Draft(found, this.idOf(note), this.plan, this.idOf).write(note.source)
     // A second conversion can differ from the first, if one of them took too long.
     const fresh = (found.losses ?? []).filter(({ why, cause }) => !note.losses?.some((told) => told.why === why && told.cause === cause))

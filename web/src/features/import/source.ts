@@ -19,6 +19,8 @@ export interface Source {
   archive?: Source
   /** Its files are sources, too. */
   isArchive?: boolean
+  /** It or a folder around it begins with a dot. It is no note, and not named if nothing links to it. */
+  isHidden?: boolean
   /** The content, to read it in parts. */
   read(): Promise<Blob>
   /** The same in memory, which is faster for many small files. Throws if it is too large for that. */
@@ -45,9 +47,10 @@ export async function openSources(chosen: readonly File[], signal?: AbortSignal)
     const { path } = source
     await pause(signal)
     if (isClutter(path)) return
-    if (isHidden(path)) return /\.md$/i.test(path) && problems.push({ path, why: 'hidden' })
-    if (found.has(path)) return problems.push({ path, why: 'twice' })
-    source.isArchive = archiveEnding.test(path) && depth < deepest
+    source.isHidden = isHidden(path)
+    if (source.isHidden && /\.md$/i.test(path)) problems.push({ path, why: 'hidden' })
+    if (found.has(path)) return !source.isHidden && problems.push({ path, why: 'twice' })
+    source.isArchive = archiveEnding.test(path) && depth < deepest && !source.isHidden
     found.set(path, source)
     if (source.isArchive) await addAllIn(source, zips, depth + 1).catch((err: unknown) => problems.push({ path, why: whyOf(err) }))
   }
@@ -102,17 +105,17 @@ const packed = (entry: FileEntry, zip: Blob) => ({
   },
 })
 
-/** Files that systems leave behind. */
-const isClutter = (path: string) => /(?:^|\/)(?:\._|__MACOSX\/|Thumbs\.db$|desktop\.ini$)/i.test(path)
-/** Settings, deleted notes and earlier versions, which programs keep beside the notes. */
-const isHidden = (path: string) => /(?:^|\/)(?:\.|logseq\/(?:bak|version-files)\/)/.test(path)
+/** Files that systems and tools leave behind. */
+const isClutter = (path: string) => /(?:^|\/)(?:\._|__MACOSX\/|\.git\/|Thumbs\.db$|desktop\.ini$)/i.test(path)
+/** Settings, deleted notes and earlier versions, which programs keep beside the notes. GitBook's shared parts are notes. */
+const isHidden = (path: string) => /(?:^|\/)(?:\.(?!gitbook\/includes\/)|logseq\/(?:bak|version-files)\/)/.test(path)
 
 /**
  * The folder that an archive stands for. If all is in one folder inside, that is it, as if it had been
  * chosen itself. A copy has the same: `notes (1).zip`.
  */
 function rootOf(path: string, entries: Source[]): string {
-  const outermost = new Set(entries.map((entry) => /^[^/\\]*[/\\]|/.exec(entry.path)![0]).filter((folder) => !isClutter(folder) && !isHidden(folder)))
+  const outermost = new Set(entries.map((entry) => /^[^/\\]*[/\\]|/.exec(entry.path)![0]).filter((folder) => !isClutter(folder) && !folder.startsWith('.')))
   return folderOf(path) + (outermost.size === 1 && !outermost.has('') ? '' : `${nameOf(path).replace(archiveEnding, '').replace(/ ?\(\d+\)$/, '')}/`)
 }
 

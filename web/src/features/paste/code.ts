@@ -21,7 +21,7 @@ const isNumbering = (element: Element) => numbering.test(element.className) && /
 
 /** A table with a row for each line of code. */
 const isListing = (table: HTMLTableElement) =>
-  !table.closest('pre') && !table.querySelector('pre') && table.rows.length > 0 && [...table.rows].every((row) => row.querySelector('[class*="-code"]'))
+  !table.closest('pre') && !table.querySelector('pre, th') && table.rows.length > 0 && [...table.rows].every((row) => row.querySelector('[class*="-code"]'))
 
 function wrapInPre(element: Element): void {
   const pre = element.ownerDocument.createElement('pre')
@@ -47,7 +47,7 @@ function frameOf(root: HTMLElement, pre: HTMLElement): { frame: Element; label?:
   let [frame, inner, label]: [Element, Element, string | undefined] = [pre, pre, undefined]
   for (let outer = pre.parentElement!; outer !== root && /^(?:div|figure|table|tbody|tr|td)$/.test(outer.localName); outer = outer.parentElement!) {
     const others = othersIn(outer, inner)
-    if (!others) break
+    if (!others || others.some(hasPicture)) break
     const words = others.map(wordsOf).join(' ').trim()
     const isLabel = /^[a-z][\w+#-]*$/i.test(words) && (words.toLowerCase() === languageOf(pre, outer) || others.some(hasButton))
     if (words && !isLabel) break
@@ -66,6 +66,8 @@ function othersIn(outer: Element, inner: Element): Node[] | undefined {
 }
 
 const hasButton = (node: Node) => isElement(node) && (node.matches(button) || !!node.querySelector(button))
+
+const hasPicture = (node: Node) => isElement(node) && [node, ...node.querySelectorAll('img')].some((one) => one.localName === 'img' && !one.closest(button))
 
 /** The text of a node without its buttons. */
 function wordsOf(node: Node): string {

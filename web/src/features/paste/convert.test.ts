@@ -31,6 +31,8 @@ describe('pages', () => {
     ['<table><tr><th>a</th><th>b</th></tr><tr><td><p>1</p><p>2</p></td><td>x|y</td></tr></table>', '| a | b |\n| --- | --- |\n| 1<br>2 | x\\|y |'],
     ['<table><tbody><tr><td colspan="2">a</td></tr><tr><td></td><td>2</td></tr></tbody></table>', '| a | |\n| --- | --- |\n| | 2 |'],
     ['<table><tr><td><table><tr><td>a</td><td>b</td></tr></table></td></tr><tr><td>text</td></tr></table>', '| a | b |\n| --- | --- |\n\ntext'],
+    ['<table><tr><td>a</td><td>b</td></tr><tr><td>c</td><td><pre>if x:\n  y|z</pre></td></tr></table>', '| a | b |\n| --- | --- |\n| c | `if x:`<br>&nbsp;&nbsp;`y\\|z` |'],
+    ['<div><img src="https://example.org/a.png"><div><pre>a</pre></div></div>', '![](https://example.org/a.png)\n\n```\na\n```'],
     ['<table><caption>c</caption><tr><th rowspan="2">a</th><th align="right">b</th></tr><tr><td><ul><li>1</li><li>2</li></ul></td></tr></table>', 'c\n\n| a | b |\n| --- | --: |\n| | • 1<br>• 2 |'],
     ['<table><tr><td>a</td><td><ol start="2"><li><div>b</div></li><li><input type="checkbox" checked>c</li></ol></td></tr></table>', '| a | 2. b<br>☑ c |\n| --- | --- |'],
     ['<ol><li>a</li><li value="7">b</li></ol>', '1. a\n7. b'],

@@ -52,10 +52,13 @@ export function destination(address: string): string {
   return /[()]/.test(safe.replace(/\([^()]*\)/g, '')) ? `<${safe}>` : safe
 }
 
+/** Whether the name of a picture is the emoji that it shows. */
+export const isEmoji = (alt: string): boolean => /^(?:\p{Emoji_Presentation}|:[\w+-]+:$)/u.test(alt)
+
 /** An image on another site, or the text of an emoji. */
 function pictured(node: HTMLImageElement): string {
   const alt = node.getAttribute('alt')?.trim() ?? ''
   const source = node.getAttribute('src') ?? ''
-  if (/^(?:\p{Emoji_Presentation}|:[\w+-]+:$)/u.test(alt)) return literal(alt)
+  if (isEmoji(alt)) return literal(alt)
   return /^https?:/i.test(source) ? `![${balanced(literal(alt))}](${destination(source)})` : ''
 }

@@ -6,14 +6,22 @@ import { isBlank, isBlock, isBreak, rename, styleOf, unwrap, walk } from './dom'
 export function normalizeTables(root: HTMLElement): void {
   for (const caption of root.querySelectorAll('caption')) caption.closest('table')!.before(rename(caption, 'p'))
   for (const table of root.querySelectorAll('table')) {
-    const isLayout = widthOf(table) < 2 || table.querySelector('table, pre')
-    if (isLayout) continue
+    if (!root.contains(table) || isLayout(table)) continue
     splitCells(table, widthOf(table))
     table.dataset.columns = String(widthOf(table))
-    for (const cell of table.querySelectorAll('td, th')) flatten(cell)
+    for (const row of table.rows) for (const cell of row.cells) flatten(cell)
     const head = table.rows[0]!
     for (const part of [head, ...head.cells]) part.dataset.heading = ''
   }
+}
+
+/** Whether a table only arranges other tables or blocks of code. One with headings, or with the role `table`, has data. */
+function isLayout(table: HTMLTableElement): boolean {
+  const rows = [...table.rows]
+  if (widthOf(table) < 2) return true
+  if (rows.length < 2) return !!table.querySelector('table, pre')
+  const hasHeadings = table.getAttribute('role') === 'table' || rows.some(({ cells }) => [...cells].some(({ localName }) => localName === 'th'))
+  return !hasHeadings && !!table.querySelector('table')
 }
 
 const widthOf = ({ rows }: HTMLTableElement) => [...rows].reduce((width, { cells }) => Math.max(width, cells.length), 0)
@@ -41,9 +49,16 @@ function splitCells(table: HTMLTableElement, limit: number): void {
   }
 }
 
-/** Makes a line of each block in a cell. Items get a bullet, a number or a box. */
+/** Makes a line of each block in a cell, and of each row of a table in it. Items get a bullet, a number or a box. */
 function flatten(cell: Element): void {
   const page = cell.ownerDocument
+  for (const block of cell.querySelectorAll('pre')) asLinesOfCode(block)
+  for (const inner of cell.querySelectorAll('td, th')) {
+    if (inner.nextElementSibling) inner.after(' · ')
+    for (const paragraph of inner.querySelectorAll('p:only-child')) unwrap(paragraph)
+    unwrap(inner)
+  }
+  for (const columns of cell.querySelectorAll('colgroup')) columns.remove()
   for (const element of [...cell.querySelectorAll('*')].filter(isBlock)) {
     element.before(page.createElement('br'), bulletOf(element))
     element.after(page.createElement('br'))
@@ -64,6 +79,19 @@ function flatten(cell: Element): void {
     }
   })
   for (const br of breaks) br.replaceWith(kept.has(br) ? asMarkdown(page, '<br>') : ' ')
+}
+
+/** Spaces that indent a line become such that Markdown keeps. */
+function asLinesOfCode(block: Element): void {
+  const page = block.ownerDocument
+  const lines = block.textContent.split('\n').filter((line) => line.trim())
+  block.replaceChildren()
+  for (const line of lines) {
+    const code = page.createElement('code')
+    code.textContent = line.trim()
+    const indent = line.search(/\S/)
+    block.append(...(indent ? [asMarkdown(page, '&nbsp;'.repeat(indent))] : []), code, page.createElement('br'))
+  }
 }
 
 function bulletOf(element: Element): string {

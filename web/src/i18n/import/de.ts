@@ -2,7 +2,7 @@ import type en from './en'
 
 const de: typeof en = {
   import: 'Notizen mitbringen',
-  formats: 'Markdown (Obsidian, Joplin, Logseq, HedgeDoc), Notion, Confluence, Outline, Docmost, Memos, Evernote, Bear, Google Notizen, Apple Notizen, Word, Webseiten und Tabellen. Zip-Dateien müssen nicht entpackt werden.',
+  formats: 'Markdown (Obsidian, Joplin, Logseq, HedgeDoc), Notion, Confluence, GitBook, MkDocs, Docusaurus, Wiki.js, GitHub-Wikis, Outline, Docmost, Memos, Evernote, Bear, Google Notizen, Apple Notizen, Word, Webseiten und Tabellen. Zip-Dateien müssen nicht entpackt werden.',
   drop: 'Dateien hier ablegen',
   files: 'Dateien auswählen',
   folder: 'Ordner auswählen',
@@ -48,9 +48,17 @@ const de: typeof en = {
   },
   cause: {
     lacking: 'Der Notiz fehlt etwas aus ihrer Quelle, daher ist das Original angehängt: {}',
+    headings: 'Diese Überschriften sind jetzt einfacher Text, daher ist das Original angehängt: {}',
+    tables: 'Die Tabellen, die mit diesen Wörtern beginnen, haben Zeilen oder Spalten verloren, daher ist das Original angehängt: {}',
+    pictures: 'Im Text fehlen Bilder, daher ist das Original angehängt. Ihre Anzahl: {}',
+    order: 'Der Text hat eine andere Reihenfolge als seine Quelle, daher ist das Original angehängt. Sieh hier nach: {}',
+    header: 'Die Kopfzeile fehlt, daher ist das Original angehängt: {}',
+    footer: 'Die Fußzeile fehlt, daher ist das Original angehängt: {}',
+    contents: 'Dieses Inhaltsverzeichnis kann nicht gelesen werden. Die Notizen sind daher wie ihre Ordner angeordnet.',
+    marks: 'Zeichen eines anderen Programms ließen sich nicht umwandeln und stehen als Text da: {}',
     onlyText: 'Das Umwandeln hat zu lange gedauert. Die Notiz hat nur die Wörter, und das Original ist angehängt.',
     noTarget: 'Links führen zu etwas, das nicht oder nicht eindeutig im Export ist: {}',
-    date: 'Es ist unklar, welche Zahl der Tag ist. Das Datum steht daher nur im Text: {}',
+    date: 'Tag oder Monat eines Datums sind unklar. Es steht daher nur im Text: {}',
     tooDeep: 'Ein Baum hat höchstens 32 Ebenen, daher steht die Notiz eine Ebene höher.',
     noNotes: 'Hier sind keine Notizen einer Art, die gelesen werden kann. Exportiere sie als Markdown, HTML oder Word.',
     useWord: '{}: Diese Art von Datei kann nicht gelesen werden. Exportiere sie als Word (.docx).',

@@ -1,7 +1,7 @@
 /** The texts of the page on which notes come in and go out. */
 export default {
   import: 'Bring notes in',
-  formats: 'Markdown (Obsidian, Joplin, Logseq, HedgeDoc), Notion, Confluence, Outline, Docmost, Memos, Evernote, Bear, Google Keep, Apple Notes, Word, web pages and tables. Zip files need not be unpacked.',
+  formats: 'Markdown (Obsidian, Joplin, Logseq, HedgeDoc), Notion, Confluence, GitBook, MkDocs, Docusaurus, Wiki.js, GitHub wikis, Outline, Docmost, Memos, Evernote, Bear, Google Keep, Apple Notes, Word, web pages and tables. Zip files need not be unpacked.',
   drop: 'Drop files here',
   files: 'Choose files',
   folder: 'Choose a folder',
@@ -48,9 +48,17 @@ export default {
   /** Sentences that say more than those above. `{}` is what they name. */
   cause: {
     lacking: 'The note lacks something of its source, so the original is attached: {}',
+    headings: 'These headings are plain text now, so the original is attached: {}',
+    tables: 'The tables that begin with these words have lost their rows or columns, so the original is attached: {}',
+    pictures: 'Pictures are missing in the text, so the original is attached. Their number: {}',
+    order: 'The text has another order than its source, so the original is attached. Look near: {}',
+    header: 'The header of the pages is left out, so the original is attached: {}',
+    footer: 'The footer of the pages is left out, so the original is attached: {}',
+    contents: 'This table of contents cannot be read, so the notes are arranged as their folders are.',
+    marks: 'Marks of another program could not be converted, and show as text: {}',
     onlyText: 'It could not be converted in time. The note has only its words, and the original is attached.',
     noTarget: 'Links lead to something that is not in the export, or not clearly: {}',
-    date: 'It is not clear which number is the day, so the date is only in the text: {}',
+    date: 'The day or the month of a date is not clear, so the date is only in the text: {}',
     tooDeep: 'A tree has at most 32 levels, so the note is one level higher.',
     noNotes: 'There are no notes of a kind that can be read. Export them as Markdown, HTML or Word.',
     useWord: '{}: this kind of file cannot be read. Export it as Word (.docx).',

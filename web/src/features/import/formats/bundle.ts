@@ -41,7 +41,7 @@ export async function bundleNote(path: string, text: string, folders: Folders): 
   const bear = (await tryRead(folders.at(`${bundle}info.json`), (json) => (JSON.parse(json) as Record<string, Bear>)['net.shinyfrog.bear'])) ?? {}
   if (bear.trashed) throw new LeftOut('trashed')
   if (bear.encrypted) throw new LeftOut('unreadable')
-  const note = markdownNote(path, bear.uniqueIdentifier ? commonLinks(text) : text, stemOf(bundle.slice(0, -1)))
+  const note = markdownNote(path, bear.uniqueIdentifier ? commonLinks(text) : text, { name: stemOf(bundle.slice(0, -1)), headingIsTitle: 'any' })
   const long = [...text.matchAll(longTag)].map(([, tag]) => tag!)
   const found = {
     ...note,

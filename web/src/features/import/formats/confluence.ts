@@ -1,8 +1,8 @@
-import { rename } from '../../paste/dom'
-import { seenIn } from '../check'
+import { rename, unwrap } from '../../paste/dom'
+import { seenIn } from '../seen'
 import { dateOf, hasOrder } from '../dates'
 import type { Folders } from '../folders'
-import { decoded, folderOf, type Found, nameOf, Rank } from '../found'
+import { decoded, folderOf, type Found, nameOf, plainly, Rank } from '../found'
 import { asCallout, bodyOf } from './html'
 import { boxIn } from './tasks'
 
@@ -23,29 +23,60 @@ export async function confluenceNote(path: string, page: Document, folders: Fold
   const space = textOf(crumbs[0]) || heading.split(' : ')[0]!
   const isTop = nameOf(path) === 'index.html' && !crumbs.length
   const name = page.querySelector('#main-content.pageSection tr:nth-child(2) td')
+  const title = isTop ? textOf(name) || space : heading.startsWith(`${space} : `) ? heading.slice(space.length + 3) : heading
   const byline = page.querySelector('.page-metadata')
-  const day = /(?:[A-Za-z]+ \d\d?,|\d\d? [A-Za-z]+,?) \d{4}$|\d+[./-]\d+[./-]\d+$/.exec(textOf(byline))?.[0] ?? ''
+  const day = /(?:\d{4}[./-]\d+[./-]\d+|\d{4} ?[年년].*|\d+[./-]\d+[./-]\d+|(?:\S+ \d\d?,|\d\d?\.? (?:de )?\S+(?: de)?) \d{4})$/.exec(textOf(byline))?.[0] ?? ''
   const start = folders.at(`${folderOf(path)}index.html`)
 
   const content = page.querySelector('#content')!
   if (byline) content.append(byline)
   page.body.replaceChildren(content)
-  for (const icon of page.querySelectorAll('img[src*="images/icons/"], img.emoticon')) icon.replaceWith(icon.getAttribute('data-emoji-fallback') ?? (icon.matches('.emoticon') ? (icon.getAttribute('alt') ?? '') : ''))
+  for (const icon of page.querySelectorAll('img[src*="images/icons/"], img.emoticon')) icon.replaceWith(signOf(icon))
+  withoutServer(page)
+  for (const table of page.querySelectorAll('table.confluenceTable')) table.setAttribute('role', 'table')
   const seen = seenIn(page.body)
   normalize(page)
   return {
     path,
     rank: Rank.exported,
-    aliases: [`confluence:${/(\d+)\.html$/.exec(path)?.[1]}`],
+    aliases: [`confluence:${/(\d+)\.html$/.exec(path)?.[1]}`, `confluence title:${plainly(nameOf(folderOf(path).slice(0, -1)))}/${plainly(title)}`],
     parent: crumbs.length ? folderOf(path) + decoded(crumbs.at(-1)!.getAttribute('href') ?? '') : undefined,
     position: start && (await folders.once(start, placesIn))?.get(nameOf(path)),
-    title: isTop ? textOf(name) || space : heading.startsWith(`${space} : `) ? heading.slice(space.length + 3) : heading,
+    title,
     isNoTag: isTop,
     tags: [],
     updatedAt: dateOf(day),
-    typedDates: hasOrder(day) ? { updatedAt: day } : undefined,
+    typedDates: day && (hasOrder(day) || !dateOf(day)) ? { updatedAt: day } : undefined,
     ...(await bodyOf(page, seen)),
   }
+}
+
+/** Confluence's own emoticons, by their names. */
+const signs: Record<string, string> = {
+  tick: '✅', cross: '❌', warning: '⚠️', information: 'ℹ️', question: '❓', plus: '➕', minus: '➖', 'thumbs-up': '👍', 'thumbs-down': '👎',
+  smile: '🙂', sad: '🙁', cheeky: '😛', laugh: '😀', wink: '😉', 'light-on': '💡', heart: '❤️', 'broken-heart': '💔', 'yellow-star': '⭐',
+}
+
+/** The text for an emoticon. Other icons only decorate. */
+function signOf(icon: Element): string {
+  const fallback = icon.getAttribute('data-emoji-fallback')
+  if (fallback && !fallback.startsWith(':')) return fallback
+  const name = icon.getAttribute('data-emoticon-name') ?? /emoticon-([\w-]+)/.exec(icon.className)?.[1] ?? ''
+  return signs[name] ?? fallback ?? (icon.matches('.emoticon') ? (icon.getAttribute('alt') ?? '') : '')
+}
+
+/** Rewrites addresses on the server. Files are in the export under a number, and people and unwritten pages are not. */
+function withoutServer(page: Document): void {
+  const listed = [...page.querySelectorAll('.greybox a[href^="attachments/"]')].map((link) => [link.textContent.trim(), link.getAttribute('href')!] as const)
+  const files = new Map(listed.map(([name, address]) => [`${address.split('/')[1]}/${name}`, address]))
+  for (const element of page.querySelectorAll('a[href*="download/"], img[src*="download/"]')) {
+    const attribute = element.localName === 'a' ? 'href' : 'src'
+    const file = /download\/(?:attachments|thumbnails)\/(\d+\/[^?#]+)/.exec(element.getAttribute(attribute)!)?.[1] ?? ''
+    const address = files.get(decoded(file)) ?? files.get(decoded(file.replaceAll('+', ' ')))
+    if (address) element.setAttribute(attribute, address)
+    for (const preview of element.querySelectorAll('img[src*="documentConversion/"], img[src*="/placeholder"]')) preview.replaceWith(element.textContent.trim() ? '' : nameOf(decoded(file)))
+  }
+  for (const link of page.querySelectorAll('a.confluence-userlink, a.user-mention, a.createlink, a[href*="/display/~"], a[href*="createpage.action"]')) unwrap(link)
 }
 
 /** Confluence's names of its boxes, as callouts of the same colour. */

@@ -1,8 +1,15 @@
-import { calloutOf } from '../../paste/blocks'
+import { markdown } from '../../markdown/render'
 import { Masked } from '../code'
-import { type Attachment, paragraphs, type Seen } from '../found'
+import { type Attachment, type Loss, paragraphs, type Seen } from '../found'
+import { linksIn } from '../links'
+import { someOf } from '../problem'
+import { structureOf } from '../structure'
+import { anchorFor, anchorsOf, takeAttributes, withPictureTags } from './attributes'
+import { container, titleIn, withoutContainers, withoutGitBookTags, withoutIndentedBoxes, withoutQuoteClasses } from './boxes'
+import { type Handbook, withJoinedLines } from './handbook'
 import { attached } from './html'
-import { addressesIn, withoutTags, withoutTheirMarks } from './tags'
+import { jsxAttributes } from './mdx'
+import { addressesIn, leftTags, withoutTags, withoutTheirMarks } from './tags'
 
 interface Read {
   body: string
@@ -10,6 +17,8 @@ interface Read {
   tags: string[]
   blocks: Record<string, string>
   attachments: Attachment[]
+  anchors?: Record<string, string>
+  losses: Loss[]
   seen: Seen
 }
 
@@ -17,33 +26,69 @@ interface Read {
 const blockId = /(?:^|[ \t])\^((?=[\d-]*[a-z]|\d{6})[a-z\d-]{3,})[ \t]*$/gim
 const hidden = /%%([^]*?)%%|<!--((?:(?!<!--)[^])*?)-->/g
 const dataAddress = /(?<=\]\(|src=")data:image\/[^\s")]+/g
-const container = /^ *:::+ *([a-z]*)(.*)$/gim
+const inlineNote = /(?<![\\[])\^\[((?:[^[\]\n]|\[[^[\]\n]*\])+)\](?![(\]])/g
 
 /** Rewrites what other programs add to Markdown as this app has it. Links are rewritten later. */
-export function commonMarkdown(source: string): Read {
-  const text = new Masked(source)
+export function commonMarkdown(source: string, handbook?: Handbook): Read {
+  const text = new Masked(withoutIndentedBoxes(withoutGitBookTags(source)))
   const attachments: Attachment[] = []
   text.replace(dataAddress, (address) => attached(address, undefined, attachments) ?? address)
-  const visible = withoutTheirMarks(text.text).replace(blockId, '').replace(container, '$2')
-  const seen = { text: text.shown(visible), addresses: addressesIn(text.text), isSource: true }
-
   const comments: string[] = []
   text.replace(hidden, (_, obsidian?: string, html?: string) => {
     comments.push((obsidian ?? html!).trim())
     return ''
   })
-  withoutTags(text)
-  const blocks = takeBlocks(text)
   const footnotes: string[] = []
-  text.replace(/(?<![\\[])\^\[((?:[^[\]\n]|\[[^[\]\n]*\])+)\](?![(\]])/g, (_, note) => `[^note-${footnotes.push(note)}]`)
+  text.replace(inlineNote, (_, note) => `[^note-${footnotes.push(note)}]`)
+  withoutQuoteClasses(text)
+  withPictureTags(text)
+  const ids = takeAttributes(text)
+  const before = text.text
+
+  const tables = withoutTags(text)
+  const blocks = takeBlocks(text)
   text.replace(/(?<=^|\n\n)\\(?:\n\n|\n?$)/g, () => '') // Outline's empty paragraph
-  text.text = withoutContainers(text.text)
+  const anchors = handbook || ids.size ? anchorsOf(text.shown(), ids) : undefined
+  if (anchors) text.replace(/(?<=\]\(#)[^\s()]+(?=\))/g, (part) => anchorFor(anchors, part) ?? part)
 
   const prose = text.text.replace(/\[\[[^[\]\n]*\]\]|\]\([^()\n]*\)|<[^<>\n]*>/g, '_')
   const tags = prose.match(/(?<=(?:^|\s)#)[\p{N}_-]*\p{L}[\p{L}\p{M}\p{N}_/-]*/gu) ?? []
+  const converted = withoutContainers(text)
+  const own = handbook ? withoutGaps(handbook === 'Wiki.js' ? converted : withJoinedLines(converted)) : converted
   const said = paragraphs(...comments)
   const below = [...footnotes.map((note, at) => `[^note-${at + 1}]: ${note}`), ...(said ? [`<details><summary>Comments</summary>\n\n${said}\n\n</details>`] : [])]
-  return { body: text.shown(below.length ? paragraphs(text.text, ...below) : text.text), tags, blocks, attachments, seen }
+  const body = below.length ? paragraphs(own, text.shown(paragraphs(...below))) : own
+
+  const visible = text.shown(withoutTheirMarks(before).replace(blockId, '').replace(container, (_, _kind, rest: string) => titleIn(rest)).replace(/(?<=\]\()#[^\s()]+(?=\))/g, anchors ? '#' : '$&'))
+  const structure = body === source ? undefined : structureIn(text.shown(before), tables)
+  const seen = { text: visible, aside: text.shown(paragraphs(...footnotes, said)), addresses: addressesIn(before), structure, isSource: true }
+  return { body, tags, blocks, attachments, anchors, losses: leftMarks(own, handbook), seen }
+}
+
+/** Removed tags leave empty lines. */
+function withoutGaps(body: string): string {
+  const text = new Masked(body, { onlyFences: true })
+  text.replace(/\n(?:[ \t]*\n){2,}/g, () => '\n\n')
+  text.replace(/^(?:[ \t]*\n)+/, () => '')
+  return text.shown()
+}
+
+/** `tables` are those that a text has as HTML. */
+function structureIn(source: string, tables: string[][][]): Seen['structure'] {
+  const tokens = markdown.parse(withoutTheirMarks(source.replace(/^[ \t]*<(table|ul|ol|pre)[\s>][^]*?(?:<\/\1>|$(?![^]))/gim, '')), {})
+  const own = structureOf(tokens)
+  return { ...own, tables: [...own.tables, ...tables], pictures: linksIn(source).filter(({ isPicture }) => isPicture).length }
+}
+
+const component = new RegExp(`(?<!\\\\)<[A-Z]\\w*${jsxAttributes}/>|</[A-Z]\\w*>`, 'g')
+const handbookMark = /\{%[^{}\n]*%\}|^[ \t>]*(?::::+ ?[a-z]+|!!! \w+|\/\/\/ \w+)/gm
+
+/** Names what the other program did not show, and a note does. */
+function leftMarks(body: string, handbook?: Handbook): Loss[] {
+  if (!/<\/|\/>|\{%|:::|!!!|\/\/\//.test(body)) return []
+  const { text } = new Masked(body)
+  const marks = [...leftTags(text), ...((handbook && text.match(handbookMark)) || []), ...((handbook === 'Docusaurus' && text.match(component)) || [])]
+  return marks.length ? [{ why: 'partly', cause: 'marks', detail: someOf(marks.map((mark) => mark.replace(/[\s\ufdd2\ufdd3]+/g, ' ').trim())) }] : []
 }
 
 /** Removes the names of paragraphs, and returns their texts by these names. */
@@ -65,20 +110,4 @@ function takeBlocks(text: Masked): Record<string, string> {
   }
   text.text = lines.join('\n')
   return blocks
-}
-
-/** `:::warning` … `:::`, as Outline, Docmost and HedgeDoc write callouts. */
-function withoutContainers(text: string): string {
-  if (!text.includes(':::')) return text
-  const open = [{ start: '', kind: '', title: '', lines: [] as string[] }]
-  for (const line of text.split('\n')) {
-    const [start, kind, title = ''] = new RegExp(container.source, 'i').exec(line) ?? []
-    if (kind && open.length < 10) open.push({ start: start!, kind, title: title.trim(), lines: [] })
-    else if (start && !kind && !title.trim() && open.length > 1) {
-      const box = open.pop()!
-      const inside = box.lines.join('\n').trim()
-      open.at(-1)!.lines.push(box.kind === 'spoiler' ? `<details><summary>${box.title}</summary>\n\n${inside}\n\n</details>\n` : `${calloutOf(box.kind, box.title, inside)}\n`)
-    } else open.at(-1)!.lines.push(line)
-  }
-  return open.flatMap(({ start, lines }) => (start ? [start, ...lines] : lines)).join('\n').replace(/^(>.*|<\/details>)\n\n(\n|$(?![^]))/gm, '$1\n$2')
 }

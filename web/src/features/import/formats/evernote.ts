@@ -1,7 +1,7 @@
 import { md5 } from 'js-md5'
 import { rename, styleOf } from '../../paste/dom'
 import { bytesOf } from '../base64'
-import { seenIn } from '../check'
+import { seenIn } from '../seen'
 import { dateOf } from '../dates'
 import { type Attachment, type Found, type Loss, paragraphs, plainly, Rank } from '../found'
 import { type NoteElement, noteElements } from './enex'

@@ -23,10 +23,12 @@ export class FrontMatter {
   private readonly fields: Field[]
 
   constructor(text: string) {
-    const [all = '', yaml = ''] = /^\uFEFF?---[ \t]*\n([^]*?)\n(?:---|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? []
+    const [all = '', yaml = ''] = /^\uFEFF?---[ \t]*\n(?:([^]*?)\n)??(?:---|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? []
     this.fields = fieldsIn(yaml)
     this.yaml = this.fields.length ? yaml : ''
-    this.rest = this.fields.length ? text.slice(all.length) : text.replace(/^\uFEFF/, '')
+    // Obsidian leaves empty front matter when the last property is removed.
+    const isValid = this.fields.length || (all && /^\s*(?:\{\s*\}\s*)?$/.test(yaml))
+    this.rest = isValid ? text.slice(all.length) : text.replace(/^\uFEFF/, '')
   }
 
   has(...names: string[]): boolean {

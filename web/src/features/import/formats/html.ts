@@ -2,9 +2,10 @@ import { formula, texOf } from '../../paste/blocks'
 import { unwrap } from '../../paste/dom'
 import { namesOf } from '../../markdown/headings'
 import { bytesOf } from '../base64'
-import { seenIn } from '../check'
+import { seenIn } from '../seen'
 import { converted } from '../convert'
 import { type Attachment, decoded, type Found, type Loss, nameIn, nameOf, Rank, type Seen, stemOf } from '../found'
+import { isIndex } from './handbook'
 
 /** The parser loads with the first page. */
 export const parsed = async (html: string): Promise<Document> => (await import('../parse')).parseHtml(html)
@@ -16,11 +17,26 @@ export async function htmlNote(path: string, page: Document): Promise<Found> {
   const title = page.querySelector('head > title')?.textContent.trim() || heading?.textContent.trim()
   if (heading && heading.textContent.trim() === title && !heading.querySelector('a, img')) heading.remove()
   const base = page.querySelector('base[href], link[rel="canonical"]')?.getAttribute('href')
-  return { path, rank: Rank.page, title: title || nameIn(stemOf(path)), tags: [], ...(await bodyOf(page, seen, { base })) }
+  return { path, rank: Rank.page, isIndex: isIndex(path), title: title || nameIn(stemOf(path)), tags: [], ...(await bodyOf(page, seen, { base })) }
 }
 
 /** The converter drops addresses that this app cannot open. They keep this host until the text is Markdown. */
 const here = 'https://here.invalid/'
+
+/** Prepares a page for the converter. `withAddresses` undoes it in the Markdown. */
+export function keepAddresses(page: Document, base?: string | null): void {
+  const site = /^https?:\/\/[^/?#]+/.exec(base ?? '')?.[0]
+  for (const name of ['href', 'src']) {
+    for (const link of page.querySelectorAll(`[${name}]`)) {
+      const address = link.getAttribute(name)!.trim()
+      if (address.startsWith('//')) link.setAttribute(name, `https:${address}`)
+      else if (site && address.startsWith('/')) link.setAttribute(name, site + address)
+      else if (!/^(?:(?:https?|mailto|tel|javascript|data):|#|$)/i.test(address)) link.setAttribute(name, here + address)
+    }
+  }
+}
+
+export const withAddresses = (markdown: string): string => markdown.replaceAll(here, '')
 
 /** Markdown of a page, and the pictures inside it. `base` is the address of a page that was saved from the web. */
 export async function bodyOf(
@@ -35,23 +51,18 @@ export async function bodyOf(
     const name = picture.getAttribute('alt') || undefined
     const address = attached(picture.getAttribute('src')!, name, attachments)
     if (address) picture.setAttribute('src', address)
-    else losses.push({ what: name ?? 'img', why: 'unreadable' })
+    else {
+      losses.push({ what: name ?? 'img', why: 'unreadable' })
+      if (seen.structure) seen.structure.pictures--
+    }
   }
   for (const player of page.querySelectorAll('video, audio, iframe, embed, object')) asLink(player)
   for (const element of page.querySelectorAll('sup, sub')) markRaised(element)
   if ([...page.querySelectorAll(formula)].some((one) => !texOf(one))) losses.push({ what: 'math', why: 'partly' })
   const anchors = linkInside(page)
-  const site = /^https?:\/\/[^/?#]+/.exec(base ?? '')?.[0]
-  for (const name of ['href', 'src']) {
-    for (const link of page.querySelectorAll(`[${name}]`)) {
-      const address = link.getAttribute(name)!.trim()
-      if (address.startsWith('//')) link.setAttribute(name, `https:${address}`)
-      else if (site && address.startsWith('/')) link.setAttribute(name, site + address)
-      else if (!/^(?:(?:https?|mailto|tel|javascript|data):|#|$)/i.test(address)) link.setAttribute(name, here + address)
-    }
-  }
+  keepAddresses(page, base)
   const body = await converted(page)
-  if (body !== undefined) return { body: body.replaceAll(here, ''), attachments, losses, anchors, seen }
+  if (body !== undefined) return { body: withAddresses(body), attachments, losses, anchors, seen }
   const lines = seen.text.split('\n').flatMap((line) => line.replace(/\s+/g, ' ').trim() || [])
   return { body: lines.join('\n\n').replace(/[!-/:-@[-`{-~]/g, '\\$&'), attachments, losses: [...losses, { why: 'partly', cause: 'onlyText' }] }
 }

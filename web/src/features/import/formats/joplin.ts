@@ -1,5 +1,5 @@
 import { markdownOfText } from '../../paste/convert'
-import { seenIn } from '../check'
+import { seenIn } from '../seen'
 import { withDates } from '../dates'
 import { type Folders, tryRead } from '../folders'
 import { folderOf, type Found, nameOf, paragraphs, Rank, stemOf } from '../found'

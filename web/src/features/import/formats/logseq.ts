@@ -43,7 +43,7 @@ export function logseqNote(path: string, text: string, folders: Folders): Found 
     createdAt: note.createdAt ?? dateOf(day && `${day}T12:00:00Z`),
     blocks,
     linksAreNames: true,
-    seen: { ...note.seen!, text: withoutTheirMarks(rest.replace(marks, ' ')) },
+    seen: { ...note.seen!, text: '', aside: withoutTheirMarks(rest.replace(marks, ' ')) },
   }
 }
 

@@ -1,22 +1,31 @@
+import { outlineOf } from '../../markdown/headings'
+import { markdownOfText } from '../../paste/convert'
 import { dateOf, hasOrder } from '../dates'
-import { around, type Discussion, folderOf, type Found, nameIn, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
+import { around, type Discussion, folderOf, type Found, nameIn, nameOf, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
 import { commonMarkdown } from './dialect'
 import { FrontMatter, textsOf } from './frontMatter'
+import { type Handbook, handbookMarkdown, settings, withoutNumber } from './handbook'
+import { plainText } from './navigation'
 import { notionMarkdown } from './notion'
 
 /** HedgeDoc's line of tags. */
 const tagLine = /^###### tags:((?: *`[^`\n]+`,?)+) *$\n*/m
 
 const dateFields = {
-  createdAt: ['created', 'date', 'created-at', 'created_at', 'createdat', 'date created', 'creation date'],
+  createdAt: ['created', 'date', 'created-at', 'created_at', 'createdat', 'date created', 'datecreated', 'creation date'],
   updatedAt: ['updated', 'modified', 'updated-at', 'updated_at', 'updatedat', 'date modified', 'lastmod'],
 }
 
-/**
- * Reads a Markdown file: of Obsidian, Joplin, HedgeDoc, Notion, Outline, Docmost, Noteworks or anybody.
- * With `bundle`, the name of the file means nothing, and any heading at its start is the title.
- */
-export function markdownNote(path: string, text: string, bundle?: string): Found {
+interface Options {
+  /** Default: that of the file. */
+  name?: string
+  /** Which heading at the start of the text is the title. Default: one that says the same as the name. */
+  headingIsTitle?: 'any' | 'only'
+  handbook?: Handbook
+}
+
+/** Reads a Markdown file: of Obsidian, Joplin, HedgeDoc, Notion, Outline, Docmost, Noteworks, a handbook or anybody. */
+export function markdownNote(path: string, text: string, { name = nameIn(stemOf(path)), headingIsTitle, handbook }: Options = {}): Found {
   const front = new FrontMatter(text)
   const id = front.has('id', 'created', 'updated') ? front.peek(textsOf, 'id')?.[0] : undefined
   const isOurs = /^[0-9a-f-]{36}$/.test(id ?? '') && front.peek((_, typed) => typed.startsWith('"'), 'title')
@@ -30,34 +39,55 @@ export function markdownNote(path: string, text: string, bundle?: string): Found
   const given = front.take(titleIn, 'title')
   if (isOurs) return { path, title: given ?? stemOf(path), ...fields, ...exported(path, front) }
 
-  const name = bundle ?? nameIn(stemOf(path))
+  const { description, ...ofPage } = handbook ? pageFields(path, front) : { description: undefined, aliases: [] }
   const [line = '', tagsInLine = ''] = tagLine.exec(front.rest) ?? []
-  const rest = front.rest.replace(line, '')
+  const rest = handbook ? handbookMarkdown(front.rest, handbook) : front.rest.replace(line, '')
   const { heading, below = '' } = splitHeading(rest)
   const isNotion = !!notionIdOf(path)
-  // The heading is the title if it says the same as the name, which has fewer characters, or a number for a second one.
-  const isTitle = heading !== undefined && !given && !/\]\(|\[\[/.test(heading) && (isNotion || !!bundle || plainly(heading).startsWith(plainly(name.replace(/ \(\d+\)$/, ''))))
-  const title = given || (isTitle ? heading : name)
+  const words = heading === undefined || /\]\(|\[\[|<img/.test(heading) ? '' : isNotion ? heading : plainText(heading.replace(/\{:? *[#.][^{}]*\}$/, ''))
+  // A name has fewer characters than its title, or a number for a second one.
+  const isAsName = plainly(words).startsWith(plainly(name.replace(/ \(\d+\)$/, '')))
+  const isTitle = !!words && (given ? plainly(given) === plainly(words) : isNotion || isAsName || headingIsTitle === 'any' || (headingIsTitle === 'only' && !outlineOf(below).some(({ level }) => level === 1)))
+  const title = given || (isTitle ? words : name)
   const source = (isTitle ? below : rest).replace(/^\n+/, '')
-  const read = commonMarkdown(isNotion ? notionMarkdown(source) : source)
+  const read = commonMarkdown(isNotion ? notionMarkdown(source) : description ? paragraphs(markdownOfText(description), source) : source, handbook)
   const others = front.others()
   return {
     ...read,
     ...fields,
+    ...ofPage,
     path,
     rank: Rank.markdown,
-    aliases: [`title:${plainly(title)}`, ...(front.peek(textsOf, 'aliases', 'alias') ?? [])],
+    aliases: [`title:${plainly(title)}`, ...ofPage.aliases, ...(front.peek(textsOf, 'aliases', 'alias') ?? [])],
     title,
+    isOfSite: !!handbook,
+    isUntitled: !given && !isTitle,
+    start: front.rest.slice(0, 400),
     body: others ? paragraphs(read.body, others) : read.body,
-    tags: [...fields.tags, ...tagsInLine.split('`').filter((_, at) => at % 2), ...(isNotion ? [] : read.tags)],
-    seen: { ...read.seen, text: paragraphs(read.seen.text, front.left()) },
+    tags: [...fields.tags, ...(handbook ? [] : tagsInLine.split('`').filter((_, at) => at % 2)), ...(isNotion || handbook ? [] : read.tags)],
+    seen: { ...read.seen, aside: paragraphs(read.seen.aside, front.left()) },
+  }
+}
+
+/** Takes the fields of a handbook's page. Its description comes before its text. */
+function pageFields(path: string, front: FrontMatter): { description?: string; position?: number; aliases: string[] } {
+  const textIn = (value: unknown) => (typeof value === 'string' ? value.trim() : undefined)
+  const slugs = [stemOf(path), ...['slug', 'id', 'permalink'].flatMap((name) => front.peek(textIn, name) ?? [])]
+  for (const name of settings) front.take(() => true, name)
+  front.take((value) => value === 'true' || undefined, 'published')
+  return {
+    description: front.take(textIn, 'description'),
+    position: front.take((value) => (textIn(value) && Number.isFinite(Number(value)) ? Number(value) : undefined), 'sidebar_position', 'nav_order', 'weight'),
+    aliases: slugs.map((slug) => `slug:${withoutNumber(nameOf(slug.replace(/\/$/, '')))}`),
   }
 }
 
 /** A date that could mean two days stays in the text. The other dates of the export may decide it. */
 function datesIn(front: FrontMatter): Pick<Found, 'createdAt' | 'updatedAt' | 'typedDates'> {
   const typedDates = Object.fromEntries(front.texts().filter(([, text]) => hasOrder(text)))
-  const [createdAt, updatedAt] = Object.entries(dateFields).map(([field, names]) => {
+  // Wiki.js calls the time of the last change `date`.
+  const fields = front.has('dateCreated', 'date') ? { createdAt: ['datecreated'], updatedAt: ['date'] } : dateFields
+  const [createdAt, updatedAt] = Object.entries(fields).map(([field, names]) => {
     const date = front.take(pastIn, ...names)
     const typed = !date && front.peek((value) => (typeof value === 'string' && hasOrder(value) ? value : undefined), ...names)
     if (typed) typedDates[field] = typed
@@ -79,13 +109,15 @@ function exported(path: string, front: FrontMatter): Pick<Found, 'isExact' | 'ra
   const [body, others] = [front.rest.replace(/^\n/, ''), front.others()]
   // Other people's notes are in a folder that is no note.
   const parent = !position && /(?:^|\/)Shared\/$/.test(folderOf(path)) ? around(folderOf(path)) : undefined
-  return { isExact: true, rank: Rank.exported, parent, position, threads, body: others ? paragraphs(body, others) : body }
+  return { isExact: true, rank: Rank.ours, parent, position, threads, body: others ? paragraphs(body, others) : body }
 }
 
-/** The heading that a text begins with, if there is one. */
+/** The heading that a text begins with, if there is one. Comments may stand before it, and go below. */
 export function splitHeading(text: string): { heading?: string; below?: string } {
-  const [, heading, below = ''] = /^\s*# +(.+?)(?: +#+)?(?:\n([^]*))?$/.exec(text) ?? []
-  return heading === undefined ? {} : { heading: heading.trim(), below }
+  const [comments] = /^(?:\s*<!--(?:(?!-->)[^]){0,2000}-->){0,5}/.exec(text)!
+  const [, marked, underlined, below = ''] = /^\s*(?:# +(.+?)(?: +#+)?|(\w.*)\n={3,} *)(?:\n([^]*))?$/.exec(text.slice(comments.length)) ?? []
+  const heading = marked ?? underlined
+  return heading === undefined ? {} : { heading: heading.trim(), below: below + (comments && `\n\n${comments}`) }
 }
 
 const flagIn = (value: unknown) => (value === 'true' || value === 'false' ? value === 'true' : undefined)

@@ -2,20 +2,31 @@ import { calloutOf } from '../../paste/blocks'
 import { linkTo } from '../../markdown/links'
 import { markdownOfText } from '../../paste/convert'
 import { rename, styleOf, unwrap } from '../../paste/dom'
-import { seenIn } from '../check'
+import { Masked } from '../code'
+import { seenIn } from '../seen'
 import { type Folders, tryRead } from '../folders'
 import { decoded, endingOf, folderOf, type Found, nameIn, nameOf, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
 import { linkToFile } from '../links'
-import { asCallout, bodyOf } from './html'
+import type { Source } from '../source'
+import { isIndex } from './handbook'
+import { asCallout, bodyOf, parsed } from './html'
 import { rowsOf, tableOf } from './table'
 import { boxIn } from './tasks'
 
 const beside = (path: string, folders: Folders, ending: string) => folders.at(path.replace(/(?:_all)?\.\w+$/, ending))
 
-/** The list of an export's pages, and the view of a database whose rows are all in another file. */
-export function isNotionCopy(path: string, folders: Folders): boolean {
-  if (nameOf(path) === 'index.html') return folders.beside(path).some((source) => notionIdOf(source.path))
-  return !!notionIdOf(path) && /(?<!_all)\.csv$/.test(path) && !!beside(path, folders, '_all.csv')
+/** The view of a database whose rows are all in another file. */
+export const isNotionCopy = (path: string, folders: Folders): boolean => !!notionIdOf(path) && /(?<!_all)\.csv$/.test(path) && !!beside(path, folders, '_all.csv')
+
+/** The list of an export's pages: it has Notion's ids, or nothing but links. */
+export async function isNotionContents(source: Source, folders: Folders): Promise<boolean> {
+  if (nameOf(source.path) !== 'index.html' || !folders.beside(source.path).some(({ path }) => notionIdOf(path))) return false
+  const html = (await tryRead(source, (text) => text)) ?? ''
+  if (html.includes('page-body') || !/href="[^"]*[0-9a-f]{32}/.test(html)) return false
+  if (html.includes('id="id::')) return true
+  const { body } = await parsed(html)
+  for (const link of body.querySelectorAll('a, h1, style')) link.remove()
+  return !body.textContent.trim()
 }
 
 /** What all pages of Notion have, whatever their format. */
@@ -33,7 +44,7 @@ export async function notionHtmlNote(path: string, page: Document, folders: Fold
   normalize(page)
   const text = await bodyOf(page, seen)
   const rows = beside(path, folders, '_all.csv') ?? beside(path, folders, '.csv')
-  return { path, rank: Rank.page, title: heading?.textContent.trim() || nameIn(stemOf(path)), tags: [], ...text, body: paragraphs(text.body, rows && linkToFile(nameOf(rows.path))) }
+  return { path, rank: Rank.page, isIndex: isIndex(path), title: heading?.textContent.trim() || nameIn(stemOf(path)), tags: [], ...text, body: paragraphs(text.body, rows && linkToFile(nameOf(rows.path))) }
 }
 
 /** The size of a toggle that is a heading, in em. */
@@ -72,6 +83,27 @@ function normalize(page: Document): void {
 /** A property that names another page: `Rose (Plants/Rose%20….md)`. */
 const relation = /(?<=^|: |, )([^\s,:][^\n,:]{0,300}?) \((\S*[0-9a-f]{32}(?:\.md|\.csv|\?\S*?)?)\)/gm
 
+const target = String.raw`\]\((?:[^()\s]|\([^()\s]*\))*\)`
+/** A link with a mark in its text that has its counterpart outside. */
+const crossed = new RegExp(String.raw`(\*{1,3}|~~)?\[(\*{1,3}|~~)?([^[\]*~\n]+)(\*{1,3}|~~)?(${target})(\*{1,3}|~~)?`, 'g')
+
+/** Notion writes the marks of formats across the brackets of links, doubles them, and puts spaces inside them. */
+function withPairedMarks(body: string): string {
+  const text = new Masked(body)
+  text.replace(crossed, (all, before = '', open = '', words, close = '', end, after = '') => {
+    if (!open === !close) return all
+    if (open) return open === after ? `${before}[${open}${words}${open}${end}` : `${before}${open}[${words}${end}${after}`
+    return close === before ? `[${close}${words}${close}${end}${after}` : `${before}[${words}${end}${close}${after}`
+  })
+  text.replace(/^.*\*\*.*$/gm, (line) => {
+    if (!/[^\s*]/.test(line)) return line
+    const joined = line.replace(/(?<![\\*])(?:\*{4})+(?!\*)/g, '')
+    const paired = joined.split('**').length % 2 ? joined : line.replace(/(?<![\\*])\*{4}(?!\*)/, '**').replace(/(?<![\\*])(?:\*{4})+(?!\*)/g, '')
+    return paired.includes('***') ? paired : paired.replace(/(?<!\\)\*\*(.+?)\*\*/g, (_, inside: string) => inside.replace(/\S(?:.*\S)?/, '**$&**'))
+  })
+  return text.shown()
+}
+
 /** Writes callouts and the properties that name pages as Markdown has them. */
 export function notionMarkdown(body: string): string {
   const callouts = (text: string) =>
@@ -79,7 +111,7 @@ export function notionMarkdown(body: string): string {
       const [, icon = '', words = ''] = /^(?:<img src="http[^>]*>|(\p{Extended_Pictographic}\S*))?\s*([^]*)$/u.exec(inside.replace(new RegExp(`^${indent}`, 'gm'), '').trim())!
       return calloutOf('note', icon, words).replace(/^/gm, indent)
     })
-  return callouts(callouts(body)).replace(/^(?:.+: .+\n?)+/, (properties) => properties.replace(relation, '[$1]($2)'))
+  return callouts(callouts(withPairedMarks(body))).replace(/^(?:.+: .+\n?)+/, (properties) => properties.replace(relation, '[$1]($2)'))
 }
 
 /** Reads a database: a table whose rows link to their pages. Beside its page as HTML, it is only a file. */

@@ -8,7 +8,8 @@ import { ZipLister } from '../zip'
 import { bodyOf, parsed } from './html'
 import { asTask, boxIn } from './tasks'
 import { applyNumbers } from './wordLists'
-import { insertMark, prepare, seenInWord } from './wordXml'
+import { lostMargins, seenInWord } from './wordSeen'
+import { insertMark, prepare } from './wordXml'
 
 const styleMap = ['comment-reference => sup', 'highlight => mark', "p[style-name='Title'] => h1:fresh", "p[style-name='Quote'] => blockquote:fresh"]
 
@@ -18,7 +19,7 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
   const [{ default: mammoth }, { default: Zip }] = await Promise.all([import('mammoth'), import('jszip')])
   const parts = await Zip.loadAsync(content)
   await checkSizes(parts, entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0))
-  const { seen, pictures } = await seenInWord(parts)
+  const seen = await seenInWord(parts)
   const { inserts, isChanged } = await prepare(parts)
   const arrayBuffer = isChanged ? await parts.generateAsync({ type: 'arraybuffer' }) : content.slice().buffer
   const { value } = await mammoth.convertToHtml({ arrayBuffer }, { styleMap })
@@ -26,8 +27,9 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
   applyNumbers(page)
   markTasks(page)
   markFootnotes(page)
-  const isLost = parts.file(/^word\/(?:charts|diagrams|embeddings)\//).length > 0 || page.querySelectorAll('img').length < pictures || inserts.includes('')
-  const losses: Loss[] = isLost ? [{ why: 'partly' }] : []
+  for (const table of page.querySelectorAll('table')) table.setAttribute('role', 'table')
+  const isLost = parts.file(/^word\/(?:charts|diagrams|embeddings)\//).length > 0 || inserts.includes('')
+  const losses: Loss[] = [...(isLost ? [{ why: 'partly' } as const] : []), ...(await lostMargins(parts, `${stemOf(path)} ${seen.text}`))]
   const property = await propertiesOf(parts)
   return {
     path,

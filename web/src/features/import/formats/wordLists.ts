@@ -1,5 +1,6 @@
 // Word's automatic numbers and bullets. The converter knows only whether a list is numbered.
 import { attributeOf } from '../links'
+import { type Layer, valueOf } from './wordStyles'
 
 interface List {
   /** The XML of each level. */
@@ -9,8 +10,6 @@ interface List {
   /** The levels that begin again at their next paragraph, with that number. */
   restarts: Map<number, number>
 }
-
-const valueOf = (xml: string, element: string) => new RegExp(`<w:${element} w:val="([^"]*)"`).exec(xml)?.[1]
 
 /** What stands before the paragraphs of a document. */
 export class Numbering {
@@ -33,10 +32,18 @@ export class Numbering {
     }
   }
 
-  /** Counts the next paragraph, which has these properties. The private characters are the boxes of Wingdings. */
-  next(properties: string): { box: string } | { number: number; label: string } | undefined {
-    const id = valueOf(properties, 'numId')
-    const [list, level] = id ? [this.lists.get(id), Number(valueOf(properties, 'ilvl') ?? 0)] : (this.styles.get(valueOf(properties, 'pStyle')) ?? [undefined, 0])
+  /** The list and level of a paragraph: its own, or those of the nearest style that has any. */
+  private listOf(layers: Layer[]): [List | undefined, number] {
+    for (const { style, properties } of layers) {
+      const [linked, id] = [style === undefined ? undefined : this.styles.get(style), valueOf(properties, 'numId')]
+      if (linked || id) return linked ?? [this.lists.get(id), Number(valueOf(properties, 'ilvl') ?? 0)]
+    }
+    return [undefined, 0]
+  }
+
+  /** Counts the next paragraph. The private characters are the boxes of Wingdings. */
+  next(layers: Layer[]): { box: string } | { number: number; label: string } | undefined {
+    const [list, level] = this.listOf(layers)
     const format = list?.levels[level]
     if (!list || !format) return undefined
     const startOf = (at: number) => Number(valueOf(list.levels[at] ?? '', 'start') ?? 1)
