@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises'
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { expect, it } from 'vitest'
+import { api } from './api'
 import { picture } from './picture'
-import { eventually, type Person, twoBrowsers } from './world'
+import { eventually, type Person, stack, twoBrowsers } from './world'
 
 const { signedUp } = twoBrowsers({ worker: false })
 
@@ -96,4 +97,66 @@ it('a note is printed complete, by the menu and by the keyboard', async () => {
     })
     expect(await page.locator('.on-paper').count()).toBe(0)
   }
+})
+
+/** Opens a handbook whose notes link to each other, and to a note outside. */
+async function handbook(): Promise<{ ann: Person; outside: string }> {
+  const ann = await signedUp(0, 'Ann')
+  const { email, password } = ann.account
+  const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', { email, password })
+  const [top, travel, trains, meals, outside] = Array.from({ length: 5 }, () => crypto.randomUUID())
+  const items = [
+    { id: outside, title: 'Canteen' },
+    { id: top, title: 'Handbook', body: `Welcome. Start with [the prices](/n/${trains}#prices), or visit the [Canteen](/n/${outside}).` },
+    { id: travel, parentId: top, title: 'Travel', body: `## Prices\n\n> [!tip] Ask first\n> Flights need a signature.[^1]\n\n[^1]: Of the office.` },
+    { id: trains, parentId: travel, title: 'Trains', body: `${'Book early.\n\n'.repeat(30)}## Prices\n\n| To | Euros |\n| --- | --: |\n| Bern | 80 |\n\nSecond class.[^1] Then [Meals](/n/${meals}#gone).\n\n[^1]: With a seat.` },
+    { id: meals, parentId: top, title: 'Meals', body: 'It costs $a^2$. ![far](https://example.org/far.png)\n\n```go\nfunc main() {}\n```' },
+  ]
+  await api(accessToken, 'POST', 'import', { items })
+  await ann.page.goto(`${stack().url}/n/${top}`)
+  await ann.page.getByText('Welcome.').first().waitFor()
+  return { ann, outside: outside! }
+}
+
+const contents = ['1 Travel', '1.1 Trains', '2 Meals']
+
+it('a tree becomes one file with a table of contents, and links that stay in it', async () => {
+  const { ann, outside } = await handbook()
+  const saved = ann.page.waitForEvent('download')
+  await chooses(ann, 'HTML with the notes below')
+  const file = await saved
+  expect(file.suggestedFilename()).toBe('Handbook.html')
+
+  const page = await ann.page.context().newPage()
+  await page.route('**', async (route) => route.fulfill({ body: await readFile(await file.path()), contentType: 'text/html' }))
+  await page.goto('http://elsewhere.test/handbook.html')
+  await page.screenshot({ path: 'screenshots/tree-as-html.png', fullPage: true })
+  expect(await page.getByRole('navigation', { name: 'Contents' }).getByRole('link').allInnerTexts()).toEqual(contents)
+  expect(await page.locator('h1').allInnerTexts()).toEqual(['Handbook', ...contents])
+  expect(await drawnOn(page, 'body')).toEqual({ ...all, pictures: [] })
+  expect(await page.getByRole('link', { name: 'Canteen' }).getAttribute('href')).toBe(`${stack().url}/n/${outside}`)
+
+  const trains = page.locator('section', { hasText: 'Book early.' })
+  const follows = async (link: Locator) => {
+    await link.click()
+    return page.locator(':target').evaluate((target) => `${target.closest('section')!.querySelector('h1')!.textContent}: ${target.matches('section') ? '' : target.textContent.trim()}`)
+  }
+  expect(await follows(page.getByRole('link', { name: '1.1 Trains' }))).toBe('1.1 Trains: ')
+  expect(await follows(page.getByRole('link', { name: 'the prices' }))).toBe('1.1 Trains: Prices')
+  expect(await follows(trains.getByRole('link', { name: '1', exact: true }))).toBe('1.1 Trains: With a seat. ↩')
+  expect(await follows(trains.getByRole('link', { name: 'Meals' }))).toBe('2 Meals: ')
+})
+
+it('a tree is printed as one PDF whose links lead to its pages', async () => {
+  const { ann, outside } = await handbook()
+  const { page } = ann
+  await page.evaluate(() => (window.print = () => void (document.documentElement.dataset.printed = 'yes')))
+  await chooses(ann, 'Print with the notes below')
+  await page.locator('html[data-printed]').waitFor({ state: 'attached' })
+  expect(await page.locator('.on-paper h1').allTextContents()).toEqual(['Handbook', ...contents])
+
+  const pdf = (await page.pdf({ path: 'screenshots/tree.pdf' })).toString('latin1')
+  const found = (pattern: RegExp) => [...new Set([...pdf.matchAll(pattern)].map(([, one]) => decodeURIComponent(one!.replace(/#(\w\w)/g, '%$1'))))]
+  expect(found(/\/Dest \/(\S+?)(?:>>|\s)/g)).toEqual(expect.arrayContaining(['note-1', 'note-1.1', 'note-2', 'note-1.1:prices', 'note-1.1:fn-1']))
+  expect(found(/\/URI \((.*?)\)/g)).toEqual([`${stack().url}/n/${outside}`, 'https://example.org/far.png'])
 })

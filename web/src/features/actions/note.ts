@@ -96,5 +96,13 @@ export function useNoteActions() {
   const downloadHtml = (content: { title: string; body: string }) => attempt(async () => (await import('../export/html')).downloadHtml(content, t))
   const print = (content: { title: string; body: string }) => attempt(async () => (await import('../reader/print')).printNote(content, t))
 
-  return { pin, archive, trash, trashAll, restore, deleteForGood, copyLink, copyMarkdown, download, downloadHtml, print }
+  /** A large tree takes a while, so a message stays until it is done. */
+  const withTree = (note: Note, content: { title: string; body: string }, use: typeof print) =>
+    attempt(async () => {
+      notices.show(t('note.collecting'))
+      notices.pause()
+      await use(await (await import('../export/tree')).chaptersOf(notes, note, content))
+    }).finally(notices.resume)
+
+  return { pin, archive, trash, trashAll, restore, deleteForGood, copyLink, copyMarkdown, download, downloadHtml, print, withTree }
 }

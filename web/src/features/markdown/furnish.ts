@@ -1,7 +1,7 @@
 import { base } from '@/api/base'
 
 /** Returns a text of the interface. */
-export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done' | 'open' | 'copy'}`, values?: Record<string, string>) => string
+export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done' | 'open' | 'copy' | 'contents' | 'untitled'}`, values?: Record<string, string>) => string
 
 /**
  * Adds to rendered Markdown what the sanitiser does not let through: boxes of tasks, and buttons for

@@ -86,6 +86,14 @@ const { saved } = useSettings()
         <DropdownMenuItem class="row menu-item" @select="actions.print(content)">
           <Printer class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.print') }}
         </DropdownMenuItem>
+        <template v-if="note.hasChildren">
+          <DropdownMenuItem class="row menu-item" @select="actions.withTree(note, content, actions.downloadHtml)">
+            <Download class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.downloadTree') }}
+          </DropdownMenuItem>
+          <DropdownMenuItem class="row menu-item" @select="actions.withTree(note, content, actions.print)">
+            <Printer class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.printTree') }}
+          </DropdownMenuItem>
+        </template>
         <template v-if="canPlace(note)">
           <DropdownMenuSeparator class="my-1 h-px bg-line" />
           <DropdownMenuItem class="row menu-item text-danger" @select="actions.trash(note)">

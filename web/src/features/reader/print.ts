@@ -6,31 +6,25 @@ import { drawer } from '../markdown/formulas'
 import type { Words } from '../markdown/furnish'
 import { furnish } from '../markdown/furnish'
 import { renderMarkdown } from '../markdown/render'
+import { type Chapter, sectionsOf } from './document'
+import './document.css'
 import { forgetNames, showNames } from './names'
-import { nameFiles, stillOf, unfold } from './still'
-
-interface Printed {
-  title: string
-  body: string
-}
+import { nameFiles, unfold } from './still'
 
 /**
- * Prints a note alone, as it reads, from any mode. The page for the printer exists only while the
+ * Prints a note or a tree, as it reads, from any mode. The page for the printer exists only while the
  * browser prints; the rules for it are in print.css.
  */
-export async function printNote({ title, body }: Printed, t: Words): Promise<void> {
-  const page = onPaper(title, await stillOf(body, t, shownImages()))
+export async function printNote(top: Chapter, t: Words): Promise<void> {
+  const page = onPaper(await sectionsOf(top, t, shownImages()))
   addEventListener('afterprint', () => page.remove(), { once: true })
   print()
 }
 
-function onPaper(title: string, text: HTMLElement): HTMLElement {
+function onPaper(sections: HTMLElement[]): HTMLElement {
   const page = document.createElement('div')
   page.className = 'on-paper'
-  const heading = document.createElement('h1')
-  heading.dir = 'auto'
-  heading.textContent = title
-  page.append(heading, text)
+  page.append(...sections)
   document.querySelector('.on-paper')?.remove() // of a browser that did not report the end
   document.body.append(page)
   return page
@@ -40,7 +34,7 @@ function onPaper(title: string, text: HTMLElement): HTMLElement {
  * Prints the open note also by the browser's own menu. That cannot wait, so the paper then has the pictures
  * and diagrams that are there.
  */
-export function usePrint(note: () => Printed): void {
+export function usePrint(note: () => Chapter): void {
   const { t } = useI18n({ useScope: 'global' })
   let page: HTMLElement | undefined
 
@@ -62,7 +56,9 @@ export function usePrint(note: () => Printed): void {
     }
     drawer.draw?.([...text.querySelectorAll<HTMLElement>('.formula')])
     for (const block of text.querySelectorAll<HTMLElement>('.language-mermaid')) showDiagram(block)
-    page = onPaper(title, text)
+    const section = Object.assign(document.createElement('section'), { className: 'chapter' })
+    section.append(Object.assign(document.createElement('h1'), { dir: 'auto', textContent: title }), text)
+    page = onPaper([section])
   }
   function hide() {
     page?.remove()

@@ -8,6 +8,8 @@ const de: typeof en = {
   open: 'Zu tun:',
   heading: 'Link zu dieser Überschrift',
   copy: 'Code kopieren',
+  contents: 'Inhalt',
+  untitled: 'Ohne Titel',
   noNote: 'gelöscht oder nicht mit dir geteilt',
   nobody: 'nicht mehr dabei',
 }

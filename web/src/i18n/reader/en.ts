@@ -7,6 +7,8 @@ export default {
   open: 'To do:',
   heading: 'Link to this heading',
   copy: 'Copy the code',
+  contents: 'Contents',
+  untitled: 'Untitled',
   noNote: 'deleted, or not shared with you',
   nobody: 'no longer here',
 }
