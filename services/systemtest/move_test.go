@@ -107,6 +107,11 @@ func TestAMovedWorkspaceKeepsItsSessionsAndSecrets(t *testing.T) {
 	requireSaid(l.world, from.copyTo(to, archive, "--check", "9000000000000000"), "MB free")
 	requireSaid(l.world, from.copyTo(to, archive), "still accepts writes")
 	socket := l.watch(l.bob, "")
+	last := l.page(gus, "Last words", "")
+	for version := range 2 { // the second change is indexed two seconds later, when the workspace is frozen
+		_, err := gus.Change(l.ctx(), last, version+1, fmt.Sprint(version))
+		l.must(err)
+	}
 	l.must(from.freeze(true, 1))
 	if complaint := from.copyTo(to, archive, "--check", "1") + from.copyTo(to, archive); complaint != "" {
 		t.Fatal(complaint)

@@ -119,7 +119,7 @@ func (w *worker) transaction(ctx context.Context, jobs []*job) error {
 			return w.db.Tx(ctx, func(tx *gorm.DB) error { return w.effect(tx, jobs, "") })
 		}
 	}
-	return w.db.InWorkspace(ctx, first, func(tx *gorm.DB) error { return w.effect(tx, jobs, first) })
+	return w.db.InWorkspace(pg.DespiteFreeze(ctx), first, func(tx *gorm.DB) error { return w.effect(tx, jobs, first) })
 }
 
 // effect is the body of the transaction. workspace is the one that the transaction begins in.
