@@ -4,6 +4,7 @@ import { createPinia } from 'pinia'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createApp } from 'vue'
 import type { NewEdit, Note } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
 import { keys } from '../runtime/keys'
 import { runtimeKey, type Runtime } from '../runtime'
 import { useSession } from '../session/store'
@@ -123,4 +124,11 @@ it('sends the draft of another tab when that tab has closed, though the note is 
   close()
   await vi.waitFor(() => expect(type.mock.lastCall?.[1]).toMatchObject({ key: 'k1', version: 1 }))
   expect(editing.find('n1')).toBe(shown)
+})
+
+it('does not take a new note for lost because the server does not know its temporary id', async () => {
+  const { editing } = await open([], () => Promise.reject(new ApiError(404, 'not-found', '', 't')))
+  const session = await editing.compose()
+  await editing.catchUp(session.key)
+  expect(session.isLost).toBe(false)
 })

@@ -191,9 +191,9 @@ export const useEditing = defineStore('editing', () => {
     cache.store({ ...cached, ...session.saved, version: session.version, updatedAt, updatedBy })
   }
 
-  /** Reads a note that others have changed while it is open. */
+  /** Reads a note that others have changed while it is open. The server does not know the key of a new note. */
   async function catchUp(id: string): Promise<void> {
-    if (!find(id)) return
+    if (find(id)?.id !== id) return
     try {
       await settled(client, keys.note(id))
       const note = await client.fetchQuery({ queryKey: keys.note(id), queryFn: ({ signal }) => notes.read(id, { signal }), staleTime: 0 })
