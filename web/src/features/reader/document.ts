@@ -2,7 +2,7 @@
 import { nameIn } from '../markdown/anchors'
 import type { Words } from '../markdown/furnish'
 import { namesOf, outlineOf } from '../markdown/headings'
-import { namedAt } from '../markdown/links'
+import { namedAt } from '../markdown/named'
 import { stillOf } from './still'
 
 /** A note with the notes below it, in their order. */
