@@ -2,7 +2,7 @@
 version: "2"
 
 run:
-  timeout: 15m
+  timeout: 40m
   tests: true
   build-tags: [e2e, tilt, alerts, proxies, upgrade] # what has a make target of its own is looked at, too
 
@@ -219,6 +219,7 @@ linters:
             - "!**/services/internal/outbox/**"
             - "!**/services/internal/inbox/**"
             - "!**/services/internal/job/**"
+            - "!**/services/internal/freeze/**"
             - "!**/services/internal/migration/**"
             - "!**/services/internal/pg/**"
             - "!**/services/internal/pgcopy/**"

@@ -175,10 +175,7 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 		r = &Row{Workspace: &workspacev1.Workspace{WorkspaceId: cmp.Or(m.GetNewId(), m.GetWorkspaceId()), Usage: &workspacev1.Usage{AsOf: timestamppb.Now()}}, asked: []string{m.GetWorkspaceId()}}
 		p.rows[r.GetWorkspaceId()] = r
 	}
-	before, ok := proto.Clone(r.Workspace).(*workspacev1.Workspace)
-	if !ok {
-		panic("a clone of another type")
-	}
+	before := proto.CloneOf(r.Workspace)
 	r.Slug, r.Title, r.Host, r.Policy, r.ReleasedAt, r.Administrator = m.GetSlug(), m.GetTitle(), m.GetHost(), m.GetPolicy(), nil, m.GetAdministrator()
 	r.SignIn = registered(m.GetSignIn())
 	r.SignUpFixed = new(r.Policy.GetSignUp() != workspacev1.SignUp_SIGN_UP_UNSPECIFIED || len(r.Policy.GetEmailDomains()) > 0)

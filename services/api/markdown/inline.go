@@ -111,7 +111,7 @@ type bare struct {
 	from, to int
 }
 
-var kindBare = ast.NewNodeKind("BareAddress")
+var kindBare = ast.NewNodeKind("BareAddress") //nolint:gochecknoglobals // a constant
 
 func (*bare) Kind() ast.NodeKind { return kindBare }
 

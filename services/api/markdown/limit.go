@@ -25,7 +25,7 @@ const maxNodes = 150_000
 // budget counts the work for one text.
 type budget struct{ blocks, marks, steps int }
 
-var budgetKey = parser.NewContextKey()
+var budgetKey = parser.NewContextKey() //nolint:gochecknoglobals // a constant
 
 func budgetOf(pc parser.Context) *budget {
 	b, _ := pc.ComputeIfAbsent(budgetKey, func() any { return new(budget) }).(*budget)
@@ -93,7 +93,7 @@ type blockState struct {
 	unclosed map[int]bool
 }
 
-var stateKey = parser.NewContextKey()
+var stateKey = parser.NewContextKey() //nolint:gochecknoglobals // a constant
 
 func stateOf(block ast.Node, pc parser.Context) *blockState {
 	s, _ := pc.Get(stateKey).(*blockState)

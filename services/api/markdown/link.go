@@ -34,10 +34,7 @@ func addresses(text string) (all []Link) {
 		if l.Address, l.Written = unescape(written), string(written); !linkAddress.MatchString(l.Address) {
 			return false
 		}
-		// goldmark has no position for an address, but returns a slice of the source.
-		if at := cap(source) - cap(written); at >= 0 && at < len(source) && &source[at] == &written[0] {
-			l.from, l.to = at, at+len(written)
-		}
+		l.from, l.to = placeOf(written, source)
 		if !l.Picture || pictureAddress.MatchString(l.Address) {
 			all = append(all, l)
 		}
@@ -69,6 +66,14 @@ func addresses(text string) (all []Link) {
 		return true
 	})
 	return all
+}
+
+// placeOf returns where an address is, or zeros. goldmark has no position for it, but returns a slice of the source.
+func placeOf(written, source []byte) (from, to int) {
+	if at := cap(source) - cap(written); at >= 0 && at < len(source) && &source[at] == &written[0] {
+		return at, at + len(written)
+	}
+	return 0, 0
 }
 
 // Relink returns a text with other addresses, and leaves each other byte as it is. It calls replace once for

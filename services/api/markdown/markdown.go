@@ -19,7 +19,7 @@ import (
 )
 
 // structure knows no emphasis, which never decides what is a link.
-var structure = newParser(paragraphs{})
+var structure = newParser(paragraphs{}) //nolint:gochecknoglobals // a constant
 
 func newParser(p paragraphs, more ...parser.InlineParser) parser.Parser {
 	var blocks, marks []util.PrioritizedValue

@@ -52,11 +52,8 @@ func (t paragraphs) Transform(p *ast.Paragraph, r text.Reader, pc parser.Context
 		case inTable || i+1 < len(lines) && beginsTable(line, lines[i+1], source):
 			endBefore(i)
 			if !inTable || !delimiterRow.Match(bytes.TrimSpace(line.Value(source))) {
-				for _, cell := range cells(line, source) {
-					if b := budgetOf(pc); b.blocks <= maxNodes && (t.allCells || mayLink(cell.Value(source))) {
-						b.blocks++
-						add(cell)
-					}
+				for _, cell := range t.cellsToRead(line, source, pc) {
+					add(cell)
 				}
 			}
 			from, inTable = i+1, true
@@ -69,6 +66,17 @@ func (t paragraphs) Transform(p *ast.Paragraph, r text.Reader, pc parser.Context
 		return
 	}
 	parser.LinkReferenceParagraphTransformer.Transform(p, r, pc)
+}
+
+// cellsToRead returns the cells of a row that are wanted and within the budget.
+func (t paragraphs) cellsToRead(row text.Segment, source []byte, pc parser.Context) (read []text.Segment) {
+	for _, cell := range cells(row, source) {
+		if b := budgetOf(pc); b.blocks <= maxNodes && (t.allCells || mayLink(cell.Value(source))) {
+			b.blocks++
+			read = append(read, cell)
+		}
+	}
+	return read
 }
 
 // foldParts returns the title and the text in a line of <details>.

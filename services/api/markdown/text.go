@@ -32,7 +32,7 @@ func Headings(text string) (all []Heading) {
 }
 
 var (
-	formatted = newParser(paragraphs{allCells: true}, parser.NewEmphasisParser(), extension.NewStrikethroughParser())
+	formatted = newParser(paragraphs{allCells: true}, parser.NewEmphasisParser(), extension.NewStrikethroughParser()) //nolint:gochecknoglobals // a constant
 	taskBox   = regexp.MustCompile(`^\[[ xX]\][ \t]`)
 )
 

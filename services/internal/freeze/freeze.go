@@ -6,20 +6,23 @@
 //   - A decision that arrives after a later one changes nothing.
 //   - Reading goes on, and so do consumers of events and running jobs: they finish what was acknowledged.
 //
-// Imports gorm and the internal packages errs, inbox, outbox, pg and retry.
+// Imports gorm and the internal packages errs, inbox, job, outbox, pg, pgcopy and retry.
 package freeze
 
 import (
 	"context"
 	"errors"
+	"io"
 	"time"
 
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/inbox"
+	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/internal/pgcopy"
 	"noteworks.dev/services/internal/retry"
 )
 
@@ -91,4 +94,33 @@ func (s Switch) settle(ctx context.Context, workspace string) error {
 func Is(tx *gorm.DB) (frozen bool, err error) {
 	err = tx.Raw(`select exists (select from freezes where frozen)`).Scan(&frozen).Error
 	return frozen, err
+}
+
+// Holds is a Hold of job.Runner that lets every job of a frozen workspace wait.
+func Holds(tx *gorm.DB, _ job.Job) (bool, error) { return Is(tx) }
+
+// Dump writes tables of a frozen workspace, each to what create returns for it. It calls begun before the first one.
+func (s Switch) Dump(ctx context.Context, workspace string, begun func() error, tables []pgcopy.Table, create func(pgcopy.Table) (io.Writer, error)) error {
+	return s.DB.Snapshot(ctx, workspace, func(tx *gorm.DB) error {
+		frozen, err := Is(tx)
+		if err != nil {
+			return err
+		}
+		if !frozen {
+			return errs.Conflict("not-frozen", "The workspace still accepts writes.")
+		}
+		if err := begun(); err != nil {
+			return err
+		}
+		for _, t := range tables {
+			w, err := create(t)
+			if err != nil {
+				return err
+			}
+			if err := t.Dump(tx, w); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }

@@ -2,11 +2,9 @@ package transfer
 
 import (
 	"context"
+	"io"
 	"time"
 
-	"gorm.io/gorm"
-
-	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/freeze"
 	"noteworks.dev/services/internal/pgcopy"
 	"noteworks.dev/services/internal/secret"
@@ -33,26 +31,9 @@ func (s State) Loaders() map[string]pgcopy.Table {
 
 // dump is Store.Dump for the state. A workspace that accepts writes has none to give.
 func (s State) dump(ctx context.Context, workspace string, begun func() error, to Writer) error {
-	return s.Freeze.DB.Snapshot(ctx, workspace, func(tx *gorm.DB) error {
-		frozen, err := freeze.Is(tx)
-		if err != nil {
-			return err
-		}
-		if !frozen {
-			return errs.Conflict("not-frozen", "The workspace still accepts writes.")
-		}
-		if err := begun(); err != nil {
-			return err
-		}
-		for _, t := range s.Tables {
-			w, err := to.Create(stateEntry(t), time.Time{})
-			if err != nil {
-				return err
-			}
-			if err := t.Reencrypting(s.Keys, nil).Dump(tx, w); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+	var tables []pgcopy.Table
+	for _, t := range s.Tables {
+		tables = append(tables, t.Reencrypting(s.Keys, nil))
+	}
+	return s.Freeze.Dump(ctx, workspace, begun, tables, func(t pgcopy.Table) (io.Writer, error) { return to.Create(stateEntry(t), time.Time{}) })
 }

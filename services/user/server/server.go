@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/proto"
-	"gorm.io/gorm"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/admin"
@@ -210,7 +209,7 @@ func (s *Server) consumer(name string, of proto.Message) *inbox.Inbox {
 // jobs returns the runner of the jobs for mail and the audit log.
 func (s *Server) jobs() *job.Runner {
 	jobs := job.NewRunner(s.db.DB, s.tel)
-	jobs.Hold = func(tx *gorm.DB, _ job.Job) (bool, error) { return freeze.Is(tx) }
+	jobs.Hold = freeze.Holds
 	if sender := smtp.NewSender(s.cfg.Mail, s.db, s.unread(), s.tel); s.cfg.Mail.Host != "" {
 		job.Handle(jobs, job.Short, sender.Send)
 		jobs.SetWorkers(mail.Send{}.Queue(), 1) // mail servers limit the connections of a client
