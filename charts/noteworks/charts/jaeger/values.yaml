@@ -18,6 +18,7 @@ fullnameOverride: ""
 nameOverride: ""
 
 image:
+  # global.imageRegistry does not apply here; it is for Noteworks' own images.
   registry: docker.io
   repository: jaegertracing/jaeger
   # Default: the chart's appVersion.

@@ -38,6 +38,7 @@ async function page(random: number) {
   const runtime = {
     keeper: { subscribe: () => undefined, token: () => Promise.resolve('token') },
     suspension: { on: false, listen: () => undefined, check: () => Promise.resolve() },
+    moving: {},
     drafts: { all: () => Promise.resolve([]) },
   }
   const app = createApp(() => {
