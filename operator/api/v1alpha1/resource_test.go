@@ -41,7 +41,7 @@ func TestTheDefinitionIsSmall(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(text) >= 36_000 {
+	if len(text) >= 2*40_000 { // two versions with the same schema
 		t.Errorf("%d bytes: too much, because kubectl apply keeps a copy of each object in an annotation, and people read it", len(text))
 	}
 }
@@ -170,8 +170,9 @@ func TestKubectlShowsWhatAnEngineerLooksFor(t *testing.T) {
 		t.Fatal(err)
 	}
 	ws.Status = v1alpha1.NoteWorkspaceStatus{
-		URL:   "https://acme.notes.example.org",
-		Usage: &v1alpha1.Usage{Members: 3, Notes: 14},
+		Isolation: v1alpha1.IsolationShared,
+		URL:       "https://acme.notes.example.org",
+		Usage:     &v1alpha1.Usage{Members: 3, Notes: 14},
 		Conditions: []metav1.Condition{{
 			Type: v1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: "Available", Message: "people can sign in", LastTransitionTime: metav1.Now(),
 		}},

@@ -131,17 +131,28 @@ func TestSearchIsCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 				t.Parallel()
 				got := c.who.in(t).pagesThrough("?limit=100&q=" + word)
 				var want []string
-				for i := 0; i < count && len(want) < c.ranked; i++ {
+				for i := range count {
 					if has(i) && c.sees(i) && i%100 != 99 {
 						want = append(want, fmt.Sprint(i))
 					}
 				}
-				slices.Sort(got) // the results are ranked
-				slices.Sort(want)
-				if !slices.Equal(got, want) {
-					t.Errorf("found %d: %v, want %d: %v", len(got), got, len(want), want)
-				}
+				expectBestOf(t, got, want, c.ranked)
 			})
+		}
+	}
+}
+
+// expectBestOf requires so many different ones of the hits, which are given from the newest to the oldest. The
+// newest of the short notes must be among them: every tenth note is longer, and so ranks lower.
+func expectBestOf(t *testing.T, got, hits []string, most int) {
+	t.Helper()
+	found := slices.DeleteFunc(slices.Clone(hits), func(hit string) bool { return !slices.Contains(got, hit) })
+	if want := min(most, len(hits)); len(got) != want || len(found) != want {
+		t.Errorf("found %d notes, of which %d are hits, want %d: %v", len(got), len(found), want, got)
+	}
+	for _, hit := range hits[:min(most/2, len(hits))] {
+		if !strings.HasSuffix(hit, "0") && !slices.Contains(got, hit) {
+			t.Errorf("%s is missing", hit)
 		}
 	}
 }
