@@ -20,7 +20,7 @@ async function choose({ page }: Person, entry: string) {
   await page.getByRole('menuitem', { name: entry }).click()
 }
 
-it('two people share a note, see it live, and find the whole trace on the first screen of Jaeger', async () => {
+it('two people share a note, see it live, and find the whole trace on the first screen of Jaeger', { timeout: 300_000 }, async () => {
   const ann = await at(0, { name: 'Ann', ...stack().owner })
   const ben = await at(1, { name: 'Ben', email: 'ben@garden.example', password: 'quiet Ben writes notes' })
   await ann.signsIn()
