@@ -75,11 +75,25 @@ func narrower(path string, then, now map[string]any) []string {
 		}
 	}
 	for _, rule := range rules(now) {
-		if !slices.Contains(rules(then), rule) && !aboutNew(rule, object(then, "properties")) {
+		if !amongOrWider(rule, rules(then)) && !aboutNew(rule, object(then, "properties")) && !aboutAMove(rule) {
 			fault("it has to hold that %s", rule)
 		}
 	}
 	return found
+}
+
+// amongOrWider reports whether a rule is an earlier one, perhaps with further alternatives.
+func amongOrWider(rule string, then []string) bool {
+	return slices.ContainsFunc(then, func(before string) bool { return rule == before || strings.HasPrefix(rule, before+" || ") })
+}
+
+// aboutAMove reports whether a rule can only refuse a change of spec.isolation, which the releases refused anyway.
+// The second one needs an old object with spec.dedicated, which was Dedicated, and a new one that is not.
+func aboutAMove(rule string) bool {
+	return amongOrWider(rule, []string{
+		"self.spec.isolation == oldSelf.spec.isolation",
+		"self.spec.isolation == 'Dedicated' || has(self.spec.dedicated) || !has(oldSelf.spec.dedicated)",
+	})
 }
 
 // aboutNew reports whether a rule only applies to objects with a property that was not there.
