@@ -30,7 +30,7 @@ RACE ?= $(addprefix ./services/internal/,auth background balance/... event https
 	./services/gateway/... ./services/note/internal/groupcommit ./services/note/internal/typing $(addprefix ./services/user/internal/,argon2id keyring ratelimit)
 # What `make test-go` runs, and with which flags
 PKG ?= $$(go list ./services/... ./operator/... ./test/... | grep -vxF "$$(go list $(RACE) $(BUILDERS))")
-GOTEST ?= -timeout 20m
+GOTEST ?= -timeout 30m
 # Tests that build and start a program always run anew, because Go's cache does not see that the program has changed.
 BUILDERS := ./services/systemtest ./test/load ./test/package
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
