@@ -111,7 +111,7 @@ func (a *attacked) attackFields(p procedure, token string) {
 			if got.status != http.StatusOK || got.text != "{}" && w.raw != `"a.b"` { // that one is a host, which SetForward has accepted
 				a.t.Errorf("%s is forwarded: %d %.200s", w, got.status, got.text)
 			}
-		case w.at[0] == "topId" && strings.HasSuffix(w.String(), "as nothing"): // it is optional
+		case w.String() == "topId as nothing", w.String() == "newId as nothing": // they are optional
 		case got.status != http.StatusOK || w.isNoText() || strings.HasSuffix(w.at[len(w.at)-1], "Id"):
 			a.requireCode(p, w.String(), got, refusals...)
 		}

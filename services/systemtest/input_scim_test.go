@@ -39,7 +39,9 @@ func TestSCIMTakesNoBadInput(t *testing.T) {
 			bad[what] = one.good.with(one.good[0].name, raw)
 		}
 		for _, raw := range []string{"null", "1", "true", "{}", "[[]]", `""`, `"` + strings.Repeat("x", 255) + `"`} {
-			bad[raw] = one.good.with(one.good[0].name, raw)
+			if len(raw) < 255 || one.good[0].name != "displayName" { // a long name is cut
+				bad[raw] = one.good.with(one.good[0].name, raw)
+			}
 		}
 		for what, body := range bad {
 			refuses(what, own.Token, to.inHand(body), http.StatusBadRequest)

@@ -157,7 +157,7 @@ func (c *company) paste(session *client.Client, p *node) {
 		}
 	}
 	version := c.note(session, p.id).Version
-	_, err := by.Change(c.ctx(), p.id, version, "/files/"+strings.Join(addresses, " /files/"))
+	_, err := by.Change(c.ctx(), p.id, version, "![](/files/"+strings.Join(addresses, ") ![](/files/")+")")
 	c.must(err)
 	if p.earlier == nil {
 		p.earlier = map[int][]string{}

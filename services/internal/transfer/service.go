@@ -55,7 +55,7 @@ func (s service) DumpWorkspace(ctx context.Context, req *connect.Request[archive
 	out, dump := &sender{send: to.Send}, s.store.Dump
 	if req.Msg.GetState() {
 		if caller := rpc.CallerFrom(ctx).Name; caller != admin.CallerName && caller != operatorName {
-			return errs.Forbidden("forbidden", "Only the operator and administrators may move a workspace.")
+			return errs.Forbidden("caller-not-allowed", "Only the operator and administrators may move a workspace.")
 		}
 		dump = s.state.dump
 	}

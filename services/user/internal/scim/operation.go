@@ -119,7 +119,7 @@ func (o operation) text() (string, error) {
 // name is text for the name of a person or a group. It cuts a long one, because the request may also
 // deactivate somebody.
 func (o operation) name() (string, error) {
-	if text, is := o.value.(string); is {
+	if text, is := o.value.(string); is && !strings.ContainsRune(text, 0) {
 		o.value = string(person.FitName(text))
 	}
 	return o.text()

@@ -88,8 +88,10 @@ class Index {
   add(path: string): void {
     const whole = this.spelled(path)
     for (const key of new Set([whole, whole.replace(/\.[a-z0-9]+$/i, '')])) {
-      // `Plan` means a note anywhere before `Plan.pdf` beside the link.
-      if (!this.byPath.has(key) && (key === whole || /\.(?:mdx?|markdown)$/i.test(path))) this.byPath.set(key, path)
+      // `Plan` means a note anywhere before `Plan.pdf` beside the link, and `Plan.md` means itself before `Plan.md.md`.
+      const other = this.byPath.get(key)
+      const wins = key === whole ? !other || this.spelled(other) !== whole : !other && /\.(?:mdx?|markdown)$/i.test(path)
+      if (wins) this.byPath.set(key, path)
       this.name(key, path)
     }
   }
