@@ -1,4 +1,4 @@
-import { watch } from 'vue'
+import { nextTick, watch } from 'vue'
 import { useRoute } from 'vue-router'
 
 interface View {
@@ -12,11 +12,13 @@ export function usePassage(view: () => View | null | undefined): void {
   let shown = ''
   watch(
     [() => route.hash, view],
-    ([hash, now]) => {
+    async ([hash, now]) => {
       if (!now || hash === shown) return // switching between reading and writing does not lead back there
       shown = hash
       const line = /^#L([1-9]\d*)$/.exec(hash)?.[1]
-      if (line) now.showPassage(Number(line) - 1)
+      if (!line) return
+      await nextTick() // a view has its ref before it is mounted
+      now.showPassage(Number(line) - 1)
     },
     { flush: 'post' },
   )
