@@ -43,6 +43,7 @@ func newWorld(t *testing.T) *world {
 	t.Helper()
 	w := &world{t: t, db: pgtest.New(t, job.Migrations), spans: spantest.New(), logs: &servicetest.Log{}, workspace: uuid.NewString()}
 	w.tel = servicetest.Telemetry(t, "note", w.logs, telemetry.WithSpanProcessor(w.spans))
+	w.db.DB = w.db.Open(t, w.db.Config, w.tel) // a job's span is a child of its transaction's
 	w.runner = job.NewRunner(w.db.DB, w.tel)
 	return w
 }
