@@ -15,7 +15,8 @@ import (
 	"noteworks.dev/services/note/internal/postgres"
 )
 
-// Level says of which comments on a note a person is notified.
+// Level says of which comments on a note a person is notified. It holds for the notes below too,
+// and the nearest choice counts.
 type Level string
 
 // The levels.
@@ -25,7 +26,7 @@ const (
 	LevelMentions Level = "mentions"
 )
 
-// choice is a level that is not the usual one.
+// choice is a level that differed from the inherited one when the person chose it.
 type choice struct {
 	WorkspaceID note.WorkspaceID `gorm:"primaryKey"`
 	NoteID      note.ID          `gorm:"primaryKey"`
@@ -36,18 +37,30 @@ type choice struct {
 // TableName implements gorm's interface.
 func (choice) TableName() string { return "notification_levels" }
 
+// nearestChoices selects the choice of each person that holds in a note. With skip 1, it leaves out
+// those made in the note itself.
+func nearestChoices(tx *gorm.DB, id note.ID, skip int) *gorm.DB {
+	return tx.Table("("+access.Ancestors("?")+") above, lateral (select * from notification_levels where note_id = above.note_id offset 0) l", id).
+		Select("distinct on (l.person_id) l.*").Where("above.steps >= ?", skip).Order("l.person_id, above.steps")
+}
+
+// levelIn returns a person's level in a note; see nearestChoices.
+func levelIn(tx *gorm.DB, person note.PersonID, id note.ID, skip int) (Level, error) {
+	chosen, _, err := postgres.Take[choice](nearestChoices(tx, id, skip).Where("l.person_id = ?", person))
+	return cmp.Or(chosen.Level, LevelUsual), err
+}
+
 // Level returns of which comments on a note the actor is notified.
 func (s Notifications) Level(ctx context.Context, actor note.Actor, id note.ID) (Level, error) {
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Level, error) {
 		if err := access.Check(tx, actor, id, note.ToRead); err != nil {
 			return "", err
 		}
-		chosen, _, err := postgres.Take[choice](tx.Where("note_id = ? and person_id = ?", id, actor.Person))
-		return cmp.Or(chosen.Level, LevelUsual), err
+		return levelIn(tx, actor.Person, id, 0)
 	})
 }
 
-// SetLevel changes it.
+// SetLevel changes it. After choosing the level of the parent, the note follows the parent again.
 func (s Notifications) SetLevel(ctx context.Context, actor note.Actor, id note.ID, level Level) error {
 	if !slices.Contains([]Level{LevelAll, LevelUsual, LevelMentions}, level) {
 		return errs.Invalid("invalid-level", "A level is everything, usual or mentions.").WithField("level")
@@ -56,8 +69,12 @@ func (s Notifications) SetLevel(ctx context.Context, actor note.Actor, id note.I
 		if err := access.Check(tx, actor, id, note.ToRead); err != nil {
 			return err
 		}
+		inherited, err := levelIn(tx, actor.Person, id, 1)
+		if err != nil {
+			return err
+		}
 		chosen := &choice{WorkspaceID: actor.Workspace, NoteID: id, PersonID: actor.Person, Level: level}
-		if level == LevelUsual {
+		if level == inherited {
 			return tx.Delete(chosen).Error
 		}
 		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(chosen).Error
@@ -71,7 +88,7 @@ func (s Notifications) SetLevel(ctx context.Context, actor note.Actor, id note.I
 // the note.
 func OfComment(tx *gorm.DB, in note.WorkspaceID, n Notice, text string, on *note.Note, before []note.PersonID) (Notice, error) {
 	var chosen []choice
-	if err := tx.Where("note_id = ?", n.Note).Find(&chosen).Error; err != nil {
+	if err := nearestChoices(tx, n.Note, 0).Find(&chosen).Error; err != nil {
 		return n, fmt.Errorf("read the notification levels of note %s: %w", n.Note, err)
 	}
 	n.Why, n.People = KindMention, map[note.PersonID]Kind{on.Owner: KindComment, on.CreatedBy: KindComment}
@@ -79,10 +96,12 @@ func OfComment(tx *gorm.DB, in note.WorkspaceID, n Notice, text string, on *note
 		n.People[p] = KindReply
 	}
 	for _, c := range chosen {
-		if c.Level == LevelMentions {
+		switch c.Level {
+		case LevelMentions:
 			delete(n.People, c.PersonID)
-		} else {
+		case LevelAll:
 			n.People[c.PersonID] = cmp.Or(n.People[c.PersonID], KindComment)
+		case LevelUsual:
 		}
 	}
 	if n.Guest != "" {
