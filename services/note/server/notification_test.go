@@ -207,6 +207,57 @@ func TestPeopleChooseOfWhichCommentsTheyAreNotified(t *testing.T) {
 	ann.do("PUT", at, map[string]any{"level": "none"}).Problem(http.StatusBadRequest, "invalid-level")
 }
 
+func TestALevelHoldsForTheNotesBelowAndTheNearestOneCounts(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann, ben, cyd := w.person("Ann"), w.person("Ben"), w.person("Cyd")
+	space := ann.writes("Space", "")
+	ann.shares(space.Id, ben, "viewer")
+	ann.shares(space.Id, cyd, "commenter")
+	chooses := func(p *person, n noterest.Note, level string) {
+		p.do("PUT", notes+"/"+n.Id+"/notifications", map[string]any{"level": level}).Want(http.StatusNoContent)
+	}
+	chooses(ann, space, "mentions")
+	chooses(ben, space, "everything")
+	chapter := ann.writesBelow(space, "Added later", "")
+	page, secret := ann.writesBelow(chapter, "Page", ""), ann.writesBelow(chapter, "Secret", "")
+	ann.restricts(secret)
+	if got := read[noterest.NotificationLevel](ben.do("GET", notes+"/"+page.Id+"/notifications", nil).Want(http.StatusOK)); got.Level != "everything" {
+		t.Errorf("ben has the level %s in the page", got.Level)
+	}
+
+	cyd.discusses(page, "", "First")
+	ann.discusses(secret, "", "Hidden")
+	chooses(ann, chapter, "usual")
+	chooses(ben, chapter, "usual")
+	cyd.discusses(page, "", "Second")
+	chooses(ben, chapter, "everything") // as above, so it follows the space again
+	chooses(ben, space, "usual")
+	cyd.discusses(page, "", "Third")
+
+	ann.requireInbox("the owner", "comment by Cyd: Third", "comment by Cyd: Second")
+	ben.requireInbox("a follower", "comment by Cyd: First", "share by Ann")
+}
+
+func TestAMentionInANewNoteNotifiesUnlessTheTextIsCopied(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann, ben, eve := w.person("Ann"), w.person("Ben"), w.person("Eve")
+	space := ann.writes("Space", "")
+	ann.shares(space.Id, ben, "viewer")
+	text := "Ask " + mentioning(ben) + " or " + mentioning(eve)
+	params := map[string]any{"id": newID(), "body": text, "parentId": space.Id}
+	n := read[noterest.Note](ann.do("POST", notes, params).Want(http.StatusCreated))
+
+	ann.do("POST", notes, params).Want(http.StatusCreated)
+	ann.do("POST", notes+"/"+n.Id+"/duplicate", map[string]any{}).Want(http.StatusCreated)
+	ann.do("POST", notes, map[string]any{"body": text, "parentId": space.Id, "templateId": n.Id}).Want(http.StatusCreated)
+	ann.do("POST", "/api/v1/import", map[string]any{"items": []any{map[string]any{"body": text, "parentId": space.Id}}}).Want(http.StatusOK)
+
+	ben.requireInbox("a reader", "mention by Ann", "share by Ann")
+	eve.requireInbox("a person without access")
+}
+
 func TestWhatIsReadOnOneDeviceIsReadOnAll(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

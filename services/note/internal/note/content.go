@@ -31,6 +31,8 @@ type CreateParams struct {
 	// zero for now.
 	ID                   ID        `json:",omitzero"`
 	CreatedAt, UpdatedAt time.Time `json:",omitzero"`
+	// Imported means that the mentions in the body notify nobody.
+	Imported bool `json:"-"`
 }
 
 // Edit contains the new values of a change. nil keeps the current value.

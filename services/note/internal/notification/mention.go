@@ -34,6 +34,12 @@ func principals(in note.WorkspaceID, personIDs, groupIDs []string) (people []not
 	return people, groups
 }
 
+// OfNewNote returns the notice for the people and groups that the first text of a note mentions.
+func OfNewNote(in note.WorkspaceID, n *note.Note) Notice {
+	people, groups := Mentioned(in, n.Body)
+	return Notice{Cause: Cause{Note: n.ID, By: n.CreatedBy, At: n.UpdatedAt, Why: KindMention, Groups: groups}}.with(people)
+}
+
 // OfEdits returns a notice for each author of edits that have inserted the address of somebody whom n then
 // mentions. roles has those of the Candidates. It parses the text only if an edit has such an address.
 func OfEdits(in note.WorkspaceID, n *note.Note, edits []edit.Edit, roles map[note.PersonID]note.Role) (all []Notice) {

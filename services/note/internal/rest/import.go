@@ -41,6 +41,7 @@ func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.Ne
 	if err != nil {
 		return noterest.ImportedNote{}, err
 	}
+	params.Imported = true
 	n, _, err := a.Typing.Create(ctx, actor, params, "")
 	return noterest.ImportedNote{Id: string(n.ID), TrashedAt: when(n.TrashedAt)}, err
 }

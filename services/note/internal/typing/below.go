@@ -7,6 +7,7 @@ import (
 
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/usage"
 )
@@ -33,8 +34,24 @@ func (q *Queue) createBelow(ctx context.Context, c *creation, parent note.ID) (*
 		if err := c.decide(got, p); err != nil {
 			return nil, err
 		}
-		return got, p.commit(tx, q.db)
+		if err := p.commit(tx, q.db); err != nil {
+			return nil, err
+		}
+		return got, q.notifyMentioned(tx, c, &got.Note)
 	})
+}
+
+// notifyMentioned notifies the readers whom a new child mentions, unless its text is copied or
+// imported. A new note at the top has no other readers.
+func (q *Queue) notifyMentioned(tx *gorm.DB, c *creation, n *note.Note) error {
+	if c.earlier() != "" || c.source != "" || c.imported {
+		return nil
+	}
+	events, err := notification.Send(tx, c.actor.Workspace, notification.OfNewNote(c.actor.Workspace, n))
+	if err != nil || len(events) == 0 {
+		return err
+	}
+	return q.db.Outbox.Append(tx, events...)
 }
 
 // parentAt returns the first note of a path in a locked tree, if the actor may create a note below it.

@@ -48,6 +48,8 @@ type creation struct {
 	above *locked
 	// source is the note from which its text is copied, if any.
 	source note.ID
+	// imported means that its text is older than the note.
+	imported bool
 
 	taken, deleted bool
 	authorName     string
@@ -176,7 +178,7 @@ func (q *Queue) newCreation(actor note.Actor, d note.CreateParams, key string) (
 	if err := cmp.Or(actor.Restrictions.Permit(note.ToEdit), err); err != nil {
 		return nil, err
 	}
-	c := &creation{actor: actor, source: d.Template, at: access.Place{Position: q.db.Now().UnixMicro()}}
+	c := &creation{actor: actor, source: d.Template, imported: d.Imported, at: access.Place{Position: q.db.Now().UnixMicro()}}
 	if key != "" {
 		c.once = once{Key: key, Hash: sha256.Sum256([]byte(postgres.JSON(d))), At: q.db.Now()}
 	}
