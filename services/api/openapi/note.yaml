@@ -40,7 +40,7 @@ paths:
           schema: { type: string, maxLength: 64 }
         - name: view
           in: query
-          description: "all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees."
+          description: "all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees; with `q`, `parent` or `below` also the notes that went with them."
           schema: { type: string, enum: [all, mine, shared, pinned, archived, trash], default: all }
         - name: parent
           in: query
@@ -889,7 +889,7 @@ components:
         restricted: { type: boolean, description: "It takes no role from above, except the owner's." }
         hasChildren: { type: boolean, description: One sees a note below it. }
         createdBy: { $ref: "common.yaml#/components/schemas/Who" }
-        path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: "In a search: the notes above it, the highest first." }
+        path: { type: array, items: { $ref: "common.yaml#/components/schemas/NoteRef" }, description: "In a search and in the trash: the notes above it, the highest first." }
         hit: { $ref: "#/components/schemas/Hit" }
     Hit:
       description: What a search has found in a note. Words are in lower case and without accents.
@@ -1188,7 +1188,7 @@ components:
       additionalProperties: false
       properties:
         level:
-          description: "All comments, those that concern the person (usual), or only those that mention them."
+          description: "All comments, those that concern the person (usual), or only those that mention them. It holds for the notes below too, and the nearest choice counts."
           type: string
           enum: [everything, usual, mentions]
     ReadNotifications:

@@ -194,6 +194,34 @@ func TestABrowserKeepsNoOldPlaceOfANote(t *testing.T) {
 	}
 }
 
+func TestTheTrashShowsWhereANoteWasAndWhatWentWithIt(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann, ben := w.person("Ann"), w.person("Ben")
+	party := ann.writes("Summer party", "")
+	ann.shares(party.Id, ben, "editor")
+	guests := ann.writesBelow(party, "Guests", "")
+	ann.writesBelow(party, "Menu", "Asparagus")
+	ben.do("DELETE", notes+"/"+guests.Id, nil).Want(http.StatusNoContent)
+	ann.do("DELETE", notes+"/"+party.Id, nil).Want(http.StatusNoContent)
+
+	trash := ann.lists("?view=trash")
+	if got := titles(trash); !slices.Equal(got, []string{"Summer party", "Guests"}) || trash.Items[1].Path == nil || (*trash.Items[1].Path)[0].Title != "Summer party" {
+		t.Errorf("the trash has %+v", trash.Items)
+	}
+	if got := titles(ann.lists("?view=trash&parent=" + party.Id)); !slices.Equal(got, []string{"Guests", "Menu"}) {
+		t.Errorf("below it are %q", got)
+	}
+	servicetest.Eventually(t, "the search of the trash finds a note that went along", func() bool {
+		return slices.Equal(titles(ann.lists("?view=trash&q=asparagus")), []string{"Menu"})
+	})
+
+	if own := ben.lists("?view=trash").Items; len(own) != 1 || own[0].Path != nil || len(ben.lists("?view=trash&q=asparagus").Items) > 0 {
+		t.Errorf("ben sees more than he has put there: %+v", own)
+	}
+	ben.do("GET", notes+"?view=trash&parent="+party.Id, nil).Problem(http.StatusNotFound, "not-found")
+}
+
 func TestADeletedPersonsTreesGoToTheirSuccessor(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

@@ -28,7 +28,7 @@ const (
 	ViewShared               // other people's notes
 	ViewPinned               // notes that the actor pinned
 	ViewArchived             // notes that the actor archived
-	ViewTrash                // what was moved to the trash itself, by the actor or in their trees
+	ViewTrash                // what the actor moved to the trash, or anybody in their trees; see inTrash
 )
 
 // Selection selects notes.
@@ -58,9 +58,8 @@ type Item struct {
 	Excerpt string
 	Shared  bool // with others than the owner
 
-	// Only the hits of a search have these.
-	Path []access.Title // the notes above it
-	Hit  *Match
+	Path []access.Title // the notes above it, in a search and in the trash
+	Hit  *Match         // only in a search
 }
 
 // Page is a part of a list, or of the hits of a search.
@@ -73,6 +72,7 @@ type Page struct {
 func (s Notes) List(ctx context.Context, actor note.Actor, sel Selection) (Page, error) {
 	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Page, error) {
 		l := lister{tx: tx, person: actor.Person, restrictions: actor.Restrictions, Selection: sel}
+		l.wholeTrash = sel.Words != "" || sel.Parent != "" || sel.Below != ""
 		l.Below = cmp.Or(l.Below, actor.Restrictions.Below)
 		if err := l.checkTree(actor); err != nil {
 			return Page{}, err
@@ -100,6 +100,9 @@ func (l lister) list() (page Page, err error) {
 	ids := note.PageOf(found, l.Limit, func(p note.Position) (string, note.Position) { return p.ID, p })
 	page.Next = ids.Next
 	page.Items, err = l.read(ids.Items, note.ExcerptLength, func(i *Item) { i.Excerpt = i.Body })
+	if err == nil && l.View == ViewTrash {
+		err = l.addPaths(page.Items)
+	}
 	return page, err
 }
 
@@ -113,6 +116,8 @@ type lister struct {
 	restrictions note.Restrictions
 	Selection
 	words Query
+	// wholeTrash includes the notes that went to the trash with one above them.
+	wholeTrash bool
 }
 
 const (
@@ -164,7 +169,7 @@ select n.id, n.updated_at from (` + sorted + `) n where ` + l.selected(&args) + 
 func (l lister) listed(args *postgres.Args) string {
 	condition := "n.trashed_at is null"
 	if l.View == ViewTrash {
-		condition = inTrashOf(args.Add(l.person))
+		condition = l.inTrash(args.Add(l.person))
 	}
 	if !l.Since.IsZero() {
 		condition += " and n.updated_at >= " + args.Add(l.Since)
@@ -209,8 +214,14 @@ func (l lister) filtered(args *postgres.Args) string {
 	return condition + l.inTree(args)
 }
 
-func inTrashOf(person string) string {
-	return "n.trashed_at is not null and n.trashed_with is null and (n.owner_id = " + person + " or n.trashed_by = " + person + ")"
+// inTrash returns the condition on a note n of ViewTrash. The plain list has one entry for a note
+// with all below it. A search, or a list below a note, has each note.
+func (l lister) inTrash(person string) string {
+	condition := "n.trashed_at is not null and (n.owner_id = " + person + " or n.trashed_by = " + person + ")"
+	if !l.wholeTrash {
+		condition += " and n.trashed_with is null"
+	}
+	return condition
 }
 
 func marked(person, as string) string {
@@ -247,7 +258,7 @@ func (l lister) ofView(args *postgres.Args) string {
 	case ViewArchived:
 		return marked(person, "archived")
 	case ViewTrash:
-		return "select id from notes n where " + inTrashOf(person)
+		return "select id from notes n where " + l.inTrash(person)
 	case ViewAll, ViewMine, ViewShared:
 	}
 	return "select id from notes_of(" + person + ", " + l.owned() + ")"

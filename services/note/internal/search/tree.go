@@ -11,11 +11,15 @@ import (
 
 // checkTree returns an error unless the actor sees the notes that the selection names.
 func (l lister) checkTree(actor note.Actor) error {
+	want := note.ToRead
+	if l.View == ViewTrash {
+		want = note.ToReadTrashed
+	}
 	for _, id := range []note.ID{l.Parent, l.Below} {
 		if id == "" {
 			continue
 		}
-		if err := access.Check(l.tx, actor, id, note.ToRead); err != nil {
+		if err := access.Check(l.tx, actor, id, want); err != nil {
 			return err
 		}
 	}
@@ -78,7 +82,7 @@ func (l lister) inTree(args *postgres.Args) (condition string) {
 	return condition
 }
 
-// addPaths adds the paths to the hits of a search.
+// addPaths adds the notes above each item.
 func (l lister) addPaths(items []Item) error {
 	if !slices.ContainsFunc(items, func(i Item) bool { return i.Parent != "" }) {
 		return nil

@@ -559,7 +559,7 @@ type NoteItem struct {
 	// ParentId Missing at the top, and if one does not see the parent.
 	ParentId *string `json:"parentId,omitempty"`
 
-	// Path In a search: the notes above it, the highest first.
+	// Path In a search and in the trash: the notes above it, the highest first.
 	Path   *[]externalRef0.NoteRef `json:"path,omitempty"`
 	Pinned bool                    `json:"pinned"`
 
@@ -626,11 +626,11 @@ type NotificationKind string
 
 // NotificationLevel defines model for NotificationLevel.
 type NotificationLevel struct {
-	// Level All comments, those that concern the person (usual), or only those that mention them.
+	// Level All comments, those that concern the person (usual), or only those that mention them. It holds for the notes below too, and the nearest choice counts.
 	Level NotificationLevelLevel `json:"level"`
 }
 
-// NotificationLevelLevel All comments, those that concern the person (usual), or only those that mention them.
+// NotificationLevelLevel All comments, those that concern the person (usual), or only those that mention them. It holds for the notes below too, and the nearest choice counts.
 type NotificationLevelLevel string
 
 // NotificationList defines model for NotificationList.
@@ -937,7 +937,7 @@ type ListNotesParams struct {
 	ChangedBefore *time.Time `form:"changedBefore,omitempty" json:"changedBefore,omitempty"`
 	Tag           *string    `form:"tag,omitempty" json:"tag,omitempty"`
 
-	// View all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees.
+	// View all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees; with `q`, `parent` or `below` also the notes that went with them.
 	View *ListNotesParamsView `form:"view,omitempty" json:"view,omitempty"`
 
 	// Parent A note's id for its children, or `none` for the notes without a parent that one sees. Without `q`, they come in their order.

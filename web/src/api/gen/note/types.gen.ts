@@ -93,7 +93,7 @@ export type NoteItem = {
     hasChildren: boolean;
     createdBy: Who;
     /**
-     * In a search: the notes above it, the highest first.
+     * In a search and in the trash: the notes above it, the highest first.
      */
     path?: Array<NoteRef>;
     hit?: Hit;
@@ -498,7 +498,7 @@ export type NotificationList = {
 
 export type NotificationLevel = {
     /**
-     * All comments, those that concern the person (usual), or only those that mention them.
+     * All comments, those that concern the person (usual), or only those that mention them. It holds for the notes below too, and the nearest choice counts.
      */
     level: 'everything' | 'usual' | 'mentions';
 };
@@ -862,7 +862,7 @@ export type ListNotesData = {
         changedBefore?: string;
         tag?: string;
         /**
-         * all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees.
+         * all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees; with `q`, `parent` or `below` also the notes that went with them.
          */
         view?: 'all' | 'mine' | 'shared' | 'pinned' | 'archived' | 'trash';
         /**
