@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -71,12 +72,18 @@ func (v *moving) credentials(t *testing.T) (email, password string) {
 	return string(secret.Data["email"]), string(secret.Data["password"])
 }
 
-// send does what the app does: it repeats a request that may work later, and renews the access token. It never signs in.
+// send does what the app does: it repeats a request after Retry-After, and renews the access token. It never signs in.
 func (v *moving) send(t *testing.T, c *client.Client, method, path string, body, into any) {
 	t.Helper()
 	var final error
 	_, err := within(t.Context(), 5*time.Minute, func(ctx context.Context) error {
-		_, err := c.Do(ctx, method, path, nil, body, into)
+		header, err := c.Do(ctx, method, path, nil, body, into)
+		if seconds, invalid := strconv.Atoi(header.Get("Retry-After")); invalid == nil {
+			select {
+			case <-time.After(time.Duration(seconds) * time.Second):
+			case <-ctx.Done():
+			}
+		}
 		if client.StatusOf(err) == http.StatusUnauthorized {
 			if err = c.Refresh(ctx); err == nil {
 				return errors.New("the token was renewed")
