@@ -66,5 +66,6 @@ export default defineConfig({
   test: {
     environment: 'node',
     include: ['src/**/*.test.ts'],
+    maxWorkers: '100%', // the default leaves one core idle, which is half of a small machine
   },
 })
