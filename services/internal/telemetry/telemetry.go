@@ -30,6 +30,7 @@ import (
 	metricnoop "go.opentelemetry.io/otel/metric/noop"
 	"go.opentelemetry.io/otel/propagation"
 	sdkmetric "go.opentelemetry.io/otel/sdk/metric"
+	"go.opentelemetry.io/otel/sdk/metric/exemplar"
 	"go.opentelemetry.io/otel/sdk/resource"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"go.opentelemetry.io/otel/trace"
@@ -158,7 +159,9 @@ func (t *Telemetry) startMetrics(set settings, res *resource.Resource) error {
 	if err != nil {
 		return fmt.Errorf("metrics exporter: %w", err)
 	}
-	provider := sdkmetric.NewMeterProvider(sdkmetric.WithResource(res), sdkmetric.WithReader(exporter), sdkmetric.WithView(httpServerViews()...))
+	// Exemplars would carry the labels that the views remove, and exceed Prometheus's limit for them.
+	provider := sdkmetric.NewMeterProvider(sdkmetric.WithResource(res), sdkmetric.WithReader(exporter),
+		sdkmetric.WithView(httpServerViews()...), sdkmetric.WithExemplarFilter(exemplar.AlwaysOffFilter))
 	t.Meters = provider
 	t.stop = append(t.stop, provider.Shutdown)
 	return nil
