@@ -135,7 +135,7 @@ export class Person {
     await this.page.getByRole('button', { name: 'New note' }).first().click()
     await eventually(async () => expect(await this.title.inputValue()).toBe('')) // until then, it is that of the note before
     await this.title.fill(title)
-    await this.body.click()
+    await this.body.locator('.cm-line').click() // buttons appear in the space below it when the note is saved
     await this.page.keyboard.insertText(body)
     await this.sees('Saved')
     await this.page.waitForURL(/\/n\/[0-9a-f]{8}-/)
