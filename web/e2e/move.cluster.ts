@@ -7,7 +7,7 @@ const { at } = twoBrowsers({ worker: false })
 
 it('keeps every keystroke once, says why it waits, and nobody signs in again', { timeout: 900_000 }, async () => {
   const ann = await at(0, { name: 'Ann', ...stack().owner })
-  ann.mayComplain(/status of (401|503)/)
+  ann.mayComplain(/status of (401|503)|handshake: Unexpected response code: 503/)
   await ann.signsIn()
   let text = 'Begin'
   await ann.writes(process.env.NOTE_TITLE!, text)
