@@ -34,7 +34,7 @@ GOTEST ?= -timeout 30m
 # Tests that build and start a program always run anew, because Go's cache does not see that the program has changed.
 BUILDERS := ./services/systemtest ./test/load ./test/package
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= sharing trees typing comments assistant files link joining company signin factor oauth nothing-lost
+STORIES ?= sharing trees comments files link joining nothing-lost
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet.
