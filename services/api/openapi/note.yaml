@@ -785,6 +785,11 @@ paths:
     get:
       operationId: listTags
       summary: The tags of the notes one may see
+      parameters:
+        - name: quick
+          in: query
+          description: "For a person who sees more than 6,000 notes, do not count them: `notes` is 0. Counting takes a second for 100,000 notes."
+          schema: { type: boolean, default: false }
       responses:
         "200":
           description: All of them (at most 1,000), by name.

@@ -2,9 +2,12 @@ package server_test
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
+
+	"noteworks.dev/services/api/gen/rest/noterest"
 )
 
 // seeds inserts notes of owner as rows, newest first. Note number i has the title "i". Every
@@ -81,6 +84,30 @@ func TestListsAreCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 				t.Errorf("not wanted: %v", got)
 			}
 		})
+	}
+}
+
+func TestQuickTagsAreTheSameTagsButAreCountedOnlyAmongFewNotes(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	owner, few, much := w.person("Owner"), w.person("Few"), w.person("Much")
+	w.seeds(owner, 7_000)
+	few.seesSome("i < 100")
+	much.seesSome("i <> 2")
+	w.db.Exec(t, `insert into note_tags select workspace_id, id, tag, tag
+		from notes join (values ('1', 'archived'), ('2', 'hidden'), ('2', 'some'), ('3', 'some'), ('99', 'trashed')) t (title, tag) using (title)`)
+	for _, c := range []struct {
+		who         *person
+		query, want string
+	}{
+		{few, "?quick=true", "[{1 hidden} {1 rare} {2 some}]"},
+		{much, "", "[{70 rare} {1 some}]"},
+		{much, "?quick=true", "[{0 rare} {0 some}]"},
+		{owner, "?quick=true", "[{0 archived} {0 hidden} {0 rare} {0 some}]"},
+	} {
+		if got := fmt.Sprint(read[noterest.TagList](c.who.do("GET", "/api/v1/tags"+c.query, nil).Want(http.StatusOK)).Items); got != c.want {
+			t.Errorf("%s has the tags %s by %q, want %s", c.who.name, got, c.query, c.want)
+		}
 	}
 }
 

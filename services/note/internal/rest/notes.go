@@ -239,9 +239,9 @@ func (a *API) mark(ctx context.Context, id string, set func(context.Context, not
 }
 
 // ListTags is GET /api/v1/tags.
-func (a *API) ListTags(ctx context.Context, _ noterest.ListTagsRequestObject) (noterest.ListTagsResponseObject, error) {
+func (a *API) ListTags(ctx context.Context, r noterest.ListTagsRequestObject) (noterest.ListTagsResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
-	tags, err := a.Search.Tags(ctx, actor)
+	tags, err := a.Search.Tags(ctx, actor, isTrue(r.Params.Quick))
 	if err != nil {
 		return nil, err
 	}

@@ -27,8 +27,23 @@ where p.scope_id in (select scope_id from scopes_of($1))
 	and not exists (select from notes where id = t.note_id and trashed_at is not null)
 group by t.tag_key order by t.tag_key limit $2`
 
-// Tags returns the number of visible notes for each tag.
-func (s Notes) Tags(ctx context.Context, actor note.Actor) ([]TagCount, error) {
+// uncountedTags steps through the index from one tag to the next, and stops at the first visible note of each.
+func uncountedTags() string {
+	return `-- SELECT note_tags
+with recursive keys as (
+	select min(tag_key) as key from note_tags
+	union all select (select min(tag_key) from note_tags where tag_key > key) from keys where key is not null
+)
+select first.tag, 0 from keys, lateral (
+	select tag from (select tag, note_id from note_tags where tag_key = key order by note_id offset 0) t
+	where case when ` + access.Sees("t.note_id", "$1") + ` then (select trashed_at is null from notes where id = t.note_id) end
+		and t.note_id not in (` + marked("$1", "archived") + `) limit 1
+) first limit $2`
+}
+
+// Tags returns the number of visible notes for each tag. With quick, the numbers are 0 for a person who
+// sees more than fewNotes.
+func (s Notes) Tags(ctx context.Context, actor note.Actor, quick bool) ([]TagCount, error) {
 	read := func(r postgres.Scanner) (t TagCount, err error) { return t, r.Scan(&t.Tag, &t.Notes) }
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]TagCount, error) {
 		args, seen := postgres.Args{actor.Person, maxTagCounts}, `select id from notes_of($1)`
@@ -38,6 +53,8 @@ func (s Notes) Tags(ctx context.Context, actor note.Actor) ([]TagCount, error) {
 			return nil, err
 		case top != "":
 			seen += ` intersect select note_id from (` + access.Below(args.Add(top), "$1") + `) below`
+		case count > fewNotes && quick:
+			return postgres.Rows(tx, read, uncountedTags(), args...)
 		case count > fewNotes:
 			if _, err := postgres.Exec(tx, `set local enable_nestloop = off; set local work_mem = '16MB'`); err != nil {
 				return nil, err

@@ -1076,6 +1076,12 @@ type ListNotificationsParams struct {
 	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
 }
 
+// ListTagsParams defines parameters for ListTags.
+type ListTagsParams struct {
+	// Quick For a person who sees more than 6,000 notes, do not count them: `notes` is 0. Counting takes a second for 100,000 notes.
+	Quick *bool `form:"quick,omitempty" json:"quick,omitempty"`
+}
+
 // ListTitlesParams defines parameters for ListTitles.
 type ListTitlesParams struct {
 	// Ids Up to 100 ids of notes, separated by commas.
@@ -1361,7 +1367,7 @@ type ServerInterface interface {
 	ReadNotifications(c *gin.Context)
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
-	ListTags(c *gin.Context)
+	ListTags(c *gin.Context, params ListTagsParams)
 	// ListTitles The present and earlier titles of notes, for links to them
 	// (GET /api/v1/titles)
 	ListTitles(c *gin.Context, params ListTitlesParams)
@@ -3271,6 +3277,20 @@ func (siw *ServerInterfaceWrapper) ReadNotifications(c *gin.Context) {
 // ListTags operation middleware
 func (siw *ServerInterfaceWrapper) ListTags(c *gin.Context) {
 
+	var err error
+	_ = err
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListTagsParams
+
+	// ------------- Optional query parameter "quick" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "quick", c.Request.URL.Query(), &params.Quick, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter quick: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -3278,7 +3298,7 @@ func (siw *ServerInterfaceWrapper) ListTags(c *gin.Context) {
 		}
 	}
 
-	siw.Handler.ListTags(c)
+	siw.Handler.ListTags(c, params)
 }
 
 // ListTitles operation middleware
@@ -5707,6 +5727,7 @@ func (response ReadNotificationsdefaultApplicationProblemPlusJSONResponse) Visit
 }
 
 type ListTagsRequestObject struct {
+	Params ListTagsParams
 }
 
 type ListTagsResponseObject interface {
@@ -7920,8 +7941,10 @@ func (sh *strictHandler) ReadNotifications(ctx *gin.Context) {
 }
 
 // ListTags operation middleware
-func (sh *strictHandler) ListTags(ctx *gin.Context) {
+func (sh *strictHandler) ListTags(ctx *gin.Context, params ListTagsParams) {
 	var request ListTagsRequestObject
+
+	request.Params = params
 
 	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
 		return sh.ssi.ListTags(ctx, request.(ListTagsRequestObject))

@@ -2633,7 +2633,12 @@ export type ListTitlesResponse = ListTitlesResponses[keyof ListTitlesResponses];
 export type ListTagsData = {
     body?: never;
     path?: never;
-    query?: never;
+    query?: {
+        /**
+         * For a person who sees more than 6,000 notes, do not count them: `notes` is 0. Counting takes a second for 100,000 notes.
+         */
+        quick?: boolean;
+    };
     url: '/api/v1/tags';
 };
 
