@@ -198,7 +198,7 @@ test-upgrade: $(POSTGRES) .tools/postgres-17/version ## Data of an earlier major
 	@$(call go_test,-tags upgrade -count=1 -run Earlier\|AMoveThat $(GOTEST),./services/internal/embeddedpg)
 
 .PHONY: test-proxies
-test-proxies: $(POSTGRES) $(PROXIES) ## The configurations of docs/proxies.md for Caddy, Traefik and Apache
+test-proxies: $(POSTGRES) $(PROXIES) ## The configurations of docs/operate/proxies.md for Caddy, Traefik and Apache
 	@$(say) 'other proxies'
 	@$(call go_test,-tags proxies -run OtherProxies -count=1 $(GOTEST),./services/systemtest)
 
@@ -360,7 +360,7 @@ generate-web: $(WEB_MODULES)
 	@npm run --prefix web --silent generate
 
 .PHONY: metrics
-metrics: $(POSTGRES) ## Write docs/metrics.md anew, from what the running programs expose
+metrics: $(POSTGRES) ## Write docs/reference/metrics.md anew, from what the running programs expose
 	@UPDATE=1 go run ./services/internal/testing/pgtest/run go test -count=1 -run TestTheInventoryOfMetrics ./services/systemtest
 
 .PHONY: fmt

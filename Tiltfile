@@ -1,5 +1,5 @@
 # Development on a cluster of this machine: kind create cluster --config kind-config.yaml && tilt up
-# Without Docker, `make cluster` stands in for kind. docs/development.md says how to live with it.
+# Without Docker, `make cluster` stands in for kind. docs/contribute/development.md says how to live with it.
 
 version_settings(constraint = '>=0.33.0')
 update_settings(max_parallel_updates = 3)

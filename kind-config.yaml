@@ -1,5 +1,5 @@
 # A development cluster. Run in this folder: kind create cluster --config kind-config.yaml. See
-# docs/development.md.
+# docs/contribute/development.md.
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
 name: noteworks

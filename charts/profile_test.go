@@ -99,7 +99,7 @@ func TestTheNotesSayWhatToDoNext(t *testing.T) {
 	}
 }
 
-// The connections in docs/architecture.md, and no others.
+// The connections in docs/contribute/architecture.md, and no others.
 func TestTheStacksEdgesAreTheDesigns(t *testing.T) {
 	t.Parallel()
 	r := rendered(t, install{values: map[string]any{

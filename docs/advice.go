@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-//go:embed workspaces.md
+//go:embed operate/workspaces.md
 var workspaces string
 
 // Advice returns what a reason of a NoteWorkspace's condition means and what to do, as plain text;

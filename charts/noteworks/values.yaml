@@ -38,7 +38,7 @@ global:
     # owners get "Show trace" in the app. jaeger.route leads it to this release's Jaeger.
     jaegerUrl: ""
   nats:
-    # Your own NATS with JetStream, such as nats://nats.infra:4222 (docs/kubernetes.md). Default:
+    # Your own NATS with JetStream, such as nats://nats.infra:4222 (docs/operate/kubernetes.md). Default:
     # this release's.
     url: ""
     # Number of NATS servers, and of copies of each stream: 1, 3 or 5.

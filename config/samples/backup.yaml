@@ -1,5 +1,5 @@
 # A workspace that is backed up each night. The platform needs a place for backups
-# (docs/workspaces.md#back-up).
+# (docs/operate/workspaces.md#back-up).
 apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:

@@ -14,7 +14,7 @@ var codeIn = regexp.MustCompile(`errs\.[A-Z]\w+\((?:errs\.Kind\w+, )?"([a-z][a-z
 
 func TestEveryErrorCodeIsDocumented(t *testing.T) {
 	t.Parallel()
-	text := page(t, "errors.md")
+	text := page(t, "reference/errors.md")
 	found := 0
 	eachGoFile(t, "..", func(path, source string) {
 		if strings.HasSuffix(path, "_test.go") {
@@ -23,7 +23,7 @@ func TestEveryErrorCodeIsDocumented(t *testing.T) {
 		for _, m := range codeIn.FindAllStringSubmatch(source, -1) {
 			found++
 			if code := m[1] + m[2]; !strings.Contains(text, "`"+code+"`") {
-				t.Errorf("%s refuses with %q, which docs/errors.md does not know", path, code)
+				t.Errorf("%s refuses with %q, which docs/reference/errors.md does not know", path, code)
 			}
 		}
 	})
@@ -42,20 +42,20 @@ func TestEveryTestThatTheListOfBadInputNamesIsThere(t *testing.T) {
 			}
 		})
 	}
-	named := regexp.MustCompile("`((?:Test|Fuzz)\\w+)`").FindAllStringSubmatch(page(t, "reliability-and-security.md"), -1)
+	named := regexp.MustCompile("`((?:Test|Fuzz)\\w+)`").FindAllStringSubmatch(page(t, "reference/reliability-and-security.md"), -1)
 	for _, m := range named {
 		if !there[m[1]] {
-			t.Errorf("docs/reliability-and-security.md names %s, which there is not", m[1])
+			t.Errorf("docs/reference/reliability-and-security.md names %s, which there is not", m[1])
 		}
 	}
 	if len(named) < 30 {
-		t.Errorf("docs/reliability-and-security.md names only %d tests", len(named))
+		t.Errorf("docs/reference/reliability-and-security.md names only %d tests", len(named))
 	}
 }
 
 func TestEveryLinkInTheDocumentationLeadsSomewhere(t *testing.T) {
 	t.Parallel()
-	pages, err := filepath.Glob("../../docs/*.md")
+	pages, err := filepath.Glob("../../docs/*/*.md")
 	if err != nil || len(pages) == 0 {
 		t.Fatal(err, len(pages))
 	}

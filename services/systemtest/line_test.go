@@ -155,7 +155,7 @@ func (l *line) ending() (status int, reason, code string, err error) {
 }
 
 // requireEnd opens a socket, sends frames, and requires that it ends with one of the codes, as
-// documented in docs/errors.md.
+// documented in docs/reference/errors.md.
 func (a *attacked) requireEnd(what, host, frames string, codes ...string) {
 	a.t.Helper()
 	l, err := a.dial(host)
@@ -176,8 +176,8 @@ func (a *attacked) requireEnd(what, host, frames string, codes ...string) {
 		a.t.Errorf("%s: no good end: %v, after %s", what, err, l.read.String())
 	case reason != code || !slices.Contains(codes, code):
 		a.t.Errorf("%s: ended with %q and closed with %q, not with %v", what, code, reason, codes)
-	case !strings.Contains(page(a.t, "errors.md"), fmt.Sprintf("\n| %d | `%s` |", status, code)):
-		a.t.Errorf("%s: docs/errors.md does not know that %s closes with %d", what, code, status)
+	case !strings.Contains(page(a.t, "reference/errors.md"), fmt.Sprintf("\n| %d | `%s` |", status, code)):
+		a.t.Errorf("%s: docs/reference/errors.md does not know that %s closes with %d", what, code, status)
 	case leaks.MatchString(l.read.String()):
 		a.t.Errorf("%s: tells of its insides by %q: %s", what, leaks.FindString(l.read.String()), l.read.String())
 	}

@@ -21,7 +21,7 @@ import (
 
 // inventory lists every metric that alerts and dashboards may use. `make metrics` updates its
 // table.
-const inventory = "../../docs/metrics.md"
+const inventory = "../../docs/reference/metrics.md"
 
 // tools/monitoring checks the charts' alerts and dashboard against the inventory. This test checks
 // the inventory against the running programs. So no alert uses a renamed metric, and no metric is
@@ -57,7 +57,7 @@ func TestTheInventoryOfMetricsIsWhatTheProgramsExpose(t *testing.T) {
 		w.must(os.WriteFile(inventory, []byte(head+tableHead+found), 0o644))
 		return
 	}
-	t.Errorf("docs/metrics.md is not what the programs expose (make metrics writes it):\n%s", differences(table, found))
+	t.Errorf("docs/reference/metrics.md is not what the programs expose (make metrics writes it):\n%s", differences(table, found))
 }
 
 const tableHead = "| metric | type | labels | of | what |\n| --- | --- | --- | --- | --- |\n"

@@ -62,7 +62,7 @@ func nginx(t *testing.T, port int, settings string) *http.Transport {
 // documented returns the manual's configurations for a proxy, for these ports.
 func documented(t *testing.T, language string, port int, target string) (all []string) {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/proxies.md")
+	page, err := os.ReadFile("../../docs/operate/proxies.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func documented(t *testing.T, language string, port int, target string) (all []s
 			"127.0.0.1:8080", target).Replace(text[1]))
 	}
 	if len(all) == 0 {
-		t.Fatalf("docs/proxies.md has no configuration in %s", language)
+		t.Fatalf("docs/operate/proxies.md has no configuration in %s", language)
 	}
 	return all
 }

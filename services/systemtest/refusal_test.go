@@ -31,7 +31,7 @@ func (a *attacked) requireRefusal(what string, got answered, statuses ...int) (c
 	case p.Status != got.status || p.Type == "" || p.Title == "":
 		a.t.Errorf("%s: a problem of status %d says %s", what, got.status, got.text)
 	case !a.documented[p.Code]:
-		a.t.Errorf("%s: docs/errors.md does not know the code %q", what, p.Code)
+		a.t.Errorf("%s: docs/reference/errors.md does not know the code %q", what, p.Code)
 	case !traceID.MatchString(p.TraceID):
 		a.t.Errorf("%s: no trace can be found by %q", what, p.TraceID)
 	case leaks.MatchString(got.text):
@@ -44,11 +44,11 @@ func (a *attacked) requireRefusal(what string, got answered, statuses ...int) (c
 
 var traceID = regexp.MustCompile(`^[0-9a-f]{32}$`)
 
-// documentedCodes returns the codes with a status from the tables in docs/errors.md.
+// documentedCodes returns the codes with a status from the tables in docs/reference/errors.md.
 func documentedCodes(t *testing.T) map[string]bool {
 	t.Helper()
 	codes := map[string]bool{}
-	for _, row := range regexp.MustCompile("(?m)^\\| \\d{3} \\| ([a-z`, -]+) \\|").FindAllStringSubmatch(page(t, "errors.md"), -1) {
+	for _, row := range regexp.MustCompile("(?m)^\\| \\d{3} \\| ([a-z`, -]+) \\|").FindAllStringSubmatch(page(t, "reference/errors.md"), -1) {
 		for code := range strings.SplitSeq(row[1], ", ") {
 			codes[strings.Trim(code, "`")] = true
 		}

@@ -31,13 +31,13 @@ func (w *world) endToken(c *client.Client, id string) {
 	w.must(err)
 }
 
-// TestTheDocumentedCommandsWork runs the commands of docs/api.md in one shell, as they stand there.
+// TestTheDocumentedCommandsWork runs the commands of docs/reference/api.md in one shell, as they stand there.
 // The search is repeated, because it finds a new note only a moment later.
 func TestTheDocumentedCommandsWork(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, nil)
 	ann := w.owner()
-	_, section, _ := strings.Cut(page(t, "api.md"), "\n## API tokens\n")
+	_, section, _ := strings.Cut(page(t, "reference/api.md"), "\n## API tokens\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	commands := regexp.MustCompile(`(?m)^    ((?:note=.*)?curl .*|note=.*)$`).FindAllStringSubmatch(section, -1)
 	if len(commands) != 3 {

@@ -4,7 +4,7 @@ import (
 	"slices"
 )
 
-// These are the rules of docs/trees.md, written without regard to speed.
+// These are the rules of docs/use/trees.md, written without regard to speed.
 
 const (
 	noRole = iota

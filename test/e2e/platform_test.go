@@ -70,7 +70,7 @@ func apiClient(config *rest.Config) (ctrl.Client, error) {
 	return ctrl.New(config, ctrl.Options{Scheme: scheme})
 }
 
-// installOperator installs the operator as docs/workspaces.md describes.
+// installOperator installs the operator as docs/operate/workspaces.md describes.
 func (p *platform) installOperator() error {
 	if err := p.install("--wait", "--set-json", "user.workspaces=[]",
 		"--set", "user.rpc.callers.operator="+p.namespace+"/"+operatorRelease,

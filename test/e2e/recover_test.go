@@ -78,7 +78,7 @@ type recovery struct{ keys, save, restore string }
 // guide returns one of the guide's ways to recover. Its commands install the chart as the tests do.
 func guide(t *testing.T, root, way string) recovery {
 	t.Helper()
-	guide, err := os.ReadFile(filepath.Join(root, "docs/operations.md"))
+	guide, err := os.ReadFile(filepath.Join(root, "docs/operate/operations.md"))
 	must(t, err)
 	_, section, _ := strings.Cut(string(guide), "\n### Recover from the loss of a cluster\n")
 	section, _, _ = strings.Cut(section, "\n### ")

@@ -22,7 +22,7 @@ import (
 func TestTiltTutorialWorksInBrowsersForASharedAndADedicatedWorkspace(t *testing.T) {
 	d := newDeveloper(t)
 	d.up(t)
-	step := func(heading string) string { return documented(t, d.root, "docs/tutorial.md", heading) }
+	step := func(heading string) string { return documented(t, d.root, "docs/start/tutorial.md", heading) }
 
 	d.shell(t, d.clone, step("3. Apply a workspace")+step("4. Sign in"))
 	shared := d.inBrowsers(t, "garden")

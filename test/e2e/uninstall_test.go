@@ -58,7 +58,7 @@ func uninstall(t *testing.T) {
 }
 
 // keptObjects returns the objects that remain after uninstalling, as in the section "Uninstall" of
-// docs/kubernetes.md.
+// docs/operate/kubernetes.md.
 func keptObjects() []string {
 	return []string{
 		"persistentvolumeclaims/data-noteworks-nats-0",

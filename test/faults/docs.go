@@ -9,7 +9,7 @@ import (
 
 // document contains the table of results between two markers.
 const (
-	document   = "docs/reliability-and-security.md"
+	document   = "docs/reference/reliability-and-security.md"
 	tableBegin = "<!-- faults -->\n| fault | longest pause | recovered after | measured |\n| --- | ---: | ---: | --- |\n"
 	tableEnd   = "<!-- /faults -->"
 )

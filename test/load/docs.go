@@ -9,7 +9,7 @@ import (
 	"noteworks.dev/test/load/report"
 )
 
-const document = "docs/performance.md"
+const document = "docs/reference/performance.md"
 
 // write puts the results of one run, by their workloads, into the document at path.
 func write(path string, results map[string]*measure.Result, began time.Time) error {

@@ -1,6 +1,6 @@
 // Command images builds the container images of Noteworks, without Docker and without a base image.
 // It writes them as archives or pushes them to a registry. `make images` calls it;
-// docs/development.md describes the images' contents.
+// docs/contribute/development.md describes the images' contents.
 //
 // A Dockerfile would need a daemon, and ko and buildpacks pull a base image. A static program needs
 // only certificates and a user account.

@@ -1,4 +1,4 @@
-# Benchmarks. docs/performance.md has their figures.
+# Benchmarks. docs/reference/performance.md has their figures.
 
 # What `make bench` is given, for example BENCH='-rate 1000'
 BENCH ?=
@@ -42,7 +42,7 @@ bench-screens: need-chromium ready ## Measure a key press to the other person's 
 	@$(with_browser) npm run --prefix web --silent bench -- typing
 
 .PHONY: bench-all
-bench-all: ready ## Measure and write all figures of docs/performance.md, about ten minutes; leave the machine alone meanwhile
+bench-all: ready ## Measure and write all figures of docs/reference/performance.md, about ten minutes; leave the machine alone meanwhile
 	@go run ./test/load -docs all
 
 .PHONY: bench-operator

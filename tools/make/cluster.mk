@@ -33,7 +33,7 @@ e2e-short: ## The short run on a cluster: the tutorial, in real browsers
 
 .PHONY: pictures
 pictures: e2e-short ## Write the README's picture of a trace anew, from that run
-	@cp web/screenshots/trace.png docs/trace.png
+	@cp web/screenshots/trace.png docs/pictures/trace.png
 
 ##@ A cluster on this machine
 

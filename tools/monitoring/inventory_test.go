@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// metric is a metric in docs/metrics.md.
+// metric is a metric in docs/reference/metrics.md.
 type metric struct {
 	kind   string
 	labels []string
@@ -19,7 +19,7 @@ var line = regexp.MustCompile("^\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([a-z0-9_ ]*
 // and the ones that we use of Jaeger 2.13.0 and of the operator.
 func inventory(t *testing.T) map[string]metric {
 	t.Helper()
-	text, err := os.ReadFile("../../docs/metrics.md")
+	text, err := os.ReadFile("../../docs/reference/metrics.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +48,7 @@ func inventory(t *testing.T) map[string]metric {
 		all[m[1]+"_bucket"] = metric{"counter", append([]string{"le"}, found.labels...)}
 	}
 	if len(all) < 40 {
-		t.Fatalf("docs/metrics.md has only %d metrics: has its form changed?", len(all))
+		t.Fatalf("docs/reference/metrics.md has only %d metrics: has its form changed?", len(all))
 	}
 	return all
 }

@@ -1,4 +1,4 @@
-// A server with a public address, as docs/serve.md sets it up. The browsers reach it at its port.
+// A server with a public address, as docs/operate/serve.md sets it up. The browsers reach it at its port.
 import { execFile } from 'node:child_process'
 import { resolve } from 'node:path'
 import { promisify } from 'node:util'

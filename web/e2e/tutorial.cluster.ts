@@ -1,4 +1,4 @@
-// Steps 4 to 7 of docs/tutorial.md. test/e2e runs this on a cluster, once for each kind of workspace.
+// Steps 4 to 7 of docs/start/tutorial.md. test/e2e runs this on a cluster, once for each kind of workspace.
 import { expect, it } from 'vitest'
 import { eventually, stack, twoBrowsers, type Person } from './world'
 

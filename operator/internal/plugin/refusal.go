@@ -20,7 +20,7 @@ func explain(err error) string {
 	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), " cannot "): // quotas and policies forbid, too
 		return err.Error() + "\n" + askForRole
 	case meta.IsNoMatchError(err):
-		return "this needs the operator, and the cluster does not have its resources: see docs/workspaces.md"
+		return "this needs the operator, and the cluster does not have its resources: see docs/operate/workspaces.md"
 	case errors.Is(err, context.Canceled):
 		return "stopped; what the operator has begun goes on"
 	}

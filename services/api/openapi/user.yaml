@@ -776,7 +776,7 @@ paths:
     get:
       operationId: downloadArchive
       summary: The whole workspace as a zip file (owner)
-      description: Everybody's notes and files, and the hashes of their passwords. docs/archive.md describes the file.
+      description: Everybody's notes and files, and the hashes of their passwords. docs/reference/archive.md describes the file.
       responses:
         "200":
           description: "The zip file. If it cannot be completed, the connection breaks."
@@ -1074,8 +1074,8 @@ components:
         guestUntil: { type: string, format: date-time, description: "When a guest's access ends, if it does." }
         leaving: { type: string, description: "`started`: their notes wait for a successor. `sealed`: their private notes wait. `done`: nothing waits. Missing for others." }
         sealedUntil: { type: string, format: date-time, description: When their sealed notes are deleted. }
-        can: { type: array, items: { type: string }, description: "What they may do in the workspace, such as manage-people; docs/people.md lists all. Only in answers about oneself." }
-        actions: { type: array, items: { type: string }, description: "What the caller may do with this person now, such as deactivate; docs/people.md lists all. Missing if nothing." }
+        can: { type: array, items: { type: string }, description: "What they may do in the workspace, such as manage-people; docs/administer/people.md lists all. Only in answers about oneself." }
+        actions: { type: array, items: { type: string }, description: "What the caller may do with this person now, such as deactivate; docs/administer/people.md lists all. Missing if nothing." }
         hasPassword: { type: boolean, description: "Whether they can sign in with a password here. Only in answers about oneself." }
         notificationMail: { type: boolean, description: "Whether they get e-mails about unread notifications. Only in answers about oneself." }
         version: { type: string, description: "The version of Noteworks. Only in answers to the owner and administrators about themselves." }
@@ -1405,7 +1405,7 @@ components:
       properties:
         id: { type: string }
         at: { type: string, format: date-time }
-        action: { type: string, description: "What was done, such as note.shared; docs/audit.md lists all." }
+        action: { type: string, description: "What was done, such as note.shared; docs/administer/audit.md lists all." }
         actorId: { type: string, description: "Who did it, or whose account it was, if that is known." }
         actorName: { type: string }
         sessionId: { type: string, description: The session or the API token with which they did it. }

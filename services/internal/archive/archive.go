@@ -1,5 +1,5 @@
 // Package archive writes and reads workspace archives: zip files that end with a manifest of what they
-// hold. docs/archive.md describes the format.
+// hold. docs/reference/archive.md describes the format.
 //
 // It promises:
 //   - Entries are written and read as streams. Memory grows only with their number.

@@ -104,7 +104,7 @@ func (p Program) usage(w io.Writer) {
 	for _, c := range lines {
 		say(w, "  %s %-*s  %s\n", p.Name, widest, c.Name, c.Summary)
 	}
-	say(w, "\nIts settings come from the environment; docs/settings.md lists them.\n")
+	say(w, "\nIts settings come from the environment; docs/reference/settings.md lists them.\n")
 }
 
 // say prints to the user. It ignores errors, because there is no other place to report them.

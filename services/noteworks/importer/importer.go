@@ -50,7 +50,7 @@ type Result struct {
 // Problem is something that was not imported as it is.
 type Problem struct {
 	Path string `json:"path"`
-	// Why is the reason, one of those in docs/import.md. Text explains it.
+	// Why is the reason, one of those in docs/use/import.md. Text explains it.
 	Why  string `json:"why"`
 	Text string `json:"text"`
 }

@@ -13,7 +13,7 @@ import (
 	"noteworks.dev/services/user/server"
 )
 
-// recipe has what docs/providers.md says to set for a provider.
+// recipe has what docs/administer/providers.md says to set for a provider.
 func recipe(name string) change {
 	return func(c *server.Config) {
 		c.SignIn.TrustEmail, c.SignIn.AcceptUnverified, c.SignIn.AskConsent = name == "Entra", name == "Authentik", name == "Strict"

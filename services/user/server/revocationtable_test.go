@@ -29,7 +29,7 @@ type issuer struct {
 	reset, confirm string
 }
 
-// credentialColumn is a column of the table in docs/people.md.
+// credentialColumn is a column of the table in docs/administer/people.md.
 type credentialColumn struct {
 	// stored names the tables, or the columns with a hash, that hold the credential.
 	stored []string
@@ -136,10 +136,10 @@ func startIssuer(t *testing.T, role string) *issuer {
 	return i
 }
 
-// documentedRevocations returns the cells of the table in docs/people.md by row and column.
+// documentedRevocations returns the cells of the table in docs/administer/people.md by row and column.
 func documentedRevocations(t *testing.T) map[string]map[string]string {
 	t.Helper()
-	docs, err := os.ReadFile("../../../docs/people.md")
+	docs, err := os.ReadFile("../../../docs/administer/people.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -219,6 +219,6 @@ where table_schema = 'public' and column_name like '%hash' and table_name not in
 	}
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if slices.Sort(found); err != nil || !slices.Equal(found, slices.Sorted(slices.Values(known))) {
-		t.Errorf("the schema has %v, but the table in package change and docs/people.md knows %v: %v", found, known, err)
+		t.Errorf("the schema has %v, but the table in package change and docs/administer/people.md knows %v: %v", found, known, err)
 	}
 }

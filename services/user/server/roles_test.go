@@ -66,7 +66,7 @@ func TestAnAdministratorManagesPeopleUntilTheOwnerEndsThat(t *testing.T) {
 
 func TestTheDocsListWhatPeopleCanDo(t *testing.T) {
 	t.Parallel()
-	docs, err := os.ReadFile("../../../docs/people.md")
+	docs, err := os.ReadFile("../../../docs/administer/people.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +80,7 @@ func TestTheDocsListWhatPeopleCanDo(t *testing.T) {
 	}
 	for _, name := range names {
 		if !strings.Contains(string(docs), "`"+name+"`") {
-			t.Errorf("docs/people.md lacks %s", name)
+			t.Errorf("docs/administer/people.md lacks %s", name)
 		}
 	}
 }

@@ -38,7 +38,7 @@ describe('a failure', () => {
   })
 
   it('has a sentence for each refusal that a person can meet', () => {
-    const documented = [...readFileSync('../docs/errors.md', 'utf8').matchAll(/^\| (?:403|404|409) \| (`[^|]*`) \|/gm)].flatMap(([, codes]) => codes!.match(/[a-z-]+/g)!)
+    const documented = [...readFileSync('../docs/reference/errors.md', 'utf8').matchAll(/^\| (?:403|404|409) \| (`[^|]*`) \|/gm)].flatMap(([, codes]) => codes!.match(/[a-z-]+/g)!)
     const provider = ['sign-in-expired', 'sign-in-cancelled', 'sign-in-failed', 'email-not-verified', 'domain-not-allowed', 'person-deactivated', 'no-identity-provider']
     expect(documented.filter((code) => !(code in reasons) && !elsewhere.includes(code) && !provider.includes(code))).toEqual([])
   })

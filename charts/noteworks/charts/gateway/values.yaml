@@ -95,7 +95,7 @@ trustedProxies: []
 # sets this for dedicated stacks.
 forwardedFrom: []
 
-# Other settings by their names in docs/settings.md, such as LOG_LEVEL: DEBUG or ALLOWED_ORIGINS:
+# Other settings by their names in docs/reference/settings.md, such as LOG_LEVEL: DEBUG or ALLOWED_ORIGINS:
 # https://app.example.org.
 settings: {}
 

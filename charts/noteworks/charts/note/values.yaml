@@ -64,7 +64,7 @@ nats:
 # Where the contents of files are stored. Default: the database. While files move, the service needs
 # access to both places.
 files:
-  # A bucket, as in FILES_URL (docs/settings.md): s3://BUCKET?region=REGION
+  # A bucket, as in FILES_URL (docs/reference/settings.md): s3://BUCKET?region=REGION
   url: ""
   # Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the rights of the service
   # account.
@@ -73,7 +73,7 @@ files:
   # ReadWriteMany.
   existingClaim: ""
 
-# Tells chats and programs what happens in notes (docs/webhooks.md).
+# Tells chats and programs what happens in notes (docs/use/webhooks.md).
 webhooks:
   # Allows connections to port 443 of any address. The service itself refuses private ones.
   enabled: false
@@ -94,7 +94,7 @@ rpc:
     # The operator's account, as namespace/name. Default: nobody may back up workspaces on a schedule.
     operator: ""
     # An account for on-call commands and backups, as namespace/name. Default: only those of
-    # `kubectl noteworks` (docs/operations.md).
+    # `kubectl noteworks` (docs/operate/operations.md).
     admin: ""
 
 # The user service provides the directory of people and the keys that verify access tokens.
@@ -104,7 +104,7 @@ user:
   # Audience of the token for it.
   audience: noteworks-user
 
-# Other settings by their names in docs/settings.md, such as LOG_LEVEL: DEBUG or TRASH_RETENTION:
+# Other settings by their names in docs/reference/settings.md, such as LOG_LEVEL: DEBUG or TRASH_RETENTION:
 # 240h.
 settings: {}
 

@@ -102,20 +102,20 @@ webPush:
   # Allows connections to port 443 of any address: the push services of the browsers' makers.
   enabled: false
 
-# Assistants that connect by OAuth (docs/assistants.md).
+# Assistants that connect by OAuth (docs/use/assistants.md).
 oauth:
   # Lets them name a metadata document in place of registering. Allows connections to port 443 of any
   # address; the service itself refuses private ones.
   clientDocuments: false
 
-# The audit log of each workspace (docs/audit.md).
+# The audit log of each workspace (docs/administer/audit.md).
 audit:
   # Days after which an entry is deleted, at least 30.
   retentionDays: 365
   # Write each entry also to standard output.
   log: true
 
-# How people sign in to all workspaces; a NoteWorkspace can differ (docs/workspaces.md).
+# How people sign in to all workspaces; a NoteWorkspace can differ (docs/operate/workspaces.md).
 signIn:
   # Enabled or Disabled. Disabled leaves only the identity provider, also for owners.
   password: Enabled
@@ -158,7 +158,7 @@ rpc:
     # The operator's account, as namespace/name. Default: nobody may administer workspaces.
     operator: ""
     # An account for on-call commands and backups, as namespace/name. Default: only those of
-    # `kubectl noteworks` (docs/operations.md).
+    # `kubectl noteworks` (docs/operate/operations.md).
     admin: ""
 
 # The note service provides the workspaces' usage.
@@ -172,7 +172,7 @@ note:
 # only the gateway's pods.
 trustedProxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, "fc00::/7", 127.0.0.0/8]
 
-# Other settings by their names in docs/settings.md, such as LOG_LEVEL: DEBUG or
+# Other settings by their names in docs/reference/settings.md, such as LOG_LEVEL: DEBUG or
 # RATE_LIMIT_ADDRESS_PER_MINUTE: 600.
 settings: {}
 

@@ -37,7 +37,7 @@ where c.relnamespace = 'public'::regnamespace and c.relkind in ('r', 'p') and no
 			name += "." + column
 		}
 		if reason := strings.TrimSpace(leftOut[name]); !copied && reason == "" {
-			t.Errorf("%s is not in the workspace archive: add it to Archived and docs/archive.md, or a reason why not to this test", name)
+			t.Errorf("%s is not in the workspace archive: add it to Archived and docs/reference/archive.md, or a reason why not to this test", name)
 		}
 		if !copied {
 			delete(unused, name)

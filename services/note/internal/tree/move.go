@@ -1,5 +1,5 @@
 // Package tree has the use cases that give a note another place: moving and restricting. It also says what a move
-// would change, and what a public link shows of a tree. docs/trees.md has the rules.
+// would change, and what a public link shows of a tree. docs/use/trees.md has the rules.
 package tree
 
 import (

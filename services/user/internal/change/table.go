@@ -23,7 +23,7 @@ type effects struct {
 	revoke  revocation
 }
 
-// effectsOf is the table. docs/people.md shows its revocations, and a test holds the two together.
+// effectsOf is the table. docs/administer/people.md shows its revocations, and a test holds the two together.
 //
 // The note service keeps webhooks. It revokes a person's on UserDeactivated, on UserDeleted, and on
 // SessionsRevoked with TakenBack.

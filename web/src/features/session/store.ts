@@ -8,7 +8,7 @@ import { useRuntime } from '../runtime'
 
 export type Phase = 'starting' | 'anonymous' | 'signed-in' | 'unreachable'
 
-/** See docs/people.md. */
+/** See docs/administer/people.md. */
 export type Capability = 'share' | 'manage-people' | 'manage-settings' | 'read-audit' | 'download-archive' | 'unseal' | 'provision'
 
 /**

@@ -1,4 +1,4 @@
-/** Why a request was refused, by the code of its answer (docs/errors.md), and what to do. */
+/** Why a request was refused, by the code of its answer (docs/reference/errors.md), and what to do. */
 export default {
   'workspace-moving': 'This workspace is moving, and accepts no changes for a moment. Please try again in a minute.',
   'workspace-suspended': 'This workspace is suspended. Its notes are safe. Ask your administrator why it is suspended and for how long.',

@@ -410,7 +410,7 @@ type AppRuleRule string
 
 // AuditEntry Somebody did something. Names are as they were.
 type AuditEntry struct {
-	// Action What was done, such as note.shared; docs/audit.md lists all.
+	// Action What was done, such as note.shared; docs/administer/audit.md lists all.
 	Action string `json:"action"`
 
 	// ActorId Who did it, or whose account it was, if that is known.
@@ -1018,14 +1018,14 @@ type SignUp string
 
 // User defines model for User.
 type User struct {
-	// Actions What the caller may do with this person now, such as deactivate; docs/people.md lists all. Missing if nothing.
+	// Actions What the caller may do with this person now, such as deactivate; docs/administer/people.md lists all. Missing if nothing.
 	Actions *[]string `json:"actions,omitempty"`
 	Active  bool      `json:"active"`
 
 	// Admin A member who manages people, groups and settings.
 	Admin *bool `json:"admin,omitempty"`
 
-	// Can What they may do in the workspace, such as manage-people; docs/people.md lists all. Only in answers about oneself.
+	// Can What they may do in the workspace, such as manage-people; docs/administer/people.md lists all. Only in answers about oneself.
 	Can       *[]string `json:"can,omitempty"`
 	CreatedAt time.Time `json:"createdAt"`
 	Email     string    `json:"email"`

@@ -416,11 +416,11 @@ export type User = {
      */
     sealedUntil?: string;
     /**
-     * What they may do in the workspace, such as manage-people; docs/people.md lists all. Only in answers about oneself.
+     * What they may do in the workspace, such as manage-people; docs/administer/people.md lists all. Only in answers about oneself.
      */
     can?: Array<string>;
     /**
-     * What the caller may do with this person now, such as deactivate; docs/people.md lists all. Missing if nothing.
+     * What the caller may do with this person now, such as deactivate; docs/administer/people.md lists all. Missing if nothing.
      */
     actions?: Array<string>;
     /**
@@ -862,7 +862,7 @@ export type AuditEntry = {
     id: string;
     at: string;
     /**
-     * What was done, such as note.shared; docs/audit.md lists all.
+     * What was done, such as note.shared; docs/administer/audit.md lists all.
      */
     action: string;
     /**
