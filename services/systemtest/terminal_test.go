@@ -97,7 +97,7 @@ func TestAPersonReadsAndWritesNotesFromTheTerminal(t *testing.T) {
 	s.fails(1, "not-found", "", "cat", threadID)
 	s.fails(1, "UTF-8", "\xff", "new", "Bytes")
 	s.fails(1, "1 MiB", strings.Repeat("x", 1<<20+1), "append", child.ID)
-	s.fails(1, "no API token", "nwt_short", "login", w.stack.URL())
+	s.fails(1, "not a complete API token", "nwt_short", "login", w.stack.URL())
 	s.fails(2, "address of a workspace", "", "login", "ftp://notes")
 	s.fails(2, "table or json", "", "ls", "-o", "yaml")
 	s.fails(2, "cat --help", "", "cat")

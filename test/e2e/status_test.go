@@ -90,8 +90,8 @@ func TestTheStatusNamesAnExternalServerThatDoesNotAnswer(t *testing.T) {
 		w := sample(t, m.root, "dedicated.yaml", newSlug(c.name))
 		w.Name, w.Spec.Dedicated, c.external.Profile = c.name, &c.external, v1alpha1.ProfileDev
 		m.apply(t, w)
-		m.says(t, w, 2*statusTarget, c.ready, c.says+": the external server does not answer") // the stack has to start, too
-		term.expect("kubectl noteworks status --namespace "+m.ns+" "+w.Name, 1, c.says+": the external server does not answer")
+		m.says(t, w, 2*statusTarget, c.ready, c.says+": the external server does not respond") // the stack has to start, too
+		term.expect("kubectl noteworks status --namespace "+m.ns+" "+w.Name, 1, c.says+": the external server does not respond")
 		m.gone(t, w, time.Minute)
 	}
 }

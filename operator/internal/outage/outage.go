@@ -87,7 +87,7 @@ func (s Stack) ofServer(part string) (cause, todo string) {
 	logs := fmt.Sprintf("kubectl logs --namespace %s deployment/%s-user --all-containers", s.Namespace, s.Release)
 	switch {
 	case !s.owns(part):
-		return "the external server does not answer", "check that server, the network and the credentials; this names its address and the error: " + logs
+		return "the external server does not respond", "check that server, the network and the credentials; this names its address and the error: " + logs
 	case s.serves(part):
 		return "its pod is ready, but the services cannot reach it", logs
 	}

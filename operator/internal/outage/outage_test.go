@@ -62,9 +62,9 @@ func TestThePartThatIsDownIsNamedAndThoseThatWaitForItAreNot(t *testing.T) {
 		"unreachable PostgreSQL": {
 			changed: states{"user": "waits"}, health: &workspacev1.Health{DatabaseDown: true}, want: []string{"PostgreSQL is down, so the data is unavailable: its pod is ready, but"},
 		},
-		"external PostgreSQL": {external: "postgres", changed: states{"user": "waits", "note": "waits"}, want: []string{"PostgreSQL is down, so the data is unavailable: the external server does not answer"}},
+		"external PostgreSQL": {external: "postgres", changed: states{"user": "waits", "note": "waits"}, want: []string{"PostgreSQL is down, so the data is unavailable: the external server does not respond"}},
 		"external and up":     {external: "nats"},
-		"external NATS":       {external: "nats", health: &workspacev1.Health{NatsDown: true}, want: []string{"NATS is down, so live updates are paused: the external server does not answer"}},
+		"external NATS":       {external: "nats", health: &workspacev1.Health{NatsDown: true}, want: []string{"NATS is down, so live updates are paused: the external server does not respond"}},
 		"three at once":       {changed: states{"nats": "", "gateway": "crashes", "postgres": ""}, want: []string{"PostgreSQL is down", "the gateway is down", "NATS is down, so live updates are paused: it has no pod"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -20,7 +20,7 @@ func (p *plugin) backup() *cobra.Command {
 		file string
 		wait waiting
 	)
-	c := p.command("backup NAME", "Back up a workspace to where its backups go, or into a file", cobra.ExactArgs(1), func(ctx context.Context, args []string) error {
+	c := p.command("backup NAME", "Back up a workspace to its backup storage, or to a file", cobra.ExactArgs(1), func(ctx context.Context, args []string) error {
 		if file != "" {
 			return p.transfer(ctx, "backup", args[0], file)
 		}
@@ -54,7 +54,7 @@ func (p *plugin) orderBackup(ctx context.Context, workspace string, wait waiting
 	if err := p.custom.Create(ctx, b); err != nil {
 		return err
 	}
-	say(p.out, "The backup %s has been ordered: kubectl get nwb --namespace %s %[1]s\n", b.Name, b.Namespace)
+	say(p.out, "The backup %s has been requested: kubectl get nwb --namespace %s %[1]s\n", b.Name, b.Namespace)
 	if !wait.wanted {
 		return nil
 	}
@@ -78,7 +78,7 @@ type waiting struct {
 }
 
 func (w *waiting) addFlags(c *cobra.Command) {
-	c.Flags().BoolVar(&w.wanted, "wait", false, "wait until the operator has done it")
+	c.Flags().BoolVar(&w.wanted, "wait", false, "wait until the operator has finished")
 	c.Flags().DurationVar(&w.timeout, "timeout", time.Hour, "how long --wait waits")
 }
 
@@ -103,9 +103,9 @@ func (p *plugin) await(ctx context.Context, timeout time.Duration, object client
 			return ctx.Err()
 		case <-late:
 			if c == nil {
-				return fmt.Errorf("no operator has answered within %s: check that it runs", timeout)
+				return fmt.Errorf("no operator has responded within %s: check that it runs", timeout)
 			}
-			return fmt.Errorf("not done within %s; the operator goes on", timeout)
+			return fmt.Errorf("not done within %s; the operator continues", timeout)
 		}
 	}
 }

@@ -47,7 +47,7 @@ func (p *plugin) connect(ctx context.Context, s *stack, caller string, services 
 		servers = append(servers, server)
 	}
 	if away != nil && caller == asOnCall && len(servers) > 0 {
-		say(p.errOut, "The answer is incomplete: %v\n", away)
+		say(p.errOut, "The result is incomplete: %v\n", away)
 		return servers, nil
 	}
 	return servers, away

@@ -69,7 +69,7 @@ func (p *plugin) commands() *cobra.Command {
 			p.onCall("dlq", "ls"), p.onCall("dlq", "show"), p.onCall("dlq", "replay"), p.onCall("dlq", "discard")),
 		group("outbox", "Inspect the outboxes", p.onCall("outbox", "status")),
 		group("stream", "Repair a stream", p.onCall("stream", "rebuild")),
-		group("files", "Move the files in notes", p.onCall("files", "move")))
+		group("files", "Move attached files to another storage", p.onCall("files", "move")))
 	root.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: program}
 	root.Version = cli.Version()
 	root.SilenceErrors, root.SilenceUsage, root.CompletionOptions.DisableDefaultCmd = true, true, true

@@ -136,7 +136,7 @@ func TestBackupWaitsForTheOperatorsResult(t *testing.T) {
 			w.must(w.Client.Status().Update(t.Context(), &ordered.Items[0]))
 			<-done
 
-			w.expect("backup acme --wait --timeout 1ms", 1, "no operator has answered")
+			w.expect("backup acme --wait --timeout 1ms", 1, "no operator has responded")
 			w.expect("backup nobody", 1, "not found", "--file")
 		})
 	}

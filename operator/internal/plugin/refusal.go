@@ -22,7 +22,7 @@ func explain(err error) string {
 	case meta.IsNoMatchError(err):
 		return "this needs the operator, and the cluster does not have its resources: see docs/operate/workspaces.md"
 	case errors.Is(err, context.Canceled):
-		return "stopped; what the operator has begun goes on"
+		return "stopped; the operator continues what it has started"
 	}
 	return err.Error()
 }
@@ -43,7 +43,7 @@ func (c *cluster) need(ctx context.Context, namespace string, rights ...right) e
 			}},
 		}, metav1.CreateOptions{})
 		if err != nil {
-			return fmt.Errorf("ask for your rights: %w", err)
+			return fmt.Errorf("check your permissions: %w", err)
 		}
 		if !review.Status.Allowed {
 			missing += fmt.Sprintf("  create %s/%s for %s\n", r.resource, r.subresource, r.name)
@@ -52,5 +52,5 @@ func (c *cluster) need(ctx context.Context, namespace string, rights ...right) e
 	if missing == "" {
 		return nil
 	}
-	return fmt.Errorf("you lack rights in the namespace %s:\n%s%s", namespace, missing, askForRole)
+	return fmt.Errorf("you lack permissions in the namespace %s:\n%s%s", namespace, missing, askForRole)
 }

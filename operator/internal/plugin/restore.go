@@ -54,7 +54,7 @@ func (p *plugin) orderRestore(ctx context.Context, name, archive, owner string, 
 	} else if err != nil {
 		return err
 	}
-	say(p.out, "The workspace %s has been ordered: %s status --namespace %s %[1]s\n", name, program, p.namespace)
+	say(p.out, "The workspace %s has been requested: %s status --namespace %s %[1]s\n", name, program, p.namespace)
 	if !wait.wanted {
 		return nil
 	}

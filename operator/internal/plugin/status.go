@@ -28,7 +28,7 @@ type problem struct{ subject, what, todo string }
 
 func (p *plugin) status() *cobra.Command {
 	var everywhere bool
-	c := p.command("status [NAME]", "Say what is wrong and what to do; exits with 1 if something is", cobra.MaximumNArgs(1), func(ctx context.Context, name []string) error {
+	c := p.command("status [NAME]", "Show problems and how to fix them; exit with 1 if there are any", cobra.MaximumNArgs(1), func(ctx context.Context, name []string) error {
 		namespace := p.namespace
 		if everywhere {
 			namespace = metav1.NamespaceAll

@@ -22,7 +22,7 @@ const secretOfLink = "SECRETOFTHELINK"
 
 func (previews) GetLinkPreview(_ context.Context, r *connect.Request[userv1.GetLinkPreviewRequest]) (*connect.Response[userv1.LinkPreview], error) {
 	if r.Msg.GetWorkspaceId() != here || r.Msg.GetSecret() != secretOfLink {
-		return nil, errs.NotFound("link-not-found", "This link has ended, or never existed.")
+		return nil, errs.NotFound("link-not-found", "This link was revoked, has expired, or never existed.")
 	}
 	return connect.NewResponse(&userv1.LinkPreview{Title: `"><script>alert(1)</script>`, Excerpt: "First & last"}), nil
 }

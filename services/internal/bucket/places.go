@@ -199,5 +199,5 @@ func (p *Places) do(ctx context.Context, place string, limit time.Duration, with
 	case ctx.Err() != nil: // the caller has left
 		return errors.Join(ctx.Err(), err)
 	}
-	return errs.Unavailable(CodeUnavailable, "The place where files are stored does not answer. Please try again later.").WithCause(err)
+	return errs.Unavailable(CodeUnavailable, "The file storage is unavailable. Please try again later.").WithCause(err)
 }

@@ -46,7 +46,7 @@ insert into freezes as f (workspace_id, frozen, decided_at) values (?, ?, ?)
 on conflict (workspace_id) do update set frozen = excluded.frozen, decided_at = excluded.decided_at
 	where f.decided_at < excluded.decided_at or f.decided_at = excluded.decided_at and f.frozen = excluded.frozen`, workspace, frozen, decidedAt)
 		if saved.Error == nil && saved.RowsAffected == 0 {
-			return errs.Conflict("outdated-freeze", "A later call has decided whether the workspace accepts writes.")
+			return errs.Conflict("outdated-freeze", "A newer request has already frozen or unfrozen the workspace.")
 		}
 		return saved.Error
 	})

@@ -93,9 +93,9 @@ func (p Program) find(args []string, stdout, stderr io.Writer) (Run, int) {
 }
 
 func (p Program) usage(w io.Writer) {
-	lines := []Command{{Name: "", Summary: "serve until told to stop (SIGTERM)"}}
+	lines := []Command{{Name: "", Summary: "serve until SIGTERM"}}
 	lines = append(lines, p.Commands...)
-	lines = append(lines, Command{Name: "--help", Summary: "this text"}, Command{Name: "--version", Summary: "print the version"})
+	lines = append(lines, Command{Name: "--help", Summary: "print this help"}, Command{Name: "--version", Summary: "print the version"})
 	widest := 0
 	for _, c := range lines {
 		widest = max(widest, len(c.Name))
@@ -115,7 +115,7 @@ func say(w io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(w, format
 func Migrate(name string, migrations ...fs.FS) Command {
 	return Command{
 		Name:    "migrate",
-		Summary: "bring the schema of the database up to date (MIGRATE_DATABASE_URL), and end",
+		Summary: "bring the schema of the database up to date (MIGRATE_DATABASE_URL), and exit",
 		Run: func(ctx context.Context, lookup config.LookupFunc, logs io.Writer) error {
 			set, err := config.Load[migrateSettings](lookup)
 			if err != nil {

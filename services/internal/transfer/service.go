@@ -119,7 +119,7 @@ func (s service) FreezeWorkspace(ctx context.Context, req *connect.Request[archi
 }
 
 // errBroken does not wrap the stream's error: io.EOF would look like the end of the entries.
-var errBroken = errs.New(errs.KindCanceled, "broken-off", "The caller broke off, so nothing has changed.")
+var errBroken = errs.New(errs.KindCanceled, "broken-off", "The caller aborted the transfer, so nothing has changed.")
 
 func (s service) administered(ctx context.Context, what, workspace string, err error) {
 	caller := rpc.CallerFrom(ctx)

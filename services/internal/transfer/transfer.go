@@ -89,7 +89,7 @@ func Each(from Reader, load func(name string, content io.Reader) error) error {
 
 // ErrUnknown is the error for an entry that the service does not expect.
 func ErrUnknown(name string) error {
-	return errs.Invalid("invalid-archive", "%s is no entry for this service.", strings.ToValidUTF8(name, "?"))
+	return errs.Invalid("invalid-archive", "%s is not an entry of this service.", strings.ToValidUTF8(name, "?"))
 }
 
 // pieceSize is the size of a message's data.

@@ -28,7 +28,7 @@ func archiveFlags(o *options, f *pflag.FlagSet) {
 
 func backupFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
-	f.IntVar(&o.keep, "keep", 0, "then delete older archives in the same folder or bucket, but for so many (0: delete none)")
+	f.IntVar(&o.keep, "keep", 0, "number of archives to keep in the same folder or bucket; older ones are deleted (0 keeps all)")
 }
 
 // file returns the name of the archive.

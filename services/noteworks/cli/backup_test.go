@@ -14,7 +14,7 @@ import (
 
 func TestABackupCanWaitUntilTheNetworkAdmitsIt(t *testing.T) {
 	t.Parallel()
-	for waitFor, says := range map[string]string{"0s": "does not answer", "1m": "no such workspace"} {
+	for waitFor, says := range map[string]string{"0s": "does not respond", "1m": "no such workspace"} {
 		var calls atomic.Int32
 		service := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			if calls.Add(1) <= 2 {

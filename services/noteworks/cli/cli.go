@@ -37,13 +37,13 @@ func definitions() []definition {
 		{"dlq discard", "NUMBER...", "delete dead letters", nil, discard},
 		{"outbox status", "", "show the active relays, unpublished events and the streams", nil, status},
 		{"stream rebuild", "STREAM", "empty a stream (USER, NOTE) and fill it again from its outbox", nil, rebuild},
-		{"files move", "", "move the contents of files to where the setting FILES_URL says, while people go on", nil, moveFiles},
-		{"reset-password", "EMAIL", "print a link with which a person, also the owner, chooses a new password once", resetFlags, resetPassword},
-		{"make-owner", "EMAIL", "give a workspace whose owner is gone to one of its members", workspaceFlag, makeOwner},
-		{"backup", "FILE", "write a workspace into an archive, while people go on", backupFlags, backup},
-		{"restore", "FILE", "fill a new workspace from an archive", restoreFlags, restore},
+		{"files move", "", "move attached files to the storage in FILES_URL, without downtime", nil, moveFiles},
+		{"reset-password", "EMAIL", "print a one-time password reset link for any person, including the owner", resetFlags, resetPassword},
+		{"make-owner", "EMAIL", "make a member the owner of a workspace whose owner is gone", workspaceFlag, makeOwner},
+		{"backup", "FILE", "write a workspace to an archive, without downtime", backupFlags, backup},
+		{"restore", "FILE", "restore an archive into a new workspace", restoreFlags, restore},
 		{copyCommand, "FILE", "copy a frozen workspace to another stack, by way of an archive", copyFlags, copyWorkspace},
-		{"archive verify", "FILE", "check an archive; no Noteworks has to run", nil, verify},
+		{"archive verify", "FILE", "verify an archive; needs no running server", nil, verify},
 	}
 }
 
@@ -62,7 +62,7 @@ func Commands() []*cobra.Command {
 	}
 	return append(all,
 		command.Parent("archive", "check an archive", command.ForAdministrators, below["archive"]...),
-		command.Parent("files", "move the files in notes", command.ForAdministrators, below["files"]...),
+		command.Parent("files", "move attached files to another storage", command.ForAdministrators, below["files"]...),
 		command.Parent("dlq", "inspect and repair failed events", command.ForOnCall, below["dlq"]...),
 		command.Parent("outbox", "inspect the outboxes", command.ForOnCall, below["outbox"]...),
 		command.Parent("stream", "repair a stream", command.ForOnCall, below["stream"]...))

@@ -302,7 +302,7 @@ func TestAServiceAnywhereIsAskedWithAToken(t *testing.T) {
 	gone := httptest.NewServer(nil)
 	gone.Close()
 	_, _, complaint = run(t, "dlq", "ls", "--server", gone.URL, "--token-file", file)
-	requireParts(t, complaint, gone.URL+" does not answer", "port-forward")
+	requireParts(t, complaint, gone.URL+" does not respond", "port-forward")
 }
 
 func TestAccessIsForTheOwnerAndAsLongAsTheServicesRun(t *testing.T) {

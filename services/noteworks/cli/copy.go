@@ -30,7 +30,7 @@ func copyFlags(o *options, f *pflag.FlagSet) {
 	f.StringArrayVar(&o.toServers, "to-server", nil, "like --server, for the target")
 	f.StringArrayVar(&o.toTokenFiles, "to-token-file", nil, "like --token-file, for the target")
 	f.StringVar(&o.toID, "to-id", "", "the workspace's id in the target")
-	f.Int64Var(&o.checkBytes, "check", 0, "only check both stacks, and that there is room for an archive of so many bytes")
+	f.Int64Var(&o.checkBytes, "check", 0, "only check both stacks, and that there is room for an archive of this size in bytes")
 }
 
 // stack is the two services of a workspace.

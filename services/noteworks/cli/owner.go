@@ -23,6 +23,6 @@ func makeOwner(ctx context.Context, s *session) error {
 	if s.format == "json" {
 		return indented(s.out, map[string]any{"userId": made.GetUserId(), "name": made.GetName()})
 	}
-	say(s.out, "%s owns the workspace %s. Who owned it before is an ordinary member, and can be deactivated on the page People.\n", command.Printable(made.GetName()), s.workspace)
+	say(s.out, "%s owns the workspace %s. The previous owner is an ordinary member, and can be deactivated on the page People.\n", command.Printable(made.GetName()), s.workspace)
 	return nil
 }

@@ -18,7 +18,7 @@ import (
 func resetFlags(o *options, f *pflag.FlagSet) {
 	workspaceFlag(o, f)
 	f.BoolVar(&o.removeFactor, "remove-second-factor", false, "also remove the person's passkeys, apps and recovery codes")
-	f.StringVar(&o.url, "url", "", "address at which people reach the workspace, if the link has another one")
+	f.StringVar(&o.url, "url", "", "public URL of the workspace, if the link shows a wrong one")
 }
 
 // resetPassword asks the user service, which is the one that knows this call.

@@ -20,7 +20,7 @@ import (
 
 func restoreFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
-	f.BoolVar(&o.ifNew, "if-new", false, "do nothing, successfully, if the workspace is not empty")
+	f.BoolVar(&o.ifNew, "if-new", false, "do nothing and exit with 0 if the workspace is not empty")
 	f.BoolVar(&o.compare, "compare", false, "then read everything back and compare all hashes; nobody may use the workspace meanwhile")
 	f.DurationVar(&o.compareFor, "compare-for", 5*time.Minute, "how long --compare tries again while it finds a difference")
 }

@@ -106,9 +106,9 @@ func (t target) explain(err error) error {
 	case connect.IsWireError(err):
 		return errors.New(c.Message())
 	case t.here != "":
-		return fmt.Errorf("%s does not answer: the Noteworks on the data directory %q has stopped or hangs (%w)", t.url, t.here, err)
+		return fmt.Errorf("%s does not respond: the Noteworks on the data directory %q has stopped or hangs (%w)", t.url, t.here, err)
 	}
-	return fmt.Errorf("%s does not answer: check that the port-forward is open and the pod runs (%w)", t.url, err)
+	return fmt.Errorf("%s does not respond: check that the port-forward is open and the pod runs (%w)", t.url, err)
 }
 
 // unanswered reports whether err is the lack of an answer.

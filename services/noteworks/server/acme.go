@@ -91,7 +91,7 @@ func (s *Server) awaitCertificate(ctx context.Context) error {
 			say(s.progress, fmt.Sprintf("There is no certificate yet: %v. Port 443 of %s has to lead to this program. It tries again when somebody visits it.", err, s.publicHost()))
 		}
 	case <-time.After(firstCertificate):
-		say(s.progress, "The certificate takes long. People can come as soon as it is there.")
+		say(s.progress, "The certificate is not issued yet. People can connect as soon as it is.")
 	case <-ctx.Done():
 		return ctx.Err()
 	}

@@ -85,8 +85,8 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 	o := Options{Workspaces: []Workspace{{Slug: defaultSlug, Title: "Noteworks"}}}
 	f.IntVar(&o.Port, "port", 8080, "port of the web app; 0 takes a free one")
 	setting := func(name string) string { v, _ := lookup(name); return v }
-	f.StringVar(&o.Listen, "listen", setting("NOTEWORKS_LISTEN"), "address such as :8080, which lets other machines in, or 192.168.1.5:8080; without it, only this machine (NOTEWORKS_LISTEN)")
-	f.StringVar(&o.URL, "url", setting("NOTEWORKS_URL"), "address at which people reach it, such as https://notes.example.org or https://example.org/notes, if a proxy or a name leads here (NOTEWORKS_URL)")
+	f.StringVar(&o.Listen, "listen", setting("NOTEWORKS_LISTEN"), "address to listen on, such as :8080 or 192.168.1.5:8080; by default only this machine can connect (NOTEWORKS_LISTEN)")
+	f.StringVar(&o.URL, "url", setting("NOTEWORKS_URL"), "public URL, such as https://notes.example.org or https://example.org/notes (NOTEWORKS_URL)")
 	f.StringVar(&o.Certificate, "cert", setting("NOTEWORKS_CERT"), "file with the certificate for --url, to serve https without a proxy; it is read again when it changes (NOTEWORKS_CERT)")
 	f.StringVar(&o.Key, "key", setting("NOTEWORKS_KEY"), "file with the certificate's key (NOTEWORKS_KEY)")
 	f.StringVar(&o.ACME, "acme", setting("NOTEWORKS_ACME"), "get and renew the certificate for --url from letsencrypt, whose terms you accept, or from the ACME service with this directory, such as https://ca.example.org/acme/directory (NOTEWORKS_ACME)")
@@ -96,7 +96,7 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 	f.StringVar(&o.Title, "title", setting("NOTEWORKS_TITLE"), "name of the workspace (NOTEWORKS_TITLE)")
 	signUp := f.String("sign-up", setting("NOTEWORKS_SIGN_UP"), "who can join: open, invitation, closed, or domains such as example.org,example.com; without it the owner chooses, and a new data directory with --listen or --url begins with invitation (NOTEWORKS_SIGN_UP)")
 	languages := f.String("search-languages", setting("NOTEWORKS_SEARCH_LANGUAGES"), "up to three languages whose word forms the search finds, such as fr,en; without it en,de (NOTEWORKS_SEARCH_LANGUAGES)")
-	f.StringVar(&o.Data, "data", "data", "directory that keeps everything")
+	f.StringVar(&o.Data, "data", "data", "data directory")
 	f.StringVar(&o.Web, "web", terminal.WebDir(), "directory of the built web app")
 	f.Func("workspace", "one more workspace, as `SLUG` or SLUG=TITLE; its address is http://SLUG.localhost:PORT (may be repeated)", func(s string) error {
 		slug, title, _ := strings.Cut(s, "=")

@@ -63,7 +63,7 @@ func (a *api) call(ctx context.Context, method, path string, body, answer any) e
 	}
 	defer func() { _ = res.Close() }() // it was only read
 	if err := json.NewDecoder(res).Decode(answer); err != nil {
-		return fmt.Errorf("%s does not answer as Noteworks does: %w", a.URL, err)
+		return fmt.Errorf("%s does not respond like a Noteworks server: %w", a.URL, err)
 	}
 	return nil
 }
@@ -105,7 +105,7 @@ func (a *api) send(ctx context.Context, method, path, key string, body any) (io.
 	req.Header = header
 	res, err := a.client.Do(req)
 	if err != nil {
-		return nil, fmt.Errorf("%s does not answer: %w", a.URL, errors.Unwrap(err))
+		return nil, fmt.Errorf("%s does not respond: %w", a.URL, errors.Unwrap(err))
 	}
 	if res.StatusCode < http.StatusMultipleChoices {
 		return res.Body, nil
@@ -121,7 +121,7 @@ func (a *api) refusalOf(res *http.Response, path string) error {
 	seconds, _ := strconv.Atoi(res.Header.Get("Retry-After")) // 0 without one
 	r := &refusal{status: res.StatusCode, wait: time.Duration(seconds) * time.Second}
 	if err := json.NewDecoder(io.LimitReader(res.Body, 1<<20)).Decode(r); err != nil || r.Code == "" {
-		return fmt.Errorf("%s answers %s, and not as Noteworks does", a.URL, res.Status)
+		return fmt.Errorf("%s responds with %s, and is probably not a Noteworks server", a.URL, res.Status)
 	}
 	r.Detail = cmp.Or(r.Detail, res.Status)
 	return r

@@ -31,19 +31,19 @@ type importOptions struct {
 func (s *session) importNotes() *cobra.Command {
 	var o importOptions
 	c := &cobra.Command{
-		Use: "import FILE...", Short: "bring in notes from Markdown, Notion, Confluence, Evernote, Word and more",
+		Use: "import FILE...", Short: "import notes from Markdown, Notion, Confluence, Evernote, Word and more",
 		RunE: func(c *cobra.Command, paths []string) error { return s.runImport(c.Context(), o, paths) },
 	}
 	f := c.Flags()
 	f.StringVar(&o.url, "url", "", "address of the workspace, such as https://team.example.org")
-	f.StringVar(&o.tokenFile, "token-file", "", "file with an API token of the person whose notes they become")
-	f.StringVar(&o.below, "below", "", "id or address of the note that the notes come below (default: the top)")
-	f.BoolVar(&o.flat, "flat", false, "make tags of folders, and no tree")
+	f.StringVar(&o.tokenFile, "token-file", "", "file with an API token of the person who imports")
+	f.StringVar(&o.below, "below", "", "id or address of the parent note (default: the top level)")
+	f.BoolVar(&o.flat, "flat", false, "turn folders into tags instead of a tree")
 	f.StringVar(&o.node, "node", "node", "Node.js, which runs the importer faster; empty for the built-in engine")
 	f.BoolVar(&o.preview, "preview", false, "only show what would be imported")
 	f.StringVar(&o.web, "web", WebDir(), "directory of the built web app, which has the importer")
 	for _, released := range []string{"data", "server"} {
-		f.String(released, "", "without effect")
+		f.String(released, "", "has no effect")
 		f.Lookup(released).Hidden = true
 	}
 	return c
@@ -60,7 +60,7 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 		return command.Misused("--url %q: it should be the address of the workspace, such as https://team.example.org", o.url)
 	}
 	if o.tokenFile == "" {
-		return command.Misused("--token-file should name one file, with an API token of the person whose notes they become")
+		return command.Misused("--token-file should name one file, with an API token of the person who imports")
 	}
 	below := idInText.FindString(o.below)
 	if below == "" && o.below != "" {

@@ -98,7 +98,7 @@ func (s *session) signIn(ctx context.Context, address string) error {
 		return err
 	}
 	if !secret.Valid(secret.APIToken, token) {
-		return fmt.Errorf("this is no API token, or only a part of one. Create one at %s/settings", address)
+		return fmt.Errorf("this is not a complete API token. Create one at %s/settings", address)
 	}
 	a := newAPI(account{URL: address, Token: token})
 	defer a.client.CloseIdleConnections()
@@ -169,7 +169,7 @@ func keep(file string, a account) error {
 
 func (s *session) logout() *cobra.Command {
 	return &cobra.Command{
-		Use: "logout", Short: "forget the token on this machine", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
+		Use: "logout", Short: "delete the token from this machine", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(*cobra.Command, []string) error {
 			file, err := s.accountFile()
 			if err == nil {
@@ -178,7 +178,7 @@ func (s *session) logout() *cobra.Command {
 			if err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
-			return s.result(map[string]bool{"signedIn": false}, "Signed out. The token stays valid until you end it in the app's settings.\n")
+			return s.result(map[string]bool{"signedIn": false}, "Signed out. The token stays valid until you revoke it in the app's settings.\n")
 		},
 	}
 }

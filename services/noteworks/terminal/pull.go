@@ -14,7 +14,7 @@ import (
 func (s *session) pull() *cobra.Command {
 	var below string
 	c := &cobra.Command{
-		Use: "pull FOLDER", Short: "bring a folder of Markdown up to date, one way, for Git or grep", Args: cobra.ExactArgs(1),
+		Use: "pull FOLDER", Short: "download notes into a folder of Markdown, for Git or grep", Args: cobra.ExactArgs(1),
 		Long: "Bring a folder of Markdown up to date with your notes and their files. It replaces and deletes only files that it wrote itself, " +
 			"also if you have changed them. Nothing goes back to the workspace.",
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
@@ -57,7 +57,7 @@ func (a *api) pull(ctx context.Context, below, dir string) (pulled, error) {
 	defer func() { _, _ = spool.Close(), os.Remove(spool.Name()) }() // it is in the folder for temporary files
 	size, err := io.Copy(spool, export)
 	if err != nil {
-		return pulled{}, fmt.Errorf("the download broke off, and the folder is as it was: %w", err)
+		return pulled{}, fmt.Errorf("the download was interrupted, and the folder is unchanged: %w", err)
 	}
 	z, err := zip.NewReader(spool, size)
 	if err != nil {

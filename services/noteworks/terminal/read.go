@@ -21,7 +21,7 @@ type listing struct {
 
 func (l *listing) flags(c *cobra.Command) {
 	c.Flags().StringVar(&l.tag, "tag", "", "only notes with this tag")
-	c.Flags().IntVar(&l.limit, "limit", 50, "at most so many notes; 0 for all")
+	c.Flags().IntVar(&l.limit, "limit", 50, "maximum number of notes; 0 for all")
 }
 
 func (s *session) ls() *cobra.Command {

@@ -24,7 +24,7 @@ func textOf(content []byte) (string, error) {
 	case len(content) > maxText:
 		return "", errors.New("the text is longer than a note can be, which is 1 MiB")
 	case !utf8.ValidString(text) || strings.ContainsRune(text, 0):
-		return "", errors.New("this is no text in UTF-8")
+		return "", errors.New("this is not UTF-8 text")
 	}
 	return text, nil
 }
@@ -75,7 +75,7 @@ func (s *session) create() *cobra.Command {
 			return s.result(n, a.URL+"/n/"+printable(n.ID)+"\n")
 		}),
 	}
-	s.noteFlag(c, &below, "below", "the note that it comes below")
+	s.noteFlag(c, &below, "below", "the parent note")
 	c.Flags().StringArrayVar(&tags, "tag", nil, "a tag (may be repeated)")
 	return c
 }

@@ -80,7 +80,7 @@ func (a *applying) Validate() error {
 func applyWorkspaces() program.Command {
 	return program.Command{
 		Name:    "apply-workspaces",
-		Summary: "create the workspaces of WORKSPACES that are missing, set their titles and who can join, and end",
+		Summary: "create the workspaces of WORKSPACES that are missing, set their titles and sign-up rules, and exit",
 		Run:     runApply,
 	}
 }

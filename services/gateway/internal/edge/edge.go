@@ -276,11 +276,11 @@ func takesToken(path string) bool {
 
 func (d *Handler) mayAct(who live.Identity, workspace string) error {
 	if who.Workspace != workspace {
-		return errs.Unauthenticated(live.CodeWrongWorkspace, "The token is of another workspace.")
+		return errs.Unauthenticated(live.CodeWrongWorkspace, "The token belongs to another workspace.")
 	}
 	if d.Revocations.Revoked(who) {
 		if who.Scope != "" {
-			return errs.Unauthenticated("invalid-token", "The API token has ended.")
+			return errs.Unauthenticated("invalid-token", "The API token was revoked.")
 		}
 		return errs.Unauthenticated(live.CodeSessionEnded, "The session has ended.")
 	}

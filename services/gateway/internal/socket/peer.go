@@ -277,7 +277,7 @@ func (p *peer) authenticate(frame live.ClientFrame) {
 	defer cancel()
 	who, err := p.server.authorizer.Verify(ctx, p.visit, frame.Token)
 	if err == nil && who.Workspace != p.visit.Workspace {
-		err = errs.Unauthenticated(live.CodeWrongWorkspace, "The token is of another workspace.")
+		err = errs.Unauthenticated(live.CodeWrongWorkspace, "The token belongs to another workspace.")
 	}
 	if err == nil {
 		err = p.server.join(ctx, p.client, p.visit, who, frame.Token, frame)

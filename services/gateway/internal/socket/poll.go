@@ -49,7 +49,7 @@ func (s *Server) poll(r *http.Request) ([]*live.Frame, error) {
 		return nil, err
 	}
 	if who.Workspace != visit.Workspace {
-		return nil, errs.Unauthenticated(live.CodeWrongWorkspace, "The token is of another workspace.")
+		return nil, errs.Unauthenticated(live.CodeWrongWorkspace, "The token belongs to another workspace.")
 	}
 	if !s.reserve() {
 		return nil, errTooMany()
@@ -73,7 +73,7 @@ func (s *Server) poll(r *http.Request) ([]*live.Frame, error) {
 
 func (s *Server) admitPoll(r *http.Request) (asked live.ClientFrame, at Visit, token string, err error) {
 	if r.Method != http.MethodPost {
-		return asked, at, "", errs.New(errs.KindMethodNotAllowed, "method-not-allowed", "Use POST to ask for news.")
+		return asked, at, "", errs.New(errs.KindMethodNotAllowed, "method-not-allowed", "Use POST to poll for updates.")
 	}
 	if err := httpserver.CheckJSONBody(r); err != nil {
 		return asked, at, "", err

@@ -68,7 +68,7 @@ func (f *File) check() error {
 	case strings.TrimSpace(f.Name) == "" || utf8.RuneCountInString(f.Name) > maxName:
 		return errs.Invalid("invalid-name", "The name of a file has 1 to %d characters.", maxName).WithField("name")
 	case strings.ContainsFunc(f.Name, unicode.IsControl) || strings.ContainsAny(f.Name, `/\`):
-		return errs.Invalid("invalid-name", "The name of a file contains no slash and no control character.").WithField("name")
+		return errs.Invalid("invalid-name", "A file name must not contain a slash or a control character.").WithField("name")
 	case f.Size < 0:
 		return errs.Invalid("invalid-size", "The size of a file is a number of bytes.").WithField("size")
 	case f.Size > MaxSize:
@@ -92,7 +92,7 @@ func (f *File) Receive(piece []byte, earlier Pieces) error {
 	}
 	if f.Received > 0 {
 		if err := state.UnmarshalBinary(f.Hash); err != nil {
-			return errs.Conflict("upload-lost", "The upload cannot go on. Please begin it again.").WithCause(err)
+			return errs.Conflict("upload-lost", "The upload cannot be resumed. Please start it again.").WithCause(err)
 		}
 	}
 	_, _ = h.Write(piece) // never fails

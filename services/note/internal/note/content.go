@@ -88,7 +88,7 @@ func (d CreateParams) Times(now time.Time) (created, updated time.Time, err erro
 		updated = d.UpdatedAt.UTC().Truncate(time.Microsecond)
 	}
 	if created.Year() < 1900 || updated.Before(created) || now.Before(updated) {
-		return created, updated, errs.Invalid("invalid-time", "A note is created first, then changed, and neither in the future.").WithField("updatedAt")
+		return created, updated, errs.Invalid("invalid-time", "createdAt must not be after updatedAt, and neither may be in the future.").WithField("updatedAt")
 	}
 	return created, updated, nil
 }
@@ -100,7 +100,7 @@ func checkTitle(title string) error {
 	case utf8.RuneCountInString(title) > MaxTitle:
 		return errs.Invalid("title-too-long", "A title has at most %d characters.", MaxTitle).WithField("title")
 	case hasControl(title):
-		return errs.Invalid("control-character", "A title has no control characters.").WithField("title")
+		return errs.Invalid("control-character", "A title must not contain control characters.").WithField("title")
 	}
 	return nil
 }
@@ -141,7 +141,7 @@ func cleanTags(tags []string) ([]string, error) {
 func checkTag(t string) *errs.Error {
 	switch {
 	case t == "":
-		return errs.Invalid("empty-tag", "A tag is not empty.")
+		return errs.Invalid("empty-tag", "A tag must not be empty.")
 	case !utf8.ValidString(t) || hasControl(t):
 		return errs.Invalid("control-character", "A tag must not contain control characters.")
 	case utf8.RuneCountInString(t) > MaxTag:

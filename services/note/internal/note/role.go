@@ -100,7 +100,7 @@ func (a Act) refusal(nested bool) string {
 			return "You can view this note. Only editors can move it to the trash."
 		}
 	case ToComment:
-		return "You can view this note. Ask for the right to comment."
+		return "You can view this note. Ask an editor for permission to comment."
 	case ToEdit:
 		return "You can view this note. Only editors can change it."
 	case ToShare:

@@ -56,7 +56,7 @@ func (f files) MoveFiles(ctx context.Context, _ *connect.Request[adminv1.MoveFil
 	}
 	f.log.LogAttrs(ctx, slog.LevelInfo, "files moved", attrs...)
 	if e := errs.As(err); err != nil && e.Code == bucket.CodeUnavailable { // operators may know why, such as wrong credentials
-		return errs.Unavailable(e.Code, "A place where files are stored does not answer as it should: %v", e.Err)
+		return errs.Unavailable(e.Code, "The file storage is unavailable: %v", e.Err)
 	}
 	return err
 }

@@ -21,7 +21,7 @@ func (s Shares) Give(ctx context.Context, actor note.Actor, id note.ID, to note.
 	return change.DoBranch(ctx, s.DB, actor, id, note.ToGive, func(tx *gorm.DB, n *note.Access, b change.Locked) (_ change.Event, err error) {
 		switch {
 		case n.Nested:
-			return nil, errs.Conflict("not-at-top", "A tree has one owner. Give its top away, or move this note to the top first.")
+			return nil, errs.Conflict("not-at-top", "A tree has one owner. Transfer its top note, or move this note to the top first.")
 		case !person.Active:
 			return nil, directory.ErrNoPerson()
 		case person.Guest:

@@ -77,7 +77,7 @@ func (s Shares) Decline(ctx context.Context, actor note.Actor, id note.ID, who n
 		}
 		removed := tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: id, PersonID: who})
 		if removed.Error == nil && removed.RowsAffected == 0 {
-			return errs.NotFound("request-not-found", "This person does not ask to see the note.").WithField("userId")
+			return errs.NotFound("request-not-found", "This person has not requested access to the note.").WithField("userId")
 		}
 		return removed.Error
 	})

@@ -82,7 +82,7 @@ func (s Shares) EndWithPerson(ctx context.Context, actor note.Actor, id note.ID,
 }
 
 func errFromAbove() *errs.Error {
-	return errs.Conflict("shared-above", "This share belongs to a note above. End it there, or restrict this note.")
+	return errs.Conflict("shared-above", "This share belongs to a note above. Remove it there, or restrict this note.")
 }
 
 // setRole sets a person's own role, which answers their request for access.

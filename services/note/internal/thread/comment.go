@@ -56,7 +56,7 @@ func checkComment(body string) error {
 	case !utf8.ValidString(body) || strings.ContainsRune(body, 0):
 		return errs.Invalid("invalid-text", "The comment is not valid text.").WithField("body")
 	case strings.TrimSpace(body) == "":
-		return errs.Invalid("empty-comment", "A comment is not empty.").WithField("body")
+		return errs.Invalid("empty-comment", "A comment must not be empty.").WithField("body")
 	case utf8.RuneCountInString(body) > MaxComment:
 		return errs.Invalid("comment-too-long", "A comment has at most %d characters.", MaxComment).WithField("body")
 	}

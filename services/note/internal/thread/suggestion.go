@@ -125,7 +125,7 @@ func (s Threads) newSuggestions(actor note.Actor, text string, version int32, pr
 		threads[i].Quote = note.Beginning(words, maxQuote)
 		threads[i].Suggestion = &Suggestion{Words: words, Replacement: edit.PlainBreaks(p.Replacement), Context: &seen, Below: actor.Restrictions.Below}
 		if words == threads[i].Suggestion.Replacement {
-			return nil, errs.Invalid("nothing-to-change", "The replacement is what the text has already.").WithField("replacement")
+			return nil, errs.Invalid("nothing-to-change", "The replacement is the same as the current text.").WithField("replacement")
 		}
 	}
 	return threads, nil

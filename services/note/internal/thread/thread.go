@@ -177,7 +177,7 @@ func (t *Thread) people() []note.PersonID {
 // resolve resolves or reopens the thread. It returns false if there is nothing to do.
 func (t *Thread) resolve(a *note.Access, on bool, now time.Time) (bool, error) {
 	if a.Role < note.RoleEditor && t.Comments[0].Author != a.Viewer {
-		return false, errs.Forbidden("role-too-low", "You can resolve and reopen your own threads. Only editors can do it with all.")
+		return false, errs.Forbidden("role-too-low", "You can resolve and reopen your own threads. Only editors can resolve those of others.")
 	}
 	switch {
 	case on == !t.ResolvedAt.IsZero():

@@ -103,7 +103,7 @@ func (to Target) position(siblings access.Siblings, actor note.Actor, now time.T
 		return 0, err
 	}
 	if before.Parent != to.Parent {
-		return 0, errs.Conflict("not-a-sibling", "The note to follow has another parent.").WithField("after")
+		return 0, errs.Conflict("not-a-sibling", "The note in after has a different parent.").WithField("after")
 	}
 	path, err := access.ReadPath(tx, to.After)
 	if err != nil || len(path) == 0 {
@@ -118,7 +118,7 @@ func (t Trees) Restrict(ctx context.Context, actor note.Actor, id note.ID, on bo
 		at := *b.First()
 		switch {
 		case !n.Nested:
-			return nil, errs.Conflict("not-nested", "A note at the top takes no roles from above.")
+			return nil, errs.Conflict("not-nested", "A top-level note cannot be restricted, because it inherits no roles.")
 		case at.Restricted == on:
 			return nil, nil
 		}

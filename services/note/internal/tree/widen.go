@@ -13,7 +13,7 @@ import (
 )
 
 func errWidens() error {
-	return errs.Forbidden("would-share", "There, more people could see or change the note. Only a person in the app can move it there.")
+	return errs.Forbidden("would-share", "This move would give more people access to the note. Only a person in the app can do that.")
 }
 
 // checkNotPublished refuses a move below a public link to an actor who may not share. It asks the user service, so it

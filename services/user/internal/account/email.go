@@ -22,7 +22,7 @@ const (
 	justSignedIn = 10 * time.Minute
 )
 
-var errEmailManaged = errs.Conflict("email-managed", "Your identity provider decides your address.")
+var errEmailManaged = errs.Conflict("email-managed", "Your identity provider manages your e-mail address.")
 
 // managed reports whether SCIM sets p's address. It never sets the owner's.
 func managed(p person.Person) bool { return p.Provisioned.UserName != "" && p.Role != person.Owner }

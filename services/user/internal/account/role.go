@@ -36,7 +36,7 @@ func (s Accounts) UpdateRole(ctx context.Context, by person.Actor, id person.ID,
 			return events, err
 		}
 		if p.GuestUntil, err = person.GuestEnd(s.DB.Now(), *u.GuestDays); err == nil && !p.Guest {
-			err = errs.Invalid("no-guest", "Only a guest's access ends by itself.").WithField("guestDays")
+			err = errs.Invalid("no-guest", "Only a guest's access can expire.").WithField("guestDays")
 		}
 		return append(events, change.GuestExtended{Person: *p}), err
 	})
@@ -88,7 +88,7 @@ func (s Accounts) MakeOwner(ctx context.Context, in tenant.ID, address string) (
 
 func transfer(from, to *person.Person) ([]change.Event, error) {
 	if from.Role != person.Owner {
-		return nil, errs.Conflict("owner-stays", "The workspace has got another owner meanwhile.")
+		return nil, errs.Conflict("owner-stays", "The workspace's owner has changed in the meantime.")
 	}
 	from.Role, to.Role, to.Admin = person.Member, person.Owner, false
 	return []change.Event{change.OwnershipTransferred{From: from.ID, To: to.ID}}, to.RequireMember()

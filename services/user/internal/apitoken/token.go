@@ -58,10 +58,10 @@ func (Token) TableName() string { return "api_tokens" }
 // Errors that callers distinguish.
 var (
 	ErrNotFound  = errs.NotFound("not-found", "This API token does not exist.")
-	ErrTooMany   = errs.Conflict("too-many-tokens", "You have %d API tokens. End one that you no longer need.", Max)
+	ErrTooMany   = errs.Conflict("too-many-tokens", "You have %d API tokens. Revoke one that you no longer need.", Max)
 	ErrForbidden = errs.Forbidden("api-tokens-forbidden", "This workspace does not allow API tokens.")
 	// ErrInvalid means that the token is wrong or revoked.
-	ErrInvalid = errs.Unauthenticated("invalid-token", "The API token is wrong or has ended.")
+	ErrInvalid = errs.Unauthenticated("invalid-token", "The API token is wrong or was revoked.")
 	ErrExpired = errs.Unauthenticated("token-expired", "The API token has expired. Create a new one in the settings.")
 )
 

@@ -28,7 +28,7 @@ const maxNotes = 300_000
 // Reasons to refuse a download.
 var (
 	ErrRunning  = errs.Conflict("archive-running", "The workspace is being downloaded already. Wait for the end of that download, or stop it.")
-	ErrTooLarge = errs.Conflict("archive-too-large", "The workspace has over %d notes. Whoever runs Noteworks can get them by the command: noteworks backup.", maxNotes)
+	ErrTooLarge = errs.Conflict("archive-too-large", "The workspace has over %d notes. Ask the people who run Noteworks to use: noteworks backup.", maxNotes)
 )
 
 // Write writes the archive of a workspace. It writes nothing before all services have begun.

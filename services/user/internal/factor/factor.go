@@ -128,9 +128,9 @@ func (p Proof) Check() error {
 	case len(p.Code) > maxCode:
 		return errs.Invalid("invalid-second-factor", "This code is too long.").WithField("factorCode")
 	case len(p.Passkey) > maxAnswer:
-		return errs.Invalid("invalid-second-factor", "The passkey's answer is too long.").WithField("passkey")
+		return errs.Invalid("invalid-second-factor", "The passkey response is too long.").WithField("passkey")
 	case p.Code != "" && p.Passkey != "":
-		return errs.Invalid("invalid-second-factor", "Send a code or a passkey's answer, not both.").WithField("passkey")
+		return errs.Invalid("invalid-second-factor", "Send a code or a passkey response, not both.").WithField("passkey")
 	}
 	return nil
 }

@@ -67,7 +67,7 @@ func (f Factors) Add(ctx context.Context, by person.Actor, at Site, name string,
 		return nil, err
 	}
 	if proof == (Proof{}) {
-		return nil, errs.Invalid("invalid-second-factor", "Send the app's code or the passkey's answer.").WithField("factorCode")
+		return nil, errs.Invalid("invalid-second-factor", "Send the app's code or the passkey response.").WithField("factorCode")
 	}
 	err = f.update(ctx, by.Person, func(s *Set) (events []change.Event, err error) {
 		if !f.offered(s) {

@@ -89,7 +89,7 @@ var (
 	ErrExpired     = errs.Forbidden("sign-in-expired", "This sign-in took too long, or it was started elsewhere. Please try again.")
 	ErrCancelled   = errs.Forbidden("sign-in-cancelled", "The sign-in was cancelled, or the identity provider does not let you use this application.")
 	ErrFailed      = errs.Forbidden("sign-in-failed", "The identity provider refused the sign-in. Please ask the workspace's administrator.")
-	ErrUnavailable = errs.Unavailable("identity-provider-unavailable", "The identity provider does not answer. Please try again.")
+	ErrUnavailable = errs.Unavailable("identity-provider-unavailable", "The identity provider does not respond. Please try again.")
 	ErrDeactivated = errs.Forbidden("person-deactivated", "Your account in this workspace is deactivated. Please ask the workspace's owner.")
 	ErrLogout      = errs.Invalid("invalid-logout-token", "The logout token is not valid.").WithField("logout_token")
 )

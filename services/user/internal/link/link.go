@@ -71,11 +71,11 @@ type Link struct {
 
 // Errors that callers distinguish.
 var (
-	ErrNotFound = errs.NotFound("link-not-found", "This link has ended, or never existed.")
+	ErrNotFound = errs.NotFound("link-not-found", "This link was revoked, has expired, or never existed.")
 	// ErrNoNote is the error for notes that the person cannot see.
 	ErrNoNote         = errs.NotFound("not-found", "There is no such note.")
 	ErrForbidden      = errs.Forbidden("public-links-forbidden", "This workspace does not allow public links.")
-	ErrTooMany        = errs.Conflict("too-many-links", "A note has at most %d public links. End one that nobody needs.", Max)
+	ErrTooMany        = errs.Conflict("too-many-links", "A note has at most %d public links. Revoke one that nobody needs.", Max)
 	ErrPasswordNeeded = errs.Forbidden("link-password-needed", "This link needs a password.")
 	ErrWrongPassword  = errs.Forbidden("wrong-password", "The password is wrong.").WithField("password")
 	errReadOnly       = errs.Forbidden("role-too-low", "This link is for reading only.")

@@ -23,7 +23,7 @@ const maxGuestDays = 365
 // Errors that callers distinguish.
 var (
 	ErrGuest        = errs.Conflict("is-guest", "This is not possible for a guest.")
-	ErrGuestExpired = errs.Unauthenticated("guest-expired", "Your access as a guest has ended. Please ask who invited you.")
+	ErrGuestExpired = errs.Unauthenticated("guest-expired", "Your guest access has expired. Please ask the person who invited you.")
 	errDeactivated  = errs.Conflict("is-deactivated", "This is not possible for a deactivated person.")
 )
 
@@ -31,7 +31,7 @@ var (
 func GuestEnd(now time.Time, days int) (time.Time, error) {
 	switch {
 	case days < 0 || days > maxGuestDays:
-		return time.Time{}, errs.Invalid("invalid-expiry", "A guest stays for 1 to %d days, or with 0 without an end.", maxGuestDays).WithField("guestDays")
+		return time.Time{}, errs.Invalid("invalid-expiry", "A guest's access lasts 1 to %d days, or 0 for no expiry.", maxGuestDays).WithField("guestDays")
 	case days == 0:
 		return time.Time{}, nil
 	}

@@ -102,7 +102,7 @@ func (d Devices) Subscribe(ctx context.Context, by person.Actor, to Subscription
 		_, err = ecdh.P256().NewPublicKey(public)
 	}
 	if err != nil {
-		return errs.Invalid("invalid-subscription", "The key is not a public one of the curve P-256 in base64url.").WithField("p256dh")
+		return errs.Invalid("invalid-subscription", "The key must be a P-256 public key in base64url.").WithField("p256dh")
 	}
 	const authLength = 16
 	if auth, err := base64.RawURLEncoding.DecodeString(to.Auth); err != nil || len(auth) != authLength {

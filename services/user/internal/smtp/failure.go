@@ -46,7 +46,7 @@ func explain(err error) (said, change string) {
 	case untrusted:
 		return "The server's certificate is not trusted.", "Check SMTP_HOST, or add its authority (SSL_CERT_DIR, global.trustedCAs)."
 	case away:
-		return "The server does not answer.", "Check SMTP_HOST, SMTP_PORT and SMTP_TLS: usually 587 with starttls, or 465 with implicit."
+		return "The server does not respond.", "Check SMTP_HOST, SMTP_PORT and SMTP_TLS: usually 587 with starttls, or 465 with implicit."
 	case strings.Contains(said, "AUTH"):
 		return said, "Check SMTP_USER and SMTP_PASSWORD. Microsoft 365 takes no passwords; use a connector there."
 	}

@@ -38,7 +38,7 @@ func (h *Handlers) ConfirmEmailChange(ctx context.Context, request userrest.Conf
 	c, ctx := call.Incoming(ctx)
 	code := onetime.Parse(request.Body.Code)
 	if code == onetime.None || len(code) > 100 {
-		return nil, errs.Invalid("invalid-code", "This is no code for a new address. Please open the whole link.").WithField("code")
+		return nil, errs.Invalid("invalid-code", "This is not a valid code for a new address. Please open the whole link.").WithField("code")
 	}
 	changed, err := h.Accounts.ConfirmEmail(ctx, call.Actor(ctx), code, h.PostOf(c))
 	return userrest.ConfirmEmailChange200JSONResponse(h.SelfOf(person.Actor{Person: changed})), err

@@ -38,7 +38,7 @@ func (h *Handlers) ResetPassword(ctx context.Context, request userrest.ResetPass
 func parseResetCode(text string) (person.ID, onetime.Code, error) {
 	id, secret, _ := strings.Cut(strings.TrimSpace(text), ".")
 	if !call.IsID(id) || secret == "" || len(text) > 100 {
-		return "", onetime.None, errs.Invalid("invalid-code", "This is no code for a new password. Please open the whole link.").WithField("code")
+		return "", onetime.None, errs.Invalid("invalid-code", "This is not a valid code for a new password. Please open the whole link.").WithField("code")
 	}
 	return person.ID(id), onetime.Code(secret), nil
 }
