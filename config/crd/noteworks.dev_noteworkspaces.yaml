@@ -59,7 +59,7 @@ spec:
             description: The desired state.
             properties:
               access:
-                description: Who can join.
+                description: The rules for joining the workspace.
                 properties:
                   emailDomains:
                     description: Other addresses need an invitation. A subdomain is
@@ -878,7 +878,7 @@ spec:
             description: The desired state.
             properties:
               access:
-                description: Who can join.
+                description: The rules for joining the workspace.
                 properties:
                   emailDomains:
                     description: Other addresses need an invitation. A subdomain is

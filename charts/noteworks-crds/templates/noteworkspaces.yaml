@@ -70,7 +70,7 @@ spec:
             description: The desired state.
             properties:
               access:
-                description: Who can join.
+                description: The rules for joining the workspace.
                 properties:
                   emailDomains:
                     description: Other addresses need an invitation. A subdomain is
@@ -889,7 +889,7 @@ spec:
             description: The desired state.
             properties:
               access:
-                description: Who can join.
+                description: The rules for joining the workspace.
                 properties:
                   emailDomains:
                     description: Other addresses need an invitation. A subdomain is

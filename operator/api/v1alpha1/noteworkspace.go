@@ -80,7 +80,7 @@ type NoteWorkspaceSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?([.][a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)+$')",message="the host must be a complete domain name in lower case, such as notes.example.org"
 	Host string `json:"host,omitempty"`
 
-	// Who can join.
+	// The rules for joining the workspace.
 	// +optional
 	Access Access `json:"access,omitzero"`
 

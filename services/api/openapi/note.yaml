@@ -157,7 +157,7 @@ paths:
     post:
       operationId: moveNote
       summary: Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
-      description: 409 `cycle`, `too-deep` or `not-a-sibling`. Who would be less than its editor afterwards gets an editor's share.
+      description: 409 `cycle`, `too-deep` or `not-a-sibling`. A caller who would lose the permission to edit it gets an editor's share.
       parameters:
         - name: preview
           in: query
@@ -176,7 +176,7 @@ paths:
     put:
       operationId: restrictNote
       summary: Let a note take no role from above, except the owner's (editor)
-      description: 409 `not-nested` at the top. Who would be less than its editor afterwards gets an editor's share.
+      description: 409 `not-nested` at the top. A caller who would lose the permission to edit it gets an editor's share.
       responses:
         "204": { description: Restricted. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
@@ -256,7 +256,7 @@ paths:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     get:
       operationId: listShares
-      summary: Who can see the note besides its owner, also through the notes above
+      summary: List the people with access besides the owner, including inherited access
       parameters:
         - name: own
           in: query
@@ -932,8 +932,8 @@ components:
       type: object
       required: [gain, lose, owner, public]
       properties:
-        gain: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "Who would get a role in the note, or a higher one." }
-        lose: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "Who would lose theirs, or have a lower one." }
+        gain: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "The people and groups that would get a role in the note, or a higher one." }
+        lose: { type: array, items: { $ref: "#/components/schemas/RoleChange" }, description: "Those that would lose their role, or have a lower one." }
         owner: { $ref: "common.yaml#/components/schemas/Who" }
         public: { type: boolean, description: A public link would show the note that does not show it now. }
     RoleChange:
@@ -1172,7 +1172,7 @@ components:
         commentId: { type: string }
         excerpt: { type: string, description: "The beginning of the comment, in Markdown." }
         actor: { $ref: "common.yaml#/components/schemas/Who" }
-        guest: { type: boolean, description: "Present and true if the actor has no account, and commented by a public link." }
+        guest: { type: boolean, description: "Present and true if the actor is a visitor of a public link, without an account." }
         createdAt: { type: string, format: date-time }
         readAt: { type: string, format: date-time, description: Missing if the person has not read it. }
     NotificationList:
@@ -1243,7 +1243,7 @@ components:
       properties:
         note: { $ref: "#/components/schemas/Note" }
         conflicts: { type: array, items: { $ref: "#/components/schemas/Conflict" } }
-        other: { $ref: "common.yaml#/components/schemas/Who", description: "Who has made the other edits since `version`, if that is one person." }
+        other: { $ref: "common.yaml#/components/schemas/Who", description: "The author of the other edits since `version`, if that is one person." }
     Conflict:
       type: object
       required: [threadId, saved, late]
@@ -1322,7 +1322,7 @@ components:
       properties:
         id: { type: string }
         author: { $ref: "common.yaml#/components/schemas/Who" }
-        guest: { type: boolean, description: "Present and true if the author has no account, and wrote it by a public link. `author.id` is then the link's." }
+        guest: { type: boolean, description: "Present and true if the author is a visitor of a public link, without an account. `author.id` is then the link's." }
         body: { type: string, description: Markdown. }
         createdAt: { type: string, format: date-time }
         editedAt: { type: string, format: date-time, description: Missing if nobody has changed the text. }

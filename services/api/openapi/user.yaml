@@ -2,7 +2,7 @@ openapi: 3.1.0
 info:
   title: Noteworks, people
   version: 1.0.0
-  description: Who is in a workspace. Anonymous routes find the workspace by the Host header, all others by the verified access token.
+  description: The people of a workspace. Anonymous routes find the workspace by the Host header, all others by the verified access token.
   license: { name: Apache-2.0, identifier: Apache-2.0 }
 security: [{ accessToken: [] }]
 paths:
@@ -144,7 +144,7 @@ paths:
   /api/v1/me:
     get:
       operationId: getMe
-      summary: Who is signed in
+      summary: Get the signed-in person
       responses:
         "200":
           description: The person.
@@ -375,7 +375,7 @@ paths:
   /api/v1/admission:
     get:
       operationId: getAdmission
-      summary: Who can join (owner, administrator)
+      summary: Get the rule for joining (owner, administrator)
       responses:
         "200":
           description: The rules that hold.
@@ -825,7 +825,7 @@ components:
         id: { type: string }
         slug: { type: string }
         title: { type: string }
-        signUp: { type: string, enum: [open, invitation, closed], description: "Who can sign up: everybody, invited people, or nobody." }
+        signUp: { type: string, enum: [open, invitation, closed], description: "The rule for signing up: everybody, invited people, or nobody." }
         emailDomains: { type: array, items: { type: string }, description: "If not empty, addresses of these domains only, unless invited." }
         suspended: { type: boolean, description: Nobody comes in for the time being. }
         moving: { type: boolean, description: "With `suspended`: only for some seconds, while the workspace moves to another stack." }
@@ -1095,7 +1095,7 @@ components:
       additionalProperties: false
       properties:
         email: { type: string, maxLength: 254 }
-        currentPassword: { type: string, maxLength: 1024, description: Who has none must have signed in within ten minutes. }
+        currentPassword: { type: string, maxLength: 1024, description: A person without one must have signed in within ten minutes. }
     EmailProof:
       type: object
       required: [code]
@@ -1134,7 +1134,7 @@ components:
     SignUp:
       type: string
       enum: [open, invitation, closed]
-      description: "Who can sign up: everybody, invited people, or nobody."
+      description: "The rule for signing up: everybody, invited people, or nobody."
     AdmissionChoice:
       type: object
       required: [signUp]
@@ -1223,7 +1223,7 @@ components:
         name: { type: string }
         memberCount: { type: integer }
         selfJoined:
-          description: Who has added themselves in the last 30 days, also if they left again. Only in the list, for the group's members.
+          description: The people who added themselves in the last 30 days, even if they left again. Only in the list, for the group's members.
           type: array
           items: { $ref: "#/components/schemas/SelfJoin" }
         source: { type: string, description: "The group at the identity provider that this one follows, if any." }
@@ -1359,7 +1359,7 @@ components:
       properties:
         id: { type: string }
         author: { type: string, description: The name. }
-        guest: { type: boolean, description: The author has no account. }
+        guest: { type: boolean, description: The author is a visitor without an account. }
         body: { type: string, description: Markdown. }
         createdAt: { type: string, format: date-time }
     LinkedFile:
@@ -1406,7 +1406,7 @@ components:
         id: { type: string }
         at: { type: string, format: date-time }
         action: { type: string, description: "What was done, such as note.shared; docs/administer/audit.md lists all." }
-        actorId: { type: string, description: "Who did it, or whose account it was, if that is known." }
+        actorId: { type: string, description: "The person who acted, or the account of a failed sign-in, if known." }
         actorName: { type: string }
         sessionId: { type: string, description: The session or the API token with which they did it. }
         objectKind: { type: string, examples: [note, person, session] }

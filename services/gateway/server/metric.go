@@ -20,12 +20,12 @@ type gauge struct {
 func (s *Server) gauges() []gauge {
 	return []gauge{
 		{"noteworks.live.sockets", "sockets open on this process", false, func(live.Stats) int64 { return int64(s.sockets.Sockets()) }},
-		{"noteworks.live.dead", "sockets given up because nobody answered", true, func(live.Stats) int64 { return s.sockets.Dead() }},
+		{"noteworks.live.dead", "sockets closed because the client did not respond", true, func(live.Stats) int64 { return s.sockets.Dead() }},
 		{"noteworks.live.frames.queued", "event frames handed to sockets", true, func(st live.Stats) int64 { return st.Queued }},
 		{"noteworks.live.frames.withdrawn", "event frames taken back before they were written", true, func(st live.Stats) int64 { return st.Withdrawn }},
-		{"noteworks.live.frames.dropped", "frames thrown away with their sockets, which are told again when they come back", true, func(st live.Stats) int64 { return st.Dropped }},
+		{"noteworks.live.frames.dropped", "frames dropped with their sockets; clients get them again when they reconnect", true, func(st live.Stats) int64 { return st.Dropped }},
 		{"noteworks.live.cut", "sockets cut off because they did not read", true, func(st live.Stats) int64 { return st.Cut }},
-		{"noteworks.live.resyncs", "clients told to load everything anew", true, func(st live.Stats) int64 { return st.Resyncs }},
+		{"noteworks.live.resyncs", "resync frames, which make clients reload everything", true, func(st live.Stats) int64 { return st.Resyncs }},
 		{"noteworks.live.events.repeated", "events that came again and were passed over", true, func(st live.Stats) int64 { return st.Repeated }},
 		{"noteworks.live.events.gaps", "times that events were found missing", true, func(st live.Stats) int64 { return st.Gaps }},
 		{"noteworks.live.ring.events", "events kept for returning clients", false, func(st live.Stats) int64 { return int64(st.RingEvents) }},

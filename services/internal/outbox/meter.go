@@ -37,7 +37,7 @@ func newMeter(tel *telemetry.Telemetry, stream string) *meter {
 	m.rebuilt, _ = meter.Int64Counter("outbox_stream_rebuilt", metric.WithDescription("Times the stream had lost messages and was filled again."))
 	leader, _ := meter.Int64ObservableGauge("relay_leader", metric.WithDescription("1 in the replica that relays."))
 	pending, _ := meter.Int64ObservableGauge("outbox_pending", metric.WithDescription("Events committed and not published, as far as counted."))
-	oldest, _ := meter.Float64ObservableGauge("outbox_oldest_unpublished_seconds", metric.WithDescription("Age of the oldest event that is not published; it grows while NATS is away."))
+	oldest, _ := meter.Float64ObservableGauge("outbox_oldest_unpublished_seconds", metric.WithDescription("Age of the oldest event that is not published; it grows while NATS is down."))
 	lane, _ := meter.Int64ObservableGauge("outbox_lane_pending", metric.WithDescription("Events of one lane committed and not published, as far as counted."))
 	lanes := laneAttributes(stream)
 	_, _ = meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {

@@ -217,7 +217,7 @@ type Comment struct {
 	// EditedAt Missing if nobody has changed the text.
 	EditedAt *time.Time `json:"editedAt,omitempty"`
 
-	// Guest Present and true if the author has no account, and wrote it by a public link. `author.id` is then the link's.
+	// Guest Present and true if the author is a visitor of a public link, without an account. `author.id` is then the link's.
 	Guest     *bool      `json:"guest,omitempty"`
 	Id        string     `json:"id"`
 	Reactions []Reaction `json:"reactions"`
@@ -390,7 +390,7 @@ type MergedNote struct {
 	Conflicts []Conflict `json:"conflicts"`
 	Note      Note       `json:"note"`
 
-	// Other Who has made the other edits since `version`, if that is one person.
+	// Other The author of the other edits since `version`, if that is one person.
 	Other *externalRef0.Who `json:"other,omitempty"`
 }
 
@@ -405,10 +405,10 @@ type Move struct {
 
 // MovePreview defines model for MovePreview.
 type MovePreview struct {
-	// Gain Who would get a role in the note, or a higher one.
+	// Gain The people and groups that would get a role in the note, or a higher one.
 	Gain []RoleChange `json:"gain"`
 
-	// Lose Who would lose theirs, or have a lower one.
+	// Lose Those that would lose their role, or have a lower one.
 	Lose []RoleChange `json:"lose"`
 
 	// Owner A person as others see them.
@@ -605,7 +605,7 @@ type Notification struct {
 	// Excerpt The beginning of the comment, in Markdown.
 	Excerpt string `json:"excerpt"`
 
-	// Guest Present and true if the actor has no account, and commented by a public link.
+	// Guest Present and true if the actor is a visitor of a public link, without an account.
 	Guest *bool  `json:"guest,omitempty"`
 	Id    string `json:"id"`
 
@@ -1314,7 +1314,7 @@ type ServerInterface interface {
 	// RestoreRevision Make the note what it was at a version, as a new version (editor)
 	// (POST /api/v1/notes/{id}/revisions/{version}/restore)
 	RestoreRevision(c *gin.Context, id NoteId, version Version, params RestoreRevisionParams)
-	// ListShares Who can see the note besides its owner, also through the notes above
+	// ListShares List the people with access besides the owner, including inherited access
 	// (GET /api/v1/notes/{id}/shares)
 	ListShares(c *gin.Context, id NoteId, params ListSharesParams)
 	// UnshareNote Take a share away (owner, editor), or leave a note that was shared with oneself
@@ -6082,7 +6082,7 @@ type StrictServerInterface interface {
 	// RestoreRevision Make the note what it was at a version, as a new version (editor)
 	// (POST /api/v1/notes/{id}/revisions/{version}/restore)
 	RestoreRevision(ctx context.Context, request RestoreRevisionRequestObject) (RestoreRevisionResponseObject, error)
-	// ListShares Who can see the note besides its owner, also through the notes above
+	// ListShares List the people with access besides the owner, including inherited access
 	// (GET /api/v1/notes/{id}/shares)
 	ListShares(ctx context.Context, request ListSharesRequestObject) (ListSharesResponseObject, error)
 	// UnshareNote Take a share away (owner, editor), or leave a note that was shared with oneself

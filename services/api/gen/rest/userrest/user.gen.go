@@ -247,7 +247,7 @@ type Admission struct {
 	// PublicUrl The address for links that are passed on, if the installation has one.
 	PublicUrl *string `json:"publicUrl,omitempty"`
 
-	// SignUp Who can sign up: everybody, invited people, or nobody.
+	// SignUp The rule for signing up: everybody, invited people, or nobody.
 	SignUp SignUp `json:"signUp"`
 }
 
@@ -256,7 +256,7 @@ type AdmissionChoice struct {
 	// EmailDomains If not empty, addresses of these domains only, unless invited. In lower case.
 	EmailDomains *[]string `json:"emailDomains,omitempty"`
 
-	// SignUp Who can sign up: everybody, invited people, or nobody.
+	// SignUp The rule for signing up: everybody, invited people, or nobody.
 	SignUp SignUp `json:"signUp"`
 }
 
@@ -413,7 +413,7 @@ type AuditEntry struct {
 	// Action What was done, such as note.shared; docs/administer/audit.md lists all.
 	Action string `json:"action"`
 
-	// ActorId Who did it, or whose account it was, if that is known.
+	// ActorId The person who acted, or the account of a failed sign-in, if known.
 	ActorId   *string `json:"actorId,omitempty"`
 	ActorName *string `json:"actorName,omitempty"`
 
@@ -480,7 +480,7 @@ type Credentials struct {
 
 // EmailChange defines model for EmailChange.
 type EmailChange struct {
-	// CurrentPassword Who has none must have signed in within ten minutes.
+	// CurrentPassword A person without one must have signed in within ten minutes.
 	CurrentPassword *string `json:"currentPassword,omitempty"`
 	Email           string  `json:"email"`
 }
@@ -580,7 +580,7 @@ type GroupItem struct {
 	MemberCount int       `json:"memberCount"`
 	Name        string    `json:"name"`
 
-	// SelfJoined Who has added themselves in the last 30 days, also if they left again. Only in the list, for the group's members.
+	// SelfJoined The people who added themselves in the last 30 days, even if they left again. Only in the list, for the group's members.
 	SelfJoined *[]SelfJoin `json:"selfJoined,omitempty"`
 
 	// Source The group at the identity provider that this one follows, if any.
@@ -813,7 +813,7 @@ type LinkedComment struct {
 	Body      string    `json:"body"`
 	CreatedAt time.Time `json:"createdAt"`
 
-	// Guest The author has no account.
+	// Guest The author is a visitor without an account.
 	Guest bool   `json:"guest"`
 	Id    string `json:"id"`
 }
@@ -1013,7 +1013,7 @@ type SignInCheck struct {
 	Attempt *string `json:"attempt,omitempty"`
 }
 
-// SignUp Who can sign up: everybody, invited people, or nobody.
+// SignUp The rule for signing up: everybody, invited people, or nobody.
 type SignUp string
 
 // User defines model for User.
@@ -1108,7 +1108,7 @@ type Workspace struct {
 	// SendsPush Browsers can be told of new notifications by web push.
 	SendsPush *bool `json:"sendsPush,omitempty"`
 
-	// SignUp Who can sign up: everybody, invited people, or nobody.
+	// SignUp The rule for signing up: everybody, invited people, or nobody.
 	SignUp WorkspaceSignUp `json:"signUp"`
 	Slug   string          `json:"slug"`
 
@@ -1117,7 +1117,7 @@ type Workspace struct {
 	Title     string `json:"title"`
 }
 
-// WorkspaceSignUp Who can sign up: everybody, invited people, or nobody.
+// WorkspaceSignUp The rule for signing up: everybody, invited people, or nobody.
 type WorkspaceSignUp string
 
 // AuditAction defines model for AuditAction.
@@ -1331,7 +1331,7 @@ type HandOverWorkspaceJSONRequestBody = externalRef0.NewOwner
 
 // ServerInterface represents all server handlers.
 type ServerInterface interface {
-	// GetAdmission Who can join (owner, administrator)
+	// GetAdmission Get the rule for joining (owner, administrator)
 	// (GET /api/v1/admission)
 	GetAdmission(c *gin.Context)
 	// SetAdmission Choose who can join (owner, administrator), unless the installation has fixed it
@@ -1427,7 +1427,7 @@ type ServerInterface interface {
 	// OpenLink Read a note by its public link
 	// (POST /api/v1/links/open)
 	OpenLink(c *gin.Context)
-	// GetMe Who is signed in
+	// GetMe Get the signed-in person
 	// (GET /api/v1/me)
 	GetMe(c *gin.Context)
 	// UpdateMe Change one's name, password or e-mails
@@ -5684,7 +5684,7 @@ func (response HandOverWorkspacedefaultApplicationProblemPlusJSONResponse) Visit
 
 // StrictServerInterface represents all server handlers.
 type StrictServerInterface interface {
-	// GetAdmission Who can join (owner, administrator)
+	// GetAdmission Get the rule for joining (owner, administrator)
 	// (GET /api/v1/admission)
 	GetAdmission(ctx context.Context, request GetAdmissionRequestObject) (GetAdmissionResponseObject, error)
 	// SetAdmission Choose who can join (owner, administrator), unless the installation has fixed it
@@ -5780,7 +5780,7 @@ type StrictServerInterface interface {
 	// OpenLink Read a note by its public link
 	// (POST /api/v1/links/open)
 	OpenLink(ctx context.Context, request OpenLinkRequestObject) (OpenLinkResponseObject, error)
-	// GetMe Who is signed in
+	// GetMe Get the signed-in person
 	// (GET /api/v1/me)
 	GetMe(ctx context.Context, request GetMeRequestObject) (GetMeResponseObject, error)
 	// UpdateMe Change one's name, password or e-mails

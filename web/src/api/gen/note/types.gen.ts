@@ -143,11 +143,11 @@ export type Move = {
 
 export type MovePreview = {
     /**
-     * Who would get a role in the note, or a higher one.
+     * The people and groups that would get a role in the note, or a higher one.
      */
     gain: Array<RoleChange>;
     /**
-     * Who would lose theirs, or have a lower one.
+     * Those that would lose their role, or have a lower one.
      */
     lose: Array<RoleChange>;
     owner: Who;
@@ -477,7 +477,7 @@ export type Notification = {
     excerpt: string;
     actor: Who;
     /**
-     * Present and true if the actor has no account, and commented by a public link.
+     * Present and true if the actor is a visitor of a public link, without an account.
      */
     guest?: boolean;
     createdAt: string;
@@ -563,7 +563,7 @@ export type MergedNote = {
     note: Note;
     conflicts: Array<Conflict>;
     /**
-     * Who has made the other edits since `version`, if that is one person.
+     * The author of the other edits since `version`, if that is one person.
      */
     other?: Who;
 };
@@ -672,7 +672,7 @@ export type Comment = {
     id: string;
     author: Who;
     /**
-     * Present and true if the author has no account, and wrote it by a public link. `author.id` is then the link's.
+     * Present and true if the author is a visitor of a public link, without an account. `author.id` is then the link's.
      */
     guest?: boolean;
     /**

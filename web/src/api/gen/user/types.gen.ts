@@ -9,7 +9,7 @@ export type Workspace = {
     slug: string;
     title: string;
     /**
-     * Who can sign up: everybody, invited people, or nobody.
+     * The rule for signing up: everybody, invited people, or nobody.
      */
     signUp: 'open' | 'invitation' | 'closed';
     /**
@@ -457,7 +457,7 @@ export type ProfileChange = {
 export type EmailChange = {
     email: string;
     /**
-     * Who has none must have signed in within ten minutes.
+     * A person without one must have signed in within ten minutes.
      */
     currentPassword?: string;
 };
@@ -500,7 +500,7 @@ export type UserList = {
 };
 
 /**
- * Who can sign up: everybody, invited people, or nobody.
+ * The rule for signing up: everybody, invited people, or nobody.
  */
 export type SignUp = 'open' | 'invitation' | 'closed';
 
@@ -598,7 +598,7 @@ export type GroupItem = {
     name: string;
     memberCount: number;
     /**
-     * Who has added themselves in the last 30 days, also if they left again. Only in the list, for the group's members.
+     * The people who added themselves in the last 30 days, even if they left again. Only in the list, for the group's members.
      */
     selfJoined?: Array<SelfJoin>;
     /**
@@ -776,7 +776,7 @@ export type LinkedComment = {
      */
     author: string;
     /**
-     * The author has no account.
+     * The author is a visitor without an account.
      */
     guest: boolean;
     /**
@@ -866,7 +866,7 @@ export type AuditEntry = {
      */
     action: string;
     /**
-     * Who did it, or whose account it was, if that is known.
+     * The person who acted, or the account of a failed sign-in, if known.
      */
     actorId?: string;
     actorName?: string;
