@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-//go:embed operate/workspaces.md
-var workspaces string
+//go:embed reference/conditions.md
+var conditions string
 
 // Advice returns what a reason of a NoteWorkspace's condition means and what to do, as plain text;
 // "" for an unknown reason.
 func Advice(reason string) string {
-	_, table, _ := strings.Cut(workspaces, "\n## Conditions\n")
+	_, table, _ := strings.Cut(conditions, "\n## Reasons\n")
 	for line := range strings.Lines(table) {
 		if cells := strings.Split(line, "|"); len(cells) > 3 && strings.Contains(cells[1], "`"+reason+"`") {
 			text := regexp.MustCompile(`\[(.*?)\]\(.*?\)`).ReplaceAllString(cells[len(cells)-2], "$1")

@@ -44,8 +44,8 @@ postgres:
   mode: cloudnativepg
   topologySpread: {nodes: DoNotSchedule}
   settings:
-    # 16 for each pod of user and note, one for its relay and two for its jobs: at most
-    # (6+1+10+1) * 19, and some for the operator.
+    # 16 for each pod of user and note, one for its relay, two for its jobs and one probe: at most
+    # (6+1+10+1) * 20, and some for the operator.
     max_connections: "380"
     shared_buffers: 512MB
   persistence: {size: 50Gi}

@@ -312,7 +312,7 @@ func TestOfTwoReplicasOneWorksAndTheOtherFollowsAtOnce(t *testing.T) {
 
 func TestEveryReasonStandsInTheGuide(t *testing.T) {
 	t.Parallel()
-	guide, err := os.ReadFile("../../docs/operate/workspaces.md")
+	guide, err := os.ReadFile("../../docs/reference/conditions.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -332,6 +332,6 @@ func TestEveryReasonStandsInTheGuide(t *testing.T) {
 		}
 	}
 	if len(missing) > 0 {
-		t.Errorf("docs/operate/workspaces.md does not explain the reasons %v", missing)
+		t.Errorf("docs/reference/conditions.md does not explain the reasons %v", missing)
 	}
 }

@@ -106,7 +106,7 @@ func TestTheTraceOfASharedNoteHasTheSpansThatTheManualExplains(t *testing.T) {
 	w.must(err)
 	share := w.click(ann, http.MethodPut, "/api/v1/notes/"+n.ID+"/shares/"+bob.User().ID, map[string]string{"role": "editor"}, nil)
 
-	manual, err := os.ReadFile("../../docs/operate/operations.md")
+	manual, err := os.ReadFile("../../docs/operate/tracing.md")
 	w.must(err)
 	lines := regexp.MustCompile(`(?m)^( *)((?:gateway|note|user):(?: \S+)+)`).FindAllStringSubmatch(string(manual), -1)
 	if len(lines) == 0 {

@@ -78,13 +78,13 @@ type recovery struct{ keys, save, restore string }
 // guide returns one of the guide's ways to recover. Its commands install the chart as the tests do.
 func guide(t *testing.T, root, way string) recovery {
 	t.Helper()
-	guide, err := os.ReadFile(filepath.Join(root, "docs/operate/operations.md"))
+	guide, err := os.ReadFile(filepath.Join(root, "docs/operate/backup.md"))
 	must(t, err)
-	_, section, _ := strings.Cut(string(guide), "\n### Recover from the loss of a cluster\n")
+	_, section, _ := strings.Cut(string(guide), "\n## Recover from the loss of a cluster\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	general, _, _ := strings.Cut(section, "\n### ")
+	_, section, _ = strings.Cut(section, "\n### "+way+"\n")
 	section, _, _ = strings.Cut(section, "\n### ")
-	general, _, _ := strings.Cut(section, "\n#### ")
-	_, section, _ = strings.Cut(section, "\n#### "+way+"\n")
-	section, _, _ = strings.Cut(section, "\n#### ")
 	section = strings.ReplaceAll(section, "charts/noteworks ", packed("noteworks")+" "+strings.Join(values(), " ")+" ")
 	before, after, found := strings.Cut(section, "n the new cluster, ")
 	if !found {

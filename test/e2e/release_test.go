@@ -38,7 +38,7 @@ helm install noteworks-operator %[1]s/noteworks-operator --wait --values %[1]s/n
 	gil, _, _ := m.mainJob(t, dedicated)
 	typing := p.shifts(t, 3)
 
-	p.shell(t, t.TempDir(), documented(t, p.root, "docs/operate/operations.md", "Upgrade"))
+	p.shell(t, t.TempDir(), documented(t, p.root, "docs/operate/upgrade.md", "On Kubernetes"))
 
 	p.requireRolledOut(t, "user", "note", "gateway", "operator")
 	for _, chart := range []string{"user", "note", "gateway", operatorRelease} {

@@ -10,17 +10,17 @@ import (
 // document contains the table of results between two markers.
 const (
 	document   = "docs/reference/reliability-and-security.md"
-	tableBegin = "<!-- faults -->\n| fault | longest pause | recovered after | measured |\n| --- | ---: | ---: | --- |\n"
+	tableBegin = "<!-- faults -->\n| fault | longest pause | recovered after |\n| --- | ---: | ---: |\n"
 	tableEnd   = "<!-- /faults -->"
 )
 
 // writeDocs replaces the rows of the tested faults and keeps the others.
-func writeDocs(results []result, at time.Time) error {
+func writeDocs(results []result) error {
 	text, err := os.ReadFile(document)
 	if err != nil {
 		return err
 	}
-	changed, err := withResults(string(text), results, at)
+	changed, err := withResults(string(text), results)
 	if err != nil {
 		return err
 	}
@@ -28,7 +28,7 @@ func writeDocs(results []result, at time.Time) error {
 }
 
 // withResults returns text with the results in its table. New faults are added at the end.
-func withResults(text string, results []result, at time.Time) (string, error) {
+func withResults(text string, results []result) (string, error) {
 	before, rest, begins := strings.Cut(text, tableBegin)
 	table, after, ends := strings.Cut(rest, tableEnd)
 	if !begins || !ends {
@@ -36,7 +36,7 @@ func withResults(text string, results []result, at time.Time) (string, error) {
 	}
 	rows := strings.SplitAfter(strings.TrimSuffix(table, "\n"), "\n")
 	for _, r := range results {
-		row, replaced := markdownRow(r, at), false
+		row, replaced := markdownRow(r), false
 		for i := range rows {
 			if strings.HasPrefix(rows[i], "| "+r.scenario.name+" |") {
 				rows[i], replaced = row, true
@@ -53,7 +53,7 @@ func withResults(text string, results []result, at time.Time) (string, error) {
 }
 
 // markdownRow returns a table row, with failures in bold. The terminal has the details.
-func markdownRow(r result, at time.Time) string {
+func markdownRow(r result) string {
 	pause := "–" // not measured
 	if r.pause > 0 {
 		pause = r.pause.Round(10 * time.Millisecond).String()
@@ -62,5 +62,5 @@ func markdownRow(r result, at time.Time) string {
 	for _, failure := range append(r.found.Findings, r.failed...) {
 		recovered += "; **" + strings.NewReplacer("\n", " ", "|", "/").Replace(failure) + "**"
 	}
-	return fmt.Sprintf("| %s | %s | %s | %s |", r.scenario.name, pause, recovered, at.Format(time.DateOnly))
+	return fmt.Sprintf("| %s | %s | %s |", r.scenario.name, pause, recovered)
 }

@@ -11,15 +11,15 @@ import (
 
 func TestResultsReplaceTheirRowsInTheDocument(t *testing.T) {
 	t.Parallel()
-	const text = "before\n" + tableBegin + "| NATS down | 1s | 1s | 2026-01-01 |\n| a stream deleted | 2s | 2s | 2026-01-01 |\n" + tableEnd + "\nafter"
+	const text = "before\n" + tableBegin + "| NATS down | 1s | 1s |\n| a stream deleted | 2s | 2s |\n" + tableEnd + "\nafter"
 	got, err := withResults(text, []result{
 		{scenario: scenario{name: "NATS down"}, pause: 216 * time.Millisecond, held: []string{"5 kills"}, steady: 1234 * time.Millisecond},
 		{scenario: scenario{name: "a new fault"}, found: history.Verdict{Findings: []string{"lost a|b"}}},
-	}, time.Date(2027, 1, 2, 0, 0, 0, 0, time.UTC))
+	})
 	const want = "before\n" + tableBegin +
-		"| NATS down | 220ms | 1.23s | 2027-01-02 |\n" +
-		"| a stream deleted | 2s | 2s | 2026-01-01 |\n" +
-		"| a new fault | – | 0s; **lost a/b** | 2027-01-02 |\n" + tableEnd + "\nafter"
+		"| NATS down | 220ms | 1.23s |\n" +
+		"| a stream deleted | 2s | 2s |\n" +
+		"| a new fault | – | 0s; **lost a/b** |\n" + tableEnd + "\nafter"
 	if err != nil || got != want {
 		t.Errorf("%v\n%s", err, got)
 	}
@@ -31,7 +31,7 @@ func TestTheDocumentHasARowForEveryFault(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := withResults(string(text), nil, time.Time{}); err != nil {
+	if _, err := withResults(string(text), nil); err != nil {
 		t.Error(err)
 	}
 	for _, s := range scenarios("jaeger") {

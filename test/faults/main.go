@@ -115,7 +115,7 @@ func run(ctx context.Context, o options, out io.Writer) error {
 	}
 	_, _ = fmt.Fprintf(out, "seed %d · %d faults, %d failed · %v\n", o.seed, len(results), bad, time.Since(began).Round(time.Second))
 	if o.docs && err == nil {
-		err = writeDocs(results, began)
+		err = writeDocs(results)
 	}
 	if err == nil && bad > 0 {
 		err = errors.New("at least one fault failed")

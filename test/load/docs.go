@@ -19,7 +19,7 @@ func write(path string, results map[string]*measure.Result, began time.Time) err
 	}
 	doc := string(text)
 	if len(results) > 1 {
-		said := fmt.Sprintf("Unless they say otherwise, the figures are from one run of %.0f minutes. %s", time.Since(began).Minutes(), machine())
+		said := fmt.Sprintf("Unless noted otherwise, the figures are from one run of %.0f minutes. %s", time.Since(began).Minutes(), machine())
 		if doc, err = report.Between(doc, "machine", report.Wrapped(said)); err != nil {
 			return err
 		}

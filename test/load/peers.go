@@ -6,38 +6,32 @@ import (
 	"strings"
 
 	"noteworks.dev/test/load/measure"
-	"noteworks.dev/test/local"
 )
-
-// firstRelease has the program of the first release. `make bench-peers` builds it.
-const firstRelease = "dist/first-release"
 
 // midway is when a server is killed, in seconds: between two saves of Hocuspocus, which are ten apart while people type.
 const midway = 14
 
-// peers does the same to Noteworks, to two other engines and to the first release, one after the other.
+// peers does the same to Noteworks and to two other engines, one after the other.
 func peers(ctx context.Context, s *suite) (*measure.Result, error) {
-	ours, first := s.noteworks("Noteworks", s.program), s.noteworks("`feb2916`", local.At("./noteworks").In(firstRelease))
-	typing := []engine{ours, s.peer("ShareDB", "sharedb"), s.peer("Hocuspocus", "hocuspocus")}
-	r := &measure.Result{Title: "The same letters in three engines", Text: machine()}
-	for _, e := range append(typing, first) {
+	ours := s.noteworks()
+	engines := []engine{ours, s.peer("ShareDB", "sharedb"), s.peer("Hocuspocus", "hocuspocus")}
+	r := &measure.Result{Title: "The same keystrokes in three engines", Text: machine()}
+	for _, e := range engines {
 		r.Columns = append(r.Columns, measure.Column{Key: e.title, Title: e.title, Format: "%.1f"})
 	}
-	typed := []string{"p95", "p95 (ms)", "cpu", "CPU of a letter (ms)", "mb", "memory (MB)"}
+	typed := []string{"p95", "p95 (ms)", "cpu", "CPU per keystroke (ms)", "mb", "memory (MB)"}
 	for _, step := range []struct {
-		label   string
-		engines []engine
-		tasks   []task
-		values  []string // keys and their labels, in turns
+		label  string
+		tasks  []task
+		values []string // keys and their labels, in turns
 	}{
-		{"20 people in pairs", typing, []task{{"what": "type", "notes": 10, "each": 2}}, typed},
-		{"200 people in pairs", typing, []task{{"what": "type", "notes": 100, "each": 2}}, typed},
-		{"20 people in one note", typing, []task{{"what": "type", "notes": 1, "each": 20}}, typed},
-		{"at rest", typing, []task{{"what": "rest"}}, []string{"core", "% of a core", "mb", "memory (MB)"}},
-		{"`kill -9`", typing, []task{{"what": "crash", "notes": 10, "each": 2, "seconds": midway}, {"what": "count"}}, []string{"seen", "letters that others had seen", "lost", "of these, lost"}},
-		{"500 `PATCH` a second", []engine{ours, first}, []task{{"what": "replace", "notes": 100}}, []string{"p50", "median (ms)"}},
+		{"20 people in pairs", []task{{"what": "type", "notes": 10, "each": 2}}, typed},
+		{"200 people in pairs", []task{{"what": "type", "notes": 100, "each": 2}}, typed},
+		{"20 people in one note", []task{{"what": "type", "notes": 1, "each": 20}}, typed},
+		{"at rest", []task{{"what": "rest"}}, []string{"core", "% of a core", "mb", "memory (MB)"}},
+		{"`kill -9`", []task{{"what": "crash", "notes": 10, "each": 2, "seconds": midway}, {"what": "count"}}, []string{"seen", "keystrokes that others had seen", "lost", "of these, lost"}},
 	} {
-		for _, e := range step.engines {
+		for _, e := range engines {
 			if !strings.Contains(step.label+" "+e.title, s.only) {
 				continue
 			}
@@ -50,7 +44,7 @@ func peers(ctx context.Context, s *suite) (*measure.Result, error) {
 				put(r, step.label+": "+step.values[i+1], map[string]float64{e.title: got[step.values[i]]})
 			}
 			if e.title == ours.title && got["lost"] > 0 {
-				return r, fmt.Errorf("%.0f letters were lost", got["lost"])
+				return r, fmt.Errorf("%.0f keystrokes were lost", got["lost"])
 			}
 		}
 	}

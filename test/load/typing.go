@@ -23,11 +23,11 @@ func typing(ctx context.Context, s *suite) (*measure.Result, error) {
 	}
 	defer w.Close()
 	r := &measure.Result{
-		Title: fmt.Sprintf("People who type %d letters a second each (ms to another person's screen)", lettersPerSecond),
-		Text:  "Letters typed during a request are sent together in the next one.",
+		Title: fmt.Sprintf("People who type at %d keystrokes a second each (ms to another person's screen)", lettersPerSecond),
+		Text:  "Keystrokes typed during a request are sent together in the next one.",
 		Columns: []measure.Column{
 			{Key: "p50", Title: "p50", Format: "%.1f"}, {Key: "p95", Title: "p95", Format: "%.1f"}, {Key: "p99", Title: "p99", Format: "%.1f"},
-			{Key: "cpu", Title: "CPU of a letter (µs)", Format: "%.0f"},
+			{Key: "cpu", Title: "CPU per keystroke (µs)", Format: "%.0f"},
 		},
 	}
 	for _, step := range []struct {

@@ -58,7 +58,7 @@ func collect(t *testing.T, all map[string]rulefmt.Rule, objects []map[string]any
 
 func TestAlertsUseExistingMetricsAndAreDocumented(t *testing.T) {
 	t.Parallel()
-	runbook, err := os.ReadFile("../../docs/operate/operations.md")
+	runbook, err := os.ReadFile("../../docs/operate/alerts.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,14 +84,14 @@ func TestAlertsUseExistingMetricsAndAreDocumented(t *testing.T) {
 			}
 		}
 		anchor := strings.ToLower(name)
-		if !strings.HasSuffix(rule.Annotations["runbook_url"], "/docs/operate/operations.md#"+anchor) {
+		if !strings.HasSuffix(rule.Annotations["runbook_url"], "/docs/operate/alerts.md#"+anchor) {
 			t.Errorf("%s: its runbook is %s", name, rule.Annotations["runbook_url"])
 		}
 		if !regexp.MustCompile(`(?m)^\| <a id="` + anchor + `"></a>(\*\*!\*\* )?` + name + ` \|`).Match(runbook) {
-			t.Errorf("%s: docs/operate/operations.md has no entry", name)
+			t.Errorf("%s: docs/operate/alerts.md has no entry", name)
 		}
 		if critical := strings.Contains(string(runbook), "**!** "+name+" |"); critical != (rule.Labels["severity"] == "critical") {
-			t.Errorf("%s: its severity is %s, which docs/operate/operations.md does not say", name, rule.Labels["severity"])
+			t.Errorf("%s: its severity is %s, which docs/operate/alerts.md does not say", name, rule.Labels["severity"])
 		}
 		if !strings.Contains(played.String(), `"`+name+`"`) {
 			t.Errorf("%s: no fault test causes it", name)
@@ -102,7 +102,7 @@ func TestAlertsUseExistingMetricsAndAreDocumented(t *testing.T) {
 	}
 	for _, heading := range regexp.MustCompile(`(?m)^\| <a id="\w+"></a>(?:\*\*!\*\* )?(Noteworks\w+) \|`).FindAllStringSubmatch(string(runbook), -1) {
 		if _, ok := all[heading[1]]; !ok {
-			t.Errorf("docs/operate/operations.md explains %s, which does not exist", heading[1])
+			t.Errorf("docs/operate/alerts.md explains %s, which does not exist", heading[1])
 		}
 	}
 }

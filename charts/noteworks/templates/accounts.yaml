@@ -1,5 +1,5 @@
 {{- /* No pod has these accounts. `kubectl noteworks` calls the services with their tokens, so the right
-to create one is the right to use its commands (docs/operate/operations.md). */}}
+to create one is the right to use its commands (docs/operate/plugin.md). */}}
 {{- range list "oncall" "backup" }}
 ---
 apiVersion: v1

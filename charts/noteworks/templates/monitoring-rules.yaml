@@ -1,7 +1,7 @@
 {{- if .Values.global.monitoring.prometheusRules }}
 {{- $this := printf "namespace=%q,stack=%q" .Release.Namespace .Release.Name }}
-{{- $runbook := printf "%s/docs/operate/operations.md#" .Chart.Home }}
-# docs/operate/operations.md explains each alert and what to do; docs/reference/metrics.md lists the metrics.
+{{- $runbook := printf "%s/docs/operate/alerts.md#" .Chart.Home }}
+# docs/operate/alerts.md explains each alert and what to do; docs/reference/metrics.md lists the metrics.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

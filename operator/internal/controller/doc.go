@@ -1,5 +1,5 @@
-// Package controller reconciles NoteWorkspaces in the steps observe, stack, register, fill, route,
-// backup and status, one file each. Deletion is in remove.go.
+// Package controller reconciles NoteWorkspaces in steps, which reconcile.go lists in their order.
+// Deletion is in remove.go.
 //
 // It guarantees:
 //   - It writes nothing if nothing changed.

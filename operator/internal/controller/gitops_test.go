@@ -46,12 +46,12 @@ func TestDeploymentToolsWaitForANewOrChangedWorkspace(t *testing.T) {
 	w.judged(ws, "when it is suspended", judgement{status.InProgressStatus, status.CurrentStatus, "Suspended"})
 }
 
-// The table of reasons in docs/operate/workspaces.md says which of them are Reconciling and Stalled.
+// The table of reasons in docs/reference/conditions.md says which of them are Reconciling and Stalled.
 func TestDeploymentToolsGiveUpOnlyForTheDocumentedReasons(t *testing.T) {
 	t.Parallel()
 	done, underWay, failed := judgements()
 	w := startWorld(t, "none")
-	text, err := os.ReadFile("../../../docs/operate/workspaces.md")
+	text, err := os.ReadFile("../../../docs/reference/conditions.md")
 	w.must(err)
 	rows := regexp.MustCompile("(?m)^\\| `(\\w+)` \\| (Reconciling|Stalled) \\|").FindAllStringSubmatch(string(text), -1)
 	if !slices.ContainsFunc(rows, func(row []string) bool { return row[1] == controller.ReasonSlugTaken }) {

@@ -2,7 +2,7 @@ package controller
 
 import "noteworks.dev/operator/internal/stack"
 
-// Reasons of conditions. docs/operate/workspaces.md explains what to do about each.
+// Reasons of conditions. docs/reference/conditions.md explains what to do about each.
 const (
 	// Ready: people can use the workspace.
 	ReasonReady = "Ready"

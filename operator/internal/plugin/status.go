@@ -143,7 +143,7 @@ func workspaceProblems(ws *v1alpha1.NoteWorkspace, known []problem) (found []pro
 			continue
 		}
 		what, todo, _ := strings.Cut(c.Message, outage.BeforeToDo)
-		found = append(found, problem{subject, c.Reason + ": " + what, cmp.Or(todo, docs.Advice(c.Reason), "See Conditions in docs/operate/workspaces.md.")})
+		found = append(found, problem{subject, c.Reason + ": " + what, cmp.Or(todo, docs.Advice(c.Reason), "See docs/reference/conditions.md.")})
 	}
 	return found
 }

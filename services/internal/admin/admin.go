@@ -96,7 +96,7 @@ func (s service) explain(err error) error {
 	case err == nil:
 		return nil
 	case !connected, errors.Is(err, event.ErrDisconnected), errors.Is(err, context.DeadlineExceeded):
-		return errs.Unavailable("nats-away", "%s cannot reach NATS, which stores this data. See NoteworksWithoutNATS in docs/operate/operations.md.", s.Outbox.Source()).WithCause(err)
+		return errs.Unavailable("nats-away", "%s cannot reach NATS, which stores this data. See NoteworksWithoutNATS in docs/operate/alerts.md.", s.Outbox.Source()).WithCause(err)
 	case errors.Is(err, event.ErrNoDeadLetter):
 		return errs.NotFound("no-such-dead-letter", "%s has no dead letter of this number. It was replayed or discarded, or is another service's.", s.Outbox.Source()).WithCause(err)
 	case errors.Is(err, event.ErrNoStream):

@@ -68,7 +68,7 @@ func (s service) RebuildStream(ctx context.Context, req *connect.Request[adminv1
 	}
 	removed, err := s.Outbox.Rebuild(ctx)
 	if errors.Is(err, outbox.ErrNoRelay) {
-		return nil, errs.Unavailable("no-relay", "No replica of %s ran the command in time; it may still run. See NoteworksOutboxWithoutRelay in docs/operate/operations.md.", s.Outbox.Source()).WithCause(err)
+		return nil, errs.Unavailable("no-relay", "No replica of %s ran the command in time; it may still run. See NoteworksOutboxWithoutRelay in docs/operate/alerts.md.", s.Outbox.Source()).WithCause(err)
 	}
 	if err != nil {
 		return nil, s.explain(err)

@@ -94,7 +94,7 @@ rpc:
     # The operator's account, as namespace/name. Default: nobody may back up workspaces on a schedule.
     operator: ""
     # An account for on-call commands and backups, as namespace/name. Default: only those of
-    # `kubectl noteworks` (docs/operate/operations.md).
+    # `kubectl noteworks` (docs/operate/plugin.md).
     admin: ""
 
 # The user service provides the directory of people and the keys that verify access tokens.

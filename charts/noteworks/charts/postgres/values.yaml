@@ -64,8 +64,8 @@ services:
 
 # Settings of the server, such as work_mem: 8MB.
 settings:
-  # DATABASE_MAX_CONNS (16), one for the relay and two for jobs, for each pod of user and note. During
-  # an upgrade each has one more pod.
+  # DATABASE_MAX_CONNS (16), one for the relay, two for jobs and one probe, for each pod of user and
+  # note. During an upgrade each has one more pod.
   max_connections: "150"
   shared_buffers: 64MB
 

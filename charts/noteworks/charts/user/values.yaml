@@ -158,7 +158,7 @@ rpc:
     # The operator's account, as namespace/name. Default: nobody may administer workspaces.
     operator: ""
     # An account for on-call commands and backups, as namespace/name. Default: only those of
-    # `kubectl noteworks` (docs/operate/operations.md).
+    # `kubectl noteworks` (docs/operate/plugin.md).
     admin: ""
 
 # The note service provides the workspaces' usage.
