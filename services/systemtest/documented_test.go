@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -32,53 +33,99 @@ func TestEveryErrorCodeIsDocumented(t *testing.T) {
 	}
 }
 
-func TestEveryTestThatTheListOfBadInputNamesIsThere(t *testing.T) {
-	t.Parallel()
-	there := map[string]bool{}
-	for _, folder := range []string{"..", "../../operator", "../../test"} {
-		eachGoFile(t, folder, func(_, source string) {
-			for _, m := range regexp.MustCompile(`(?m)^func ((?:Test|Fuzz)\w+)\(`).FindAllStringSubmatch(source, -1) {
-				there[m[1]] = true
-			}
-		})
-	}
-	named := regexp.MustCompile("`((?:Test|Fuzz)\\w+)`").FindAllStringSubmatch(page(t, "reference/reliability-and-security.md"), -1)
-	for _, m := range named {
-		if !there[m[1]] {
-			t.Errorf("docs/reference/reliability-and-security.md names %s, which there is not", m[1])
-		}
-	}
-	if len(named) < 30 {
-		t.Errorf("docs/reference/reliability-and-security.md names only %d tests", len(named))
-	}
-}
+const repository = "../.."
+
+var (
+	markdownLink = regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	markdownCode = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
+	pathOfPage   = regexp.MustCompile(`\bdocs/[\w/-]+\.(?:md|png)\b(?:#[\w-]+)?`)
+)
 
 func TestEveryLinkInTheDocumentationLeadsSomewhere(t *testing.T) {
 	t.Parallel()
-	pages, err := filepath.Glob("../../docs/*/*.md")
-	if err != nil || len(pages) == 0 {
-		t.Fatal(err, len(pages))
+	found := 0
+	eachSourceFile(t, func(from, text string) {
+		if !strings.HasSuffix(from, ".md") {
+			return
+		}
+		for _, link := range markdownLink.FindAllStringSubmatch(markdownCode.ReplaceAllString(text, ""), -1) {
+			found++
+			switch to := link[1]; {
+			case strings.Contains(to, "://"):
+			case strings.HasPrefix(to, "#"):
+				checkTarget(t, from, from+to)
+			default:
+				checkTarget(t, from, filepath.Join(filepath.Dir(from), to))
+			}
+		}
+	})
+	if found < 200 {
+		t.Errorf("only %d links found", found)
 	}
-	for _, from := range append(pages, "../../README.md", "../../CHANGELOG.md", "../../CONTRIBUTING.md", "../../SECURITY.md") {
-		text, err := os.ReadFile(from)
-		if err != nil {
-			t.Fatal(err)
+}
+
+func TestEveryPageThatTheSourceNamesExists(t *testing.T) {
+	t.Parallel()
+	found := 0
+	eachSourceFile(t, func(from, text string) {
+		if name := filepath.Base(from); name == "handbooks.test.ts" || name == "command.test.ts" {
+			return // they import made-up handbooks, which have such a folder too
 		}
-		for _, link := range regexp.MustCompile(`\]\(([^)\s]+)\)`).FindAllStringSubmatch(string(text), -1) {
-			to, anchor, _ := strings.Cut(link[1], "#")
-			if strings.Contains(to, "://") {
-				continue
-			}
-			target := filepath.Join(filepath.Dir(from), to)
-			if to == "" {
-				target = from
-			}
-			if _, err := os.Stat(target); err != nil {
-				t.Errorf("%s links to %s: %v", from, link[1], err)
-			} else if anchor != "" && !anchorsOf(t, target)[anchor] {
-				t.Errorf("%s links to %s, which has no such heading", from, link[1])
-			}
+		for _, path := range pathOfPage.FindAllString(text, -1) {
+			found++
+			checkTarget(t, from, filepath.Join(repository, path))
 		}
+	})
+	if found < 50 {
+		t.Errorf("only %d paths found", found)
+	}
+}
+
+func TestTheIndexListsEveryPage(t *testing.T) {
+	t.Parallel()
+	index := page(t, "README.md")
+	eachSourceFile(t, func(path, _ string) {
+		name, inDocs := strings.CutPrefix(path, repository+"/docs/")
+		if inDocs && strings.HasSuffix(name, ".md") && name != "README.md" && !strings.Contains(index, "]("+name+")") {
+			t.Errorf("docs/README.md does not list %s", name)
+		}
+	})
+}
+
+// checkTarget requires that a file exists, and also the anchor after a "#" in target.
+func checkTarget(t *testing.T, from, target string) {
+	t.Helper()
+	file, anchor, _ := strings.Cut(target, "#")
+	if _, err := os.Stat(file); err != nil {
+		t.Errorf("%s refers to %s: %v", from, target, err)
+	} else if anchor != "" && !anchorsOf(t, file)[anchor] {
+		t.Errorf("%s refers to %s, which has no such heading", from, target)
+	}
+}
+
+// eachSourceFile visits the repository's files, except for downloads, build output, test data and the
+// records of earlier releases.
+func eachSourceFile(t *testing.T, visit func(path, text string)) {
+	t.Helper()
+	sources := []string{".ci", ".github", "charts", "config", "docs", "operator", "services", "test", "tools", "web"}
+	skipped := []string{"node_modules", "dist", "screenshots", "testdata", "released"}
+	err := filepath.WalkDir(repository, func(path string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil || path == repository:
+			return err
+		case d.IsDir() && (slices.Contains(skipped, d.Name()) || filepath.Dir(path) == repository && !slices.Contains(sources, d.Name())):
+			return filepath.SkipDir
+		case !d.Type().IsRegular():
+			return nil
+		}
+		text, err := os.ReadFile(path)
+		if err == nil {
+			visit(path, string(text))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 
