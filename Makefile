@@ -139,7 +139,7 @@ web/dist/index.html: $(WEB_MODULES) $(WEB_SOURCES)
 
 # In the order in which mistakes are cheapest to hear of. One after the other: each of them uses all processors.
 .PHONY: test
-test: need-go need-npm need-cc need-chromium ## What catches mistakes daily, on real servers: linters, Go and web tests, a few faults, the main stories in two browsers
+test: need-go need-npm need-cc need-chromium ## What catches mistakes daily, on real servers: linters, Go and web tests, a few faults, the main stories in Chromium
 	@rm -f '$(TIMES)' '$(TIMES)'.*
 	@tools/timed $(MAKE) test-generated
 	@tools/timed $(MAKE) lint
@@ -236,8 +236,8 @@ test-web: $(WEB_MODULES) ## Unit tests of the web app
 
 .PHONY: test-e2e
 test-e2e: $(if $(filter programs,$(or $(STORIES),programs)),.tools/mailpit/mailpit $(MCP_REMOTE))
-test-e2e: need-chromium ready .tools/nginx/nginx $(if $(filter browsers,$(or $(STORIES),browsers)),need-browsers) ## The main stories in two real browsers; writes screenshots: STORIES=looks, STORIES= for all
-	@$(say) 'web tests in two browsers'
+test-e2e: need-chromium ready .tools/nginx/nginx $(if $(filter browsers,$(or $(STORIES),browsers)),need-browsers) ## The main stories in Chromium; writes screenshots: STORIES=looks, STORIES= for all
+	@$(say) 'web tests in Chromium'
 	@$(with_browser) npm run --prefix web --silent e2e -- $(STORIES:%=e2e/%.test.ts)
 
 .PHONY: test-generated
@@ -362,6 +362,10 @@ generate-web: $(WEB_MODULES)
 .PHONY: metrics
 metrics: $(POSTGRES) ## Write docs/reference/metrics.md anew, from what the running programs expose
 	@UPDATE=1 go run ./services/internal/testing/pgtest/run go test -count=1 -run TestTheInventoryOfMetrics ./services/systemtest
+
+.PHONY: pictures-app
+pictures-app: need-chromium ready ## Write the pictures of the app in docs/pictures anew
+	@$(with_browser) KIND=pictures npm run --prefix web --silent e2e
 
 .PHONY: fmt
 fmt: $(TOOLS)/golangci-lint $(TOOLS)/buf ## Format Go and protobuf files

@@ -32,7 +32,7 @@ e2e-short: ## The short run on a cluster: the tutorial, in real browsers
 	@$(MAKE) e2e-tilt RUN=TestTiltTutorial
 
 .PHONY: pictures
-pictures: e2e-short ## Write the README's picture of a trace anew, from that run
+pictures: pictures-app e2e-short ## Write all pictures of the manual anew; that of a trace comes from the short run on a cluster
 	@cp web/screenshots/trace.png docs/pictures/trace.png
 
 ##@ A cluster on this machine
