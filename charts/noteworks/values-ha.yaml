@@ -1,6 +1,6 @@
 # High availability: several of each component. Requires three nodes, a metrics server, and the
 # CloudNativePG operator (or set postgres.enabled to false and use your own database:
-# docs/kubernetes.md).
+# docs/operate/kubernetes.md).
 #   helm install noteworks charts/noteworks -f charts/noteworks/values-ha.yaml --set global.baseDomain=notes.example.org
 global:
   tracing:
@@ -44,8 +44,8 @@ postgres:
   mode: cloudnativepg
   topologySpread: {nodes: DoNotSchedule}
   settings:
-    # 16 for each pod of user and note, one for its relay and two for its jobs: at most
-    # (6+1+10+1) * 19, and some for the operator.
+    # 16 for each pod of user and note, one for its relay, two for its jobs and one probe: at most
+    # (6+1+10+1) * 20, and some for the operator.
     max_connections: "380"
     shared_buffers: 512MB
   persistence: {size: 50Gi}

@@ -9,7 +9,7 @@ import (
 	"noteworks.dev/test/load/report"
 )
 
-const document = "docs/performance.md"
+const document = "docs/reference/performance.md"
 
 // write puts the results of one run, by their workloads, into the document at path.
 func write(path string, results map[string]*measure.Result, began time.Time) error {
@@ -19,7 +19,7 @@ func write(path string, results map[string]*measure.Result, began time.Time) err
 	}
 	doc := string(text)
 	if len(results) > 1 {
-		said := fmt.Sprintf("Unless they say otherwise, the figures are from one run of %.0f minutes. %s", time.Since(began).Minutes(), machine())
+		said := fmt.Sprintf("Unless noted otherwise, the figures are from one run of %.0f minutes. %s", time.Since(began).Minutes(), machine())
 		if doc, err = report.Between(doc, "machine", report.Wrapped(said)); err != nil {
 			return err
 		}
