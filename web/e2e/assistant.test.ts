@@ -45,7 +45,7 @@ it('an assistant edits and suggests while 20 people type, nothing is lost, and a
   await ann.writes(title, ['We launch on Monday in room 0.', ...lines, 'End'].join('\n'))
   const id = /\/n\/([0-9a-f-]{36})/.exec(ann.page.url())![1]!
 
-  await ann.page.goto('./settings')
+  await ann.page.goto('./settings/account/apps')
   const address = await ann.page.getByText(/\/mcp$/).locator('xpath=descendant-or-self::code').innerText()
   await ann.page.getByRole('button', { name: 'Create token' }).click()
   const dialog = ann.page.getByRole('dialog')

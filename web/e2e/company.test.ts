@@ -69,7 +69,7 @@ it('an administrator invites a guest, who sees one page and nobody else', async 
 
 it('a person leaves by SCIM in mid-sentence, and their successor owns the handbook', async () => {
   const [owner, ben, cleo] = await Promise.all([theOwner(), member(1, 'Ben'), member(0, 'Cleo')])
-  await owner.page.goto('/settings')
+  await owner.page.goto('/settings/workspace/provisioning')
   await owner.page.getByRole('button', { name: 'Create SCIM token' }).click()
   const headers = { Authorization: `Bearer ${await owner.page.getByRole('textbox', { name: 'SCIM token' }).inputValue()}` }
   await owner.closesDialog()

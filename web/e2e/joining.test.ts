@@ -76,7 +76,7 @@ it('the owner invites many at once, opens the door, is warned, and closes it by 
   await page.getByRole('alert').getByText('eve@: Enter a valid e-mail address.').waitFor()
   await owner.expectAccessibleInLightAndDark('many invitations')
 
-  await page.goto('/settings')
+  await page.goto('/settings/workspace')
   const warning = page.getByRole('complementary', { name: 'Who can join' })
   const save = page.getByRole('button', { name: 'Save who can join' })
   await page.getByRole('radio', { name: /^People at these domains/ }).check()

@@ -78,7 +78,7 @@ it.each(['', '/notes'])('an assistant connects by OAuth at "%s/mcp", works only 
   await client.listTools()
   expect(helper.kept.tokens.refresh_token).not.toBe(first.refresh_token)
 
-  await page.goto('./settings')
+  await page.goto('./settings/account/apps')
   await page.locator('[data-test=app]').scrollIntoViewIfNeeded()
   if (!path) await ann.expectAccessibleInLightAndDark('connected apps')
   await page.getByRole('button', { name: 'Disconnect Helper' }).click()

@@ -225,6 +225,7 @@ describe('a profile', () => {
     await ann.page.getByRole('button', { name: 'Save name' }).click()
     await ann.page.getByRole('button', { name: 'Your account: Anna Maria' }).waitFor()
     ann.mayComplain(/status of 4\d\d/)
+    await ann.page.getByRole('link', { name: 'Security' }).click()
     await ann.page.getByLabel('Current password').fill('wrong password')
     await ann.page.getByLabel('New password').fill('a brand new password')
     await ann.page.getByRole('button', { name: 'Change password' }).click()
@@ -242,7 +243,7 @@ describe('sessions', () => {
     const ann = await signedUp(0, 'Ann')
     const phone = await at(1, ann.account)
     await phone.signsIn()
-    await ann.page.goto('/settings')
+    await ann.page.goto('/settings/account/security')
     const entries = ann.page.locator('[data-test=session]')
     await eventually(async () => expect(await entries.count()).toBe(2))
     expect(await entries.filter({ hasText: 'This browser' }).count()).toBe(1)
@@ -257,7 +258,7 @@ describe('sessions', () => {
 describe('API tokens', () => {
   it('are created, shown once, used by a program, and ended', async () => {
     const ann = await signedUp(0, 'Ann')
-    await ann.page.goto('/settings')
+    await ann.page.goto('/settings#tokens')
     await ann.page.getByText('With an API token, a script can use Noteworks').waitFor()
     await ann.page.getByRole('button', { name: 'Create token' }).click()
     const dialog = ann.page.getByRole('dialog')

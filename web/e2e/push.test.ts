@@ -43,7 +43,7 @@ describe('a device', () => {
     const { page } = ben
     await subscribesAt(page)
     await page.context().grantPermissions(['notifications'])
-    await page.goto('/settings')
+    await page.goto('/settings/account/notifications')
     await page.getByRole('checkbox', { name: 'Tell me on this device' }).click()
     await eventually(async () => expect(await page.getByRole('checkbox', { name: 'Tell me on this device' }).isChecked()).toBe(true))
     await ben.expectAccessibleInLightAndDark('settings-push')
@@ -73,7 +73,7 @@ describe('a device', () => {
     const { page } = ben
     await subscribesAt(page)
     await page.context().grantPermissions(['notifications'])
-    await page.goto('/settings')
+    await page.goto('/settings/account/notifications')
     const subscribes = () => page.waitForResponse((answer) => answer.request().method() === 'PUT' && answer.url().endsWith('/me/push') && answer.ok())
     await Promise.all([subscribes(), page.getByRole('checkbox', { name: 'Tell me on this device' }).click()])
     await page.waitForFunction(() => localStorage.getItem('nw-push'))

@@ -45,7 +45,7 @@ it('someone joins by a link and the provider, sees a note through a group, and l
   await page.getByLabel('Address').fill(ben.email)
   await page.getByRole('button', { name: 'Continue' }).click()
   await page.getByText('No notes yet.').waitFor()
-  await page.goto('./settings')
+  await page.goto('./settings/account/security')
   await page.getByText('You sign in with Example.').waitFor()
   await page.goto('./')
 
@@ -112,7 +112,7 @@ it('the owner tests the provider and the mail server, and is told what to change
   const { page } = owner
   const result = page.locator('[data-test=check]')
   await owner.signsIn()
-  await page.goto('./settings')
+  await page.goto('./settings/workspace/connections')
   await page.getByRole('button', { name: 'Test sign-in' }).click()
   await page.getByLabel('Address').fill(ben.email)
   await page.getByRole('button', { name: 'Continue' }).click()

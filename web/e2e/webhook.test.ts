@@ -30,7 +30,7 @@ it('a webhook for one tree fails, says why, and is sent again', async () => {
   const { page } = ann
   await ann.signsIn()
   await ann.writes('Handbook', 'Be kind.')
-  await page.goto('/settings')
+  await page.goto('/settings/account/webhooks')
   await page.getByRole('button', { name: 'Add webhook' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('Address').fill(`http://127.0.0.1:${(receiver.address() as AddressInfo).port}/hook`)
@@ -49,7 +49,7 @@ it('a webhook for one tree fails, says why, and is sent again', async () => {
   await page.getByRole('button', { name: 'More about this note' }).click()
   await page.getByRole('menuitem', { name: 'Move to trash', exact: true }).click()
   await ann.row('Handbook').waitFor({ state: 'detached' })
-  await page.goto('/settings')
+  await page.goto('/settings/account/webhooks')
   await page.getByRole('button', { name: /^Log of/ }).click()
   await dialog.getByText('It answered 410. No further attempt.').waitFor()
   await ann.expectAccessibleInLightAndDark('log of a webhook')

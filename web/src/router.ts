@@ -16,7 +16,7 @@ const inside: RouteRecordRaw[] = [
   { path: 'n/:id', name: 'note', component: notes },
   { path: 'search', name: 'search', component: () => import('./features/search/SearchPage.vue') },
   { path: 'inbox', name: 'inbox', component: () => import('./features/inbox/InboxPage.vue') },
-  { path: 'settings', name: 'settings', component: () => import('./features/settings/SettingsPage.vue') },
+  { path: 'settings/:area(account|workspace)?/:section?', name: 'settings', component: () => import('./features/settings/SettingsPage.vue') },
   { path: 'move', name: 'moving', component: () => import('./features/import/ImportPage.vue') },
   { path: 'audit', name: 'audit', component: () => import('./features/audit/AuditPage.vue') },
   { path: 'people', name: 'members', component: () => import('./features/members/MembersPage.vue') },

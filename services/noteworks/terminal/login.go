@@ -65,7 +65,7 @@ func (s *session) connect() (*api, error) {
 	return newAPI(kept), nil
 }
 
-// workspaceAt also takes a host name alone, and the address of a note.
+// workspaceAt also takes a host name alone, and the address of a note or of the account settings.
 func workspaceAt(address string) (string, error) {
 	whole := address
 	if !strings.Contains(whole, "://") {
@@ -76,6 +76,7 @@ func workspaceAt(address string) (string, error) {
 		return "", command.Misused("%q should be the address of a workspace, such as https://notes.example.org", address)
 	}
 	path, _, _ := strings.Cut(u.EscapedPath(), "/n/")
+	path, _, _ = strings.Cut(path, "/settings/account/")
 	return u.Scheme + "://" + u.Host + strings.TrimSuffix(strings.TrimRight(path, "/"), "/settings"), nil
 }
 

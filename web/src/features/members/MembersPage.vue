@@ -80,7 +80,7 @@ async function run(action: Action, person: User) {
         {{ $t('members.intro', { workspace: workspace.data.value?.title ?? '' }) }}
         <template v-if="signUp === 'open'">{{ $t('members.invite') }} <a :href="signUpAt" class="text-accent underline underline-offset-2">{{ signUpAt }}</a></template>
         <template v-else-if="signUp === 'closed'">{{ $t('members.closed') }}</template>
-        <RouterLink to="/settings" class="mt-1 block w-fit text-accent underline underline-offset-2">{{ $t('admission.title') }}</RouterLink>
+        <RouterLink to="/settings/workspace/joining" class="mt-1 block w-fit text-accent underline underline-offset-2">{{ $t('admission.title') }}</RouterLink>
       </p>
       <template v-if="signUp && signUp !== 'closed'">
         <JoinLink />

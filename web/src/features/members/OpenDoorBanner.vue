@@ -21,7 +21,7 @@ async function close() {
   <aside v-if="admission?.openToStrangers" class="flex shrink-0 flex-wrap items-center justify-center gap-x-2 bg-warn-soft px-4 py-1.5 text-center text-s text-text" :aria-label="$t('admission.title')">
     <DoorOpen class="size-4 shrink-0 text-warn max-md:hidden" aria-hidden="true" />
     <span>{{ $t('admission.warning') }}</span>
-    <RouterLink v-if="admission.fixed" to="/settings" class="touch inline-flex items-center font-medium underline underline-offset-2">{{ $t('admission.how') }}</RouterLink>
+    <RouterLink v-if="admission.fixed" to="/settings/workspace/joining" class="touch inline-flex items-center font-medium underline underline-offset-2">{{ $t('admission.how') }}</RouterLink>
     <button v-else type="button" class="touch font-medium underline underline-offset-2" @click="close">{{ $t('admission.close') }}</button>
   </aside>
 </template>

@@ -1,4 +1,4 @@
-import { Archive, Clock, Keyboard, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon, Trash2, Users, UsersRound } from '@lucide/vue'
+import { Archive, Building, Clock, Keyboard, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon, Trash2, Users, UsersRound } from '@lucide/vue'
 import { computed, type Component } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
@@ -31,6 +31,12 @@ export function useCommands() {
     icon,
     run: () => router.push({ name }),
   })
+  const settingsOf = (area: 'account' | 'workspace', icon: Component): Command => ({
+    id: area,
+    label: t(`rail.settings.${area}`),
+    icon,
+    run: () => router.push(`/settings/${area}`),
+  })
 
   return computed<Command[]>(() => [
     { id: 'new', label: t('commands.new'), icon: SquarePen, run: newNote },
@@ -42,7 +48,8 @@ export function useCommands() {
     { id: 'theme', label: t('commands.theme'), icon: SunMoon, run: settings.toggleTheme },
     { id: 'rail', label: t('commands.rail'), icon: PanelLeft, run: shell.toggleRail },
     { id: 'shortcuts', label: t('commands.shortcuts'), icon: Keyboard, run: () => (shell.shortcuts = true) },
-    { id: 'settings', label: t('commands.settings'), icon: Settings, run: () => router.push({ name: 'settings' }) },
+    settingsOf('account', Settings),
+    ...(session.can('manage-settings') ? [settingsOf('workspace', Building)] : []),
     ...(session.can('manage-people')
       ? [
           { id: 'members', label: t('commands.members'), icon: UsersRound, run: () => router.push({ name: 'members' }) },

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import '@/i18n/pages'
 import { computed, ref, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'

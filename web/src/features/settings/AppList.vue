@@ -1,12 +1,10 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
-import { ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { appsApi } from '@/api/apps'
 import type { App } from '@/api/gen/user'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
-import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
@@ -14,25 +12,17 @@ import SkeletonLines from '@/ui/SkeletonLines.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { useRuntime } from '../runtime'
 import { keys } from '../runtime/keys'
-import { useSession } from '../session/store'
 
 const { send, people } = useRuntime()
 const api = appsApi(send)
-const session = useSession()
 const notices = useNotices()
 const attempt = useAttempt()
 const { t } = useI18n()
 const list = useQuery({ queryKey: keys.apps, queryFn: ({ signal }) => api.list(signal), staleTime: 0 })
 const have = list.data
-const forbidding = ref(false)
 
 async function end({ id, name }: App) {
   if (await attempt(() => people.endToken(id))) notices.show(t('apps.ended', { name }))
-  await list.refetch()
-}
-
-async function allow(allowed: boolean) {
-  await api.allow(allowed)
   await list.refetch()
 }
 </script>
@@ -61,11 +51,6 @@ async function allow(allowed: boolean) {
           <AppButton :aria-label="$t('apps.endOf', { name: app.name })" @click="end(app)">{{ $t('apps.end') }}</AppButton>
         </li>
       </ul>
-      <template v-if="session.can('manage-settings')">
-        <AppButton v-if="have.forbidden" class="mt-4" @click="attempt(() => allow(true))">{{ $t('apps.allowAll') }}</AppButton>
-        <AppButton v-else class="mt-4" @click="forbidding = true">{{ $t('apps.forbidAll') }}</AppButton>
-      </template>
     </template>
-    <ConfirmDialog v-model:open="forbidding" :title="$t('apps.forbidAll')" :body="$t('apps.forbidBody')" :confirm="$t('apps.forbid')" :action="() => allow(false)" />
   </section>
 </template>

@@ -53,14 +53,14 @@ onMounted(async () => {
 </script>
 
 <template>
-  <section v-if="workspace.data.value?.identityProvider || workspace.data.value?.sendsMail" class="border-t border-line py-7">
+  <section class="border-t border-line py-7">
     <h2 class="mb-1 text-l font-semibold">{{ $t('checks.title') }}</h2>
     <p class="mb-4 text-muted">{{ $t('checks.hint') }}</p>
     <div class="flex flex-wrap gap-2">
-      <AppButton v-if="workspace.data.value.identityProvider" :busy="busy === 'signIn'" :disabled="!!busy" @click="run('signIn', () => people.checkSignIn({}))">
+      <AppButton v-if="workspace.data.value?.identityProvider" :busy="busy === 'signIn'" :disabled="!!busy" @click="run('signIn', () => people.checkSignIn({}))">
         {{ $t('checks.signIn.run') }}
       </AppButton>
-      <AppButton v-if="workspace.data.value.sendsMail" :busy="busy === 'mail'" :disabled="!!busy" @click="run('mail', people.checkMail)">{{ $t('checks.mail.run') }}</AppButton>
+      <AppButton v-if="workspace.data.value?.sendsMail" :busy="busy === 'mail'" :disabled="!!busy" @click="run('mail', people.checkMail)">{{ $t('checks.mail.run') }}</AppButton>
     </div>
     <ErrorNote v-if="failure" :error="failure" class="mt-4" />
     <div v-if="result" ref="shown" tabindex="-1" class="mt-4 flex flex-col gap-3 rounded-lg border border-line p-3 outline-none" data-test="check">

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
-import { computed, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { factorsApi, type FactorProof } from '@/api/factors'
 import type { Factor, FactorOffer } from '@/api/gen/user'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
-import { useAttempt } from '@/ui/attempt'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
@@ -18,16 +17,13 @@ import FactorForm from '../session/FactorForm.vue'
 import { useSession } from '../session/store'
 import PasswordForm from './PasswordForm.vue'
 
-defineProps<{ hasPassword: boolean }>()
 const api = factorsApi(useRuntime().send)
 const session = useSession()
 const notices = useNotices()
-const attempt = useAttempt()
 const { t } = useI18n()
 
 const list = useQuery({ queryKey: keys.factors, queryFn: ({ signal }) => api.list(signal), staleTime: 0 })
 const have = list.data
-const chooses = computed(() => session.can('manage-settings'))
 const here = location.hostname
 const kindOf = (factor: Factor) => t(factor.kind === 'app' ? 'factors.app' : 'factors.passkey')
 const nameOf = (factor: Factor) => factor.name || kindOf(factor)
@@ -67,50 +63,35 @@ async function renew(password: string) {
   renewing.value = false
   await list.refetch()
 }
-
-async function choose(event: Event) {
-  const box = event.target as HTMLInputElement
-  await attempt(() => api.require(box.checked))
-  box.checked = !!(await list.refetch()).data?.required
-}
 </script>
 
 <template>
-  <section v-if="hasPassword || chooses" class="border-t border-line py-7" aria-labelledby="factors">
+  <section class="border-t border-line py-7" aria-labelledby="factors">
     <h2 id="factors" class="mb-2 text-l font-semibold">{{ $t('factors.title') }}</h2>
     <ErrorNote v-if="list.error.value" :error="apiErrorOf(list.error.value)" :title="$t('error.title.load')" :retry="list.refetch" />
     <SkeletonLines v-else-if="!have" :rows="2" />
     <template v-else>
-      <template v-if="hasPassword">
-        <p class="text-muted">{{ $t('factors.intro') }} {{ have.required ? $t('factors.required') : '' }}</p>
-        <ul>
-          <li v-for="factor in have.items" :key="factor.id" class="flex items-center gap-3 border-b border-line py-3" data-test="factor">
-            <div class="min-w-0 flex-1 [overflow-wrap:anywhere]">
-              <p class="font-medium"><bdi>{{ nameOf(factor) }}</bdi></p>
-              <p class="text-s text-muted">
-                <template v-if="factor.name">{{ kindOf(factor) }} · </template>
-                <template v-if="factor.usedAt">{{ $t('sessions.used') }} <TimeAgo :date="factor.usedAt" /></template>
-                <template v-else>{{ $t('tokens.unused') }}</template>
-              </p>
-              <p v-if="factor.host && factor.host !== here" class="text-s text-danger">{{ $t('factors.elsewhere', { host: factor.host }) }}</p>
-              <p v-if="factor.unreadable" class="text-s text-danger">{{ $t('factors.unreadable') }}</p>
-            </div>
-            <AppButton :aria-label="$t('factors.removeOf', { name: nameOf(factor) })" @click="removing = factor">{{ $t('factors.remove') }}</AppButton>
-          </li>
-        </ul>
-        <p v-if="have.items.length" class="mt-3" :class="have.recoveryCodesLeft < 3 ? 'text-danger' : 'text-muted'">{{ $t('factors.left', have.recoveryCodesLeft) }}</p>
-        <div class="mt-4 flex flex-wrap gap-2">
-          <AppButton @click="adding = true">{{ $t('factors.add') }}</AppButton>
-          <AppButton v-if="have.items.length" @click="renewing = true">{{ $t('factors.renew') }}</AppButton>
-        </div>
-      </template>
-      <label v-if="chooses" class="touch mt-5 flex items-start gap-3" :class="{ 'cursor-pointer': !have.fixed }">
-        <input type="checkbox" class="mt-1 size-4 shrink-0 accent-(--accent)" :checked="have.required" :disabled="have.fixed" @change="choose" />
-        <span>
-          <span class="font-medium">{{ $t('factors.require') }}</span>
-          <span class="block text-s text-muted">{{ $t(have.fixed ? 'factors.fixed' : 'factors.requireHint') }}</span>
-        </span>
-      </label>
+      <p class="text-muted">{{ $t('factors.intro') }} {{ have.required ? $t('factors.required') : '' }}</p>
+      <ul>
+        <li v-for="factor in have.items" :key="factor.id" class="flex items-center gap-3 border-b border-line py-3" data-test="factor">
+          <div class="min-w-0 flex-1 [overflow-wrap:anywhere]">
+            <p class="font-medium"><bdi>{{ nameOf(factor) }}</bdi></p>
+            <p class="text-s text-muted">
+              <template v-if="factor.name">{{ kindOf(factor) }} · </template>
+              <template v-if="factor.usedAt">{{ $t('sessions.used') }} <TimeAgo :date="factor.usedAt" /></template>
+              <template v-else>{{ $t('tokens.unused') }}</template>
+            </p>
+            <p v-if="factor.host && factor.host !== here" class="text-s text-danger">{{ $t('factors.elsewhere', { host: factor.host }) }}</p>
+            <p v-if="factor.unreadable" class="text-s text-danger">{{ $t('factors.unreadable') }}</p>
+          </div>
+          <AppButton :aria-label="$t('factors.removeOf', { name: nameOf(factor) })" @click="removing = factor">{{ $t('factors.remove') }}</AppButton>
+        </li>
+      </ul>
+      <p v-if="have.items.length" class="mt-3" :class="have.recoveryCodesLeft < 3 ? 'text-danger' : 'text-muted'">{{ $t('factors.left', have.recoveryCodesLeft) }}</p>
+      <div class="mt-4 flex flex-wrap gap-2">
+        <AppButton @click="adding = true">{{ $t('factors.add') }}</AppButton>
+        <AppButton v-if="have.items.length" @click="renewing = true">{{ $t('factors.renew') }}</AppButton>
+      </div>
     </template>
 
     <AppDialog v-model:open="adding" :title="$t('factors.add')">

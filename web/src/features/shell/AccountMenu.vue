@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ArrowDownUp, Check, ChevronsUpDown, Keyboard, LogOut, Monitor, Moon, ScrollText, Settings, Sun, Users } from '@lucide/vue'
+import { ArrowDownUp, Building, Check, ChevronsUpDown, Keyboard, LogOut, Monitor, Moon, ScrollText, Settings, Sun, Users } from '@lucide/vue'
 import {
   DropdownMenuContent,
   DropdownMenuItem,
@@ -36,10 +36,13 @@ const themeIcons = { system: Monitor, light: Sun, dark: Moon }
         <ChevronsUpDown class="size-4 shrink-0 text-muted" aria-hidden="true" />
       </DropdownMenuTrigger>
       <DropdownMenuPortal>
-        <DropdownMenuContent side="top" align="start" :side-offset="4" class="float z-60 w-60 rounded-lg bg-raised p-1 shadow-float outline-none">
+        <DropdownMenuContent side="top" align="start" :side-offset="4" class="float z-60 min-w-60 max-w-72 rounded-lg bg-raised p-1 shadow-float outline-none">
           <DropdownMenuLabel class="truncate px-2.5 py-1.5 text-s text-muted">{{ session.user?.email }}</DropdownMenuLabel>
-          <DropdownMenuItem class="row menu-item" @select="router.push({ name: 'settings' })">
-            <Settings class="size-4.5 text-muted" aria-hidden="true" />{{ $t('rail.settings') }}
+          <DropdownMenuItem class="row menu-item" @select="router.push('/settings/account')">
+            <Settings class="size-4.5 text-muted" aria-hidden="true" />{{ $t('rail.settings.account') }}
+          </DropdownMenuItem>
+          <DropdownMenuItem v-if="session.can('manage-settings')" class="row menu-item" @select="router.push('/settings/workspace')">
+            <Building class="size-4.5 text-muted" aria-hidden="true" />{{ $t('rail.settings.workspace') }}
           </DropdownMenuItem>
           <DropdownMenuItem class="row menu-item" @select="router.push({ name: 'moving' })">
             <ArrowDownUp class="size-4.5 text-muted" aria-hidden="true" />{{ $t('rail.moving') }}

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import '@/i18n/pages'
 import AppDialog from '@/ui/AppDialog.vue'
 import { isApple, withCommand } from '@/ui/platform'
 import { useSettings } from '../layout/settings'

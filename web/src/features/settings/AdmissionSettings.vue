@@ -7,7 +7,7 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
-import { domainsIn } from './addresses'
+import { domainsIn } from '../members/addresses'
 import { useAdmission } from '../session/admission'
 
 const { query, choose } = useAdmission()
