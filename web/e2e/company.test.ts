@@ -63,6 +63,8 @@ it('an administrator invites a guest, who sees one page and nobody else', async 
 
   await ada.page.goto('/people')
   await ada.page.getByText('Access ends on').waitFor()
+  await ada.page.getByRole('combobox', { name: 'Show' }).selectOption('Guests')
+  await eventually(async () => expect(await ada.page.locator('[data-test=member]').count()).toBe(1))
   await ada.page.getByRole('button', { name: `Actions for ${gwen.account.name}` }).click()
   expect(await ada.page.getByRole('menuitem').allInnerTexts()).toEqual(['Change end of access', 'Deactivate', 'Leaves…', 'Delete'])
 })
@@ -116,7 +118,7 @@ it('a person leaves by SCIM in mid-sentence, and their successor owns the handbo
 
 it('a person is told who has joined their group, and changes their address', async () => {
   const [owner, dora] = await Promise.all([theOwner(), member(1, 'Dora')])
-  await owner.page.goto('/people')
+  await owner.page.goto('/people/groups')
   await owner.page.getByRole('button', { name: 'New group' }).click()
   await owner.page.getByLabel('Name of the group').fill('Board')
   await owner.page.getByRole('checkbox', { name: dora.account.name }).check()

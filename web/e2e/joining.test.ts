@@ -32,7 +32,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await ben.page.getByRole('heading', { name: 'Garden club' }).waitFor()
   await ben.page.getByText('You need an invitation').waitFor()
 
-  await owner.page.goto('/people')
+  await owner.page.goto('/people/invitations')
   const link = await owner.createsJoinLink()
   await owner.page.getByText('Everybody with the link can join until').waitFor()
   await owner.expectAccessibleInLightAndDark('people with a join link')

@@ -63,7 +63,7 @@ describe('the owner', () => {
     const owner = await at(0, { name: 'owner', ...stack().owner })
     const ben = await at(1, newAccount('Ben'))
     await owner.signsIn()
-    await owner.page.goto('/people')
+    await owner.page.goto('/people/invitations')
     await owner.page.getByRole('button', { name: 'Invite people' }).click()
     await owner.page.getByRole('dialog').getByLabel('E-mail').fill(ben.account.email)
     await owner.page.getByRole('button', { name: 'Invite', exact: true }).click()
@@ -80,8 +80,9 @@ describe('the owner', () => {
     await ben.signsUpHere()
     expect(ben.page.url()).not.toContain('#')
     await owner.page.reload()
+    await owner.page.getByText('There are no open invitations.').waitFor()
+    await owner.page.getByRole('link', { name: 'People', exact: true }).click()
     await owner.page.locator('[data-test=member]').filter({ hasText: ben.account.name }).waitFor()
-    expect(await open.count()).toBe(0)
   })
 
   it('keeps a person out, who is signed out at once and whose text stays', async () => {
@@ -174,7 +175,7 @@ describe('the owner', () => {
     const ben = await signedUp(1, 'Ben')
     const { name } = newAccount('Designers')
     await owner.signsIn()
-    await owner.page.goto('/people')
+    await owner.page.goto('/people/groups')
     await owner.page.getByRole('button', { name: 'New group' }).click()
     const group = owner.page.getByRole('dialog')
     await group.getByLabel('Name of the group').fill(name)
@@ -199,7 +200,7 @@ describe('the owner', () => {
     await owner.closesDialog()
     await ben.opens(`For ${name}`)
 
-    await owner.page.goto('/people')
+    await owner.page.goto('/people/groups')
     await owner.page.getByRole('button', { name: `Change ${name}` }).click()
     await group.getByRole('checkbox', { name: ben.account.name }).uncheck()
     ben.mayComplain(/status of 404/)

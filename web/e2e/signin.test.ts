@@ -27,8 +27,9 @@ it('someone joins by a link and the provider, sees a note through a group, and l
   const browser = { baseURL: `${own.stack.url}/` }
   const owner = await at(0, { name: 'owner', ...own.stack.owner }, browser)
   await owner.signsIn()
-  await owner.page.goto('./people')
+  await owner.page.goto('./people/invitations')
   const link = await owner.createsJoinLink()
+  await owner.page.getByRole('link', { name: 'Groups' }).click()
   await owner.page.getByRole('button', { name: 'New group' }).click()
   await owner.page.getByLabel('Name of the group').fill('Designers')
   await owner.page.getByLabel('Group at Example').fill('staff/design')

@@ -208,7 +208,7 @@ export class Person {
     await dialog.locator('[data-test=share]').filter({ hasText: with_.name }).waitFor()
   }
 
-  /** Returns a new join link. The page of people must be open. */
+  /** Returns a new join link. The tab of invitations must be open. */
   async createsJoinLink(): Promise<string> {
     await this.page.getByRole('button', { name: 'Create join link' }).click()
     await this.page.getByRole('button', { name: 'Create link' }).click()

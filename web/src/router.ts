@@ -19,7 +19,7 @@ const inside: RouteRecordRaw[] = [
   { path: 'settings/:area(account|workspace)?/:section?', name: 'settings', component: () => import('./features/settings/SettingsPage.vue') },
   { path: 'move', name: 'moving', component: () => import('./features/import/ImportPage.vue') },
   { path: 'audit', name: 'audit', component: () => import('./features/audit/AuditPage.vue') },
-  { path: 'people', name: 'members', component: () => import('./features/members/MembersPage.vue') },
+  { path: 'people/:tab(invitations|groups)?', name: 'members', component: () => import('./features/members/MembersPage.vue') },
 ]
 
 const routes: RouteRecordRaw[] = [
