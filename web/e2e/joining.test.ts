@@ -32,7 +32,9 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await ben.page.getByRole('heading', { name: 'Garden club' }).waitFor()
   await ben.page.getByText('You need an invitation').waitFor()
 
-  await owner.page.goto('/people/invitations')
+  await eventually(async () => expect(await owner.title.inputValue()).toBe('Try this with a colleague'))
+  await owner.page.getByRole('button', { name: 'Dismiss “Import your notes”' }).click()
+  await owner.page.getByRole('button', { name: 'Invite your team', exact: true }).click()
   const link = await owner.createsJoinLink()
   await owner.page.getByText('Everybody with the link can join until').waitFor()
   await owner.expectAccessibleInLightAndDark('people with a join link')
@@ -51,6 +53,12 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await owner.cursorAfter('Beans.')
   await owner.types(' Leeks.')
   for (const person of [owner, ben]) await eventually(async () => expect(await person.text()).toBe('Peas. Beans. Leeks.'))
+
+  await owner.opens('Try this with a colleague')
+  await owner.page.goto('/')
+  await eventually(async () => expect(await owner.title.inputValue(), 'the last note, not the newest').toBe('Try this with a colleague'))
+  await owner.page.getByRole('button', { name: 'Create a space', exact: true }).waitFor()
+  expect(await owner.page.getByText('Import your notes').count()).toBe(0)
   await Promise.all([owner.page.goto('about:blank'), ben.page.goto('about:blank')])
 
   const { stdout } = await promisify(execFile)(resolve(import.meta.dirname, '../../bin/noteworks'), ['reset-password', '--data', own.data, 'ann@example.org'])

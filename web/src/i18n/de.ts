@@ -148,6 +148,7 @@ const de: typeof en = {
     selected: '{n} ausgewählt',
     showAll: 'Alle Notizen zeigen',
   },
+  steps: { title: 'Erste Schritte', invite: 'Lade dein Team ein', space: 'Lege einen Bereich an', import: 'Importiere deine Notizen', dismiss: '„{step}“ ausblenden' },
   tree: {
     sections: { spaces: 'Bereiche', shared: 'Mit mir geteilt', private: 'Privat' },
     empty: { spaces: 'Ein Bereich enthält die Notizen eines Teams.', private: 'Hier stehen deine eigenen Notizen.' },

@@ -146,6 +146,7 @@ export default {
     write: 'Write a note',
     showAll: 'Show all notes',
   },
+  steps: { title: 'First steps', invite: 'Invite your team', space: 'Create a space', import: 'Import your notes', dismiss: 'Dismiss “{step}”' },
   tree: {
     sections: { spaces: 'Spaces', shared: 'Shared with me', private: 'Private' },
     empty: { spaces: 'A space holds a team’s notes.', private: 'Your own notes are here.' },

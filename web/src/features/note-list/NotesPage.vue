@@ -8,9 +8,11 @@ import { useNewNote } from '../actions/newNote'
 import NotePage from '../note-page/NotePage.vue'
 import { useShell } from '../layout/panels'
 import { useSettings } from '../layout/settings'
+import { useSession } from '../session/store'
 import NoteList from './NoteList.vue'
 import { useCurrentList } from '../cache/currentList'
 
+const FirstSteps = defineAsyncComponent(() => import('./FirstSteps.vue'))
 const TagDialog = defineAsyncComponent(() => import('../tags/TagDialog.vue'))
 
 const route = useRoute()
@@ -18,6 +20,7 @@ const currentList = useCurrentList()
 const shell = useShell()
 const phone = usePhone()
 const newNote = useNewNote()
+const session = useSession()
 const settings = useSettings()
 watch(route, () => {
   currentList.follow(route)
@@ -55,6 +58,7 @@ const showNote = computed(() => !phone.value || !!id.value)
         </IconButton>
       </header>
       <NoteList v-model:selected="selected" :current-id="id" />
+      <FirstSteps v-if="session.user?.role === 'owner' && currentList.filter.view === 'all' && !currentList.filter.tag" />
       <TagDialog v-if="renaming" :rename="currentList.filter.tag" @close="renaming = false" />
     </div>
     <NotePage v-if="showNote" :id="id" :trashed="route.name === 'trash'" />

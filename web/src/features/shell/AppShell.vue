@@ -6,6 +6,7 @@ import { useCommentOutbox } from '../comments/outbox'
 import { useOpenedNotification } from '../inbox/push'
 import { useNewNote } from '../actions/newNote'
 import { useLive } from '../live/store'
+import { useStartNote } from '../note-list/start'
 import { useDevice } from './device'
 import { useSession } from '../session/store'
 import { isMissing, useWorkspace } from '../session/workspace'
@@ -36,6 +37,7 @@ useLive()
 useCommentOutbox()
 useDevice()
 useOpenedNotification()
+useStartNote()
 
 useShortcuts(() => settings.saved.singleKeys && !shell.palette && !shell.shortcuts, {
   search: () => (shell.palette = !shell.palette),

@@ -14,7 +14,7 @@ import RoleSelect from '../sharing/RoleSelect.vue'
 import { useOpening } from './opening'
 
 /** A space is a note at the top that is shared with a group. */
-const emit = defineEmits<{ close: [] }>()
+const emit = defineEmits<{ close: []; created: [] }>()
 const { notes } = useRuntime()
 const cache = useNoteCache()
 const open = useOpening()
@@ -35,6 +35,7 @@ async function submit() {
     cache.add(note)
     cache.update(id, { shared: true })
     cache.tree.remove(id) // it is not private
+    emit('created')
     emit('close')
     await open(id)
   } catch (err) {
