@@ -67,9 +67,9 @@ describe('files in a note', () => {
     await page.getByRole('button', { name: 'More about this note' }).click()
     expect(await saves(() => page.getByRole('menuitem', { name: 'Download as Markdown' }).click())).toEqual({ name: 'Visit.md', text: '# Visit\n\nFirst\n\nLast' })
 
+    expect(await page.getByText('camera data').count()).toBe(0)
     await hand(page.locator('.cm-line', { hasText: 'First' }), 'drop', withPlace(await picture(ann, 'dropped.png')))
     await eventually(async () => expect(await ann.text()).toMatch(/^First\n\n!\[dropped\.png].*\n+Last$/))
-    await page.getByRole('checkbox', { name: 'Keep place and camera data' }).click()
     await ann.cursorAfter('Last')
     const pdf = { name: 'plan.pdf', mimeType: 'application/pdf', buffer: await page.pdf() }
     const sending = await holds(page, '**/files?*')
@@ -82,6 +82,8 @@ describe('files in a note', () => {
     expect(await page.evaluate(() => document.documentElement.scrollHeight), 'only the note scrolls').toBe(844)
     await ann.expectAccessibleInLightAndDark('files-phone-writing')
     sending()
+    await page.locator('[data-test=stripped]').filter({ hasText: 'pasted.png' }).getByRole('button', { name: 'Keep place and camera data' }).click()
+    await page.getByText('Readers can now see where').first().waitFor()
     await eventually(async () => expect(await waiting(page)).toBe(0))
     await ann.sees('Saved')
 
@@ -164,7 +166,7 @@ describe('files in a note', () => {
 /** The picture with a block of camera data behind its header. */
 function withPlace({ buffer, ...file }: Chosen): Chosen {
   const header = 33
-  const block = Buffer.from('\0\0\0\x14eXIfMM\0*\0\0\0\x08\0\0\0\0\0\0Lisbon\0\0\0\0', 'latin1')
+  const block = Buffer.from('\0\0\0\x20eXIfMM\0*\0\0\0\x08\0\x01\x01\x0f\0\x02\0\0\0\x06\0\0\0\x1a\0\0\0\0Lisbon\0\0\0\0', 'latin1')
   block.writeUInt32BE(crc32(block.subarray(4, -4)), block.length - 4)
   return { ...file, buffer: Buffer.concat([buffer.subarray(0, header), block, buffer.subarray(header)]) }
 }

@@ -147,7 +147,7 @@ defineExpose({
 <template>
   <div ref="host" class="editor" />
   <EditorBars :bars="bars" :words="own" :plain="settings.saved.markdown" />
-  <AttachButton class="below-text" v-model:keep-metadata="attachments.keepMetadata.value" :unsent="attachments.unsent.value" @chosen="attachments.take" />
+  <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <p id="editor-hint" hidden>{{ own.pastEnd }}</p>
 </template>

@@ -1,17 +1,20 @@
 import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { computed, type Ref, ref } from 'vue'
+import { computed, type Ref, ref, shallowRef } from 'vue'
 import { useFileWords } from '@/i18n/files'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '../saving/session'
 import { useLive } from '../live/store'
+import { hasCameraData } from '../files/metadata'
 import { useFiles } from '../files/store'
 
 interface Attachments {
   extension: Extension
   take(chosen: File[]): void
-  /** New pictures keep their place and camera data, until the editor closes. */
-  keepMetadata: Ref<boolean>
+  /** The photos that were added without their place and camera data, until the editor closes. */
+  stripped: Readonly<Ref<{ id: string; file: File }[]>>
+  /** Replaces one of them by the photo as it was chosen. */
+  keepMetadata(id: string): Promise<void>
   /** New files that have not arrived, without the pictures. The editor draws them as links, which show no progress. */
   unsent: Readonly<Ref<{ id: string; name: string }[]>>
 }
@@ -22,7 +25,7 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
   const live = useLive()
   const notices = useNotices()
   const words = useFileWords()
-  const keepMetadata = ref(false)
+  const stripped = shallowRef<{ id: string; file: File }[]>([])
   const linked = ref<{ id: string; name: string }[]>([])
 
   /** The id of the note. A new one has none before it was sent, which may be after this page has closed. */
@@ -42,7 +45,8 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
     if (!editor || !chosen.length) return
     if (!session.id && live.state !== 'live') return notices.fail(words.value.newNote)
     for (const file of chosen) {
-      const { id, markdown } = await files.add(file, note(), keepMetadata.value)
+      const { id, markdown } = await files.add(file, note(), false)
+      void hasCameraData(file).then((has) => has && (stripped.value = [...stripped.value, { id, file }]), () => undefined)
       if (!markdown.startsWith('!')) linked.value.push({ id, name: file.name })
       const { from, to } = editor.state.selection.main
       const line = editor.state.doc.lineAt(from)
@@ -55,8 +59,21 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
   }
   const take = (chosen: File[]) => void insert(chosen)
 
+  async function keepMetadata(id: string) {
+    const photo = stripped.value.find((one) => one.id === id)
+    stripped.value = stripped.value.filter((one) => one !== photo)
+    const editor = view()
+    if (!photo || !editor?.state.doc.toString().includes(id)) return
+    const original = await files.add(photo.file, note(), true)
+    const changes = [...editor.state.doc.toString().matchAll(new RegExp(id, 'g'))].map(({ index }) => ({ from: index, to: index + id.length, insert: original.id }))
+    editor.dispatch({ changes, userEvent: 'input' })
+    editor.focus()
+    notices.show(words.value.keepsMetadata(photo.file.name))
+  }
+
   return {
     take,
+    stripped,
     keepMetadata,
     unsent: computed(() => linked.value.filter(({ id }) => files.progress.has(id))),
     extension: takeFiles(take),

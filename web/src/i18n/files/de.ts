@@ -3,7 +3,8 @@ import type en from './en'
 const de: typeof en = {
   add: 'Bilder oder Dateien einfügen',
   keepMetadata: 'Ort und Kameradaten behalten',
-  keepsMetadata: 'Bilder, die du jetzt einfügst, verraten, wo und wann sie aufgenommen wurden.',
+  stripped: (name: string) => `„${name}“ wurde ohne Ort und Kameradaten eingefügt.`,
+  keepsMetadata: (name: string) => `„${name}“ verrät jetzt Ort und Zeit der Aufnahme.`,
   picture: 'Bild',
   enlarge: (name: string) => (name ? `„${name}“ vergrößern` : 'Bild vergrößern'),
   save: 'Bild speichern',

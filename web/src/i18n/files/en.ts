@@ -2,7 +2,8 @@
 export default {
   add: 'Add pictures or files',
   keepMetadata: 'Keep place and camera data',
-  keepsMetadata: 'Pictures that you add now tell their readers where and when they were taken.',
+  stripped: (name: string) => `“${name}” was added without its place and camera data.`,
+  keepsMetadata: (name: string) => `Readers can now see where and when “${name}” was taken.`,
   picture: 'Picture',
   enlarge: (name: string) => (name ? `Enlarge “${name}”` : 'Enlarge the picture'),
   save: 'Save the picture',

@@ -2,7 +2,7 @@ import type en from './en'
 
 const de: typeof en = {
   settings: {
-    sections: 'Bereiche',
+    sections: 'Abschnitte',
     account: { profile: 'Profil', notifications: 'Benachrichtigungen', security: 'Sicherheit', apps: 'Apps und Tokens', webhooks: 'Webhooks', appearance: 'Aussehen' },
     workspace: { joining: 'Beitritt', security: 'Sicherheit', connections: 'Anmeldung und E-Mail', provisioning: 'Bereitstellung' },
     look: 'Aussehen und Tastatur',
