@@ -46,6 +46,7 @@ const nameOf = useWriterName()
 const live = useLive()
 const { notes } = useRuntime()
 const host = useTemplateRef('host')
+const attach = useTemplateRef('attach')
 const own = editorWords[locale.value as Language]
 let view: EditorView | undefined
 let close = () => {}
@@ -105,7 +106,7 @@ onMounted(() => {
     placeholder: own.placeholder,
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
-    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, pasteNoteAddress(titleAt), comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
+    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, pasteNoteAddress(titleAt), comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion({ words: own, language: locale.value, chooseFiles: () => attach.value?.open() }) })],
     typed: (change) => shared.typed(change),
     moved: () => exchange.move(),
   })

@@ -1,35 +1,88 @@
 import { type Completion, type CompletionContext, type CompletionResult, pickedCompletion, startCompletion } from '@codemirror/autocomplete'
 import type { EditorView } from '@codemirror/view'
+import { AtSign, Calendar, Code, Heading2, Heading3, Highlighter, Image, Info, Link, List, ListCollapse, ListOrdered, ListTodo, Minus, Paperclip, Quote, Scaling, Sigma, Superscript, Table, Workflow } from '@lucide/vue'
+import type { Component } from 'vue'
 import type { EditorWords } from '@/i18n/editor'
+import type { Illustrated } from './optionParts'
 import { emptyTable } from './table/commands'
 
-/** What a block begins with. The cursor goes to the ‸, or what is between two of them is selected. */
-const blocks = (language: string): Record<keyof EditorWords['blocks'], string> => ({
-  heading: '## ‸',
-  subheading: '### ‸',
-  list: '- ‸',
-  numbers: '1. ‸',
-  task: '- [ ] ‸',
-  table: emptyTable().replace('|  |', '| ‸ |') + '\n',
-  quote: '> ‸',
-  code: '```\n‸\n```',
-  picture: '![](‸https://‸)',
-  formula: '$$‸a^2 + b^2 = c^2‸$$',
-  diagram: '```mermaid\n‸flowchart LR\n  A --> B --> C‸\n```',
-  rule: '---\n‸',
-  date: `${new Intl.DateTimeFormat(language, { dateStyle: 'long' }).format()}‸`,
-})
+interface Block {
+  name: keyof EditorWords['blocks']
+  icon: Component
+  /** What to type in place of using the menu. */
+  shortcut?: string
+  /** What the block begins with. The cursor goes to the ‸, or what is between two of them is selected. */
+  text: string
+  /** What follows once the text is there. */
+  then?: (view: EditorView) => unknown
+}
+
+export interface BlockOptions {
+  words: EditorWords
+  language: string
+  chooseFiles(): void
+}
+
+function blocks({ words, language, chooseFiles }: BlockOptions, footnote: string): Record<keyof EditorWords['blockGroups'], Block[]> {
+  return {
+    text: [
+      { name: 'heading', icon: Heading2, shortcut: '##', text: '## ‸' },
+      { name: 'subheading', icon: Heading3, shortcut: '###', text: '### ‸' },
+      { name: 'list', icon: List, shortcut: '-', text: '- ‸' },
+      { name: 'numbers', icon: ListOrdered, shortcut: '1.', text: '1. ‸' },
+      { name: 'task', icon: ListTodo, shortcut: '- [ ]', text: '- [ ] ‸' },
+      { name: 'quote', icon: Quote, shortcut: '>', text: '> ‸' },
+    ],
+    files: [
+      { name: 'upload', icon: Paperclip, text: '‸', then: chooseFiles },
+      { name: 'picture', icon: Image, shortcut: '![]()', text: '![](‸https://‸)' },
+      { name: 'sizedPicture', icon: Scaling, shortcut: '<img>', text: '<img src="‸https://‸" width="300">' },
+    ],
+    blocks: [
+      { name: 'table', icon: Table, shortcut: '| |', text: emptyTable().replace('|  |', '| ‸ |') + '\n' },
+      { name: 'callout', icon: Info, shortcut: '> [!tip]', text: '> [!tip]\n> ‸' },
+      { name: 'fold', icon: ListCollapse, shortcut: '<details>', text: `<details>\n<summary>‸${words.samples.title}‸</summary>\n\n</details>` },
+      { name: 'code', icon: Code, shortcut: '```', text: '```\n‸\n```' },
+      { name: 'formula', icon: Sigma, shortcut: '$$', text: '$$‸a^2 + b^2 = c^2‸$$' },
+      { name: 'diagram', icon: Workflow, shortcut: '```mermaid', text: '```mermaid\n‸flowchart LR\n  A --> B --> C‸\n```' },
+      { name: 'rule', icon: Minus, shortcut: '---', text: '---\n‸' },
+    ],
+    inline: [
+      { name: 'note', icon: Link, shortcut: '[[', text: '[[‸', then: startCompletion },
+      { name: 'mention', icon: AtSign, shortcut: '@', text: '@‸', then: startCompletion },
+      { name: 'highlight', icon: Highlighter, shortcut: '==', text: `==‸${words.samples.text}‸==` },
+      { name: 'footnote', icon: Superscript, shortcut: '[^1]', text: `‸${words.samples.text}‸${footnote}\n\n${footnote}: ${words.blocks.footnote}` },
+      { name: 'date', icon: Calendar, text: `${new Intl.DateTimeFormat(language, { dateStyle: 'long' }).format()}‸` },
+    ],
+  }
+}
+
+/** The first mark of a footnote that a text does not have. */
+function freeFootnote(text: string): string {
+  let number = 1
+  while (text.includes(`[^${number}]`)) number++
+  return `[^${number}]`
+}
 
 /** Offers blocks after a slash on an empty line. */
-export function blockCompletion(words: EditorWords['blocks'], language: string) {
+export function blockCompletion(given: BlockOptions) {
   return (context: CompletionContext): CompletionResult | null => {
     const { from, text } = context.state.doc.lineAt(context.pos)
     if (!/^\/[\p{L}\s]*$/u.test(text.slice(0, context.pos - from)) || text.length > context.pos - from) return null
-    const options = Object.entries(blocks(language)).map(([name, content], index): Completion => ({
-      label: words[name as keyof typeof words],
-      boost: -index,
-      apply: (view, completion, start, end) => insertBlock(view, completion, start - 1, end, content),
-    }))
+    const { words } = given
+    const options = Object.entries(blocks(given, freeFootnote(context.state.doc.toString())))
+      .flatMap(([group, all]) => all.map((block) => ({ ...block, group: group as keyof typeof words.blockGroups })))
+      .map(({ group, name, icon, shortcut, text, then }, index): Illustrated => ({
+        label: words.blocks[name],
+        section: { name: words.blockGroups[group], rank: 'dynamic' }, // the group of the best match comes first
+        boost: -index,
+        icon,
+        shortcut,
+        apply(view, completion, start, end) {
+          insertBlock(view, completion, start - 1, end, text)
+          then?.(view)
+        },
+      }))
     return { from: from + 1, options, validFor: /^[\p{L}\s]*$/u }
   }
 }

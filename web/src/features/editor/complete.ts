@@ -4,6 +4,7 @@ import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import type { Mentionable } from '../comments/mentions'
 import { mentionAddress, mentionLink, noteLink } from '../markdown/links'
+import { optionParts } from './optionParts'
 
 export interface Sources {
   /** People and groups of whose name a part begins so. */
@@ -31,7 +32,7 @@ export function linkCompletion(sources: Sources): Extension {
     const found = await sources.notes(typed.text.slice(2).trim())
     return { from: typed.from, options: found.map(({ id, title }) => option(title, noteLink(id, title))), filter: false }
   }
-  return autocompletion({ override: [people, notes, ...(sources.blocks ? [sources.blocks] : [])], icons: false, activateOnTypingDelay: 150 })
+  return autocompletion({ override: [people, notes, ...(sources.blocks ? [sources.blocks] : [])], icons: false, addToOptions: optionParts, activateOnTypingDelay: 150 })
 }
 
 /** Replaces what was typed, and closing brackets that the person has typed already. */

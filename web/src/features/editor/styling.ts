@@ -25,9 +25,13 @@ const theme = EditorView.theme({
   '.cm-tooltip.cm-tooltip-autocomplete': {
     backgroundColor: 'var(--surface-raised)', color: 'var(--text)', border: '1px solid var(--line)', borderRadius: '8px', padding: '4px',
     '& > ul': { fontFamily: 'inherit', maxWidth: 'min(24rem, 90vw)', maxHeight: '24rem' },
+    '& > ul > completion-section': { padding: '0.5rem 0.625rem 0.125rem', border: 'none', opacity: '1', color: 'var(--text-muted)', fontSize: 'var(--text-s)', fontWeight: '500' },
+    '& > ul > li:has(.nw-option-icon)': { display: 'flex', alignItems: 'center', gap: '0.625rem', fontSize: 'var(--text-m)' },
     '& > ul > li': { padding: '0.375rem 0.625rem', borderRadius: '6px', lineHeight: '1.4' },
     '& > ul > li[aria-selected]': { backgroundColor: 'var(--accent-soft)', color: 'var(--text)' },
   },
+  '.nw-option-icon': { color: 'var(--text-muted)' },
+  '.nw-option-shortcut': { marginInlineStart: 'auto', paddingInlineStart: '1rem', color: 'var(--text-muted)', fontFamily: 'var(--font-mono)', fontSize: 'var(--text-s)' },
 })
 
 const highlight = HighlightStyle.define([
