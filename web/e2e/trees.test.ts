@@ -178,6 +178,16 @@ describe('trees', { timeout: 180_000 }, () => {
     await hasOpen(ann, 'Guide (copy)')
     await page.getByRole('region', { name: 'Notes below' }).getByRole('link', { name: 'Monday' }).waitFor()
 
+    await chooses(ann, 'Offer as a template')
+    await ann.sees('Saved')
+    await page.getByRole('button', { name: 'From a template', exact: true }).click()
+    const template = page.url()
+    await page.getByRole('menuitem', { name: 'Guide (copy)' }).click()
+    await page.waitForURL((url) => url.href !== template)
+    await page.getByRole('region', { name: 'Notes below' }).getByRole('link', { name: 'Monday' }).waitFor()
+    await chooses(ann, 'Move to trash')
+    await eventually(async () => expect(await item(rail(ann), 'Guide \\(copy\\)').count()).toBe(1))
+
     await page.getByRole('link', { name: 'Recent' }).click()
     await page.getByRole('button', { name: 'Select notes' }).click()
     for (const name of ['Guide (copy)', 'Minutes']) await page.getByRole('checkbox', { name, exact: true }).check()

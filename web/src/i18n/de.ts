@@ -142,6 +142,7 @@ const de: typeof en = {
       trash: 'Der Papierkorb ist leer.',
       tag: 'Keine Notiz hat dieses Schlagwort.',
     },
+    stopped: '{what}: nach {done} von {of} Notizen abgebrochen.',
     write: 'Notiz schreiben',
     select: 'Notizen auswählen',
     selectAll: 'Alle gezeigten auswählen',

@@ -143,6 +143,7 @@ export default {
     select: 'Select notes',
     selectAll: 'Select all that are shown',
     selected: '{n} selected',
+    stopped: '{what}: stopped after {done} of {of} notes.',
     write: 'Write a note',
     showAll: 'Show all notes',
   },

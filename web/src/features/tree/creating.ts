@@ -3,6 +3,7 @@ import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
+import { useBulk } from '../actions/bulk'
 import { useNoteCache } from '../cache/cache'
 import { useRuntime } from '../runtime'
 import { keys } from '../runtime/keys'
@@ -11,7 +12,6 @@ import { useEditing } from '../saving/store'
 import { useSession } from '../session/store'
 import { useExpanded } from './expanded'
 import { useOpening } from './opening'
-import { filledIn } from './template'
 
 /** New notes in a tree, from a template, or as a copy. Unlike an empty note at the top, they need the server. */
 export const useCreating = defineStore('creating', () => {
@@ -23,6 +23,7 @@ export const useCreating = defineStore('creating', () => {
   const session = useSession()
   const notices = useNotices()
   const attempt = useAttempt()
+  const bulk = useBulk()
   const open = useOpening()
   const { t, locale } = useI18n({ useScope: 'global' })
 
@@ -32,15 +33,25 @@ export const useCreating = defineStore('creating', () => {
     await open(note.id)
   }
 
-  async function contentOf(template?: string) {
-    if (!template) return {}
+  async function fromTemplate(template: string, parentId?: string): Promise<Note> {
     const date = new Intl.DateTimeFormat(locale.value, { dateStyle: 'long' }).format()
-    return { ...filledIn(await notes.read(template), { date, name: session.user?.name ?? '' }), templateId: template }
+    const copies = await (await import('./fromTemplate')).copiesOf(notes, template, { date, name: session.user?.name ?? '' })
+    // A note can be restricted only once it exists, so such a tree is built in private and then moved.
+    const moves = !!parentId && copies.some(({ restricted }) => restricted)
+    const made: Note[] = []
+    await bulk(t('tree.template.choose'), copies, async ({ restricted, ...copy }) => {
+      made.push(await notes.create({ ...copy, parentId: copy.parentId ?? (moves ? undefined : parentId) }))
+      if (restricted) await notes.restrict(copy.id, true)
+    })
+    if (made.length === 1) return made[0]!
+    cache.tree.stale()
+    refresh.stale(keys.lists)
+    return moves ? notes.move(made[0]!.id, { parentId }) : notes.read(made[0]!.id)
   }
 
   /** Creates the last child of a note; without one, a note at the top. */
   const below = (parent?: { id: string }, template?: string) =>
-    attempt(async () => show(await notes.create({ ...(await contentOf(template)), parentId: parent?.id })))
+    attempt(async () => show(await (template ? fromTemplate(template, parent?.id) : notes.create({ parentId: parent?.id }))))
 
   const duplicate = (note: Note, withChildren: boolean) =>
     attempt(async () => {

@@ -2,7 +2,7 @@
 import { linkTo } from '../../markdown/links'
 import { calloutOf } from '../../paste/blocks'
 import { destination } from '../../paste/links'
-import { fencedLines, type Masked } from '../code'
+import { fencedLines, type Masked } from '../../markdown/masked'
 import { decoded, nameOf } from '../found'
 import { attributeOf } from '../links'
 

@@ -1,7 +1,7 @@
 import { calloutOf, quoted } from '../../paste/blocks'
 import { fenced } from '../../paste/code'
 import { dayAlias } from '../addresses'
-import { Masked } from '../code'
+import { Masked } from '../../markdown/masked'
 import { dateOf } from '../dates'
 import type { Folders } from '../folders'
 import { around, decoded, folderOf, type Found, paragraphs, stemOf } from '../found'

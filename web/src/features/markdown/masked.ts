@@ -1,5 +1,5 @@
 import type { Token } from 'markdown-it'
-import { markdown } from '../markdown/render'
+import { markdown } from './render'
 
 /** Code in a line, and formulas. Neither goes on over an empty line. */
 const inline = /\\[\\`$]|(?<!`)(`+)(?!`)(?:[^\n]|\n(?!\n)){1,2000}?(?<!`)\1(?!`)|\$\$[^$]+\$\$|(?<![\w$])\$(?!\s)[^$\n]+(?<!\s)\$(?!\w)/g

@@ -1,0 +1,35 @@
+import type { NewNote, Note } from '@/api/gen/note'
+import { everyPage, type NotesApi } from '@/api/notes'
+import { randomUUID } from '@/api/random'
+import { Masked } from '../markdown/masked'
+import { filledIn, type Fields } from './template'
+
+export interface Copy extends NewNote {
+  id: string
+  restricted: boolean
+}
+
+/** The new notes for a template and for the notes below it that the person sees. Parents come before their children. */
+export async function copiesOf(api: Pick<NotesApi, 'read' | 'list'>, template: string, fields: Fields): Promise<Copy[]> {
+  const originals: Note[] = [await api.read(template)]
+  for (const { id, hasChildren } of originals) {
+    const children = hasChildren ? await everyPage((cursor) => api.list({ parent: id, cursor, limit: 100 })) : []
+    for (const child of children) originals.push(await api.read(child.id))
+  }
+  const ids = new Map(originals.map(({ id }) => [id, randomUUID()]))
+  return originals.map((note, index) => ({
+    ...filledIn({ ...note, body: linkedToCopies(note.body, ids) }, fields),
+    id: ids.get(note.id)!,
+    templateId: note.id,
+    parentId: index ? ids.get(note.parentId!) : undefined,
+    restricted: index > 0 && note.restricted,
+  }))
+}
+
+/** Makes the links to copied notes lead to the copies. Code stays as it is. */
+function linkedToCopies(body: string, ids: Map<string, string>): string {
+  if (!body.includes('/n/')) return body
+  const masked = new Masked(body)
+  masked.replace(/(?<=\/n\/)[0-9a-f-]{36}/g, (id) => ids.get(id) ?? id)
+  return masked.shown()
+}
