@@ -203,9 +203,19 @@ describe('trees', { timeout: 180_000 }, () => {
 
     await rail(ann).getByRole('button', { name: 'work' }).click()
     await rail(ann).getByRole('link', { name: 'old 2' }).click()
-    await page.getByRole('button', { name: 'Rename tag' }).click()
-    await page.getByRole('textbox', { name: 'Tag' }).fill('done')
-    await page.keyboard.press('Enter')
+    const renames = async () => {
+      await page.getByRole('button', { name: 'Rename tag' }).click()
+      await page.getByRole('textbox', { name: 'Tag' }).fill('done')
+      await page.keyboard.press('Enter')
+    }
+    let changes = 0
+    await page.route('**/api/v1/notes/*', (route) => (route.request().method() === 'PATCH' && ++changes === 2 ? undefined : route.continue()))
+    await renames()
+    await eventually(async () => expect(changes).toBe(2))
+    await page.reload()
+    await page.getByText('Rename “work/old”: stopped after 1 of 2 notes.').first().waitFor()
+    await page.getByRole('button', { name: 'Close', exact: true }).click()
+    await renames()
     await rail(ann).getByRole('link', { name: 'done 2' }).waitFor()
     await page.getByRole('heading', { name: 'Tagged “done”' }).waitFor()
     await ann.row('Minutes').waitFor()

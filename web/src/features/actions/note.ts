@@ -11,6 +11,7 @@ import { entryOf, useNoteCache } from '../cache/cache'
 import { keys } from '../runtime/keys'
 import { useCurrentList } from '../cache/currentList'
 import { useRuntime } from '../runtime'
+import { useBulk } from './bulk'
 
 /** Actions on a whole note. Each shows a message when it is done. */
 export function useNoteActions() {
@@ -22,6 +23,7 @@ export function useNoteActions() {
   const currentList = useCurrentList()
   const router = useRouter()
   const attempt = useAttempt()
+  const bulk = useBulk()
   const { t } = useI18n({ useScope: 'global' })
 
   async function pin(note: Note, pinned: boolean): Promise<void> {
@@ -49,16 +51,14 @@ export function useNoteActions() {
   async function trashAll(all: NoteItem[]): Promise<void> {
     const done: string[] = []
     await attempt(async () => {
-      for (const { id } of all.filter(({ parentId }) => !all.some((other) => other.id === parentId))) {
+      await bulk(t('note.trash'), all.filter(({ parentId }) => !all.some((other) => other.id === parentId)), async ({ id }) => {
         await editing.find(id)?.flush()
         const went = await notes.trash(id).then(() => true, (err) => (err instanceof ApiError && err.status === 404 ? false : Promise.reject(err)))
         if (went) done.unshift(id)
         cache.trash(id)
-      }
+      })
     })
-    const undo = () => attempt(async () => {
-      for (const id of done) cache.restore(id, entryOf(await notes.restore(id)))
-    })
+    const undo = () => attempt(() => bulk(t('note.restore'), done, async (id) => void cache.restore(id, entryOf(await notes.restore(id)))))
     if (done.length) notices.show(t('note.trashedDone'), { label: t('note.undo'), run: undo })
   }
 

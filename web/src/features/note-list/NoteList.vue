@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Archive, FileText, Pin, Tag, Trash2, Users } from '@lucide/vue'
-import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
@@ -12,8 +12,9 @@ import NoteRow from './NoteRow.vue'
 import { useNoteList } from '../cache/queries'
 import { useSeen } from '../cache/seen'
 import { useCurrentList } from '../cache/currentList'
-import SelectionBar from './SelectionBar.vue'
 import { useStableList } from './stableList'
+
+const SelectionBar = defineAsyncComponent(() => import('./SelectionBar.vue'))
 
 const props = defineProps<{ currentId: string }>()
 /** The ids of the selected notes, while somebody selects. */

@@ -4,6 +4,7 @@ import { RouterView, useRouter } from 'vue-router'
 import { base } from '@/api/base'
 import { useCommentOutbox } from '../comments/outbox'
 import { useOpenedNotification } from '../inbox/push'
+import { useUnfinishedBulk } from '../actions/bulk'
 import { useNewNote } from '../actions/newNote'
 import { useLive } from '../live/store'
 import { useStartNote } from '../note-list/start'
@@ -38,6 +39,7 @@ useCommentOutbox()
 useDevice()
 useOpenedNotification()
 useStartNote()
+useUnfinishedBulk()
 
 useShortcuts(() => settings.saved.singleKeys && !shell.palette && !shell.shortcuts, {
   search: () => (shell.palette = !shell.palette),

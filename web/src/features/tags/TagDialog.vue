@@ -4,12 +4,12 @@ import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import { everyPage } from '@/api/notes'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
+import { useSubmit } from '@/ui/submit'
+import { useBulk } from '../actions/bulk'
 import { useNoteCache } from '../cache/cache'
 import { unique } from '../cache/queries'
 import { useRefresh } from '../cache/refresh'
@@ -29,8 +29,10 @@ const notices = useNotices()
 const router = useRouter()
 const { t } = useI18n()
 const name = ref(props.rename ?? '')
-const progress = ref<{ done: number; of: number }>()
-const failure = ref<ApiError>()
+const title = props.rename ? t('tags.renameTitle', { tag: props.rename }) : t('tags.addTitle', props.notes!.length)
+const progress = ref({ done: 0, of: 0 })
+const bulk = useBulk()
+const { busy, failure, run } = useSubmit()
 let stopped = false
 
 function close() {
@@ -47,49 +49,40 @@ async function tagged(from: string): Promise<NoteItem[]> {
   return unique(all)
 }
 
-async function submit() {
+async function apply() {
   const [from, to] = [props.rename, name.value.trim()]
-  failure.value = undefined
   progress.value = { done: 0, of: 0 }
-  try {
-    const all = from ? await tagged(from) : props.notes!
-    let changed = 0
-    for (const [done, item] of all.entries()) {
-      if (stopped) return
-      progress.value = { done, of: all.length }
-      const note = canEdit(item) && (await retag(api, item, (tags) => (from ? tags.map((tag) => renamed(tag, from, to)) : [...tags, to])))
-      if (!note) continue
-      cache.store(note)
-      changed++
-    }
-    notices.show([t('tags.changed', changed), changed < all.length ? t('tags.skipped', all.length - changed) : ''].join(' ').trim())
-    close()
-    if (from && changed) await router.push({ name: 'tag', params: { tag: to } })
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    progress.value = undefined
-    refresh.stale(keys.tags)
-  }
+  const all = from ? await tagged(from) : props.notes!
+  progress.value.of = all.length
+  let changed = 0
+  await bulk(title, all, async (item) => {
+    if (stopped) return false
+    const note = canEdit(item) && (await retag(api, item, (tags) => (from ? tags.map((tag) => renamed(tag, from, to)) : [...tags, to])))
+    progress.value.done++
+    if (!note) return
+    cache.store(note)
+    changed++
+  })
+  if (progress.value.done < all.length) return
+  notices.show([t('tags.changed', changed), changed < all.length ? t('tags.skipped', all.length - changed) : ''].join(' ').trim())
+  close()
+  if (from && changed) await router.push({ name: 'tag', params: { tag: to } })
 }
+
+const submit = () => run(() => apply().finally(() => refresh.stale(keys.tags)))
 </script>
 
 <template>
-  <AppDialog
-    :open="true"
-    :title="rename ? $t('tags.renameTitle', { tag: rename }) : $t('tags.addTitle', notes!.length)"
-    :description="rename && $t('tags.renameHint')"
-    @update:open="close"
-  >
+  <AppDialog :open="true" :title="title" :description="rename && $t('tags.renameHint')" @update:open="close">
     <form @submit.prevent="submit">
       <div class="flex flex-col gap-3 px-5 pt-1 pb-5">
         <input v-model="name" class="field" required pattern=".*\S.*" maxlength="64" autocomplete="off" :aria-label="$t('tags.name')" :placeholder="$t('tags.name')" />
-        <progress v-if="progress" class="w-full accent-(--accent)" :value="progress.done" :max="progress.of || 1" :aria-label="$t('common.loading')" />
+        <progress v-if="busy" class="w-full accent-(--accent)" :value="progress.done" :max="progress.of || 1" :aria-label="$t('common.loading')" />
         <ErrorNote v-if="failure" :error="failure" />
       </div>
       <footer class="flex justify-end gap-2 border-t border-line px-5 py-3">
         <AppButton kind="quiet" @click="close">{{ $t('common.cancel') }}</AppButton>
-        <AppButton type="submit" kind="primary" :busy="!!progress" :disabled="!!progress">{{ $t(rename ? 'tags.rename' : 'tags.add') }}</AppButton>
+        <AppButton type="submit" kind="primary" :busy="busy" :disabled="busy">{{ $t(rename ? 'tags.rename' : 'tags.add') }}</AppButton>
       </footer>
     </form>
   </AppDialog>

@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { Move, MovePreview, NoteItem } from '@/api/gen/note'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
+import { useBulk } from '../actions/bulk'
 import { useNoteCache } from '../cache/cache'
 import { useRuntime } from '../runtime'
 import { useExpanded } from './expanded'
@@ -24,6 +25,7 @@ export const useMoving = defineStore('moving', () => {
   const expanded = useExpanded()
   const notices = useNotices()
   const attempt = useAttempt()
+  const bulk = useBulk()
   const { t } = useI18n({ useScope: 'global' })
   /** The notes for which somebody chooses a place. */
   const choosing = shallowRef<Moved[]>()
@@ -44,11 +46,11 @@ export const useMoving = defineStore('moving', () => {
     await attempt(async () => {
       if (!notes.length || !(await agrees(notes, to))) return
       let { after } = to
-      for (const { id } of notes) {
+      await bulk(t('tree.move'), notes, async ({ id }) => {
         cache.store(await api.move(id, { ...to, after }))
         cache.tree.stale()
         after = id
-      }
+      })
       if (to.parentId) expanded.setOpen(to.parentId, true)
       notices.show(t('tree.moved', notes.length))
     })
