@@ -3,6 +3,7 @@ import { type Extension, RangeSetBuilder } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { IterMode } from '@lezer/common'
 import { classHighlighter, tags as t } from '@lezer/highlight'
+import { directionOf, directionReach } from '../markdown/direction'
 
 const theme = EditorView.theme({
   '&': { color: 'var(--text)', backgroundColor: 'transparent', fontSize: '1.0625rem' },
@@ -15,7 +16,10 @@ const theme = EditorView.theme({
   '.cm-placeholder': { color: 'var(--text-muted)' },
   '.nw-code': { fontFamily: 'var(--font-mono)', fontSize: '0.875em', backgroundColor: 'var(--surface-sunken)', padding: '0 0.75rem' },
   '.nw-code span:not(.nw-diagram, .nw-diagram *)': { fontSize: 'inherit' },
-  '.nw-quote': { borderInlineStart: '3px solid var(--line)', paddingInlineStart: '0.875rem', color: 'var(--text-muted)' },
+  // The bar is on one side for the whole quote, whatever the direction of a line is.
+  '.nw-quote': { color: 'var(--text-muted)' },
+  '.nw-quote-ltr': { borderLeft: '3px solid var(--line)', paddingLeft: '0.875rem' },
+  '.nw-quote-rtl': { borderRight: '3px solid var(--line)', paddingRight: '0.875rem' },
   '.nw-h1, .nw-h2, .nw-h3': { paddingTop: '0.75em' },
   '.cm-line:first-child': { paddingTop: '0' },
   // Wrapped lines of a list item are indented like its text.
@@ -57,7 +61,7 @@ const lineClasses: Record<string, string> = {
   ATXHeading3: 'nw-h3',
 }
 
-/** Each line gets its own text direction. Lines of code, quotes and headings get classes. */
+/** Each line gets its own text direction, except in code and tables. Lines of code, quotes and headings get classes. */
 const lines = ViewPlugin.fromClass(
   class {
     decorations: DecorationSet
@@ -79,7 +83,9 @@ function decorate(view: EditorView): DecorationSet {
       found.set(at, `${found.get(at) ?? ''} ${name}`)
     }
   }
+  const directionAt = (from: number, to: number) => directionOf(view.state.sliceDoc(from, Math.min(to, from + directionReach)))
   for (const { from, to } of view.visibleRanges) {
+    let quoteEnd = -1
     add(from, to, '')
     syntaxTree(view.state).iterate({
       from,
@@ -90,13 +96,19 @@ function decorate(view: EditorView): DecorationSet {
         if (node.name === 'ListItem') add(node.from, node.from, 'nw-item')
         if (node.name === 'TaskMarker') add(node.from, node.from, 'nw-task')
         if (name) add(Math.max(node.from, from), Math.min(node.to, to), name)
+        if (node.name === 'Table') add(Math.max(node.from, from), Math.min(node.to, to), `nw-${directionAt(node.from, node.to)}`)
+        if (node.name === 'Blockquote' && node.from > quoteEnd) {
+          add(Math.max(node.from, from), Math.min(node.to, to), `nw-quote-${directionAt(node.from, node.to)}`)
+          quoteEnd = node.to
+        }
         if (node.name === 'TaskMarker' && /x/i.test(view.state.sliceDoc(node.from, node.to))) add(node.from, node.to, 'nw-done')
       },
     })
   }
   const builder = new RangeSetBuilder<Decoration>()
   for (const [at, name] of [...found].sort(([a], [b]) => a - b)) {
-    builder.add(at, at, Decoration.line({ class: name.trim(), attributes: { dir: 'auto', ...(name.includes('nw-code') && { spellcheck: 'false' }) } }))
+    const dir = /nw-code|nw-ltr/.test(name) ? 'ltr' : name.includes('nw-rtl') ? 'rtl' : 'auto'
+    builder.add(at, at, Decoration.line({ class: name.trim(), attributes: { dir, ...(name.includes('nw-code') && { spellcheck: 'false' }) } }))
   }
   return builder.finish()
 }

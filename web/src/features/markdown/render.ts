@@ -3,6 +3,7 @@ import createMarkdownIt, { type MarkdownIt, type StateCore, type Token } from 'm
 import cjkFriendly from 'markdown-it-cjk-friendly'
 import { addresses } from './addresses'
 import { callouts } from './callouts'
+import { directionOf } from './direction'
 import { faithful } from './faithful'
 import { footnotes } from './footnotes'
 import { formulas } from './formulas'
@@ -56,6 +57,7 @@ function createMarkdown(): MarkdownIt {
   md.linkify = addresses
   md.validateLink = (url) => rules.ALLOWED_URI_REGEXP.test(url.trim())
   md.core.ruler.push('noteworks', (state: StateCore) => state.tokens.forEach(refine))
+  md.core.ruler.push('directions', directions)
   md.renderer.rules.image = (tokens, index, options, env) => image(md, tokens[index]!, md.renderer.renderInlineAsText(tokens[index]!.children ?? [], options, env))
   md.renderer.rules.link_open = (tokens, index, options, _env, self) => {
     const link = tokens[index]!
@@ -72,6 +74,19 @@ function refine(token: Token, index: number, tokens: Token[]): void {
   if (blocks.has(token.type)) token.attrSet('dir', 'auto')
   if (token.type === 'td_open' || token.type === 'th_open') alignByClass(token)
   if (token.type === 'list_item_open') markTask(token, tokens[index + 1], tokens[index + 2])
+}
+
+const containers = new Set(['blockquote_open', 'list_item_open', 'table_open'])
+
+/** Gives the blocks that hold other blocks the direction of their text. */
+function directions({ src, tokens }: StateCore): void {
+  if (!/[\u0590-\u08ff\ufb1d-\ufefc\u{1e900}-\u{1e95f}]/u.test(src)) return
+  const lines = src.split('\n')
+  for (const token of tokens) {
+    if (!containers.has(token.type) || !token.map) continue
+    const [first, end] = token.map
+    token.attrSet('dir', directionOf(lines.slice(first, Math.min(end, first + 10)).join('\n')))
+  }
 }
 
 /** The content security policy forbids style attributes. */

@@ -9,12 +9,18 @@ const { tests } = createRequire(import.meta.url)('commonmark-spec') as { tests: 
 
 const withoutSpaces = (text: string) => text.replace(/\s/g, '')
 
-/** The characters in Write, while the cursor is elsewhere. */
-function written(text: string): string {
+/** What Write draws while the cursor is elsewhere. */
+function drawn(text: string): Element {
   const view = createEditor(document.body, { text, label: '', describedBy: '', placeholder: '', nonce: '', typed: () => undefined, moved: () => undefined })
   forceParsing(view, text.length, 10_000)
   const page = view.contentDOM.cloneNode(true) as Element
   view.destroy()
+  return page
+}
+
+/** The characters in Write. */
+function written(text: string): string {
+  const page = drawn(text)
   for (const tool of page.querySelectorAll('.nw-code-tools, .nw-bullet, button')) tool.remove()
   return withoutSpaces(page.textContent).replace(/(?<=\d)\)/g, '.')
 }
@@ -73,5 +79,17 @@ describe('Write shows what Read shows', () => {
     ['a <img width=30 alt=\'b\' src="/files/1" />', 'ab'],
   ])('in %j', (text, want) => {
     expect([written(text), read(text)]).toEqual([want, want])
+  })
+})
+
+describe('a block has the direction of its text, in Write and in Read', () => {
+  it.each([
+    ['| שם | b |\n| - | - |\n| c | d |', '.nw-table[dir=rtl] .nw-row[dir=rtl]:last-child', 'table[dir=rtl]'],
+    ['| a | שם |\n| - | - |\n| שם | d |', '.nw-table[dir=ltr] .nw-row[dir=ltr]:last-child', 'table[dir=ltr]'],
+    ['> ציטוט\n> a', '.nw-quote-rtl + .nw-quote-rtl', 'blockquote[dir=rtl]'],
+    ['> [!tip]\n> ציטוט', '.nw-callout.nw-quote-rtl', '.callout[dir=rtl]'],
+    ['```\n// הערה\n```', '.nw-code[dir=ltr] + .nw-code[dir=ltr]', 'pre:not([dir])'],
+  ])('in %j', (text, inWrite, inRead) => {
+    expect([drawn(text).querySelector(inWrite), renderMarkdown(text).querySelector(inRead)]).not.toContain(null)
   })
 })

@@ -94,8 +94,8 @@ export class Canvas {
   }
 
   /** Puts one element around all lines that begin between these places. */
-  group(from: number, to: number, name: string, role: string): void {
-    this.groups.push(BlockWrapper.create({ tagName: 'div', attributes: { class: name, role } }).range(from, to))
+  group(from: number, to: number, name: string, attributes: Record<string, string>): void {
+    this.groups.push(BlockWrapper.create({ tagName: 'div', attributes: { class: name, ...attributes } }).range(from, to))
   }
 
   /** Styles the whole line that begins here. */

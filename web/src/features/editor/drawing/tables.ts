@@ -1,4 +1,5 @@
 import type { SyntaxNode } from '@lezer/common'
+import { directionOf, directionReach } from '../../markdown/direction'
 import { cellsOf } from '../table/cells'
 import type { Canvas, Draw } from './canvas'
 import { depthOf } from './lists'
@@ -51,7 +52,8 @@ const table: Draw = ({ node, from, to }, canvas) => {
   canvas.keepSpaces(from, to)
   const first = doc.lineAt(from)
   const isClose = first.number > 1 && /[^\s>]/.test(doc.line(first.number - 1).text)
-  canvas.group(first.from, doc.lineAt(to).from + 1, `nw-table nw-table-in-${depthOf(node)}${isClose ? ' nw-table-close' : ''}`, 'table')
+  const dir = directionOf(doc.sliceString(from, Math.min(to, from + directionReach)))
+  canvas.group(first.from, doc.lineAt(to).from + 1, `nw-table nw-table-in-${depthOf(node)}${isClose ? ' nw-table-close' : ''}`, { role: 'table', dir })
 }
 
 export const tables: Record<string, Draw> = { Table: table, TableHeader: row, TableRow: row, TableDelimiter: rule }
