@@ -163,6 +163,7 @@ const de: typeof en = {
     add: 'Notiz darunter anlegen',
     children: 'Notizen darunter',
     path: 'Notizen darüber',
+    wholePath: 'Den ganzen Pfad zeigen',
     restricted: 'Beschränkt',
     duplicate: 'Duplizieren',
     duplicateAll: 'Mit Notizen darunter duplizieren',

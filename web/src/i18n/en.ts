@@ -161,6 +161,7 @@ export default {
     add: 'Add a note below',
     children: 'Notes below',
     path: 'Notes above',
+    wholePath: 'Show the whole path',
     restricted: 'Restricted',
     duplicate: 'Duplicate',
     duplicateAll: 'Duplicate with the notes below',

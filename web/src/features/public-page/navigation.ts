@@ -20,7 +20,8 @@ function list(label: string, notes: NoteRef[], className: string, itemClass: str
 /** Adds the ways to the other notes of a link: the path above the title, and the children below the text. */
 export function addNavigation(page: HTMLElement, { above, children }: LinkNavigation): void {
   if (above.length) {
-    page.prepend(list(t('reader.path'), above, "mb-2 flex flex-wrap gap-x-1.5 text-s text-muted *:after:content-['/']", 'touch flex min-h-6 max-w-56 items-center hover:underline'))
+    // On a phone, each note would take a line: only the top and the parent are shown.
+    page.prepend(list(t('reader.path'), above, "mb-2 flex flex-wrap gap-x-1.5 text-s text-muted *:after:content-['/'] max-md:*:not-first:not-last:hidden", 'touch flex min-h-6 max-w-56 items-center hover:underline'))
   }
   if (!children.length) return
   const below = list(t('reader.children'), children, '-mx-2.5', 'row min-w-0 flex-1 text-accent')

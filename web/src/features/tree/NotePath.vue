@@ -1,14 +1,19 @@
 <script setup lang="ts">
 import { Lock } from '@lucide/vue'
-import { watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { RouterLink } from 'vue-router'
 import type { Note } from '@/api/gen/note'
+import { usePhone } from '@/ui/media'
 import { useExpanded } from './expanded'
 import { usePath } from './queries'
 
 const props = defineProps<{ note: Note }>()
 const path = usePath(() => props.note)
 const expanded = useExpanded()
+const phone = usePhone()
+const whole = ref(false)
+/** A long path shows only its end, until the person asks for all of it. */
+const shown = computed(() => (whole.value || path.value.length <= (phone.value ? 2 : 4) ? path.value : path.value.slice(phone.value ? -1 : -3)))
 // The rail shows where the note is.
 watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ id }) => expanded.setOpen(id, true)), { immediate: true })
 </script>
@@ -16,7 +21,11 @@ watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ i
 <template>
   <nav v-if="note.parentId || note.restricted" class="mb-2 flex min-h-6 flex-wrap items-center gap-x-3 text-s text-muted" :aria-label="$t('tree.path')">
     <ol v-if="path.length" class="flex min-w-0 flex-wrap items-center gap-x-1.5">
-      <li v-for="{ id, title } in path" :key="id" class="flex min-w-0 items-center gap-1.5">
+      <li v-if="path.length > (phone ? 2 : 4)" class="flex items-center gap-1.5">
+        <button type="button" class="touch-square min-h-6 min-w-6 rounded-md hover:bg-hover hover:text-text" :aria-label="$t('tree.wholePath')" :aria-expanded="whole" @click="whole = !whole">…</button>
+        <span aria-hidden="true">/</span>
+      </li>
+      <li v-for="{ id, title } in shown" :key="id" class="flex min-w-0 items-center gap-1.5">
         <RouterLink :to="{ name: 'note', params: { id } }" class="touch flex min-h-6 max-w-56 items-center hover:text-text hover:underline">
           <bdi class="truncate">{{ title || $t('common.untitled') }}</bdi>
         </RouterLink>
