@@ -1,7 +1,7 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { indentUnit } from '@codemirror/language'
 import { type ChangeSet, EditorState, type Extension, type Text, Transaction } from '@codemirror/state'
-import { EditorView, type KeyBinding, keymap, placeholder } from '@codemirror/view'
+import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
 import { copyFormatted } from './copy'
 import { otherCursors } from './cursors'
 import { drawing, drawn } from './drawing/drawing'
@@ -60,6 +60,8 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
           autocapitalize: 'sentences',
         }),
         placeholder(options.placeholder),
+        // Control characters, and those that reverse text. Joiners and marks of direction belong to their scripts.
+        highlightSpecialChars({ specialChars: /(?!\t)[\p{Cc}\u202d\u202e]/gu }),
         history(),
         indentUnit.of('   '),
         listKeys,

@@ -7,8 +7,9 @@ export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done'
 /**
  * Adds to rendered Markdown what the sanitiser does not let through: boxes of tasks, and buttons for
  * remote images. Links to people and groups become names, because there are no pages about them;
- * those to notes lead to where the app is. Both keep their address in `data-address`. `wanted` has the
- * addresses of images that the reader has chosen to load. With `tick`, the boxes can be ticked.
+ * those to notes lead to where the app is. Both keep their address in `data-address`. Other links
+ * without words show their address. `wanted` has the addresses of images that the reader has chosen to load.
+ * With `tick`, the boxes can be ticked.
  */
 export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick?: (task: HTMLElement) => void): void {
   for (const holder of content.querySelectorAll<HTMLElement>('.remote-image')) offerImage(holder, t, wanted)
@@ -19,6 +20,9 @@ export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick
     if (!address.startsWith('/n/')) continue
     link.dataset.address = address
     link.setAttribute('href', base + address)
+  }
+  for (const link of content.querySelectorAll('a:not([data-address])')) {
+    if (!link.firstElementChild && !link.textContent.trim()) link.textContent = link.getAttribute('href')
   }
   for (const holder of content.querySelectorAll<HTMLElement>('[data-width]')) holder.style.width = holder.dataset.width!.replace(/\d$/, '$&px')
   for (const task of content.querySelectorAll<HTMLElement>('li.task')) markBox(task, t, tick)

@@ -21,7 +21,7 @@ function drawn(text: string): Element {
 /** The characters in Write. */
 function written(text: string): string {
   const page = drawn(text)
-  for (const tool of page.querySelectorAll('.nw-code-tools, .nw-bullet, button')) tool.remove()
+  for (const tool of page.querySelectorAll('.nw-code-tools, .nw-bullet, .nw-definition, button')) tool.remove()
   return withoutSpaces(page.textContent).replace(/(?<=\d)\)/g, '.')
 }
 
@@ -36,8 +36,8 @@ function read(text: string): string {
 }
 
 describe('Write shows what Read shows', () => {
-  /** References with marks in their label, or three labels in a row. Write shows some other marks there. */
-  const different = [194, 545, 564, 569, 571, 573, 576]
+  /** References with marks in their label, or three labels in a row: Write shows some other marks. It also shows `[]()`. */
+  const different = [194, 487, 545, 564, 569, 571, 573, 576]
 
   it('in the examples of CommonMark', { timeout: 120_000 }, () => {
     const examples = tests.map(({ number, markdown }) => ({ number, text: markdown.replaceAll('→', '\t') }))

@@ -47,6 +47,10 @@ it.each([
   ['- [‸ ] a\n- [x] b', '- [ ] a\nb'],
   ['[a](https://x.example) <https://y.example>', 'a https://y.example'],
   ['[a‸](https://x.example)', '[a](…)'],
+  ['[](https://x.example/menu) [ ](<https://y.example>) []()', 'https://x.example/menu https://y.example []()'],
+  ['[][1]\n\n[1]: https://x.example', '[][1]\n\n[1]: https://x.example'],
+  ['![](/elsewhere)', '![](/elsewhere)'],
+  ['a\u202eb', 'a•b'],
   ['[a](https://‸x.example)', '[a](https://x.example)'],
   ['a ![b](/files/01a2a51f-51a3-7396-bec8-ec9676333896#8x6)', 'a b'],
   ['\\*a\\*', '*a*'],
@@ -62,6 +66,10 @@ it.each([
   const view = editor(text)
   expect(seen(view)).toBe(want)
   expect(view.state.doc.toString()).toBe(text.replace('‸', ''))
+})
+
+it.each(['##', '<details>', '</details>'])('draws a sign for %j, which has no words', (text) => {
+  expect(editor(text).dom.querySelector('.nw-empty-heading, .nw-fold-edge')).not.toBeNull()
 })
 
 it('shows the text as it is stored if the person wants that', () => {

@@ -3,7 +3,7 @@ import { namedAt, noteAt } from '../../markdown/named'
 import type { Canvas, Draw } from './canvas'
 import { definitionOf } from './references'
 import { Rendered } from './rendered'
-import { address } from './widgets'
+import { address, Shown } from './widgets'
 
 /** The definition that a link or a picture needs: empty if it has its own address, undefined if the note lacks it. */
 function definitionFor(node: SyntaxNode, { state }: Canvas): string | undefined {
@@ -13,7 +13,7 @@ function definitionFor(node: SyntaxNode, { state }: Canvas): string | undefined 
 
 /**
  * Links show their words; around the cursor also their brackets, and around the address that, too. Those to
- * notes and people are one piece.
+ * notes and people are one piece. A link without words shows its address.
  */
 const link: Draw = ({ node, from, to }, canvas) => {
   const [open, close] = node.getChildren('LinkMark')
@@ -23,6 +23,12 @@ const link: Draw = ({ node, from, to }, canvas) => {
   if (target && namedAt(canvas.state.sliceDoc(target.from, target.to)) && !source.includes('\n')) {
     canvas.replace(from, to, new Rendered(source, 'nw-named'))
     canvas.skip(from, to)
+    return false
+  }
+  if (!canvas.touches(from, to) && !canvas.state.sliceDoc(open.to, close.from).trim()) {
+    if (source.includes('\n')) return
+    const written = target && canvas.state.sliceDoc(target.from, target.to).replace(/^<|>$/g, '')
+    canvas.replace(from, to, new Shown(written || source, 'nw-link'))
     return false
   }
   if (!canvas.touches(from, to)) {

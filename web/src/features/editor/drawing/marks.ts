@@ -26,11 +26,12 @@ const entity: Draw = ({ from, to }, canvas) => {
   if (!canvas.touches(from, to)) canvas.replace(from, to, new Shown(markdown.parseInline(canvas.state.sliceDoc(from, to), {})[0]!.children![0]!.content))
 }
 
-/** A part that can be folded is always open here. Its tags are shown around the cursor. */
+/** A part that can be folded is always open here. Its tags are shown around the cursor; elsewhere, one alone on its line is a dashed line. */
 const foldMark: Draw = ({ from, to }, canvas) => {
   const line = canvas.parents.at(-1)!
   if (canvas.touches(line.from, line.to)) canvas.mark(from, to, 'nw-tag')
   else if (/^<summary/i.test(canvas.state.sliceDoc(from, to))) canvas.replace(from, to, new Shown('', 'nw-fold-sign'))
+  else if (canvas.state.doc.lineAt(from).text.trim().length <= to - from) canvas.replace(from, to, new Shown('', 'nw-fold-edge'))
   else canvas.hide(from, to)
 }
 
@@ -52,8 +53,9 @@ const heading: Draw = ({ node, from, to }, canvas) => {
   if (!name.startsWith('ATX')) return canvas.touches(start, to) ? undefined : canvas.hide(from, to)
   const line = canvas.state.doc.lineAt(from)
   const words = from === start ? to + canvas.spacesAt(to, line.to - to) : from
-  if (!canvas.touches(line.from, line.to)) canvas.hide(from, Math.max(words, to))
-  else canvas.mark(from, words, 'nw-hanging')
+  if (canvas.touches(line.from, line.to)) canvas.mark(from, words, 'nw-hanging')
+  else if (from === start && /^[\s#]*$/.test(canvas.state.sliceDoc(to, line.to))) canvas.replace(from, words, new Shown('', 'nw-empty-heading'))
+  else canvas.hide(from, Math.max(words, to))
 }
 
 /** The mark of a quote. A line at the side stands for it. */

@@ -44,11 +44,11 @@ function definitionsIn(state: EditorState): Definitions {
 /** The definition of a label, if the note has one. */
 export const definitionOf = (state: EditorState, label: string): string | undefined => definitionsIn(state).sources.get(normalizeReference(label))
 
-/** A definition that a link uses is shown only around the cursor. */
+/** The page hides a definition that a link uses. Here it is small, so that nobody deletes it as an empty line. */
 export const definition: Draw = ({ from, to }, canvas) => {
   const label = labelOf(sourceAt(canvas.state, from, to))
-  if (!label || !definitionsIn(canvas.state).used.has(label) || canvas.touches(from, to)) return
-  canvas.hide(from, to)
+  if (!label || !definitionsIn(canvas.state).used.has(label)) return
+  canvas.mark(from, to, 'nw-definition')
   return false
 }
 

@@ -25,6 +25,7 @@ export class Rendered extends WidgetType {
     const content = renderMarkdown(this.source)
     furnish(content, view.state.facet(readerWords), wanted)
     holder.append(...(content.firstElementChild?.childNodes ?? []))
+    if (!holder.firstElementChild && !holder.textContent.trim()) holder.textContent = this.source.trim() // the page shows nothing for it
     shownBy.set(holder, view.state.facet(showing))
     shownBy.get(holder)!.show(holder)
     return holder
