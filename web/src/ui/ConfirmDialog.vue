@@ -1,28 +1,18 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import type { ApiError } from '@/api/problem'
 import AppButton from './AppButton.vue'
 import AppDialog from './AppDialog.vue'
 import ErrorNote from './ErrorNote.vue'
-import { apiErrorOf } from './failure'
+import { useSubmit } from './submit'
 
 const props = defineProps<{ title: string; body: string; confirm: string; incomplete?: boolean; harmless?: boolean; action: () => Promise<unknown> }>()
 const open = defineModel<boolean>('open', { required: true })
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 
-async function run() {
-  busy.value = true
-  failure.value = undefined
-  try {
+const confirmed = () =>
+  run(async () => {
     await props.action()
     open.value = false
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
-}
+  })
 </script>
 
 <template>
@@ -31,7 +21,7 @@ async function run() {
     <ErrorNote v-if="failure" :error="failure" class="mx-5 mb-3" />
     <footer class="flex justify-end gap-2 border-t border-line px-5 py-3">
       <AppButton kind="quiet" @click="open = false">{{ $t('common.cancel') }}</AppButton>
-      <AppButton :kind="harmless ? 'primary' : 'danger'" :busy="busy" :disabled="busy || incomplete" @click="run">{{ confirm }}</AppButton>
+      <AppButton :kind="harmless ? 'primary' : 'danger'" :busy="busy" :disabled="busy || incomplete" @click="confirmed">{{ confirm }}</AppButton>
     </footer>
   </AppDialog>
 </template>

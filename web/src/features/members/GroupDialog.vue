@@ -4,13 +4,12 @@ import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { GroupItem } from '@/api/gen/user'
 import type { PeopleFilter } from '@/api/people'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
+import { useSubmit } from '@/ui/submit'
 import { keys } from '../runtime/keys'
 import { usePeopleList } from '../people/list'
 import { useRuntime } from '../runtime'
@@ -37,9 +36,8 @@ const added = ref(new Set<string>())
 const removed = ref(new Set<string>())
 /** The saved members among the people that were shown. */
 const saved = ref(new Set<string>())
-const busy = ref(false)
 const deleting = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 
 const all = usePeopleList(() => ({ q: filter.value }), () => open.value)
 const members = usePeopleList(() => ({ q: filter.value, group: props.group?.id }), () => open.value && !!props.group)
@@ -80,10 +78,9 @@ watch(open, (now) => {
 })
 
 async function save() {
-  if (busy.value) return
   const [add, remove] = source.value ? [[], []] : [[...added.value], [...removed.value]]
   const same = { name: name.value, source: source.value }
-  await attempt(async () => {
+  await run(async () => {
     const { name: now } = props.group
       ? await api.changeGroup(props.group.id, { ...same, add, remove })
       : await api.createGroup({ ...same, members: add })
@@ -100,18 +97,6 @@ async function remove() {
   notices.show(t('groups.removed', { name }))
   open.value = false
   emit('changed')
-}
-
-async function attempt(action: () => Promise<void>) {
-  busy.value = true
-  failure.value = undefined
-  try {
-    await action()
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
 }
 </script>
 

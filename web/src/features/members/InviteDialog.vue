@@ -3,7 +3,6 @@ import { Copy } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { InvitationWithCode } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { copyText } from '@/ui/clipboard'
@@ -17,6 +16,7 @@ import GuestDays from '../sharing/GuestDays.vue'
 import { addressesIn } from './addresses'
 import { useAdmission } from '../session/admission'
 import HandOver from '@/ui/HandOver.vue'
+import { useSubmit } from '@/ui/submit'
 
 const emit = defineEmits<{ invited: [] }>()
 const open = defineModel<boolean>('open', { required: true })
@@ -30,8 +30,7 @@ const text = ref('')
 const addresses = computed(() => addressesIn(text.value))
 const guest = ref(false)
 const days = ref(30)
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 /** The server returns each code only once; they are kept while the dialog is open. */
 const made = ref<InvitationWithCode[]>([])
 const refused = ref<{ email: string; why: string }[]>([])
@@ -50,23 +49,20 @@ watch(open, (now) => {
 })
 
 /** After a failure, the field keeps the addresses that have no invitation yet. */
-async function submit() {
-  if (busy.value) return
-  const left = [...addresses.value]
-  refused.value = left.length ? [] : [{ email: text.value.trim(), why: t('error.field.email') }]
-  failure.value = undefined
-  busy.value = true
-  try {
-    for (; left.length && open.value; left.shift()) await invite(left[0]!)
-    finished.value = made.value.length > 0
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-    text.value = left.join('\n')
-  } finally {
-    busy.value = false
-    emit('invited')
-  }
-}
+const submit = () =>
+  run(async () => {
+    const left = [...addresses.value]
+    refused.value = left.length ? [] : [{ email: text.value.trim(), why: t('error.field.email') }]
+    try {
+      for (; left.length && open.value; left.shift()) await invite(left[0]!)
+      finished.value = made.value.length > 0
+    } catch (err) {
+      text.value = left.join('\n')
+      throw err
+    } finally {
+      emit('invited')
+    }
+  })
 
 async function invite(email: string) {
   try {

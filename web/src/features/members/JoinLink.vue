@@ -3,7 +3,6 @@ import { useQuery } from '@tanstack/vue-query'
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { JoinLinkWithCode } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useAttempt } from '@/ui/attempt'
@@ -15,6 +14,7 @@ import { keys } from '../runtime/keys'
 import { useRuntime } from '../runtime'
 import { useAdmission } from '../session/admission'
 import HandOver from '@/ui/HandOver.vue'
+import { useSubmit } from '@/ui/submit'
 
 const { people } = useRuntime()
 const { linkFor } = useAdmission()
@@ -28,25 +28,16 @@ const current = computed(() => list.data.value?.[0])
 const lifetimes = [1, 7, 30]
 const open = ref(false)
 const days = ref(7)
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 /** The server returns the code only once; it is kept while the dialog is open. */
 const made = ref<JoinLinkWithCode>()
 watch(open, () => (made.value = failure.value = undefined))
 
-async function create() {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
+const create = () =>
+  run(async () => {
     made.value = await people.createJoinLink(days.value)
     await list.refetch()
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
-}
+  })
 
 async function end(id: string) {
   if (await attempt(() => people.endJoinLink(id))) notices.show(t('joinLink.ended'))

@@ -1,18 +1,17 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import type { ApiError } from '@/api/problem'
 import { sendPasswordReset } from '@/api/people'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import { useRuntime } from '../runtime'
 
 /** Sends a link for a new password to the address in the form above. */
 const props = defineProps<{ email: string }>()
 const { anonymous } = useRuntime()
-const busy = ref(false)
 const outcome = ref<'sent' | 'address'>()
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 
 watch(
   () => props.email,
@@ -26,17 +25,15 @@ async function send() {
     outcome.value = 'address'
     return
   }
-  busy.value = true
-  try {
-    await sendPasswordReset(anonymous, email)
-    outcome.value = 'sent'
-  } catch (err) {
-    const error = apiErrorOf(err)
-    if (error.field === 'email') outcome.value = 'address'
-    else failure.value = error
-  } finally {
-    busy.value = false
-  }
+  await run(async () => {
+    try {
+      await sendPasswordReset(anonymous, email)
+      outcome.value = 'sent'
+    } catch (err) {
+      if (apiErrorOf(err).field !== 'email') throw err
+      outcome.value = 'address'
+    }
+  })
 }
 </script>
 

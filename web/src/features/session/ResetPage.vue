@@ -5,10 +5,9 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
 import type { FactorProof } from '@/api/factors'
 import type { FactorQuestion } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import { codeIn } from './codes'
 import PasswordField from './PasswordField.vue'
 import SecondStep from './SecondStep.vue'
@@ -26,8 +25,7 @@ if (code.value) void router.replace({ path: route.path })
 
 const password = ref('')
 const endTokensAndLinks = ref(false)
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 const useless = computed(() => !code.value || failure.value?.field === 'code')
 const weak = computed(() => failure.value?.field === 'password')
 
@@ -39,17 +37,9 @@ async function reset(proof?: FactorProof) {
 }
 
 async function submit() {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
-    await reset()
-  } catch (err) {
-    question.value = apiErrorOf(err).secondFactor
-    if (!question.value) failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
+  await run(() => reset())
+  question.value = failure.value?.secondFactor
+  if (question.value) failure.value = undefined
 }
 </script>
 

@@ -4,10 +4,9 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
 import type { FactorProof } from '@/api/factors'
 import type { FactorQuestion } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import { useRuntime } from '../runtime'
 import { codeIn } from './codes'
 import ForgottenPassword from './ForgottenPassword.vue'
@@ -70,9 +69,8 @@ const domains = computed(() => {
 const email = ref('')
 const name = ref('')
 const password = ref('')
-const busy = ref(false)
 const queued = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 const emailField = useTemplateRef('emailField')
 const kept = ref(0)
 
@@ -122,21 +120,14 @@ function back() {
   void router.replace({ name: 'sign-in', query: route.query })
 }
 
+const signUp = () => session.signUp({ email: email.value.trim(), name: name.value.trim(), password: password.value, invitation: invitation.value || undefined })
+
 async function submit() {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
-    if (joining.value) await session.signUp({ email: email.value.trim(), name: name.value.trim(), password: password.value, invitation: invitation.value || undefined })
-    else await signIn()
-  } catch (err) {
-    question.value = apiErrorOf(err).secondFactor
-    if (!question.value) failure.value = apiErrorOf(err)
-    if (badAddress.value) emailField.value?.focus()
-    if (refusal.value) void workspace.refetch() // the workspace's rules have changed since the page loaded
-  } finally {
-    busy.value = queued.value = false
-  }
+  await run(() => (joining.value ? signUp() : signIn()).finally(() => (queued.value = false)))
+  question.value = failure.value?.secondFactor
+  if (question.value) failure.value = undefined
+  if (badAddress.value) emailField.value?.focus()
+  if (refusal.value) void workspace.refetch() // the workspace's rules have changed since the page loaded
 }
 </script>
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
+import { useSubmit } from '@/ui/submit'
 import { domainsIn } from '../members/addresses'
 import { useAdmission } from '../session/admission'
 
@@ -24,22 +24,15 @@ watch(admission, (saved) => {
   domains.value = saved.emailDomains.join(', ')
 }, { immediate: true })
 
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 const badDomains = computed(() => failure.value?.field?.startsWith('emailDomains'))
 
 async function save() {
-  if (busy.value || !choice.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
+  if (!choice.value) return
+  await run(async () => {
     await choose(choice.value === 'domains' ? { signUp: 'open', emailDomains: domainsIn(domains.value) } : { signUp: choice.value })
     notices.show(t('admission.saved'))
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 

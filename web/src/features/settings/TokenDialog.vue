@@ -2,13 +2,12 @@
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { ApiTokenDraft, ApiTokenWithSecret } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { fullDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
 import HandOver from '@/ui/HandOver.vue'
+import { useSubmit } from '@/ui/submit'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
 import TokenLimits from './TokenLimits.vue'
@@ -22,8 +21,7 @@ const { locale } = useI18n()
 const lifetimes = [7, 30, 90, 365]
 const blank = (): ApiTokenDraft => ({ name: '', scope: 'read', expiresInDays: 30 })
 const draft = ref(blank())
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 /** The server returns the token only once; it is kept while the dialog is open. */
 const made = ref<ApiTokenWithSecret>()
 const scopes = computed(() => (session.can('manage-people') ? (['read', 'write', 'admin'] as const) : (['read', 'write'] as const)))
@@ -34,21 +32,13 @@ watch(open, (now) => {
   made.value = failure.value = undefined
 })
 
-async function submit() {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
+const submit = () =>
+  run(async () => {
     const { name, scope, expiresInDays, below, onlySuggest, noSharing } = draft.value
     const limits = { read: { below }, write: { below, onlySuggest, noSharing }, admin: {} }[scope]
     made.value = await people.createToken({ name: name.trim(), scope, expiresInDays, ...limits })
     emit('created')
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
-}
+  })
 </script>
 
 <template>

@@ -4,12 +4,11 @@ import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import type { LinkRole, LinkWithAddress } from '@/api/gen/user'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import { shortDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
 import HandOver from '@/ui/HandOver.vue'
+import { useSubmit } from '@/ui/submit'
 import { useRuntime } from '../runtime'
 import { useLinks } from './queries'
 
@@ -25,8 +24,7 @@ const days = ref(0)
 const password = ref('')
 const preview = ref(false)
 const below = ref(false)
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 /** The last link. The server returns its address only once; it is kept while the dialog is open. */
 const last = ref<LinkWithAddress>()
 const links = useLinks(() => props.note)
@@ -42,11 +40,8 @@ watch(open, () => {
   failure.value = undefined
 })
 
-async function submit() {
-  if (busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
+const submit = () =>
+  run(async () => {
     last.value = await people.createLink(props.note.id, {
       role: role.value,
       expiresInDays: days.value || undefined,
@@ -56,12 +51,7 @@ async function submit() {
     })
     await links.refetch()
     open.value = false
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
-}
+  })
 </script>
 
 <template>

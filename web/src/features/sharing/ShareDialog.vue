@@ -6,14 +6,13 @@ import { useI18n } from 'vue-i18n'
 import { Users } from '@lucide/vue'
 import { addressOf } from '@/api/base'
 import type { GroupShare, Note, Share, ShareRole } from '@/api/gen/note'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import { useChoice } from '@/ui/choice'
+import { useSubmit } from '@/ui/submit'
 import { useNoteCache } from '../cache/cache'
 import { keys } from '../runtime/keys'
 import { usePeople } from '../people/store'
@@ -50,8 +49,7 @@ const shares = useShares(() => props.note)
 const text = ref('')
 const picked = ref<Recipient>()
 const role = ref<ShareRole>('editor')
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 const search = usePersonSearch(text)
 const canShare = useCanShare(() => props.note)
 const workspace = useWorkspace()
@@ -129,20 +127,14 @@ async function shareWithGroup({ id }: Recipient) {
 
 async function submit() {
   const one = candidate.value
-  if (!one || busy.value) return
-  busy.value = true
-  failure.value = undefined
-  try {
+  if (!one) return
+  await run(async () => {
     await (one.group ? shareWithGroup(one) : shareWithPerson(one, role.value))
     cache.update(props.note.id, { shared: true })
     notices.show(t(`share.added.${role.value}`, { name: one.name }))
     text.value = ''
     picked.value = undefined
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { ShareRole } from '@/api/gen/note'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import { randomUUID } from '@/api/random'
 import { useNoteCache } from '../cache/cache'
 import { useRuntime } from '../runtime'
@@ -24,12 +23,10 @@ const id = randomUUID() // a second try creates no second note
 const title = ref('')
 const group = ref(everybody)
 const role = ref<ShareRole>('editor')
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 
-async function submit() {
-  busy.value = true
-  try {
+const submit = () =>
+  run(async () => {
     const note = await notes.create({ id, title: title.value.trim() })
     await notes.shareWithGroup(id, group.value, role.value)
     cache.add(note)
@@ -38,12 +35,7 @@ async function submit() {
     emit('created')
     emit('close')
     await open(id)
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
-}
+  })
 </script>
 
 <template>
