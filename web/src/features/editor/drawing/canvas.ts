@@ -1,9 +1,12 @@
 import type { ChangeDesc, EditorState, Range, RangeSet, SelectionRange } from '@codemirror/state'
 import { BlockWrapper, Decoration, type DecorationSet, type WidgetType } from '@codemirror/view'
-import type { SyntaxNodeRef } from '@lezer/common'
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
 
 /** Draws one kind of Markdown node. Returns false if what is inside is drawn with it. */
 export type Draw = (node: SyntaxNodeRef, canvas: Canvas) => void | false
+
+/** What stands for a node of several lines, if anything does. */
+export type DrawWhole = (node: SyntaxNode, state: EditorState) => WidgetType | undefined
 
 const hidden = Decoration.replace({})
 

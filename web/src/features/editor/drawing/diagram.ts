@@ -1,7 +1,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { drawDiagrams, showDiagram } from '../../markdown/diagrams'
+import type { DrawWhole } from './canvas'
 import { codeAt } from './code'
-import type { DrawWhole } from './whole'
 
 /** A diagram as the page shows it. */
 class Diagram extends WidgetType {

@@ -1,7 +1,6 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { type Formula, formulaAt } from '../../markdown/formulas'
-import type { Draw } from './canvas'
-import type { DrawWhole } from './whole'
+import type { Draw, DrawWhole } from './canvas'
 
 class Drawn extends WidgetType {
   constructor(private readonly formula: Formula) {

@@ -1,13 +1,11 @@
 import { syntaxTree } from '@codemirror/language'
 import { searchPanelOpen } from '@codemirror/search'
 import { type ChangeSet, type EditorState, type Extension, type Range, StateEffect, StateField, type Text } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView, type WidgetType } from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import type { DrawWhole } from './canvas'
 import { diagram } from './diagram'
 import { longFormula } from './formula'
-
-/** What stands for a node of several lines, if anything does. */
-export type DrawWhole = (node: SyntaxNode, state: EditorState) => WidgetType | undefined
 
 const draws: Record<string, DrawWhole> = { FencedCode: diagram, Formula: longFormula }
 
