@@ -66,7 +66,7 @@ it('an administrator invites a guest, who sees one page and nobody else', async 
   await ada.page.getByRole('combobox', { name: 'Show' }).selectOption('Guests')
   await eventually(async () => expect(await ada.page.locator('[data-test=member]').count()).toBe(1))
   await ada.page.getByRole('button', { name: `Actions for ${gwen.account.name}` }).click()
-  expect(await ada.page.getByRole('menuitem').allInnerTexts()).toEqual(['Change end of access', 'Deactivate', 'Leaves…', 'Delete'])
+  expect(await ada.page.getByRole('menuitem').allInnerTexts()).toEqual(['Change end of access', 'Deactivate', 'Offboard…', 'Delete'])
 })
 
 it('a person leaves by SCIM in mid-sentence, and their successor owns the handbook', async () => {
@@ -94,12 +94,12 @@ it('a person leaves by SCIM in mid-sentence, and their successor owns the handbo
   expect(Date.now() - since).toBeLessThan(1_500) // a second, and the time to draw the page and find the words
   await typing
 
-  const dialog = await chooses(owner, 'Leaves…', ben)
+  const dialog = await chooses(owner, 'Offboard…', ben)
   await dialog.getByRole('radio', { name: cleo.account.name }).check()
   await owner.page.setViewportSize({ width: 360, height: 740 })
   await owner.expectAccessibleInLightAndDark('somebody leaves, on a phone')
   await owner.page.setViewportSize({ width: 1280, height: 800 })
-  await dialog.getByRole('button', { name: 'Confirm leaving' }).click()
+  await dialog.getByRole('button', { name: 'Offboard' }).click()
   await owner.page.getByText('Their private notes are sealed').waitFor()
   await owner.page.locator('[data-test=member]').last().scrollIntoViewIfNeeded()
   await owner.screenshot('people with a leaver')

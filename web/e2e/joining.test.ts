@@ -40,7 +40,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await owner.expectAccessibleInLightAndDark('people with a join link')
   await ben.page.goto(here(link))
   await ben.signsUpHere()
-  await owner.page.getByRole('button', { name: 'End link' }).click()
+  await owner.page.getByRole('button', { name: 'Revoke link' }).click()
   await owner.page.getByText('Invite a whole team with one link.').waitFor()
 
   await owner.page.goto('/')
@@ -65,7 +65,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   owner = await at(0, owner.account, { baseURL: own.stack.url })
   await owner.page.goto(here(/https:\S+/.exec(stdout)![0]))
   await owner.page.getByLabel('New password', { exact: true }).fill('another quiet password')
-  await owner.page.getByLabel('Also end my API tokens, webhooks and public links').check()
+  await owner.page.getByLabel('Also revoke my API tokens, webhooks and public links').check()
   await owner.screenshot('new password')
   await owner.page.getByRole('button', { name: 'Save and sign in' }).click()
   await owner.row('Beds').waitFor()
@@ -86,7 +86,7 @@ it('the owner invites many at once, opens the door, is warned, and closes it by 
 
   await page.goto('/settings/workspace')
   const warning = page.getByRole('complementary', { name: 'Who can join' })
-  const save = page.getByRole('button', { name: 'Save who can join' })
+  const save = page.getByRole('button', { name: 'Save', exact: true })
   await page.getByRole('radio', { name: /^People at these domains/ }).check()
   await page.getByRole('textbox', { name: 'Domains' }).fill('example..org')
   await save.click()

@@ -45,8 +45,8 @@ describe('a public link', () => {
     await page.reload() // the password is not asked again
     await page.getByRole('heading', { name: 'Summer party' }).waitFor()
 
-    await dialog.getByRole('button', { name: 'End link' }).click()
-    await ann.page.getByText('The link has ended.').first().waitFor()
+    await dialog.getByRole('button', { name: 'Revoke link' }).click()
+    await ann.page.getByText('The link is revoked.').first().waitFor()
     await page.reload()
     await page.getByRole('heading', { name: 'There is no note at this link' }).waitFor()
     expect(await page.getByText('Salad').count()).toBe(0)
@@ -106,7 +106,7 @@ describe('a public link', () => {
     await ann.page.getByRole('button', { name: 'Comments: one open thread' }).click()
     const thread = ann.page.locator('[data-test=thread]')
     await thread.getByText('Lena').waitFor()
-    await thread.getByText('guest').waitFor()
+    await thread.getByText('visitor ·').waitFor()
     await thread.getByRole('button', { name: 'Reply' }).click()
     await ann.page.getByRole('textbox', { name: 'Reply' }).fill('It is.')
     await thread.locator('form').getByRole('button', { name: 'Reply' }).click()

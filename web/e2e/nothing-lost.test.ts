@@ -122,7 +122,7 @@ describe('no text is lost', () => {
 
     const merged = `Price: 120 EUR\n\nValid in June\n\nAsk Ann${more}`
     const notice = ann.page.locator('[data-test=conflict]')
-    await notice.getByText(`1 of your changes met ${ben.account.name}’s.`).waitFor()
+    await notice.getByText(`1 of your changes conflicts with ${ben.account.name}’s.`).waitFor()
     for (const person of [ann, ben]) await eventually(async () => expect(await person.text()).toBe(merged))
     await notice.getByRole('button', { name: 'Show' }).click()
     await ann.page.locator('[data-test=thread][aria-current]').waitFor()

@@ -32,7 +32,7 @@ it('people write together below a path, follow links there, and start the app wi
   await ben.page.goto(link)
   await ben.page.getByRole('heading', { name: 'Plan' }).waitFor()
   await ben.page.getByText('One. Two. Target').waitFor()
-  expect(await ben.page.getByRole('link', { name: 'Target' }).count()).toBe(0) // a guest cannot open it
+  expect(await ben.page.getByRole('link', { name: 'Target' }).count()).toBe(0) // a visitor cannot open it
 
   const { page } = ann
   await page.getByRole('button', { name: 'Read' }).click()
@@ -46,12 +46,12 @@ it('people write together below a path, follow links there, and start the app wi
   await ann.isIn()
 })
 
-it('who writes more than the proxy lets through reads which one it is, and has the text', async () => {
+it('a person who writes more than the proxy accepts learns which proxy it is, and keeps the text', async () => {
   const ann = await at(0, newAccount('Ann'), { baseURL: `${own.stack.url}/` })
   ann.mayComplain(/status of 413/)
   await ann.signsUp()
   await ann.writes('Long', 'One.')
   await ann.types(' two'.repeat(30_000))
-  await ann.page.getByRole('alert').getByText(/The proxy in front of Noteworks \(nginx.*\) does not pass on 0\.12 MB at once/).waitFor()
+  await ann.page.getByRole('alert').getByText(/The proxy in front of Noteworks \(nginx.*\) rejects a request of 0\.12 MB/).waitFor()
   await ann.sees('Not accepted: copy it')
 })

@@ -44,8 +44,8 @@ describe('a device', () => {
     await subscribesAt(page)
     await page.context().grantPermissions(['notifications'])
     await page.goto('/settings/account/notifications')
-    await page.getByRole('checkbox', { name: 'Tell me on this device' }).click()
-    await eventually(async () => expect(await page.getByRole('checkbox', { name: 'Tell me on this device' }).isChecked()).toBe(true))
+    await page.getByRole('checkbox', { name: 'Notify me on this device' }).click()
+    await eventually(async () => expect(await page.getByRole('checkbox', { name: 'Notify me on this device' }).isChecked()).toBe(true))
     await ben.expectAccessibleInLightAndDark('settings-push')
 
     await ann.writes('Roadmap', 'Draft.')
@@ -75,7 +75,7 @@ describe('a device', () => {
     await page.context().grantPermissions(['notifications'])
     await page.goto('/settings/account/notifications')
     const subscribes = () => page.waitForResponse((answer) => answer.request().method() === 'PUT' && answer.url().endsWith('/me/push') && answer.ok())
-    await Promise.all([subscribes(), page.getByRole('checkbox', { name: 'Tell me on this device' }).click()])
+    await Promise.all([subscribes(), page.getByRole('checkbox', { name: 'Notify me on this device' }).click()])
     await page.waitForFunction(() => localStorage.getItem('nw-push'))
     await Promise.all([subscribes(), page.reload()]) // the browser itself has no subscription
 

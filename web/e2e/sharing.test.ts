@@ -86,8 +86,8 @@ describe('the main job', () => {
     await ben.expectAccessibleInLightAndDark('asked')
 
     await ann.page.getByText(`${ben.account.name} asks to see “Half a secret”`).first().waitFor()
-    await ann.page.getByRole('button', { name: 'Share 1 People who ask for access' }).click()
-    const request = ann.page.getByRole('region', { name: 'People who ask for access' })
+    await ann.page.getByRole('button', { name: 'Share 1 Access requests' }).click()
+    const request = ann.page.getByRole('region', { name: 'Access requests' })
     await request.getByText(`${ben.account.name} asks to see this note.`).waitFor()
     await ann.expectAccessibleInLightAndDark('asks')
     await request.getByRole('button', { name: 'Share', exact: true }).click()

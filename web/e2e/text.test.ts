@@ -18,15 +18,15 @@ async function selects(person: Person, words: string) {
 }
 
 /** Opens a new public link of the open note in another browser. */
-async function guestOf(person: Person): Promise<Person> {
+async function visitorOf(person: Person): Promise<Person> {
   const { page } = person
   await page.getByRole('button', { name: 'Share', exact: true }).first().click()
   await page.getByRole('button', { name: 'Create public link' }).click()
   await page.getByRole('button', { name: 'Create link' }).click()
   const address = await page.locator('[data-test=hand-over]').inputValue()
-  const guest = await at(1, newAccount('Guest'))
-  await guest.page.goto(address)
-  return guest
+  const visitor = await at(1, newAccount('Visitor'))
+  await visitor.page.goto(address)
+  return visitor
 }
 
 it('formats hold while somebody types, also with an input method, and are copied for other programs', async () => {
@@ -133,9 +133,9 @@ it('links and mentions are one piece with today’s name', async () => {
   await shown('See this, my words, Lost and @Benjamin')
   await ann.sees('Saved')
 
-  const guest = await guestOf(ann)
-  await guest.page.getByText('See this, my words, Lost and').waitFor()
-  expect(await guest.page.locator('article :is(a, .mention)').count()).toBe(0)
+  const visitor = await visitorOf(ann)
+  await visitor.page.getByText('See this, my words, Lost and').waitFor()
+  expect(await visitor.page.locator('article :is(a, .mention)').count()).toBe(0)
 })
 
 const drawing = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 400 100" onload="console.error(1)"><rect width="400" height="100" fill="#7aa"/></svg>'
@@ -186,12 +186,12 @@ it('callouts, folds, highlights and drawings show in all views, and tables stay 
   expect(await page.locator('.on-paper details[open]').count()).toBe(2)
   await page.evaluate(() => dispatchEvent(new Event('afterprint')))
 
-  const guest = await guestOf(ann)
-  await showsDrawing(guest.page)
-  expect(await guest.page.getByText('Hidden words').isVisible()).toBe(false)
-  await guest.page.getByText('More', { exact: true }).click()
-  await guest.page.getByText('Hidden words').waitFor()
-  await guest.screenshot('text-public')
+  const visitor = await visitorOf(ann)
+  await showsDrawing(visitor.page)
+  expect(await visitor.page.getByText('Hidden words').isVisible()).toBe(false)
+  await visitor.page.getByText('More', { exact: true }).click()
+  await visitor.page.getByText('Hidden words').waitFor()
+  await visitor.screenshot('text-public')
 })
 
 it('24 MB of sound start at once and seek, on a line of 1 MB a second', async () => {
@@ -205,11 +205,11 @@ it('24 MB of sound start at once and seek, on a line of 1 MB a second', async ()
   await hasText(ann, 'talk.wav')
   await ann.page.locator('[data-test=sending]').waitFor({ state: 'detached', timeout: 60_000 })
   await ann.sees('Saved')
-  const guest = await guestOf(ann)
+  const visitor = await visitorOf(ann)
   await ann.page.reload()
   await mode(ann.page, 'Read')
 
-  for (const { page } of [ann, guest]) {
+  for (const { page } of [ann, visitor]) {
     const line = await page.context().newCDPSession(page)
     await line.send('Network.enable')
     await line.send('Network.emulateNetworkConditions', { offline: false, latency: 50, downloadThroughput: 1e6, uploadThroughput: 1e6 })
@@ -226,7 +226,7 @@ it('24 MB of sound start at once and seek, on a line of 1 MB a second', async ()
   }
 })
 
-it('the address from Copy link is a link to the note: pasted, typed, and for a guest', async () => {
+it('the address from Copy link is a link to the note: pasted, typed, and for a visitor', async () => {
   const ann = await signedUp(0, 'Ann')
   const { page } = ann
   await ann.writes('Guide', 'Read ')
@@ -253,10 +253,10 @@ it('the address from Copy link is a link to the note: pasted, typed, and for a g
   await page.getByRole('button', { name: 'Create public link' }).click()
   await page.getByLabel('Also show the notes below').check()
   await page.getByRole('button', { name: 'Create link' }).click()
-  const guest = await at(1, newAccount('Guest'))
-  await guest.page.goto(await page.locator('[data-test=hand-over]').inputValue())
-  await guest.page.getByRole('article').getByRole('link', { name: 'Setup', exact: true }).nth(1).click()
-  await guest.page.getByRole('heading', { name: 'Setup' }).waitFor()
+  const visitor = await at(1, newAccount('Visitor'))
+  await visitor.page.goto(await page.locator('[data-test=hand-over]').inputValue())
+  await visitor.page.getByRole('article').getByRole('link', { name: 'Setup', exact: true }).nth(1).click()
+  await visitor.page.getByRole('heading', { name: 'Setup' }).waitFor()
 })
 
 it('a note whose only picture is a tag downloads as a zip file', async () => {

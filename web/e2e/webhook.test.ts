@@ -51,7 +51,7 @@ it('a webhook for one tree fails, says why, and is sent again', async () => {
   await ann.row('Handbook').waitFor({ state: 'detached' })
   await page.goto('/settings/account/webhooks')
   await page.getByRole('button', { name: /^Log of/ }).click()
-  await dialog.getByText('It answered 410. No further attempt.').waitFor()
+  await dialog.getByText('The receiver responded with 410. No further attempt.').waitFor()
   await ann.expectAccessibleInLightAndDark('log of a webhook')
   await page.setViewportSize({ width: 360, height: 740 })
   await ann.screenshot('log of a webhook on a phone')

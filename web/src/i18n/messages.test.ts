@@ -52,6 +52,11 @@ describe('words', () => {
     for (const [key, text] of flat(all)) expect(placeholders(german.get(key)!), key).toEqual(placeholders(text))
   })
 
+  it('begin with "Who" only in a question', () => {
+    const sentences = flat({ all, allGerman }).flatMap(([, text]) => text.split(/(?<=[.?|]) /))
+    expect(sentences.filter((sentence) => /^(?:Who|Whoever|Wer)\b/.test(sentence) && !sentence.endsWith('?'))).toEqual([])
+  })
+
   it('can be told one from many', async () => {
     const { t } = i18n.global
     expect(t('rail.unsent', 1)).toBe('1 note not sent yet')

@@ -29,8 +29,8 @@ describe('a failure', () => {
 
   it('names the proxy that refuses a large request', () => {
     const refused = (proxy: string) => explain(new ApiError(413, 'http-413', '', 't', { tooLargeFor: { proxy, bytes: 1_240_000 } })).text
-    expect(refused('nginx')).toMatch('The proxy in front of Noteworks (nginx) does not pass on 1.2 MB at once.')
-    expect(refused('')).toMatch('The proxy in front of Noteworks does not pass on')
+    expect(refused('nginx')).toMatch('The proxy in front of Noteworks (nginx) rejects a request of 1.2 MB.')
+    expect(refused('')).toMatch('The proxy in front of Noteworks rejects a request')
   })
 
   it('has a trace to look at if the program is to blame', () => {

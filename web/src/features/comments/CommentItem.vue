@@ -48,7 +48,7 @@ const react = (emojis: string[]) => change((api, id) => api.react(id, props.thre
       <PersonBadge :id="comment.author.id" :name="name" small />
       <p class="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-2">
         <bdi class="truncate font-medium">{{ name }}</bdi>
-        <span class="text-s text-muted"><template v-if="comment.guest">{{ $t('reader.guest') }} · </template><TimeAgo :date="comment.createdAt" /><template v-if="comment.editedAt">, {{ $t('comments.edited') }}</template></span>
+        <span class="text-s text-muted"><template v-if="comment.guest">{{ $t('reader.visitor') }} · </template><TimeAgo :date="comment.createdAt" /><template v-if="comment.editedAt">, {{ $t('comments.edited') }}</template></span>
       </p>
       <DropdownMenuRoot v-if="canDelete" :modal="false">
         <DropdownMenuTrigger

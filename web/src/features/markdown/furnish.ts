@@ -38,7 +38,7 @@ function nameIn(link: Element): HTMLElement {
   return name
 }
 
-/** For guests: makes mentions, and the links that still lead into the app, plain text. Call it after `furnish`. */
+/** For visitors: makes mentions, and the links that still lead into the app, plain text. Call it after `furnish`. */
 export function unlink(content: ParentNode): void {
   for (const link of content.querySelectorAll(`.mention, a[href^="${base}/n/"]`)) link.replaceWith(...link.childNodes)
 }

@@ -12,7 +12,7 @@ export const usePeople = defineStore('people', () => {
   const { people } = useRuntime()
   const names = reactive(new Map<string, string>())
   const deactivated = reactive(new Set<string>())
-  /** Nobody is asked for twice: they may be deleted, or a guest. */
+  /** Nobody is asked for twice: they may be deleted, or a visitor. */
   const asked = new Map<string, Promise<void>>()
   /** The request that is sent when the present task ends. */
   let next: { ids: string[]; done: Promise<void> } | undefined

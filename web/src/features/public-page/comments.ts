@@ -62,7 +62,7 @@ function commentOf({ author, guest, body, createdAt }: LinkedComment): HTMLEleme
   furnish(text, t, new Set())
   unlink(text)
   const name = element('bdi', 'font-medium', author)
-  const about = element('p', 'flex flex-wrap items-baseline gap-x-2', name, element('span', 'text-s text-muted', guest ? `${t('reader.guest')} · ` : '', time))
+  const about = element('p', 'flex flex-wrap items-baseline gap-x-2', name, element('span', 'text-s text-muted', guest ? `${t('reader.visitor')} · ` : '', time))
   return element('div', 'mt-3 first:mt-0', about, text)
 }
 

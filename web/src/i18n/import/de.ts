@@ -1,7 +1,7 @@
 import type en from './en'
 
 const de: typeof en = {
-  import: 'Notizen mitbringen',
+  import: 'Notizen importieren',
   formats: 'Markdown (Obsidian, Joplin, Logseq, HedgeDoc), Notion, Confluence, GitBook, MkDocs, Docusaurus, Wiki.js, GitHub-Wikis, Outline, Docmost, Memos, Evernote, Bear, Google Notizen, Apple Notizen, Word, Webseiten und Tabellen. Zip-Dateien müssen nicht entpackt werden.',
   drop: 'Dateien hier ablegen',
   files: 'Dateien auswählen',
@@ -66,10 +66,10 @@ const de: typeof en = {
     useHtml: '{}: Diese Art von Datei kann nicht gelesen werden. Exportiere sie als HTML.',
     unpack: '{}: Diese Art von Archiv kann nicht gelesen werden. Entpacke es zuerst.',
   },
-  export: 'Notizen mitnehmen',
+  export: 'Notizen exportieren',
   exportHint: 'Eine Zip-Datei mit allen Notizen, die du siehst, und ihren Dateien. Die Notizen sind Markdown, das Obsidian und andere mit funktionierenden Links öffnen.',
   exportAll: 'Alle Notizen herunterladen',
-  archive: 'Den ganzen Arbeitsbereich mitnehmen',
+  archive: 'Den ganzen Arbeitsbereich exportieren',
   archiveHint: 'Eine Zip-Datei mit den Notizen von allen, auch denen, die du nicht siehst, und mit den Hashes ihrer Passwörter. Bewahre sie so auf, dass niemand sonst sie lesen kann. Ein neues Noteworks kann sie wiederherstellen.',
   archiveAll: 'Arbeitsbereich herunterladen',
   archiving: 'Der Arbeitsbereich wird heruntergeladen. Lass diese Seite offen.',

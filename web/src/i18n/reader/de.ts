@@ -11,6 +11,7 @@ const de: typeof en = {
   contents: 'Inhalt',
   untitled: 'Ohne Titel',
   noNote: 'gelöscht oder nicht mit dir geteilt',
+  visitor: 'zu Besuch',
   nobody: 'nicht mehr dabei',
 }
 export default de

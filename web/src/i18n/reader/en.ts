@@ -10,5 +10,6 @@ export default {
   contents: 'Contents',
   untitled: 'Untitled',
   noNote: 'deleted, or not shared with you',
+  visitor: 'visitor',
   nobody: 'no longer here',
 }
