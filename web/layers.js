@@ -1,49 +1,63 @@
-import { dirname, relative, resolve, sep } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** The folders of src/features, from the top down. A folder imports only from the lines below its own. */
+/** The layers from the top down, each with its folders in src. */
 const layers = [
-  ['shell', 'public-page'],
-  ['note-list'],
-  ['note-page', 'search', 'settings', 'audit'],
-  ['editor', 'inbox'],
-  ['comments', 'history', 'members', 'import', 'tags'],
-  ['tree'],
-  ['sharing'],
-  ['actions'],
-  ['live', 'export'],
-  ['saving', 'reader'],
-  ['cache', 'files'],
-  ['session', 'people', 'layout'],
-  ['runtime'],
-  ['offline', 'paste'],
-  ['markdown'],
-  ['merging'],
+  { name: 'pages', folders: ['pages'] }, // what a route shows, and the frame around it
+  { name: 'features', folders: ['features'] }, // parts that pages are made of
+  { name: 'data', folders: ['data'] }, // what the app knows, and how it stays current and is saved
+  { name: 'libraries', folders: ['lib', 'ui', 'i18n', 'api'] }, // code that knows nothing of the app's state
 ]
-/** The folders of src that all features may use. They import no feature. */
-const ground = ['ui', 'i18n', 'api']
 
 const src = fileURLToPath(new URL('src', import.meta.url))
 
-/** The folder of a file and its depth, which is -1 for a feature that no layer has. */
+/** The layer of a file and its module, such as `features/editor`. Undefined for the files that start the app. */
 function placeOf(path) {
-  const [top, feature] = relative(src, path).split(sep)
-  if (top === 'features') return { name: feature, depth: layers.findIndex((layer) => layer.includes(feature)) }
-  if (ground.includes(top)) return { name: ground.join(', '), depth: layers.length }
+  const [top, name] = relative(src, path).split(sep)
+  const depth = layers.findIndex(({ folders }) => folders.includes(top))
+  if (depth >= 0) return { depth, module: top === layers[depth].folders[0] ? `${top}/${name}` : 'ui, i18n, api' }
 }
 
-/** An ESLint rule: imports lead downwards, also those of types and those that load later. */
+function placeOfImport(file, path) {
+  if (typeof path !== 'string' || !/^(?:@\/|\.)/.test(path)) return undefined
+  return placeOf(path.startsWith('@/') ? resolve(src, path.slice(2)) : resolve(dirname(file), path))
+}
+
+/** For each module, the modules that it imports. */
+function readImports() {
+  const imports = new Map()
+  for (const name of readdirSync(src, { recursive: true })) {
+    const file = join(src, name)
+    const own = /\.(?:ts|vue)$/.test(name) && placeOf(file)
+    if (!own) continue
+    if (!imports.has(own.module)) imports.set(own.module, new Set())
+    for (const [, path] of readFileSync(file, 'utf8').matchAll(/(?:from |import[ (])'([^']+)'/g)) imports.get(own.module).add(placeOfImport(file, path)?.module)
+  }
+  return imports
+}
+
+const imports = readImports()
+
+function reaches(from, to) {
+  const found = new Set([from])
+  for (const module of found) for (const next of imports.get(module) ?? []) found.add(next)
+  return found.has(to)
+}
+
+/**
+ * An ESLint rule: no import leads to a higher layer, and the modules of a layer form no cycle. That includes
+ * imports of types and those that load later.
+ */
 export const downwards = {
   create(context) {
     const own = placeOf(context.filename)
     if (!own) return {}
-    if (own.depth < 0) return { Program: (node) => context.report({ node, message: `Add "${own.name}" to a layer in layers.js.` }) }
     function check({ source }) {
-      const path = source?.value
-      if (typeof path !== 'string' || !/^(?:@\/|\.)/.test(path)) return
-      const other = placeOf(path.startsWith('@/') ? resolve(src, path.slice(2)) : resolve(dirname(context.filename), path))
-      if (!other || other.name === own.name || other.depth > own.depth) return
-      context.report({ node: source, message: `"${own.name}" may not import "${other.name}", which is not below it in layers.js.` })
+      const other = placeOfImport(context.filename, source?.value)
+      if (!other || other.module === own.module || other.depth > own.depth) return
+      if (other.depth < own.depth) context.report({ node: source, message: `The layer "${layers[own.depth].name}" may not import "${layers[other.depth].name}", which is above it.` })
+      else if (reaches(other.module, own.module)) context.report({ node: source, message: `"${own.module}" and "${other.module}" import each other.` })
     }
     return { ImportDeclaration: check, ImportExpression: check, ExportAllDeclaration: check, ExportNamedDeclaration: check }
   },

@@ -26,7 +26,7 @@ export default defineConfig({
   resolve: {
     alias: [
       { find: '@', replacement: source('') },
-      { find: /^entities$/, replacement: source('/features/markdown/entities.ts') },
+      { find: /^entities$/, replacement: source('/lib/markdown/entities.ts') },
     ],
   },
   build: {

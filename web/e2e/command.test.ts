@@ -18,7 +18,7 @@ const { signedUp } = twoBrowsers({ worker: false })
 async function everyFormat(): Promise<Uint8Array> {
   const picture = await readFile(join(root, 'web/public/icon-192.png'))
   const hash = createHash('md5').update(picture).digest('hex')
-  const pasted = (name: string) => readFile(join(root, 'web/src/features/paste/testdata', name))
+  const pasted = (name: string) => readFile(join(root, 'web/src/lib/paste/testdata', name))
   const exports = await Promise.all(Object.entries(programs).map(async ([name, files]) => [`${name}.zip`, await zipOf(files)] as const))
   return zipOf({
     ...Object.fromEntries(exports),

@@ -29,6 +29,6 @@ function check(what, budget, entries) {
   return files
 }
 
-const first = check('first load', 220_000, ['index.html', 'src/features/shell/AppShell.vue', 'src/features/note-list/NotesPage.vue'])
+const first = check('first load', 220_000, ['index.html', 'src/pages/shell/AppShell.vue', 'src/pages/note-list/NotesPage.vue'])
 if ([...first].some((file) => /codemirror|markdown-it/i.test(file))) throw new Error('the editor is in the first load')
 check('public link', 70_000, ['link.html'])

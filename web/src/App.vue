@@ -4,18 +4,18 @@ import { ConfigProvider } from 'reka-ui'
 import { defineAsyncComponent, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { RouterView } from 'vue-router'
-import { useSession } from './features/session/store'
-import { useSuspension } from './features/session/suspension'
+import { useSession } from './data/session/store'
+import { useSuspension } from './data/session/suspension'
 import { useSettings } from './features/layout/settings'
-import UnreachablePage from './features/shell/UnreachablePage.vue'
+import UnreachablePage from './pages/shell/UnreachablePage.vue'
 import { useDelayed } from './ui/delayed'
 import NoticeStack from './ui/NoticeStack.vue'
 import { cspNonce } from './ui/nonce'
 import { useNotices } from './ui/notices'
 import { jaegerUrl } from './ui/traces'
 
-const RecoveryCodes = defineAsyncComponent(() => import('./features/session/RecoveryCodes.vue'))
-const SuspendedPage = defineAsyncComponent(() => import('./features/session/SuspendedPage.vue'))
+const RecoveryCodes = defineAsyncComponent(() => import('./pages/sign-in/RecoveryCodes.vue'))
+const SuspendedPage = defineAsyncComponent(() => import('./pages/sign-in/SuspendedPage.vue'))
 
 const session = useSession()
 const suspension = useSuspension()
@@ -42,7 +42,7 @@ watch(
   (_, before) => {
     if (!before) return
     client.clear()
-    void import('./features/offline/kept').then(({ forgetReading }) => forgetReading())
+    void import('./data/offline/kept').then(({ forgetReading }) => forgetReading())
   },
 )
 </script>

@@ -5,7 +5,7 @@ import { createApp } from 'vue'
 import { base } from './api/base'
 import { ApiError } from './api/problem'
 import App from './App.vue'
-import { createRuntime, runtimeKey } from './features/runtime'
+import { createRuntime, runtimeKey } from './data/runtime'
 import { i18n } from './i18n'
 import { createAppRouter } from './router'
 

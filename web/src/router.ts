@@ -1,9 +1,9 @@
 import { watch, type App } from 'vue'
 import { createRouter, createWebHistory, type Router, type RouteRecordRaw } from 'vue-router'
 import { base } from './api/base'
-import { useSession } from './features/session/store'
+import { useSession } from './data/session/store'
 
-const notes = () => import('./features/note-list/NotesPage.vue')
+const notes = () => import('./pages/note-list/NotesPage.vue')
 
 const inside: RouteRecordRaw[] = [
   { path: '', name: 'all', component: notes, meta: { view: 'all' } },
@@ -14,21 +14,21 @@ const inside: RouteRecordRaw[] = [
   { path: 'trash/:id?', name: 'trash', component: notes, meta: { view: 'trash' } },
   { path: 'tags/:tag', name: 'tag', component: notes, meta: { view: 'all' } },
   { path: 'n/:id', name: 'note', component: notes },
-  { path: 'search', name: 'search', component: () => import('./features/search/SearchPage.vue') },
-  { path: 'inbox', name: 'inbox', component: () => import('./features/inbox/InboxPage.vue') },
-  { path: 'settings/:area(account|workspace)?/:section?', name: 'settings', component: () => import('./features/settings/SettingsPage.vue') },
-  { path: 'move', name: 'moving', component: () => import('./features/import/ImportPage.vue') },
-  { path: 'audit', name: 'audit', component: () => import('./features/audit/AuditPage.vue') },
-  { path: 'people/:tab(invitations|groups)?', name: 'members', component: () => import('./features/members/MembersPage.vue') },
+  { path: 'search', name: 'search', component: () => import('./pages/search/SearchPage.vue') },
+  { path: 'inbox', name: 'inbox', component: () => import('./pages/inbox/InboxPage.vue') },
+  { path: 'settings/:area(account|workspace)?/:section?', name: 'settings', component: () => import('./pages/settings/SettingsPage.vue') },
+  { path: 'move', name: 'moving', component: () => import('./pages/import/ImportPage.vue') },
+  { path: 'audit', name: 'audit', component: () => import('./pages/audit/AuditPage.vue') },
+  { path: 'people/:tab(invitations|groups)?', name: 'members', component: () => import('./pages/members/MembersPage.vue') },
 ]
 
 const routes: RouteRecordRaw[] = [
-  { path: '/sign-in', name: 'sign-in', component: () => import('./features/session/SignInPage.vue'), meta: { anonymous: true } },
-  { path: '/sign-up', name: 'sign-up', component: () => import('./features/session/SignInPage.vue'), meta: { anonymous: true } },
-  { path: '/reset-password', name: 'reset-password', component: () => import('./features/session/ResetPage.vue'), meta: { open: true } },
-  { path: '/connect', name: 'connect', component: () => import('./features/settings/ConnectPage.vue') },
-  { path: '/', component: () => import('./features/shell/AppShell.vue'), children: inside },
-  { path: '/:path(.*)*', name: 'missing', component: () => import('./features/shell/MissingPage.vue'), meta: { open: true } },
+  { path: '/sign-in', name: 'sign-in', component: () => import('./pages/sign-in/SignInPage.vue'), meta: { anonymous: true } },
+  { path: '/sign-up', name: 'sign-up', component: () => import('./pages/sign-in/SignInPage.vue'), meta: { anonymous: true } },
+  { path: '/reset-password', name: 'reset-password', component: () => import('./pages/sign-in/ResetPage.vue'), meta: { open: true } },
+  { path: '/connect', name: 'connect', component: () => import('./pages/settings/ConnectPage.vue') },
+  { path: '/', component: () => import('./pages/shell/AppShell.vue'), children: inside },
+  { path: '/:path(.*)*', name: 'missing', component: () => import('./pages/shell/MissingPage.vue'), meta: { open: true } },
 ]
 
 /** All routes. Pages that need a session redirect to the sign-in page, which leads back. */

@@ -26,7 +26,7 @@ func startReader(t *testing.T) (examples []string, render func(string) string) {
 	}
 	web, err := filepath.Abs("../../../web")
 	must(err)
-	sources, err := filepath.Glob(filepath.Join(web, "src/features/markdown/*.ts"))
+	sources, err := filepath.Glob(filepath.Join(web, "src/lib/markdown/*.ts"))
 	must(err)
 	for _, name := range append(sources, filepath.Join(web, "package-lock.json")) {
 		_, err := os.Stat(name) // Go's cache of test results then sees a change of the renderer

@@ -1,4 +1,4 @@
-import { markdownIn } from '@/features/paste/convert'
+import { markdownIn } from '@/lib/paste/convert'
 import { later } from './host'
 
 /** Stands for `features/import/convert.ts`: the command ends a conversion that takes too long. */

@@ -10,7 +10,7 @@ import (
 
 func TestEveryActionIsDocumentedAndHasItsWordsInTheApp(t *testing.T) {
 	t.Parallel()
-	for file, quote := range map[string]string{"docs/audit.md": "`", "web/src/features/audit/entry.ts": "'"} {
+	for file, quote := range map[string]string{"docs/audit.md": "`", "web/src/pages/audit/entry.ts": "'"} {
 		text, err := os.ReadFile("../../../../" + file)
 		if err != nil {
 			t.Fatal(err)

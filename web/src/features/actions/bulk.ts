@@ -1,6 +1,6 @@
 import { useI18n } from 'vue-i18n'
 import { useNotices } from '@/ui/notices'
-import { useSession } from '../session/store'
+import { useSession } from '@/data/session/store'
 
 interface Progress {
   /** The action, in the person's words. */

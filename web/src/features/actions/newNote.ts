@@ -1,7 +1,7 @@
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useNotices } from '@/ui/notices'
-import { useEditing } from '../saving/store'
+import { useEditing } from '@/data/saving/store'
 
 /** Opens an empty note at once, also offline. */
 export function useNewNote() {

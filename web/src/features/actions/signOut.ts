@@ -1,7 +1,7 @@
 import { useI18n } from 'vue-i18n'
 import { useNotices } from '@/ui/notices'
-import { useEditing } from '../saving/store'
-import { useSession } from '../session/store'
+import { useEditing } from '@/data/saving/store'
+import { useSession } from '@/data/session/store'
 import { useShell } from '../layout/panels'
 
 /** Sends unsent changes and signs out. If some remain unsent, asks first. */

@@ -4,7 +4,7 @@ import type { Note, Thread } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import type { EditSession } from '../saving/session'
+import type { EditSession } from '@/data/saving/session'
 import { useThreadActions } from './actions'
 
 /** Accepts or rejects the suggestions that are there at the click. Outdated ones stay when the others are accepted. */

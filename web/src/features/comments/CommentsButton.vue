@@ -5,8 +5,8 @@ import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
+import { useSession } from '@/data/session/store'
 import { useModes } from '../layout/modes'
-import { useSession } from '../session/store'
 import { useThreads } from './queries'
 
 /** Opens the comments. Shows how many threads are open. */

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Note } from '@/api/gen/note'
 import { randomUUID } from '@/api/random'
-import { oneLine } from '../markdown/plain'
+import { oneLine } from '@/lib/markdown/plain'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import { type CommentDraft, newThread, useComments } from './store'

@@ -3,7 +3,7 @@ import { SmilePlus } from '@lucide/vue'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
 import { computed } from 'vue'
 import type { Reaction } from '@/api/gen/note'
-import { usePeople } from '../people/store'
+import { usePeople } from '@/data/people/store'
 
 const props = defineProps<{ reactions: Reaction[]; me: string; canReact: boolean }>()
 const emit = defineEmits<{ react: [emojis: string[]] }>()

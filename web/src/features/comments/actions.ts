@@ -3,11 +3,11 @@ import { ref, shallowRef } from 'vue'
 import type { Thread } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
 import { apiErrorOf } from '@/ui/failure'
-import { keys } from '../runtime/keys'
-import { useRuntime } from '../runtime'
+import { keys } from '@/data/runtime/keys'
+import { useRuntime } from '@/data/runtime'
+import { withThread } from '@/data/cache/threads'
 import { post } from './outbox'
 import { type CommentDraft, useComments } from './store'
-import { withThread } from '../cache/threads'
 
 /** Changes the threads of a note. Each change shows at once when the server has answered. */
 export function useThreadActions(noteId: () => string) {

@@ -1,5 +1,5 @@
-import { diff } from '../merging/diff'
-import type { Words } from '../merging/words'
+import { diff } from '@/lib/merging/diff'
+import type { Words } from '@/lib/merging/words'
 
 interface Word {
   text: string

@@ -1,9 +1,9 @@
 import { onScopeDispose, ref, watch } from 'vue'
 import type { Thread } from '@/api/gen/note'
-import { soon, useRefresh } from '../cache/refresh'
-import type { Anchor, Words } from '../merging/words'
-import { keys } from '../runtime/keys'
-import type { EditSession } from '../saving/session'
+import { soon, useRefresh } from '@/data/cache/refresh'
+import type { Anchor, Words } from '@/lib/merging/words'
+import { keys } from '@/data/runtime/keys'
+import type { EditSession } from '@/data/saving/session'
 
 interface Followed {
   /** In the server's text of `version`. */

@@ -1,7 +1,7 @@
 import { useI18n } from 'vue-i18n'
 import { useNotices } from '@/ui/notices'
-import type { EditSession } from '../saving/session'
-import type { Words } from '../merging/words'
+import type { EditSession } from '@/data/saving/session'
+import type { Words } from '@/lib/merging/words'
 import { useComments } from './store'
 
 /**

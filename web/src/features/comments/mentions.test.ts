@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { mentionAddress } from '../markdown/links'
+import { mentionAddress } from '@/lib/markdown/links'
 import { matching, wantedName, withLinks, withNames } from './mentions'
 
 const ann = { id: '0190a5b4-0000-7000-8000-000000000001', name: 'Ann Lee' }

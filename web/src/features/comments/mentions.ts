@@ -1,4 +1,4 @@
-import { mentionLink } from '../markdown/links'
+import { mentionLink } from '@/lib/markdown/links'
 
 /** Somebody who can be mentioned. */
 export interface Mentionable {

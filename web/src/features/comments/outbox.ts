@@ -4,8 +4,8 @@ import type { Thread } from '@/api/gen/note'
 import type { NotesApi } from '@/api/notes'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
-import { useLive } from '../live/store'
-import { useRuntime } from '../runtime'
+import { useLive } from '@/data/live/store'
+import { useRuntime } from '@/data/runtime'
 import { type CommentDraft, newThread, useComments } from './store'
 
 /** Sends a comment. It may have arrived before, without an answer, and have been changed since. */

@@ -1,4 +1,4 @@
-import type { Words } from '../merging/words'
+import type { Words } from '@/lib/merging/words'
 
 /** The text of a rendered page, with its nodes. */
 export interface PageText {

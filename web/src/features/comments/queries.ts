@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/vue-query'
 import { computed } from 'vue'
-import { keys } from '../runtime/keys'
-import { usePeople } from '../people/store'
-import { useRuntime } from '../runtime'
+import { keys } from '@/data/runtime/keys'
+import { usePeople } from '@/data/people/store'
+import { useRuntime } from '@/data/runtime'
 
 /** The threads of a note. Live events keep them up to date. */
 export function useThreads(noteId: () => string | undefined) {

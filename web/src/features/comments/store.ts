@@ -2,8 +2,8 @@ import { defineStore } from 'pinia'
 import { reactive, ref } from 'vue'
 import type { TextRange } from '@/api/gen/note'
 import { randomUUID } from '@/api/random'
+import { useSession } from '@/data/session/store'
 import { useModes } from '../layout/modes'
-import { useSession } from '../session/store'
 
 /** A comment that has not been sent. */
 export interface CommentDraft {

@@ -1,7 +1,7 @@
 import type { Thread } from '@/api/gen/note'
-import { words } from '../merging/diff'
-import type { Words } from '../merging/words'
-import { useWriterName } from '../people/writer'
+import { words } from '@/lib/merging/diff'
+import type { Words } from '@/lib/merging/words'
+import { useWriterName } from '@/data/people/writer'
 import type { useAnchors } from './anchors'
 
 /** Whether a thread is a suggestion that nobody has accepted or rejected. */

@@ -1,10 +1,10 @@
 import { ChangeSet } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
 import type { Thread } from '@/api/gen/note'
-import { TextClient } from '../merging/client'
-import { textOf } from '../merging/text'
+import { TextClient } from '@/lib/merging/client'
+import { textOf } from '@/lib/merging/text'
+import { threadOf, withThread } from '@/data/cache/threads'
 import { Alignment } from './alignment'
-import { threadOf, withThread } from '../cache/threads'
 
 const thread = (id: string, revision: number): Thread => ({ id, revision, quote: '', comments: [], createdAt: '' })
 

@@ -3,7 +3,7 @@ import { CompletionContext } from '@codemirror/autocomplete'
 import { EditorView } from '@codemirror/view'
 import { expect, it, vi } from 'vitest'
 import words from '@/i18n/editor/en'
-import { renderMarkdown } from '../markdown/render'
+import { renderMarkdown } from '@/lib/markdown/render'
 import { blockCompletion } from './blocks'
 
 /** The text after choosing a block at a slash that ends it. */

@@ -2,8 +2,8 @@ import { autocompletion, type Completion, type CompletionContext, type Completio
 import { syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
+import { mentionAddress, mentionLink, noteLink } from '@/lib/markdown/links'
 import type { Mentionable } from '../comments/mentions'
-import { mentionAddress, mentionLink, noteLink } from '../markdown/links'
 import { optionParts } from './optionParts'
 
 export interface Sources {

@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Selection } from '@/api/live/events'
-import type { EditSession } from '../saving/session'
+import type { EditSession } from '@/data/saving/session'
 import { CursorExchange } from './exchange'
 import type { SharedText } from './shared'
 

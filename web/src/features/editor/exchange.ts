@@ -1,6 +1,6 @@
 import type { EditorView } from '@codemirror/view'
 import type { PersonSelection, Selection } from '@/api/live/events'
-import type { EditSession } from '../saving/session'
+import type { EditSession } from '@/data/saving/session'
 import type { SharedText } from './shared'
 
 /** Minimum milliseconds between two messages about this person's cursor. */

@@ -2,8 +2,8 @@ import { openSearchPanel } from '@codemirror/search'
 import type { EditorView } from '@codemirror/view'
 import { onBeforeUnmount, onMounted } from 'vue'
 import { hasCommand } from '@/ui/platform'
-import { isNewAddress, nameIn } from '../markdown/anchors'
-import { namesOf, outlineOf } from '../markdown/headings'
+import { isNewAddress, nameIn } from '@/lib/markdown/anchors'
+import { namesOf, outlineOf } from '@/lib/markdown/headings'
 import { showLine } from './editor'
 
 /** Goes to the heading that the page's address names. */

@@ -3,7 +3,7 @@ import { type Extension, RangeSetBuilder } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { IterMode } from '@lezer/common'
 import { classHighlighter, tags as t } from '@lezer/highlight'
-import { directionOf, directionReach } from '../markdown/direction'
+import { directionOf, directionReach } from '@/lib/markdown/direction'
 
 const theme = EditorView.theme({
   '&': { color: 'var(--text)', backgroundColor: 'transparent', fontSize: '1.0625rem' },

@@ -1,5 +1,5 @@
 import { Facet } from '@codemirror/state'
-import type { Words } from '../markdown/furnish'
+import type { Words } from '@/lib/markdown/furnish'
 import { editorWords, type EditorWords } from '@/i18n/editor'
 
 /** The editor's texts in the person's language. */

@@ -1,7 +1,7 @@
 import type { Note } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { saveFile } from '@/ui/file'
-import { renderMarkdown } from '../markdown/render'
+import { renderMarkdown } from '@/lib/markdown/render'
 
 /** Milliseconds that the export of many files may take. */
 export const exportTimeout = 30 * 60_000

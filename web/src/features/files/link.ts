@@ -1,4 +1,4 @@
-import { linkTo } from '../markdown/links'
+import { linkTo } from '@/lib/markdown/links'
 
 /** What a link in a text says about a file. */
 export interface FileLink {

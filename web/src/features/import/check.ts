@@ -1,5 +1,5 @@
-import { markdown } from '../markdown/render'
-import { destination } from '../paste/links'
+import { markdown } from '@/lib/markdown/render'
+import { destination } from '@/lib/paste/links'
 import { decoded, type Found, type Loss, type Seen } from './found'
 import { type Link, linksIn } from './links'
 import { someOf } from './problem'

@@ -1,5 +1,5 @@
-import { markdownIn } from '../paste/convert'
-import { isElement, walk } from '../paste/dom'
+import { markdownIn } from '@/lib/paste/convert'
+import { isElement, walk } from '@/lib/paste/dom'
 
 /** Milliseconds for one page. A web clip of a megabyte takes a few seconds. */
 const timeout = 20_000

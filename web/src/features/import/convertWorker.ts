@@ -1,6 +1,6 @@
 import { DOMParser } from 'linkedom/worker'
+import { markdownIn } from '@/lib/paste/convert'
 import { pageOf } from './dom'
-import { markdownIn } from '../paste/convert'
 import type { Piece } from './convert'
 
 // As much of a document as `markdown/entities.ts` uses.

@@ -1,6 +1,6 @@
 // The links in a note that Noteworks has exported. Its text must come back exactly, so the reader decides what is a link.
 import type { Token } from 'markdown-it'
-import { markdown } from '../markdown/render'
+import { markdown } from '@/lib/markdown/render'
 import { hasScheme } from './addresses'
 import { decoded } from './found'
 import type { Link } from './links'

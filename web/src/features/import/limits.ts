@@ -1,4 +1,4 @@
-import { markdownOfText } from '../paste/convert'
+import { markdownOfText } from '@/lib/paste/convert'
 import { type Found, paragraphs } from './found'
 
 /** Limits of a note, as in the API. */

@@ -1,4 +1,4 @@
-import { Masked } from '../markdown/masked'
+import { Masked } from '@/lib/markdown/masked'
 import { decoded } from './found'
 
 const inBrackets = String.raw`\[((?:[^[\]\\]|\\.|\[[^[\]]*\])*)\]\((<[^<>\n]*>[^()\n]*|[^()\\\n]*(?:(?:\\.|\([^()\n]*\))[^()\\\n]*)*)\)`

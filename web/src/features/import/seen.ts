@@ -1,6 +1,6 @@
-import { formula, texOf } from '../paste/blocks'
-import { isBlock, isElement, styleOf, walk } from '../paste/dom'
-import { isEmoji } from '../paste/links'
+import { formula, texOf } from '@/lib/paste/blocks'
+import { isBlock, isElement, styleOf, walk } from '@/lib/paste/dom'
+import { isEmoji } from '@/lib/paste/links'
 import type { Seen, Structure } from './found'
 
 const isUnseen = (element: Element) =>

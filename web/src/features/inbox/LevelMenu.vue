@@ -12,8 +12,8 @@ import {
 } from 'reka-ui'
 import type { NotificationLevel } from '@/api/gen/note'
 import { useAttempt } from '@/ui/attempt'
-import { keys } from '../runtime/keys'
-import { useRuntime } from '../runtime'
+import { keys } from '@/data/runtime/keys'
+import { useRuntime } from '@/data/runtime'
 
 /** The part of a note's menu that chooses of which comments one is notified. */
 const props = defineProps<{ noteId: string }>()

@@ -1,7 +1,7 @@
 import { onScopeDispose, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { useRuntime } from '../runtime'
-import { useSession } from '../session/store'
+import { useRuntime } from '@/data/runtime'
+import { useSession } from '@/data/session/store'
 
 /** Who wants to be told on this device. Somebody else who signs in here does not. */
 const key = 'nw-push'

@@ -1,9 +1,9 @@
 import { useInfiniteQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed } from 'vue'
 import type { NotificationList } from '@/api/gen/note'
-import { keys } from '../runtime/keys'
-import { usePeople } from '../people/store'
-import { useRuntime } from '../runtime'
+import { keys } from '@/data/runtime/keys'
+import { usePeople } from '@/data/people/store'
+import { useRuntime } from '@/data/runtime'
 
 /** What happened that concerns the person, newest first. Live events keep it up to date. */
 export function useNotifications() {

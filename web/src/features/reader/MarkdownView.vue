@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { getCurrentInstance, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { diff } from '../merging/diff'
+import { diff } from '@/lib/merging/diff'
+import { furnish, reveal } from '@/lib/markdown/furnish'
+import { drawLate } from '@/lib/markdown/late'
+import { renderMarkdown } from '@/lib/markdown/render'
 import { mountFiles, unmountFiles } from '../files/mount'
-import { furnish, reveal } from '../markdown/furnish'
-import { drawLate } from '../markdown/late'
-import { renderMarkdown } from '../markdown/render'
 import { compared } from './compare'
 import { forgetNames, showNames } from './names'
 

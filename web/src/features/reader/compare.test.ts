@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { expect, it } from 'vitest'
-import { renderMarkdown } from '../markdown/render'
+import { renderMarkdown } from '@/lib/markdown/render'
 import { compared } from './compare'
 
 /** The text, with `+(added)` and `-(deleted)`. */

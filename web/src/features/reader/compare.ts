@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { diff, words } from '../merging/diff'
+import { diff, words } from '@/lib/merging/diff'
 
 /** An element, or a word of a text. */
 type Part = Element | string

@@ -1,8 +1,8 @@
 // A note, or a tree of notes, as one document for paper and for files.
-import { nameIn } from '../markdown/anchors'
-import type { Words } from '../markdown/furnish'
-import { namesOf, outlineOf } from '../markdown/headings'
-import { namedAt } from '../markdown/named'
+import { nameIn } from '@/lib/markdown/anchors'
+import type { Words } from '@/lib/markdown/furnish'
+import { namesOf, outlineOf } from '@/lib/markdown/headings'
+import { namedAt } from '@/lib/markdown/named'
 import { stillOf } from './still'
 
 /** A note with the notes below it, in their order. */

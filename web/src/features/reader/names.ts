@@ -1,7 +1,7 @@
 import { watchEffect } from 'vue'
 import { i18n } from '@/i18n'
-import { type Name, useNames } from '../cache/names'
-import { noteAt } from '../markdown/named'
+import { type Name, useNames } from '@/data/cache/names'
+import { noteAt } from '@/lib/markdown/named'
 
 const stops = new WeakMap<Element, () => void>()
 const linksIn = (content: ParentNode) => [...content.querySelectorAll<HTMLElement>('[data-address]')]

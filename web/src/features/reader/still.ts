@@ -1,11 +1,11 @@
 import { apiErrorOf } from '@/ui/failure'
+import type { Words } from '@/lib/markdown/furnish'
+import { furnish } from '@/lib/markdown/furnish'
+import { drawLate } from '@/lib/markdown/late'
+import { renderMarkdown } from '@/lib/markdown/render'
 import { fileAt } from '../files/link'
 import { dataAddressOf } from '../files/address'
 import { useFiles } from '../files/store'
-import type { Words } from '../markdown/furnish'
-import { furnish } from '../markdown/furnish'
-import { drawLate } from '../markdown/late'
-import { renderMarkdown } from '../markdown/render'
 import { forgetNames, showNames } from './names'
 
 /**

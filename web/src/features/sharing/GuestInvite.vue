@@ -8,9 +8,9 @@ import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import { fullDate } from '@/ui/dates'
 import HandOver from '@/ui/HandOver.vue'
-import { useRuntime } from '../runtime'
-import { keys } from '../runtime/keys'
-import { useAdmission } from '../session/admission'
+import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
+import { useAdmission } from '@/data/session/admission'
 import GuestDays from './GuestDays.vue'
 
 const props = defineProps<{ email: string; noteId: string; role: ShareRole }>()

@@ -9,7 +9,7 @@ import { shortDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import HandOver from '@/ui/HandOver.vue'
 import { useSubmit } from '@/ui/submit'
-import { useRuntime } from '../runtime'
+import { useRuntime } from '@/data/runtime'
 import { useLinks } from './queries'
 
 const props = defineProps<{ note: Note }>()

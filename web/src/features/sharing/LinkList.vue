@@ -12,9 +12,9 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import { useMinute } from '@/ui/minute'
 import { useNotices } from '@/ui/notices'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import { usePeople } from '../people/store'
-import { useRuntime } from '../runtime'
-import { useWorkspace } from '../session/workspace'
+import { usePeople } from '@/data/people/store'
+import { useRuntime } from '@/data/runtime'
+import { useWorkspace } from '@/data/session/workspace'
 import { useLinks } from './queries'
 
 const props = defineProps<{ note: Note; canShare: boolean }>()

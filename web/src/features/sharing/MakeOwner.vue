@@ -7,8 +7,8 @@ import type { Note } from '@/api/gen/note'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
-import { useRuntime } from '../runtime'
-import { keys } from '../runtime/keys'
+import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
 
 const props = defineProps<{ note: Note; to: string; name: string }>()
 const { notes } = useRuntime()

@@ -3,9 +3,9 @@ import { useQueryClient } from '@tanstack/vue-query'
 import { ref, watch } from 'vue'
 import type { Note } from '@/api/gen/note'
 import { useAttempt } from '@/ui/attempt'
-import { useNoteCache } from '../cache/cache'
-import { useRuntime } from '../runtime'
-import { keys } from '../runtime/keys'
+import { useNoteCache } from '@/data/cache/cache'
+import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
 
 const props = defineProps<{ note: Note }>()
 const { notes } = useRuntime()

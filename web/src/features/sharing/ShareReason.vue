@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { I18nT, useI18n } from 'vue-i18n'
 import type { GroupShare, Share } from '@/api/gen/note'
 import TimeAgo from '@/ui/TimeAgo.vue'
-import { usePeople } from '../people/store'
+import { usePeople } from '@/data/people/store'
 import { useGroupName } from './queries'
 
 /** Says where a role comes from: "can edit, through Design, from Handbook", or who gave it in this note. */

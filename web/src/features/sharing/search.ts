@@ -1,7 +1,7 @@
 import { ref, shallowRef, watch, type Ref } from 'vue'
 import type { User } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
-import { useRuntime } from '../runtime'
+import { useRuntime } from '@/data/runtime'
 
 const pause = 150
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronRight, Hash } from '@lucide/vue'
 import { RouterLink } from 'vue-router'
-import { tagKey } from '../cache/tags'
+import { tagKey } from '@/data/cache/tags'
 import { useExpanded } from '../tree/expanded'
 import type { TagBranch } from './folding'
 

@@ -1,4 +1,4 @@
-import { tagKey, type TagCount } from '../cache/tags'
+import { tagKey, type TagCount } from '@/data/cache/tags'
 
 /** A tag, or the beginning of some. `notes` counts only those with exactly this tag. */
 export interface TagBranch extends TagCount {

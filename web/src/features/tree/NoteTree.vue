@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, useId } from 'vue'
-import { sections } from '../cache/tree'
+import { sections } from '@/data/cache/tree'
 import { useTree } from './context'
 import { useDropOnTop } from './drag'
 import { moveFocus } from './keyboard'

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import { useSession } from '../session/store'
+import { useSession } from '@/data/session/store'
 
 /** So many are remembered. The one that was opened first closes. */
 const most = 200

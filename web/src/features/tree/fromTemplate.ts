@@ -1,7 +1,7 @@
 import type { NewNote, Note } from '@/api/gen/note'
 import { everyPage, type NotesApi } from '@/api/notes'
 import { randomUUID } from '@/api/random'
-import { Masked } from '../markdown/masked'
+import { Masked } from '@/lib/markdown/masked'
 import { filledIn, type Fields } from './template'
 
 export interface Copy extends NewNote {

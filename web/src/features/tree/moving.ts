@@ -4,9 +4,9 @@ import { useI18n } from 'vue-i18n'
 import type { Move, MovePreview, NoteItem } from '@/api/gen/note'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
+import { useNoteCache } from '@/data/cache/cache'
+import { useRuntime } from '@/data/runtime'
 import { useBulk } from '../actions/bulk'
-import { useNoteCache } from '../cache/cache'
-import { useRuntime } from '../runtime'
 import { useExpanded } from './expanded'
 
 export type Moved = Pick<NoteItem, 'id' | 'title' | 'parentId' | 'role' | 'owner'>

@@ -2,11 +2,11 @@ import { useInfiniteQuery, useQuery } from '@tanstack/vue-query'
 import { computed, watch } from 'vue'
 import type { ListNotesData, NoteItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
-import { itemsOf, pageSize } from '../cache/lists'
-import { unique } from '../cache/queries'
-import type { Section } from '../cache/tree'
-import { useRuntime } from '../runtime'
-import { keys } from '../runtime/keys'
+import { itemsOf, pageSize } from '@/data/cache/lists'
+import { unique } from '@/data/cache/queries'
+import type { Section } from '@/data/cache/tree'
+import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
 
 const ofSection: Record<string, ListNotesData['query']> = {
   spaces: { parent: 'none', forGroup: true },

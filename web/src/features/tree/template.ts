@@ -1,5 +1,5 @@
 import type { Note } from '@/api/gen/note'
-import { tagKey } from '../cache/tags'
+import { tagKey } from '@/data/cache/tags'
 
 /** A template is a note with this tag. */
 export const templateTag = 'template'

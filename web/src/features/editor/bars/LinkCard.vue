@@ -8,9 +8,9 @@ import type { EditorWords } from '@/i18n/editor'
 import { useAttempt } from '@/ui/attempt'
 import { saveFile } from '@/ui/file'
 import IconButton from '@/ui/IconButton.vue'
+import { destination } from '@/lib/paste/links'
 import { fileAt } from '../../files/link'
 import { useFiles } from '../../files/store'
-import { destination } from '../../paste/links'
 import { linkAt } from './places'
 
 /** The address of the link at the cursor: to read, to change and to open. */

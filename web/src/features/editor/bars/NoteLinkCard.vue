@@ -5,9 +5,9 @@ import { Unlink } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
-import { useNames } from '../../cache/names'
-import { escaped } from '../../markdown/links'
-import { plain } from '../../markdown/plain'
+import { useNames } from '@/data/cache/names'
+import { escaped } from '@/lib/markdown/links'
+import { plain } from '@/lib/markdown/plain'
 import { linkAt } from './places'
 
 /** The words of the link to a note that is at the cursor. Without words of its own, it has the title. */

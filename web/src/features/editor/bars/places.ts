@@ -2,7 +2,7 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Extension } from '@codemirror/state'
 import { showTooltip, type Tooltip } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
-import { namedAt } from '../../markdown/named'
+import { namedAt } from '@/lib/markdown/named'
 import { tableNode } from '../table/find'
 
 type Create = Tooltip['create']

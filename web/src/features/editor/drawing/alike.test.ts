@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module'
 import { forceParsing } from '@codemirror/language'
 import { describe, expect, it } from 'vitest'
-import { renderMarkdown } from '../../markdown/render'
+import { renderMarkdown } from '@/lib/markdown/render'
 import { createEditor } from '../editor'
 
 const { tests } = createRequire(import.meta.url)('commonmark-spec') as { tests: { markdown: string; number: number }[] }

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state'
 import { type EditorView, WidgetType } from '@codemirror/view'
-import { copyButton } from '../../markdown/copy'
-import { languageOf, languages } from '../../markdown/languages'
+import { copyButton } from '@/lib/markdown/copy'
+import { languageOf, languages } from '@/lib/markdown/languages'
 import { words } from '../words'
 import type { Draw } from './canvas'
 

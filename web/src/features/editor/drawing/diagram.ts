@@ -1,5 +1,5 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
-import { drawDiagrams, showDiagram } from '../../markdown/diagrams'
+import { drawDiagrams, showDiagram } from '@/lib/markdown/diagrams'
 import type { DrawWhole } from './canvas'
 import { codeAt } from './code'
 

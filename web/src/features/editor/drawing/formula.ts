@@ -1,5 +1,5 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
-import { type Formula, formulaAt } from '../../markdown/formulas'
+import { type Formula, formulaAt } from '@/lib/markdown/formulas'
 import type { Draw, DrawWhole } from './canvas'
 
 class Drawn extends WidgetType {
@@ -14,7 +14,7 @@ class Drawn extends WidgetType {
     const holder = document.createElement('span')
     holder.className = isBlock ? 'formula formula-block' : 'formula'
     holder.textContent = tex
-    void import('../../markdown/drawFormulas').then(
+    void import('@/lib/markdown/drawFormulas').then(
       ({ drawFormula }) => {
         drawFormula(holder, tex, isBlock)
         view.requestMeasure()

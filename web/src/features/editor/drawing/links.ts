@@ -1,5 +1,5 @@
 import type { SyntaxNode } from '@lezer/common'
-import { namedAt, noteAt } from '../../markdown/named'
+import { namedAt, noteAt } from '@/lib/markdown/named'
 import type { Canvas, Draw } from './canvas'
 import { definitionOf } from './references'
 import { Rendered } from './rendered'

@@ -1,5 +1,5 @@
-import { calloutIn } from '../../markdown/callouts'
-import { markdown } from '../../markdown/render'
+import { calloutIn } from '@/lib/markdown/callouts'
+import { markdown } from '@/lib/markdown/render'
 import { tableNode } from '../table/find'
 import type { Draw } from './canvas'
 import { fence } from './code'

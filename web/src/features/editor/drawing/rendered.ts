@@ -1,6 +1,6 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
-import { furnish } from '../../markdown/furnish'
-import { renderMarkdown } from '../../markdown/render'
+import { furnish } from '@/lib/markdown/furnish'
+import { renderMarkdown } from '@/lib/markdown/render'
 import { readerWords, type Showing, showing } from '../words'
 
 /** The remote pictures that the person has chosen to load. */

@@ -1,5 +1,5 @@
 import type { SyntaxNode } from '@lezer/common'
-import { directionOf, directionReach } from '../../markdown/direction'
+import { directionOf, directionReach } from '@/lib/markdown/direction'
 import { cellsOf } from '../table/cells'
 import type { Canvas, Draw } from './canvas'
 import { depthOf } from './lists'

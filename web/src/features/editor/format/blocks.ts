@@ -1,7 +1,7 @@
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import { IterMode, type SyntaxNode } from '@lezer/common'
-import { calloutIn } from '../../markdown/callouts'
+import { calloutIn } from '@/lib/markdown/callouts'
 import type { Span } from './pieces'
 
 /** Milliseconds for parsing what is selected, but was never shown. */

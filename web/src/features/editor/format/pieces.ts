@@ -1,6 +1,6 @@
 import { IterMode, type SyntaxNodeRef } from '@lezer/common'
-import { namedAt } from '../../markdown/named'
-import { noteLanguage } from '../../markdown/syntax'
+import { namedAt } from '@/lib/markdown/named'
+import { noteLanguage } from '@/lib/markdown/syntax'
 
 /** The formats of words, as bits. Where two are equally long, the first one is outside. */
 export const formats = { struck: 1, highlighted: 2, bold: 4, italic: 8, code: 16 } as const

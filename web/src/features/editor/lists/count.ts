@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state'
 import type { SyntaxNode, Tree } from '@lezer/common'
-import { noteLanguage } from '../../markdown/syntax'
+import { noteLanguage } from '@/lib/markdown/syntax'
 
 export interface Edit {
   from: number

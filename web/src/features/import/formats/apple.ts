@@ -1,4 +1,4 @@
-import { markdownOfText } from '../../paste/convert'
+import { markdownOfText } from '@/lib/paste/convert'
 import { dateOf } from '../dates'
 import type { Folders } from '../folders'
 import { endingOf, folderOf, type Found, nameOf, paragraphs, plainly, Rank, stemOf } from '../found'

@@ -1,6 +1,6 @@
 // What handbooks write behind links, pictures and headings: sizes, classes and ids.
-import { namesOf, outlineOf } from '../../markdown/headings'
-import type { Masked } from '../../markdown/masked'
+import { namesOf, outlineOf } from '@/lib/markdown/headings'
+import type { Masked } from '@/lib/markdown/masked'
 import { decoded, plainly } from '../found'
 import { attributeOf } from '../links'
 

@@ -1,8 +1,8 @@
 // The boxes and tabs of handbooks. All are first written as `:::kind`, and that becomes a callout.
-import { linkTo } from '../../markdown/links'
-import { calloutOf } from '../../paste/blocks'
-import { destination } from '../../paste/links'
-import { fencedLines, type Masked } from '../../markdown/masked'
+import { linkTo } from '@/lib/markdown/links'
+import { calloutOf } from '@/lib/paste/blocks'
+import { destination } from '@/lib/paste/links'
+import { fencedLines, type Masked } from '@/lib/markdown/masked'
 import { decoded, nameOf } from '../found'
 import { attributeOf } from '../links'
 

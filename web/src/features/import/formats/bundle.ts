@@ -1,4 +1,4 @@
-import { Masked } from '../../markdown/masked'
+import { Masked } from '@/lib/markdown/masked'
 import { withDates } from '../dates'
 import { type Folders, tryRead } from '../folders'
 import { around, folderOf, type Found, nameOf, Rank, stemOf } from '../found'

@@ -1,4 +1,4 @@
-import { rename, unwrap } from '../../paste/dom'
+import { rename, unwrap } from '@/lib/paste/dom'
 import { seenIn } from '../seen'
 import { dateOf, hasOrder } from '../dates'
 import type { Folders } from '../folders'

@@ -1,5 +1,5 @@
-import { markdown } from '../../markdown/render'
-import { Masked } from '../../markdown/masked'
+import { markdown } from '@/lib/markdown/render'
+import { Masked } from '@/lib/markdown/masked'
 import { type Attachment, type Loss, paragraphs, type Seen } from '../found'
 import { linksIn } from '../links'
 import { someOf } from '../problem'

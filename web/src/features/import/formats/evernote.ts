@@ -1,5 +1,5 @@
 import { md5 } from 'js-md5'
-import { rename, styleOf } from '../../paste/dom'
+import { rename, styleOf } from '@/lib/paste/dom'
 import { bytesOf } from '../base64'
 import { seenIn } from '../seen'
 import { dateOf } from '../dates'

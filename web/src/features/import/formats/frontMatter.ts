@@ -1,5 +1,5 @@
 import { isMap, isNode, parseDocument } from 'yaml'
-import { fenced } from '../../paste/code'
+import { fenced } from '@/lib/paste/code'
 import { paragraphs } from '../found'
 
 interface Field {

@@ -1,4 +1,4 @@
-import { markdownOfText } from '../../paste/convert'
+import { markdownOfText } from '@/lib/paste/convert'
 import { seenIn } from '../seen'
 import { withDates } from '../dates'
 import { type Folders, tryRead } from '../folders'

@@ -1,5 +1,5 @@
-import { outlineOf } from '../../markdown/headings'
-import { markdownOfText } from '../../paste/convert'
+import { outlineOf } from '@/lib/markdown/headings'
+import { markdownOfText } from '@/lib/paste/convert'
 import { dateOf, hasOrder } from '../dates'
 import { around, type Discussion, folderOf, type Found, nameIn, nameOf, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
 import { commonMarkdown } from './dialect'

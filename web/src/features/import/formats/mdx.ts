@@ -1,7 +1,7 @@
 // MDX, as Docusaurus has it: Markdown with imports and components.
-import { linkTo } from '../../markdown/links'
-import { destination } from '../../paste/links'
-import { Masked } from '../../markdown/masked'
+import { linkTo } from '@/lib/markdown/links'
+import { destination } from '@/lib/paste/links'
+import { Masked } from '@/lib/markdown/masked'
 import { attributeOf } from '../links'
 import { asLabel, indentOf, outdented } from './boxes'
 

@@ -1,7 +1,7 @@
 // The tables of contents of handbooks.
 import type { Token } from 'markdown-it'
 import { parse } from 'yaml'
-import { markdown } from '../../markdown/render'
+import { markdown } from '@/lib/markdown/render'
 import { type Link, linkAt, linksIn } from '../links'
 import { textOf } from '../words'
 

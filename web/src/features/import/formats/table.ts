@@ -1,5 +1,5 @@
 import Papa from 'papaparse'
-import { markdownOfText } from '../../paste/convert'
+import { markdownOfText } from '@/lib/paste/convert'
 import { type Found, nameIn, paragraphs, Rank, stemOf } from '../found'
 import { isTooLong } from '../limits'
 

@@ -1,7 +1,7 @@
 // HTML in Markdown. A tag without its counterpart is text, as in "use a <div>".
-import { markdownIn, markdownOf } from '../../paste/convert'
-import { destination } from '../../paste/links'
-import type { Masked } from '../../markdown/masked'
+import { markdownIn, markdownOf } from '@/lib/paste/convert'
+import { destination } from '@/lib/paste/links'
+import type { Masked } from '@/lib/markdown/masked'
 import { attributeOf } from '../links'
 import { seenIn } from '../seen'
 import { keepAddresses, withAddresses } from './html'

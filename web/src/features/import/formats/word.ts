@@ -1,6 +1,6 @@
 import type JSZip from 'jszip'
-import { asMarkdown } from '../../paste/blocks'
-import { rename } from '../../paste/dom'
+import { asMarkdown } from '@/lib/paste/blocks'
+import { rename } from '@/lib/paste/dom'
 import { dateOf } from '../dates'
 import { type Found, type Loss, Rank, stemOf } from '../found'
 import { LeftOut } from '../problem'

@@ -1,0 +1,75 @@
+import type { ChangeSet } from '@codemirror/state'
+import type { Note, TextVersion } from '@/api/gen/note'
+import { TextClient } from '@/lib/merging/client'
+import type { Content } from '@/lib/merging/merge'
+import { changeBetween, stringOf, textOf } from '@/lib/merging/text'
+import type { FieldEdits } from './fields'
+
+/**
+ * One person's copy of a note: the text, the title and the tags, with what they have changed. It takes up the
+ * server's versions. While its own edits are late, those of others wait until the server has merged them.
+ */
+export class Copy {
+  /** The newest version of the note that was heard of. */
+  latest = 0
+  /** The server does not keep the edits since this copy's version, or they do not fit. */
+  outdated = false
+  /** The server has rejected the edit under way. */
+  rejected = false
+  /** Since when others' edits may not have arrived; undefined while they do. */
+  disconnectedAt: number | undefined
+  /** The text has changed other than by typing. `by` is the id of the person who did it. */
+  edited: (change: ChangeSet, by: string) => void = () => undefined
+
+  constructor(
+    public text: TextClient,
+    readonly fields: FieldEdits,
+  ) {}
+
+  /** The person's title, tags and text. The text becomes a string only when it is read. */
+  get mine(): Content {
+    const { title, tags } = this.fields.mine
+    const { text } = this.text
+    return {
+      title,
+      tags,
+      get body() {
+        return stringOf(text)
+      },
+    }
+  }
+
+  get unsent(): boolean {
+    return !this.text.isSaved || !this.fields.isSaved
+  }
+
+  heard(version: number): void {
+    this.latest = Math.max(this.latest, version)
+  }
+
+  take(version: TextVersion): void {
+    this.heard(version.version)
+    if (this.outdated || (this.text.isLate && !this.text.isOwn(version))) return // the whole note comes from the server
+    // A version of typed edits leaves title and tags as they are.
+    if (version.edits.length && version.edits.every(({ key }) => key)) this.fields.learn({ version: version.version })
+    try {
+      for (const { change, by } of this.text.receive(version) ?? []) this.edited(change, by)
+    } catch (err) {
+      if (!(err instanceof RangeError)) throw err
+      this.outdated = true // the server's text is another one, perhaps restored from a backup
+    }
+  }
+
+  /** Makes the note the person's text. */
+  restart(note: Note, by = note.updatedBy.id): void {
+    this.outdated = false
+    this.replace(new TextClient(note.version, textOf(note.body)), by)
+  }
+
+  replace(text: TextClient, by: string): void {
+    const before = this.text.text
+    this.text = text
+    this.rejected = false
+    if (!before.eq(text.text)) this.edited(changeBetween(before, text.text), by)
+  }
+}

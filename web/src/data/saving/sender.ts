@@ -1,0 +1,194 @@
+import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
+import { randomHex } from '@/api/random'
+import type { Content } from '@/lib/merging/merge'
+import { textOf } from '@/lib/merging/text'
+import type { Draft } from '../offline/drafts'
+import type { Copy } from './copy'
+import { plain } from './draft'
+import type { Task } from './requests'
+
+/** The part of the notes API that a session uses. */
+export interface Backend {
+  create(content: Content, key: string): Promise<Note>
+  read(id: string): Promise<Note>
+  /** Changes title and tags. */
+  change(id: string, version: number, change: NoteChange): Promise<Note>
+  /** Changes the text. */
+  type(id: string, edit: NewEdit): Promise<Changes>
+  /** Merges late edits by words. */
+  merge(id: string, late: LateChange): Promise<MergedNote>
+  /** The versions after this one. */
+  changes(id: string, since: number): Promise<Changes>
+}
+
+interface Hooks {
+  /** Writes the draft to the device. */
+  keep(): Promise<void>
+  /** The server has returned a newer version of the note. */
+  confirmed(note: Note): void
+  /** Parts of a late change have become suggestions. */
+  conflicted(merged: MergedNote): void
+}
+
+/** Knows which request a copy needs next, and what its answer means. */
+export class Sender {
+  id: string | undefined
+  /** Why the server rejected the text. */
+  refusal: ApiError | undefined
+  /** What a new note was first sent with. A repetition must have the same content and key. */
+  first: Content | undefined
+  createKey: string
+  /** The note was loaded again and no edit has been accepted since. */
+  private reloaded = false
+  /** The length of the text that was rejected. */
+  private refused = 0
+
+  constructor(
+    private readonly copy: Copy,
+    private readonly backend: Backend,
+    private readonly hooks: Hooks,
+    draft?: Draft,
+  ) {
+    this.id = draft?.noteId
+    this.first = draft?.first
+    this.createKey = draft?.createKey ?? randomHex(16)
+  }
+
+  next(): Task | undefined {
+    const { unsent, outdated, latest, text } = this.copy
+    const mayWrite = !this.refusal && unsent
+    if (!this.id) return mayWrite ? { kind: 'fields', run: () => this.create() } : undefined
+    if (outdated && text.isSaved) return { kind: 'news', run: () => this.reload() }
+    if (outdated || text.isLate) return mayWrite ? { kind: 'text', run: () => this.sendLate() } : undefined
+    if (mayWrite && !text.isSaved) return { kind: 'text', run: () => this.sendText() }
+    if (latest > text.version) return { kind: 'news', run: () => this.catchUp() }
+    return mayWrite ? { kind: 'fields', run: () => this.sendFields() } : undefined
+  }
+
+  rejected(err: ApiError): void {
+    if (!this.copy.outdated && (['changes-gone', 'invalid-since'].includes(err.code) || (err.code === 'change-invalid' && !this.reloaded))) {
+      this.copy.outdated = true
+      return
+    }
+    this.refusal = err
+    this.refused = this.copy.text.text.length
+    this.copy.rejected = !this.copy.text.isSaved
+    // The same idempotency key must not be used for different text.
+    this.first = undefined
+    if (!this.id) this.createKey = randomHex(16)
+  }
+
+  /** Whether the last rejection holds for the present text, too. Shorter text may be accepted. */
+  get hasNoRoom(): boolean {
+    if (!this.refusal) return false
+    if (['storage-limit-reached', 'body-too-long', 'http-413'].includes(this.refusal.code)) return this.copy.text.text.length >= this.refused
+    return this.refusal.full
+  }
+
+  private async create(): Promise<void> {
+    if (!this.first) {
+      this.copy.text.regroup()
+      this.copy.text.request()
+      this.first = plain(this.copy.mine)
+    }
+    const { first } = this
+    this.copy.fields.request(first)
+    try {
+      await this.hooks.keep()
+      const note = await this.backend.create(first, this.createKey)
+      this.id = note.id
+      this.first = undefined
+      this.copy.fields.answered(note)
+      this.copy.text.created(note.version, first.body !== '')
+      this.copy.outdated = !textOf(note.body).eq(this.copy.text.saved) // it was created earlier, and has changed since
+      this.hooks.confirmed(note)
+    } catch (err) {
+      this.copy.fields.failed()
+      throw err
+    }
+  }
+
+  private async sendText(): Promise<void> {
+    const { backend } = this
+    if (this.copy.rejected) {
+      // The server may have stored the edit before it rejected its repetition.
+      this.learn(await backend.changes(this.id!, this.copy.text.version))
+      this.copy.text.regroup()
+      this.copy.rejected = false
+    }
+    const edit = this.copy.text.request()
+    if (!edit) return
+    this.learn(await backend.type(this.id!, edit))
+    this.reloaded = false
+  }
+
+  /** If nobody else has edited the text meanwhile, late edits are sent like any others. */
+  private async sendLate(): Promise<void> {
+    const { copy } = this
+    const { text } = copy
+    const versions = copy.outdated ? [] : this.learn(await this.backend.changes(this.id!, text.version))
+    if (copy.text !== text || text.isSaved) return
+    if (!copy.outdated && copy.latest <= text.version) {
+      text.setLate(false)
+      return this.sendText()
+    }
+    const keys = new Set(text.unsent.map(({ key }) => key))
+    if (copy.rejected && !versions.some(({ edits }) => edits.some(({ key }) => keys.has(key)))) text.regroup()
+    copy.rejected = false
+    text.setLate(true)
+    await this.merge()
+  }
+
+  private async merge(): Promise<void> {
+    const { copy } = this
+    const { text } = copy
+    const late = text.lateChange()
+    const merged = await this.backend.merge(this.id!, late)
+    const { note } = merged
+    this.reloaded = true
+    copy.fields.learn(note)
+    copy.heard(note.version)
+    // What was typed meanwhile is late, too.
+    if (text.unsent.length > late.edits.length) text.join(late.edits.length)
+    else if (copy.text === text) copy.restart(note, merged.other?.id)
+    this.hooks.confirmed(note)
+    if (merged.conflicts.length) this.hooks.conflicted(merged)
+  }
+
+  private async catchUp(): Promise<void> {
+    this.learn(await this.backend.changes(this.id!, this.copy.text.version))
+  }
+
+  private async sendFields(): Promise<void> {
+    const version = this.copy.fields.version
+    const change = this.copy.fields.request()
+    try {
+      const note = await this.backend.change(this.id!, version, change)
+      this.copy.fields.answered(note)
+      this.copy.take({ version: note.version, edits: [] })
+      this.hooks.confirmed(note)
+    } catch (err) {
+      this.copy.fields.failed()
+      if (!(err instanceof ApiError) || err.status !== 412 || !err.current) throw err
+      // Somebody has typed or changed the title meanwhile. The next attempt follows at once.
+      this.copy.fields.learn(err.current)
+      this.copy.heard(err.current.version)
+    }
+  }
+
+  /** Loads the note because the server cannot say what has changed since the copy's version. */
+  private async reload(): Promise<void> {
+    const note = await this.backend.read(this.id!)
+    this.reloaded = true
+    this.copy.fields.learn(note)
+    if (this.copy.text.isSaved) this.copy.restart(note)
+    this.hooks.confirmed(note)
+  }
+
+  private learn({ versions }: Changes): Changes['versions'] {
+    versions.forEach((version) => this.copy.take(version))
+    this.copy.disconnectedAt &&= Date.now()
+    return versions
+  }
+}

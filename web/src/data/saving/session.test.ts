@@ -1,0 +1,653 @@
+import { ChangeSet, type ChangeSpec } from '@codemirror/state'
+import { IDBFactory } from 'fake-indexeddb'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange, TextVersion } from '@/api/gen/note'
+import { ApiError, unreachable } from '@/api/problem'
+import { changeBetween, textOf } from '@/lib/merging/text'
+import type { Content } from '@/lib/merging/merge'
+import { indexedDrafts, type Draft, type DraftStore } from '../offline/drafts'
+import type { Backend } from './sender'
+import { EditSession } from './session'
+
+const ann = { id: 'ann', name: 'Ann' }
+const bob = { id: 'bob', name: 'Bob' }
+
+function noteOf(version: number, content: Partial<Content> = {}, by = ann): Note {
+  return {
+    id: 'n1',
+    title: 'Plan',
+    body: 'one\ntwo\nthree',
+    tags: [],
+    ...content,
+    version,
+    owner: ann,
+    role: 'owner',
+    pinned: false,
+    archived: false,
+    createdAt: '2026-01-01T00:00:00Z',
+    updatedAt: '2026-01-01T00:00:00Z',
+    updatedBy: by,
+    restricted: false,
+    hasChildren: false,
+    createdBy: ann,
+    trashedAt: null,
+  }
+}
+
+const error = (status: number, code: string, retryAfter?: number) => new ApiError(status, code, '', 't', { retryAfter })
+
+/** A server with one note. */
+class Server implements Backend {
+  note = noteOf(1)
+  /** The versions that are kept. */
+  log: TextVersion[] = []
+  requests: string[] = []
+  created = new Set<string>()
+  failing: ApiError | undefined
+  /** The server does the work, but its responses are lost. */
+  deaf = false
+  hold: Promise<void> | undefined
+
+  async create(content: Content, key: string): Promise<Note> {
+    await this.begin('create')
+    if (!this.created.size) this.note = noteOf(1, content)
+    this.created.add(key)
+    return this.answer(this.note)
+  }
+
+  async read(): Promise<Note> {
+    await this.begin('read')
+    return this.answer(this.note)
+  }
+
+  async change(_: string, version: number, change: NoteChange): Promise<Note> {
+    await this.begin(`change ${Object.keys(change).join(' ')}`)
+    if (this.note.version !== version) throw new ApiError(412, 'stale', '', 't', { current: this.note })
+    this.commit([], change)
+    return this.answer(this.note)
+  }
+
+  async type(_: string, { version, key, change: json }: NewEdit): Promise<Changes> {
+    await this.begin('type')
+    const missed = this.since(version).flatMap((v) => v.edits)
+    if (ChangeSet.fromJSON(json).length !== this.length(version)) throw error(422, 'change-invalid')
+    if (!missed.some((edit) => edit.key === key)) {
+      const change = missed.reduce((c, edit) => c.map(ChangeSet.fromJSON(edit.change)), ChangeSet.fromJSON(json))
+      this.commit([{ key, actorId: 'ann', change: change.toJSON() as unknown[] }])
+    }
+    return this.answer({ version: this.note.version, versions: this.since(version) })
+  }
+
+  /** What the next merge makes of the late text. The rule itself is tested in the note service. */
+  merging: (late: string) => { body: string; conflicts?: MergedNote['conflicts'] } = (body) => ({ body })
+  late: LateChange[] = []
+
+  async merge(_: string, late: LateChange): Promise<MergedNote> {
+    await this.begin('merge')
+    this.late.push(late)
+    const { body, conflicts = [] } = this.merging(late.edits.reduce((text, { change }) => ChangeSet.fromJSON(change).apply(text), textOf(late.base)).toString())
+    const { key } = late.edits.at(-1)!
+    if (!this.log.some(({ edits }) => edits.some((edit) => edit.key === key))) {
+      this.commit([{ key, actorId: 'ann', change: changeBetween(textOf(this.note.body), textOf(body)).toJSON() as unknown[] }])
+    }
+    return this.answer({ note: this.note, conflicts, other: bob })
+  }
+
+  async changes(_: string, since: number): Promise<Changes> {
+    await this.begin('changes')
+    return this.answer({ version: this.note.version, versions: this.since(since) })
+  }
+
+  /** Somebody else changes the text. */
+  byBob(...specs: ChangeSpec[]): TextVersion {
+    const change = ChangeSet.of(specs, textOf(this.note.body).length)
+    return this.commit([{ key: `b${this.note.version}`, actorId: 'bob', change: change.toJSON() as unknown[] }])
+  }
+
+  commit(edits: TextVersion['edits'], change: NoteChange = {}): TextVersion {
+    const text = edits.reduce((t, edit) => ChangeSet.fromJSON(edit.change).apply(t), textOf(this.note.body))
+    const made = { version: this.note.version + 1, edits }
+    this.note = { ...this.note, ...change, body: text.toString(), version: made.version }
+    this.log.push(made)
+    return made
+  }
+
+  /** The length of the text in this version. */
+  private length(version: number): number {
+    const next = this.since(version)[0]?.edits[0]
+    return next ? ChangeSet.fromJSON(next.change).length : textOf(this.note.body).length
+  }
+
+  private since(version: number): TextVersion[] {
+    const missed = this.note.version - version
+    if (missed > this.log.length) throw error(410, 'changes-gone')
+    return missed ? this.log.slice(-missed) : []
+  }
+
+  private async begin(request: string): Promise<void> {
+    this.requests.push(request)
+    await this.hold
+    if (this.failing) throw this.failing
+  }
+
+  private answer<T>(answer: T): T {
+    if (this.deaf) throw unreachable('t')
+    return answer
+  }
+}
+
+let server: Server
+let drafts: DraftStore
+
+const options = () => ({ userId: 'ann', tab: 't1', backend: server, drafts, random: () => 1 })
+const open = () => EditSession.of(server.note, options())
+const wait = (time: number) => vi.advanceTimersByTimeAsync(time)
+const settle = () => wait(5_000)
+const stored = async () => (await drafts.all('ann'))[0]
+
+/** Types words at the end of a session's text, or at the end of a line. */
+function type(session: EditSession, insert: string, line = session.doc.lines): void {
+  session.type(ChangeSet.of({ from: session.doc.line(line).to, insert }, session.doc.length))
+}
+function rewrite(session: EditSession, insert: string): void {
+  session.type(ChangeSet.of({ from: 0, to: session.doc.length, insert }, session.doc.length))
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] })
+  server = new Server()
+  drafts = indexedDrafts(new IDBFactory())
+})
+afterEach(() => vi.useRealTimers())
+
+describe('saving', () => {
+  it('sends what was typed within a second, once', async () => {
+    const session = open()
+    for (const letter of ' more') {
+      type(session, letter)
+      await wait(100)
+    }
+    expect(session.state).toBe('saving')
+    await settle()
+    expect(server.requests).toEqual(['type'])
+    expect(server.note.body).toBe('one\ntwo\nthree more')
+    expect(session.state).toBe('saved')
+    await vi.waitFor(async () => expect(await stored()).toBeUndefined())
+  })
+
+  it('sends each letter at once while somebody else has the note open, at most every 50 ms', async () => {
+    const session = open()
+    session.setCompany(true)
+    type(session, 'a')
+    await wait(0)
+    expect(server.note.body).toBe('one\ntwo\nthreea')
+    for (let i = 0; i < 20; i++) {
+      type(session, 'b')
+      await wait(10)
+    }
+    await wait(50)
+    expect(server.note.body).toBe(`one\ntwo\nthreea${'b'.repeat(20)}`)
+    expect(server.requests.length).toBeLessThanOrEqual(6)
+  })
+
+  it('sends what is typed during a request with the next one', async () => {
+    let release = () => {}
+    server.hold = new Promise((r) => (release = r))
+    const session = open()
+    type(session, ' a')
+    await wait(1_000)
+    type(session, 'b')
+    await settle()
+    expect(server.requests).toEqual(['type'])
+    release()
+    await settle()
+    expect(server.requests).toEqual(['type', 'type'])
+    expect(server.note.body).toBe('one\ntwo\nthree ab')
+    expect(session.version).toBe(3)
+  })
+
+  it('sends at once when the page is left', async () => {
+    const session = open()
+    type(session, '!')
+    session.keep()
+    await wait(0)
+    expect(server.note.body).toBe('one\ntwo\nthree!')
+  })
+
+  it('creates a note only when something is written, and only once though the answer was lost', async () => {
+    const session = EditSession.fresh(options())
+    await settle()
+    expect(session.state).toBe('saved')
+    expect(server.requests).toEqual([])
+    server.deaf = true
+    session.edit({ title: 'New' })
+    await wait(700)
+    type(session, 'more')
+    await vi.waitFor(() => expect(session.state).toBe('local'))
+    server.deaf = false
+    await wait(60_000)
+    await vi.waitFor(() => expect(session.state).toBe('saved'))
+    expect(server.created.size).toBe(1)
+    expect(server.note).toMatchObject({ title: 'New', body: 'more', version: 2 })
+    expect(session.id).toBe('n1')
+  })
+
+  it('goes on with what is typed while a note is created', async () => {
+    const session = EditSession.fresh(options())
+    type(session, 'first')
+    let release = () => {}
+    server.hold = new Promise((r) => (release = r))
+    await wait(700)
+    await vi.waitFor(() => expect(server.requests).toEqual(['create']))
+    type(session, ' second')
+    session.edit({ title: 'Late' })
+    release()
+    await settle()
+    await vi.waitFor(() => expect(session.state).toBe('saved'))
+    expect(server.note).toMatchObject({ title: 'Late', body: 'first second' })
+  })
+
+  it('takes up what the server made of a title', async () => {
+    const session = open()
+    server.change = () => Promise.resolve(noteOf(2, { title: 'Plan B' }))
+    session.edit({ title: ' Plan B ' })
+    await settle()
+    expect(session.mine.title).toBe('Plan B')
+    expect(session.state).toBe('saved')
+  })
+})
+
+describe('title and tags', () => {
+  it('are sent again, without a question, when only somebody else’s typing was in the way', async () => {
+    const session = open()
+    session.edit({ title: 'Plan B' })
+    server.byBob({ from: 0, insert: 'zero ' })
+    await settle()
+    expect(server.note).toMatchObject({ title: 'Plan B', body: 'zero one\ntwo\nthree' })
+    expect(session.mine.body).toBe('zero one\ntwo\nthree')
+    expect(session.state).toBe('saved')
+  })
+
+  it('that two people change at once contain what both wrote', async () => {
+    const session = open()
+    session.edit({ title: 'Plan of Ann', tags: ['a'] })
+    server.commit([], { title: 'Plan of Bob', tags: ['b'] })
+    await settle()
+    expect(server.note).toMatchObject({ title: 'Plan of Bob / Plan of Ann', tags: ['b', 'a'] })
+  })
+
+  it('do not meet themselves when a live event is faster than the answer', async () => {
+    const session = open()
+    let release = () => {}
+    server.hold = new Promise((r) => (release = r))
+    session.edit({ title: 'Plan B' })
+    await wait(700)
+    session.edit({ title: 'Plan Be' })
+    session.hear({ version: 2, title: 'Plan B', edits: [] })
+    release()
+    await settle()
+    expect(server.note.title).toBe('Plan Be')
+  })
+})
+
+describe('offline', () => {
+  it('keeps the draft on the device and sends it when the network is back', async () => {
+    server.failing = unreachable('t')
+    const session = open()
+    type(session, ' offline')
+    await wait(1_100)
+    expect(session.state).toBe('local')
+    await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('one\ntwo\nthree offline'))
+    server.failing = undefined
+    session.retry()
+    await settle()
+    expect(session.state).toBe('saved')
+    expect(server.note.body).toBe('one\ntwo\nthree offline')
+  })
+
+  it('waits as long as the server asks, whatever is typed meanwhile', async () => {
+    const session = open()
+    server.failing = error(429, 'requests-limit-reached', 20_000)
+    type(session, 'a')
+    await wait(1_100)
+    server.failing = undefined
+    for (let i = 0; i < 18; i++) {
+      type(session, 'a')
+      expect(session.state).toBe('local')
+      await wait(1_000)
+    }
+    expect(server.requests).toHaveLength(1)
+    await settle()
+    expect(session.state).toBe('saved')
+    expect(server.note.body).toBe(`one\ntwo\nthree${'a'.repeat(19)}`)
+  })
+
+  it('resends the draft of a tab that is gone, between what others have typed since', async () => {
+    server.failing = unreachable('t')
+    const session = open()
+    type(session, ' mine', 1)
+    await session.flush()
+    session.close()
+    server.failing = undefined
+    server.byBob({ from: 3, insert: ' theirs' })
+    server.byBob({ from: 0, insert: 'zero ' })
+    server.merging = (late) => ({ body: late.replace('one', 'zero one theirs') })
+    const again = EditSession.adopt((await stored())!, options())
+    expect(again.mine.body).toBe('one mine\ntwo\nthree')
+    await settle()
+    expect(server.note.body).toBe('zero one theirs mine\ntwo\nthree')
+    expect(again.mine.body).toBe(server.note.body)
+    expect(again.state).toBe('saved')
+    await vi.waitFor(async () => expect(await stored()).toBeUndefined())
+  })
+
+  it('applies an edit once though its answer was lost and the tab crashed', async () => {
+    const session = open()
+    type(session, ' once')
+    await vi.waitFor(async () => expect(await stored()).toBeDefined())
+    const draft = await stored()
+    server.deaf = true
+    await wait(1_100)
+    expect(server.note.body).toBe('one\ntwo\nthree once')
+    server.deaf = false
+    session.close()
+    const again = EditSession.adopt(draft!, options())
+    await settle()
+    expect(server.note.body).toBe('one\ntwo\nthree once')
+    expect(again.state).toBe('saved')
+  })
+
+  it.each([
+    ['a note', { noteId: 'n1', base: { ...noteOf(1), tags: [] }, mine: { title: 'Plan', body: 'one\ntwo\nthree!', tags: [] } }, 'one\ntwo\nthree!'],
+    ['a new note', { mine: { title: 'Plan', body: 'new', tags: [] } }, 'new'],
+    [
+      'a new note whose creation was under way',
+      { first: { title: 'Plan', body: 'ne', tags: [] }, mine: { title: 'Plan', body: 'new', tags: [] } },
+      'new',
+    ],
+  ])('opens the drafts of versions that sent whole texts: %s', async (_, part, want) => {
+    const draft: Draft = { key: 'k', userId: 'ann', createKey: 'c', tab: 'old', savedAt: 1, ...part }
+    const session = EditSession.adopt(draft, options())
+    expect(session.mine.body).toBe(want)
+    await settle()
+    await vi.waitFor(() => expect(session.state).toBe('saved'))
+    expect(server.note.body).toBe(want)
+  })
+
+  it('shows one person nothing of another', async () => {
+    server.failing = unreachable('t')
+    const session = open()
+    type(session, 'private')
+    await session.flush()
+    expect(await drafts.all('bob')).toEqual([])
+  })
+
+  it('waits for signing in again after the session ended', async () => {
+    server.failing = error(401, 'session-ended')
+    const session = open()
+    type(session, ' kept')
+    await wait(120_000)
+    expect(session.state).toBe('local')
+    server.failing = undefined
+    session.retry()
+    await settle()
+    expect(server.note.body).toBe('one\ntwo\nthree kept')
+  })
+
+  it('says when the device keeps nothing', async () => {
+    drafts = { put: () => Promise.reject(new Error('quota')), remove: () => Promise.resolve(), all: () => Promise.resolve([]) }
+    server.failing = unreachable('t')
+    const session = open()
+    type(session, 'x')
+    await session.flush()
+    expect(session.deviceFails).toBe(true)
+  })
+})
+
+describe('others', () => {
+  it('take effect at once, under their name', () => {
+    const session = open()
+    const edited = vi.fn()
+    session.listen({ edited })
+    const version = server.byBob({ from: 0, insert: 'zero ' })
+    expect(session.hear(version)).toBe(true)
+    expect(session.hear(version)).toBe(true)
+    expect(edited).toHaveBeenCalledOnce()
+    expect(edited.mock.lastCall?.[1]).toBe('bob')
+    expect(session.mine.body).toBe('zero one\ntwo\nthree')
+    expect(session.saved?.body).toBe('zero one\ntwo\nthree')
+  })
+
+  it('and oneself write into the same word, and both texts stay', async () => {
+    const session = open()
+    type(session, ' mine', 2)
+    session.hear(server.byBob({ from: 7, insert: ' theirs' }))
+    await settle()
+    expect(server.note.body).toBe('one\ntwo theirs mine\nthree')
+    expect(session.mine.body).toBe(server.note.body)
+    expect(server.requests).toEqual(['type'])
+  })
+
+  it('and oneself tick the same box, and that counts once', async () => {
+    server.note = noteOf(1, { body: '- [ ] milk' })
+    const session = open()
+    session.type(ChangeSet.of({ from: 3, to: 4, insert: 'x' }, session.doc.length))
+    session.hear(server.byBob({ from: 3, to: 4, insert: 'x' }))
+    await settle()
+    expect([session.mine.body, server.note.body, session.state]).toEqual(['- [x] milk', '- [x] milk', 'saved'])
+  })
+
+  it('are asked for when an event was missed or does not say what changed', async () => {
+    const session = open()
+    server.byBob({ from: 0, insert: 'a' })
+    expect(session.hear(server.byBob({ from: 0, insert: 'b' }))).toBe(false)
+    await settle()
+    expect(session.mine.body).toBe('baone\ntwo\nthree')
+    server.byBob({ from: 0, insert: 'c' })
+    session.hear({ version: 4 })
+    await settle()
+    expect(session.mine.body).toBe('cbaone\ntwo\nthree')
+    expect(server.requests).toEqual(['changes', 'changes'])
+  })
+
+  it('do not come back from the past', () => {
+    server.note = noteOf(7)
+    const session = open()
+    session.remote(noteOf(6, { body: 'old' }))
+    expect(session.mine.body).toBe('one\ntwo\nthree')
+  })
+})
+
+describe('a late change', () => {
+  const conflicts = [{ threadId: 't', saved: '120', late: '150' }]
+  const replace = (session: EditSession, from: number, to: number, insert: string) => session.type(ChangeSet.of({ from, to, insert }, session.doc.length))
+
+  /** Both sides change the figure while the session cannot reach the server. */
+  async function late() {
+    server.note = noteOf(1, { body: 'Price: 100 EUR' })
+    const session = open()
+    const conflicted = vi.fn()
+    session.listen({ conflicted })
+    server.failing = unreachable('t')
+    replace(session, 7, 10, '1')
+    await wait(1_100)
+    replace(session, 8, 8, '50')
+    await wait(15_000)
+    server.failing = undefined
+    server.merging = (text) => ({ body: text.replace('150', '120'), conflicts })
+    server.requests = []
+    return { session, conflicted, bobs: server.byBob({ from: 7, to: 10, insert: '120' }) }
+  }
+
+  it('is merged by the server, and never by characters', async () => {
+    const { session, conflicted, bobs } = await late()
+    session.hear(bobs)
+    expect(session.mine.body).toBe('Price: 150 EUR')
+    session.retry()
+    await settle()
+    expect(server.requests).toEqual(['changes', 'merge'])
+    expect(server.late).toMatchObject([{ version: 1, base: 'Price: 100 EUR', edits: { length: 2 } }])
+    expect([session.mine.body, session.state]).toEqual(['Price: 120 EUR', 'saved'])
+    expect(conflicted.mock.lastCall?.[0]).toMatchObject({ conflicts })
+    type(session, '!')
+    await settle()
+    expect([server.note.body, server.requests.at(-1)]).toEqual(['Price: 120 EUR!', 'type'])
+  })
+
+  it('includes what is typed during the merge, and is repeated if the response is lost', async () => {
+    const { session } = await late()
+    const { merging } = server
+    server.merging = (text) => {
+      if (server.late.length === 1) type(session, ' net')
+      server.deaf = server.late.length === 2
+      setTimeout(() => (server.deaf = false))
+      return merging(text)
+    }
+    session.retry()
+    await settle()
+    expect(server.late.map(({ edits }) => edits.length)).toEqual([2, 2, 2])
+    expect([session.mine.body, server.note.body, session.state]).toEqual(['Price: 120 EUR net', 'Price: 120 EUR net', 'saved'])
+  })
+
+  it('is merged, too, when the server no longer keeps the edits since then', async () => {
+    const { session } = await late()
+    server.note = noteOf(5_000, { body: 'Price: 120 EUR' }, bob)
+    session.retry()
+    await settle()
+    expect([session.mine.body, session.version, session.state]).toEqual(['Price: 120 EUR', 5_001, 'saved'])
+  })
+
+  it('stays on the device if no suggestion can be made', async () => {
+    const { session } = await late()
+    server.merge = () => Promise.reject(error(400, 'suggestion-too-long'))
+    session.retry()
+    await wait(60_000)
+    expect([session.mine.body, session.state, ...server.requests]).toEqual(['Price: 150 EUR', 'refused', 'changes'])
+    await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('Price: 150 EUR'))
+  })
+
+  it('is also one that is typed after live events have been missing for a while', async () => {
+    const session = open()
+    session.setConnected(false)
+    server.byBob({ from: 0, to: 3, insert: '1' })
+    await wait(15_000)
+    type(session, '!')
+    await settle()
+    expect(server.requests).toEqual(['changes', 'merge'])
+  })
+
+  it('is merged when the server has another text than this page', async () => {
+    const session = open()
+    server.note = noteOf(1, { body: 'restored\none\ntwo\nthree' }, bob)
+    server.merging = (text) => ({ body: `restored\n${text}` })
+    type(session, '!')
+    await settle()
+    expect([session.mine.body, session.state]).toEqual(['restored\none\ntwo\nthree!', 'saved'])
+  })
+})
+
+describe('a refusal', () => {
+  it('keeps the text and tries again when it is changed', async () => {
+    const session = open()
+    server.failing = error(400, 'title-too-long')
+    session.edit({ title: 'x'.repeat(301) })
+    await settle()
+    expect(session.state).toBe('refused')
+    expect(await drafts.all('ann')).toHaveLength(1)
+    server.failing = undefined
+    session.edit({ title: 'short' })
+    await settle()
+    expect(session.state).toBe('saved')
+  })
+
+  it('for want of room is not tried again by itself, and never loses the text', async () => {
+    const session = open()
+    server.failing = error(403, 'storage-limit-reached')
+    type(session, ' much')
+    await settle()
+    type(session, ' more')
+    await wait(600_000)
+    session.retry() // the network was down
+    await settle()
+    expect(session.state).toBe('refused')
+    expect(server.requests).toHaveLength(1)
+    await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('one\ntwo\nthree much more'))
+
+    session.insist()
+    expect(session.state).toBe('saving')
+    await settle()
+    expect(session.state).toBe('refused')
+    server.failing = undefined
+    session.insist()
+    await settle()
+    expect(session.state).toBe('saved')
+    expect(server.note.body).toBe('one\ntwo\nthree much more')
+    await vi.waitFor(async () => expect(await drafts.all('ann')).toEqual([]))
+  })
+
+  it('for want of room passes when the text is made to fit', async () => {
+    const session = open()
+    server.failing = error(403, 'storage-limit-reached')
+    type(session, ' too much')
+    await settle()
+    server.failing = undefined
+    session.edit({ title: 'Another' })
+    await settle()
+    expect(session.state).toBe('refused')
+    rewrite(session, 'fits')
+    await settle()
+    expect(session.state).toBe('saved')
+    expect(server.note).toMatchObject({ title: 'Another', body: 'fits' })
+  })
+
+  it('of an edit that the server had stored before does not store it twice', async () => {
+    const session = open()
+    server.deaf = true
+    type(session, '!')
+    await wait(1_100)
+    server.deaf = false
+    server.failing = error(403, 'role-too-low')
+    await settle()
+    expect(session.state).toBe('refused')
+    server.failing = undefined
+    type(session, '?')
+    await settle()
+    expect(server.note.body).toBe('one\ntwo\nthree!?')
+    expect(session.state).toBe('saved')
+  })
+
+  it('of a new note for want of room is made good by whoever takes the draft up', async () => {
+    const is = (session: EditSession, state: string) => vi.waitFor(() => expect(session.state).toBe(state))
+    server.failing = error(403, 'notes-limit-reached')
+    const session = EditSession.fresh(options(), { title: 'New', body: '', tags: [] })
+    await settle()
+    await is(session, 'refused')
+    type(session, 'x')
+    await settle()
+    await is(session, 'refused')
+    session.close()
+    await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('x'))
+    const again = EditSession.adopt((await stored())!, options())
+    await settle()
+    await is(again, 'refused')
+    server.failing = undefined
+    again.insist()
+    await settle()
+    await is(again, 'saved')
+    expect(server.note).toMatchObject({ title: 'New', body: 'x' })
+    expect(server.created.size).toBe(1)
+  })
+
+  it('stays when the note was taken away, with the draft', async () => {
+    const session = open()
+    type(session, ' unsent')
+    session.lose()
+    await settle()
+    expect(server.requests).toEqual([])
+    expect(session.state).toBe('refused')
+    await vi.waitFor(async () => expect(await drafts.all('ann')).toHaveLength(1))
+    await session.discard()
+    expect(session.mine.body).toBe('one\ntwo\nthree')
+    expect(await drafts.all('ann')).toEqual([])
+  })
+})

@@ -1,0 +1,323 @@
+import { ChangeSet, type Text } from '@codemirror/state'
+import type { MergedNote, Note, TextVersion } from '@/api/gen/note'
+import type { ApiError } from '@/api/problem'
+import { randomHex } from '@/api/random'
+import { TextClient } from '@/lib/merging/client'
+import type { Content } from '@/lib/merging/merge'
+import { stringOf, textOf } from '@/lib/merging/text'
+import type { Anchor } from '@/lib/merging/words'
+import type { Draft, DraftStore } from '../offline/drafts'
+import { Copy } from './copy'
+import { copyIn, draftOf, empty } from './draft'
+import { FieldEdits, type FieldNews, type Fields } from './fields'
+import { DraftKeeper } from './keeper'
+import { Pace } from './pace'
+import { Requests } from './requests'
+import { type Backend, Sender } from './sender'
+
+/** The save state: Saved, Saving…, On this device, not sent yet, Not accepted: copy it. */
+export type SaveState = 'saved' | 'saving' | 'local' | 'refused'
+
+export interface SessionListener {
+  /** Any property of the session has changed. */
+  changed?(): void
+  /** The text has changed other than by `type`. `by` is the id of the person who did it. */
+  edited?(change: ChangeSet, by: string): void
+  /** The server has returned a newer version of the note. */
+  confirmed?(note: Note): void
+  /** Parts of a late change have become suggestions. */
+  conflicted?(merged: MergedNote): void
+}
+
+export interface SessionOptions {
+  userId: string
+  tab: string
+  backend: Backend
+  drafts: DraftStore
+  now?: () => number
+  random?: () => number
+}
+
+/** A new version of the note from a live event. */
+export interface News extends FieldNews {
+  /** Missing if the text changed and the event does not say how. */
+  edits?: TextVersion['edits']
+}
+
+/**
+ * One person's edits to one note. Stores them on the device until the server confirms them, sends
+ * them, and takes up other people's edits. No text is dropped: the server merges late edits by
+ * words, and makes suggestions of those that meet others; if it rejects text, that stays as a draft.
+ */
+export class EditSession {
+  private lost = false
+  private readonly sender: Sender
+  private readonly pace: Pace
+  private readonly requests: Requests
+  private readonly keeper: DraftKeeper
+  private readonly listeners = new Set<SessionListener>()
+
+  private constructor(
+    readonly key: string,
+    private readonly options: SessionOptions,
+    private readonly copy: Copy,
+    draft?: Draft,
+  ) {
+    copy.edited = (change, by) => this.emit((l) => l.edited?.(change, by))
+    const hooks = {
+      keep: () => this.keeper.write(),
+      confirmed: (note: Note) => this.emit((l) => l.confirmed?.(note)),
+      conflicted: (merged: MergedNote) => this.emit((l) => l.conflicted?.(merged)),
+    }
+    this.sender = new Sender(copy, options.backend, hooks, draft)
+    this.keeper = new DraftKeeper(options.drafts, key, () => (this.unsent ? this.draft() : undefined), () => this.tell(), draft !== undefined)
+    this.pace = new Pace(options.now, options.random)
+    this.requests = new Requests(this.pace, {
+      next: () => (this.lost ? undefined : this.sender.next()),
+      rejected: (err) => this.sender.rejected(err),
+      changed: () => {
+        this.noticeOffline()
+        this.keeper.soon()
+        this.tell()
+      },
+    })
+  }
+
+  /** A session for a note from the server. */
+  static of(note: Note, options: SessionOptions): EditSession {
+    const text = new TextClient(note.version, textOf(note.body))
+    const session = new EditSession(randomHex(8), options, new Copy(text, new FieldEdits(note, note.version)))
+    session.sender.id = note.id
+    return session
+  }
+
+  /** A session for a new note. Without content, nothing is sent before the first edit. */
+  static fresh(options: SessionOptions, content: Content = empty): EditSession {
+    const session = new EditSession(randomHex(8), options, new Copy(new TextClient(0, textOf('')), new FieldEdits(empty, 0)))
+    session.edit(content)
+    if (content.body) session.type(ChangeSet.of({ from: 0, insert: content.body }, 0))
+    return session
+  }
+
+  /** A session for a draft from an earlier tab. */
+  static adopt(draft: Draft, options: SessionOptions): EditSession {
+    const session = new EditSession(draft.key, options, copyIn(draft), draft)
+    void session.keeper.write() // now it belongs to this tab
+    session.requests.later()
+    return session
+  }
+
+  listen(listener: SessionListener): () => void {
+    this.listeners.add(listener)
+    return () => this.listeners.delete(listener)
+  }
+
+  /** Undefined until the server has a new note. */
+  get id(): string | undefined {
+    return this.sender.id
+  }
+
+  /** Why the server rejected the text. The next edit tries again, unless the workspace is full. */
+  get refusal(): ApiError | undefined {
+    return this.sender.refusal
+  }
+
+  /** The person's title, tags and text. */
+  get mine(): Content {
+    return this.copy.mine
+  }
+
+  /** The note as the server has it in `version`; undefined while its title or tags are unknown. */
+  get saved(): Content | undefined {
+    return this.copy.fields.version === this.version ? { ...this.copy.fields.base, body: stringOf(this.copy.text.saved) } : undefined
+  }
+
+  /** The person's text for the editor. */
+  get doc(): Text {
+    return this.copy.text.text
+  }
+
+  /** The version of the note that the text is based on; 0 for a new note. */
+  get version(): number {
+    return this.copy.text.version
+  }
+
+  /** Whether the server has the person's text; title and tags do not count. */
+  get isTextSaved(): boolean {
+    return this.copy.text.isSaved
+  }
+
+  /** Where a position in a version of the note is in `doc`; undefined if it is not known. */
+  locate(version: number, position: number): number | undefined {
+    return this.copy.text.locate(version, position)
+  }
+
+  /** Where words of a version are in the server's text of `version`; undefined if it is not known. */
+  follow(words: Anchor, version: number): Anchor | undefined {
+    return this.copy.text.follow(words, version)
+  }
+
+  /** Where words of the server's text of `version` are in `doc`. */
+  place(words: Anchor): Anchor {
+    return this.copy.text.place(words)
+  }
+
+  /** Whether there is text that the server does not have. */
+  get unsent(): boolean {
+    return this.copy.unsent
+  }
+
+  get state(): SaveState {
+    if (this.refusal || (this.lost && this.unsent)) return 'refused'
+    if (!this.unsent) return 'saved'
+    return this.requests.failure || this.requests.ended ? 'local' : 'saving'
+  }
+
+  /** The browser cannot store drafts. */
+  get deviceFails(): boolean {
+    return this.keeper.fails
+  }
+
+  /** The person changed the title or the tags. */
+  edit({ title = this.copy.fields.mine.title, tags = this.copy.fields.mine.tags }: Partial<Fields>): void {
+    if (!this.copy.fields.edit({ title, tags })) return
+    if (!this.lost && !this.refusal?.full) this.sender.refusal = undefined
+    this.edited()
+  }
+
+  /** The person changed the text. The change starts from `doc`. */
+  type(change: ChangeSet): void {
+    this.copy.text.type(change, this.copy.disconnectedAt)
+    this.noticeOffline()
+    if (!this.lost && !this.sender.hasNoRoom) this.sender.refusal = undefined
+    this.edited()
+  }
+
+  private edited(): void {
+    this.pace.edited()
+    this.keeper.soon()
+    this.requests.later()
+    this.tell()
+  }
+
+  /** Without a network, edits are late at once. */
+  private noticeOffline(): void {
+    if (globalThis.navigator?.onLine === false) this.copy.text.setLate(true)
+  }
+
+  /** Whether live events arrive. */
+  setConnected(connected: boolean): void {
+    this.copy.disconnectedAt = connected ? undefined : (this.copy.disconnectedAt ?? Date.now())
+  }
+
+  /** Whether somebody else has the note open. Then each letter is sent at once. */
+  setCompany(company: boolean): void {
+    this.pace.company = company
+    this.requests.later()
+  }
+
+  /**
+   * Takes a version of the note from a live event. Returns whether the session has all versions up
+   * to this one; if not, it asks the server.
+   */
+  hear({ version, title, tags, edits }: News): boolean {
+    this.copy.fields.learn({ version, title, tags })
+    if (edits) this.copy.take({ version, edits })
+    this.heard(version)
+    return this.version >= version
+  }
+
+  /** Takes a version of the note that came from the server. Ignores older versions. */
+  remote(note: Note): void {
+    if (!this.id || note.version <= Math.min(this.version, this.copy.fields.version)) return
+    this.copy.fields.learn(note)
+    if (note.version > this.version && this.copy.text.isSaved && !this.requests.isRunning) this.copy.restart(note)
+    this.heard(note.version)
+  }
+
+  private heard(version: number): void {
+    this.copy.heard(version)
+    this.keeper.soon()
+    this.requests.later()
+    this.tell()
+  }
+
+  /**
+   * Sends unsent changes now. Resolves when the server has responded or cannot be reached; never
+   * rejects.
+   */
+  async flush(): Promise<void> {
+    await this.requests.flush()
+    await this.keeper.write()
+  }
+
+  /** Writes unsent changes to the device and sends them now, because the page may close. */
+  keep(): void {
+    void this.keeper.write()
+    if (!this.requests.failure) this.requests.now()
+  }
+
+  /** Retries now: the network is back, or the person signed in again. */
+  retry(): void {
+    this.requests.retry()
+  }
+
+  /** Sends rejected text once more: the person says that there is room now. */
+  insist(): void {
+    this.sender.refusal = undefined
+    this.requests.retry()
+    this.tell()
+  }
+
+  /** The person can no longer see the note. Unsent changes stay as a draft. */
+  lose(): void {
+    this.lost = true
+    this.requests.later()
+    this.keeper.soon()
+    this.tell()
+  }
+
+  /** The person can see the note again. */
+  regain(): void {
+    if (!this.lost) return
+    this.lost = false
+    this.sender.refusal = undefined
+    this.requests.later()
+    this.tell()
+  }
+
+  get isLost(): boolean {
+    return this.lost
+  }
+
+  /** Deletes the draft: the text was saved elsewhere, or the person wants to delete it. */
+  async discard(): Promise<void> {
+    this.sender.refusal = this.requests.failure = undefined
+    this.copy.fields.discard()
+    this.copy.replace(new TextClient(this.copy.text.version, this.copy.text.saved), this.options.userId)
+    this.requests.later()
+    this.tell()
+    await this.keeper.write()
+  }
+
+  /** Stops all timers. Unsent changes stay on the device for the next session. */
+  close(): void {
+    this.requests.stop()
+    void this.keeper.write()
+    this.listeners.clear()
+  }
+
+  private draft(): Draft {
+    const { id, first, createKey } = this.sender
+    const { userId, tab, now = Date.now } = this.options
+    return { ...draftOf(this.copy, id), key: this.key, userId, first, createKey, tab, savedAt: now() }
+  }
+
+  private tell(): void {
+    this.emit((l) => l.changed?.())
+  }
+
+  private emit(call: (listener: SessionListener) => void): void {
+    for (const listener of [...this.listeners]) call(listener)
+  }
+}

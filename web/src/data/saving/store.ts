@@ -1,0 +1,268 @@
+import { useQueryClient } from '@tanstack/vue-query'
+import { defineStore } from 'pinia'
+import { computed, ref, shallowReactive, shallowRef, triggerRef, watch } from 'vue'
+import { useRouter } from 'vue-router'
+import type { LiveData } from '@/api/gen/live/events'
+import type { MergedNote, Note } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
+import { i18n } from '@/i18n'
+import { loadAhead } from '@/ui/loadAhead'
+import { useNotices } from '@/ui/notices'
+import type { Content } from '@/lib/merging/merge'
+import { settled, useRefresh } from '../cache/refresh'
+import { useNoteCache } from '../cache/cache'
+import { keys } from '../runtime/keys'
+import { usePeople } from '../people/store'
+import { useRuntime } from '../runtime'
+import { useSession } from '../session/store'
+import type { Draft } from '../offline/drafts'
+import type { EditSession, SessionOptions } from './session'
+
+/** Sessions use CodeMirror's texts, which are too large for the first page. */
+const sessionCode = () => import('./session')
+
+/** The notes that are open in this tab, and the drafts that wait to be sent. */
+export const useEditing = defineStore('editing', () => {
+  const { notes, drafts, tab } = useRuntime()
+  const client = useQueryClient()
+  const refresh = useRefresh()
+  const cache = useNoteCache()
+  const account = useSession()
+  const people = usePeople()
+  const notices = useNotices()
+  const router = useRouter()
+  const sessions = shallowReactive(new Map<string, EditSession>())
+  /** Tabs that are open and have drafts. */
+  const awaited = new Set<string>()
+  /** Increases when any session changes. */
+  const pulse = shallowRef(0)
+  const watched = new Map<string, number>()
+  /** Drafts from earlier visits have been opened. A note opened after this has no draft waiting. */
+  const adopted = ref(false)
+  /** The code for editing notes could not be loaded; `open` tries again. */
+  const missing = ref(false)
+  /** By the ids of notes: the person's late changes that have become suggestions, until they have dealt with them. */
+  const conflicts = shallowReactive(new Map<string, { threads: string[]; text: string }>())
+
+  const options = (): SessionOptions => ({
+    userId: account.user?.id ?? '',
+    tab,
+    drafts,
+    backend: {
+      create: (content, key) => notes.create(content, key),
+      read: (id) => notes.read(id),
+      change: (id, version, change) => notes.change(id, version, change),
+      type: notes.type,
+      merge: notes.merge,
+      changes: notes.changes,
+    },
+  })
+
+  function add(session: EditSession): EditSession {
+    sessions.set(session.key, session)
+    session.listen({
+      changed: () => {
+        triggerRef(pulse)
+        settle(session)
+      },
+      confirmed: (note) => {
+        if (client.getQueryData(keys.note(note.id))) cache.store(note)
+        else cache.add(note)
+      },
+      conflicted,
+    })
+    return session
+  }
+
+  /** The note's page shows the conflicts. If it is not open, a message leads there. */
+  function conflicted({ note: { id, title }, conflicts: all, other }: MergedNote): void {
+    const { t } = i18n.global
+    const threads = [...new Set([...(conflicts.get(id)?.threads ?? []), ...all.map(({ threadId }) => threadId)])]
+    const text = t(other?.name ? 'conflict.met' : 'conflict.metOthers', { n: threads.length, name: other?.name }, threads.length)
+    conflicts.set(id, { threads, text })
+    refresh.stale(keys.threads(id))
+    if (findAll(id).some(({ key }) => watched.get(key))) return
+    notices.show(`${title || t('common.untitled')}: ${text}`, { label: t('conflict.show'), run: () => router.push({ name: 'note', params: { id } }) })
+  }
+
+  /**
+   * A note can have several sessions: that of the page, and drafts that were found while the note
+   * was open. The server merges their edits.
+   */
+  const findAll = (id: string) => [...sessions.values()].filter((s) => s.id === id || s.key === id)
+  const find = (id: string): EditSession | undefined => findAll(id)[0]
+
+  /** Opens the session of a note from the server. Each note has one. */
+  async function open(note: Note): Promise<void> {
+    missing.value = false
+    try {
+      const { EditSession } = await sessionCode()
+      const known = find(note.id)
+      if (known) known.remote(note)
+      else if (account.user) add(EditSession.of(note, options()))
+    } catch {
+      missing.value = true
+    }
+  }
+
+  /**
+   * A new note. Its key serves as its id until the server assigns one. Rejects if the code for
+   * editing cannot be loaded.
+   */
+  const compose = async (content?: Content) => add((await sessionCode()).EditSession.fresh(options(), content))
+
+  /**
+   * Keeps a session while a page shows it. Call the result to release it; a session without unsent
+   * changes is then closed.
+   */
+  function hold(session: EditSession): () => void {
+    watched.set(session.key, (watched.get(session.key) ?? 0) + 1)
+    return () => {
+      watched.set(session.key, (watched.get(session.key) ?? 1) - 1)
+      void session.flush().then(() => settle(session))
+    }
+  }
+
+  function settle(session: EditSession): void {
+    if (session.state !== 'saved' || (watched.get(session.key) ?? 0) > 0 || !sessions.has(session.key)) return
+    cacheText(session, { actorId: account.user?.id, updatedAt: new Date().toISOString() })
+    // The answer of a request that is under way may be older than the session.
+    if (session.id && client.isFetching({ queryKey: keys.note(session.id) })) refresh.stale(keys.note(session.id))
+    sessions.delete(session.key)
+    watched.delete(session.key)
+    session.close()
+  }
+
+  /** Opens the drafts that earlier visits left on this device. */
+  async function adopt(userId: string): Promise<void> {
+    const all = drafts.all(userId).catch(() => [])
+    const found = await Promise.race([all, after(storageTimeout)])
+    if (found) return take(userId, found)
+    if (account.user?.id === userId) adopted.value = true
+    await take(userId, await all)
+  }
+
+  async function take(userId: string, found: Draft[]): Promise<void> {
+    const busy = await otherTabs()
+    const code = found.length ? await sessionCode().catch(() => undefined) : undefined // retryAll tries again
+    if (account.user?.id !== userId) return
+    for (const draft of found) {
+      if (draft.tab !== tab && busy.has(draft.tab)) adoptAfter(draft.tab)
+      else if (code && !sessions.has(draft.key)) {
+        add(code.EditSession.adopt(draft, options()))
+        if (draft.noteId) void catchUp(draft.noteId)
+      }
+    }
+    adopted.value = true
+  }
+
+  /** Opens the drafts of another tab when it has closed. */
+  function adoptAfter(other: string): void {
+    if (awaited.has(other)) return
+    awaited.add(other)
+    void navigator.locks.request(lockOf(other), async () => {
+      awaited.delete(other)
+      if (account.user) await adopt(account.user.id)
+    })
+  }
+
+  function learnt(note: Note): void {
+    for (const session of findAll(note.id)) session.remote(note)
+  }
+
+  /** Takes a live event about a note that may be open, before the cached data takes it. */
+  function hear(data: LiveData['note.v1.NoteChanged']): void {
+    const { noteId, version = 0, title, tags, edits } = data
+    const textStays = !edits && data.body === undefined && !data.bodyOmitted
+    const news = {
+      version,
+      title,
+      tags: tags && (tags.values ?? []),
+      edits: textStays ? [] : edits?.map(({ key = '', actorId = '', change = [], assistant }) => ({ key, actorId, change, assistant })),
+    }
+    for (const session of findAll(noteId)) if (session.hear(news)) cacheText(session, data)
+  }
+
+  /** Stores an open note's text in the cache if it is newer there. */
+  function cacheText(session: EditSession, { actorId = '', updatedAt = '', edits }: Pick<LiveData['note.v1.NoteChanged'], 'actorId' | 'updatedAt' | 'edits'>): void {
+    const cached = session.id && client.getQueryData<Note>(keys.note(session.id))
+    if (!cached || cached.version >= session.version || !session.saved) return
+    const updatedBy = { id: actorId, name: people.known(actorId), assistant: edits?.at(-1)?.assistant }
+    cache.store({ ...cached, ...session.saved, version: session.version, updatedAt, updatedBy })
+  }
+
+  /** Reads a note that others have changed while it is open. The server does not know the key of a new note. */
+  async function catchUp(id: string): Promise<void> {
+    if (find(id)?.id !== id) return
+    try {
+      await settled(client, keys.note(id))
+      const note = await client.fetchQuery({ queryKey: keys.note(id), queryFn: ({ signal }) => notes.read(id, { signal }), staleTime: 0 })
+      cache.store(note)
+      for (const session of findAll(id)) session.regain()
+      learnt(note)
+    } catch (err) {
+      if (err instanceof ApiError && err.status === 404) lost(id)
+    }
+  }
+
+  /**
+   * The server has a newer version of a note, or the person has a new role in it. Reads it if it is
+   * open; for `within` see createRefresh.
+   */
+  function outdated(id: string, within = 0): void {
+    if (find(id)) refresh.ask('note', id, () => catchUp(id), within)
+    else refresh.stale(keys.note(id), within)
+  }
+
+  const lost = (id: string) => findAll(id).forEach((session) => session.lose())
+
+  function retryAll(): void {
+    for (const session of sessions.values()) session.retry()
+    if (account.user) void adopt(account.user.id)
+  }
+
+  const flushAll = () => Promise.all([...sessions.values()].map((s) => s.flush()))
+
+  const unsent = computed(() => (pulse.value, [...sessions.values()].filter((s) => s.unsent)))
+
+  watch(
+    () => account.user?.id,
+    (id) => {
+      for (const session of sessions.values()) session.close()
+      sessions.clear()
+      watched.clear()
+      conflicts.clear()
+      adopted.value = false
+      if (id) void adopt(id)
+    },
+    { immediate: true },
+  )
+
+  // Without Web Locks a browser cannot tell which tabs are open. Then every draft is opened; the
+  // server applies each edit once.
+  if ('locks' in navigator) void navigator.locks.request(lockOf(tab), () => new Promise(() => undefined))
+  loadAhead(sessionCode)
+  const keepAll = () => sessions.forEach((session) => session.keep())
+  addEventListener('pagehide', keepAll)
+  document.addEventListener('visibilitychange', () => {
+    if (document.hidden) keepAll()
+  })
+  addEventListener('beforeunload', (event) => {
+    if (unsent.value.length) event.preventDefault()
+  })
+
+  return { sessions, conflicts, pulse, adopted, missing, unsent, find, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll }
+})
+
+/** Notes open without their drafts if the device's storage takes more milliseconds. */
+const storageTimeout = 2_000
+
+const after = (wait: number) => new Promise<undefined>((resolve) => setTimeout(resolve, wait))
+
+const lockOf = (tab: string) => `nw-tab-${tab}`
+
+async function otherTabs(): Promise<Set<string>> {
+  if (!('locks' in navigator)) return new Set()
+  const { held = [] } = await navigator.locks.query()
+  return new Set(held.map((lock) => lock.name?.replace(lockOf(''), '') ?? ''))
+}

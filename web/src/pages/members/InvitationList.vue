@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { MailPlus } from '@lucide/vue'
+import { useQuery, useQueryClient } from '@tanstack/vue-query'
+import { computed, ref, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Invitation } from '@/api/gen/user'
+import { ApiError } from '@/api/problem'
+import AppButton from '@/ui/AppButton.vue'
+import { useAttempt } from '@/ui/attempt'
+import EmptyState from '@/ui/EmptyState.vue'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import { fullDate } from '@/ui/dates'
+import { useNotices } from '@/ui/notices'
+import SkeletonLines from '@/ui/SkeletonLines.vue'
+import { keys } from '@/data/runtime/keys'
+import { useRuntime } from '@/data/runtime'
+import InviteDialog from './InviteDialog.vue'
+
+const { people } = useRuntime()
+const client = useQueryClient()
+const notices = useNotices()
+const attempt = useAttempt()
+const { t, locale } = useI18n()
+
+const list = useQuery({ queryKey: keys.invitations, queryFn: ({ signal }) => people.invitations(signal) })
+const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
+const open = computed(() => list.data.value ?? [])
+const inviting = ref(false)
+
+/**
+ * The invite button, which gets the focus when the dialog closes. The first invitation replaces the
+ * button that opened it.
+ */
+const button = useTemplateRef('button')
+function refocus(event: Event) {
+  if (!button.value) return
+  event.preventDefault()
+  ;(button.value.$el as HTMLElement).focus()
+}
+
+const refresh = () => client.invalidateQueries({ queryKey: keys.invitations })
+
+async function takeBack({ id, email }: Invitation) {
+  if (await attempt(() => people.uninvite(id))) notices.show(t('invitations.takenBack', { email }))
+  await refresh()
+}
+</script>
+
+<template>
+  <section class="mb-8" aria-labelledby="invitations">
+    <div class="flex min-h-10 items-center justify-between gap-4">
+      <h2 id="invitations" class="text-l font-semibold">{{ $t('invitations.title') }}</h2>
+      <AppButton v-if="open.length" ref="button" @click="inviting = true">{{ $t('invitations.invite') }}</AppButton>
+    </div>
+    <ErrorNote v-if="error" class="mt-3" :error="error" :title="$t('error.title.load')" :retry="list.refetch" />
+    <SkeletonLines v-else-if="list.isPending.value" :rows="1" />
+    <EmptyState v-else-if="!open.length" :icon="MailPlus" :text="$t('invitations.empty')">
+      <AppButton kind="primary" @click="inviting = true">{{ $t('invitations.invite') }}</AppButton>
+    </EmptyState>
+    <ul v-else>
+      <li v-for="invitation in open" :key="invitation.id" class="flex items-center gap-3 border-b border-line py-3" data-test="invitation">
+        <div class="min-w-0 flex-1">
+          <p class="font-medium [overflow-wrap:anywhere]"><bdi>{{ invitation.email }}</bdi></p>
+          <p class="text-s text-muted">
+            <template v-if="invitation.guest">{{ $t('members.guest') }} · </template>
+            <time :datetime="invitation.expiresAt">{{ $t('invitations.ends', { when: fullDate(invitation.expiresAt, locale) }) }}</time>
+          </p>
+        </div>
+        <AppButton :aria-label="$t('invitations.takeBackOf', { email: invitation.email })" @click="takeBack(invitation)">{{ $t('invitations.takeBack') }}</AppButton>
+      </li>
+    </ul>
+    <InviteDialog v-model:open="inviting" @invited="refresh" @closed="refocus" />
+  </section>
+</template>

@@ -1,0 +1,54 @@
+<script setup lang="ts">
+import { GitMerge, X } from '@lucide/vue'
+import { computed, watch } from 'vue'
+import AppButton from '@/ui/AppButton.vue'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import IconButton from '@/ui/IconButton.vue'
+import { useThreadActions } from '@/features/comments/actions'
+import { useThreads } from '@/features/comments/queries'
+import { useComments } from '@/features/comments/store'
+import SuggestedWords from '@/features/comments/SuggestedWords.vue'
+import { isPending } from '@/features/comments/suggestions'
+import type { EditSession } from '@/data/saving/session'
+import { useEditing } from '@/data/saving/store'
+
+/** Late changes of the person that have become suggestions. It stays until they are accepted or rejected. */
+const props = defineProps<{ noteId: string; session: EditSession; threads: string[]; text: string }>()
+const editing = useEditing()
+const comments = useComments()
+const actions = useThreadActions(() => props.noteId)
+const { data } = useThreads(() => props.noteId)
+const own = computed(() => data.value?.filter(({ id }) => props.threads.includes(id)) ?? [])
+const open = computed(() => own.value.filter(isPending))
+
+const close = () => editing.conflicts.delete(props.noteId)
+watch(open, ({ length }) => !length && own.value.length === props.threads.length && close())
+
+function show(thread: string) {
+  comments.open(thread)
+  comments.choose(thread)
+}
+
+async function accept(thread: string) {
+  await props.session.flush()
+  await actions.change((api, id) => api.acceptSuggestion(id, thread))
+}
+</script>
+
+<template>
+  <div class="rounded-lg bg-warn-soft px-3 py-2.5" data-test="conflict">
+    <div class="flex items-center gap-3">
+      <GitMerge class="size-5 shrink-0 text-warn" aria-hidden="true" />
+      <p role="alert" class="flex-1">{{ text }}</p>
+      <IconButton :label="$t('common.close')" @click="close"><X class="size-4" aria-hidden="true" /></IconButton>
+    </div>
+    <ul class="scroll max-h-40">
+      <li v-for="thread in open" :key="thread.id" class="mt-2 flex flex-wrap items-center gap-2">
+        <SuggestedWords class="line-clamp-3 min-w-32 flex-1" :replaces="thread.replaces" :replacement="thread.replacement" />
+        <AppButton @click="show(thread.id)">{{ $t('conflict.show') }}</AppButton>
+        <AppButton v-if="!thread.outdated" kind="primary" :disabled="actions.busy.value" @click="accept(thread.id)">{{ $t('conflict.useMine') }}</AppButton>
+      </li>
+    </ul>
+    <ErrorNote v-if="actions.failure.value" :error="actions.failure.value" class="mt-2" />
+  </div>
+</template>

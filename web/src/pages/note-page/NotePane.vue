@@ -1,0 +1,146 @@
+<script setup lang="ts">
+import { computed, nextTick, onBeforeUnmount, useTemplateRef, watch } from 'vue'
+import { I18nT, useI18n } from 'vue-i18n'
+import type { Note } from '@/api/gen/note'
+import { useNotices } from '@/ui/notices'
+import TimeAgo from '@/ui/TimeAgo.vue'
+import type { EditSession } from '@/data/saving/session'
+import { useEditing } from '@/data/saving/store'
+import { useLive } from '@/data/live/store'
+import { useWriterName, writerOf } from '@/data/people/writer'
+import { useSession } from '@/data/session/store'
+import NoteChildren from '@/features/tree/NoteChildren.vue'
+import NotePath from '@/features/tree/NotePath.vue'
+import { useEditorFocus } from '@/features/layout/focus'
+import { useModes } from '@/features/layout/modes'
+import { useLatePart } from './latePart'
+import NoteHeader from './NoteHeader.vue'
+import { CommentedView, ConflictNotice, MarkdownEditor, RightRail } from './parts'
+import { usePassage } from './passage'
+import RefusalNotice from './RefusalNotice.vue'
+import TagField from './TagField.vue'
+import TitleField from './TitleField.vue'
+import { useSessionView } from './view'
+
+const props = defineProps<{ session: EditSession; note?: Note }>()
+const { t } = useI18n()
+const account = useSession()
+const nameOf = useWriterName()
+const live = useLive()
+const notices = useNotices()
+const modes = useModes()
+const focus = useEditorFocus()
+const view = useSessionView(computed(() => props.session))
+
+const editor = useLatePart<InstanceType<typeof import('@/features/editor/MarkdownEditor.vue').default>>('editor')
+const reader = useLatePart<InstanceType<typeof import('@/features/comments/CommentedView.vue').default>>('reader')
+const titleField = useTemplateRef('titleField')
+const role = computed(() => props.note?.role ?? 'owner')
+const canEdit = computed(() => role.value === 'owner' || role.value === 'editor')
+const writing = computed(() => canEdit.value && modes.mode === 'write')
+const isNew = !props.session.id || (props.note?.version === 1 && !props.note.title && !props.note.body && props.note.createdBy.id === account.user?.id)
+
+const editing = useEditing()
+const conflict = computed(() => editing.conflicts.get(props.note?.id ?? ''))
+
+/** Screen readers hear who else writes, at most this often, in milliseconds. */
+const newsPause = 60_000
+const saidAt = new Map<string, number>()
+const stop = props.session.listen({
+  edited: (_, by) => {
+    if (by === account.user?.id || Date.now() - (saidAt.get(by) ?? 0) < newsPause) return
+    saidAt.set(by, Date.now())
+    notices.say(t('note.merged', { name: nameOf(writerOf(by)) }))
+  },
+})
+onBeforeUnmount(stop)
+watch(
+  () => live.state === 'live' && live.present.length > 0,
+  (company) => props.session.setCompany(company),
+  { immediate: true },
+)
+onBeforeUnmount(() => props.session.setCompany(false))
+watch(
+  () => live.state === 'live',
+  (connected) => props.session.setConnected(connected),
+  { immediate: true },
+)
+
+const editedBy = computed(() => {
+  const by = props.note?.updatedBy
+  if (!by) return ''
+  return by.id === account.user?.id && !by.assistant ? 'you' : nameOf(by)
+})
+
+/** The editor gets the focus as soon as it has loaded. */
+let awaited = false
+function focusEditor() {
+  if (!canEdit.value) return
+  modes.mode = 'write'
+  awaited = !editor.value
+  editor.value?.focus()
+}
+watch(editor, async (arrived) => {
+  if (!arrived || !awaited) return
+  awaited = false
+  await nextTick()
+  arrived.focus()
+})
+watch(() => focus.wanted, focusEditor)
+watch(titleField, (field) => isNew && field?.focus(), { once: true })
+
+usePassage(() => (writing.value ? editor.value : reader.value))
+
+function reveal(heading: { line: number; index: number }) {
+  if (writing.value) editor.value?.revealLine(heading.line)
+  else reader.value?.reveal(heading.index)
+}
+</script>
+
+<template>
+  <div v-if="view" class="flex min-w-0 flex-1 flex-col">
+    <NoteHeader :session="session" :note="note" :can-edit="canEdit" />
+    <div class="relative flex min-h-0 flex-1">
+      <div class="scroll min-w-0 flex-1" data-test="note-scroll">
+        <div class="mx-auto max-w-[44rem] px-5 pt-6 pb-[30vh] md:px-8 md:pt-10">
+          <ConflictNotice v-if="note && conflict" :note-id="note.id" :session="session" v-bind="conflict" class="sticky top-2 z-10 mb-6" />
+          <RefusalNotice v-if="view.refusal" :session="session" :refusal="view.refusal" class="mb-6" />
+          <p v-if="view.deviceFails" role="alert" class="mb-6 rounded-lg bg-warn-soft px-3 py-2.5">{{ $t('save.tabOnly') }}</p>
+          <NotePath v-if="note" :note="note" />
+          <TitleField
+            ref="titleField"
+            :title="view.mine.title"
+            :readonly="!canEdit"
+            @typed="session.edit({ title: $event })"
+            @leave="focusEditor"
+          />
+          <div class="mt-3 mb-7 flex flex-wrap items-center gap-x-4 gap-y-2 text-s text-muted">
+            <span v-if="note && editedBy" class="py-0.5" data-test="edited-by">
+              <I18nT scope="global" v-if="editedBy === 'you'" keypath="note.you"><template #when><TimeAgo :date="note.updatedAt" /></template></I18nT>
+              <I18nT scope="global" v-else keypath="note.edited">
+                <template #name><bdi>{{ editedBy }}</bdi></template>
+                <template #when><TimeAgo :date="note.updatedAt" /></template>
+              </I18nT>
+            </span>
+            <TagField :tags="view.mine.tags" :readonly="!canEdit" @change="session.edit({ tags: $event })" />
+          </div>
+          <p v-if="role === 'viewer' || role === 'commenter'" class="mb-6 text-s text-muted">{{ $t(`note.readOnly.${role}`) }}</p>
+          <MarkdownEditor v-if="writing" ref="editor" :session="session" :note-id="note?.id" />
+          <CommentedView
+            v-else-if="view.mine.body"
+            ref="reader"
+            :session="session"
+            :source="view.mine.body"
+            :label="$t('note.body')"
+            :note-id="note?.id"
+            :can-comment="role !== 'viewer'"
+            :can-edit="canEdit"
+          />
+          <p v-else-if="!note?.hasChildren" class="text-muted">{{ $t('note.nothing') }}</p>
+          <NoteChildren v-if="note" :note="note" class="relative" />
+        </div>
+      </div>
+      <RightRail v-if="modes.rightRail && note" :note="note" :session="session" @reveal="reveal" />
+    </div>
+  </div>
+</template>

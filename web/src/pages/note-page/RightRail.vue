@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue'
+import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
+import { computed, nextTick, onMounted, useTemplateRef } from 'vue'
+import type { Note } from '@/api/gen/note'
+import IconButton from '@/ui/IconButton.vue'
+import CommentsPanel from '@/features/comments/CommentsPanel.vue'
+import { namesOf, outlineOf } from '@/lib/markdown/headings'
+import type { EditSession } from '@/data/saving/session'
+import HistoryPanel from '@/features/history/HistoryPanel.vue'
+import AccessList from '@/features/sharing/AccessList.vue'
+import { useModes, type RightTab } from '@/features/layout/modes'
+import LinkedFrom from './LinkedFrom.vue'
+import { useSessionView } from './view'
+
+const props = defineProps<{ note: Note; session: EditSession }>()
+const emit = defineEmits<{ reveal: [heading: { line: number; index: number }] }>()
+const modes = useModes()
+const view = useSessionView(computed(() => props.session))
+const headings = computed(() => outlineOf(view.value?.mine.body ?? ''))
+const names = computed(() => namesOf(headings.value))
+const tabs: RightTab[] = ['outline', 'comments', 'history', 'access']
+const root = useTemplateRef('root')
+
+// On narrow screens the panel covers the note and takes the focus.
+onMounted(async () => {
+  await nextTick()
+  if (root.value && getComputedStyle(root.value).position !== 'static') root.value.querySelector<HTMLElement>('[role=tab][data-state=active]')?.focus()
+})
+</script>
+
+<template>
+  <aside ref="root" class="right-rail flex flex-col bg-surface" :aria-label="$t('rightRail.label')" @keydown.esc.stop="modes.rightRail = undefined">
+    <TabsRoot v-model="modes.rightRail" class="flex min-h-0 flex-1 flex-col">
+      <div class="flex h-12 shrink-0 items-center border-b border-line ps-2 pe-2">
+        <TabsList class="flex min-w-0 flex-1 gap-0.5" :aria-label="$t('rightRail.label')">
+          <TabsTrigger
+            v-for="tab in tabs"
+            :key="tab"
+            :value="tab"
+            class="touch truncate rounded-md px-2 py-1 max-md:px-1.5 text-s text-muted hover:text-text data-[state=active]:bg-hover data-[state=active]:font-medium data-[state=active]:text-text"
+            >{{ $t(`rightRail.${tab}`) }}</TabsTrigger
+          >
+        </TabsList>
+        <IconButton :label="$t('rightRail.close')" @click="modes.rightRail = undefined"><X class="size-4.5" aria-hidden="true" /></IconButton>
+      </div>
+      <TabsContent value="outline" class="scroll min-h-0 flex-1 p-3 -outline-offset-2">
+        <p v-if="!headings.length" class="px-2 py-3 text-s text-muted">{{ $t('outline.empty') }}</p>
+        <ul v-else class="flex flex-col text-s">
+          <li v-for="(heading, index) in headings" :key="index">
+            <a
+              :href="`#${encodeURIComponent(names[index]!)}`"
+              class="row w-full"
+              :style="{ paddingInlineStart: `${0.5 + (heading.level - 1) * 0.75}rem` }"
+              @click="emit('reveal', { line: heading.line, index })"
+            >
+              <bdi class="[overflow-wrap:anywhere]">{{ heading.text }}</bdi>
+            </a>
+          </li>
+        </ul>
+        <LinkedFrom :note-id="note.id" />
+      </TabsContent>
+      <TabsContent value="comments" class="scroll min-h-0 flex-1 -outline-offset-2"><CommentsPanel :note="note" :session="session" /></TabsContent>
+      <TabsContent value="history" class="scroll min-h-0 flex-1 -outline-offset-2"><HistoryPanel :note="note" :session="session" /></TabsContent>
+      <TabsContent value="access" class="scroll min-h-0 flex-1 p-4 -outline-offset-2"><AccessList :note="note" /></TabsContent>
+    </TabsRoot>
+  </aside>
+</template>
+
+<style scoped>
+.right-rail {
+  width: 23rem;
+  flex-shrink: 0;
+  border-inline-start: 1px solid var(--line);
+}
+@media (max-width: 1279px) {
+  .right-rail {
+    position: absolute;
+    z-index: 30;
+    inset-block: 0;
+    inset-inline-end: 0;
+    width: min(24rem, 90%);
+    box-shadow: 0 0 40px rgb(0 0 0 / 0.18);
+  }
+}
+@media (max-width: 767px) {
+  .right-rail {
+    position: fixed;
+    inset-block: auto 0;
+    inset-inline: 0;
+    width: auto;
+    height: 70dvh;
+    border-inline: 0;
+    border-top: 1px solid var(--line);
+    border-radius: 12px 12px 0 0;
+    padding-bottom: env(safe-area-inset-bottom);
+  }
+}
+</style>

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { Check, CloudUpload, LoaderCircle, TriangleAlert } from '@lucide/vue'
+import { onBeforeUnmount, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useNotices } from '@/ui/notices'
+import type { SaveState } from '@/data/saving/session'
+
+const props = defineProps<{ state: SaveState }>()
+const notices = useNotices()
+const { t } = useI18n()
+const looks = {
+  saved: { icon: Check, tone: 'text-muted' },
+  saving: { icon: LoaderCircle, tone: 'text-muted' },
+  local: { icon: CloudUpload, tone: 'text-warn' },
+  refused: { icon: TriangleAlert, tone: 'text-danger' },
+}
+
+/** While people type together, text is saved many times a second: this many milliseconds end it. */
+const calm = 500
+const shown = ref(props.state)
+let timer: ReturnType<typeof setTimeout> | undefined
+watch(
+  () => props.state,
+  (now) => {
+    clearTimeout(timer)
+    if (now === 'saved' && shown.value === 'saving') timer = setTimeout(() => (shown.value = now), calm)
+    else shown.value = now
+  },
+)
+onBeforeUnmount(() => clearTimeout(timer))
+
+watch(
+  () => props.state,
+  (now, before) => {
+    if (now === 'local' || now === 'refused') notices.say(t(`save.${now}`))
+    else if (now === 'saved' && (before === 'local' || before === 'refused')) notices.say(t('save.saved'))
+  },
+)
+</script>
+
+<template>
+  <span class="inline-flex min-w-0 items-center gap-1.5 text-s" :class="looks[shown].tone" data-test="save-state" :data-state="shown">
+    <component :is="looks[shown].icon" class="size-4 shrink-0" aria-hidden="true" />
+    <span class="line-clamp-2 leading-4">{{ $t(`save.${shown}`) }}</span>
+  </span>
+</template>

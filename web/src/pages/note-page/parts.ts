@@ -1,0 +1,7 @@
+import { latePart } from './latePart'
+
+export const MarkdownEditor = latePart(() => import('@/features/editor/MarkdownEditor.vue'))
+export const MarkdownView = latePart(() => import('@/features/reader/MarkdownView.vue'))
+export const CommentedView = latePart(() => import('@/features/comments/CommentedView.vue'))
+export const ConflictNotice = latePart(() => import('./ConflictNotice.vue'))
+export const RightRail = latePart(() => import('./RightRail.vue'))

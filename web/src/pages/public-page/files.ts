@@ -1,0 +1,54 @@
+import { sender } from '@/api/http'
+import { saveFile } from '@/ui/file'
+import { pictureAddressOf } from '@/features/files/address'
+import { fileAt } from '@/features/files/link'
+import { admit, playerFor, typeAt } from '@/features/files/player'
+import { alert } from './dom'
+import { keyOf } from './open'
+import { t } from './words'
+
+const send = sender()
+
+/** Shows the pictures in a note, plays its sound and films, and lets readers save its other files. */
+export function showFiles(content: ParentNode, secret: string): void {
+  const read = (id: string) =>
+    send<Blob>('/api/v1/links/file', { method: 'POST', body: { ...keyOf(secret), id }, file: true, timeout: 600_000 })
+  for (const holder of content.querySelectorAll<HTMLElement>('[data-image^="/files/"]')) {
+    const file = fileAt(holder.dataset.image!)
+    if (!file) continue
+    const { id, width, height } = file
+    const image = new Image(width, height)
+    image.alt = holder.dataset.alt!
+    const giveUp = () => holder.replaceChildren(image.alt)
+    image.onerror = giveUp
+    holder.replaceChildren(image)
+    read(id).then(pictureAddressOf).then((address) => (image.src = address), giveUp)
+  }
+  for (const link of content.querySelectorAll<HTMLAnchorElement>('a[href^="/files/"]')) {
+    const file = fileAt(link.getAttribute('href')!)
+    if (!file) continue
+    link.removeAttribute('target')
+    const away = () => link.after(alert(t('reader.away')))
+    const save = async () => saveFile(await read(file.id), link.textContent)
+    let player: HTMLMediaElement | undefined
+    const open = async () => {
+      const path = `/api/v1/links/files/${file.id}`
+      const { pass = '', noteId = '' } = keyOf(secret)
+      const src = admit(path, `${secret}:${pass}:${encodeURIComponent(noteId)}`)
+      addEventListener('pagehide', () => admit(path))
+      const kind = playerFor(await typeAt(send, path))
+      if (!kind) return save()
+      player?.remove()
+      player = Object.assign(document.createElement(kind), { src, controls: true, autoplay: true, playsInline: true, className: 'mt-2 block w-full' })
+      player.onerror = () => {
+        player!.remove()
+        save().catch(away) // a format that the browser cannot play
+      }
+      link.after(player)
+    }
+    link.onclick = (event) => {
+      event.preventDefault()
+      open().catch(away)
+    }
+  }
+}

@@ -1,0 +1,115 @@
+<script setup lang="ts">
+import '@/i18n/pages'
+import { Search } from '@lucide/vue'
+import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/vue-query'
+import { computed, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { ApiError } from '@/api/problem'
+import AppButton from '@/ui/AppButton.vue'
+import { periodOf } from '@/ui/dates'
+import EmptyState from '@/ui/EmptyState.vue'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import SkeletonLines from '@/ui/SkeletonLines.vue'
+import { unique, useTags } from '@/data/cache/queries'
+import PageFrame from '@/features/layout/PageFrame.vue'
+import { usePeopleList } from '@/data/people/list'
+import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
+import HitText from './HitText.vue'
+import { placeOf } from './place'
+
+const { notes } = useRuntime()
+const route = useRoute()
+const router = useRouter()
+
+/** The page's address has the whole search, so that it can be shared and the back button returns to it. */
+const parameter = (name: string) =>
+  computed({
+    get: () => String(route.query[name] ?? ''),
+    set: (value) => void router.replace({ query: { ...route.query, [name]: value || undefined } }),
+  })
+const [q, below, tag, author, from, to] = [parameter('q'), parameter('below'), parameter('tag'), parameter('author'), parameter('from'), parameter('to')]
+const text = ref(q.value)
+watch(q, (now) => (text.value = now))
+
+const filter = computed(() => {
+  const period = periodOf(from.value, to.value)
+  return { below: below.value || undefined, tag: tag.value || undefined, author: author.value || undefined, changedSince: period.from, changedBefore: period.to }
+})
+const filtered = computed(() => Object.values(filter.value).some(Boolean))
+const list = useInfiniteQuery({
+  queryKey: computed(() => [...keys.results, q.value, filter.value]),
+  queryFn: ({ pageParam, signal }) => notes.list({ ...filter.value, q: q.value || undefined, match: 'best', cursor: pageParam, limit: 20 }, signal),
+  initialPageParam: undefined as string | undefined,
+  getNextPageParam: (page) => page.nextCursor ?? undefined,
+  placeholderData: keepPreviousData,
+  staleTime: 0,
+})
+const hits = computed(() => unique(list.data.value?.pages.flatMap((page) => page.items) ?? []))
+const corrections = computed(() => list.data.value?.pages[0]?.corrections ?? [])
+const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
+
+const tags = useTags().data
+const trees = useQuery({ queryKey: [...keys.results, 'trees'], queryFn: ({ signal }) => notes.list({ parent: 'none', limit: 100 }, signal) }).data
+/** The authors of all hits so far, and the first page of people. They stay on offer when a filter hides their notes. */
+const authors = ref(new Map<string, string>())
+watch(hits, (now) => now.forEach(({ createdBy }) => authors.value.set(createdBy.id, createdBy.name)), { immediate: true })
+watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach(({ id, name }) => authors.value.set(id, name)), { immediate: true })
+</script>
+
+<template>
+  <PageFrame :title="$t('rail.search')">
+    <form role="search" class="mb-6 grid grid-cols-2 gap-3 sm:grid-cols-6" @submit.prevent="q = text.trim()">
+      <div class="col-span-full flex gap-2">
+        <input v-model="text" type="search" class="field min-w-0 flex-1" maxlength="200" :aria-label="$t('results.words')" aria-describedby="search-help" />
+        <AppButton type="submit" kind="primary">{{ $t('rail.search') }}</AppButton>
+      </div>
+      <p id="search-help" class="col-span-full -mt-1 text-s text-muted">{{ $t('results.help') }}</p>
+      <label class="col-span-2 flex min-w-0 flex-col gap-1">
+        <span class="font-medium">{{ $t('results.below') }}</span>
+        <select v-model="below" class="field">
+          <option value="">{{ $t('results.everywhere') }}</option>
+          <option v-for="tree in trees?.items.filter(({ hasChildren }) => hasChildren)" :key="tree.id" :value="tree.id">{{ tree.title || $t('common.untitled') }}</option>
+        </select>
+      </label>
+      <label class="flex min-w-0 flex-col gap-1 sm:col-span-2">
+        <span class="font-medium">{{ $t('results.tag') }}</span>
+        <select v-model="tag" class="field">
+          <option value="">{{ $t('results.anyTag') }}</option>
+          <option v-for="one in tags" :key="one.tag">{{ one.tag }}</option>
+        </select>
+      </label>
+      <label class="flex min-w-0 flex-col gap-1 sm:col-span-2">
+        <span class="font-medium">{{ $t('results.author') }}</span>
+        <select v-model="author" class="field">
+          <option value="">{{ $t('results.anybody') }}</option>
+          <option v-for="[id, name] in [...authors].sort((a, b) => a[1].localeCompare(b[1]))" :key="id" :value="id">{{ name }}</option>
+        </select>
+      </label>
+      <label class="flex min-w-0 flex-col gap-1 sm:col-span-3">
+        <span class="font-medium">{{ $t('results.from') }}</span>
+        <input v-model="from" type="date" class="field" :max="to" />
+      </label>
+      <label class="flex min-w-0 flex-col gap-1 sm:col-span-3">
+        <span class="font-medium">{{ $t('results.to') }}</span>
+        <input v-model="to" type="date" class="field" :min="from" />
+      </label>
+    </form>
+    <div role="status">
+      <p v-for="one in corrections" :key="one.typed" class="mb-3 text-muted">{{ $t('results.corrected', one) }}</p>
+    </div>
+    <ErrorNote v-if="error" :error="error" :title="$t('search.failed')" :retry="list.refetch" />
+    <SkeletonLines v-else-if="list.isPending.value" :rows="5" />
+    <EmptyState v-else-if="!hits.length" :icon="Search" :text="filtered || !q ? $t('results.none') : $t('search.none', { q })">
+      <AppButton v-if="filtered" @click="router.replace({ query: { q } })">{{ $t('results.reset') }}</AppButton>
+    </EmptyState>
+    <template v-else>
+      <ul class="-mx-2.5" :aria-label="$t('results.title')" :aria-busy="list.isPlaceholderData.value || undefined">
+        <li v-for="note in hits" :key="note.id">
+          <RouterLink :to="placeOf(note)" class="row py-2.5"><HitText :note="note" /></RouterLink>
+        </li>
+      </ul>
+      <AppButton v-if="list.hasNextPage.value" class="mt-4" :busy="list.isFetchingNextPage.value" @click="list.fetchNextPage()">{{ $t('common.more') }}</AppButton>
+    </template>
+  </PageFrame>
+</template>

@@ -1,0 +1,146 @@
+<script setup lang="ts">
+import { FileText, Search } from '@lucide/vue'
+import { useQuery } from '@tanstack/vue-query'
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useRouter } from 'vue-router'
+import type { NoteItem } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
+import AppDialog from '@/ui/AppDialog.vue'
+import { useChoice } from '@/ui/choice'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import { useNotices } from '@/ui/notices'
+import { keys } from '@/data/runtime/keys'
+import { useRuntime } from '@/data/runtime'
+import { useCommands, type Command } from './commands'
+import HitText from './HitText.vue'
+import { placeOf } from './place'
+
+type Entry = { kind: 'note'; id: string; note: NoteItem } | { kind: 'command'; id: string; command: Command }
+
+const open = defineModel<boolean>('open', { required: true })
+const { t } = useI18n()
+const { notes } = useRuntime()
+const router = useRouter()
+const notices = useNotices()
+const commands = useCommands()
+const text = ref('')
+/** The query: the text after a pause in typing. */
+const wanted = ref('')
+const list = useTemplateRef('list')
+let timer: ReturnType<typeof setTimeout>
+
+watch(text, (now) => {
+  clearTimeout(timer)
+  timer = setTimeout(() => (wanted.value = now.trim().slice(0, 200)), 120)
+})
+watch(open, (now) => !now && (text.value = wanted.value = ''))
+
+const query = useQuery<NoteItem[]>({
+  queryKey: computed(() => keys.search(wanted.value, 'best')),
+  queryFn: ({ signal }) => notes.list({ q: wanted.value || undefined, match: 'best', limit: wanted.value ? 8 : 6 }, signal).then((page) => page.items),
+  enabled: open,
+  placeholderData: (before: NoteItem[] | undefined) => before,
+  staleTime: 0,
+  gcTime: 60_000,
+  // The search knows new text a moment after it was saved.
+  refetchInterval: ({ state }) => (wanted.value && state.data?.length === 0 ? 2_000 : false),
+})
+const error = computed(() => (query.error.value instanceof ApiError ? query.error.value : undefined))
+const found = computed<NoteItem[]>(() => query.data.value ?? [])
+const matching = computed(() => {
+  const q = text.value.trim()
+  const words = q.toLocaleLowerCase().split(/\s+/).filter(Boolean)
+  const named = commands.value.filter((command) => words.every((word) => command.label.toLocaleLowerCase().includes(word)))
+  const all = { id: 'results', label: t('search.all'), icon: Search, run: () => router.push({ name: 'search', query: { q } }) }
+  return q && found.value.length ? [all, ...named] : named
+})
+const entries = computed<Entry[]>(() => [
+  ...found.value.map((note) => ({ kind: 'note' as const, id: note.id, note })),
+  ...matching.value.map((command) => ({ kind: 'command' as const, id: command.id, command })),
+])
+const settled = computed(() => wanted.value === text.value.trim() && !query.isFetching.value)
+watch([settled, found], () => {
+  if (settled.value && wanted.value) notices.say(t('search.count', found.value.length))
+})
+
+/** Enter was pressed before the results arrived: open the first one when they do. */
+const openFirst = ref(false)
+watch(text, () => (openFirst.value = false))
+watch(settled, (now) => {
+  const first = entries.value[0]
+  if (now && openFirst.value && first) void choose(first)
+})
+
+const { active, onKey } = useChoice(entries, (entry) => {
+  if (settled.value || entry.kind === 'command') void choose(entry)
+  else openFirst.value = true
+})
+watch(active, async () => {
+  await nextTick()
+  list.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
+})
+
+async function choose(entry: Entry) {
+  open.value = false
+  await nextTick()
+  if (entry.kind === 'note') await router.push(placeOf(entry.note))
+  else await entry.command.run()
+}
+</script>
+
+<template>
+  <AppDialog v-model:open="open" :title="$t('search.title')" hide-title wide top>
+    <div class="flex items-center gap-3 border-b border-line px-4">
+      <Search class="size-5 shrink-0 text-muted" aria-hidden="true" />
+      <input
+        v-model="text"
+        class="h-13 min-w-0 flex-1 bg-transparent text-[1rem] outline-none"
+        role="combobox"
+        autocomplete="off"
+        spellcheck="false"
+        maxlength="200"
+        :aria-label="$t('search.title')"
+        :placeholder="$t('search.placeholder')"
+        aria-autocomplete="list"
+        aria-controls="palette-entries"
+        :aria-expanded="entries.length > 0"
+        :aria-activedescendant="entries.length ? `palette-${active}` : undefined"
+        @keydown="onKey"
+      />
+    </div>
+    <div ref="list" class="scroll min-h-0 flex-1 p-2">
+      <ErrorNote v-if="error" :error="error" :title="$t('search.failed')" :retry="query.refetch" class="m-1" />
+      <p v-else-if="settled && wanted && !found.length" class="px-3 py-3 text-muted">{{ $t('search.none', { q: wanted }) }}</p>
+      <div id="palette-entries" role="listbox" :aria-label="$t('search.title')">
+        <template v-for="(entry, index) in entries" :key="`${entry.kind}-${entry.id}`">
+          <p
+            v-if="index === 0 || entries[index - 1]?.kind !== entry.kind"
+            role="presentation"
+            class="px-3 pt-2 pb-1 text-s font-medium text-muted"
+          >
+            {{ entry.kind === 'command' ? $t('search.commands') : wanted ? $t('search.notes') : $t('search.recent') }}
+          </p>
+          <div
+            :id="`palette-${index}`"
+            role="option"
+            :aria-selected="index === active"
+            class="row cursor-pointer"
+            :class="index === active && 'bg-accent-soft'"
+            @pointermove="active = index"
+            @click="choose(entry)"
+          >
+            <template v-if="entry.kind === 'note'">
+              <FileText class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
+              <HitText :note="entry.note" short />
+            </template>
+            <template v-else>
+              <component :is="entry.command.icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ entry.command.label }}
+            </template>
+          </div>
+        </template>
+      </div>
+    </div>
+    <footer class="border-t border-line px-4 py-2 text-s text-muted max-md:hidden">{{ $t('search.hint') }}</footer>
+  </AppDialog>
+</template>

@@ -1,0 +1,208 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { RouterLink, useRoute, useRouter } from 'vue-router'
+import type { FactorProof } from '@/api/factors'
+import type { FactorQuestion } from '@/api/gen/user'
+import AppButton from '@/ui/AppButton.vue'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import { useSubmit } from '@/ui/submit'
+import { useRuntime } from '@/data/runtime'
+import { codeIn } from '@/data/session/codes'
+import { useSession } from '@/data/session/store'
+import { isMissing, useWorkspace } from '@/data/session/workspace'
+import ForgottenPassword from './ForgottenPassword.vue'
+import PasswordField from './PasswordField.vue'
+import ProviderSignIn from './ProviderSignIn.vue'
+import WorkspaceMissing from './WorkspaceMissing.vue'
+
+const SecondStep = defineAsyncComponent(() => import('./SecondStep.vue'))
+
+const { t, locale } = useI18n()
+const route = useRoute()
+const router = useRouter()
+const session = useSession()
+const { drafts } = useRuntime()
+const workspace = useWorkspace()
+
+const joining = computed(() => route.name === 'sign-up')
+const title = computed(() => workspace.data.value?.title ?? t('app.name'))
+const heading = computed(() => t(joining.value ? 'signIn.join' : 'signIn.welcome', { workspace: title.value }))
+watchEffect(() => (document.title = heading.value))
+
+/**
+ * The code of the invitation. It is removed from the address bar, where other people could read or
+ * copy it.
+ */
+const invitation = ref('')
+watch(
+  () => route.hash,
+  (hash) => {
+    const code = codeIn(hash, 'invitation')
+    if (!code) return
+    invitation.value = code
+    void router.replace({ path: route.path, query: route.query })
+  },
+  { immediate: true },
+)
+
+const policy = computed(() => workspace.data.value)
+/** Why the page shows no sign-up form. */
+const barred = computed(() => {
+  if (!joining.value) return undefined
+  if (policy.value?.signUp === 'closed') return 'closed'
+  return policy.value?.signUp === 'invitation' && !invitation.value ? 'invitation' : undefined
+})
+/**
+ * The form waits until the workspace says how to sign in. While the server does not answer, it
+ * assumes passwords.
+ */
+const waiting = computed(() => workspace.isPending.value && (joining.value || !workspace.failureCount.value))
+const passwords = computed(() => policy.value?.passwordSignIn !== false)
+const provider = computed(() => policy.value?.identityProvider)
+const fillable = computed(() => passwords.value && !barred.value && !waiting.value)
+const domains = computed(() => {
+  const named = joining.value && !invitation.value ? (policy.value?.emailDomains ?? []) : []
+  return new Intl.ListFormat(locale.value, { type: 'disjunction' }).format(named)
+})
+
+const email = ref('')
+const name = ref('')
+const password = ref('')
+const queued = ref(false)
+const { busy, failure, run } = useSubmit()
+const emailField = useTemplateRef('emailField')
+const kept = ref(0)
+
+watch(
+  () => session.reason,
+  async () => {
+    if (!session.lastUserId) return
+    kept.value = (await drafts.all(session.lastUserId).catch(() => [])).length
+  },
+  { immediate: true },
+)
+watch(joining, () => {
+  failure.value = undefined
+  void nextTick(() => emailField.value?.focus())
+})
+
+const wrong = computed(() => failure.value?.status === 401 && failure.value.code !== 'guest-expired')
+const taken = computed(() => failure.value?.status === 409)
+/** Texts for the server's reasons to refuse a sign-up, by error code. */
+const refusals: Record<string, string> = {
+  'members-limit-reached': 'full',
+  'invitation-invalid': 'invitation',
+  'invitation-needed': 'needed',
+  'email-domain-not-allowed': 'domain',
+  'sign-up-closed': 'closed',
+}
+const refusal = computed(() => refusals[failure.value?.code ?? ''])
+const badAddress = computed(() => wrong.value || taken.value || badField.value === 'email' || refusal.value === 'domain' || refusal.value === 'invitation')
+const badField = computed(() => {
+  const field = failure.value?.field
+  return field === 'email' || field === 'name' || field === 'password' ? field : undefined
+})
+/** Errors that the form explains. Others have a note of their own. */
+const explained = computed(() => {
+  if (wrong.value) return t('signIn.wrong')
+  if (taken.value) return t('signIn.taken')
+  if (refusal.value) return t(`signIn.refused.${refusal.value}`)
+  return badField.value ? t(`error.field.${badField.value}`) : ''
+})
+
+const question = ref<FactorQuestion>()
+const signIn = (proof?: FactorProof) => session.signIn({ email: email.value.trim(), password: password.value, ...proof }, () => (queued.value = true))
+
+/** Somebody who has just signed up has an account by now. */
+function back() {
+  question.value = undefined
+  void router.replace({ name: 'sign-in', query: route.query })
+}
+
+const signUp = () => session.signUp({ email: email.value.trim(), name: name.value.trim(), password: password.value, invitation: invitation.value || undefined })
+
+async function submit() {
+  await run(() => (joining.value ? signUp() : signIn()).finally(() => (queued.value = false)))
+  question.value = failure.value?.secondFactor
+  if (question.value) failure.value = undefined
+  if (badAddress.value) emailField.value?.focus()
+  if (refusal.value) void workspace.refetch() // the workspace's rules have changed since the page loaded
+}
+</script>
+
+<template>
+  <WorkspaceMissing v-if="isMissing(workspace.error.value)" />
+  <SecondStep v-else-if="question" v-model="question" :answer="signIn" @back="back" />
+  <main v-else class="scroll grid h-full place-items-center px-5 py-10">
+    <div class="w-full max-w-88">
+      <p class="mb-8 flex items-center gap-2.5 text-s font-medium text-muted">
+        <img src="/icon.svg" alt="" width="24" height="24" />{{ $t('app.name') }}
+      </p>
+      <h1 class="font-text text-xl font-semibold tracking-tight text-balance [overflow-wrap:anywhere]">{{ heading }}</h1>
+      <p class="mt-1 mb-7 text-muted">{{ $t('signIn.tagline') }}</p>
+
+      <div v-if="session.reason !== 'none'" role="status" class="mb-5 rounded-lg bg-warn-soft px-3 py-2.5">
+        <p>{{ $t(session.reason === 'ended' ? 'signIn.ended' : 'signIn.signedOut') }}</p>
+        <p v-if="kept">{{ $t('signIn.draftsKept', kept) }}</p>
+      </div>
+
+      <p v-if="barred" data-test="barred">{{ $t(`signIn.barred.${barred}`) }}</p>
+      <p v-else-if="joining && invitation" class="mb-5 rounded-lg bg-accent-soft px-3 py-2.5">{{ $t('signIn.invited') }}</p>
+      <form v-if="fillable" class="flex flex-col gap-4" @submit.prevent="submit">
+        <div class="flex flex-col gap-1">
+          <label for="email" class="font-medium">{{ $t('signIn.email') }}</label>
+          <input
+            id="email"
+            ref="emailField"
+            v-model="email"
+            class="field"
+            type="email"
+            autocomplete="username"
+            required
+            maxlength="254"
+            autofocus
+            :aria-invalid="badAddress || undefined"
+            :aria-describedby="explained ? 'form-error' : domains ? 'email-hint' : undefined"
+          />
+          <p v-if="domains" id="email-hint" class="text-s text-muted [overflow-wrap:anywhere]">{{ $t('signIn.domains', { domains }) }}</p>
+        </div>
+        <div v-if="joining" class="flex flex-col gap-1">
+          <label for="name" class="font-medium">{{ $t('signIn.name') }}</label>
+          <input
+            id="name"
+            v-model="name"
+            class="field"
+            autocomplete="name"
+            required
+            maxlength="100"
+            aria-describedby="name-hint"
+            :aria-invalid="badField === 'name' || undefined"
+          />
+          <p id="name-hint" class="text-s text-muted">{{ $t('signIn.nameHint') }}</p>
+        </div>
+        <PasswordField v-model="password" :label="$t('signIn.password')" :is-new="joining" :invalid="wrong || badField === 'password'" />
+
+        <p v-if="explained" id="form-error" role="alert" class="text-danger">{{ explained }}</p>
+        <ErrorNote v-else-if="failure" :error="failure" />
+
+        <AppButton type="submit" kind="primary" class="mt-1 min-h-11 w-full" :busy="busy" :disabled="busy">
+          {{ busy ? $t('signIn.busy') : $t(joining ? 'signIn.create' : 'signIn.submit') }}
+        </AppButton>
+        <p v-if="queued" role="status" class="text-s text-muted">{{ $t('signIn.queued') }}</p>
+      </form>
+      <ProviderSignIn v-if="provider" :name="provider" :invitation="invitation" :kind="passwords ? 'plain' : 'primary'" :class="{ 'mt-4': passwords }" />
+
+      <ForgottenPassword v-if="!joining && fillable && policy?.sendsMail" :email="email" />
+      <p v-else-if="!joining && fillable" class="mt-6 text-s text-muted">{{ $t('signIn.forgotten') }}</p>
+      <p v-if="joining || (fillable && policy?.signUp !== 'closed')" class="mt-6 text-muted">
+        {{ $t(joining ? 'signIn.toSignIn' : 'signIn.toSignUp') }}
+        <RouterLink
+          :to="{ name: joining ? 'sign-in' : 'sign-up', query: route.query }"
+          class="touch inline-flex items-center font-medium text-accent underline underline-offset-2"
+          >{{ $t(joining ? 'signIn.toSignInLink' : 'signIn.toSignUpLink') }}</RouterLink
+        >
+      </p>
+    </div>
+  </main>
+</template>
