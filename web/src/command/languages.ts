@@ -1,2 +1,2 @@
-/** Stands for `features/markdown/languages.ts`: nothing is coloured here. */
+/** Stands for `lib/markdown/languages.ts`: nothing is coloured here. */
 export const languageOf = () => null

@@ -28,9 +28,10 @@ const { busy, failure, run } = useSubmit()
 const badDomains = computed(() => failure.value?.field?.startsWith('emailDomains'))
 
 async function save() {
-  if (!choice.value) return
+  const signUp = choice.value
+  if (!signUp) return
   await run(async () => {
-    await choose(choice.value === 'domains' ? { signUp: 'open', emailDomains: domainsIn(domains.value) } : { signUp: choice.value })
+    await choose(signUp === 'domains' ? { signUp: 'open', emailDomains: domainsIn(domains.value) } : { signUp })
     notices.show(t('admission.saved'))
   })
 }

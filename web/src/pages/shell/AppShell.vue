@@ -16,7 +16,6 @@ import { useShell } from '@/features/layout/panels'
 import { useStartNote } from '../note-list/start'
 import { useDevice } from './device'
 import WorkspaceMissing from '../sign-in/WorkspaceMissing.vue'
-import SearchPalette from '../search/SearchPalette.vue'
 import { useShortcuts } from './keyboard'
 import LeftRail from './LeftRail.vue'
 import NetworkBanner from './NetworkBanner.vue'
@@ -25,6 +24,7 @@ import RailResizer from './RailResizer.vue'
 import SignOutDialog from './SignOutDialog.vue'
 
 const OpenDoorBanner = defineAsyncComponent(() => import('../members/OpenDoorBanner.vue'))
+const SearchPalette = defineAsyncComponent(() => import('../search/SearchPalette.vue'))
 const SelfJoinBanner = defineAsyncComponent(() => import('../members/SelfJoinBanner.vue'))
 const ShortcutList = defineAsyncComponent(() => import('./ShortcutList.vue'))
 
