@@ -38,7 +38,9 @@ const inNotes = computed(() => route.meta.view !== undefined || (route.name === 
 const isCurrent = (view: string) => inNotes.value && !currentList.filter.tag && currentList.filter.view === view
 const tagTree = computed(() => folded(tags.data.value ?? []))
 const current = 'bg-accent-soft font-medium'
-const firstUnsent = computed(() => editing.unsent[0])
+/** A note that is being saved needs no warning. */
+const stuck = computed(() => editing.unsent.filter(({ state }) => state !== 'saving'))
+const firstUnsent = computed(() => stuck.value[0])
 
 function search() {
   shell.drawer = false
@@ -111,7 +113,7 @@ function write() {
       :to="{ name: 'note', params: { id: firstUnsent.id ?? firstUnsent.key } }"
       class="row mx-2 mb-1 text-s text-warn"
     >
-      <CloudUpload class="size-4.5 shrink-0" aria-hidden="true" />{{ $t('rail.unsent', editing.unsent.length) }}
+      <CloudUpload class="size-4.5 shrink-0" aria-hidden="true" />{{ $t('rail.unsent', stuck.length) }}
     </RouterLink>
     <AccountMenu />
   </div>
