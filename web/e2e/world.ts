@@ -135,7 +135,7 @@ export class Person {
     await this.page.getByRole('button', { name: 'New note' }).first().click()
     await eventually(async () => expect(await this.title.inputValue()).toBe('')) // until then, it is that of the note before
     await this.title.fill(title)
-    await this.body.click()
+    await this.body.click({ position: { x: 8, y: 8 } }) // buttons lie on the space below the text
     await this.page.keyboard.insertText(body)
     await this.sees('Saved')
     await this.page.waitForURL(/\/n\/[0-9a-f]{8}-/)

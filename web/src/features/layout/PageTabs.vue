@@ -7,7 +7,7 @@ const route = useRoute()
 </script>
 
 <template>
-  <nav class="-mt-4 flex flex-wrap gap-x-5 border-b border-line" :aria-label="label">
+  <nav class="-mt-4 flex flex-wrap gap-x-4 border-b border-line" :aria-label="label">
     <RouterLink
       v-for="tab in tabs"
       :key="tab.path"

@@ -1,7 +1,7 @@
 import type en from './en'
 
 const de: typeof en = {
-  placeholder: 'Schreib los …',
+  placeholder: 'Schreib los, oder tippe / für Blöcke …',
   pastEnd: 'Mit Esc und danach Tab verlässt du den Editor.',
   done: 'Erledigt',
   find: {

@@ -1,6 +1,6 @@
 /** The texts of the editor. They load with it. */
 export default {
-  placeholder: 'Start writing…',
+  placeholder: 'Write, or type / for blocks…',
   pastEnd: 'Press Esc, then Tab, to leave the editor.',
   done: 'Done',
   find: {

@@ -2,6 +2,7 @@ import type en from './en'
 
 const de: typeof en = {
   settings: {
+    title: { account: 'Konto', workspace: 'Arbeitsbereich' },
     sections: 'Abschnitte',
     account: { profile: 'Profil', notifications: 'Benachrichtigungen', security: 'Sicherheit', apps: 'Apps und Tokens', webhooks: 'Webhooks', appearance: 'Aussehen' },
     workspace: { joining: 'Beitritt', security: 'Sicherheit', connections: 'Anmeldung und E-Mail', provisioning: 'Bereitstellung' },
@@ -129,7 +130,7 @@ const de: typeof en = {
     invite: 'Neue Personen können ein Konto anlegen unter',
     closed: 'Dieser Arbeitsbereich nimmt keine neuen Mitglieder auf.',
     ownerOnly: 'Nur die Leitung und die Verwaltung des Arbeitsbereichs können diese Seite sehen.',
-    since: 'Seit {when}',
+    since: 'Beitritt: {when}',
   },
   guests: {
     as: 'Als Gäste',

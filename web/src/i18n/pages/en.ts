@@ -1,6 +1,7 @@
 /** The texts of the pages for settings, people, sharing, shortcuts and the audit log. They load with the first of them. */
 export default {
   settings: {
+    title: { account: 'Account', workspace: 'Workspace' },
     sections: 'Sections',
     account: { profile: 'Profile', notifications: 'Notifications', security: 'Security', apps: 'Apps and tokens', webhooks: 'Webhooks', appearance: 'Appearance' },
     workspace: { joining: 'Joining', security: 'Security', connections: 'Sign-in and mail', provisioning: 'Provisioning' },
@@ -128,7 +129,7 @@ export default {
     invite: 'New people can sign up at',
     closed: 'This workspace does not accept new members.',
     ownerOnly: 'Only the workspace owner and administrators can see this page.',
-    since: 'Since {when}',
+    since: 'Joined {when}',
   },
   guests: {
     as: 'As guests',

@@ -76,8 +76,8 @@ async function run(action: Action, person: User) {
 <template>
   <div>
     <div class="mb-2 flex flex-wrap gap-2">
-      <input v-model="q" type="search" maxlength="100" class="field min-w-48 flex-1" :placeholder="$t('members.filter')" :aria-label="$t('members.filter')" />
-      <select v-model="filter" class="field w-auto!" :aria-label="$t('members.show')">
+      <input v-model="q" type="search" maxlength="100" class="field md:flex-1" :placeholder="$t('members.filter')" :aria-label="$t('members.filter')" />
+      <select v-model="filter" class="field min-w-0 flex-1 md:max-w-56" :aria-label="$t('members.show')">
         <option v-for="(_, name) in filters" :key="name" :value="name">{{ $t(`members.filters.${name}`) }}</option>
       </select>
       <AppButton v-if="signUp && signUp !== 'closed'" kind="primary" @click="inviting = true">{{ $t('invitations.invite') }}</AppButton>

@@ -61,7 +61,7 @@ watchEffect(() => {
 </script>
 
 <template>
-  <PageFrame :title="$t(`rail.settings.${area}`)">
+  <PageFrame :title="$t(`settings.title.${area}`)">
     <template v-if="arrived">
       <PageTabs :label="$t('settings.sections')" :tabs="tabs" />
       <div :key="current" class="*:first:border-t-0">
