@@ -77,7 +77,7 @@ it('lays out each line in its own direction', () => {
   expect([...view.dom.querySelectorAll<HTMLElement>('.cm-line')].map(({ dir, className }) => [dir, className])).toEqual([
     ['auto', 'cm-line'],
     ['auto', 'cm-line'],
-    ['auto', 'cm-line nw-quote'],
+    ['auto', 'cm-line nw-quote nw-quote-ltr'],
   ])
 })
 

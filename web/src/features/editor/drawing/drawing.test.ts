@@ -48,7 +48,7 @@ it.each([
   ['[a](https://x.example) <https://y.example>', 'a https://y.example'],
   ['[a‸](https://x.example)', '[a](…)'],
   ['[](https://x.example/menu) [ ](<https://y.example>) []()', 'https://x.example/menu https://y.example []()'],
-  ['[][1]\n\n[1]: https://x.example', '[][1]\n\n[1]: https://x.example'],
+  ['[a][1]\n\n[1]: https://x.example', 'a\n\n[1]: https://x.example'],
   ['![](/elsewhere)', '![](/elsewhere)'],
   ['a\u202eb', 'a•b'],
   ['[a](https://‸x.example)', '[a](https://x.example)'],
