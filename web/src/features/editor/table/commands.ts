@@ -1,4 +1,5 @@
 import { type ChangeSpec, EditorSelection, type EditorState, type StateCommand } from '@codemirror/state'
+import { directionOf } from '@/lib/markdown/direction'
 import { cellsOf } from './cells'
 import { cellAt, type Row, type Table, tableAt } from './find'
 
@@ -16,6 +17,8 @@ interface Step {
   to?: { row: number; column: number }
   at?: number
 }
+
+const runsRight = (state: EditorState, { from, to }: Table) => directionOf(state.sliceDoc(from, to)) === 'ltr'
 
 /** A command for the table at the cursor. Outside of tables the next binding of its key runs. */
 const inTable =
@@ -85,7 +88,7 @@ export const toCellEdge =
 export const leaveAtEnd: StateCommand = ({ state, dispatch }) => {
   const { head, empty } = state.selection.main
   const table = empty ? tableAt(state, head) : undefined
-  if (!table || table.to === state.doc.length || head !== table.rows.at(-1)!.cells.at(-1)!.to) return false
+  if (!table || table.to === state.doc.length || head !== table.rows.at(-1)!.cells.at(-1)!.to || !runsRight(state, table)) return false
   dispatch(state.update({ selection: { anchor: table.to + 1 }, scrollIntoView: true, userEvent: 'select' }))
   return true
 }
@@ -153,9 +156,10 @@ export const removeColumn = inTable(({ table, row, column }) => {
   return { changes, to: { row, column: Math.min(column, widthOf(table) - 2) } }
 })
 
-/** Exchanges this column with the one beside it. */
-const moveColumn = (by: 1 | -1): StateCommand =>
+/** Exchanges this column with the one on its right (1) or left on the screen. */
+const moveColumn = (side: 1 | -1): StateCommand =>
   inTable(({ state, table, row, column }) => {
+    const by = runsRight(state, table) ? side : -side
     if (column + by < 0 || column + by >= widthOf(table)) return {}
     const changes = [table.rule, ...table.rows].flatMap(({ cells }) => {
       const [here, there] = [cells[column], cells[column + by]]

@@ -77,6 +77,7 @@ describe('in a table', () => {
     ['removes a column', commands.removeColumn, '| a‸ | b |\n|--|:-:|\n| c | d |', '| ‸b‸ |\n|:-:|\n| d |'],
     ['removes the last column', commands.removeColumn, '| a | b‸ |\n|--|--|\n| c | d |', '| ‸a‸ |\n|--|\n| c |'],
     ['moves a column', commands.moveColumnRight, '| a‸ | b |\n|--|:-:|\n| c | d |', '| b | ‸a‸ |\n|:-:|--|\n| d | c |'],
+    ['moves a column of a table that runs from the right', commands.moveColumnLeft, '| א‸ | ב |\n|--|--|', '| ב | ‸א‸ |\n|--|--|'],
     ['removes the table', commands.removeTable, 'x\n\n| a‸ |\n|--|\n| b |\n\ny', 'x\n\n‸\n\ny'],
   ])('%s', (_, command, before, after) => {
     const view = editor(before)
