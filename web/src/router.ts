@@ -12,7 +12,7 @@ const inside: RouteRecordRaw[] = [
   { path: 'shared', name: 'shared', component: notes, meta: { view: 'shared' } },
   { path: 'archive', name: 'archived', component: notes, meta: { view: 'archived' } },
   { path: 'trash/:id?', name: 'trash', component: notes, meta: { view: 'trash' } },
-  { path: 'tags/:tag', name: 'tag', component: notes, meta: { view: 'all' } },
+  { path: 'tags/:tag+', name: 'tag', component: notes, meta: { view: 'all' } },
   { path: 'n/:id', name: 'note', component: notes },
   { path: 'search', name: 'search', component: () => import('./pages/search/SearchPage.vue') },
   { path: 'inbox', name: 'inbox', component: () => import('./pages/inbox/InboxPage.vue') },

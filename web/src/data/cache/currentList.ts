@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { RouteLocationNormalizedLoaded, RouteLocationRaw } from 'vue-router'
 import type { View } from '@/api/notes'
 import { keys, type NoteFilter } from '../runtime/keys'
+import { tagLocation } from './tags'
 
 /** The list beside the open note. Opening a note does not change it. */
 export const useCurrentList = defineStore('currentList', () => {
@@ -12,7 +13,7 @@ export const useCurrentList = defineStore('currentList', () => {
   const scrolled = new Map<string, number>()
 
   function follow(route: RouteLocationNormalizedLoaded): void {
-    if (route.name === 'tag') filter.value = { view: 'all', tag: String(route.params.tag) }
+    if (route.name === 'tag') filter.value = { view: 'all', tag: [route.params.tag].flat().join('/') }
     else if (route.meta.view) filter.value = { view: route.meta.view as View }
   }
 
@@ -21,7 +22,7 @@ export const useCurrentList = defineStore('currentList', () => {
   )
 
   const location = computed<RouteLocationRaw>(() =>
-    filter.value.tag ? { name: 'tag', params: { tag: filter.value.tag } } : { name: filter.value.view },
+    filter.value.tag ? tagLocation(filter.value.tag) : { name: filter.value.view },
   )
 
   /** The scroll position of the current list. */

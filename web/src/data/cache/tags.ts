@@ -28,3 +28,12 @@ export function recounted(list: TagCount[], before?: NoteItem, after?: NoteItem)
   }
   return counts
 }
+
+/**
+ * The page of a tag. Each part of "work/plans" is a segment of the path, because the gateway refuses an encoded
+ * slash. A tag with parts that a path would lose stays one segment.
+ */
+export function tagLocation(tag: string) {
+  const parts = tag.split('/')
+  return { name: 'tag', params: { tag: parts.some((part) => /^\.{0,2}$/.test(part)) ? [tag] : parts } }
+}

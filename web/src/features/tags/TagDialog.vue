@@ -14,6 +14,7 @@ import { unique } from '@/data/cache/queries'
 import { useRefresh } from '@/data/cache/refresh'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
+import { tagLocation } from '@/data/cache/tags'
 import { useBulk } from '../actions/bulk'
 import { canEdit } from '../tree/queries'
 import { renamed } from './folding'
@@ -66,7 +67,7 @@ async function apply() {
   if (progress.value.done < all.length) return
   notices.show([t('tags.changed', changed), changed < all.length ? t('tags.skipped', all.length - changed) : ''].join(' ').trim())
   close()
-  if (from && changed) await router.push({ name: 'tag', params: { tag: to } })
+  if (from && changed) await router.push(tagLocation(to))
 }
 
 const submit = () => run(() => apply().finally(() => refresh.stale(keys.tags)))

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronRight, Hash } from '@lucide/vue'
 import { RouterLink } from 'vue-router'
-import { tagKey } from '@/data/cache/tags'
+import { tagKey, tagLocation } from '@/data/cache/tags'
 import { useExpanded } from '../tree/expanded'
 import type { TagBranch } from './folding'
 
@@ -30,7 +30,7 @@ const toggle = (tag: string) => expanded.setOpen(`#${tagKey(tag)}`, !isOpen(tag)
           <ChevronRight class="size-4.5" :class="isOpen(tag) ? 'rotate-90' : 'rtl:-scale-x-100'" aria-hidden="true" />
         </button>
         <RouterLink
-          :to="{ name: 'tag', params: { tag } }"
+          :to="tagLocation(tag)"
           class="row min-w-0 flex-1"
           :class="[current === tag && 'bg-accent-soft font-medium', !!below.length && 'ps-0!']"
           :aria-current="current === tag ? 'page' : undefined"

@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import { useNotices } from '@/ui/notices'
 import { useTags } from '@/data/cache/queries'
+import { tagLocation } from '@/data/cache/tags'
 
 const props = defineProps<{ tags: string[]; readonly: boolean }>()
 const emit = defineEmits<{ change: [tags: string[]] }>()
@@ -61,7 +62,7 @@ function backspace() {
   <ul class="flex flex-wrap items-center gap-1.5 text-s" :aria-label="$t('note.tags')">
     <li v-for="tag in tags" :key="tag" class="inline-flex rounded-full bg-hover">
       <RouterLink
-        :to="{ name: 'tag', params: { tag } }"
+        :to="tagLocation(tag)"
         class="touch-square inline-flex min-h-6 max-w-52 items-center rounded-full ps-2.5 hover:underline"
         :class="readonly && 'pe-2.5'"
       >
