@@ -135,7 +135,7 @@ export class Person {
     await this.page.getByRole('button', { name: 'New note' }).first().click()
     await eventually(async () => expect(await this.title.inputValue()).toBe('')) // until then, it is that of the note before
     await this.title.fill(title)
-    await this.body.click({ position: { x: 8, y: 8 } }) // buttons lie on the space below the text
+    await this.body.locator('.cm-line').click() // buttons appear in the space below it when the note is saved
     await this.page.keyboard.insertText(body)
     await this.sees('Saved')
     await this.page.waitForURL(/\/n\/[0-9a-f]{8}-/)
@@ -208,7 +208,7 @@ export class Person {
     await dialog.locator('[data-test=share]').filter({ hasText: with_.name }).waitFor()
   }
 
-  /** Returns a new join link. The tab of invitations must be open. */
+  /** Returns a new join link. The page of people must be open. */
   async createsJoinLink(): Promise<string> {
     await this.page.getByRole('button', { name: 'Create join link' }).click()
     await this.page.getByRole('button', { name: 'Create link' }).click()
