@@ -82,7 +82,7 @@ describe('the main job', () => {
     await ben.page.goto(ann.page.url())
     await ben.page.getByText('Note not found').waitFor()
     await ben.page.getByRole('button', { name: 'Ask for access' }).click()
-    await ben.page.getByText('its editors now see that you ask for it').waitFor()
+    await ben.page.getByText('its editors now see your request').waitFor()
     await ben.expectAccessibleInLightAndDark('asked')
 
     await ann.page.getByText(`${ben.account.name} asks to see “Half a secret”`).first().waitFor()
