@@ -63,13 +63,15 @@ it('an administrator invites a guest, who sees one page and nobody else', async 
 
   await ada.page.goto('/people')
   await ada.page.getByText('Access ends on').waitFor()
+  await ada.page.getByRole('combobox', { name: 'Show' }).selectOption('Guests')
+  await eventually(async () => expect(await ada.page.locator('[data-test=member]').count()).toBe(1))
   await ada.page.getByRole('button', { name: `Actions for ${gwen.account.name}` }).click()
-  expect(await ada.page.getByRole('menuitem').allInnerTexts()).toEqual(['Change end of access', 'Deactivate', 'Leaves…', 'Delete'])
+  expect(await ada.page.getByRole('menuitem').allInnerTexts()).toEqual(['Change end of access', 'Deactivate', 'Offboard…', 'Delete'])
 })
 
 it('a person leaves by SCIM in mid-sentence, and their successor owns the handbook', async () => {
   const [owner, ben, cleo] = await Promise.all([theOwner(), member(1, 'Ben'), member(0, 'Cleo')])
-  await owner.page.goto('/settings')
+  await owner.page.goto('/settings/workspace/provisioning')
   await owner.page.getByRole('button', { name: 'Create SCIM token' }).click()
   const headers = { Authorization: `Bearer ${await owner.page.getByRole('textbox', { name: 'SCIM token' }).inputValue()}` }
   await owner.closesDialog()
@@ -92,12 +94,12 @@ it('a person leaves by SCIM in mid-sentence, and their successor owns the handbo
   expect(Date.now() - since).toBeLessThan(1_500) // a second, and the time to draw the page and find the words
   await typing
 
-  const dialog = await chooses(owner, 'Leaves…', ben)
+  const dialog = await chooses(owner, 'Offboard…', ben)
   await dialog.getByRole('radio', { name: cleo.account.name }).check()
   await owner.page.setViewportSize({ width: 360, height: 740 })
   await owner.expectAccessibleInLightAndDark('somebody leaves, on a phone')
   await owner.page.setViewportSize({ width: 1280, height: 800 })
-  await dialog.getByRole('button', { name: 'Confirm leaving' }).click()
+  await dialog.getByRole('button', { name: 'Offboard' }).click()
   await owner.page.getByText('Their private notes are sealed').waitFor()
   await owner.page.locator('[data-test=member]').last().scrollIntoViewIfNeeded()
   await owner.screenshot('people with a leaver')
@@ -116,7 +118,7 @@ it('a person leaves by SCIM in mid-sentence, and their successor owns the handbo
 
 it('a person is told who has joined their group, and changes their address', async () => {
   const [owner, dora] = await Promise.all([theOwner(), member(1, 'Dora')])
-  await owner.page.goto('/people')
+  await owner.page.goto('/people/groups')
   await owner.page.getByRole('button', { name: 'New group' }).click()
   await owner.page.getByLabel('Name of the group').fill('Board')
   await owner.page.getByRole('checkbox', { name: dora.account.name }).check()

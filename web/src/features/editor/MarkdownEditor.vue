@@ -6,7 +6,12 @@ import { useI18n } from 'vue-i18n'
 import type { Language } from '@/i18n'
 import { editorWords } from '@/i18n/editor'
 import { cspNonce } from '@/ui/nonce'
-import { useNames } from '../cache/names'
+import { useNames } from '@/data/cache/names'
+import type { EditSession } from '@/data/saving/session'
+import { useLive } from '@/data/live/store'
+import { useWriterName, writerOf } from '@/data/people/writer'
+import { useRuntime } from '@/data/runtime'
+import { useSession } from '@/data/session/store'
 import { useAnchors } from '../comments/anchors'
 import { useNewThread } from '../comments/begin'
 import { useMentionable } from '../comments/mentionable'
@@ -14,16 +19,11 @@ import { useThreads } from '../comments/queries'
 import SelectionButton from '../comments/SelectionButton.vue'
 import { useComments } from '../comments/store'
 import { isPending, useSuggested } from '../comments/suggestions'
-import type { EditSession } from '../saving/session'
 import { useAttachments } from './attach'
 import AttachButton from '../files/AttachButton.vue'
 import { mountFiles, unmountFiles } from '../files/mount'
-import { useLive } from '../live/store'
 import { forgetNames, showNames } from '../reader/names'
 import { usePrint } from '../reader/print'
-import { useWriterName, writerOf } from '../people/writer'
-import { useRuntime } from '../runtime'
-import { useSession } from '../session/store'
 import { useSettings } from '../layout/settings'
 import { createBars } from './bars/bars'
 import EditorBars from './bars/EditorBars.vue'
@@ -46,6 +46,7 @@ const nameOf = useWriterName()
 const live = useLive()
 const { notes } = useRuntime()
 const host = useTemplateRef('host')
+const attach = useTemplateRef('attach')
 const own = editorWords[locale.value as Language]
 let view: EditorView | undefined
 let close = () => {}
@@ -105,7 +106,7 @@ onMounted(() => {
     placeholder: own.placeholder,
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
-    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, pasteNoteAddress(titleAt), comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion(own.blocks, locale.value) })],
+    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, pasteNoteAddress(titleAt), comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion({ words: own, language: locale.value, chooseFiles: () => attach.value?.open() }) })],
     typed: (change) => shared.typed(change),
     moved: () => exchange.move(),
   })
@@ -147,7 +148,7 @@ defineExpose({
 <template>
   <div ref="host" class="editor" />
   <EditorBars :bars="bars" :words="own" :plain="settings.saved.markdown" />
-  <AttachButton class="below-text" v-model:keep-metadata="attachments.keepMetadata.value" :unsent="attachments.unsent.value" @chosen="attachments.take" />
+  <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <p id="editor-hint" hidden>{{ own.pastEnd }}</p>
 </template>

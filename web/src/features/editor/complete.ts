@@ -2,8 +2,9 @@ import { autocompletion, type Completion, type CompletionContext, type Completio
 import { syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
+import { mentionAddress, mentionLink, noteLink } from '@/lib/markdown/links'
 import type { Mentionable } from '../comments/mentions'
-import { mentionAddress, mentionLink, noteLink } from '../markdown/links'
+import { optionParts } from './optionParts'
 
 export interface Sources {
   /** People and groups of whose name a part begins so. */
@@ -31,7 +32,7 @@ export function linkCompletion(sources: Sources): Extension {
     const found = await sources.notes(typed.text.slice(2).trim())
     return { from: typed.from, options: found.map(({ id, title }) => option(title, noteLink(id, title))), filter: false }
   }
-  return autocompletion({ override: [people, notes, ...(sources.blocks ? [sources.blocks] : [])], icons: false, activateOnTypingDelay: 150 })
+  return autocompletion({ override: [people, notes, ...(sources.blocks ? [sources.blocks] : [])], icons: false, addToOptions: optionParts, activateOnTypingDelay: 150 })
 }
 
 /** Replaces what was typed, and closing brackets that the person has typed already. */

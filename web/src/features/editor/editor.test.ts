@@ -2,8 +2,8 @@
 import { EditorSelection, EditorState, type StateCommand } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { renderMarkdown } from '../markdown/render'
-import { noteLanguage } from '../markdown/syntax'
+import { renderMarkdown } from '@/lib/markdown/render'
+import { noteLanguage } from '@/lib/markdown/syntax'
 import { createEditor } from './editor'
 import { changeBullets, changeHeading, changeNumbers, changeTasks, tickedLine } from './format/lines'
 import { toggleLink } from './format/link'
@@ -77,7 +77,7 @@ it('lays out each line in its own direction', () => {
   expect([...view.dom.querySelectorAll<HTMLElement>('.cm-line')].map(({ dir, className }) => [dir, className])).toEqual([
     ['auto', 'cm-line'],
     ['auto', 'cm-line'],
-    ['auto', 'cm-line nw-quote'],
+    ['auto', 'cm-line nw-quote nw-quote-ltr'],
   ])
 })
 

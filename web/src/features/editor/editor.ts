@@ -1,13 +1,13 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { indentUnit } from '@codemirror/language'
 import { type ChangeSet, EditorState, type Extension, type Text, Transaction } from '@codemirror/state'
-import { EditorView, type KeyBinding, keymap, placeholder } from '@codemirror/view'
+import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
+import { noteLanguage } from '@/lib/markdown/syntax'
 import { copyFormatted } from './copy'
 import { otherCursors } from './cursors'
 import { drawing, drawn } from './drawing/drawing'
 import { formatKeys } from './format/keys'
 import { typingInFormats } from './format/typing'
-import { noteLanguage } from '../markdown/syntax'
 import { keepCounting } from './lists/keep'
 import { listKeys } from './lists/keys'
 import { passage } from './passage'
@@ -60,6 +60,8 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
           autocapitalize: 'sentences',
         }),
         placeholder(options.placeholder),
+        // Control characters, and those that reverse text. Joiners and marks of direction belong to their scripts.
+        highlightSpecialChars({ specialChars: /(?!\t)[\p{Cc}\u202d\u202e]/gu }),
         history(),
         indentUnit.of('   '),
         listKeys,

@@ -1,20 +1,19 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { ShareRole } from '@/api/gen/note'
-import type { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { apiErrorOf } from '@/ui/failure'
+import { useSubmit } from '@/ui/submit'
 import { randomUUID } from '@/api/random'
-import { useNoteCache } from '../cache/cache'
-import { useRuntime } from '../runtime'
+import { useNoteCache } from '@/data/cache/cache'
+import { useRuntime } from '@/data/runtime'
 import { everybody, useGroupName, useGroups } from '../sharing/queries'
 import RoleSelect from '../sharing/RoleSelect.vue'
 import { useOpening } from './opening'
 
 /** A space is a note at the top that is shared with a group. */
-const emit = defineEmits<{ close: [] }>()
+const emit = defineEmits<{ close: []; created: [] }>()
 const { notes } = useRuntime()
 const cache = useNoteCache()
 const open = useOpening()
@@ -24,25 +23,19 @@ const id = randomUUID() // a second try creates no second note
 const title = ref('')
 const group = ref(everybody)
 const role = ref<ShareRole>('editor')
-const busy = ref(false)
-const failure = ref<ApiError>()
+const { busy, failure, run } = useSubmit()
 
-async function submit() {
-  busy.value = true
-  try {
+const submit = () =>
+  run(async () => {
     const note = await notes.create({ id, title: title.value.trim() })
     await notes.shareWithGroup(id, group.value, role.value)
     cache.add(note)
     cache.update(id, { shared: true })
     cache.tree.remove(id) // it is not private
+    emit('created')
     emit('close')
     await open(id)
-  } catch (err) {
-    failure.value = apiErrorOf(err)
-  } finally {
-    busy.value = false
-  }
-}
+  })
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 import type en from './en'
 
 const de: typeof en = {
-  placeholder: 'Schreib los …',
+  placeholder: 'Schreib los, oder tippe / für Blöcke …',
   pastEnd: 'Mit Esc und danach Tab verlässt du den Editor.',
   done: 'Erledigt',
   find: {
@@ -41,6 +41,8 @@ const de: typeof en = {
     open: 'Link öffnen',
     remove: 'Link entfernen',
   },
+  blockGroups: { text: 'Text', files: 'Bilder und Dateien', blocks: 'Blöcke', inline: 'In der Zeile' },
+  samples: { title: 'Titel', text: 'Text' },
   blocks: {
     heading: 'Überschrift',
     subheading: 'Kleine Überschrift',
@@ -51,6 +53,14 @@ const de: typeof en = {
     quote: 'Zitat',
     code: 'Code',
     picture: 'Bild aus dem Web',
+    sizedPicture: 'Bild mit Breite',
+    upload: 'Bild oder Datei hochladen',
+    callout: 'Hinweiskasten',
+    fold: 'Aufklappbarer Abschnitt',
+    note: 'Link zu einer Notiz',
+    mention: 'Erwähnung',
+    highlight: 'Hervorhebung',
+    footnote: 'Fußnote',
     formula: 'Formel',
     diagram: 'Diagramm',
     rule: 'Trennlinie',

@@ -1,6 +1,6 @@
 /** The texts of the editor. They load with it. */
 export default {
-  placeholder: 'Start writing…',
+  placeholder: 'Write, or type / for blocks…',
   pastEnd: 'Press Esc, then Tab, to leave the editor.',
   done: 'Done',
   find: {
@@ -40,6 +40,8 @@ export default {
     open: 'Open the link',
     remove: 'Remove the link',
   },
+  blockGroups: { text: 'Text', files: 'Pictures and files', blocks: 'Blocks', inline: 'In a line' },
+  samples: { title: 'Title', text: 'Text' },
   blocks: {
     heading: 'Heading',
     subheading: 'Small heading',
@@ -50,9 +52,17 @@ export default {
     quote: 'Quote',
     code: 'Code',
     picture: 'Picture from the web',
+    sizedPicture: 'Picture with a width',
+    upload: 'Upload a picture or file',
+    callout: 'Callout',
+    fold: 'Foldable section',
+    note: 'Link to a note',
+    mention: 'Mention',
+    highlight: 'Highlight',
+    footnote: 'Footnote',
     formula: 'Formula',
     diagram: 'Diagram',
-    rule: 'Line across the page',
+    rule: 'Divider',
     date: 'Today’s date',
   },
   code: {

@@ -2,20 +2,26 @@
 import { createRequire } from 'node:module'
 import { forceParsing } from '@codemirror/language'
 import { describe, expect, it } from 'vitest'
-import { renderMarkdown } from '../../markdown/render'
+import { renderMarkdown } from '@/lib/markdown/render'
 import { createEditor } from '../editor'
 
 const { tests } = createRequire(import.meta.url)('commonmark-spec') as { tests: { markdown: string; number: number }[] }
 
 const withoutSpaces = (text: string) => text.replace(/\s/g, '')
 
-/** The characters in Write, while the cursor is elsewhere. */
-function written(text: string): string {
+/** What Write draws while the cursor is elsewhere. */
+function drawn(text: string): Element {
   const view = createEditor(document.body, { text, label: '', describedBy: '', placeholder: '', nonce: '', typed: () => undefined, moved: () => undefined })
   forceParsing(view, text.length, 10_000)
   const page = view.contentDOM.cloneNode(true) as Element
   view.destroy()
-  for (const tool of page.querySelectorAll('.nw-code-tools, .nw-bullet, button')) tool.remove()
+  return page
+}
+
+/** The characters in Write. */
+function written(text: string): string {
+  const page = drawn(text)
+  for (const tool of page.querySelectorAll('.nw-code-tools, .nw-bullet, .nw-definition, button')) tool.remove()
   return withoutSpaces(page.textContent).replace(/(?<=\d)\)/g, '.')
 }
 
@@ -30,8 +36,8 @@ function read(text: string): string {
 }
 
 describe('Write shows what Read shows', () => {
-  /** References with marks in their label, or three labels in a row. Write shows some other marks there. */
-  const different = [194, 545, 564, 569, 571, 573, 576]
+  /** References with marks in their label, or three labels in a row: Write shows some other marks. It also shows `[]()` and `![](/url)`. */
+  const different = [194, 487, 545, 564, 569, 571, 573, 576, 581]
 
   it('in the examples of CommonMark', { timeout: 120_000 }, () => {
     const examples = tests.map(({ number, markdown }) => ({ number, text: markdown.replaceAll('→', '\t') }))
@@ -73,5 +79,17 @@ describe('Write shows what Read shows', () => {
     ['a <img width=30 alt=\'b\' src="/files/1" />', 'ab'],
   ])('in %j', (text, want) => {
     expect([written(text), read(text)]).toEqual([want, want])
+  })
+})
+
+describe('a block has the direction of its text, in Write and in Read', () => {
+  it.each([
+    ['| שם | b |\n| - | - |\n| c | d |', '.nw-table[dir=rtl] .nw-row[dir=rtl]:last-child', 'table[dir=rtl]'],
+    ['| a | שם |\n| - | - |\n| שם | d |', '.nw-table[dir=ltr] .nw-row[dir=ltr]:last-child', 'table[dir=ltr]'],
+    ['> ציטוט\n> a', '.nw-quote-rtl + .nw-quote-rtl', 'blockquote[dir=rtl]'],
+    ['> [!tip]\n> ציטוט', '.nw-callout.nw-quote-rtl', '.callout[dir=rtl]'],
+    ['```\n// הערה\n```', '.nw-code[dir=ltr] + .nw-code[dir=ltr]', 'pre:not([dir])'],
+  ])('in %j', (text, inWrite, inRead) => {
+    expect([drawn(text).querySelector(inWrite), renderMarkdown(text).querySelector(inRead)]).not.toContain(null)
   })
 })

@@ -1,9 +1,12 @@
 import type { ChangeDesc, EditorState, Range, RangeSet, SelectionRange } from '@codemirror/state'
 import { BlockWrapper, Decoration, type DecorationSet, type WidgetType } from '@codemirror/view'
-import type { SyntaxNodeRef } from '@lezer/common'
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common'
 
 /** Draws one kind of Markdown node. Returns false if what is inside is drawn with it. */
 export type Draw = (node: SyntaxNodeRef, canvas: Canvas) => void | false
+
+/** What stands for a node of several lines, if anything does. */
+export type DrawWhole = (node: SyntaxNode, state: EditorState) => WidgetType | undefined
 
 const hidden = Decoration.replace({})
 
@@ -94,8 +97,8 @@ export class Canvas {
   }
 
   /** Puts one element around all lines that begin between these places. */
-  group(from: number, to: number, name: string, role: string): void {
-    this.groups.push(BlockWrapper.create({ tagName: 'div', attributes: { class: name, role } }).range(from, to))
+  group(from: number, to: number, name: string, attributes: Record<string, string>): void {
+    this.groups.push(BlockWrapper.create({ tagName: 'div', attributes: { class: name, ...attributes } }).range(from, to))
   }
 
   /** Styles the whole line that begins here. */

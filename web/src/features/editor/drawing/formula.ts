@@ -1,7 +1,6 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
-import { type Formula, formulaAt } from '../../markdown/formulas'
-import type { Draw } from './canvas'
-import type { DrawWhole } from './whole'
+import { type Formula, formulaAt } from '@/lib/markdown/formulas'
+import type { Draw, DrawWhole } from './canvas'
 
 class Drawn extends WidgetType {
   constructor(private readonly formula: Formula) {
@@ -15,7 +14,7 @@ class Drawn extends WidgetType {
     const holder = document.createElement('span')
     holder.className = isBlock ? 'formula formula-block' : 'formula'
     holder.textContent = tex
-    void import('../../markdown/drawFormulas').then(
+    void import('@/lib/markdown/drawFormulas').then(
       ({ drawFormula }) => {
         drawFormula(holder, tex, isBlock)
         view.requestMeasure()

@@ -2,8 +2,8 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import { IterMode, type Tree } from '@lezer/common'
-import { labelsIn } from '../../markdown/faithful'
-import { markdown } from '../../markdown/render'
+import { labelsIn } from '@/lib/markdown/faithful'
+import { markdown } from '@/lib/markdown/render'
 import { nodeAround } from '../format/blocks'
 import type { Canvas, Draw } from './canvas'
 import { Rendered } from './rendered'
@@ -44,11 +44,11 @@ function definitionsIn(state: EditorState): Definitions {
 /** The definition of a label, if the note has one. */
 export const definitionOf = (state: EditorState, label: string): string | undefined => definitionsIn(state).sources.get(normalizeReference(label))
 
-/** A definition that a link uses is shown only around the cursor. */
+/** The page hides a definition that a link uses. Here it is small, so that nobody deletes it as an empty line. */
 export const definition: Draw = ({ from, to }, canvas) => {
   const label = labelOf(sourceAt(canvas.state, from, to))
-  if (!label || !definitionsIn(canvas.state).used.has(label) || canvas.touches(from, to)) return
-  canvas.hide(from, to)
+  if (!label || !definitionsIn(canvas.state).used.has(label)) return
+  canvas.mark(from, to, 'nw-definition')
   return false
 }
 
