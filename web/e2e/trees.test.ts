@@ -162,6 +162,28 @@ describe('trees', { timeout: 180_000 }, () => {
     await item(rail(ann), space).waitFor({ state: 'detached' })
   })
 
+  it('the trash says where a note was, and shows the notes below it', async () => {
+    const ann = await signedUp(0, 'Ann')
+    const { page } = ann
+    await ann.writes('Summer party', 'In July.')
+    await addsBelow(ann, 'Summer party', 'Menu')
+    await addsBelow(ann, 'Summer party', 'Guests')
+    await chooses(ann, 'Move to trash')
+    await shows(ann, 'private', ['Summer party', '-Menu'])
+    await opens(ann, 'Summer party')
+    await chooses(ann, 'Move to trash')
+    await shows(ann, 'private', [])
+
+    await rail(ann).getByRole('link', { name: 'Trash' }).click()
+    await ann.row('Guests').filter({ hasText: 'From “Summer party”' }).click()
+    await page.getByRole('navigation', { name: 'Notes above' }).getByRole('link', { name: 'Summer party' }).click()
+    const below = page.getByRole('region', { name: 'Notes below' }).getByRole('link')
+    await eventually(async () => expect(await below.allInnerTexts()).toEqual(['Menu', 'Guests']))
+    await ann.screenshot('trash-tree')
+    await below.first().click()
+    await page.getByRole('heading', { name: 'Menu' }).waitFor()
+  })
+
   it('templates, duplicates, many notes at once, tags, and a public link with the notes below', async () => {
     const ann = await signedUp(0, 'Ann')
     const { page } = ann

@@ -128,6 +128,7 @@ const de: typeof en = {
   },
   theme: { system: 'Wie das System', light: 'Hell', dark: 'Dunkel' },
   list: {
+    from: 'Aus „{title}“',
     label: 'Liste der Notizen',
     unread: 'Geändert, seit du sie zuletzt gelesen hast',
     fresh: '{n} neue oder geänderte Notiz | {n} neue oder geänderte Notizen',

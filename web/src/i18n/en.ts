@@ -126,6 +126,7 @@ export default {
   },
   theme: { system: 'Same as the system', light: 'Light', dark: 'Dark' },
   list: {
+    from: 'From “{title}”',
     label: 'List of notes',
     unread: 'Changed since you last read it',
     fresh: '{n} new or changed note | {n} new or changed notes',

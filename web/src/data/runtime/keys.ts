@@ -26,6 +26,7 @@ export const keys = {
   path: (id: string) => ['path', id] as const,
   /** The entries of notes that were moved to the trash a moment ago. */
   trashed: ['trashed'] as const,
+  trashedChildren: (id: string) => ['trashedChildren', id] as const,
   note: (id: string) => ['note', id] as const,
   shares: (id: string) => ['shares', id] as const,
   readers: (id: string) => ['readers', id] as const,

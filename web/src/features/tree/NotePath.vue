@@ -26,7 +26,7 @@ watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ i
         <span aria-hidden="true">/</span>
       </li>
       <li v-for="{ id, title } in shown" :key="id" class="flex min-w-0 items-center gap-1.5">
-        <RouterLink :to="{ name: 'note', params: { id } }" class="touch flex min-h-6 max-w-56 items-center hover:text-text hover:underline">
+        <RouterLink :to="{ name: note.trashedAt ? 'trash' : 'note', params: { id } }" class="touch flex min-h-6 max-w-56 items-center hover:text-text hover:underline">
           <bdi class="truncate">{{ title || $t('common.untitled') }}</bdi>
         </RouterLink>
         <span aria-hidden="true">/</span>

@@ -19,6 +19,11 @@ const author = computed(() => {
   if (by.assistant) return t('common.assistant', { name: people.label(by) })
   return by.id === session.user?.id || !(by.name || people.known(by.id)) ? '' : people.label(by)
 })
+/** Only the notes in the trash have a path. */
+const parent = computed(() => {
+  const above = props.item.path?.at(-1)
+  return above ? t('list.from', { title: above.title || t('common.untitled') }) : ''
+})
 const excerpt = computed(() => preview(props.item))
 </script>
 
@@ -39,8 +44,10 @@ const excerpt = computed(() => preview(props.item))
     </span>
     <bdi class="excerpt mt-0.5 block text-s text-muted">{{ excerpt || '\u00a0' }}</bdi>
     <span class="mt-1 flex gap-1 text-s text-muted">
-      <bdi v-if="author" class="min-w-0 truncate">{{ author }}</bdi>
-      <span v-if="author" aria-hidden="true">·</span>
+      <template v-for="(words, i) in [parent, author].filter(Boolean)" :key="i">
+        <bdi class="min-w-0 truncate">{{ words }}</bdi>
+        <span aria-hidden="true">·</span>
+      </template>
       <TimeAgo :date="item.trashedAt ?? item.updatedAt" class="shrink-0" />
     </span>
   </RouterLink>

@@ -9,7 +9,9 @@ import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
 import { useNoteActions } from '@/features/actions/note'
+import NotePath from '@/features/tree/NotePath.vue'
 import { MarkdownView } from './parts'
+import TrashedChildren from './TrashedChildren.vue'
 
 defineProps<{ note: Note }>()
 const { t } = useI18n()
@@ -30,8 +32,10 @@ const deleting = ref(false)
       <AppButton v-if="note.role === 'owner'" kind="danger" @click="deleting = true">{{ $t('note.deleteForGood') }}</AppButton>
     </div>
     <div class="mx-auto max-w-[42rem] px-6 py-12">
+      <NotePath :note="note" />
       <h1 class="mb-6 font-text text-xl font-bold" dir="auto">{{ note.title || t('common.untitled') }}</h1>
       <MarkdownView :source="note.body" :label="t('note.body')" />
+      <TrashedChildren :id="note.id" />
     </div>
     <ConfirmDialog
       v-model:open="deleting"
