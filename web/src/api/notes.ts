@@ -46,7 +46,7 @@ export function notesApi(send: Send) {
   return {
     list: (query: ListNotesData['query'], signal?: AbortSignal) =>
       send<NoteList>('/api/v1/notes', { query, signal }),
-    tags: (signal?: AbortSignal) => send<TagList>('/api/v1/tags', { signal }),
+    tags: (signal?: AbortSignal) => send<TagList>('/api/v1/tags?quick=true', { signal }),
     /** The titles of those of up to 100 notes that the person sees. */
     titles: (ids: string[]) => send<TitleList>('/api/v1/titles', { query: { ids: ids.join() } }).then(({ items }) => items),
     read: (id: string, options: { trashed?: boolean; signal?: AbortSignal } = {}) =>

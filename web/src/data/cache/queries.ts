@@ -5,6 +5,7 @@ import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 import { keys, type NoteFilter } from '../runtime/keys'
 import { itemsOf, pageSize, type ListPage } from './lists'
+import { uncounted } from './tags'
 
 /** The notes of a list, page by page. */
 export function useNoteList(filter: Ref<NoteFilter>) {
@@ -50,5 +51,5 @@ export function useNote(id: Ref<string>, options: { trashed: Ref<boolean>; enabl
 
 export function useTags() {
   const { notes } = useRuntime()
-  return useQuery({ queryKey: keys.tags, queryFn: ({ signal }) => notes.tags(signal).then((list) => list.items) })
+  return useQuery({ queryKey: keys.tags, queryFn: ({ signal }) => notes.tags(signal).then(({ items }) => items.map(({ tag, notes }) => ({ tag, notes: notes || uncounted }))) })
 }

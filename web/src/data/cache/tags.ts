@@ -2,6 +2,9 @@ import type { NoteItem, TagList } from '@/api/gen/note'
 
 export type TagCount = TagList['items'][number]
 
+/** Stands for the number of a tag's notes where the person sees too many to count them. */
+export const uncounted = -1
+
 /** The same key for tags that differ only in case. */
 export const tagKey = (tag: string): string => tag.trim().toLowerCase()
 
@@ -19,8 +22,8 @@ export function recounted(list: TagCount[], before?: NoteItem, after?: NoteItem)
   const [had, has] = [countedTags(before), countedTags(after)]
   if (had.size === has.size && [...had.keys()].every((key) => has.has(key))) return list
   const counts = list
-    .map(({ tag, notes }) => ({ tag, notes: notes + Number(has.has(tagKey(tag))) - Number(had.has(tagKey(tag))) }))
-    .filter(({ notes }) => notes > 0)
+    .map(({ tag, notes }) => ({ tag, notes: notes === uncounted ? notes : notes + Number(has.has(tagKey(tag))) - Number(had.has(tagKey(tag))) }))
+    .filter(({ notes }) => notes !== 0)
   for (const [key, tag] of has) {
     if (had.has(key) || counts.some((one) => tagKey(one.tag) === key)) continue
     const next = counts.findIndex((one) => tagKey(one.tag) > key)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronRight, Hash } from '@lucide/vue'
 import { RouterLink } from 'vue-router'
-import { tagKey, tagLocation } from '@/data/cache/tags'
+import { tagKey, tagLocation, uncounted } from '@/data/cache/tags'
 import { useExpanded } from '../tree/expanded'
 import type { TagBranch } from './folding'
 
@@ -37,7 +37,7 @@ const toggle = (tag: string) => expanded.setOpen(`#${tagKey(tag)}`, !isOpen(tag)
         >
           <Hash v-if="!below.length" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
           <bdi class="min-w-0 flex-1 truncate">{{ name }}</bdi>
-          <span class="text-s text-muted tabular-nums">{{ notes }}</span>
+          <span v-if="notes !== uncounted" class="text-s text-muted tabular-nums">{{ notes }}</span>
         </RouterLink>
       </div>
       <TagRows v-if="below.length && isOpen(tag)" :tags="below" :current="current" class="ps-3" />
