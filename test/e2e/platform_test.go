@@ -55,7 +55,7 @@ var operated = sync.OnceValues(func() (*platform, error) { //nolint:gochecknoglo
 	if p.api, err = apiClient(s.config); err != nil {
 		return p, err
 	}
-	if _, err := p.helm("install", "noteworks-crds", packed("noteworks-crds")); err != nil {
+	if _, err := p.helm("install", "noteworks-crds", packed("noteworks-crds"), "--take-ownership"); err != nil { // an earlier run leaves them
 		return p, err
 	}
 	return p, p.installOperator()
