@@ -33,9 +33,9 @@ type running struct {
 	stop func()
 }
 
-func (s *suite) noteworks() engine {
-	return engine{"Noteworks", "noteworks", func(ctx context.Context, dir string) (running, error) {
-		stack, err := s.program.Start(ctx, filepath.Join(dir, "data"), s.log)
+func (s *suite) noteworks(title string, program local.Program) engine {
+	return engine{title, "noteworks", func(ctx context.Context, dir string) (running, error) {
+		stack, err := program.Start(ctx, filepath.Join(dir, "data"), s.log)
 		if err != nil {
 			return running{}, err
 		}

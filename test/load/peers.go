@@ -13,7 +13,7 @@ const midway = 14
 
 // peers does the same to Noteworks and to two other engines, one after the other.
 func peers(ctx context.Context, s *suite) (*measure.Result, error) {
-	ours := s.noteworks()
+	ours := s.noteworks("Noteworks", s.program)
 	engines := []engine{ours, s.peer("ShareDB", "sharedb"), s.peer("Hocuspocus", "hocuspocus")}
 	r := &measure.Result{Title: "The same keystrokes in three engines", Text: machine()}
 	for _, e := range engines {

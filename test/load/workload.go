@@ -32,6 +32,7 @@ func others() []workload {
 	return []workload{
 		{"screen", "a change's way to the other person's screen at one rate, in detail (the default)", screen},
 		{"peers", "the same typing in ShareDB and Hocuspocus; `make bench-peers` prepares it", peers},
+		{"patch", "whole texts replaced in this version and in the first release; `make bench-patch` prepares it", patch},
 		{"fanout", "one note with 1 to 5,000 viewers", fanout},
 		{"idle", "the memory of 18,000 idle sockets", idle},
 		{"groups", "lists, search, shares and edits with 10,000 people in 100 groups", groups},
