@@ -56,8 +56,8 @@ func (w *World) peopleOf(ctx context.Context, spaces []Workspace) ([]Person, err
 	people := make([]Person, len(spaces))
 	var at, ids, emails, names []string
 	for i, space := range spaces {
-		number := w.met.Add(1)
-		p := Person{ID: uuid.NewString(), Email: fmt.Sprintf("person%d@example.com", number), Workspace: space.ID, Host: space.Host}
+		number, id := w.met.Add(1), uuid.NewString() // a kept stack has the numbers of an earlier run
+		p := Person{ID: id, Email: id + "@example.com", Workspace: space.ID, Host: space.Host}
 		people[i], at, ids, emails, names = p, append(at, space.ID), append(ids, p.ID), append(emails, p.Email), append(names, fmt.Sprintf("Person %d", number))
 	}
 	var owner string
