@@ -20,7 +20,8 @@ func NoteColumns(body string) string {
 	n.trashed_at, coalesce(n.trashed_by, n.owner_id), ` + author
 }
 
-const author = `coalesce(n.created_by, n.owner_id)`
+// author avoids coalesce: under row-level security, PostgreSQL uses no index for a comparison with it.
+const author = `case when n.created_by is null then n.owner_id else n.created_by end`
 
 // NoteFields returns where to scan NoteColumns.
 func NoteFields(n *note.Note) []any {

@@ -17,15 +17,16 @@ import (
 
 // insert adds the names as they are now. For entries from another service, address and agent are
 // those that the session or the API token was last used from. After the deletion of the workspace,
-// it adds nothing. With joins, PostgreSQL would read all people and sessions for each entry.
+// it adds nothing. With joins, PostgreSQL would read all people and sessions for each entry. So it would without
+// the inner subqueries: under row-level security, it uses no index for a comparison with such expressions.
 const insert = `
 insert into audit_entries (workspace_id, id, at, action, actor_id, actor_name, session_id, object_kind, object_id, object_name, details, address, agent, trace_id)
 select w.id, e.id, e.at, e.action, e."actorId", coalesce((select name from people where id = e."actorId"), ''),
 	e."sessionId", e."objectKind", e."objectId",
 	coalesce(e."objectName", (select name from people where id = e."objectId"), (select name from groups where id = e."objectId"), ''),
 	e.details || jsonb_strip_nulls(jsonb_build_object('name', coalesce(
-		(select name from people where id = (e.details ->> 'person')::uuid),
-		(select name from groups where id = nullif(e.details ->> 'group', 'everybody')::uuid)))),
+		(select name from people where id = (select (e.details ->> 'person')::uuid)),
+		(select name from groups where id = (select nullif(e.details ->> 'group', 'everybody')::uuid))))),
 	coalesce(nullif(e.address, ''), (select address from sessions where id = e."sessionId" and person_id = e."actorId"),
 		(select address from api_tokens where id = e."sessionId" and person_id = e."actorId"), ''),
 	coalesce(nullif(e.agent, ''), (select agent from sessions where id = e."sessionId" and person_id = e."actorId"), ''), e."traceId"
