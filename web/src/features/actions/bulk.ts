@@ -13,6 +13,8 @@ interface Progress {
 
 /** Milliseconds without a step after which another tab no longer works on it. */
 const silence = 60_000
+/** Some browsers abort requests before `pagehide`, and phones send no `beforeunload`. */
+const closeEvents = ['beforeunload', 'pagehide']
 
 function useProgress() {
   const session = useSession()
@@ -30,8 +32,12 @@ export function useBulk() {
   return async <T>(what: string, notes: T[], step: (note: T) => Promise<false | void>): Promise<void> => {
     const [at, progress] = [key(), { what, done: 0, of: notes.length, at: 0 }]
     const keep = (time: number) => notes.length > 1 && localStorage.setItem(at, JSON.stringify({ ...progress, at: time }))
-    const closing = () => keep(0)
-    addEventListener('pagehide', closing)
+    let closes = false
+    function closing() {
+      closes = true
+      keep(0)
+    }
+    for (const event of closeEvents) addEventListener(event, closing)
     try {
       for (const note of notes) {
         keep(Date.now())
@@ -39,9 +45,9 @@ export function useBulk() {
         progress.done++
       }
     } finally {
-      removeEventListener('pagehide', closing)
+      for (const event of closeEvents) removeEventListener(event, closing)
       // A page that closes fails its request, and cannot show a message any more.
-      if (notes.length > 1 && (JSON.parse(localStorage.getItem(at) ?? '{}') as Partial<Progress>).at) localStorage.removeItem(at)
+      if (notes.length > 1 && (!closes || progress.done === progress.of)) localStorage.removeItem(at)
       if (progress.done && progress.done < progress.of) report(progress)
     }
   }
