@@ -43,7 +43,8 @@ async function run(kind: Kind, request: () => Promise<Check>) {
 }
 
 onMounted(async () => {
-  const answer = new URLSearchParams(location.hash.slice(1)).get('answer')
+  // The router has decoded the fragment, so all behind the name is the provider's query.
+  const answer = /^#answer=(.+)/.exec(route.hash)?.[1]
   const attempt = sessionStorage.getItem(kept)
   if (!answer || !attempt) return
   sessionStorage.removeItem(kept)

@@ -54,10 +54,9 @@ const tabs = computed(() =>
 )
 
 // The workspace decides which sections exist. A section reads the fragment once it is at its own path.
-// `route.hash` is decoded, which would break the provider's response in it.
 const arrived = computed(() => !workspace.isPending.value && route.path === pathOf(current.value))
 watchEffect(() => {
-  if (route.name === 'settings' && session.user && !workspace.isPending.value && !arrived.value) void router.replace(pathOf(current.value) + location.hash)
+  if (route.name === 'settings' && session.user && !workspace.isPending.value && !arrived.value) void router.replace({ path: pathOf(current.value), hash: route.hash })
 })
 </script>
 
