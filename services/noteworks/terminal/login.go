@@ -99,7 +99,7 @@ func (s *session) signIn(ctx context.Context, address string) error {
 		return err
 	}
 	if !secret.Valid(secret.APIToken, token) {
-		return fmt.Errorf("this is not a complete API token. Create one at %s/settings", address)
+		return fmt.Errorf("this is not a complete API token. Create one at %s/settings/account/apps", address)
 	}
 	a := newAPI(account{URL: address, Token: token})
 	defer a.client.CloseIdleConnections()
@@ -128,7 +128,7 @@ func (s *session) askToken(ctx context.Context, address string) (string, error) 
 		return "", err
 	}
 	defer func() { _ = term.Restore(fd, before) }() // after Ctrl-C, the terminal would show no letters
-	s.tell("Create an API token at %s/settings, paste it here and press Enter.", address)
+	s.tell("Create an API token at %s/settings/account/apps, paste it here and press Enter.", address)
 	token, err := awaited(ctx, func() ([]byte, error) { return term.ReadPassword(fd) })
 	return strings.TrimSpace(string(token)), err
 }

@@ -89,7 +89,7 @@ func (p Post) Reset(to person.Person, code onetime.Code) *Message {
 
 // NewAddress returns the message for an address that somebody wants for their account.
 func (p Post) NewAddress(to person.Email, code onetime.Code) *Message {
-	link := p.Settings() + "#email=" + string(code)
+	link := p.Origin + "/settings#email=" + string(code)
 	if p.Language == German {
 		return p.message(to, "Deine neue Adresse in Noteworks", fmt.Sprintf(
 			"Öffne diesen Link innerhalb von 24 Stunden, um dich künftig mit dieser Adresse anzumelden:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link))
@@ -114,8 +114,8 @@ func (p Post) Test() (subject, text string) {
 	return "Test from Noteworks", "The e-mails of " + p.Origin + " arrive.\n"
 }
 
-// Settings returns the address of a person's settings.
-func (p Post) Settings() string { return p.Origin + "/settings" }
+// Settings returns the address at which a person switches e-mails off.
+func (p Post) Settings() string { return p.Origin + "/settings/account/notifications" }
 
 // Unread returns the text for a person who has n notifications that they have not read.
 func (p Post) Unread(n int) (subject, text string) {
