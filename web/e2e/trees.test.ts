@@ -1,6 +1,8 @@
 // Notes in notes: a handbook is built, shared once, restricted and moved.
 import type { Locator } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
+import { api } from './api'
+import { tokenOf } from './command'
 import { eventually, newAccount, twoBrowsers, type Person } from './world'
 
 const { at, signedUp } = twoBrowsers({ worker: false })
@@ -160,6 +162,21 @@ describe('trees', { timeout: 180_000 }, () => {
     await opens(ann, space) // other tests have everybody's spaces in their rail
     await chooses(ann, 'Move to trash')
     await item(rail(ann), space).waitFor({ state: 'detached' })
+  })
+
+  it('a note moves to the owner’s spaces when an editor shares it with everybody, and back when that ends', async () => {
+    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    await ann.writes('Roadmap', 'For all, soon.')
+    await ann.shares(ben.account, 'can edit')
+    await ann.closesDialog()
+    await shows(ann, 'private', ['Roadmap'])
+
+    const [token, everybody] = [await tokenOf(ben), `notes/${new URL(ann.page.url()).pathname.split('/').at(-1)}/groups/everybody`]
+    await api(token, 'PUT', everybody, { role: 'viewer' })
+    await item(rail(ann).locator('[data-test=spaces]'), 'Roadmap').waitFor()
+    await shows(ann, 'private', [])
+    await api(token, 'DELETE', everybody)
+    await shows(ann, 'private', ['Roadmap'])
   })
 
   it('the trash says where a note was, and shows the notes below it', async () => {

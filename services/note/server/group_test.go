@@ -83,6 +83,9 @@ func TestAGroupSeesWhatIsSharedWithIt(t *testing.T) {
 	if m := decode[*notev1.NoteShared](t, shared); m.GetPersonId() != "" || m.GetRole() != "commenter" || m.GetEntry().GetTitle() != "Plan" || !same(shared.Audience, []string{design, "-" + ann.id, "-" + cem.id}) {
 		t.Errorf("NoteShared %v for %v", m, shared.Audience)
 	}
+	if _, e := about[*notev1.NoteGroupsChanged](w.heard, n.Id); !same(e.Audience, ids(ann, cem)) {
+		t.Errorf("NoteGroupsChanged for %v, want those whose role stays", e.Audience)
+	}
 
 	ann.unsharesWithGroup(n.Id, g.GetGroupId())
 	if bob.role(n.Id) != "" || cem.role(n.Id) != "editor" {

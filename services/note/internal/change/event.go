@@ -167,7 +167,8 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, happ
 		}
 	case SharedWithGroup:
 		group := access.Holders{{ID: string(f.Group.ID), IsGroup: true, Revision: f.Group.Revision}}
-		o.events = newRoles(in, n, group.Set(in), holders.Without(string(f.Group.ID)), f)
+		others := holders.Without(string(f.Group.ID))
+		o.events = append(newRoles(in, n, group.Set(in), others, f), to(others, &notev1.NoteGroupsChanged{NoteId: id, ActorId: actor})...)
 		o.audit = shareEntry(&notev1.NoteAudited{GroupId: string(f.Group.ID)}, f.Own)
 		if f.Had == note.RoleNone && f.Group.ID != note.Everybody(in) { // what everybody sees is no personal news
 			o.notices = notice(n, f.At, notification.KindShare, group)

@@ -64,6 +64,7 @@ func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 	inbox.Ignore[*notev1.NoteRestricted](in)
 	inbox.Ignore[*notev1.NoteShared](in)
 	inbox.Ignore[*notev1.NoteUnshared](in)
+	inbox.Ignore[*notev1.NoteGroupsChanged](in)
 	inbox.Ignore[*notev1.NoteOwnerChanged](in)
 	inbox.Ignore[*notev1.NotePinned](in)
 	inbox.Ignore[*notev1.NoteArchived](in)

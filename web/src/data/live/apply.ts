@@ -58,6 +58,7 @@ export function applyEvent(cached: Cached, to: Audience, event: LiveEvent): void
       return concerns(to, event.data) ? taken(cached, to, event.data) : takenFromOther(cached, event.data)
     case 'note.v1.NoteMoved':
     case 'note.v1.NoteRestricted':
+    case 'note.v1.NoteGroupsChanged':
       notes.tree.stale()
       for (const key of keys.access(event.data.noteId)) refresh.stale(key)
       return to.noteStale(event.data.noteId)

@@ -983,6 +983,60 @@ func (x *NoteUnshared) GetPersonId() string {
 	return ""
 }
 
+// A group's role in the note has changed; load the note's groups. Audience: everyone who can see the
+// note in another way than by this group.
+type NoteGroupsChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	ActorId       string                 `protobuf:"bytes,2,opt,name=actor_id,json=actorId,proto3" json:"actor_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NoteGroupsChanged) Reset() {
+	*x = NoteGroupsChanged{}
+	mi := &file_note_v1_events_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NoteGroupsChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NoteGroupsChanged) ProtoMessage() {}
+
+func (x *NoteGroupsChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_note_v1_events_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NoteGroupsChanged.ProtoReflect.Descriptor instead.
+func (*NoteGroupsChanged) Descriptor() ([]byte, []int) {
+	return file_note_v1_events_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *NoteGroupsChanged) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
+func (x *NoteGroupsChanged) GetActorId() string {
+	if x != nil {
+		return x.ActorId
+	}
+	return ""
+}
+
 // The note has a new owner. Audience: everyone who can see the note, and the previous owner.
 type NoteOwnerChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -996,7 +1050,7 @@ type NoteOwnerChanged struct {
 
 func (x *NoteOwnerChanged) Reset() {
 	*x = NoteOwnerChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[12]
+	mi := &file_note_v1_events_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1008,7 +1062,7 @@ func (x *NoteOwnerChanged) String() string {
 func (*NoteOwnerChanged) ProtoMessage() {}
 
 func (x *NoteOwnerChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[12]
+	mi := &file_note_v1_events_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1021,7 +1075,7 @@ func (x *NoteOwnerChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteOwnerChanged.ProtoReflect.Descriptor instead.
 func (*NoteOwnerChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{12}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *NoteOwnerChanged) GetNoteId() string {
@@ -1064,7 +1118,7 @@ type NotePinned struct {
 
 func (x *NotePinned) Reset() {
 	*x = NotePinned{}
-	mi := &file_note_v1_events_proto_msgTypes[13]
+	mi := &file_note_v1_events_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1076,7 +1130,7 @@ func (x *NotePinned) String() string {
 func (*NotePinned) ProtoMessage() {}
 
 func (x *NotePinned) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[13]
+	mi := &file_note_v1_events_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1089,7 +1143,7 @@ func (x *NotePinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotePinned.ProtoReflect.Descriptor instead.
 func (*NotePinned) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{13}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *NotePinned) GetNoteId() string {
@@ -1125,7 +1179,7 @@ type NoteArchived struct {
 
 func (x *NoteArchived) Reset() {
 	*x = NoteArchived{}
-	mi := &file_note_v1_events_proto_msgTypes[14]
+	mi := &file_note_v1_events_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1137,7 +1191,7 @@ func (x *NoteArchived) String() string {
 func (*NoteArchived) ProtoMessage() {}
 
 func (x *NoteArchived) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[14]
+	mi := &file_note_v1_events_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1150,7 +1204,7 @@ func (x *NoteArchived) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteArchived.ProtoReflect.Descriptor instead.
 func (*NoteArchived) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{14}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *NoteArchived) GetNoteId() string {
@@ -1186,7 +1240,7 @@ type AccessRequested struct {
 
 func (x *AccessRequested) Reset() {
 	*x = AccessRequested{}
-	mi := &file_note_v1_events_proto_msgTypes[15]
+	mi := &file_note_v1_events_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1198,7 +1252,7 @@ func (x *AccessRequested) String() string {
 func (*AccessRequested) ProtoMessage() {}
 
 func (x *AccessRequested) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[15]
+	mi := &file_note_v1_events_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1211,7 +1265,7 @@ func (x *AccessRequested) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessRequested.ProtoReflect.Descriptor instead.
 func (*AccessRequested) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{15}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *AccessRequested) GetNoteId() string {
@@ -1253,7 +1307,7 @@ type ThreadChanged struct {
 
 func (x *ThreadChanged) Reset() {
 	*x = ThreadChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[16]
+	mi := &file_note_v1_events_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1265,7 +1319,7 @@ func (x *ThreadChanged) String() string {
 func (*ThreadChanged) ProtoMessage() {}
 
 func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[16]
+	mi := &file_note_v1_events_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1278,7 +1332,7 @@ func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadChanged.ProtoReflect.Descriptor instead.
 func (*ThreadChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{16}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ThreadChanged) GetNoteId() string {
@@ -1344,7 +1398,7 @@ type Thread struct {
 
 func (x *Thread) Reset() {
 	*x = Thread{}
-	mi := &file_note_v1_events_proto_msgTypes[17]
+	mi := &file_note_v1_events_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1356,7 +1410,7 @@ func (x *Thread) String() string {
 func (*Thread) ProtoMessage() {}
 
 func (x *Thread) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[17]
+	mi := &file_note_v1_events_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1369,7 +1423,7 @@ func (x *Thread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread.ProtoReflect.Descriptor instead.
 func (*Thread) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{17}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Thread) GetQuote() string {
@@ -1461,7 +1515,7 @@ type ThreadDeleted struct {
 
 func (x *ThreadDeleted) Reset() {
 	*x = ThreadDeleted{}
-	mi := &file_note_v1_events_proto_msgTypes[18]
+	mi := &file_note_v1_events_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1473,7 +1527,7 @@ func (x *ThreadDeleted) String() string {
 func (*ThreadDeleted) ProtoMessage() {}
 
 func (x *ThreadDeleted) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[18]
+	mi := &file_note_v1_events_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1486,7 +1540,7 @@ func (x *ThreadDeleted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadDeleted.ProtoReflect.Descriptor instead.
 func (*ThreadDeleted) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{18}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ThreadDeleted) GetNoteId() string {
@@ -1520,7 +1574,7 @@ type NotificationsChanged struct {
 
 func (x *NotificationsChanged) Reset() {
 	*x = NotificationsChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[19]
+	mi := &file_note_v1_events_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1532,7 +1586,7 @@ func (x *NotificationsChanged) String() string {
 func (*NotificationsChanged) ProtoMessage() {}
 
 func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[19]
+	mi := &file_note_v1_events_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1545,7 +1599,7 @@ func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsChanged.ProtoReflect.Descriptor instead.
 func (*NotificationsChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{19}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *NotificationsChanged) GetWorkspaceId() string {
@@ -1565,7 +1619,7 @@ type NotificationsAdded struct {
 
 func (x *NotificationsAdded) Reset() {
 	*x = NotificationsAdded{}
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1577,7 +1631,7 @@ func (x *NotificationsAdded) String() string {
 func (*NotificationsAdded) ProtoMessage() {}
 
 func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1590,7 +1644,7 @@ func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *NotificationsAdded) GetAdded() []*NotificationsAdded_Added {
@@ -1611,7 +1665,7 @@ type NotificationsMissed struct {
 
 func (x *NotificationsMissed) Reset() {
 	*x = NotificationsMissed{}
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1623,7 +1677,7 @@ func (x *NotificationsMissed) String() string {
 func (*NotificationsMissed) ProtoMessage() {}
 
 func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1636,7 +1690,7 @@ func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsMissed.ProtoReflect.Descriptor instead.
 func (*NotificationsMissed) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *NotificationsMissed) GetPersonId() string {
@@ -1665,7 +1719,7 @@ type AccessChanged struct {
 
 func (x *AccessChanged) Reset() {
 	*x = AccessChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1677,7 +1731,7 @@ func (x *AccessChanged) String() string {
 func (*AccessChanged) ProtoMessage() {}
 
 func (x *AccessChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1690,7 +1744,7 @@ func (x *AccessChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChanged.ProtoReflect.Descriptor instead.
 func (*AccessChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *AccessChanged) GetWorkspaceId() string {
@@ -1715,7 +1769,7 @@ type MembersChanged struct {
 
 func (x *MembersChanged) Reset() {
 	*x = MembersChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1727,7 +1781,7 @@ func (x *MembersChanged) String() string {
 func (*MembersChanged) ProtoMessage() {}
 
 func (x *MembersChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1740,7 +1794,7 @@ func (x *MembersChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersChanged.ProtoReflect.Descriptor instead.
 func (*MembersChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *MembersChanged) GetRevision() int32 {
@@ -1800,7 +1854,7 @@ type NoteAudited struct {
 
 func (x *NoteAudited) Reset() {
 	*x = NoteAudited{}
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1812,7 +1866,7 @@ func (x *NoteAudited) String() string {
 func (*NoteAudited) ProtoMessage() {}
 
 func (x *NoteAudited) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1825,7 +1879,7 @@ func (x *NoteAudited) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteAudited.ProtoReflect.Descriptor instead.
 func (*NoteAudited) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *NoteAudited) GetNoteId() string {
@@ -1902,7 +1956,7 @@ type WorkspaceCleared struct {
 
 func (x *WorkspaceCleared) Reset() {
 	*x = WorkspaceCleared{}
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1914,7 +1968,7 @@ func (x *WorkspaceCleared) String() string {
 func (*WorkspaceCleared) ProtoMessage() {}
 
 func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1927,7 +1981,7 @@ func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceCleared.ProtoReflect.Descriptor instead.
 func (*WorkspaceCleared) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *WorkspaceCleared) GetWorkspaceId() string {
@@ -1948,7 +2002,7 @@ type Thread_Anchor struct {
 
 func (x *Thread_Anchor) Reset() {
 	*x = Thread_Anchor{}
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1960,7 +2014,7 @@ func (x *Thread_Anchor) String() string {
 func (*Thread_Anchor) ProtoMessage() {}
 
 func (x *Thread_Anchor) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1973,7 +2027,7 @@ func (x *Thread_Anchor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread_Anchor.ProtoReflect.Descriptor instead.
 func (*Thread_Anchor) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{17, 0}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{18, 0}
 }
 
 func (x *Thread_Anchor) GetVersion() int32 {
@@ -2007,7 +2061,7 @@ type Thread_Reaction struct {
 
 func (x *Thread_Reaction) Reset() {
 	*x = Thread_Reaction{}
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2019,7 +2073,7 @@ func (x *Thread_Reaction) String() string {
 func (*Thread_Reaction) ProtoMessage() {}
 
 func (x *Thread_Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2032,7 +2086,7 @@ func (x *Thread_Reaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread_Reaction.ProtoReflect.Descriptor instead.
 func (*Thread_Reaction) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{17, 1}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{18, 1}
 }
 
 func (x *Thread_Reaction) GetEmoji() string {
@@ -2068,7 +2122,7 @@ type Thread_Comment struct {
 
 func (x *Thread_Comment) Reset() {
 	*x = Thread_Comment{}
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2080,7 +2134,7 @@ func (x *Thread_Comment) String() string {
 func (*Thread_Comment) ProtoMessage() {}
 
 func (x *Thread_Comment) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2093,7 +2147,7 @@ func (x *Thread_Comment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread_Comment.ProtoReflect.Descriptor instead.
 func (*Thread_Comment) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{17, 2}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{18, 2}
 }
 
 func (x *Thread_Comment) GetId() string {
@@ -2169,7 +2223,7 @@ type NotificationsAdded_Added struct {
 
 func (x *NotificationsAdded_Added) Reset() {
 	*x = NotificationsAdded_Added{}
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2181,7 +2235,7 @@ func (x *NotificationsAdded_Added) String() string {
 func (*NotificationsAdded_Added) ProtoMessage() {}
 
 func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2194,7 +2248,7 @@ func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded_Added.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded_Added) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{20, 0}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{21, 0}
 }
 
 func (x *NotificationsAdded_Added) GetNotificationId() string {
@@ -2304,7 +2358,10 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x05R\aversion\x12\x19\n" +
 	"\bactor_id\x18\x03 \x01(\tR\aactorId\x12\x1b\n" +
-	"\tperson_id\x18\x04 \x01(\tR\bpersonId\"{\n" +
+	"\tperson_id\x18\x04 \x01(\tR\bpersonId\"G\n" +
+	"\x11NoteGroupsChanged\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
+	"\bactor_id\x18\x02 \x01(\tR\aactorId\"{\n" +
 	"\x10NoteOwnerChanged\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\x05R\aversion\x12\x19\n" +
@@ -2414,7 +2471,7 @@ func file_note_v1_events_proto_rawDescGZIP() []byte {
 	return file_note_v1_events_proto_rawDescData
 }
 
-var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
+var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
 var file_note_v1_events_proto_goTypes = []any{
 	(*NoteCreated)(nil),              // 0: note.v1.NoteCreated
 	(*NoteChanged)(nil),              // 1: note.v1.NoteChanged
@@ -2428,46 +2485,47 @@ var file_note_v1_events_proto_goTypes = []any{
 	(*NoteRestricted)(nil),           // 9: note.v1.NoteRestricted
 	(*NoteShared)(nil),               // 10: note.v1.NoteShared
 	(*NoteUnshared)(nil),             // 11: note.v1.NoteUnshared
-	(*NoteOwnerChanged)(nil),         // 12: note.v1.NoteOwnerChanged
-	(*NotePinned)(nil),               // 13: note.v1.NotePinned
-	(*NoteArchived)(nil),             // 14: note.v1.NoteArchived
-	(*AccessRequested)(nil),          // 15: note.v1.AccessRequested
-	(*ThreadChanged)(nil),            // 16: note.v1.ThreadChanged
-	(*Thread)(nil),                   // 17: note.v1.Thread
-	(*ThreadDeleted)(nil),            // 18: note.v1.ThreadDeleted
-	(*NotificationsChanged)(nil),     // 19: note.v1.NotificationsChanged
-	(*NotificationsAdded)(nil),       // 20: note.v1.NotificationsAdded
-	(*NotificationsMissed)(nil),      // 21: note.v1.NotificationsMissed
-	(*AccessChanged)(nil),            // 22: note.v1.AccessChanged
-	(*MembersChanged)(nil),           // 23: note.v1.MembersChanged
-	(*NoteAudited)(nil),              // 24: note.v1.NoteAudited
-	(*WorkspaceCleared)(nil),         // 25: note.v1.WorkspaceCleared
-	(*Thread_Anchor)(nil),            // 26: note.v1.Thread.Anchor
-	(*Thread_Reaction)(nil),          // 27: note.v1.Thread.Reaction
-	(*Thread_Comment)(nil),           // 28: note.v1.Thread.Comment
-	(*NotificationsAdded_Added)(nil), // 29: note.v1.NotificationsAdded.Added
-	(*timestamppb.Timestamp)(nil),    // 30: google.protobuf.Timestamp
-	(*structpb.ListValue)(nil),       // 31: google.protobuf.ListValue
+	(*NoteGroupsChanged)(nil),        // 12: note.v1.NoteGroupsChanged
+	(*NoteOwnerChanged)(nil),         // 13: note.v1.NoteOwnerChanged
+	(*NotePinned)(nil),               // 14: note.v1.NotePinned
+	(*NoteArchived)(nil),             // 15: note.v1.NoteArchived
+	(*AccessRequested)(nil),          // 16: note.v1.AccessRequested
+	(*ThreadChanged)(nil),            // 17: note.v1.ThreadChanged
+	(*Thread)(nil),                   // 18: note.v1.Thread
+	(*ThreadDeleted)(nil),            // 19: note.v1.ThreadDeleted
+	(*NotificationsChanged)(nil),     // 20: note.v1.NotificationsChanged
+	(*NotificationsAdded)(nil),       // 21: note.v1.NotificationsAdded
+	(*NotificationsMissed)(nil),      // 22: note.v1.NotificationsMissed
+	(*AccessChanged)(nil),            // 23: note.v1.AccessChanged
+	(*MembersChanged)(nil),           // 24: note.v1.MembersChanged
+	(*NoteAudited)(nil),              // 25: note.v1.NoteAudited
+	(*WorkspaceCleared)(nil),         // 26: note.v1.WorkspaceCleared
+	(*Thread_Anchor)(nil),            // 27: note.v1.Thread.Anchor
+	(*Thread_Reaction)(nil),          // 28: note.v1.Thread.Reaction
+	(*Thread_Comment)(nil),           // 29: note.v1.Thread.Comment
+	(*NotificationsAdded_Added)(nil), // 30: note.v1.NotificationsAdded.Added
+	(*timestamppb.Timestamp)(nil),    // 31: google.protobuf.Timestamp
+	(*structpb.ListValue)(nil),       // 32: google.protobuf.ListValue
 }
 var file_note_v1_events_proto_depIdxs = []int32{
-	30, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
+	31, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
 	3,  // 1: note.v1.NoteChanged.tags:type_name -> note.v1.Tags
-	30, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
+	31, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
 	2,  // 3: note.v1.NoteChanged.edits:type_name -> note.v1.TextEdit
-	31, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
-	30, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
-	30, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
+	32, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
+	31, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
+	31, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
 	4,  // 7: note.v1.NoteRestored.entry:type_name -> note.v1.Entry
 	4,  // 8: note.v1.NoteShared.entry:type_name -> note.v1.Entry
-	17, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
-	26, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
-	28, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
-	30, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
-	30, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
-	29, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
-	30, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
-	30, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
-	27, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
+	18, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
+	27, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
+	29, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
+	31, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
+	31, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
+	30, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
+	31, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
+	31, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
+	28, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
 	18, // [18:18] is the sub-list for method output_type
 	18, // [18:18] is the sub-list for method input_type
 	18, // [18:18] is the sub-list for extension type_name
@@ -2481,14 +2539,14 @@ func file_note_v1_events_proto_init() {
 		return
 	}
 	file_note_v1_events_proto_msgTypes[1].OneofWrappers = []any{}
-	file_note_v1_events_proto_msgTypes[17].OneofWrappers = []any{}
+	file_note_v1_events_proto_msgTypes[18].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_note_v1_events_proto_rawDesc), len(file_note_v1_events_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   30,
+			NumMessages:   31,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -11,6 +11,7 @@ export interface LiveData {
   'note.v1.NoteRestricted': { noteId: string; actorId?: string; restricted?: boolean }
   'note.v1.NoteShared': { noteId: string; version?: number; actorId?: string; personId?: string; role?: string; title?: string; entry?: { title?: string; excerpt?: string; tags?: string[]; ownerId?: string; ownerName?: string; createdAt?: string; updatedAt?: string; updatedBy?: string; updatedByName?: string; createdBy?: string; createdByName?: string } }
   'note.v1.NoteUnshared': { noteId: string; version?: number; actorId?: string; personId?: string }
+  'note.v1.NoteGroupsChanged': { noteId: string; actorId?: string }
   'note.v1.NoteOwnerChanged': { noteId: string; version?: number; actorId?: string; ownerId?: string }
   'note.v1.NotePinned': { noteId: string; personId?: string; pinned?: boolean }
   'note.v1.NoteArchived': { noteId: string; personId?: string; archived?: boolean }
@@ -43,6 +44,7 @@ export const liveTypes: readonly string[] = [
   'note.v1.NoteRestricted',
   'note.v1.NoteShared',
   'note.v1.NoteUnshared',
+  'note.v1.NoteGroupsChanged',
   'note.v1.NoteOwnerChanged',
   'note.v1.NotePinned',
   'note.v1.NoteArchived',
