@@ -41,6 +41,18 @@ it('sends the cursor while somebody else is there, at most every 50 ms, in a ver
   expect(send.mock.calls.slice(length)).toEqual([[{ anchor: 1, head: 12, version: 6 }]])
 })
 
+it('sends the last move although the editor has lost the focus meanwhile, and none without the focus', () => {
+  const { exchange, send, view } = open()
+  exchange.setPresent(['ben'])
+  view.state.selection.main.head = 3
+  exchange.move()
+  view.hasFocus = false
+  vi.advanceTimersByTime(100)
+  view.state.selection.main.head = 4
+  exchange.move()
+  expect(send.mock.calls.map(([{ head }]) => head)).toEqual([2, 3])
+})
+
 it('shows a cursor when the text that it belongs to has arrived', () => {
   const { exchange, shared, session } = open()
   exchange.show([

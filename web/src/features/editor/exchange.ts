@@ -31,9 +31,9 @@ export class CursorExchange {
     this.move()
   }
 
-  /** This person moved the cursor. */
+  /** This person moved the cursor. Without the focus, it is not where they are. */
   move(): void {
-    this.moved = true
+    this.moved ||= this.view.hasFocus
     this.tell()
   }
 
@@ -58,7 +58,7 @@ export class CursorExchange {
 
   private tell(): void {
     const { session, view, shared } = this
-    if (!this.moved || this.timer !== undefined || !this.present.length || !view.hasFocus || !session.isTextSaved || shared.isHolding) return
+    if (!this.moved || this.timer !== undefined || !this.present.length || !session.isTextSaved || shared.isHolding) return
     this.moved = false
     const { anchor, head } = view.state.selection.main
     this.send({ anchor, head, version: session.version })
