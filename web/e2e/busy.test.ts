@@ -10,8 +10,6 @@ const { at, signedUp } = twoBrowsers({ worker: false })
 /** BUSY_NOTES=3000 for a longer test. */
 const count = Number(process.env.BUSY_NOTES ?? 600)
 const atOnce = 40
-/** How many requests the page may send meanwhile: 14 for 600 notes, 54 for 3,000. */
-const mostRequests = 4 + count / 60
 /** Milliseconds for a test, also on a busy machine. */
 const timeout = 60_000 + 200 * count
 
@@ -102,7 +100,7 @@ describe('an open page asks for hardly anything', { timeout }, () => {
     await showsNewest(ann, program)
     console.log(`${count} notes: ${alone}/s without the page, ${watched}/s with it; it sent ${sent.length} requests`)
     expect((await drawn.jsonValue()).times, 'how often the list was drawn').toBeLessThan(10 + (2 * count) / watched)
-    expect(sent.length, sent.join('\n')).toBeLessThan(mostRequests)
+    expect(sent.length, sent.join('\n')).toBeLessThan(4 + count / 60)
   })
 
   it('while somebody shares many notes with the person', async () => {
@@ -114,6 +112,7 @@ describe('an open page asks for hardly anything', { timeout }, () => {
     await showsNewest(ben, bens)
     await ben.page.getByText(/shared “Shared/).first().waitFor()
     console.log(`${count} shared notes: ${rate}/s; the page sent ${sent.length} requests`)
-    expect(sent.length, sent.join('\n')).toBeLessThan(mostRequests)
+    // The sidebar, the list and the inbox are read again every few seconds, however many notes arrive.
+    expect(sent.length, sent.join('\n')).toBeLessThan(10 + (2 * count) / rate)
   })
 })
