@@ -75,8 +75,9 @@ func natsFaults() []scenario {
 			heals:  startAll, holds: writesWentOn,
 		},
 		{
-			name: "a consumer slower than the producer", row: "a consumer slower than the producer for 10 min",
-			lasts: 10 * time.Minute, lastsShort: 15 * time.Second,
+			name: "a consumer slower than the producer", row: "a consumer slower than the producer for over 10 min",
+			// A minute longer than "NATS down", which runs beside it: their backlogs would share the processors.
+			lasts: 11 * time.Minute, lastsShort: 15 * time.Second,
 			breaks: func(_ context.Context, r *round) error {
 				return r.links.Poison(r.links.Match("note-* to nats-1"), link.Narrow(8))
 			},
