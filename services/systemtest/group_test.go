@@ -155,7 +155,7 @@ func TestEachMemberHearsOfTheirOwnNewRoleOnly(t *testing.T) {
 		}
 		for c, l := range sockets {
 			for _, f := range w.heardBy(c, l) {
-				if dataOf(f).NoteID == n.ID {
+				if dataOf(f).NoteID == n.ID && f.Event != "note.v1.NoteGroupsChanged" { // which has no role
 					got[c] = append(got[c], cmp.Or(dataOf(f).Role, "lost"))
 				}
 			}

@@ -85,7 +85,8 @@ func TestEveryChangeThatComesManyTimesAtOnceIsMadeOnce(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
 	heard := a.heardBefore(a.watch(a.ann, ""))
-	twice := map[string]int{"note.v1.NoteShared": 2, "note.v1.NoteChanged": 2, "note.v1.ThreadChanged": 2} // once for creating the target, and once for the operation
+	// Creating the target sends these events too, and so does giving a group its role in it.
+	allowed := map[string]int{"note.v1.NoteShared": 2, "note.v1.NoteChanged": 2, "note.v1.ThreadChanged": 2, "note.v1.NoteGroupsChanged": 3}
 	seen := 0
 	for _, x := range a.attempts() {
 		o := x.operation
@@ -117,7 +118,7 @@ func TestEveryChangeThatComesManyTimesAtOnceIsMadeOnce(t *testing.T) {
 			}
 		}
 		for event, times := range told {
-			if times > max(1, twice[event]) {
+			if times > max(1, allowed[event]) {
 				t.Errorf("%s six times at once: %s was told %d times", x, event, times)
 			}
 		}
