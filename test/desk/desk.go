@@ -254,7 +254,11 @@ type Lost struct{ error }
 // change to mark the end.
 func (d *Desk) CaughtUp(ctx context.Context) error {
 	last := fmt.Sprintf("marker%d of %s", d.version+1, d.note)
-	n, err := d.writer.Change(ctx, d.note, d.version, last)
+	var n client.Note
+	err := patiently(ctx, func(ctx context.Context) (err error) { // a circuit breaker may still be open
+		n, err = d.writer.Change(ctx, d.note, d.version, last)
+		return err
+	})
 	if err != nil {
 		return fmt.Errorf("change after the fault: %w", err)
 	}

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -106,7 +107,7 @@ func (s *stack) pods(ctx context.Context, chart string) ([]corev1.Pod, error) {
 }
 
 // runs returns a check that the charts have pods and all of them are ready. Without arguments, it
-// checks all pods of the namespace.
+// checks all pods of the namespace. The pod of a Job may have ended.
 func (s *stack) runs(charts ...string) func(context.Context) error {
 	if len(charts) == 0 {
 		charts = []string{""}
@@ -121,7 +122,8 @@ func (s *stack) runs(charts ...string) func(context.Context) error {
 				return fmt.Errorf("%s has no pod", chart)
 			}
 			for _, p := range pods {
-				if p.DeletionTimestamp != nil || !isReady(p) && p.Status.Phase != corev1.PodSucceeded {
+				ended := p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed && p.Labels[batchv1.JobNameLabel] != ""
+				if p.DeletionTimestamp != nil || !isReady(p) && !ended {
 					return fmt.Errorf("pod %s is not ready: %s", p.Name, stateOf(p))
 				}
 			}

@@ -21,7 +21,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/noteworks/root"
+	noteterminal "noteworks.dev/services/noteworks/terminal"
 	"noteworks.dev/test/client"
 )
 
@@ -100,11 +101,11 @@ func (s *stack) oneMachine(t *testing.T) (url, data string) {
 	return "", ""
 }
 
-// runCommand runs a command for operators, and returns what it printed.
+// runCommand runs a command of the single program, and returns what it printed.
 func runCommand(t *testing.T, args ...string) []byte {
 	t.Helper()
 	var out bytes.Buffer
-	if status := cli.Run(t.Context(), args, &out, &out); status != 0 {
+	if status := root.Run(t.Context(), args, noteterminal.Env{Out: &out, Err: &out, Getenv: os.Getenv}); status != 0 {
 		t.Fatalf("noteworks %v: status %d\n%s", args, status, &out)
 	}
 	return out.Bytes()

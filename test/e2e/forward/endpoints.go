@@ -57,7 +57,7 @@ func targets(slices []*discoveryv1.EndpointSlice, port string) []Target {
 			if e.TargetRef == nil || e.TargetRef.Kind != "Pod" {
 				continue
 			}
-			t := Target{Pod: e.TargetRef.Name, Port: number}
+			t := Target{Pod: e.TargetRef.Name, UID: string(e.TargetRef.UID), Port: number}
 			switch {
 			case e.Conditions.Ready == nil || *e.Conditions.Ready:
 				ready = append(ready, t)

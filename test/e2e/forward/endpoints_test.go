@@ -10,7 +10,7 @@ import (
 
 func endpoint(pod string, ready, serving, terminating bool) discoveryv1.Endpoint {
 	return discoveryv1.Endpoint{
-		TargetRef:  &corev1.ObjectReference{Kind: "Pod", Name: pod},
+		TargetRef:  &corev1.ObjectReference{Kind: "Pod", Name: pod, UID: "id"},
 		Conditions: discoveryv1.EndpointConditions{Ready: &ready, Serving: &serving, Terminating: &terminating},
 	}
 }
@@ -28,11 +28,11 @@ func TestTerminatingPodsAreUsedOnlyWithoutReadyPods(t *testing.T) {
 		want   string
 	}{
 		"nothing":                 {nil, "[]"},
-		"ready before others":     {[]*discoveryv1.EndpointSlice{slice("http", 8080, starting, ready, ending, dead)}, "[{ready 8080}]"},
-		"ending while none ready": {[]*discoveryv1.EndpointSlice{slice("http", 8080, starting, ending, dead)}, "[{ending 8080}]"},
+		"ready before others":     {[]*discoveryv1.EndpointSlice{slice("http", 8080, starting, ready, ending, dead)}, "[{ready id 8080}]"},
+		"ending while none ready": {[]*discoveryv1.EndpointSlice{slice("http", 8080, starting, ending, dead)}, "[{ending id 8080}]"},
 		"nobody":                  {[]*discoveryv1.EndpointSlice{slice("http", 8080, starting, dead)}, "[]"},
-		"several slices":          {[]*discoveryv1.EndpointSlice{slice("http", 8080, ready), slice("http", 8081, ready), slice("ops", 8083, ready)}, "[{ready 8080} {ready 8081}]"},
-		"no condition is ready":   {[]*discoveryv1.EndpointSlice{slice("http", 1, discoveryv1.Endpoint{TargetRef: ready.TargetRef})}, "[{ready 1}]"},
+		"several slices":          {[]*discoveryv1.EndpointSlice{slice("http", 8080, ready), slice("http", 8081, ready), slice("ops", 8083, ready)}, "[{ready id 8080} {ready id 8081}]"},
+		"no condition is ready":   {[]*discoveryv1.EndpointSlice{slice("http", 1, discoveryv1.Endpoint{TargetRef: ready.TargetRef})}, "[{ready id 1}]"},
 		"not a pod":               {[]*discoveryv1.EndpointSlice{slice("http", 1, discoveryv1.Endpoint{Addresses: []string{"10.0.0.1"}})}, "[]"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -47,7 +47,7 @@ func TestTerminatingPodsAreUsedOnlyWithoutReadyPods(t *testing.T) {
 func TestAPortIsFoundByNameOrNumber(t *testing.T) {
 	t.Parallel()
 	s := []*discoveryv1.EndpointSlice{slice("rpc", 8082, endpoint("a", true, true, false))}
-	for port, want := range map[string]string{"rpc": "[{a 8082}]", "8082": "[{a 8082}]", "http": "[]"} {
+	for port, want := range map[string]string{"rpc": "[{a id 8082}]", "8082": "[{a id 8082}]", "http": "[]"} {
 		if got := fmt.Sprint(targets(s, port)); got != want {
 			t.Errorf("port %s leads to %s, not %s", port, got, want)
 		}

@@ -24,6 +24,7 @@ var errNoEndpoint = errors.New("no pod is ready")
 // Target is a port of a pod.
 type Target struct {
 	Pod  string
+	UID  string // the pod that replaces one of a StatefulSet has the same name
 	Port int
 }
 

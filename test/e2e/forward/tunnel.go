@@ -17,14 +17,14 @@ import (
 )
 
 // Tunnels connects to the pods of a namespace through the API server, as `kubectl port-forward`
-// does, with one tunnel for each pod. Safe for concurrent use.
+// does, with one tunnel for each target. Safe for concurrent use.
 type Tunnels struct {
 	config    *rest.Config
 	kube      kubernetes.Interface
 	namespace string
 
 	mu       sync.Mutex
-	open     map[string]*tunnel
+	open     map[Target]*tunnel
 	requests int
 }
 
@@ -35,14 +35,14 @@ type tunnel struct {
 
 // NewTunnels returns tunnels to the pods of a namespace.
 func NewTunnels(config *rest.Config, kube kubernetes.Interface, namespace string) *Tunnels {
-	return &Tunnels{config: config, kube: kube, namespace: namespace, open: map[string]*tunnel{}}
+	return &Tunnels{config: config, kube: kube, namespace: namespace, open: map[Target]*tunnel{}}
 }
 
 // Close ends all tunnels.
 func (t *Tunnels) Close() {
 	t.mu.Lock()
 	open := t.open
-	t.open = map[string]*tunnel{}
+	t.open = map[Target]*tunnel{}
 	t.mu.Unlock()
 	for _, one := range open {
 		if conn, err := one.connection(); err == nil {
@@ -54,47 +54,47 @@ func (t *Tunnels) Close() {
 // Dial connects to a port of a pod. If no program listens there, the stream ends at once and
 // Failure returns the reason.
 func (t *Tunnels) Dial(_ context.Context, to Target) (io.ReadWriteCloser, error) {
-	one, request := t.to(to.Pod)
+	one, request := t.tunnelTo(to)
 	conn, err := one.connection()
 	if err != nil {
-		t.forget(to.Pod, one)
+		t.forget(to, one)
 		return nil, err
 	}
 	s, err := openStream(conn, to.Port, request)
 	if err != nil {
-		t.forget(to.Pod, one)
+		t.forget(to, one)
 		_ = conn.Close()
 		return nil, err
 	}
 	return s, nil
 }
 
-func (t *Tunnels) to(pod string) (one *tunnel, request int) {
+func (t *Tunnels) tunnelTo(to Target) (one *tunnel, request int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.requests++
-	if one = t.open[pod]; one == nil {
+	if one = t.open[to]; one == nil {
 		one = &tunnel{}
 		one.connection = sync.OnceValues(func() (httpstream.Connection, error) {
-			conn, err := t.connect(pod)
+			conn, err := t.connect(to.Pod)
 			if err == nil {
 				go func() {
 					<-conn.CloseChan()
-					t.forget(pod, one)
+					t.forget(to, one)
 				}()
 			}
 			return conn, err
 		})
-		t.open[pod] = one
+		t.open[to] = one
 	}
 	return one, t.requests
 }
 
-func (t *Tunnels) forget(pod string, one *tunnel) {
+func (t *Tunnels) forget(to Target, one *tunnel) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.open[pod] == one {
-		delete(t.open, pod)
+	if t.open[to] == one {
+		delete(t.open, to)
 	}
 }
 
