@@ -330,8 +330,13 @@ func TestWhatNATSRemembersAgainIsForgottenAgain(t *testing.T) {
 	before := w.nats.Snapshot(t)
 	w.forget(t, o, elsewhere)
 	w.requireForgotten(t)
-	w.Exec(t, "update outbox_forgotten set done_at = null")
 	w.nats.Rollback(t, before)
+	// The database cannot tell a round after the rollback from one that ended just before it.
+	for began, tick := time.Now(), time.Tick(20*time.Millisecond); time.Since(began) < timeout; <-tick {
+		if w.stored(t).CachedInfo().State.Msgs == 11 {
+			break
+		}
+	}
 	w.requireForgotten(t)
 	w.requireOnce(t)
 }
