@@ -131,6 +131,12 @@ func (w *world) stored(t *testing.T) jetstream.Stream {
 	return s
 }
 
+// awaitStored waits until the stream has exactly n messages.
+func (w *world) awaitStored(t *testing.T, n uint64) {
+	t.Helper()
+	servicetest.Within(t, timeout, fmt.Sprint(n, " messages in the stream"), func() bool { return w.stored(t).CachedInfo().State.Msgs == n })
+}
+
 func TestChangedStreamConfigurationIsCorrected(t *testing.T) {
 	t.Parallel()
 	underLoad(t, func(t *testing.T, w *world) {
@@ -329,14 +335,7 @@ func TestTheDatabaseIsRestoredFromAnOlderCopy(t *testing.T) {
 	w.write(t, second, "note", 10) // before a relay reads, with ids that were already published for other events
 	servicetest.Start(t, second)
 	w.write(t, second, "note", 30)
-	limit := time.After(timeout)
-	for tick := time.NewTicker(10 * time.Millisecond); w.stored(t).CachedInfo().State.Msgs != 50; {
-		select {
-		case <-tick.C: // until then it contains events that the database does not have
-		case <-limit:
-			t.Fatal("the stream is not filled again")
-		}
-	}
+	w.awaitStored(t, 50) // until then it contains events that the database does not have
 	w.requireOnce(t)
 }
 

@@ -332,11 +332,7 @@ func TestWhatNATSRemembersAgainIsForgottenAgain(t *testing.T) {
 	w.requireForgotten(t)
 	w.nats.Rollback(t, before)
 	// The database cannot tell a round after the rollback from one that ended just before it.
-	for began, tick := time.Now(), time.Tick(20*time.Millisecond); time.Since(began) < timeout; <-tick {
-		if w.stored(t).CachedInfo().State.Msgs == 11 {
-			break
-		}
-	}
+	w.awaitStored(t, 11)
 	w.requireForgotten(t)
 	w.requireOnce(t)
 }
