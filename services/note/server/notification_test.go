@@ -132,6 +132,28 @@ func TestAGroupIsNotifiedOfWhatConcernsItsMembers(t *testing.T) {
 	}
 }
 
+func TestTwoMentionsOfAGroupNotifyOnceWhenTheirJobsRunTogether(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, patient)
+	ann, bob := w.person("Ann"), w.person("Bob")
+	group := w.group("Design", bob).GetGroupId()
+	n := ann.writes("Plan", "")
+	ann.sharesWithGroup(n.Id, group, "viewer")
+	design := "[@Design](/groups/" + group + ")"
+	ann.changes(ann.reads(n.Id), map[string]any{"body": design})
+	ann.changes(ann.reads(n.Id), map[string]any{"body": design + " and " + design})
+	w.noJobs()
+
+	// Both jobs run again, and neither can commit until both have begun.
+	release := w.locks("select pg_advisory_xact_lock($1, $2)", laneClass, event.LaneOf(n.Id))
+	w.locks(`with gone as (delete from notifications where kind = 'mention')
+		update river_job set state = 'available', finalized_at = null where kind = 'notify-groups'`)()
+	servicetest.Eventually(t, "both jobs", func() bool { return w.waiting() == 2 })
+	release()
+	w.noJobs()
+	bob.requireInbox("the group's member", "mention by Ann", "share by Ann")
+}
+
 func TestADeviceIsToldOnlyOfWhatIsUnreadAndVisible(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

@@ -258,7 +258,6 @@ func TestACommitThatHangsStopsOnlyTheNotesOfItsLane(t *testing.T) {
 		n := ann.writes("Plan", "")
 		inLane[event.LaneOf(n.Id)] = n
 	}
-	const laneClass = 0x6e77_01
 	release := w.locks("select pg_advisory_xact_lock($1, 0) from note_usage where shard = 0 for update", laneClass)
 	held := func() answer { return ann.do("PATCH", notes+"/"+inLane[0].Id, map[string]any{"body": "x"}, ifMatch(1)) }
 	held().Problem(http.StatusServiceUnavailable, "busy")

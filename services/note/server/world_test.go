@@ -367,6 +367,9 @@ insert into scope_roles select workspace_id, id, owner_id, false, 4 from fresh`
 // rowOf locks the row of a note.
 const rowOf = "select from notes where id = $1 for update"
 
+// laneClass is the first number of the advisory lock on a lane of the outbox.
+const laneClass = 0x6e77_01
+
 // locks executes statement in another transaction and keeps its locks until release, which commits.
 func (w *world) locks(statement string, args ...any) (release func()) {
 	w.t.Helper()

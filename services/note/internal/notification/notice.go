@@ -4,7 +4,8 @@
 //   - A notification is written in the transaction of its cause. For large groups, and for groups that
 //     somebody mentions while typing, that transaction inserts a job.
 //   - Only people who see the note are notified, and they see a notification only as long as its note.
-//   - A cause notifies each person once.
+//   - A cause notifies each person once. Notifications are written under the lock of their note, so each
+//     transaction sees those of the one before.
 package notification
 
 import (
@@ -111,6 +112,9 @@ func (s Notifications) NotifyGroups(ctx context.Context, in note.WorkspaceID, c 
 	}
 	for some := range slices.Chunk(members, atOnce) {
 		err := s.DB.In(ctx, in, func(tx *gorm.DB) error {
+			if _, err := postgres.Exec(tx, "-- LOCK notes\nselect from notes where id = $1 for update", c.Note); err != nil {
+				return fmt.Errorf("lock note %s: %w", c.Note, err)
+			}
 			events, err := Notice{Cause: c}.with(some).send(tx, in)
 			if err != nil {
 				return err
