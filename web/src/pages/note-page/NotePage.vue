@@ -65,9 +65,11 @@ watch(
 )
 onBeforeUnmount(() => release())
 
-// A note may have moved to the trash or out of it since the last visit.
+// A note may have moved to the trash or out of it since the last visit. One that went there with
+// its parent is only marked stale, so the trash waits until it has been read again.
+const belongsElsewhere = computed(() => (props.trashed ? !note.value?.trashedAt && !query.isStale.value : !!note.value?.trashedAt))
 watch(
-  () => (note.value && !session.value && editing.adopted && !!note.value.trashedAt !== props.trashed ? props.id : undefined),
+  () => (note.value && !session.value && editing.adopted && belongsElsewhere.value ? props.id : undefined),
   (id) => id && void router.replace({ name: props.trashed ? 'note' : 'trash', params: { id } }),
   { immediate: true },
 )
