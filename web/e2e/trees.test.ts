@@ -5,7 +5,14 @@ import { api } from './api'
 import { tokenOf } from './command'
 import { eventually, newAccount, twoBrowsers, type Person } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp: signsUp } = twoBrowsers({ worker: false })
+
+/** When a tree goes to the trash, pages read everything again, and may ask for its notes before they have dropped them. */
+async function signedUp(...who: Parameters<typeof signsUp>): Promise<Person> {
+  const person = await signsUp(...who)
+  person.mayComplain(/status of 404 .*\/api\/v1\/notes[/?]/)
+  return person
+}
 
 const rail = ({ page }: Person) => page.getByRole('navigation', { name: 'Notes', exact: true })
 const item = (within: Locator, title: string) => within.getByRole('treeitem', { name: new RegExp(`^${title}(, Restricted)?$`) })
