@@ -8,7 +8,7 @@ import { i18n } from '@/i18n'
 import NotePage from './NotePage.vue'
 
 const note = { id: 'n1', version: 1, trashedAt: null as string | null }
-const answer = { data: ref<typeof note>(), error: ref<ApiError>() }
+const answer = { data: ref<typeof note>(), error: ref<ApiError>(), isStale: ref(false) }
 vi.mock('@/ui/media', () => ({ usePhone: () => ref(true) }))
 vi.mock('@/data/cache/queries', () => ({ useNote: () => answer }))
 vi.mock('@/data/cache/seen', () => ({ useSeen: () => ({ markSeen: () => undefined }) }))
@@ -46,6 +46,17 @@ it.each([
   const { host, router } = await open(from)
   await vi.waitFor(() => expect(host.textContent).toBe(text))
   expect(router.currentRoute.value.path).toBe(to)
+})
+
+it('the trash does not take a stale note for a restored one', async () => {
+  answer.data.value = note
+  answer.isStale.value = true
+  const { host, router } = await open('/trash/n1')
+  await new Promise((done) => setTimeout(done)) // lets a redirect happen
+  expect(router.currentRoute.value.path).toBe('/trash/n1')
+  answer.data.value = { ...note, trashedAt: '2026-01-01T00:00:00Z' }
+  answer.isStale.value = false
+  await vi.waitFor(() => expect(host.textContent).toBe('the note in the trash'))
 })
 
 it.each([
