@@ -33,6 +33,7 @@ async function open(path: string) {
     ],
   })
   await router.push(path)
+  vi.spyOn(router, 'replace')
   const host = document.createElement('div')
   createApp(RouterView).use(createPinia()).use(i18n).use(router).mount(host)
   return { host, router }
@@ -52,11 +53,10 @@ it('the trash does not take a stale note for a restored one', async () => {
   answer.data.value = note
   answer.isStale.value = true
   const { host, router } = await open('/trash/n1')
-  await new Promise((done) => setTimeout(done)) // lets a redirect happen
-  expect(router.currentRoute.value.path).toBe('/trash/n1')
   answer.data.value = { ...note, trashedAt: '2026-01-01T00:00:00Z' }
   answer.isStale.value = false
   await vi.waitFor(() => expect(host.textContent).toBe('the note in the trash'))
+  expect(router.replace).not.toHaveBeenCalled()
 })
 
 it.each([
