@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -356,6 +357,30 @@ const (
 	point     = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"
 	published = `{"kty":"OKP","crv":"Ed25519","kid":"a","x":"` + point + `"}`
 )
+
+// The issuer responds at once, so that some requests arrive just as its response is stored.
+func TestConcurrentRequestsFindANewKeyWithOneFetch(t *testing.T) {
+	t.Parallel()
+	for range 5000 {
+		var fetches atomic.Int64
+		j := auth.NewKeySet(func(context.Context) (map[string]int, error) {
+			fetches.Add(1)
+			return map[string]int{"a": 1}, nil
+		}, time.Now)
+		var all sync.WaitGroup
+		for range 8 {
+			all.Go(func() {
+				if _, err := j.Key(t.Context(), "a"); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		all.Wait()
+		if n := fetches.Load(); n != 1 {
+			t.Fatalf("%d fetches", n)
+		}
+	}
+}
 
 func TestKeysThatCannotBeReadDoNotHideTheOthers(t *testing.T) {
 	t.Parallel()

@@ -86,57 +86,47 @@ func (j *KeySet[K]) keep(ctx context.Context) {
 
 // Key returns a key from memory. For an unknown id it asks the issuer, within the limits above.
 func (j *KeySet[K]) Key(ctx context.Context, kid string) (key K, err error) {
-	key, ok, fetch := j.known(kid)
-	switch {
-	case ok && fetch:
-		go j.refresh(context.WithoutCancel(ctx)) // ends after fetchTimeout; this request already has its key
-		return key, nil
-	case ok:
-		return key, nil
-	case !fetch:
+	key, ok, fetched := j.known(ctx, kid)
+	if fetched != nil {
+		select {
+		case <-fetched:
+		case <-ctx.Done():
+			return key, ctx.Err()
+		}
+		j.mu.Lock()
+		key, ok = j.keys[kid]
+		j.mu.Unlock()
+	}
+	if !ok {
 		return key, j.missing()
 	}
-	select {
-	case <-j.start(context.WithoutCancel(ctx)): // other requests share it, so one cancelled request must not end it
-	case <-ctx.Done():
-		return key, ctx.Err()
-	}
-	if key, ok, _ = j.look(kid); ok {
-		return key, nil
-	}
-	return key, j.missing()
+	return key, nil
 }
 
-// known looks up kid, and reports whether it is time to read the keys again.
-func (j *KeySet[K]) known(kid string) (key K, ok, fetch bool) {
-	key, ok, age := j.look(kid)
+// known looks up kid and, if it is time, reads the keys again. It returns a channel if the caller has to wait
+// for that. Both happen under one lock, or a response between them would be missed.
+func (j *KeySet[K]) known(ctx context.Context, kid string) (key K, ok bool, fetched <-chan singleflight.Result) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	now := j.now()
-	switch {
-	case ok && age < refreshAfter:
-		return key, true, false
-	case ok && elapsed(j.tried, now) >= fetchEvery:
-		j.tried = now // so that only one of many requests starts it
-		return key, true, true
-	case ok:
-		return key, true, false
-	case j.asking: // another request started it, and its result serves all
-		return key, false, true
-	case j.failure != nil:
-		fetch = elapsed(j.tried, now) >= retryEvery
-	default:
-		fetch = j.unknown.AllowN(now, 1)
-	}
-	j.asking = fetch
-	return key, false, fetch
-}
-
-func (j *KeySet[K]) look(kid string) (key K, ok bool, age time.Duration) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
 	key, ok = j.keys[kid]
-	return key, ok, elapsed(j.read, j.now())
+	switch {
+	case ok:
+		if elapsed(j.read, now) >= refreshAfter && elapsed(j.tried, now) >= fetchEvery {
+			j.tried = now // so that only one of many requests starts it
+			j.start(context.WithoutCancel(ctx))
+		}
+		return key, true, nil
+	case j.asking: // another request started it, and its result serves all
+	case j.failure != nil:
+		j.asking = elapsed(j.tried, now) >= retryEvery
+	default:
+		j.asking = j.unknown.AllowN(now, 1)
+	}
+	if !j.asking {
+		return key, false, nil
+	}
+	return key, false, j.start(context.WithoutCancel(ctx)) // other requests share it, so one cancelled request must not end it
 }
 
 // elapsed treats a clock that was set back as a long time: one request too many is better than none
@@ -188,8 +178,6 @@ func (j *KeySet[K]) start(ctx context.Context) <-chan singleflight.Result {
 	return j.flight.DoChan("", func() (any, error) { return nil, j.fetchAndKeep(ctx) })
 }
 
-func (j *KeySet[K]) refresh(ctx context.Context) { <-j.start(ctx) }
-
 // fetchAndKeep replaces the whole key set. After a failure it keeps the old one and records the
 // error.
 func (j *KeySet[K]) fetchAndKeep(ctx context.Context) error {
@@ -199,6 +187,7 @@ func (j *KeySet[K]) fetchAndKeep(ctx context.Context) error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.asking = false
+	j.flight.Forget("") // a caller that comes after this result needs a new one
 	j.tried, j.failure = j.now(), err
 	if err == nil {
 		j.keys, j.read = keys, j.tried

@@ -85,7 +85,7 @@ func (x *Exchange) Access(ctx context.Context, workspace string, from netip.Addr
 	if from.IsValid() {
 		request.ClientAddress = from.String()
 	}
-	got, err := x.shared(ctx, key, request)
+	got, err := x.shared(ctx, key, have, request)
 	if err != nil && known && !final(err) {
 		return have.access, nil // the verifier knows how long it is accepted during an outage
 	}
@@ -98,9 +98,16 @@ func final(err error) bool {
 	return kind == errs.KindUnauthenticated || kind == errs.KindForbidden
 }
 
-// shared asks once for all requests that wait for the same token.
-func (x *Exchange) shared(ctx context.Context, key string, request *userv1.ExchangeTokenRequest) (grant, error) {
+// shared asks once for all requests that wait for the same token. have is what the caller found in the cache.
+func (x *Exchange) shared(ctx context.Context, key string, have grant, request *userv1.ExchangeTokenRequest) (grant, error) {
 	answer := x.flight.DoChan(key, func() (any, error) {
+		// Another exchange may have ended since the caller read the cache.
+		if err, ok := x.refused.Get(key, x.now()); ok {
+			return grant{}, err
+		}
+		if got, ok := x.granted.Get(key, x.now()); ok && got.expires.After(have.expires) {
+			return got, nil
+		}
 		return x.ask(context.WithoutCancel(ctx), key, request) // a caller that leaves must not end it; the client has its own timeout
 	})
 	select {

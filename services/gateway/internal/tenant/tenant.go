@@ -119,17 +119,17 @@ func (d *Directory) Find(ctx context.Context, host string) (Workspace, error) {
 	if !ok {
 		return Workspace{}, ErrUnknown()
 	}
-	w, state := d.look(name)
-	switch state {
-	case fresh:
-		return w, nil
-	case stale:
-		d.renew(ctx, name)
-		return w, nil
-	case refused:
-		return Workspace{}, ErrUnknown()
+	w, answer, err := d.look(ctx, name)
+	if answer == nil {
+		return w, err
 	}
-	return d.lookup(ctx, name)
+	select {
+	case r := <-answer:
+		w, _ = r.Val.(Workspace)
+		return w, r.Err
+	case <-ctx.Done():
+		return Workspace{}, ctx.Err()
+	}
 }
 
 // Changed drops cached answers for a workspace, and for hosts that it may have taken: forwarded ones and
@@ -174,60 +174,31 @@ func hostName(host string) (string, bool) {
 	return host, true
 }
 
-type state uint8
-
-const (
-	missing state = iota
-	fresh
-	stale
-	refused
-)
-
-func (d *Directory) look(name string) (Workspace, state) {
+// look returns what is cached for name, or else a channel for the answer. A stale entry is renewed in
+// the background, and remains valid if that fails.
+func (d *Directory) look(ctx context.Context, name string) (Workspace, <-chan singleflight.Result, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	now := d.now()
 	if e, ok := d.known[name]; ok {
-		if now.Before(e.until) {
-			return e.workspace, fresh
+		if !now.Before(e.until) && !d.closed {
+			d.known[name] = entry{e.workspace, now.Add(time.Second)} // one request at a time, not one for each caller
+			answer := d.lookup(ctx, name)
+			d.renewal.Go(func() { <-answer })
 		}
-		return e.workspace, stale
+		return e.workspace, nil, nil
 	}
 	if until, ok := d.unknown[name]; ok && now.Before(until) {
-		return Workspace{}, refused
+		return Workspace{}, nil, ErrUnknown()
 	}
-	return Workspace{}, missing
+	return Workspace{}, d.lookup(ctx, name), nil
 }
 
-// renew refreshes the cache in the background. If that fails, the old answer remains valid.
-func (d *Directory) renew(ctx context.Context, name string) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	e, ok := d.known[name]
-	if !ok {
-		return // it has changed since the caller read it; the next call asks again
-	}
-	e.until = d.now().Add(time.Second) // one request at a time, not one for each caller
-	d.known[name] = e
-	if d.closed {
-		return
-	}
-	d.renewal.Go(func() {
-		_, _ = d.lookup(context.WithoutCancel(ctx), name) // the next caller gets the result; this one does not wait
-	})
-}
-
-func (d *Directory) lookup(ctx context.Context, name string) (Workspace, error) {
-	answer := d.flight.DoChan(name, func() (any, error) {
+// lookup starts or joins the request for name. The caller holds d.mu, so no request has ended since it read the cache.
+func (d *Directory) lookup(ctx context.Context, name string) <-chan singleflight.Result {
+	return d.flight.DoChan(name, func() (any, error) {
 		return d.askAndKeep(context.WithoutCancel(ctx), name) // shared: a caller that leaves must not end it; it ends after lookupTime
 	})
-	select {
-	case r := <-answer:
-		w, _ := r.Val.(Workspace)
-		return w, r.Err
-	case <-ctx.Done():
-		return Workspace{}, ctx.Err()
-	}
 }
 
 func (d *Directory) askAndKeep(ctx context.Context, name string) (Workspace, error) {

@@ -261,8 +261,26 @@ func TestManyQuestionsForOneHostAreOne(t *testing.T) {
 	}
 	close(hang)
 	all.Wait()
-	if n := u.asked.Load(); n > 2 {
+	if n := u.asked.Load(); n != 1 {
 		t.Errorf("asked %d times", n)
+	}
+}
+
+// The user service responds at once, so that some requests arrive just as its response is stored.
+func TestARequestThatMeetsTheResponseCausesNoSecondLookup(t *testing.T) {
+	t.Parallel()
+	const rounds = 5000
+	d, u, _ := start(t)
+	for range rounds {
+		d.Changed("id-a")
+		var all sync.WaitGroup
+		for range 8 {
+			all.Go(func() { requireID(t, d, "a.localhost", "id-a") })
+		}
+		all.Wait()
+	}
+	if n := u.asked.Load(); n != rounds {
+		t.Errorf("%d lookups for %d changes", n, rounds)
 	}
 }
 
