@@ -35,14 +35,15 @@ func (o *Outbox) Rebuild(ctx context.Context) (removed uint64, err error) {
 		select {
 		case <-again.C:
 		case <-ctx.Done():
-			return 0, fmt.Errorf("%w: %w", ErrNoRelay, ctx.Err())
 		}
 		now, err := o.bus.ReadEnd(ctx, o.cfg.Stream)
-		if err != nil {
-			return 0, err
-		}
-		if now.First > before.Last {
+		switch {
+		case err == nil && now.First > before.Last:
 			return before.Messages, nil
+		case ctx.Err() != nil: // also in the middle of the reading
+			return 0, fmt.Errorf("%w: %w", ErrNoRelay, ctx.Err())
+		case err != nil:
+			return 0, err
 		}
 	}
 }

@@ -83,9 +83,11 @@ func TestAnOrderThatNobodyCarriesOutSaysSo(t *testing.T) {
 	w.write(t, o, "note", 5)
 	w.requireOnce(t)
 	kill(o)
-	ctx, cancel := context.WithTimeout(t.Context(), 600*time.Millisecond)
+	asking := w.idle(t)
+	w.statusWhen(t, asking, func(s outbox.Status) bool { return s.Connected })
+	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second) // ends just as the stream is read again
 	defer cancel()
-	if _, err := w.idle(t).Rebuild(ctx); !errors.Is(err, outbox.ErrNoRelay) {
+	if _, err := asking.Rebuild(ctx); !errors.Is(err, outbox.ErrNoRelay) {
 		t.Errorf("without a relay: %v", err)
 	}
 	w.requireOnce(t)
