@@ -125,6 +125,7 @@ func TestRefusedCredentialsAreTriedAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(bus.Close)
+	servicetest.Eventually(t, "the first rejection", func() bool { return strings.Contains(log.String(), "uthorization") })
 	ctx, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond) // time for several rejections
 	defer cancel()
 	if err := bus.Await(ctx, nil); !errors.Is(err, context.DeadlineExceeded) {
