@@ -65,6 +65,13 @@ watch(
 )
 onBeforeUnmount(() => release())
 
+// The editor opens with the cached text. If the note went away with its parent, only the server's response tells.
+watch(
+  () => !!session.value && error.value?.status === 404 && !query.isFetching.value,
+  (isGone) => isGone && editing.lost(noteId.value),
+  { immediate: true },
+)
+
 // A note may have moved to the trash or out of it since the last visit. One that went there with
 // its parent is only marked stale, so the trash waits until it has been read again.
 const belongsElsewhere = computed(() => (props.trashed ? !note.value?.trashedAt && !query.isStale.value : !!note.value?.trashedAt))

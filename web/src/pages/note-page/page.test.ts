@@ -8,15 +8,16 @@ import { i18n } from '@/i18n'
 import NotePage from './NotePage.vue'
 
 const note = { id: 'n1', version: 1, trashedAt: null as string | null }
-const answer = { data: ref<typeof note>(), error: ref<ApiError>(), isStale: ref(false) }
+const answer = { data: ref<typeof note>(), error: ref<ApiError>(), isStale: ref(false), isFetching: ref(false) }
 vi.mock('@/ui/media', () => ({ usePhone: () => ref(true) }))
 vi.mock('@/data/cache/queries', () => ({ useNote: () => answer }))
 vi.mock('@/data/cache/seen', () => ({ useSeen: () => ({ markSeen: () => undefined }) }))
 vi.mock('@/data/cache/currentList', () => ({ useCurrentList: () => reactive({ title: '', location: '/' }) }))
 const session = ref<object>()
 const opened = () => (session.value = { id: 'n1', key: 'k', mine: { title: '' }, remote: () => undefined })
+const lost = vi.fn()
 vi.mock('@/data/saving/store', () => ({
-  useEditing: () => ({ pulse: 0, adopted: true, find: () => session.value, open: opened, hold: () => () => undefined }),
+  useEditing: () => ({ pulse: 0, adopted: true, find: () => session.value, open: opened, lost, hold: () => () => undefined }),
 }))
 vi.mock('./NotePane.vue', () => ({ default: () => 'the note' }))
 vi.mock('./AskForAccess.vue', () => ({ default: () => 'ask' }))
@@ -57,6 +58,17 @@ it('the trash does not take a stale note for a restored one', async () => {
   answer.isStale.value = false
   await vi.waitFor(() => expect(host.textContent).toBe('the note in the trash'))
   expect(router.replace).not.toHaveBeenCalled()
+})
+
+it('a cached note is lost once the server says that it is gone', async () => {
+  answer.data.value = note
+  answer.error.value = new ApiError(404, 'not-found', '', 't') // of an earlier request
+  answer.isFetching.value = true
+  const { host } = await open('/n/n1')
+  await vi.waitFor(() => expect(host.textContent).toBe('the note'))
+  expect(lost).not.toHaveBeenCalled()
+  answer.isFetching.value = false
+  await vi.waitFor(() => expect(lost).toHaveBeenCalledWith('n1'))
 })
 
 it.each([
