@@ -171,10 +171,19 @@ func sorted(names []string) []string {
 // apiTimeout limits one JetStream API call.
 const apiTimeout = 5 * time.Second
 
-// ask runs several JetStream API calls. ErrDisconnected means that the connection broke.
+// ask runs several JetStream API calls, which together get apiTimeout.
 func (b *Bus) ask(ctx context.Context, question func(context.Context) error) error {
-	asking, cancel := b.apiContext(ctx)
+	ctx, cancel := context.WithTimeout(ctx, apiTimeout)
 	defer cancel()
+	return b.askEach(ctx, question)
+}
+
+// askEach runs several JetStream API calls. If ctx has no deadline, each gets apiTimeout from the
+// client. ErrDisconnected means that the connection broke.
+func (b *Bus) askEach(ctx context.Context, question func(context.Context) error) error {
+	asking, cancel := context.WithCancel(ctx)
+	defer cancel()
+	b.onDisconnect(asking, cancel)
 	err := question(asking)
 	if errors.Is(err, context.Canceled) && ctx.Err() == nil {
 		return fmt.Errorf("%w: %w", ErrDisconnected, err)
@@ -182,10 +191,15 @@ func (b *Bus) ask(ctx context.Context, question func(context.Context) error) err
 	return err
 }
 
-// apiContext is the context for JetStream API calls. It ends when the connection breaks: no answer
-// arrives after that.
+// apiContext is the context for JetStream API calls. It ends when the connection breaks.
 func (b *Bus) apiContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithTimeout(ctx, apiTimeout)
+	b.onDisconnect(ctx, cancel)
+	return ctx, cancel
+}
+
+// onDisconnect calls cancel if the connection breaks before ctx ends: no answer arrives after that.
+func (b *Bus) onDisconnect(ctx context.Context, cancel context.CancelFunc) {
 	asked := b.connection()
 	changed, unwatch := b.watch()
 	go func() {
@@ -201,5 +215,4 @@ func (b *Bus) apiContext(ctx context.Context) (context.Context, context.CancelFu
 			}
 		}
 	}()
-	return ctx, cancel
 }

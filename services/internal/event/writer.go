@@ -51,9 +51,9 @@ type End struct {
 }
 
 // EndOf creates or corrects the stream, and returns the state of its end. It asks the stream's
-// leader, whose answer is never stale.
+// leader, whose answer is never stale. Each call has its own timeout, so a slow network does not stop the relay.
 func (b *Bus) EndOf(ctx context.Context, stream string) (end End, err error) {
-	err = b.ask(ctx, func(ctx context.Context) error {
+	err = b.askEach(ctx, func(ctx context.Context) error {
 		end, err = b.endOf(ctx, stream)
 		return err
 	})
@@ -85,9 +85,9 @@ func (b *Bus) currentEnd(ctx context.Context, stream string) (End, error) {
 	if err != nil {
 		return End{}, fmt.Errorf("look up stream %s: %w", stream, err)
 	}
-	for {
+	for tries := 1; ; tries++ {
 		end, err := readEnd(ctx, s, s.CachedInfo().State)
-		if !errors.Is(err, errOldestGone) {
+		if !errors.Is(err, errOldestGone) || tries == 1000 {
 			return end, err
 		}
 		if _, err := s.Info(ctx); err != nil {
