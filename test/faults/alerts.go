@@ -11,30 +11,28 @@ type alerting struct {
 	fire []string
 	// may lists alerts that may also fire, depending on timing. No other alert may fire.
 	may []string
-	// leisurely reduces the load during a long fault.
-	leisurely bool
 }
 
 // alertings returns the faults with alerts. tools/monitoring reads their recordings.
 func alertings() map[string]alerting {
 	return map[string]alerting{
-		"NATS down":                             {150 * time.Second, []string{"NoteworksWithoutNATS", "NoteworksOutboxStuck", "NoteworksLiveDegraded"}, nil, false},
-		"a stream deleted":                      {20 * time.Second, []string{"NoteworksStreamRebuilt"}, nil, false},
-		"an event that nobody can read":         {31 * time.Minute, []string{"NoteworksEventsParked", "NoteworksDeadLettersLeft"}, nil, true},
-		"messages deleted before they are read": {60 * time.Second, []string{"NoteworksLiveGaps"}, []string{"NoteworksStreamRebuilt"}, false},
-		"the relay's lock held by a stranger":   {150 * time.Second, []string{"NoteworksOutboxWithoutRelay"}, nil, false},
-		"the notes' table locked":               {165 * time.Second, []string{"NoteworksDatabasePoolExhausted"}, nil, false},
-		"the search index locked":               {690 * time.Second, []string{"NoteworksConsumerStuck"}, []string{"NoteworksConsumerLags"}, true},
-		"a job that keeps failing":              {17 * time.Minute, []string{"NoteworksJobFails"}, nil, true},
-		"a workspace that asks for too much":    {12 * time.Minute, []string{"NoteworksWorkspaceLimited"}, nil, true},
-		"browsers that do not read":             {40 * time.Second, []string{"NoteworksLiveClientsCut"}, nil, false},
-		"the user service down":                 {100 * time.Second, []string{"NoteworksServiceAway"}, nil, false},
-		"silence between gateway and note":      {165 * time.Second, []string{"NoteworksBreakerOpen"}, nil, false},
-		"connections reset at random":           {120 * time.Second, []string{"NoteworksRelayRestarts"}, nil, false},
-		"a consumer slower than the producer":   {8 * time.Minute, []string{"NoteworksRelayRestarts", "NoteworksConsumerLags", "NoteworksLiveDegraded"}, []string{"NoteworksOutboxStuck"}, false},
-		"2 s between gateway and note":          {12 * time.Minute, []string{"NoteworksRequestsSlow"}, nil, false},
-		"Jaeger short of memory":                {690 * time.Second, []string{"NoteworksSpansRefused"}, nil, true},
-		"a note's row locked":                   {12 * time.Minute, []string{"NoteworksRequestsShed"}, []string{"NoteworksRequestsFail"}, false},
-		"PostgreSQL stopped":                    {330 * time.Second, []string{"NoteworksServiceAway", "NoteworksReplicaNotReady", "NoteworksRequestsFail", "NoteworksOutboxWithoutRelay"}, []string{"NoteworksConsumerStuck"}, false},
+		"NATS down":                             {150 * time.Second, []string{"NoteworksWithoutNATS", "NoteworksOutboxStuck", "NoteworksLiveDegraded"}, nil},
+		"a stream deleted":                      {20 * time.Second, []string{"NoteworksStreamRebuilt"}, nil},
+		"an event that nobody can read":         {31 * time.Minute, []string{"NoteworksEventsParked", "NoteworksDeadLettersLeft"}, nil},
+		"messages deleted before they are read": {60 * time.Second, []string{"NoteworksLiveGaps"}, []string{"NoteworksStreamRebuilt"}},
+		"the relay's lock held by a stranger":   {150 * time.Second, []string{"NoteworksOutboxWithoutRelay"}, nil},
+		"the notes' table locked":               {165 * time.Second, []string{"NoteworksDatabasePoolExhausted"}, nil},
+		"the search index locked":               {690 * time.Second, []string{"NoteworksConsumerStuck"}, []string{"NoteworksConsumerLags"}},
+		"a job that keeps failing":              {17 * time.Minute, []string{"NoteworksJobFails"}, nil},
+		"a workspace that asks for too much":    {12 * time.Minute, []string{"NoteworksWorkspaceLimited"}, nil},
+		"browsers that do not read":             {40 * time.Second, []string{"NoteworksLiveClientsCut"}, nil},
+		"the user service down":                 {100 * time.Second, []string{"NoteworksServiceAway"}, nil},
+		"silence between gateway and note":      {165 * time.Second, []string{"NoteworksBreakerOpen"}, nil},
+		"connections reset at random":           {120 * time.Second, []string{"NoteworksRelayRestarts"}, nil},
+		"a consumer slower than the producer":   {8 * time.Minute, []string{"NoteworksRelayRestarts", "NoteworksConsumerLags", "NoteworksLiveDegraded"}, []string{"NoteworksOutboxStuck"}},
+		"2 s between gateway and note":          {12 * time.Minute, []string{"NoteworksRequestsSlow"}, nil},
+		"Jaeger short of memory":                {690 * time.Second, []string{"NoteworksSpansRefused"}, nil},
+		"a note's row locked":                   {12 * time.Minute, []string{"NoteworksRequestsShed"}, []string{"NoteworksRequestsFail"}},
+		"PostgreSQL stopped":                    {330 * time.Second, []string{"NoteworksServiceAway", "NoteworksReplicaNotReady", "NoteworksRequestsFail", "NoteworksOutboxWithoutRelay"}, []string{"NoteworksConsumerStuck"}},
 	}
 }

@@ -42,7 +42,7 @@ func databaseFaults() []scenario {
 			lasts: 60 * time.Second, lastsShort: 5 * time.Second, breaks: nothing, during: lockRow, holds: onlyThatNote,
 		},
 		{
-			name: "the notes' table locked", row: "a note's row locked: all of them, while many people wait for connections",
+			name: "the notes' table locked", needsLoad: true, row: "a note's row locked: all of them, while many people wait for connections",
 			lasts: 20 * time.Second, breaks: nothing, during: lockNotes,
 			holds: func(_ context.Context, r *round) error { return r.refused(refusalOfMany) },
 		},
@@ -94,8 +94,9 @@ func (r *round) refused(soon time.Duration) error {
 	return nil
 }
 
-// eaters is the number of goroutines that take connections.
-const eaters = 16
+// eaters is the number of goroutines that take connections. Each attempt makes PostgreSQL start a
+// process, so more of them would use up the processors, too.
+const eaters = 4
 
 // eatConnections takes all connections, including those of the services.
 func eatConnections(ctx context.Context, r *round) error {

@@ -51,7 +51,7 @@ func natsFaults() []scenario {
 			lasts: 60 * time.Second, breaks: nothing, during: editConsumer, holds: writesWentOn,
 		},
 		{
-			name: "messages deleted before they are read", row: "the stream loses what no gateway has seen yet, by hand",
+			name: "messages deleted before they are read", needsLoad: true, row: "the stream loses what no gateway has seen yet, by hand",
 			lasts: 15 * time.Second, breaks: nothing, during: deleteUnread, heals: healLinks, mayResync: true, holds: writesWentOn,
 		},
 		{
@@ -75,7 +75,7 @@ func natsFaults() []scenario {
 			heals:  startAll, holds: writesWentOn,
 		},
 		{
-			name: "a consumer slower than the producer", row: "a consumer slower than the producer for over 10 min",
+			name: "a consumer slower than the producer", needsLoad: true, row: "a consumer slower than the producer for over 10 min",
 			// A minute longer than "NATS down", which runs beside it: their backlogs would share the processors.
 			lasts: 11 * time.Minute, lastsShort: 15 * time.Second,
 			breaks: func(_ context.Context, r *round) error {

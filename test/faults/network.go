@@ -32,7 +32,7 @@ func networkFaults() []scenario {
 		hushed(poisoned("no answers from NATS", []string{"* to nats-1"}, link.Deaf(), crew.Pace{}, 30*time.Second)),
 		poisoned("one byte at a time between all parts", inner, link.Slices(), slow, 15*time.Second),
 		{
-			name: "connections reset at random", row: "TCP resets", lasts: 20 * time.Second, breaks: nothing, during: resets, heals: healLinks,
+			name: "connections reset at random", needsLoad: true, row: "TCP resets", lasts: 20 * time.Second, breaks: nothing, during: resets, heals: healLinks,
 		},
 	}
 }

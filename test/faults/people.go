@@ -19,7 +19,7 @@ func peopleFaults() []scenario {
 			lasts: 20 * time.Second, breaks: limitNeighbours, during: askTooMuch, holds: writesWentOn,
 		},
 		{
-			name: "browsers that do not read", row: "a live client that stops reading, forty of them",
+			name: "browsers that do not read", needsLoad: true, row: "a live client that stops reading, forty of them",
 			lasts: 40 * time.Second, breaks: nothing, during: readNothing, holds: writesWentOn,
 		},
 	}

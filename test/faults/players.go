@@ -22,6 +22,9 @@ const (
 	long = 4 * time.Minute
 )
 
+// besideOthers reports whether a fault is played at the same time as others.
+func (o options) besideOthers(s *scenario) bool { return o.alerts != "" || o.duration(s) >= long }
+
 // playAll plays the chosen scenarios, and returns the results in their order. If ctx ends, some are
 // missing.
 func playAll(ctx context.Context, o options, chosen []scenario, out io.Writer) ([]result, error) {
@@ -37,7 +40,7 @@ func playAll(ctx context.Context, o options, chosen []scenario, out io.Writer) (
 	}
 	var alone, together []scenario
 	for _, s := range chosen {
-		if o.alerts != "" || o.duration(&s) >= long {
+		if o.besideOthers(&s) {
 			together = append(together, s)
 		} else {
 			alone = append(alone, s)

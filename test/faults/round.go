@@ -22,7 +22,7 @@ const (
 
 func usualPace() crew.Pace { return crew.Pace{Notes: 5, Every: 80 * time.Millisecond} }
 
-// leisurely is the load for faults that last long only because of alerts.
+// leisurely is the load for faults that run beside others. At the usual pace, four stacks would overload two processors.
 func leisurely() crew.Pace { return crew.Pace{Notes: 5, Every: 400 * time.Millisecond} }
 
 // round is one run of a scenario.
@@ -84,7 +84,7 @@ func (r *round) leniency() time.Duration {
 func play(ctx context.Context, w *world, s scenario, seed uint64, o options, record *recorder) result {
 	r := &round{world: w, scenario: s, random: rand.New(rand.NewPCG(seed, 0)), short: o.quick, lasts: o.duration(&s)} //nolint:gosec // it is to be repeated
 	pace := s.pace
-	if record != nil && alertings()[s.name].leisurely {
+	if o.besideOthers(&s) && !s.needsLoad {
 		pace = leisurely()
 	}
 	if pace.Notes == 0 {

@@ -24,6 +24,8 @@ type scenario struct {
 	own   bool
 	shape func(w *world, o *local.SpreadOptions) error
 	pace  crew.Pace // zero: the default
+	// needsLoad keeps the pace when the fault runs beside others: it has no effect with fewer changes.
+	needsLoad bool
 	// lasts is the duration of the fault; lastsShort is that in the short round (0: the same).
 	lasts, lastsShort time.Duration
 	// breaks causes the fault and heals ends it, if necessary. during runs meanwhile, and must end
