@@ -16,7 +16,7 @@ func backlogFaults() []scenario {
 	return []scenario{
 		{
 			name: "a backlog, then NATS returns", row: "a backlog of 1 million outbox rows, then NATS returns", own: true,
-			lasts: time.Second, breaks: killNATS, during: fillOutbox, heals: startAndIndex, within: 10 * time.Minute, holds: drains,
+			lasts: time.Second, breaks: killNATS, during: fillOutbox, heals: startAndIndex, within: 5 * time.Minute, holds: drains,
 			mayResync: true, // gateways hold a backlog back until they know who has lost a note in it, and keep less than this
 		},
 	}
