@@ -15,8 +15,7 @@ import (
 )
 
 const (
-	// besides is how many long faults are played at the same time, each on its own stack: they need little
-	// of the machine.
+	// besides is how many long faults are played at the same time, each on its own stack.
 	besides = 4
 	// long is the duration from which a fault counts as long. With alerts, all do.
 	long = 4 * time.Minute

@@ -24,7 +24,7 @@ type scenario struct {
 	own   bool
 	shape func(w *world, o *local.SpreadOptions) error
 	pace  crew.Pace // zero: the default
-	// needsLoad keeps the pace when the fault runs beside others: it has no effect with fewer changes.
+	// needsLoad keeps the pace when the fault runs beside others, because only many changes make it show.
 	needsLoad bool
 	// lasts is the duration of the fault; lastsShort is that in the short round (0: the same).
 	lasts, lastsShort time.Duration

@@ -31,10 +31,14 @@ func behindDelay(t *testing.T, url string, delay *atomic.Int64) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = l.Close() })
+	t.Cleanup(func() {
+		if err := l.Close(); err != nil {
+			t.Error(err)
+		}
+	})
 	pipe := func(to, from net.Conn) {
-		_, _ = io.Copy(to, from)
-		_ = to.Close()
+		_, _ = io.Copy(to, from) // the two ends detect errors themselves
+		_ = to.Close()           // it may be closed already
 	}
 	go func() {
 		for {
@@ -44,7 +48,7 @@ func behindDelay(t *testing.T, url string, delay *atomic.Int64) string {
 			}
 			server, err := (&net.Dialer{}).DialContext(t.Context(), "tcp", strings.TrimPrefix(url, "nats://"))
 			if err != nil {
-				_ = client.Close()
+				_ = client.Close() // tells the client about the failure
 				return
 			}
 			go pipe(server, client)

@@ -51,7 +51,8 @@ type End struct {
 }
 
 // EndOf creates or corrects the stream, and returns the state of its end. It asks the stream's
-// leader, whose answer is never stale. Each call has its own timeout, so a slow network does not stop the relay.
+// leader, whose answer is never stale. Each JetStream call has its own timeout, so a slow network
+// does not stop the relay.
 func (b *Bus) EndOf(ctx context.Context, stream string) (end End, err error) {
 	err = b.askEach(ctx, func(ctx context.Context) error {
 		end, err = b.endOf(ctx, stream)
@@ -87,7 +88,7 @@ func (b *Bus) currentEnd(ctx context.Context, stream string) (End, error) {
 	}
 	for tries := 1; ; tries++ {
 		end, err := readEnd(ctx, s, s.CachedInfo().State)
-		if !errors.Is(err, errOldestGone) || tries == 1000 {
+		if !errors.Is(err, errOldestGone) || tries == endTries {
 			return end, err
 		}
 		if _, err := s.Info(ctx); err != nil {
@@ -95,6 +96,9 @@ func (b *Bus) currentEnd(ctx context.Context, stream string) (End, error) {
 		}
 	}
 }
+
+// endTries limits how often the end is read while the oldest message keeps expiring. EndOf has no overall timeout.
+const endTries = 1000
 
 // errOldestGone means that the oldest message expired during the request.
 var errOldestGone = errors.New("the oldest message is gone")
