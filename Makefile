@@ -9,11 +9,11 @@ PORT ?= 8080
 DATA ?= data
 # More for the program itself: make up ARGS='--workspace team=Team'
 ARGS ?=
-# What `make faults` is given, for example FAULTS='-only NATS'
+# Flags for `make faults`, for example FAULTS='-only NATS'
 FAULTS ?=
-# Where `make faults-alerts` keeps what was measured; it holds the alerts against all that is there
+# The folder in which `make faults-alerts` records metrics. The alerts are checked against all recordings in it.
 RECORDINGS ?= .data-alerts
-# What `make images` makes: VERSION is told by programs and labels, TAG (one or several) only by the name, IMAGES='user note' chooses,
+# For `make images`: VERSION goes into programs and labels, TAG (one or several) only into the name, IMAGES='user note' chooses,
 # ARCH=amd64,arm64 writes both archives, PUSH=registry.example.org/team pushes both platforms instead.
 VERSION ?= $(shell cat VERSION)
 TAG ?=
@@ -28,10 +28,10 @@ FUZZTIME ?= 60s
 # tests several times slower, so the services' own tests get it only in `make test-all`.
 RACE ?= $(addprefix ./services/internal/,auth background balance/... event httpserver inbox job outbox pg rpc telemetry) \
 	./services/gateway/... ./services/note/internal/groupcommit ./services/note/internal/typing $(addprefix ./services/user/internal/,argon2id keyring ratelimit)
-# What `make test-go` runs, and with which flags
+# The packages and flags of `make test-go`
 PKG ?= $$(go list ./services/... ./operator/... ./test/... | grep -vxF "$$(go list $(RACE) $(BUILDERS))")
 GOTEST ?= -timeout 30m
-# Tests that build and start a program always run anew, because Go's cache does not see that the program has changed.
+# Tests that build and start a program are never cached, because Go's cache does not see that the program has changed.
 BUILDERS := ./services/systemtest ./test/load ./test/package
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
 STORIES ?= sharing trees comments files link joining nothing-lost
@@ -56,7 +56,7 @@ with_browser = CHROMIUM="$$(tools/chromium)"
 say = printf '\033[1m==> %s\033[0m\n'
 # quietly COMMAND: shows its output only if it fails.
 quietly = said=$$($(1) 2>&1) || { echo "$$said" >&2; exit 1; }
-hold_alerts = $(say) 'alerts'; cd tools/monitoring && go test -count=1 -v -run AlertsOfAFault . -recordings '$(abspath $(RECORDINGS))'
+check_alerts = $(say) 'alerts'; cd tools/monitoring && go test -count=1 -v -run AlertsOfAFault . -recordings '$(abspath $(RECORDINGS))'
 
 ##@ Use
 
@@ -139,7 +139,7 @@ web/dist/index.html: $(WEB_MODULES) $(WEB_SOURCES)
 
 # In the order in which mistakes are cheapest to hear of. One after the other: each of them uses all processors.
 .PHONY: test
-test: need-go need-npm need-cc need-chromium ## What catches mistakes daily, on real servers: linters, Go and web tests, a few faults, the main stories in Chromium
+test: need-go need-npm need-cc need-chromium ## The daily checks, on real servers: linters, Go and web tests, a few faults, the main stories in Chromium
 	@rm -f '$(TIMES)' '$(TIMES)'.*
 	@tools/timed $(MAKE) test-generated
 	@tools/timed $(MAKE) lint
@@ -203,7 +203,7 @@ test-proxies: $(POSTGRES) $(PROXIES) ## The configurations of docs/operate/proxi
 	@$(call go_test,-tags proxies -run OtherProxies -count=1 $(GOTEST),./services/systemtest)
 
 .PHONY: test-charts
-test-charts: need-go $(TOOLS)/helm $(API_SERVER) ## The charts, rendered and held against the API, and the tools: RUN=Each/each/user/replicas
+test-charts: need-go $(TOOLS)/helm $(API_SERVER) ## The charts, rendered and validated by an API server, and the tools: RUN=Each/each/user/replicas
 	@$(say) 'chart tests'
 	@go test $(if $(RUN),-v -run '$(RUN)' ./charts,./charts/... ./tools/...)
 
@@ -220,7 +220,7 @@ test-images: need-go ## How images are made: built twice and compared, pushed to
 	@cd tools/cluster && go test -count=1 ./images
 
 .PHONY: test-monitoring
-test-monitoring: $(TOOLS)/helm ## Alerts and dashboard: what they ask for is there, and each alert fires when it should
+test-monitoring: $(TOOLS)/helm ## Alerts and dashboard: their metrics exist, and each alert fires when it should
 	@$(say) 'alerts and dashboard'
 	@cd tools/monitoring && go test -count=1 ./...
 
@@ -273,24 +273,24 @@ lint-charts: $(TOOLS)/helm
 	@helm lint --quiet --strict charts/noteworks charts/noteworks/charts/* charts/noteworks-operator charts/noteworks-crds
 
 .PHONY: fuzz
-fuzz: need-go ## Look for input that a parser of outside bytes takes and should not, FUZZTIME=60s at each
+fuzz: need-go ## Fuzz every parser of untrusted input, each for FUZZTIME=60s
 	@$(say) 'fuzzing'
 	@tools/fuzz $(FUZZTIME)
 
 .PHONY: faults
-faults: ready ## Break every part of the stack in every way, under load, and count what was lost: FAULTS='-only NATS -seed 7', -list tells them
+faults: ready ## Break every part of the stack in every way, under load, and count what was lost: FAULTS='-only NATS -seed 7', -list lists them
 	@go run ./test/faults $(FAULTS)
 
 .PHONY: faults-alerts
-faults-alerts: ready $(TOOLS)/helm $(TOOLS)/jaeger ## Play the faults that alerts belong to, long enough for them, and hold the alerts against what was measured: FAULTS='-only NATS'
+faults-alerts: ready $(TOOLS)/helm $(TOOLS)/jaeger ## Cause the faults that have alerts, and check that exactly those alerts fire and clear: FAULTS='-only NATS'
 	@go run ./test/faults -alerts $(RECORDINGS) -jaeger $(TOOLS)/jaeger $(FAULTS)
-	@$(hold_alerts)
+	@$(check_alerts)
 
 .PHONY: faults-operator
-faults-operator: need-go $(API_SERVER) $(TOOLS)/helm ## Play the fault that the operator's alerts belong to, on an API server of its own, and hold them against what was measured: 20 minutes
+faults-operator: need-go $(API_SERVER) $(TOOLS)/helm ## The same for the operator's alerts, on a real API server: 20 minutes
 	@mkdir -p $(RECORDINGS)
 	@RECORDINGS='$(abspath $(RECORDINGS))' go test -tags alerts -count=1 -timeout 30m -run FaultIsRecorded ./operator/server
-	@$(hold_alerts)
+	@$(check_alerts)
 
 ##@ Ship
 
@@ -344,7 +344,7 @@ generate-openapi: $(TOOLS)/oapi-codegen
 	@cd services/api/openapi && for config in *.gen.yaml; do \
 		name=$${config%.gen.yaml}; mkdir -p ../gen/rest/$${name}rest; oapi-codegen -config $$config $$name.yaml; done
 
-# What comes of the operator's types and rights: the custom resource's schema and the operator's role are written here and nowhere else.
+# The custom resources' schemas and the operator's role are generated from its Go types and RBAC markers.
 # Longer descriptions are Kubernetes' own; their first sentence is enough.
 .PHONY: generate-crd
 generate-crd: $(TOOLS)/controller-gen
@@ -360,11 +360,11 @@ generate-web: $(WEB_MODULES)
 	@npm run --prefix web --silent generate
 
 .PHONY: metrics
-metrics: $(POSTGRES) ## Write docs/reference/metrics.md anew, from what the running programs expose
+metrics: $(POSTGRES) ## Regenerate docs/reference/metrics.md from the running programs
 	@UPDATE=1 go run ./services/internal/testing/pgtest/run go test -count=1 -run TestTheInventoryOfMetrics ./services/systemtest
 
 .PHONY: pictures-app
-pictures-app: need-chromium ready ## Write the pictures of the app in docs/pictures anew
+pictures-app: need-chromium ready ## Regenerate the pictures of the app in docs/pictures
 	@$(with_browser) KIND=pictures npm run --prefix web --silent e2e
 
 .PHONY: fmt

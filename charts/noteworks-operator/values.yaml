@@ -100,7 +100,7 @@ backup:
   bucket:
     # For example s3://backups/notes?region=eu-central-1.
     url: ""
-    # Your Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the rights of
+    # Your Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the permissions of
     # serviceAccount.
     existingSecret: ""
   # Your service account for the pods of backups. Default: default. They get no token of it.

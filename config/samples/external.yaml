@@ -32,7 +32,7 @@ stringData:
   note-url: postgres://umbrella_notes_app:change-me@postgres.infra:5432/umbrella_notes
   note-migrate-url: postgres://umbrella_notes_owner:change-me@postgres.infra:5432/umbrella_notes
 ---
-# The passwords of the NATS users user, note and gateway, with the rights in charts/noteworks/charts/nats/files/rights.yaml.
+# The passwords of the NATS users user, note and gateway, with the permissions in charts/noteworks/charts/nats/files/rights.yaml.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,6 +1,6 @@
 # Benchmarks. docs/reference/performance.md has their figures.
 
-# What `make bench` is given, for example BENCH='-rate 1000'
+# Flags for `make bench`, for example BENCH='-rate 1000'
 BENCH ?=
 # How many workspaces `make bench-operator` lets rest; 2000 if empty
 FLEET ?=

@@ -1,6 +1,6 @@
 # A cluster on this machine, the tests that run on it, and what Tilt calls.
 
-# What `make e2e` gives go test, for example E2E='-run TwoPeople'
+# Flags of go test for `make e2e`, for example E2E='-run TwoPeople'
 E2E ?=
 
 ##@ Check on a cluster
@@ -32,7 +32,7 @@ e2e-short: ## The short run on a cluster: the tutorial, in real browsers
 	@$(MAKE) e2e-tilt RUN=TestTiltTutorial
 
 .PHONY: pictures
-pictures: pictures-app e2e-short ## Write all pictures of the manual anew; that of a trace comes from the short run on a cluster
+pictures: pictures-app e2e-short ## Regenerate all pictures of the manual; that of a trace comes from the short run on a cluster
 	@cp web/screenshots/trace.png docs/pictures/trace.png
 
 ##@ A cluster on this machine

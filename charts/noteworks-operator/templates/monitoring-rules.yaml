@@ -18,8 +18,8 @@ spec:
           for: 5m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"the operator fails again and again"` }}
-            description: {{ `"The controller {{ $labels.controller }} failed {{ $value | humanize }} times in 15 minutes. What was applied meanwhile may not have come true; the log says why."` }}
+            summary: {{ `"The operator fails to reconcile"` }}
+            description: {{ `"The controller {{ $labels.controller }} failed {{ $value | humanize }} times in 15 minutes. Recent changes of workspaces may not have been applied. The operator's log has the errors."` }}
             runbook_url: {{ $runbook }}noteworksreconcilefails
         # Not ready="False", because a workspace stays Unknown if the operator cannot write its
         # status.
@@ -29,14 +29,14 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: {{ `"{{ $value | humanize }} workspaces are not ready: {{ $labels.reason }}"` }}
-            description: {{ `"For a quarter of an hour {{ $value | humanize }} workspaces have not been ready, for the reason {{ $labels.reason }}. Their status says what to do."` }}
+            description: {{ `"For 15 minutes, {{ $value | humanize }} workspaces have not been ready, for the reason {{ $labels.reason }}. Their status says what to do."` }}
             runbook_url: {{ $runbook }}noteworksworkspacesnotready
         - alert: NoteworksBackupsMissing
           expr: sum by (namespace, stack, job, reason) (noteworks_operator_backups{ {{- $this -}} ,backed_up="False"}) > 0
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $value | humanize }} workspaces lack their last backup: {{ $labels.reason }}"` }}
-            description: {{ `"The last backup of {{ $value | humanize }} workspaces is older than their schedule says, for the reason {{ $labels.reason }}. Their condition BackedUp says what to do."` }}
+            summary: {{ `"{{ $value | humanize }} workspaces have no recent backup: {{ $labels.reason }}"` }}
+            description: {{ `"The last backup of {{ $value | humanize }} workspaces is older than their schedule allows, for the reason {{ $labels.reason }}. Their condition BackedUp says what to do."` }}
             runbook_url: {{ $runbook }}noteworksbackupsmissing
 {{- end }}

@@ -29,7 +29,7 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: {{ `"{{ $labels.job }} has no ready replica"` }}
-            description: {{ `"No replica of {{ $labels.job }} in {{ $labels.namespace }} has been ready for a minute, or none can be measured. What goes through it answers 503."` }}
+            description: {{ `"No replica of {{ $labels.job }} in {{ $labels.namespace }} has been ready for a minute, or none can be scraped. Requests that need it get 503."` }}
             runbook_url: {{ $runbook }}noteworksserviceaway
         - alert: NoteworksReplicaNotReady
           expr: noteworks_ready{ {{- $this -}} } == 0
@@ -37,7 +37,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: {{ `"{{ $labels.pod }} is not ready"` }}
-            description: {{ `"{{ $labels.pod }} runs and has not been ready for five minutes. Its log says what it waits for."` }}
+            description: {{ `"{{ $labels.pod }} is running, but has not been ready for five minutes. Its log says what it waits for."` }}
             runbook_url: {{ $runbook }}noteworksreplicanotready
         - alert: NoteworksRequestsFail
           expr: |-
@@ -47,7 +47,7 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: {{ `"{{ $labels.job }} fails {{ $value | humanizePercentage }} of its requests"` }}
-            description: {{ `"For five minutes, {{ $labels.job }} has answered {{ $value | humanizePercentage }} of its requests with 5xx."` }}
+            description: {{ `"For five minutes, {{ $labels.job }} has responded to {{ $value | humanizePercentage }} of its requests with 5xx."` }}
             runbook_url: {{ $runbook }}noteworksrequestsfail
         - alert: NoteworksRequestsSlow
           expr: |-
@@ -56,8 +56,8 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"one request in a hundred takes {{ $value | humanizeDuration }}"` }}
-            description: {{ `"For ten minutes the slowest hundredth of the requests at the gateway took {{ $value | humanizeDuration }} or more."` }}
+            summary: {{ `"The p99 latency of requests is {{ $value | humanizeDuration }}"` }}
+            description: {{ `"For ten minutes, the slowest 1 % of the requests at the gateway have taken more than a second, now {{ $value | humanizeDuration }} or more."` }}
             runbook_url: {{ $runbook }}noteworksrequestsslow
         - alert: NoteworksRequestsShed
           expr: |-
@@ -66,24 +66,24 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $value | humanizePercentage }} of the requests are turned away"` }}
-            description: {{ `"For ten minutes {{ $value | humanizePercentage }} of the requests have been answered 503, with the wish to come again: a part protects itself from more than it can do."` }}
+            summary: {{ `"{{ $value | humanizePercentage }} of the requests are rejected with 503"` }}
+            description: {{ `"For ten minutes, {{ $value | humanizePercentage }} of the requests have been rejected with 503 and Retry-After. A service is overloaded, or needs one that is down."` }}
             runbook_url: {{ $runbook }}noteworksrequestsshed
         - alert: NoteworksWorkspaceLimited
           expr: sum by (namespace, stack, job) (rate(noteworks_requests_limited_total{ {{- $this -}} }[10m])) > 1
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: a workspace has used up what it may send
-            description: {{ `"For ten minutes the gateway has answered {{ $value | humanize }} requests a second 429, because their workspace sends more than its policy allows."` }}
+            summary: A workspace exceeds its request limit
+            description: {{ `"For ten minutes, the gateway has rejected {{ $value | humanize }} requests a second with 429, because their workspace exceeds its requestsPerMinute."` }}
             runbook_url: {{ $runbook }}noteworksworkspacelimited
         - alert: NoteworksBreakerOpen
           expr: max by (namespace, stack, job, upstream) (max_over_time(noteworks_breaker_state{ {{- $this -}} }[1m])) > 0
           for: 2m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $labels.job }} has given up on {{ $labels.upstream }}"` }}
-            description: {{ `"For two minutes the circuit breaker of {{ $labels.job }} towards {{ $labels.upstream }} has not stayed closed: half of the calls failed."` }}
+            summary: {{ `"The circuit breaker from {{ $labels.job }} to {{ $labels.upstream }} is open"` }}
+            description: {{ `"For two minutes, at least half of the calls from {{ $labels.job }} to {{ $labels.upstream }} have failed."` }}
             runbook_url: {{ $runbook }}noteworksbreakeropen
         - alert: NoteworksDatabasePoolExhausted
           expr: |-
@@ -94,8 +94,8 @@ spec:
           for: 2m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $labels.job }} waits in vain for connections to its database"` }}
-            description: {{ `"All connections of {{ $labels.job }} to {{ $labels.db_client_connection_pool_name }} are in use, and {{ $value | humanize }} requests a second get none in time. They answer 503."` }}
+            summary: {{ `"{{ $labels.job }} has no free database connection"` }}
+            description: {{ `"All connections of {{ $labels.job }} to {{ $labels.db_client_connection_pool_name }} are in use, and {{ $value | humanize }} requests a second time out waiting for one. They get 503."` }}
             runbook_url: {{ $runbook }}noteworksdatabasepoolexhausted
     - name: {{ .Release.Name }}-events
       rules:
@@ -104,7 +104,7 @@ spec:
           for: 1m
           labels: {severity: critical}
           annotations:
-            summary: {{ `"changes in {{ $labels.stream }} are not published"` }}
+            summary: {{ `"Events of {{ $labels.stream }} are not published"` }}
             description: {{ `"The oldest event of {{ $labels.job }} has waited {{ $value | humanizeDuration }} for NATS. Nothing is lost; nobody sees changes live until it is published."` }}
             runbook_url: {{ $runbook }}noteworksoutboxstuck
         - alert: NoteworksOutboxWithoutRelay
@@ -112,45 +112,45 @@ spec:
           for: 2m
           labels: {severity: critical}
           annotations:
-            summary: {{ `"no replica of {{ $labels.job }} relays its outbox"` }}
-            description: {{ `"For two minutes no replica of {{ $labels.job }} has led the relay of {{ $labels.stream }}, so events stay in the database."` }}
+            summary: {{ `"No replica of {{ $labels.job }} relays its outbox"` }}
+            description: {{ `"For two minutes, no replica of {{ $labels.job }} has held the lock of the relay for {{ $labels.stream }}, so events stay in the database."` }}
             runbook_url: {{ $runbook }}noteworksoutboxwithoutrelay
         - alert: NoteworksRelayRestarts
           expr: sum by (namespace, stack, job, stream) (increase(outbox_relay_failures_total{ {{- $this -}} }[15m])) > 5
           labels: {severity: warning}
           annotations:
-            summary: {{ `"the relay of {{ $labels.stream }} begins again and again"` }}
-            description: {{ `"{{ $labels.job }} had to begin again {{ $value | humanize }} times in 15 minutes to publish what stands in its outbox."` }}
+            summary: {{ `"The relay for {{ $labels.stream }} restarts repeatedly"` }}
+            description: {{ `"The outbox relay of {{ $labels.job }} failed and restarted {{ $value | humanize }} times in 15 minutes."` }}
             runbook_url: {{ $runbook }}noteworksrelayrestarts
         - alert: NoteworksStreamRebuilt
           expr: sum by (namespace, stack, job, stream) (increase(outbox_stream_rebuilt_total{ {{- $this -}} }[15m])) > 0
           labels: {severity: warning}
           annotations:
-            summary: {{ `"NATS had lost messages of {{ $labels.stream }}"` }}
-            description: {{ `"{{ $labels.job }} found its stream incomplete and filled it again from its outbox. Nothing is missing; NATS's storage wants a look."` }}
+            summary: {{ `"NATS lost messages of {{ $labels.stream }}"` }}
+            description: {{ `"{{ $labels.job }} found its stream incomplete and rebuilt it from its outbox. Nothing is missing. Check the storage of NATS."` }}
             runbook_url: {{ $runbook }}noteworksstreamrebuilt
         - alert: NoteworksEventsParked
           expr: sum by (namespace, stack, job, consumer, event_type) (increase(inbox_parked_total{ {{- $this -}} }[15m])) > 0
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $labels.consumer }} gave events of {{ $labels.event_type }} up"` }}
-            description: {{ `"{{ $value | humanize }} events went to the dead letters in 15 minutes. What they say has not taken effect; the log has the reasons, as \"event parked\"."` }}
+            summary: {{ `"{{ $labels.consumer }} could not process events of {{ $labels.event_type }}"` }}
+            description: {{ `"{{ $value | humanize }} events were moved to the dead-letter stream in 15 minutes. The log lines \"event parked\" have the reasons."` }}
             runbook_url: {{ $runbook }}noteworkseventsparked
         - alert: NoteworksDeadLettersLeft
           expr: max by (namespace, stack, job, consumer) (inbox_dead_letters{ {{- $this -}} }) > 0
           for: 30m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $value | humanize }} dead letters of {{ $labels.consumer }} wait for somebody"` }}
-            description: {{ `"For half an hour, {{ $value | humanize }} events that {{ $labels.consumer }} gave up have been neither replayed nor discarded. A week after they were parked they are gone."` }}
+            summary: {{ `"{{ $labels.consumer }} has {{ $value | humanize }} events in the dead-letter stream"` }}
+            description: {{ `"For half an hour, {{ $value | humanize }} failed events of {{ $labels.consumer }} have been neither replayed nor discarded. They are deleted after a week."` }}
             runbook_url: {{ $runbook }}noteworksdeadlettersleft
         - alert: NoteworksJobFails
           expr: max by (namespace, stack, job, kind) (noteworks_jobs_failing{ {{- $this -}} }) > 0
           for: 15m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"jobs of the kind {{ $labels.kind }} keep failing"` }}
-            description: {{ `"For 15 minutes, {{ $labels.job }} has had {{ $value | humanize }} jobs of the kind {{ $labels.kind }} that failed and wait for another attempt. Other jobs go on."` }}
+            summary: {{ `"Jobs of the kind {{ $labels.kind }} keep failing"` }}
+            description: {{ `"For 15 minutes, {{ $labels.job }} has had {{ $value | humanize }} jobs of the kind {{ $labels.kind }} that failed and wait for a retry. Other jobs still run."` }}
             runbook_url: {{ $runbook }}noteworksjobfails
         - alert: NoteworksConsumerLags
           expr: max by (namespace, stack, job, consumer) (inbox_pending{ {{- $this -}} }) > 1000
@@ -158,7 +158,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: {{ `"{{ $labels.consumer }} is {{ $value | humanize }} events behind"` }}
-            description: {{ `"For five minutes {{ $labels.consumer }} has had more than 1000 events before it. What it feeds, such as search and people's names, is old by as much."` }}
+            description: {{ `"For five minutes, {{ $labels.consumer }} has had more than 1,000 pending events. Its data, such as the search index or people's names, is out of date."` }}
             runbook_url: {{ $runbook }}noteworksconsumerlags
         - alert: NoteworksConsumerStuck
           expr: |-
@@ -173,8 +173,8 @@ spec:
           for: 5m
           labels: {severity: critical}
           annotations:
-            summary: {{ `"{{ $labels.consumer }} stands still"` }}
-            description: {{ `"{{ $value | humanize }} events wait for {{ $labels.consumer }}. For five minutes none has taken effect, or some have kept failing."` }}
+            summary: {{ `"{{ $labels.consumer }} is stuck"` }}
+            description: {{ `"{{ $value | humanize }} events are pending for {{ $labels.consumer }}. For five minutes, none has been processed, or some have kept failing."` }}
             runbook_url: {{ $runbook }}noteworksconsumerstuck
         - alert: NoteworksWithoutNATS
           expr: min by (namespace, stack, job, pod) (nats_connected{ {{- $this -}} }) == 0
@@ -182,7 +182,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: {{ `"{{ $labels.pod }} has no connection to NATS"` }}
-            description: {{ `"For two minutes {{ $labels.pod }} has not reached NATS. Writing goes on, and events wait in the outbox."` }}
+            description: {{ `"For two minutes, {{ $labels.pod }} has not reached NATS. Changes are still saved, and events wait in the outbox."` }}
             runbook_url: {{ $runbook }}noteworkswithoutnats
     - name: {{ .Release.Name }}-live
       rules:
@@ -191,8 +191,8 @@ spec:
           for: 2m
           labels: {severity: warning}
           annotations:
-            summary: {{ `"{{ $labels.pod }} shows changes late"` }}
-            description: {{ `"For two minutes the browsers at {{ $labels.pod }} have not been shown changes as they happen."` }}
+            summary: {{ `"Live updates at {{ $labels.pod }} are delayed"` }}
+            description: {{ `"For two minutes, the browsers connected to {{ $labels.pod }} have not received changes in real time."` }}
             runbook_url: {{ $runbook }}noteworkslivedegraded
         - alert: NoteworksLiveClientsCut
           expr: |-
@@ -200,15 +200,15 @@ spec:
               > 10 + 0.1 * sum by (namespace, stack, job) (noteworks_live_sockets{ {{- $this -}} })
           labels: {severity: warning}
           annotations:
-            summary: {{ `"the gateway cuts off many browsers"` }}
-            description: {{ `"{{ $value | humanize }} sockets were cut off in ten minutes because they did not read as fast as changes came, more than one in ten."` }}
+            summary: {{ `"The gateway disconnects many slow browsers"` }}
+            description: {{ `"{{ $value | humanize }} WebSockets, more than 10 %, were closed in ten minutes because their clients read too slowly."` }}
             runbook_url: {{ $runbook }}noteworksliveclientscut
         - alert: NoteworksLiveGaps
           expr: sum by (namespace, stack, job) (increase(noteworks_live_events_gaps_total{ {{- $this -}} }[15m])) > 3
           labels: {severity: warning}
           annotations:
-            summary: {{ `"events are missing on their way to the browsers"` }}
-            description: {{ `"The gateway found events missing {{ $value | humanize }} times in 15 minutes and told browsers to load everything anew."` }}
+            summary: {{ `"The gateway misses events"` }}
+            description: {{ `"The gateway found events missing {{ $value | humanize }} times in 15 minutes and made browsers reload everything."` }}
             runbook_url: {{ $runbook }}noteworkslivegaps
     {{- if and .Values.jaeger.enabled .Values.global.tracing.enabled }}
     - name: {{ .Release.Name }}-traces
@@ -219,7 +219,7 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: Jaeger refuses spans
-            description: {{ `"For ten minutes Jaeger has refused {{ $value | humanize }} spans a second, mostly for want of memory. Traces have holes; requests are not affected."` }}
+            description: {{ `"For ten minutes, Jaeger has refused {{ $value | humanize }} spans a second, usually for lack of memory. Traces are incomplete; requests are not affected."` }}
             runbook_url: {{ $runbook }}noteworksspansrefused
     {{- end }}
 {{- end }}

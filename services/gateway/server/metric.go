@@ -19,25 +19,25 @@ type gauge struct {
 
 func (s *Server) gauges() []gauge {
 	return []gauge{
-		{"noteworks.live.sockets", "sockets open on this process", false, func(live.Stats) int64 { return int64(s.sockets.Sockets()) }},
-		{"noteworks.live.dead", "sockets closed because the client did not respond", true, func(live.Stats) int64 { return s.sockets.Dead() }},
-		{"noteworks.live.frames.queued", "event frames handed to sockets", true, func(st live.Stats) int64 { return st.Queued }},
-		{"noteworks.live.frames.withdrawn", "event frames taken back before they were written", true, func(st live.Stats) int64 { return st.Withdrawn }},
-		{"noteworks.live.frames.dropped", "frames dropped with their sockets; clients get them again when they reconnect", true, func(st live.Stats) int64 { return st.Dropped }},
-		{"noteworks.live.cut", "sockets cut off because they did not read", true, func(st live.Stats) int64 { return st.Cut }},
-		{"noteworks.live.resyncs", "resync frames, which make clients reload everything", true, func(st live.Stats) int64 { return st.Resyncs }},
-		{"noteworks.live.events.repeated", "events that came again and were passed over", true, func(st live.Stats) int64 { return st.Repeated }},
-		{"noteworks.live.events.gaps", "times that events were found missing", true, func(st live.Stats) int64 { return st.Gaps }},
-		{"noteworks.live.ring.events", "events kept for returning clients", false, func(st live.Stats) int64 { return int64(st.RingEvents) }},
-		{"noteworks.live.ring.bytes", "bytes of those events", false, func(st live.Stats) int64 { return int64(st.RingBytes) }},
-		{"noteworks.live.endings", "ended sessions whose tokens may still be valid", false, func(st live.Stats) int64 { return int64(st.Revocations) }},
-		{"noteworks.live.degraded", "1 while live updates are behind, such as without NATS", false, func(st live.Stats) int64 {
+		{"noteworks.live.sockets", "Open WebSockets of this process.", false, func(live.Stats) int64 { return int64(s.sockets.Sockets()) }},
+		{"noteworks.live.dead", "WebSockets closed because the client did not respond.", true, func(live.Stats) int64 { return s.sockets.Dead() }},
+		{"noteworks.live.frames.queued", "Event frames queued for WebSockets.", true, func(st live.Stats) int64 { return st.Queued }},
+		{"noteworks.live.frames.withdrawn", "Event frames withdrawn before they were sent.", true, func(st live.Stats) int64 { return st.Withdrawn }},
+		{"noteworks.live.frames.dropped", "Frames dropped with their WebSockets; clients get them again when they reconnect.", true, func(st live.Stats) int64 { return st.Dropped }},
+		{"noteworks.live.cut", "WebSockets closed because the client read too slowly.", true, func(st live.Stats) int64 { return st.Cut }},
+		{"noteworks.live.resyncs", "Resync frames, which make clients reload everything.", true, func(st live.Stats) int64 { return st.Resyncs }},
+		{"noteworks.live.events.repeated", "Duplicate events that were skipped.", true, func(st live.Stats) int64 { return st.Repeated }},
+		{"noteworks.live.events.gaps", "Gaps found in the sequence of events.", true, func(st live.Stats) int64 { return st.Gaps }},
+		{"noteworks.live.ring.events", "Events buffered for clients that reconnect.", false, func(st live.Stats) int64 { return int64(st.RingEvents) }},
+		{"noteworks.live.ring.bytes", "Size of the events buffered for clients that reconnect.", false, func(st live.Stats) int64 { return int64(st.RingBytes) }},
+		{"noteworks.live.endings", "Revoked sessions whose access tokens have not expired yet.", false, func(st live.Stats) int64 { return int64(st.Revocations) }},
+		{"noteworks.live.degraded", "1 while live updates are delayed, for example while NATS is down.", false, func(st live.Stats) int64 {
 			if st.Holding {
 				return 1
 			}
 			return 0
 		}},
-		{"noteworks.requests.limited", "requests refused because their workspace had used up what it may send", true, func(live.Stats) int64 { return s.quota.Refused() }},
+		{"noteworks.requests.limited", "Requests rejected because their workspace exceeded its request limit.", true, func(live.Stats) int64 { return s.quota.Refused() }},
 	}
 }
 

@@ -42,7 +42,7 @@ func NewOps(addr string, profiles bool, ready func(context.Context) error, tel *
 func (s *Server) meter(ready func(context.Context) error) {
 	// The name is valid, so this does not fail.
 	_, _ = s.tel.Meters.Meter(telemetry.Scope).Int64ObservableGauge("noteworks.ready",
-		metric.WithDescription("1 while this process asks for requests, as /readyz answers."),
+		metric.WithDescription("1 while this process is ready, as /readyz reports."),
 		metric.WithInt64Callback(func(ctx context.Context, o metric.Int64Observer) error {
 			ctx, cancel := context.WithTimeout(ctx, readyBudget)
 			defer cancel()

@@ -30,16 +30,16 @@ func newMeter(tel *telemetry.Telemetry, consumer string) *meter {
 	m := &meter{consumer: consumer}
 	meter := tel.Meters.Meter("noteworks.dev/services/internal/inbox")
 	// The names are valid, so none of these fails.
-	m.processed, _ = meter.Int64Counter("inbox_processed", metric.WithDescription("Events that took effect."))
-	m.duplicate, _ = meter.Int64Counter("inbox_duplicates", metric.WithDescription("Deliveries of events that had taken effect before."))
+	m.processed, _ = meter.Int64Counter("inbox_processed", metric.WithDescription("Events processed."))
+	m.duplicate, _ = meter.Int64Counter("inbox_duplicates", metric.WithDescription("Deliveries of events that were already processed."))
 	m.unknown, _ = meter.Int64Counter("inbox_unknown", metric.WithDescription("Events of types without a handler."))
-	m.retried, _ = meter.Int64Counter("inbox_retried", metric.WithDescription("Events put off to be tried again."))
-	m.parked, _ = meter.Int64Counter("inbox_parked", metric.WithDescription("Events given up, now in the dead-letter stream."))
-	m.latency, _ = meter.Float64Histogram("inbox_latency_seconds", metric.WithDescription("From the stream's taking an event to its effect."),
+	m.retried, _ = meter.Int64Counter("inbox_retried", metric.WithDescription("Events scheduled for a retry."))
+	m.parked, _ = meter.Int64Counter("inbox_parked", metric.WithDescription("Events moved to the dead-letter stream."))
+	m.latency, _ = meter.Float64Histogram("inbox_latency_seconds", metric.WithDescription("Time from storing an event in the stream to processing it."),
 		metric.WithExplicitBucketBoundaries(0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5, 30, 120))
-	waiting, _ := meter.Int64ObservableGauge("inbox_pending", metric.WithDescription("Events of the stream that this consumer was not given yet."))
-	unacknowledged, _ := meter.Int64ObservableGauge("inbox_unacknowledged", metric.WithDescription("Events given and not settled: being handled, or waiting for a further try."))
-	dead, _ := meter.Int64ObservableGauge("inbox_dead_letters", metric.WithDescription("Events given up that nobody has replayed or discarded."))
+	waiting, _ := meter.Int64ObservableGauge("inbox_pending", metric.WithDescription("Events in the stream that are not yet delivered to this consumer."))
+	unacknowledged, _ := meter.Int64ObservableGauge("inbox_unacknowledged", metric.WithDescription("Delivered events that are being processed or wait for a retry."))
+	dead, _ := meter.Int64ObservableGauge("inbox_dead_letters", metric.WithDescription("Failed events that nobody has replayed or discarded."))
 	of := metric.WithAttributeSet(attribute.NewSet(attribute.String("consumer", consumer)))
 	_, _ = meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
 		o.ObserveInt64(waiting, m.waiting.Load(), of)

@@ -33,12 +33,12 @@ func newMeter(tel *telemetry.Telemetry, stream string) *meter {
 	meter := tel.Meters.Meter("noteworks.dev/services/internal/outbox")
 	// The names are valid, so none of these fails.
 	m.published, _ = meter.Int64Counter("outbox_published", metric.WithDescription("Events stored in the stream."))
-	m.failures, _ = meter.Int64Counter("outbox_relay_failures", metric.WithDescription("Times the relay had to begin again from the stream's last message."))
-	m.rebuilt, _ = meter.Int64Counter("outbox_stream_rebuilt", metric.WithDescription("Times the stream had lost messages and was filled again."))
+	m.failures, _ = meter.Int64Counter("outbox_relay_failures", metric.WithDescription("Restarts of the relay after a failure."))
+	m.rebuilt, _ = meter.Int64Counter("outbox_stream_rebuilt", metric.WithDescription("Rebuilds of the stream after it lost messages."))
 	leader, _ := meter.Int64ObservableGauge("relay_leader", metric.WithDescription("1 in the replica that relays."))
-	pending, _ := meter.Int64ObservableGauge("outbox_pending", metric.WithDescription("Events committed and not published, as far as counted."))
+	pending, _ := meter.Int64ObservableGauge("outbox_pending", metric.WithDescription("Unpublished events in the outbox, counted up to 50,000 for each lane."))
 	oldest, _ := meter.Float64ObservableGauge("outbox_oldest_unpublished_seconds", metric.WithDescription("Age of the oldest event that is not published; it grows while NATS is down."))
-	lane, _ := meter.Int64ObservableGauge("outbox_lane_pending", metric.WithDescription("Events of one lane committed and not published, as far as counted."))
+	lane, _ := meter.Int64ObservableGauge("outbox_lane_pending", metric.WithDescription("Unpublished events of one lane, counted up to 50,000."))
 	lanes := laneAttributes(stream)
 	_, _ = meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
 		o.ObserveInt64(leader, number(m.leader.Load()), m.attrs)

@@ -15,7 +15,7 @@ import (
 // mean that a workspace has reached a limit.
 func CountLimits(tel *telemetry.Telemetry, limits ...string) func(context.Context, error) {
 	refused, _ := tel.Meters.Meter(telemetry.Scope).Int64Counter("noteworks.limits.refused",
-		metric.WithDescription("changes refused because their workspace had as much as it may have"))
+		metric.WithDescription("Changes rejected because their workspace reached a limit."))
 	by := func(limit string) metric.MeasurementOption {
 		return metric.WithAttributes(attribute.String("limit", limit))
 	}

@@ -66,7 +66,7 @@ nats:
 files:
   # A bucket, as in FILES_URL (docs/reference/settings.md): s3://BUCKET?region=REGION
   url: ""
-  # Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the rights of the service
+  # Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the permissions of the service
   # account.
   existingSecret: ""
   # PersistentVolumeClaim, which has the files if url is empty. Pods on several nodes need one that is

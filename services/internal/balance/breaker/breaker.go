@@ -53,7 +53,7 @@ func New(upstream string, tel *telemetry.Telemetry) (*Breaker, error) {
 // instrument, and only its first creation accepts a callback.
 func (b *Breaker) observe(tel *telemetry.Telemetry) error {
 	meter := tel.Meters.Meter(telemetry.Scope)
-	state, err := meter.Int64ObservableGauge("noteworks.breaker.state", metric.WithDescription("0 closed, 1 half open, 2 open"))
+	state, err := meter.Int64ObservableGauge("noteworks.breaker.state", metric.WithDescription("State of the circuit breaker: 0 closed, 1 half open, 2 open."))
 	if err != nil {
 		return fmt.Errorf("breaker metric: %w", err)
 	}

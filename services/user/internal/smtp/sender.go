@@ -37,8 +37,8 @@ type Sender struct {
 func NewSender(cfg Config, db *postgres.DB, unread Unread, tel *telemetry.Telemetry) *Sender {
 	s := &Sender{cfg: cfg, db: db, unread: unread, log: tel.Log.With(telemetry.Component("mail"))}
 	meter := tel.Meters.Meter(telemetry.Scope)
-	s.sent, _ = meter.Int64Counter("noteworks.mail.sent", metric.WithDescription("e-mails handed to the SMTP server"))
-	s.dropped, _ = meter.Int64Counter("noteworks.mail.dropped", metric.WithDescription("e-mails given up because they could not be sent"))
+	s.sent, _ = meter.Int64Counter("noteworks.mail.sent", metric.WithDescription("E-mails accepted by the SMTP server."))
+	s.dropped, _ = meter.Int64Counter("noteworks.mail.dropped", metric.WithDescription("E-mails dropped because they could not be sent."))
 	s.sent.Add(context.Background(), 0) // so that the metrics exist before the first message
 	s.dropped.Add(context.Background(), 0)
 	return s

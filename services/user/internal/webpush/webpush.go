@@ -72,7 +72,7 @@ func NewSender(cfg Config, notes Notes, tel *telemetry.Telemetry) *Sender {
 	s := &Sender{cfg: cfg, notes: notes, log: tel.Log.With(telemetry.Component("push"))}
 	// A redirection could lead to an address that is not allowed.
 	s.client = &http.Client{Timeout: sendWithin, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	s.sent, _ = tel.Meters.Meter(telemetry.Scope).Int64Counter("noteworks.push.sent", metric.WithDescription("messages handed to the push services of browsers"))
+	s.sent, _ = tel.Meters.Meter(telemetry.Scope).Int64Counter("noteworks.push.sent", metric.WithDescription("Messages accepted by the push services of browsers."))
 	s.sent.Add(context.Background(), 0) // so that the metric exists before the first message
 	return s
 }

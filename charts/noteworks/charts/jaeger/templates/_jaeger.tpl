@@ -22,7 +22,7 @@ service:
       level: {{ .Values.logLevel }}
       encoding: json
 extensions:
-  # What has failed for good or for a minute counts as not ready; whether the process is killed is another question.
+  # A permanent error, or one that lasts a minute, makes the pod unready. It does not restart it.
   healthcheckv2:
     use_v2: true
     component_health:
