@@ -278,8 +278,10 @@ func deleteUnread(ctx context.Context, r *round) error {
 	})
 }
 
-// loseUnread does this once.
+// loseUnread does this once, and waits until new events arrive again. The relay refills a stream
+// that lost messages, and deleting old events that the gateways have seen causes no gap.
 func (r *round) loseUnread(ctx context.Context, js jetstream.JetStream) error {
+	const most = 100 // a refill adds thousands of messages, and each deletion is a request
 	ways := r.links.Match("gateway-* to nats-1")
 	r.links.Cut(ways)
 	s, err := js.Stream(ctx, stream)
@@ -292,7 +294,7 @@ func (r *round) loseUnread(ctx context.Context, js jetstream.JetStream) error {
 	if err != nil {
 		return err
 	}
-	for seq := from; seq <= info.State.LastSeq; seq++ {
+	for seq := from; seq <= info.State.LastSeq && seq < from+most; seq++ {
 		if err := s.DeleteMsg(ctx, seq); err != nil && !errors.Is(err, jetstream.ErrMsgDeleteUnsuccessful) { // the event may already be deleted
 			return err
 		}
@@ -300,8 +302,8 @@ func (r *round) loseUnread(ctx context.Context, js jetstream.JetStream) error {
 	if err := r.links.Heal(); err != nil {
 		return err
 	}
-	wait(ctx, 3*time.Second)
-	return nil
+	_, err = r.shift.Steady(ctx, r.shift.Now())
+	return err
 }
 
 // lagRises checks that metrics report the backlog and that memory does not grow.
