@@ -35,7 +35,7 @@ func CreateSecrets(ctx context.Context, getenv func(string) string, logs io.Writ
 	for said := ""; ; {
 		err := secrets.Apply(ctx, api.Secrets(getenv("SECRETS_NAMESPACE")), described)
 		if err == nil {
-			log.InfoContext(ctx, "the Secrets are there", slog.Int("count", len(described)))
+			log.InfoContext(ctx, "the Secrets exist", slog.Int("count", len(described)))
 		}
 		if err == nil || time.Now().After(end) {
 			return err

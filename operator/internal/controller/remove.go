@@ -156,7 +156,7 @@ func (r *Reconciler) wait(ctx context.Context, w *work, held *blocked) (ctrl.Res
 	mustDelete := w.ws.Spec.DeletionPolicy.RemovesData() && !ending
 	if !mustDelete && r.deleting(w) >= r.Config.DeletionTimeout {
 		r.event(w, corev1.EventTypeWarning, EventLeftBehind, fmt.Sprintf("Gave up after %s, because %s. Left behind: %s.", r.Config.DeletionTimeout, held.by, held.left))
-		r.Log.WarnContext(ctx, "deletion given up", logged(w), slog.String("because", held.by), slog.String("left", held.left))
+		r.Log.WarnContext(ctx, "deletion timed out", logged(w), slog.String("because", held.by), slog.String("left", held.left))
 		return ctrl.Result{}, r.finish(ctx, w)
 	}
 	message := held.by

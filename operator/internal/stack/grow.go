@@ -32,7 +32,7 @@ func (e *Engine) grow(ctx context.Context, want, have *unstructured.Unstructured
 		}
 	}
 	if err := e.client.Delete(ctx, have, client.PropagationPolicy(metav1.DeletePropagationOrphan)); client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("make %s anew: %w", called(want), err)
+		return nil, fmt.Errorf("recreate %s: %w", called(want), err)
 	}
 	have.SetDeletionTimestamp(new(metav1.Now())) // the next attempt creates it again
 	return have, nil

@@ -135,7 +135,7 @@ func (m mover) moveOut(asked string) (string, error) {
 	if err := os.Symlink(dir, asked); err != nil {
 		return "", err
 	}
-	m.log.Info("PostgreSQL's account cannot reach the data directory: a link leads to the data",
+	m.log.Info("PostgreSQL's account cannot reach the data directory; using a symbolic link",
 		"asked", asked, "dir", dir)
 	return dir, nil
 }

@@ -50,7 +50,7 @@ func (h home) endProcesses(ctx context.Context, recorded int, log *slog.Logger) 
 			return nil
 		}
 		if sig == syscall.SIGQUIT {
-			log.WarnContext(ctx, "a PostgreSQL from an earlier run is still running: ending it", "processes", pids)
+			log.WarnContext(ctx, "a PostgreSQL from an earlier run is still running; stopping it", "processes", pids)
 			signalAll(pids, sig)
 			sig = 0 // signal once, then only check
 		}

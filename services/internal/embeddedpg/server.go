@@ -6,7 +6,7 @@
 //   - The server ends with the process that started it, also if that process is killed.
 //   - One process at a time uses a data directory. A second one gets an error immediately.
 //   - Committed data survives any restart.
-//   - Data of an earlier major version is moved on, and its files are kept for two weeks.
+//   - Data of an earlier major version is upgraded, and its files are kept for two weeks.
 //
 // PostgreSQL refuses to run as root. For root, it runs under another account, in places that the
 // account can reach.

@@ -67,7 +67,7 @@ func (s *Server) moveOn(ctx context.Context) error {
 	if err := errors.Join(os.RemoveAll(old), os.Rename(s.home.cluster(), old), os.Rename(s.home.next().cluster(), s.home.cluster())); err != nil {
 		return err
 	}
-	s.log.WarnContext(ctx, "the data is moved on; its old files are kept for two weeks in "+old)
+	s.log.WarnContext(ctx, "the data was upgraded; its old files are kept for two weeks in "+old)
 	return errors.Join(os.Chtimes(old, time.Now(), time.Now()), os.RemoveAll(s.home.next().dir))
 }
 

@@ -255,7 +255,7 @@ func (b *Bus) asyncError(sub *nats.Subscription, err error) {
 	if sub != nil {
 		attrs = append(attrs, slog.String("subject", sub.Subject))
 	}
-	b.log.Warn("server or client reports", attrs...)
+	b.log.Warn("asynchronous NATS error", attrs...)
 }
 
 func isRefusal(err error) bool {

@@ -106,7 +106,7 @@ func Decode[M proto.Message](e Event) (M, error) {
 	var typed M
 	msg, ok := typed.ProtoReflect().New().Interface().(M)
 	if !ok {
-		return typed, fmt.Errorf("%w: %T can not be made", ErrMalformed, typed)
+		return typed, fmt.Errorf("%w: cannot create %T", ErrMalformed, typed)
 	}
 	if name := string(msg.ProtoReflect().Descriptor().FullName()); e.Type != name {
 		return typed, fmt.Errorf("%w: event is a %s, not a %s", ErrMalformed, e.Type, name)

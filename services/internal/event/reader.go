@@ -154,7 +154,7 @@ func (r *Reader) consumer(ctx context.Context, stream jetstream.Stream) (jetstre
 		return r.anew(ctx, stream, cfg)
 	case r.passesOver(info.Config) || r.passedOver.Load():
 		r.passedOver.Store(false)
-		r.bus.log.WarnContext(ctx, "consumer was changed to pass messages over, and starts over", slog.String("consumer", r.cfg.Consumer))
+		r.bus.log.WarnContext(ctx, "consumer starts over: it was changed to skip messages", slog.String("consumer", r.cfg.Consumer))
 		return r.anew(ctx, stream, cfg)
 	case info.NumAckPending > 0 && info.NumWaiting == 0:
 		cfg.DeliverPolicy, cfg.OptStartSeq = jetstream.DeliverByStartSequencePolicy, info.AckFloor.Stream+1
@@ -198,7 +198,7 @@ func (r *Reader) corrected(ctx context.Context, stream jetstream.Stream, cfg jet
 	if !notCreated(err) {
 		return consumer, err
 	}
-	r.bus.log.WarnContext(ctx, "consumer can not be corrected and starts over", slog.String("consumer", r.cfg.Consumer), slog.Any("reason", err))
+	r.bus.log.WarnContext(ctx, "consumer starts over: its configuration cannot be corrected", slog.String("consumer", r.cfg.Consumer), slog.Any("reason", err))
 	cfg.DeliverPolicy, cfg.OptStartSeq, cfg.OptStartTime = jetstream.DeliverAllPolicy, 0, nil
 	return r.anew(ctx, stream, cfg)
 }

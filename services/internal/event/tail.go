@@ -165,7 +165,7 @@ func (t *tail) resume(ctx context.Context, stream jetstream.Stream) error {
 	if err != nil || same {
 		return err
 	}
-	t.bus.log.WarnContext(ctx, "tail starts over: the stream is not the one that was read", slog.String("stream", t.stream), slog.Uint64("at", t.seen.Seq))
+	t.bus.log.WarnContext(ctx, "tail starts over: the stream was replaced", slog.String("stream", t.stream), slog.Uint64("at", t.seen.Seq))
 	t.seen = Mark{}
 	t.begin = t.lost.Add(-t.cfg.Since - clockSkew)
 	return nil

@@ -160,7 +160,7 @@ func (w *worker) consume(taking, handling context.Context, s *event.Session) err
 			continue
 		}
 		if delay == backoffFirst {
-			w.log.WarnContext(taking, "events wait: a dependency of their handlers is unavailable", slog.Int("events", len(batch)))
+			w.log.WarnContext(taking, "events are delayed: a dependency of their handlers is unavailable", slog.Int("events", len(batch)))
 		}
 		if !retry.Wait(taking, delay) {
 			return taking.Err()

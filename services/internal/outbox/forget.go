@@ -111,7 +111,7 @@ func (r *relay) forget(ctx context.Context) (more bool, err error) {
 		return false, &databaseError{err}
 	}
 	if n := f.firstTimes(); n > 0 {
-		r.log.InfoContext(ctx, "workspaces forgotten", slog.Int("workspaces", n), slog.Int64("rows", f.rows))
+		r.log.InfoContext(ctx, "events of deleted workspaces removed", slog.Int("workspaces", n), slog.Int64("rows", f.rows))
 	}
 	return false, nil
 }

@@ -165,7 +165,7 @@ func (r *relay) lead(ctx context.Context) error {
 			return err
 		}
 		r.meter.failures.Add(ctx, 1, r.meter.attrs)
-		r.log.WarnContext(ctx, "relay begins again from the stream's last message", telemetry.Err(err))
+		r.log.WarnContext(ctx, "relay restarts from the stream's last message", telemetry.Err(err))
 		if why := r.stuck.after(err, time.Now()); why != "" {
 			r.remake(ctx, why)
 		}
@@ -242,10 +242,10 @@ func (r *relay) verify(ctx context.Context) (event.End, error) {
 	}
 	switch {
 	case why != "":
-		r.log.WarnContext(ctx, "stream is not the outbox's any more, filling it again", slog.String("reason", why), slog.Uint64("messages_left", end.Messages))
+		r.log.WarnContext(ctx, "stream does not match the outbox, refilling it", slog.String("reason", why), slog.Uint64("messages_left", end.Messages))
 		r.meter.rebuilt.Add(ctx, 1, r.meter.attrs)
 	case ordered:
-		r.log.InfoContext(ctx, "filling the stream again, as ordered", slog.Uint64("messages", end.Messages))
+		r.log.InfoContext(ctx, "refilling the stream on request", slog.Uint64("messages", end.Messages))
 	default:
 		r.logLoss(ctx, end)
 		return end, nil
@@ -264,7 +264,7 @@ func (r *relay) logLoss(ctx context.Context, end event.End) {
 	if expired || !r.known || r.acked.load().Before(end.Cursor) {
 		return
 	}
-	r.log.WarnContext(ctx, "stream has lost what it acknowledged, filling it again", slog.Uint64("messages_left", end.Messages))
+	r.log.WarnContext(ctx, "stream lost acknowledged messages, refilling it", slog.Uint64("messages_left", end.Messages))
 	r.meter.rebuilt.Add(ctx, 1, r.meter.attrs)
 	r.acked.store(end.Cursor) // log it once
 }

@@ -50,10 +50,10 @@ func (s *stuck) after(err error, now time.Time) string {
 // remake creates the stream anew, and the relay fills it again: the stream contains only events of
 // the outbox. If it fails, the relay meets the same error again.
 func (r *relay) remake(ctx context.Context, why string) {
-	r.log.WarnContext(ctx, "making the stream anew", slog.String("reason", why))
+	r.log.WarnContext(ctx, "recreating the stream", slog.String("reason", why))
 	r.meter.rebuilt.Add(ctx, 1, r.meter.attrs)
 	if err := r.bus.RecreateStream(ctx, r.cfg.Stream); err != nil {
-		r.log.WarnContext(ctx, "stream not made anew", telemetry.Err(err))
+		r.log.WarnContext(ctx, "cannot recreate the stream", telemetry.Err(err))
 		return
 	}
 	r.acked.store(event.Cursor{})

@@ -72,7 +72,7 @@ func (db *DB) warnOfCollation(ctx context.Context) {
 	if err := db.pool.QueryRow(ctx, changed).Scan(&name, &before, &now); err != nil {
 		return // no row, usually; the service's own statements report other errors
 	}
-	db.log.WarnContext(ctx, "the server sorts text in another way than its indexes do: rebuild them (docs/operate/upgrade.md#postgresql)",
+	db.log.WarnContext(ctx, "the server's collation differs from that of its indexes: rebuild them (docs/operate/upgrade.md#postgresql)",
 		slog.String("database", name), slog.String("created_with", before), slog.String("now", now))
 }
 

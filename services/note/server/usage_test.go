@@ -72,7 +72,7 @@ func TestTheCountedUsageIsCorrect(t *testing.T) {
 	g.restart()
 	servicetest.Eventually(t, "an empty trash", func() bool { return g.db.Count(t, "select count(*) from notes where trashed_at is not null") == 0 })
 	g.requireCounted()
-	if strings.Contains(g.logs.String(), "usage was counted anew") {
+	if strings.Contains(g.logs.String(), "usage was recounted") {
 		t.Error("the count was corrected, so it was wrong before")
 	}
 
@@ -159,7 +159,7 @@ func TestAWrongCountIsCorrected(t *testing.T) {
 	g.db.Exec(t, `update notes set body = 'ä' where id = $1`, n.Id)
 	g.db.Exec(t, `delete from note_usage where shard = (select min(shard) from note_usage)`)
 	g.start()
-	servicetest.Eventually(t, "the line in the log", func() bool { return strings.Contains(g.logs.String(), "usage was counted anew") })
+	servicetest.Eventually(t, "the line in the log", func() bool { return strings.Contains(g.logs.String(), "usage was recounted") })
 	servicetest.Eventually(t, "the right count", func() bool {
 		return g.db.Count(t, "select sum(bytes) from note_usage") == 7 && g.db.Count(t, "select sum(notes) from note_usage") == 2
 	})

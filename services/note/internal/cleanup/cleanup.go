@@ -83,7 +83,7 @@ func days(n int32) time.Duration {
 func (c Cleanup) recount(ctx context.Context, in note.WorkspaceID) error {
 	off, err := usage.Meter{DB: c.DB}.Recount(ctx, in)
 	if err == nil && off != (note.Usage{}) {
-		c.Log.WarnContext(ctx, "usage was counted anew", telemetry.WorkspaceID(in),
+		c.Log.WarnContext(ctx, "usage was recounted", telemetry.WorkspaceID(in),
 			slog.Int("missing_notes", int(off.Notes)), slog.Int64("missing_bytes", off.Bytes))
 	}
 	return err

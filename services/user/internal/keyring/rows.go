@@ -34,7 +34,7 @@ func (k *Keyring) read(tx *gorm.DB) (Ring, error) {
 		key, current, err := k.secrets.Open(r.ID, r.Seed)
 		if err != nil {
 			if _, logged := k.lost.LoadOrStore(r.ID, true); !logged {
-				k.log.WarnContext(tx.Statement.Context, "a signing key is left out: SIGNING_KEYS_SECRET is not the one that it was stored with",
+				k.log.WarnContext(tx.Statement.Context, "a signing key is skipped: SIGNING_KEYS_SECRET is not the one that it was stored with",
 					slog.String("key_id", r.ID), telemetry.Err(err))
 			}
 			continue

@@ -84,7 +84,7 @@ func (a *API) EndLink(ctx context.Context, request userrest.EndLinkRequestObject
 	if err := a.Links.Revoke(ctx, me, note, link.ID(request.LinkId)); err != nil {
 		return nil, err
 	}
-	a.Telemetry.Log.InfoContext(ctx, "public link ended", append(call.About(me.Person), telemetry.NoteID(note))...)
+	a.Telemetry.Log.InfoContext(ctx, "public link revoked", append(call.About(me.Person), telemetry.NoteID(note))...)
 	return userrest.EndLink204Response{}, nil
 }
 

@@ -145,7 +145,7 @@ func (s *Sender) send(ctx context.Context, key *ecdh.PrivateKey, n push.Notifica
 	case res.StatusCode == http.StatusTooManyRequests || res.StatusCode >= http.StatusInternalServerError:
 		return fmt.Errorf("a push service answered %s", res.Status)
 	case res.StatusCode == http.StatusNotFound || res.StatusCode == http.StatusGone:
-		s.log.InfoContext(ctx, "push subscription ended at its service", slog.Int("status", res.StatusCode), telemetry.WorkspaceID(n.Workspace))
+		s.log.InfoContext(ctx, "push subscription expired", slog.Int("status", res.StatusCode), telemetry.WorkspaceID(n.Workspace))
 		return s.cfg.Devices.Unsubscribe(ctx, n.Workspace, d.Session)
 	}
 	// The fault may be ours, so the subscription stays.
