@@ -101,9 +101,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, err
 }
 
-var errVanished = errors.New("the workspace was deleted, and the cache still had it")
+var errVanished = errors.New("the object was deleted after it was read")
 
-// vanished returns errVanished if a write to the workspace did not find it, and otherwise err.
+// vanished returns errVanished if a patch did not find its object, and otherwise err.
 func vanished(err error) error {
 	if apierrors.IsNotFound(err) {
 		return errVanished

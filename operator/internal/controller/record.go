@@ -111,7 +111,7 @@ func (r *Reconciler) writeRecord(ctx context.Context, into *corev1.ConfigMap, ws
 	if into.UID == "" {
 		return wrap("write the record", r.Client.Create(ctx, next, byName))
 	}
-	return wrap("write the record", r.Client.Patch(ctx, next, lockedTo(into), byName))
+	return wrap("write the record", vanished(r.Client.Patch(ctx, next, lockedTo(into), byName)))
 }
 
 // forget deletes the record of a workspace that has been released.

@@ -121,6 +121,34 @@ func TestADeletedWorkspaceThatTheCacheStillHasIsNoError(t *testing.T) {
 	}
 }
 
+func TestARecordThatIsDeletedWhileItIsWrittenIsNoError(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, controller.RouteNone)
+	first := w.apply("acme")
+	w.reconcile(first)
+	w.must(w.Client.Delete(t.Context(), first))
+	second := w.apply("acme")
+	direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
+	w.must(err)
+	deleted := false
+	w.reconciler.Client = interceptor.NewClient(direct, interceptor.Funcs{
+		Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
+			if _, is := obj.(*corev1.ConfigMap); is && !deleted {
+				deleted = true
+				w.must(c.Delete(ctx, obj))
+			}
+			return c.Patch(ctx, obj, patch, opts...)
+		},
+	})
+	if _, err := w.try(w.reconciler, second); err != nil || !deleted {
+		t.Errorf("the record was deleted: %t; error: %v", deleted, err)
+	}
+	w.reconcile(second)
+	if w.records() != 1 {
+		t.Errorf("there are %d records", w.records())
+	}
+}
+
 func TestANewObjectOfTheSameNameTakesOverWhatNobodyHasReleased(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, controller.RouteNone)

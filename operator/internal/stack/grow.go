@@ -48,7 +48,7 @@ func (e *Engine) growClaim(ctx context.Context, claim *corev1.PersistentVolumeCl
 	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) {
 		return invalidError{fmt.Sprintf("the volume of PersistentVolumeClaim %s cannot grow: %v; restore spec.dedicated.storage, or check the storage class", claim.Name, err)}
 	}
-	if err != nil {
+	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("grow PersistentVolumeClaim %s: %w", claim.Name, err)
 	}
 	return nil

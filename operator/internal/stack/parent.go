@@ -144,8 +144,8 @@ func (e *Engine) takenBy(ctx context.Context, p parent, ws *v1alpha1.NoteWorkspa
 	return p.owner, nil
 }
 
-// save writes p if it has changed, and reports whether it did. If two processes write at the same
-// time, the second gets an error.
+// save writes p if it has changed, and reports whether it did. If somebody has changed or deleted
+// the ConfigMap since it was read, the error is a conflict.
 func (e *Engine) save(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *parent) (bool, error) {
 	next := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: ws.Namespace, Name: parentName(ws)}}
 	if p.configMap != nil {
@@ -157,7 +157,11 @@ func (e *Engine) save(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *parent
 		return false, nil
 	}
 	write := func() error {
-		return e.client.Patch(ctx, next, client.MergeFromWithOptions(p.configMap, client.MergeFromWithOptimisticLock{}), client.FieldOwner(FieldOwner))
+		err := e.client.Patch(ctx, next, client.MergeFromWithOptions(p.configMap, client.MergeFromWithOptimisticLock{}), client.FieldOwner(FieldOwner))
+		if apierrors.IsNotFound(err) {
+			return apierrors.NewConflict(corev1.Resource("configmaps"), next.Name, err)
+		}
+		return err
 	}
 	if p.configMap == nil {
 		write = func() error { return e.client.Create(ctx, next, client.FieldOwner(FieldOwner)) }

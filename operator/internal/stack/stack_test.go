@@ -16,6 +16,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -35,7 +36,8 @@ type world struct {
 
 	mu     sync.Mutex
 	writes []string
-	fails  int // which of the next writes fails; 0 for none
+	fails  int    // which of the next writes fails; 0 for none
+	loses  string // the name of an object that somebody deletes just before it is patched
 }
 
 var errInjected = errors.New("injected network error")
@@ -68,6 +70,11 @@ func startWorld(t *testing.T) *world {
 		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
 			if err := w.wrote("patch", o); err != nil {
 				return err
+			}
+			if o.GetName() == w.loses {
+				if err := c.Delete(ctx, o); err != nil {
+					return err
+				}
 			}
 			return c.Patch(ctx, o, p, opts...)
 		},
@@ -681,5 +688,33 @@ func TestSomethingThatIsNotTheStacksIsNotDeleted(t *testing.T) {
 	}
 	if w.gone("acme-nw-nats", &corev1.ConfigMap{}) {
 		t.Error("a ConfigMap of somebody else was deleted")
+	}
+}
+
+// This happens while a namespace is deleted. The reconciler repeats a conflict without logging it.
+func TestARecordThatIsDeletedWhileTheStackIsRemovedIsAConflict(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ws, e := w.workspace("acme", plain), w.engine(version("1.0.0"))
+	w.apply(e, ws)
+	w.loses = "acme-nw-stack"
+	if _, err := e.Remove(t.Context(), ws, true); !apierrors.IsConflict(err) {
+		t.Errorf("the error is %v", err)
+	}
+	if state := w.remove(e, ws, true); !state.Gone {
+		t.Errorf("removed again: %+v", state)
+	}
+}
+
+func TestAVolumeClaimThatIsDeletedWhileItGrowsIsNoError(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ws, e := w.workspace("acme", plain), w.engine(version("1.0.0"))
+	w.apply(e, ws)
+	w.loses = w.claim("data-acme-nw-postgres-0", "acme-nw", "none").Name
+	change(w, w.loses, &corev1.PersistentVolumeClaim{}, func(c *corev1.PersistentVolumeClaim) { c.Finalizers = nil })
+	ws.Spec.Dedicated.Storage.Postgres = new(resource.MustParse("3Gi"))
+	if state := w.apply(e, ws); state.Reason != Progressing {
+		t.Errorf("grown: %+v", state)
 	}
 }
