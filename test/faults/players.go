@@ -17,12 +17,15 @@ import (
 const (
 	// besides is how many long faults are played at the same time, each on its own stack.
 	besides = 4
-	// long is the duration from which a fault counts as long. With alerts, all do.
+	// long is the duration from which a fault counts as long.
 	long = 4 * time.Minute
 )
 
-// besideOthers reports whether a fault is played at the same time as others.
-func (o options) besideOthers(s *scenario) bool { return o.alerts != "" || o.duration(s) >= long }
+// besideOthers reports whether a fault is played at the same time as others. With alerts, short
+// faults are too, unless they need the full load: two of those overload two processors.
+func (o options) besideOthers(s *scenario) bool {
+	return o.duration(s) >= long || o.alerts != "" && !s.needsLoad
+}
 
 // playAll plays the chosen scenarios, and returns the results in their order. If ctx ends, some are
 // missing.
