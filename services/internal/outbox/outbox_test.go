@@ -58,6 +58,32 @@ func TestABacklogIsMarkedUpToItsLastEvent(t *testing.T) {
 	}
 }
 
+// A slow NATS lets the relay fall behind without a failure.
+func TestABacklogThatGrowsWhileTheRelayRunsIsMarkedToo(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	o := w.relay(t)
+	w.write(t, o, "note", 1)
+	w.awaitWhole(t)
+	for _, age := range []time.Duration{0, time.Minute} {
+		if err := w.DB.InWorkspace(t.Context(), workspace, func(tx *gorm.DB) (err error) {
+			for range 3 {
+				e := newEvent(t, "note", "text")
+				e.Time = time.Now().Add(-age)
+				err = errors.Join(err, o.Append(tx, e))
+			}
+			return err
+		}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i, e := range w.stream(t, 7) {
+		if want := i == 4 || i == 5; e.Overtaken != want {
+			t.Errorf("event %d is marked: %v, want %v", i, e.Overtaken, want)
+		}
+	}
+}
+
 func TestWhatIsRolledBackIsNotPublished(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -25,6 +25,9 @@ const (
 	// connectTimeout limits connecting to the database and housekeeping in it. For other queries
 	// see queryTimeout.
 	connectTimeout = 5 * time.Second
+	// behindAfter is the age of an unpublished event from which the events after it count as a
+	// backlog. Gateways hold a backlog back, so a short burst must not count.
+	behindAfter = 10 * time.Second
 )
 
 // errStopped ends the relay after Stop, when all committed events are published.
@@ -144,7 +147,7 @@ type relay struct {
 	known   bool         // whether the published cursor is known
 	next    event.Cursor // the cursor after the last event given to the chain
 	acked   cursorBox    // the cursor acknowledged by the stream
-	backlog event.Cursor // the end of what was committed before the chain began
+	backlog event.Cursor // the end of what was committed when the chain began, or when the relay last fell behind
 	rotated time.Time
 	audited time.Time
 	rows    []event.Event
@@ -391,6 +394,13 @@ func (r *relay) publishNext(ctx context.Context, chain *event.Chain) (more bool,
 
 func (r *relay) publish(ctx context.Context, chain *event.Chain, e event.Event) error {
 	cursor := r.next.After(e.Lane, e.Position)
+	if r.backlog.Before(cursor) && time.Since(e.Time) > behindAfter {
+		end, err := r.journal.end(ctx)
+		if err != nil {
+			return &databaseError{err}
+		}
+		r.backlog = end
+	}
 	e.Source, e.Cursor, e.Overtaken = r.cfg.Source, cursor.String(), !r.backlog.Before(cursor)
 	span := r.span(&e)
 	done := func(err error) {
