@@ -35,6 +35,14 @@ func (w *world) records() int {
 	return len(all.Items)
 }
 
+// intercepted returns a client of the API server whose calls go through funcs.
+func (w *world) intercepted(funcs interceptor.Funcs) client.Client {
+	w.Helper()
+	direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
+	w.must(err)
+	return interceptor.NewClient(direct, funcs)
+}
+
 func TestARetainedWorkspaceNeedsNoOperatorToGoAndIsClosedByTheNextOne(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(*v1alpha1.NoteWorkspace){
@@ -71,9 +79,7 @@ func TestAnObjectThatIsOnlyMissingFromAListClosesNothing(t *testing.T) {
 	w.reconcile(ws)
 	resource := schema.GroupResource{Group: "noteworks.dev", Resource: "noteworkspaces"}
 	without := func(missing error) client.Client {
-		direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
-		w.must(err)
-		return interceptor.NewClient(direct, interceptor.Funcs{
+		return w.intercepted(interceptor.Funcs{
 			Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 				if _, is := obj.(*v1alpha1.NoteWorkspace); is {
 					return missing
@@ -103,10 +109,8 @@ func TestADeletedWorkspaceThatTheCacheStillHasIsNoError(t *testing.T) {
 	cached = append(cached, w.get(ws)) // with an outdated status
 	w.change(ws, func(ws *v1alpha1.NoteWorkspace) { ws.Finalizers = nil })
 	w.must(w.Client.Delete(t.Context(), ws))
-	direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
-	w.must(err)
 	for _, old := range cached {
-		w.reconciler.Client = interceptor.NewClient(direct, interceptor.Funcs{
+		w.reconciler.Client = w.intercepted(interceptor.Funcs{
 			Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 				if into, is := obj.(*v1alpha1.NoteWorkspace); is {
 					old.DeepCopyInto(into)
@@ -128,10 +132,8 @@ func TestARecordThatIsDeletedWhileItIsWrittenIsNoError(t *testing.T) {
 	w.reconcile(first)
 	w.must(w.Client.Delete(t.Context(), first))
 	second := w.apply("acme")
-	direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
-	w.must(err)
 	deleted := false
-	w.reconciler.Client = interceptor.NewClient(direct, interceptor.Funcs{
+	w.reconciler.Client = w.intercepted(interceptor.Funcs{
 		Patch: func(ctx context.Context, c client.WithWatch, obj client.Object, patch client.Patch, opts ...client.PatchOption) error {
 			if _, is := obj.(*corev1.ConfigMap); is && !deleted {
 				deleted = true
