@@ -15,6 +15,14 @@ type databaseError struct{ err error }
 func (e *databaseError) Error() string { return e.err.Error() }
 func (e *databaseError) Unwrap() error { return e.err }
 
+const (
+	backoffFirst  = 20 * time.Millisecond
+	backoffAtMost = time.Second
+	// stableAfter is how long a relay must work before its next failure starts with a short pause
+	// again.
+	stableAfter = 5 * time.Second
+)
+
 // backoff grows from backoffFirst to backoffAtMost while failures follow each other quickly.
 type backoff struct{ last time.Duration }
 
