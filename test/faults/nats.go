@@ -320,9 +320,20 @@ func lagRises(ctx context.Context, r *round) error {
 			pending = max(pending, rises(name), behind)
 		}
 	}
-	grown := r.grown(ctx, before)
 	r.check(pending > 20, "up to %v events behind, as the metrics report", pending)
-	r.check(grown < 64<<20, "memory grew by %.0f MB at most", grown/(1<<20))
+	// A gateway's replay buffer fills with or without the fault, and Go's heap takes twice its size.
+	for _, name := range r.Names("gateway") {
+		buffered, err := r.metric(ctx, name, "noteworks_live_ring_bytes")
+		if err != nil {
+			return err
+		}
+		r.check(buffered <= 32<<20, "%s buffers %.0f MB for replays", name, buffered/(1<<20))
+		was := before[name]
+		was.bytes += 2 * buffered
+		before[name] = was
+	}
+	grown := r.grown(ctx, before)
+	r.check(grown < 64<<20, "other memory grew by %.0f MB at most", grown/(1<<20))
 	return nil
 }
 
