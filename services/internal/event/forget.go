@@ -16,7 +16,7 @@ const anySubject = ">"
 // stays, so that the stream's newest message, which carries the cursor, is never removed. Forget
 // reads only the workspace and type of last; if last is not in the stream, nothing is removed.
 func (b *Bus) Forget(ctx context.Context, stream string, last Event) error {
-	return b.ask(ctx, func(ctx context.Context) error {
+	return b.askEach(ctx, func(ctx context.Context) error {
 		s, err := b.js.Stream(ctx, stream)
 		if err != nil {
 			return fmt.Errorf("look up stream %s: %w", stream, err)

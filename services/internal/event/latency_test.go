@@ -1,7 +1,7 @@
 package event_test
 
 import (
-	"io"
+	"context"
 	"net"
 	"strings"
 	"sync/atomic"
@@ -13,15 +13,30 @@ import (
 	"noteworks.dev/services/internal/testing/natstest"
 )
 
-// delayed is a connection whose writes take as long as delay says.
-type delayed struct {
-	net.Conn
-	delay *atomic.Int64
-}
-
-func (d delayed) Write(p []byte) (int, error) {
-	<-time.After(time.Duration(d.delay.Load()))
-	return d.Conn.Write(p)
+// copyLate copies from one connection to the other until either ends. Each piece arrives after the
+// delay, without holding up the next.
+func copyLate(to, from net.Conn, delay *atomic.Int64) {
+	type piece struct {
+		due  time.Time
+		data []byte
+	}
+	pieces := make(chan piece, 1024)
+	go func() {
+		for p := range pieces {
+			<-time.After(time.Until(p.due))
+			_, _ = to.Write(p.data) // the two ends detect errors themselves
+		}
+		_ = to.Close() // it may be closed already
+	}()
+	defer close(pieces)
+	for {
+		data := make([]byte, 32<<10)
+		n, err := from.Read(data)
+		if err != nil {
+			return
+		}
+		pieces <- piece{time.Now().Add(time.Duration(delay.Load())), data[:n]}
+	}
 }
 
 // behindDelay returns the URL of a proxy that delays the responses of the server at url.
@@ -36,10 +51,6 @@ func behindDelay(t *testing.T, url string, delay *atomic.Int64) string {
 			t.Error(err)
 		}
 	})
-	pipe := func(to, from net.Conn) {
-		_, _ = io.Copy(to, from) // the two ends detect errors themselves
-		_ = to.Close()           // it may be closed already
-	}
 	go func() {
 		for {
 			client, err := l.Accept()
@@ -51,17 +62,17 @@ func behindDelay(t *testing.T, url string, delay *atomic.Int64) string {
 				_ = client.Close() // tells the client about the failure
 				return
 			}
-			go pipe(server, client)
-			go pipe(delayed{client, delay}, server)
+			go copyLate(server, client, new(atomic.Int64))
+			go copyLate(client, server, delay)
 		}
 	}()
 	return "nats://" + l.Addr().String()
 }
 
-// It takes four calls, which together need longer than one may.
-func TestTheEndOfAStreamIsReadOverASlowNetwork(t *testing.T) {
-	t.Parallel()
-	server := natstest.Start(t)
+// slowBus returns a bus whose responses take two seconds. Three calls then need longer than one
+// may, and the first heartbeat comes later than it would on a fast network.
+func slowBus(t *testing.T, server *natstest.Server) *event.Bus {
+	t.Helper()
 	var delay atomic.Int64
 	cfg := server.Config("note")
 	cfg.URL = behindDelay(t, cfg.URL, &delay)
@@ -71,10 +82,66 @@ func TestTheEndOfAStreamIsReadOverASlowNetwork(t *testing.T) {
 	}
 	t.Cleanup(bus.Close)
 	connected(t, bus)
-	publish(t, bus, 2)
-	delay.Store(int64(1300 * time.Millisecond))
-	defer delay.Store(0)
-	if end, err := bus.EndOf(t.Context(), event.StreamNote); err != nil || end.Last != 2 {
+	delay.Store(int64(2 * time.Second))
+	t.Cleanup(func() { delay.Store(0) })
+	return bus
+}
+
+func TestTheEndOfAStreamIsReadOverASlowNetwork(t *testing.T) {
+	t.Parallel()
+	r := startReading(t)
+	if end, err := slowBus(t, r.server).EndOf(t.Context(), event.StreamNote); err != nil || end.Last != 10 {
 		t.Errorf("%+v, %v", end, err)
+	}
+}
+
+func TestAWorkspaceIsForgottenOverASlowNetwork(t *testing.T) {
+	t.Parallel()
+	r := startReading(t)
+	last := read(t, r.bus, event.StreamNote)[9]
+	if err := slowBus(t, r.server).Forget(t.Context(), event.StreamNote, last); err != nil {
+		t.Fatal(err)
+	}
+	if end := available(t, r.bus); end.Messages != 1 {
+		t.Errorf("%d messages are left", end.Messages)
+	}
+}
+
+func TestAReaderGetsMessagesOverASlowNetwork(t *testing.T) {
+	t.Parallel()
+	r := startReading(t)
+	s, err := slowBus(t, r.server).Reader(event.ReaderConfig{Stream: event.StreamNote, Consumer: "note-test"}, nil).Open(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	requireRun(t, r.from(t, s, 10, 0), 1, 10)
+}
+
+func TestATailFollowsOverASlowNetwork(t *testing.T) {
+	t.Parallel()
+	r := startReading(t)
+	bus := slowBus(t, r.server)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
+	defer cancel()
+	var following []bool
+	var position int64
+	_ = bus.Tail(ctx, event.TailConfig{ // ends with ctx
+		Streams:    []string{event.StreamNote},
+		OnPosition: func(string, event.Cursor) {},
+		Following: func(_ string, caughtUp bool) {
+			if following = append(following, caughtUp); len(following) > 1 {
+				return
+			}
+			if err := tryPublish(ctx, t, r.bus, 1); err != nil {
+				t.Error(err)
+			}
+		},
+	}, func(e event.Event) {
+		position = e.Position
+		cancel()
+	})
+	if position != 11 || len(following) != 1 {
+		t.Errorf("position %d arrived; caught up: %v", position, following)
 	}
 }

@@ -38,6 +38,12 @@ const (
 	pullHeartbeat     = time.Second
 )
 
+// heartbeatFor returns the interval of a session's heartbeats. The first one arrives a round trip
+// late, and the client gives up after two intervals, so a slow network needs a longer one.
+func heartbeatFor(roundTrip time.Duration) time.Duration {
+	return min(max(pullHeartbeat, 2*roundTrip), pullExpiry/2)
+}
+
 // Mark identifies the newest message that took effect: its position and its id. If the stream still
 // has this message at this position, nothing before it has changed, because the cursor determines
 // which events precede it.
@@ -94,7 +100,7 @@ func (r *Reader) Open(ctx context.Context) (s *Session, err error) {
 	if err != nil {
 		return nil, err
 	}
-	err = r.bus.ask(ctx, func(ctx context.Context) error {
+	err = r.bus.askEach(ctx, func(ctx context.Context) error {
 		s, err = r.open(ctx, connection)
 		return err
 	})
@@ -102,7 +108,9 @@ func (r *Reader) Open(ctx context.Context) (s *Session, err error) {
 }
 
 func (r *Reader) open(ctx context.Context, connection uint64) (*Session, error) {
+	asked := time.Now()
 	stream, err := r.bus.js.Stream(ctx, r.cfg.Stream)
+	roundTrip := time.Since(asked)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
 		return nil, ErrNoStream
 	}
@@ -113,7 +121,7 @@ func (r *Reader) open(ctx context.Context, connection uint64) (*Session, error) 
 	if err != nil {
 		return nil, fmt.Errorf("consumer %s: %w", r.cfg.Consumer, err)
 	}
-	return r.begin(connection, consumer)
+	return r.begin(connection, consumer, roundTrip)
 }
 
 // passesOver reports whether a manual change of the consumer's configuration may have skipped
@@ -282,7 +290,7 @@ type Session struct {
 	err  error
 }
 
-func (r *Reader) begin(connection uint64, consumer jetstream.Consumer) (*Session, error) {
+func (r *Reader) begin(connection uint64, consumer jetstream.Consumer, roundTrip time.Duration) (*Session, error) {
 	s := &Session{
 		reader: r, connection: connection, consumer: consumer,
 		arrived: make(chan jetstream.Msg, pullMessages), over: make(chan struct{}),
@@ -291,7 +299,7 @@ func (r *Reader) begin(connection uint64, consumer jetstream.Consumer) (*Session
 	s.stop = unwatch
 	go s.watch(changed)
 	consuming, err := consumer.Consume(s.take,
-		jetstream.PullMaxMessages(pullMessages), jetstream.PullExpiry(pullExpiry), jetstream.PullHeartbeat(pullHeartbeat),
+		jetstream.PullMaxMessages(pullMessages), jetstream.PullExpiry(pullExpiry), jetstream.PullHeartbeat(heartbeatFor(roundTrip)),
 		jetstream.ConsumeErrHandler(s.failed))
 	if err != nil {
 		s.end(err)

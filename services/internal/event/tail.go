@@ -118,9 +118,12 @@ func (t *tail) follow(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	api, cancel := t.bus.apiContext(ctx)
+	api, cancel := context.WithCancel(ctx) // without a deadline, each call gets apiTimeout
 	defer cancel()
+	t.bus.onDisconnect(api, cancel)
+	asked := time.Now()
 	stream, err := t.bus.js.Stream(api, t.stream)
+	roundTrip := time.Since(asked)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
 		t.isCurrent()
 		return ErrNoStream
@@ -143,7 +146,7 @@ func (t *tail) follow(ctx context.Context) error {
 		return err
 	}
 	r := &Reader{bus: t.bus, cfg: ReaderConfig{Stream: t.stream, Consumer: consumer.CachedInfo().Name, ackNone: true}}
-	s, err := r.begin(connection, consumer)
+	s, err := r.begin(connection, consumer, roundTrip)
 	if err != nil {
 		return err
 	}
