@@ -99,6 +99,23 @@ func TestWhoLeftAGroupWhileNATSWasAwayGetsNothingOfTheBacklog(t *testing.T) {
 	bob.mustRead()
 }
 
+func TestABacklogThatStallsIsNotSentBecauseItsRestMayRevokeAccess(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, live.Limits{ReadyWait: time.Second})
+	bob := w.member("bob", "", design(1, 1))
+	ready(bob)
+	before := bob.cursor
+	overtaken := w.event("secret", "n1", "group:design:1")
+	overtaken.Overtaken = true
+	w.hub.Publish(overtaken)
+	w.pass(time.Second)
+	w.hub.Sweep()
+	bob.mustRead("resync", "cursor")
+	w.member("bob", before, design(1, 1)).mustRead("ready", "resync", "cursor")
+	w.happen("later", "n1", "group:design:1")
+	bob.mustRead("later")
+}
+
 func TestAGatewayThatMissedADifferenceSendsNothingAndAsksAgain(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, live.Limits{})

@@ -34,11 +34,12 @@ func (h *Hub) overtake(s Stream, is bool) {
 	}
 }
 
-// expireOvertaken ends the wait for an event that does not come, because it was deleted with its
-// workspace.
+// expireOvertaken ends the wait for the rest of a backlog: it was deleted with its workspace, or the
+// relay has stalled. The rest may revoke access, so clients resync instead of getting the held events.
 func (h *Hub) expireOvertaken(now time.Time) {
 	for s, last := range h.overtaken {
 		if !last.IsZero() && now.Sub(last) >= h.limits.ReadyWait {
+			h.floor[s] = h.floor[s].merge(h.at[s])
 			h.overtake(Stream(s), false) //nolint:gosec // a small index
 		}
 	}
