@@ -29,7 +29,7 @@ func alertings() map[string]alerting {
 		"the user service down":                 {100 * time.Second, []string{"NoteworksServiceAway"}, nil},
 		"silence between gateway and note":      {165 * time.Second, []string{"NoteworksBreakerOpen"}, nil},
 		"connections reset at random":           {120 * time.Second, []string{"NoteworksRelayRestarts"}, nil},
-		"a consumer slower than the producer":   {8 * time.Minute, []string{"NoteworksConsumerLags", "NoteworksLiveDegraded"}, []string{"NoteworksOutboxStuck", "NoteworksRelayRestarts"}},
+		"a consumer slower than the producer":   {8 * time.Minute, []string{"NoteworksConsumerLags"}, []string{"NoteworksLiveDegraded", "NoteworksOutboxStuck", "NoteworksRelayRestarts"}},
 		"2 s between gateway and note":          {12 * time.Minute, []string{"NoteworksRequestsSlow"}, nil},
 		"Jaeger short of memory":                {690 * time.Second, []string{"NoteworksSpansRefused"}, nil},
 		"a note's row locked":                   {12 * time.Minute, []string{"NoteworksRequestsShed"}, []string{"NoteworksRequestsFail"}},

@@ -59,6 +59,15 @@ func (f *following) scrapes(ctx context.Context, w *world) {
 	}
 }
 
+// awaitConsumers waits until the consumers have worked off their backlog, which may take longer
+// than the recovery. Only then can their alerts clear.
+func (r *round) awaitConsumers(ctx context.Context) {
+	ctx = withTimeout(ctx, 3*time.Minute)
+	for _, name := range r.Names("note") {
+		r.must("after the fault", r.eventually(ctx, name, "inbox_pending", func(v float64) bool { return v < 1000 }))
+	}
+}
+
 // stop ends the recording. It returns an error if the file is incomplete.
 func (f *following) stop() error {
 	if f == nil {

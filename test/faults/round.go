@@ -145,6 +145,7 @@ func (r *round) fault(ctx context.Context) time.Duration {
 	}
 	wait(ctx, coolDown)
 	if r.record != nil {
+		r.awaitConsumers(ctx)
 		wait(ctx, recording.After)
 	}
 	return took
