@@ -107,15 +107,23 @@ func (r *Reader) Open(ctx context.Context) (s *Session, err error) {
 	return s, err
 }
 
-func (r *Reader) open(ctx context.Context, connection uint64) (*Session, error) {
+// lookUp returns a stream, or ErrNoStream, and how long NATS took to respond.
+func (b *Bus) lookUp(ctx context.Context, name string) (jetstream.Stream, time.Duration, error) {
 	asked := time.Now()
-	stream, err := r.bus.js.Stream(ctx, r.cfg.Stream)
-	roundTrip := time.Since(asked)
+	stream, err := b.js.Stream(ctx, name)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
-		return nil, ErrNoStream
+		return nil, 0, ErrNoStream
 	}
 	if err != nil {
-		return nil, fmt.Errorf("look up stream %s: %w", r.cfg.Stream, err)
+		return nil, 0, fmt.Errorf("look up stream %s: %w", name, err)
+	}
+	return stream, time.Since(asked), nil
+}
+
+func (r *Reader) open(ctx context.Context, connection uint64) (*Session, error) {
+	stream, roundTrip, err := r.bus.lookUp(ctx, r.cfg.Stream)
+	if err != nil {
+		return nil, err
 	}
 	consumer, err := r.consumer(ctx, stream)
 	if err != nil {

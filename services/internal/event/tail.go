@@ -121,15 +121,12 @@ func (t *tail) follow(ctx context.Context) error {
 	api, cancel := context.WithCancel(ctx) // without a deadline, each call gets apiTimeout
 	defer cancel()
 	t.bus.onDisconnect(api, cancel)
-	asked := time.Now()
-	stream, err := t.bus.js.Stream(api, t.stream)
-	roundTrip := time.Since(asked)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
+	stream, roundTrip, err := t.bus.lookUp(api, t.stream)
+	if errors.Is(err, ErrNoStream) {
 		t.isCurrent()
-		return ErrNoStream
 	}
 	if err != nil {
-		return fmt.Errorf("look up stream %s: %w", t.stream, err)
+		return err
 	}
 	if err := t.resume(api, stream); err != nil {
 		return err
