@@ -10,9 +10,9 @@ import (
 
 // AwaitConsumer returns when a durable consumer has acknowledged all that the stream has now.
 func (b *Bus) AwaitConsumer(ctx context.Context, stream, consumer string) error {
-	s, err := b.js.Stream(ctx, stream)
+	s, err := b.lookUp(ctx, stream)
 	if err != nil {
-		return fmt.Errorf("stream %s: %w", stream, err)
+		return err
 	}
 	for last := s.CachedInfo().State.LastSeq; ; {
 		c, err := s.Consumer(ctx, consumer)

@@ -106,12 +106,12 @@ func oneLine(text string) string {
 func (b *Bus) DeadLetters(ctx context.Context, consumer string, from uint64, limit int) ([]DeadLetter, error) {
 	ctx, cancel := b.apiContext(ctx)
 	defer cancel()
-	stream, err := b.js.Stream(ctx, StreamDead)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
+	stream, err := b.lookUp(ctx, StreamDead)
+	if errors.Is(err, ErrNoStream) {
 		return nil, nil // no dead letter was ever stored
 	}
 	if err != nil {
-		return nil, fmt.Errorf("look up stream %s: %w", StreamDead, err)
+		return nil, err
 	}
 	var letters []DeadLetter
 	for seq := max(from, 1); len(letters) < limit; {
@@ -169,12 +169,12 @@ func (b *Bus) Discard(ctx context.Context, consumer string, seq uint64) error {
 func (b *Bus) CountDeadLetters(ctx context.Context, consumer string) (uint64, error) {
 	ctx, cancel := b.apiContext(ctx)
 	defer cancel()
-	stream, err := b.js.Stream(ctx, StreamDead)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
+	stream, err := b.lookUp(ctx, StreamDead)
+	if errors.Is(err, ErrNoStream) {
 		return 0, nil // no dead letter was ever stored
 	}
 	if err != nil {
-		return 0, fmt.Errorf("look up stream %s: %w", StreamDead, err)
+		return 0, err
 	}
 	info, err := stream.Info(ctx, jetstream.WithSubjectFilter(DeadSubject(consumer)))
 	if err != nil {
@@ -201,12 +201,12 @@ func (b *Bus) deadLetter(ctx context.Context, consumer string, seq uint64) (jets
 	}
 	ctx, cancel := b.apiContext(ctx)
 	defer cancel()
-	stream, err := b.js.Stream(ctx, StreamDead)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
+	stream, err := b.lookUp(ctx, StreamDead)
+	if errors.Is(err, ErrNoStream) {
 		return nil, nil, ErrNoDeadLetter
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("look up stream %s: %w", StreamDead, err)
+		return nil, nil, err
 	}
 	m, err := stream.GetMsg(ctx, seq)
 	if errors.Is(err, jetstream.ErrMsgNotFound) || err == nil && m.Subject != DeadSubject(consumer) {

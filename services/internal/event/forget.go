@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
 )
@@ -16,10 +17,10 @@ const anySubject = ">"
 // stays, so that the stream's newest message, which carries the cursor, is never removed. Forget
 // reads only the workspace and type of last; if last is not in the stream, nothing is removed.
 func (b *Bus) Forget(ctx context.Context, stream string, last Event) error {
-	return b.askEach(ctx, func(ctx context.Context) error {
-		s, err := b.js.Stream(ctx, stream)
+	return b.ask(ctx, func(ctx context.Context) error {
+		s, err := b.lookUp(ctx, stream)
 		if err != nil {
-			return fmt.Errorf("look up stream %s: %w", stream, err)
+			return err
 		}
 		m, err := s.GetLastMsgForSubject(ctx, last.Subject())
 		if errors.Is(err, jetstream.ErrMsgNotFound) {
@@ -39,8 +40,8 @@ func (b *Bus) Forget(ctx context.Context, stream string, last Event) error {
 func workspaceSubject(id string) string { return "ws." + id + ".>" }
 
 // ForgetLetters removes the dead letters and replay requests whose events belong to these
-// workspaces and came from the stream. It checks at most limit of them, from the sequence from on.
-// It returns the sequence to continue from, or 0 at the end.
+// workspaces and came from the stream. It checks at most limit of them, from the sequence from on,
+// and fewer if NATS is slow. It returns the sequence to continue from, or 0 at the end.
 func (b *Bus) ForgetLetters(ctx context.Context, stream string, workspaces map[string]bool, from uint64, limit int) (next uint64, err error) {
 	err = b.ask(ctx, func(ctx context.Context) error {
 		next, err = b.forgetLetters(ctx, stream, workspaces, from, limit)
@@ -50,14 +51,14 @@ func (b *Bus) ForgetLetters(ctx context.Context, stream string, workspaces map[s
 }
 
 func (b *Bus) forgetLetters(ctx context.Context, stream string, workspaces map[string]bool, from uint64, limit int) (uint64, error) {
-	dead, err := b.js.Stream(ctx, StreamDead)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
+	dead, err := b.lookUp(ctx, StreamDead)
+	if errors.Is(err, ErrNoStream) {
 		return 0, nil // no dead letter was ever stored
 	}
 	if err != nil {
-		return 0, fmt.Errorf("look up stream %s: %w", StreamDead, err)
+		return 0, err
 	}
-	for range limit {
+	for began := time.Now(); limit > 0 && time.Since(began) < apiTimeout; limit-- {
 		m, err := messageFrom(ctx, dead, max(from, 1))
 		if errors.Is(err, jetstream.ErrMsgNotFound) {
 			return 0, nil

@@ -2,6 +2,7 @@ package event_test
 
 import (
 	"context"
+	"errors"
 	"net"
 	"strings"
 	"sync/atomic"
@@ -73,6 +74,11 @@ func behindDelay(t *testing.T, url string, delay *atomic.Int64) string {
 // may, and the first heartbeat comes later than it would on a fast network.
 func slowBus(t *testing.T, server *natstest.Server) *event.Bus {
 	t.Helper()
+	return delayedBus(t, server, 2*time.Second)
+}
+
+func delayedBus(t *testing.T, server *natstest.Server, by time.Duration) *event.Bus {
+	t.Helper()
 	var delay atomic.Int64
 	cfg := server.Config("note")
 	cfg.URL = behindDelay(t, cfg.URL, &delay)
@@ -82,7 +88,7 @@ func slowBus(t *testing.T, server *natstest.Server) *event.Bus {
 	}
 	t.Cleanup(bus.Close)
 	connected(t, bus)
-	delay.Store(int64(2 * time.Second))
+	delay.Store(int64(by))
 	t.Cleanup(func() { delay.Store(0) })
 	return bus
 }
@@ -143,5 +149,58 @@ func TestATailFollowsOverASlowNetwork(t *testing.T) {
 	})
 	if position != 11 || len(following) != 1 {
 		t.Errorf("position %d arrived; caught up: %v", position, following)
+	}
+}
+
+func TestAStreamIsInspectedOverASlowNetwork(t *testing.T) {
+	t.Parallel()
+	r := startReading(t)
+	if end, err := slowBus(t, r.server).ReadEnd(t.Context(), event.StreamNote); err != nil || end.Last != 10 {
+		t.Errorf("%+v, %v", end, err)
+	}
+}
+
+func TestAStreamIsRecreatedOverASlowNetwork(t *testing.T) {
+	t.Parallel()
+	r := startReading(t)
+	if err := slowBus(t, r.server).RecreateStream(t.Context(), event.StreamNote); err != nil {
+		t.Fatal(err)
+	}
+	if end, err := r.bus.ReadEnd(t.Context(), event.StreamNote); err != nil || end.Last != 0 {
+		t.Errorf("%+v, %v", end, err)
+	}
+}
+
+func TestADeadLetterIsListedAndForgottenOverASlowNetwork(t *testing.T) {
+	t.Parallel()
+	r := startReading(t)
+	s := r.open(t)
+	defer s.Close()
+	batch, err := s.Batch(t.Context(), 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := r.bus.Park(t.Context(), "note-test", batch[0], "unreadable", 1); err != nil {
+		t.Fatal(err)
+	}
+	slow := slowBus(t, r.server)
+	if letters, err := slow.DeadLetters(t.Context(), "note-test", 0, 10); err != nil || len(letters) != 1 {
+		t.Errorf("%d are listed: %v", len(letters), err)
+	}
+	if _, err := slow.ForgetLetters(t.Context(), event.StreamNote, map[string]bool{batch[0].Event.WorkspaceID: true}, 0, 1); err != nil {
+		t.Fatal(err)
+	}
+	if n, err := r.bus.CountDeadLetters(t.Context(), "note-test"); err != nil || n != 0 {
+		t.Errorf("%d are left: %v", n, err)
+	}
+}
+
+func TestACallWithoutAResponseEndsBeforeTheCallersDeadline(t *testing.T) {
+	t.Parallel()
+	bus := delayedBus(t, startReading(t).server, 7*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	if _, err := bus.ReadEnd(ctx, event.StreamNote); !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
+		t.Errorf("the call: %v; the caller: %v", err, ctx.Err())
 	}
 }

@@ -100,28 +100,17 @@ func (r *Reader) Open(ctx context.Context) (s *Session, err error) {
 	if err != nil {
 		return nil, err
 	}
-	err = r.bus.askEach(ctx, func(ctx context.Context) error {
+	err = r.bus.ask(ctx, func(ctx context.Context) error {
 		s, err = r.open(ctx, connection)
 		return err
 	})
 	return s, err
 }
 
-// lookUp returns a stream, or ErrNoStream, and how long NATS took to respond.
-func (b *Bus) lookUp(ctx context.Context, name string) (jetstream.Stream, time.Duration, error) {
-	asked := time.Now()
-	stream, err := b.js.Stream(ctx, name)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
-		return nil, 0, ErrNoStream
-	}
-	if err != nil {
-		return nil, 0, fmt.Errorf("look up stream %s: %w", name, err)
-	}
-	return stream, time.Since(asked), nil
-}
-
 func (r *Reader) open(ctx context.Context, connection uint64) (*Session, error) {
-	stream, roundTrip, err := r.bus.lookUp(ctx, r.cfg.Stream)
+	began := time.Now()
+	stream, err := r.bus.lookUp(ctx, r.cfg.Stream)
+	roundTrip := time.Since(began)
 	if err != nil {
 		return nil, err
 	}

@@ -90,12 +90,12 @@ func (b *Bus) EnsureStream(ctx context.Context, name string) error {
 		return err
 	}
 	want.Replicas = b.cfg.StreamReplicas
-	stream, err := b.js.Stream(ctx, name)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
+	stream, err := b.lookUp(ctx, name)
+	if errors.Is(err, ErrNoStream) {
 		return b.createStream(ctx, want)
 	}
 	if err != nil {
-		return fmt.Errorf("look up stream %s: %w", name, err)
+		return err
 	}
 	have := stream.CachedInfo().Config
 	differs := drift(have, want)
@@ -166,53 +166,4 @@ func corrected(have, want jetstream.StreamConfig) jetstream.StreamConfig {
 
 func sorted(names []string) []string {
 	return slices.Sorted(slices.Values(names))
-}
-
-// apiTimeout limits one JetStream API call.
-const apiTimeout = 5 * time.Second
-
-// ask runs several JetStream API calls, which together get apiTimeout.
-func (b *Bus) ask(ctx context.Context, question func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(ctx, apiTimeout)
-	defer cancel()
-	return b.askEach(ctx, question)
-}
-
-// askEach runs several JetStream API calls. If ctx has no deadline, each gets apiTimeout from the
-// client. ErrDisconnected means that the connection broke.
-func (b *Bus) askEach(ctx context.Context, question func(context.Context) error) error {
-	asking, cancel := context.WithCancel(ctx)
-	defer cancel()
-	b.onDisconnect(asking, cancel)
-	err := question(asking)
-	if errors.Is(err, context.Canceled) && ctx.Err() == nil {
-		return fmt.Errorf("%w: %w", ErrDisconnected, err)
-	}
-	return err
-}
-
-// apiContext is the context for JetStream API calls. It ends when the connection breaks.
-func (b *Bus) apiContext(ctx context.Context) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithTimeout(ctx, apiTimeout)
-	b.onDisconnect(ctx, cancel)
-	return ctx, cancel
-}
-
-// onDisconnect calls cancel if the connection breaks before ctx ends: no answer arrives after that.
-func (b *Bus) onDisconnect(ctx context.Context, cancel context.CancelFunc) {
-	asked := b.connection()
-	changed, unwatch := b.watch()
-	go func() {
-		defer unwatch()
-		for {
-			select {
-			case <-changed:
-				if b.connection() != asked {
-					cancel()
-				}
-			case <-ctx.Done():
-				return
-			}
-		}
-	}()
 }

@@ -118,10 +118,11 @@ func (t *tail) follow(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	api, cancel := context.WithCancel(ctx) // without a deadline, each call gets apiTimeout
+	api, cancel := t.bus.apiContext(ctx)
 	defer cancel()
-	t.bus.onDisconnect(api, cancel)
-	stream, roundTrip, err := t.bus.lookUp(api, t.stream)
+	began := time.Now()
+	stream, err := t.bus.lookUp(api, t.stream)
+	roundTrip := time.Since(began)
 	if errors.Is(err, ErrNoStream) {
 		t.isCurrent()
 	}

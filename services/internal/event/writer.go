@@ -51,10 +51,9 @@ type End struct {
 }
 
 // EndOf creates or corrects the stream, and returns the state of its end. It asks the stream's
-// leader, whose answer is never stale. Each JetStream call has its own timeout, so a slow network
-// does not stop the relay.
+// leader, whose answer is never stale.
 func (b *Bus) EndOf(ctx context.Context, stream string) (end End, err error) {
-	err = b.askEach(ctx, func(ctx context.Context) error {
+	err = b.ask(ctx, func(ctx context.Context) error {
 		end, err = b.endOf(ctx, stream)
 		return err
 	})
@@ -79,12 +78,9 @@ func (b *Bus) ReadEnd(ctx context.Context, stream string) (end End, err error) {
 }
 
 func (b *Bus) currentEnd(ctx context.Context, stream string) (End, error) {
-	s, err := b.js.Stream(ctx, stream)
-	if errors.Is(err, jetstream.ErrStreamNotFound) {
-		return End{}, fmt.Errorf("%w: %s", ErrNoStream, stream)
-	}
+	s, err := b.lookUp(ctx, stream)
 	if err != nil {
-		return End{}, fmt.Errorf("look up stream %s: %w", stream, err)
+		return End{}, err
 	}
 	for tries := 1; ; tries++ {
 		end, err := readEnd(ctx, s, s.CachedInfo().State)
@@ -164,9 +160,9 @@ func eventAt(ctx context.Context, s jetstream.Stream, seq uint64) (Event, time.T
 // continue.
 func (b *Bus) PurgeStream(ctx context.Context, stream string) error {
 	return b.ask(ctx, func(ctx context.Context) error {
-		s, err := b.js.Stream(ctx, stream)
+		s, err := b.lookUp(ctx, stream)
 		if err != nil {
-			return fmt.Errorf("look up stream %s: %w", stream, err)
+			return err
 		}
 		if err := s.Purge(ctx); err != nil {
 			return fmt.Errorf("empty stream %s: %w", stream, err)
