@@ -6,9 +6,13 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/test/client"
 )
@@ -26,6 +30,30 @@ func loseACluster(t *testing.T) {
 	s := ownStack(t)
 	s.shell(t, folder, way.restore)
 	both.continues(t, s)
+}
+
+// A recovered cluster has the workspace's rows, but neither its old object nor the operator's record of it.
+func TestANewObjectTakesOverTheWorkspaceOfALostOne(t *testing.T) {
+	m := thePlatform(t).team(t)
+	lost := sample(t, m.root, "shared.yaml", newSlug("lost"))
+	m.apply(t, lost)
+	m.ready(t, lost, 20*time.Second)
+	ann, note, _ := m.mainJob(t, lost)
+	var records corev1.ConfigMapList
+	must(t, m.api.List(t.Context(), &records, ctrl.InNamespace(m.namespace), ctrl.HasLabels{"noteworks.dev/record"}))
+	i := slices.IndexFunc(records.Items, func(c corev1.ConfigMap) bool { return strings.Contains(c.Data["workspace"], string(lost.UID)) })
+	if i < 0 {
+		t.Fatal("the workspace has no record")
+	}
+	must(t, m.api.Delete(t.Context(), &records.Items[i]))
+	m.gone(t, lost, 30*time.Second)
+
+	next := sample(t, m.root, "shared.yaml", lost.Spec.Slug)
+	m.apply(t, next)
+	m.ready(t, next, 20*time.Second)
+	if got, err := ann.Note(t.Context(), note.ID); err != nil || got.Body != note.Body || next.Status.WorkspaceID != lost.Status.WorkspaceID {
+		t.Errorf("the workspace is %s and was %s; the note is %q: %v", next.Status.WorkspaceID, lost.Status.WorkspaceID, got.Body, err)
+	}
 }
 
 // pair is two people who share a note.

@@ -166,6 +166,31 @@ func TestANewObjectOfTheSameNameTakesOverWhatNobodyHasReleased(t *testing.T) {
 	}
 }
 
+func TestAWorkspaceWhoseObjectWasLostIsTakenOverOnlyInItsNamespace(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, controller.RouteNone)
+	lost := w.apply("acme")
+	w.reconcile(lost)
+	w.must(w.Client.Delete(t.Context(), lost))
+	w.must(w.Client.Delete(t.Context(), w.secret("acme-owner")))
+	w.must(w.Client.DeleteAllOf(t.Context(), &corev1.ConfigMap{}, client.InNamespace(w.releasedIn)))
+	w.reconciler = w.start(controller.RouteNone)
+
+	rival := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Namespace = w.Namespace(t) })
+	w.reconcile(rival)
+	w.notReady(rival, controller.ReasonSlugTaken)
+
+	next := w.apply("acme")
+	w.reconcile(next)
+	w.ready(next)
+	if id := w.get(next).Status.WorkspaceID; id != string(lost.UID) || !w.heard(controller.EventAdopted) {
+		t.Errorf("the id is %s, not that of the data, or no event says so", id)
+	}
+	if w.secret("acme-owner") != nil {
+		t.Error("there is a Secret with an unused password")
+	}
+}
+
 func TestADedicatedStackThatIsRetainedKeepsItsVolumes(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, controller.RouteNone)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 
@@ -63,6 +64,9 @@ func (r *Reconciler) apply(ctx context.Context, w *work, want *workspacev1.Apply
 		want.Owner = &workspacev1.Owner{Email: w.ws.Spec.Owner.Email, Name: w.ws.Spec.Owner.NameOrDefault(), InitialPassword: password}
 	}
 	got, err := r.Registry.Apply(ctx, r.at(w), want)
+	if f, failed := errors.AsType[*registry.Failure](err); failed && f.Code == registry.CodeSlugTaken {
+		got, err = r.takeOver(ctx, w, want, f)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -71,6 +75,22 @@ func (r *Reconciler) apply(ctx context.Context, w *work, want *workspacev1.Apply
 		r.event(w, corev1.EventTypeWarning, EventRegisteredAgain, "The user service had lost or changed the workspace, for example after a restored backup. It is registered again.")
 	}
 	return got, nil
+}
+
+// takeOver adopts this namespace's workspace whose object vanished without releasing it, as when the
+// databases are restored in a new cluster. It returns taken if another object here has the slug. The user
+// service refuses the workspaces of other namespaces.
+func (r *Reconciler) takeOver(ctx context.Context, w *work, want *workspacev1.ApplyWorkspaceRequest, taken error) (*workspacev1.Workspace, error) {
+	var here v1alpha1.NoteWorkspaceList
+	if err := r.Live.List(ctx, &here, client.InNamespace(w.ws.Namespace)); err != nil { // the cache may miss an object
+		return nil, wrap("list workspaces", err)
+	}
+	withSlug := slices.DeleteFunc(here.Items, func(ws v1alpha1.NoteWorkspace) bool { return ws.SlugOrName() != want.GetSlug() })
+	if len(withSlug) != 1 || withSlug[0].UID != w.ws.UID {
+		return nil, taken
+	}
+	want.TakeOver = true
+	return r.Registry.Apply(ctx, r.at(w), want)
 }
 
 // registeredAs records the user service's response.

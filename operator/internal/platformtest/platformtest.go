@@ -157,7 +157,7 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 			continue
 		}
 		if other.GetSlug() == m.GetSlug() {
-			if r != nil || other.GetReleasedAt() == nil || other.Administrator != m.GetAdministrator() {
+			if r != nil || other.GetReleasedAt() == nil && !m.GetTakeOver() || other.Administrator != m.GetAdministrator() {
 				return nil, Refusal(connect.CodeFailedPrecondition, "slug-taken", "slug", "Another workspace has this slug.")
 			}
 			r = other

@@ -163,6 +163,28 @@ func TestAnAdoptedWorkspaceIsDeletedByItsClaim(t *testing.T) {
 	}
 }
 
+func TestOnlyItsAdministratorTakesOverAWorkspaceThatWasNotReleased(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	made := w.mustApply(owned(newID(t), "acme", "team-a"))
+	w.mustApply(wanted(newID(t), "nobodys"))
+	takeOver := func(slug, administrator string) (*workspacev1.Workspace, error) {
+		request := owned(newID(t), slug, administrator)
+		request.TakeOver = true
+		return w.applyMessage(request)
+	}
+	for _, c := range [][2]string{{"acme", "team-b"}, {"acme", ""}, {"nobodys", "team-a"}, {"nobodys", ""}} {
+		if _, err := takeOver(c[0], c[1]); errs.CodeOf(err) != "slug-taken" {
+			t.Errorf("%s by %q: %v", c[0], c[1], err)
+		}
+	}
+	if got, err := takeOver("acme", "team-a"); err != nil || got.GetWorkspaceId() != made.GetWorkspaceId() || got.GetOwnerId() != made.GetOwnerId() {
+		t.Errorf("taken over it is %v: %v", got, err)
+	}
+	w.release(made.GetWorkspaceId()) // the earlier id no longer closes it
+	w.owner("acme")
+}
+
 func TestAWorkspaceThatWasNotReleasedIsNotAdopted(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

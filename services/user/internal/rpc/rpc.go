@@ -79,7 +79,7 @@ func specOf(m *workspacev1.ApplyWorkspaceRequest) (workspace.Spec, error) {
 	id, err := tenantID(m.GetWorkspaceId())
 	spec := workspace.Spec{
 		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: workspace.ParseDesiredPolicy(m.GetPolicy()),
-		SignIn: workspace.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(),
+		SignIn: workspace.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(), TakeOver: m.GetTakeOver(),
 	}
 	if m.GetNewId() != "" && err == nil {
 		spec.NewID, err = tenantID(m.GetNewId())

@@ -41,6 +41,8 @@ type Spec struct {
 	Host string
 	// Administrator may adopt the workspace after a release; empty for nobody.
 	Administrator string
+	// TakeOver lets the administrator adopt it without a release.
+	TakeOver bool
 	// Policy: the zero value has no limits. With zero rules for joining, the owner chooses them.
 	Policy Policy
 	// BeginsByInvitation is for a new workspace: its owner's rules are admission.Invited, not Open.
@@ -144,7 +146,7 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 
 // validate checks spec, except the owner.
 func (w *Workspaces) validate(spec Spec) (d desired, err error) {
-	d.claim = spec.ID
+	d.claim, d.takeOver = spec.ID, spec.TakeOver
 	if d.slug, err = ParseSlug(spec.Slug); err != nil {
 		return d, err
 	}

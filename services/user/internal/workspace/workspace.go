@@ -138,14 +138,15 @@ type desired struct {
 	title         string
 	host          string
 	administrator string
+	takeOver      bool
 	policy        Policy
 	// admissionFixed is false if the owner's rules for joining replace those of policy.
 	admissionFixed bool
 	signIn         identity.Settings
 }
 
-// accepts returns an error if d must not change w. It may if its id claims w, or if w was released
-// by the same administrator.
+// accepts returns an error if d must not change w. It may if its id claims w, or if the same
+// administrator has released w or takes it over.
 func (w *Workspace) accepts(d desired) error {
 	switch {
 	case w.Claim == d.claim:
@@ -154,7 +155,7 @@ func (w *Workspace) accepts(d desired) error {
 		return errAdopted
 	case d.administrator == "" || d.administrator != w.Administrator:
 		return ErrSlugTaken
-	case !w.Released():
+	case !w.Released() && !d.takeOver:
 		return errNotReleased
 	}
 	return nil

@@ -100,7 +100,10 @@ type ApplyWorkspaceRequest struct {
 	// For the target of a move: the workspace is created with this id, which no stack has used before, and
 	// without an owner. It adopts nothing: FAILED_PRECONDITION "workspace-exists" if another workspace has
 	// workspace_id or the slug.
-	NewId         string `protobuf:"bytes,10,opt,name=new_id,json=newId,proto3" json:"new_id,omitempty"`
+	NewId string `protobuf:"bytes,10,opt,name=new_id,json=newId,proto3" json:"new_id,omitempty"`
+	// Adopts the administrator's workspace with this slug even if it was not released. For a caller that
+	// has lost the earlier workspace_id, and knows that nobody uses it any more.
+	TakeOver      bool `protobuf:"varint,11,opt,name=take_over,json=takeOver,proto3" json:"take_over,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -203,6 +206,13 @@ func (x *ApplyWorkspaceRequest) GetNewId() string {
 		return x.NewId
 	}
 	return ""
+}
+
+func (x *ApplyWorkspaceRequest) GetTakeOver() bool {
+	if x != nil {
+		return x.TakeOver
+	}
+	return false
 }
 
 // How people sign in to one workspace.
@@ -976,7 +986,7 @@ var File_workspace_v1_workspace_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\n" +
-	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x19workspace/v1/policy.proto\"\xef\x02\n" +
+	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x19workspace/v1/policy.proto\"\x8c\x03\n" +
 	"\x15ApplyWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -988,7 +998,8 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\asign_in\x18\b \x01(\v2\x14.workspace.v1.SignInR\x06signIn\x120\n" +
 	"\x14begins_by_invitation\x18\t \x01(\bR\x12beginsByInvitation\x12\x15\n" +
 	"\x06new_id\x18\n" +
-	" \x01(\tR\x05newId\"\xc5\x01\n" +
+	" \x01(\tR\x05newId\x12\x1b\n" +
+	"\ttake_over\x18\v \x01(\bR\btakeOver\"\xc5\x01\n" +
 	"\x06SignIn\x128\n" +
 	"\bpassword\x18\x01 \x01(\x0e2\x1c.workspace.v1.PasswordSignInR\bpassword\x12K\n" +
 	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\x124\n" +
