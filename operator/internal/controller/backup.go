@@ -221,7 +221,7 @@ func (r *Reconciler) backUpLast(ctx context.Context, w *work) error {
 		return held
 	}
 	task := r.taskFor(w, "last")
-	task.Archive, task.Bucket = transfer.ArchiveName(w.ws, w.ws.DeletionTimestamp.Time), w.ws.Spec.Backup.BucketOrNil()
+	task.Archive, task.Bucket = transfer.LastArchiveName(w.ws), w.ws.Spec.Backup.BucketOrNil()
 	state, err := r.Transfers.Run(ctx, task)
 	switch {
 	case err != nil:

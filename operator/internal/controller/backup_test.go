@@ -353,6 +353,9 @@ func TestDataIsDeletedOnlyAfterALastBackup(t *testing.T) {
 	if !w.gone(ws) || !w.heard(controller.ReasonLastBackup) {
 		t.Error("it is still there, or nobody was told about the archive")
 	}
+	if archive := w.transfers.asked().Archive; !strings.HasSuffix(archive, "Z-last.zip") {
+		t.Errorf("the backups of a later workspace with this name would delete %s", archive)
+	}
 	w.platform.Rows(func(rows map[string]*platformtest.Row) {
 		if len(rows) > 0 {
 			t.Error("its data is still there")

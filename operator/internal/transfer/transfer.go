@@ -146,6 +146,12 @@ func ArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time) string {
 	return ws.Name + "/" + at.UTC().Format("20060102T150405Z") + ".zip"
 }
 
+// LastArchiveName returns the name for the backup of a deleted workspace. Keep applies only to the
+// names of ArchiveName, so a later workspace with the same name does not delete it.
+func LastArchiveName(ws *v1alpha1.NoteWorkspace) string {
+	return strings.TrimSuffix(ArchiveName(ws, ws.DeletionTimestamp.Time), ".zip") + "-last.zip"
+}
+
 func nameOf(t Task) string { return "noteworks-" + t.ID }
 
 // start creates the Job. It returns nil if too many others run.
