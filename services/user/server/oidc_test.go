@@ -194,7 +194,7 @@ func TestWhoSignedUpWithSomebodyElsesAddressLosesTheAccount(t *testing.T) {
 func TestWithoutPasswordsNobodyUsesOne(t *testing.T) {
 	t.Parallel()
 	p := startProvider(t)
-	w := startWorld(t, p.using())
+	w := startWorld(t, p.using(startPostOffice(t, "127.0.0.1:0").settings))
 	owner, ann := w.owner("default"), w.signUp("Ann")
 	without := w.cfg
 	withoutPasswords(&without)
@@ -204,6 +204,7 @@ func TestWithoutPasswordsNobodyUsesOne(t *testing.T) {
 	const code = "password-sign-in-disabled"
 	owner.login(ownerEmail("default"), password).Problem(http.StatusForbidden, code)
 	owner.register("Bob").Problem(http.StatusForbidden, code)
+	owner.post("/api/v1/auth/send-password-reset", map[string]string{"email": "ann@example.org"}).Problem(http.StatusForbidden, code)
 	owner.post("/api/v1/users/"+ann.user.ID+"/password-reset", nil).Problem(http.StatusForbidden, code)
 	owner.post("/api/v1/auth/reset-password", map[string]string{"code": ann.user.ID + ".x", "password": password}).Problem(http.StatusForbidden, code)
 	events := w.since(func() { ann.refresh().Problem(http.StatusUnauthorized, "session-ended") })

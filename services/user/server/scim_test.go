@@ -3,8 +3,11 @@ package server_test
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
+
+	"noteworks.dev/services/user/internal/audit"
 )
 
 const scimUsers, scimGroups = "/scim/v2/Users", "/scim/v2/Groups"
@@ -268,7 +271,8 @@ func TestSCIMAdoptsAMemberWithAnotherUserNameAndDeactivatesThem(t *testing.T) {
 func TestAdoptingTakesTheAccountFromWhoeverSignedUpWithTheAddress(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
-	p := w.provisioner(w.owner("default"))
+	owner := w.owner("default")
+	p := w.provisioner(owner)
 	for name, adopt := range map[string]func(at, body string){
 		"post":  func(_, body string) { p.send(http.MethodPost, scimUsers, body, http.StatusCreated) },
 		"put":   func(at, body string) { p.send(http.MethodPut, at, body, http.StatusOK) },
@@ -280,6 +284,12 @@ func TestAdoptingTakesTheAccountFromWhoeverSignedUpWithTheAddress(t *testing.T) 
 		stranger.get("/api/v1/me").Problem(http.StatusUnauthorized, "session-ended")
 		stranger.login(name+"@example.org", password).Problem(http.StatusUnauthorized, "wrong-credentials")
 		w.requireRefused(here, token.Token, "invalid-token")
+	}
+	for _, action := range []audit.Action{audit.PasswordChanged, audit.TokenEnded} {
+		entries := owner.audited("action=" + string(action))
+		if len(entries) != 3 || slices.ContainsFunc(entries, func(e audit.Entry) bool { return e.ActorID != "" }) {
+			t.Errorf("want three entries without an actor, got %+v", entries)
+		}
 	}
 }
 

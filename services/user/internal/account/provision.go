@@ -124,5 +124,5 @@ func adopt(tx *gorm.DB, p *person.Person) ([]change.Event, error) {
 	if err := tx.Table("identities").Where("person_id = ? and link_hash = ''", p.ID).Count(&accounts).Error; err != nil || accounts > 0 {
 		return nil, err
 	}
-	return change.Reclaim(p), nil
+	return change.Reclaim(p, ""), nil
 }

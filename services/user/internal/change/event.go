@@ -109,6 +109,7 @@ type (
 	AccountReclaimed struct {
 		Person person.Person
 		Keep   string
+		By     person.ID // empty for SCIM
 	}
 	// ResetAllowed means that the owner or a command has made a password link for the person.
 	ResetAllowed struct{ Person person.ID }

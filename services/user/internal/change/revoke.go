@@ -100,12 +100,12 @@ func naming(note string) credential {
 // Reclaim removes the password of a locked person for whose address a provider vouches, because somebody else
 // may have signed up with it. Its event revokes all their credentials. The owner's address and first password
 // come from the administrator, so they stay.
-func Reclaim(p *person.Person) []Event {
+func Reclaim(p *person.Person, by person.ID) []Event {
 	if p.Password == "" || p.Role == person.Owner {
 		return nil
 	}
 	p.Password = ""
-	return []Event{AccountReclaimed{Person: *p}}
+	return []Event{AccountReclaimed{Person: *p, By: by}}
 }
 
 // RevokeTokens deletes the API tokens that a condition selects, and returns their events.

@@ -90,8 +90,8 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 	case AccountReclaimed:
 		p := e.Person
 		f.publishes(&userv1.SessionsRevoked{UserId: string(p.ID), KeepSessionId: e.Keep, Reason: "password-changed", TakenBack: true})
-		f.records(audit.PasswordChanged, audit.Person, string(p.ID)).ActorID = self(p.ID)
-		f.revoke = revocation{person: p.ID, keep: e.Keep, by: p.ID}.of(sessions, tokens, links, invitations, passwordLink, emailLink)
+		f.records(audit.PasswordChanged, audit.Person, string(p.ID)).ActorID = e.By
+		f.revoke = revocation{person: p.ID, keep: e.Keep, by: e.By}.of(sessions, tokens, links, invitations, passwordLink, emailLink)
 		if p.Role == person.Owner {
 			f.revoke = f.revoke.of(allPasswordLinks, scimToken)
 		}

@@ -115,7 +115,7 @@ func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by iden
 	case !linked && passwords && p.Password != "":
 		return SignedIn{}, s.offerLink(ctx, p, by.ID)
 	case !linked:
-		p, err = change.DoPerson(ctx, s.DB, in, p.ID, func(p *person.Person) ([]change.Event, error) { return change.Reclaim(p), nil })
+		p, err = change.DoPerson(ctx, s.DB, in, p.ID, func(p *person.Person) ([]change.Event, error) { return change.Reclaim(p, p.ID), nil })
 		if err != nil {
 			return SignedIn{}, err
 		}

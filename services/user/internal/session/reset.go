@@ -59,6 +59,9 @@ func (s *Sessions) allowReset(ctx context.Context, in tenant.ID, id person.ID) (
 // SendReset sends a code to the active person with this address, if there is one. The response and
 // its time are the same for any other address.
 func (s *Sessions) SendReset(ctx context.Context, in tenant.ID, email person.Email, post mail.Post) error {
+	if err := s.requirePassword(ctx, in); err != nil {
+		return err
+	}
 	code := onetime.New()
 	return change.Do(ctx, s.DB, in, func(tx *gorm.DB) ([]change.Event, error) {
 		nobody := person.Person{ID: postgres.NewID[person.ID](), Active: true} // causes the same work, and a message without a recipient
@@ -112,7 +115,7 @@ func (s *Sessions) Reset(
 			return nil, err
 		}
 		if p.Password = next; reclaim {
-			return []change.Event{change.AccountReclaimed{Person: *p, Keep: keep}}, nil
+			return []change.Event{change.AccountReclaimed{Person: *p, Keep: keep, By: p.ID}}, nil
 		}
 		return []change.Event{change.PasswordChanged{Person: p.ID, Keep: keep}}, nil
 	})
