@@ -304,3 +304,15 @@ func TestMCPSpeaksOlderRevisionsAndRefusesStrangers(t *testing.T) {
 		}
 	})
 }
+
+func TestAnAssistantListsAndSearchesBelowTheAddressOfANote(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, nil)
+	a := w.assistant(w.apiToken(w.signUp("Ann"), "write").Token)
+	address := w.stack.URL() + "/n/" + a.calls("create_note", args{"title": "Zoo"}).ID
+	child := a.calls("create_note", args{"title": "Zebra", "parent": address}).ID
+	requireSaid(w, a.calls("list_notes", args{"parent": address}).text, child)
+	servicetest.Eventually(t, "the search to find the note", func() bool {
+		return strings.Contains(a.calls("search_notes", args{"query": "zebra", "below": address}).text, child)
+	})
+}

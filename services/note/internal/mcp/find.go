@@ -61,12 +61,12 @@ func (t *Tools) searchNotes(ctx context.Context, actor note.Actor, in searchInpu
 		return noteList{}, errs.Invalid("invalid-q", "Give words to search for, or use list_notes.")
 	}
 	return t.list(ctx, actor, noterest.ListNotesParams{
-		Q: &in.Query, Match: new(noterest.MatchBest), Below: given(in.Below), Tag: given(in.Tag), Limit: in.limit(), Cursor: given(in.Cursor),
+		Q: &in.Query, Match: new(noterest.MatchBest), Below: given(bareID(in.Below)), Tag: given(in.Tag), Limit: in.limit(), Cursor: given(in.Cursor),
 	})
 }
 
 func (t *Tools) listNotes(ctx context.Context, actor note.Actor, in listInput) (noteList, error) {
-	return t.list(ctx, actor, noterest.ListNotesParams{Parent: given(in.Parent), Tag: given(in.Tag), Limit: in.limit(), Cursor: given(in.Cursor)})
+	return t.list(ctx, actor, noterest.ListNotesParams{Parent: given(bareID(in.Parent)), Tag: given(in.Tag), Limit: in.limit(), Cursor: given(in.Cursor)})
 }
 
 func (t *Tools) list(ctx context.Context, actor note.Actor, params noterest.ListNotesParams) (noteList, error) {
