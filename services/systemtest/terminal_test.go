@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -93,6 +94,11 @@ func TestAPersonReadsAndWritesNotesFromTheTerminal(t *testing.T) {
 
 	s.runs("Other", "new", "Child")
 	s.fails(1, child.ID, "", "cat", "Child")
+	for _, id := range []string{child.ID, path.Base(address)} {
+		w.tell(ann, http.MethodPut, noteAt(id, "/archive"), nil)
+	}
+	requireSaid(w, s.runs("", "cat", "Child"), "Other")
+	requireSaid(w, s.runs("", "cat", "Shopping list"), "zebra")
 	s.fails(1, "no note has the title", "", "cat", "Shopping")
 	s.fails(1, "not-found", "", "cat", threadID)
 	s.fails(1, "UTF-8", "\xff", "new", "Bytes")

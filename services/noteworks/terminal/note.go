@@ -67,6 +67,7 @@ func (a *api) list(ctx context.Context, query url.Values, most int) ([]*note, er
 var idOrAddress = regexp.MustCompile(`(?:^|/n/)([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:$|[/?#])`)
 
 // idOf returns the id of the note with this id, address or whole title. A title that several notes have is an error.
+// Archived notes count only if no other note has the title.
 func (a *api) idOf(ctx context.Context, name string) (string, error) {
 	if found := idOrAddress.FindStringSubmatch(name); found != nil {
 		return found[1], nil
@@ -74,17 +75,12 @@ func (a *api) idOf(ctx context.Context, name string) (string, error) {
 	if strings.TrimSpace(name) == "" {
 		return "", command.Misused("the name of a note is empty")
 	}
-	var ids []string
-	for _, query := range []url.Values{{"q": {name}}, {}} { // the search finds a new note only a moment later
-		found, err := a.list(ctx, query, pageSize)
-		if err != nil {
-			return "", err
-		}
-		for _, n := range found {
-			if strings.EqualFold(n.Title, name) && !slices.Contains(ids, n.ID) {
-				ids = append(ids, n.ID)
-			}
-		}
+	ids, err := a.titled(ctx, name, "all")
+	if err == nil && len(ids) == 0 {
+		ids, err = a.titled(ctx, name, "archived")
+	}
+	if err != nil {
+		return "", err
 	}
 	switch len(ids) {
 	case 0:
@@ -93,6 +89,24 @@ func (a *api) idOf(ctx context.Context, name string) (string, error) {
 		return ids[0], nil
 	}
 	return "", fmt.Errorf("%d notes have the title %q. Name one by its id: %s", len(ids), name, strings.Join(ids, " "))
+}
+
+// titled returns the ids of the notes in a view that have this title.
+func (a *api) titled(ctx context.Context, title, view string) ([]string, error) {
+	var ids []string
+	for _, query := range []url.Values{{"q": {title}}, {}} { // the search finds a new note only a moment later
+		query.Set("view", view)
+		found, err := a.list(ctx, query, pageSize)
+		if err != nil {
+			return nil, err
+		}
+		for _, n := range found {
+			if strings.EqualFold(n.Title, title) && !slices.Contains(ids, n.ID) {
+				ids = append(ids, n.ID)
+			}
+		}
+	}
+	return ids, nil
 }
 
 // idOfFlag returns the empty id for a flag that is not set.
