@@ -70,7 +70,11 @@ func New(o Options, lookup config.LookupFunc, progress, logs io.Writer) *Server 
 
 // run starts the stack, prints how to sign in, and stops the stack when ctx ends.
 func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stderr io.Writer) error {
-	s := New(o, quietly(lookup), stdout, stderr)
+	lookup, err := resolved(lookup)
+	if err != nil {
+		return err
+	}
+	s := New(o, lookup, stdout, stderr)
 	if err := s.Start(ctx); err != nil {
 		if ctx.Err() != nil { // Ctrl-C during the start is not a failure
 			return nil
@@ -84,18 +88,6 @@ func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stder
 	within, cancel := context.WithTimeout(context.Background(), stopTimeout)
 	defer cancel()
 	return s.Stop(within)
-}
-
-// quietly logs only warnings and errors unless LOG_LEVEL is set, so that the printed URL stays
-// visible.
-func quietly(lookup config.LookupFunc) config.LookupFunc {
-	return func(key string) (string, bool) {
-		v, ok := lookup(key)
-		if key == "LOG_LEVEL" && v == "" {
-			return "warn", true
-		}
-		return v, ok
-	}
 }
 
 // Start returns when people can sign in. After a failure it stops the parts that had started.

@@ -96,8 +96,37 @@ func (s *Server) limits() map[string]string {
 		"RATE_LIMIT_ACCOUNT_PER_MINUTE": "120",
 		"RATE_LIMIT_ACCOUNT_BURST":      "60",
 	}
-	maps.DeleteFunc(high, func(name, _ string) bool { set, _ := s.lookup(name); return set != "" })
+	maps.DeleteFunc(high, func(name, _ string) bool { return isSet(s.lookup, name) })
 	return high
+}
+
+// isSet reports whether a setting is given, directly or by a file.
+func isSet(lookup config.LookupFunc, name string) bool {
+	value, _ := lookup(name)
+	file, _ := lookup(name + "_FILE")
+	return value != "" || file != ""
+}
+
+// resolved returns the process's environment with the settings that the program reads itself, also if
+// they come from files. By default it logs only warnings and errors, so that the printed URL stays visible.
+func resolved(process config.LookupFunc) (config.LookupFunc, error) {
+	read, err := config.Load[struct {
+		Proxies string `env:"TRUSTED_PROXIES"`
+		Origins string `env:"ALLOWED_ORIGINS"`
+	}](process)
+	if err != nil {
+		return nil, err
+	}
+	values := map[string]string{"TRUSTED_PROXIES": read.Proxies, "ALLOWED_ORIGINS": read.Origins}
+	if !isSet(process, "LOG_LEVEL") {
+		values["LOG_LEVEL"] = "warn"
+	}
+	return func(key string) (string, bool) {
+		if v, ok := values[key]; ok {
+			return v, true
+		}
+		return process(key)
+	}, nil
 }
 
 // environment looks up a setting first in the service's own ones. Those that passesThrough names can

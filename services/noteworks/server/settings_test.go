@@ -2,9 +2,12 @@ package server
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"noteworks.dev/services/internal/config"
 )
 
 func TestTheManualSaysWhichSettingsTheSingleProgramTakes(t *testing.T) {
@@ -42,5 +45,35 @@ func TestTheManualSaysWhichSettingsTheSingleProgramTakes(t *testing.T) {
 	}
 	if checked < 100 {
 		t.Errorf("only %d settings were checked: has the form of the tables changed?", checked)
+	}
+}
+
+func TestSettingsFromFilesReplaceTheProgramsDefaults(t *testing.T) {
+	t.Parallel()
+	type settings struct {
+		Level   string `env:"LOG_LEVEL"`
+		Burst   string `env:"RATE_LIMIT_ACCOUNT_BURST"`
+		Proxies string `env:"TRUSTED_PROXIES"`
+		Origins string `env:"ALLOWED_ORIGINS"`
+	}
+	file := filepath.Join(t.TempDir(), "setting")
+	if err := os.WriteFile(file, []byte("given\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	process, err := resolved(config.Map(map[string]string{
+		"LOG_LEVEL_FILE": file, "RATE_LIMIT_ACCOUNT_BURST_FILE": file, "TRUSTED_PROXIES_FILE": file, "ALLOWED_ORIGINS_FILE": file,
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	private, public := New(Options{}, process, nil, nil), New(Options{URL: "https://notes.example.org"}, process, nil, nil)
+	for _, of := range environments(addresses{}, "", func(_, _, _ string) string { return "" }, &secrets{}, "", public.door(), private.limits()) {
+		want := settings{"given", "given", "127.0.0.0/8", ""}
+		if of.service == "gateway" {
+			want.Proxies, want.Origins = "given", "https://notes.example.org,given"
+		}
+		if got, err := config.Load[settings](environment(of.settings, process)); err != nil || got != want {
+			t.Errorf("%s has %+v: %v", of.service, got, err)
+		}
 	}
 }
