@@ -208,8 +208,9 @@ func lockSearch(ctx context.Context, r *round) error {
 
 // holdRelay takes the relay's lock and keeps it.
 func holdRelay(ctx context.Context, r *round) error {
+	// Its lock has two keys. While it rotates the outbox, it also holds one with a single key.
 	const holder = `select a.pid, l.classid::bigint, l.objid::bigint from pg_locks l join pg_stat_activity a using (pid)
-		where a.application_name = 'outbox relay' and a.datname = current_database() and l.locktype = 'advisory' and l.granted`
+		where a.application_name = 'outbox relay' and a.datname = current_database() and l.locktype = 'advisory' and l.granted and l.objsubid = 2`
 	const take = "select pg_terminate_backend($1, 1000), pg_try_advisory_lock($2, $3)"
 	return r.admin(ctx, "notes", func(conn *pgx.Conn) error {
 		for {
@@ -232,8 +233,12 @@ func holdRelay(ctx context.Context, r *round) error {
 		}
 		wait(ctx, r.lasts)
 		for _, name := range r.Names("note") {
-			if v, err := r.metric(ctx, name, "relay_leader"); err != nil || v != 0 {
-				return fmt.Errorf("%s relays (%v, %w)", name, v, err)
+			leads, err := r.metric(ctx, name, "relay_leader")
+			if err != nil {
+				return err
+			}
+			if leads != 0 {
+				return fmt.Errorf("%s relays without the lock", name)
 			}
 		}
 		return nil // closing the session releases the lock
