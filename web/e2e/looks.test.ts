@@ -178,6 +178,52 @@ describe('by keyboard alone', () => {
     await details.and(page.locator(':focus')).waitFor()
   })
 
+  it('tabs through a note without changing it, and indents only while writing', async () => {
+    const person = await signedUp(0, 'Ann')
+    const { page, body } = person
+    const focus = page.locator(':focus')
+    await person.writes('Plan', 'text')
+    await page.getByRole('button', { name: 'Add a tag' }).focus()
+    for (const key of ['Tab', 'Shift+Tab']) {
+      await page.keyboard.press(key)
+      await body.and(focus).waitFor()
+      await page.keyboard.press(key)
+      expect(await body.and(focus).count()).toBe(0)
+    }
+    for (const key of ['Tab', 'ControlOrMeta+a', 'Escape', 'Tab']) await page.keyboard.press(key)
+    expect(await person.text()).toBe('text')
+    for (const key of ['Shift+Tab', 'End', 'Tab']) await page.keyboard.press(key)
+    expect(await person.text()).toBe('   text')
+    await person.sees('Saved')
+  })
+
+  it('begins at the skip link, also if the sidebar has scrolled to the note', async () => {
+    const writer = await signedUp(0, 'Ann')
+    await writer.writes('Plan', 'text')
+    const person = await at(1, writer.account, { viewport: { width: 1440, height: 360 } })
+    const { page } = person
+    await page.goto(writer.page.url())
+    await person.signsInHere()
+    const row = page.getByRole('treeitem', { name: 'Plan' })
+    await eventually(async () => expect(await row.evaluate((item) => item.closest('nav')!.scrollTop)).toBeGreaterThan(0))
+    await page.keyboard.press('Tab')
+    expect(await page.locator(':focus').textContent()).toBe('Skip to the note')
+  })
+
+  it('returns from a dialog to the menu that opened it', async () => {
+    const person = await signedUp(0, 'Ann')
+    const { page } = person
+    await person.writes('Plan', 'text')
+    const menu = page.getByRole('button', { name: 'More about this note' })
+    for (const time of ['while its code loads', 'when it is loaded']) {
+      await menu.press('Enter')
+      await page.getByRole('menuitem', { name: 'Move to…' }).press('Enter')
+      await page.getByRole('dialog').locator(':focus').waitFor()
+      await person.closesDialog()
+      await eventually(async () => expect(await menu.and(page.locator(':focus')).count(), time).toBe(1))
+    }
+  })
+
   it('signs up, writes, shares, searches and signs out', async () => {
     const colleague = await signedUp(1, 'Cleo')
     const person = await at(0, newAccount('Dora'))

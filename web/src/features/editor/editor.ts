@@ -13,6 +13,7 @@ import { listKeys } from './lists/keys'
 import { passage } from './passage'
 import { pasteAddress, pasteRichText } from './paste'
 import { styling } from './styling'
+import { tabFocus } from './tabFocus'
 import { typeOver } from './typeOver'
 
 export interface EditorOptions {
@@ -69,6 +70,7 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
         options.more ?? [],
         // The browser and the app use these keys.
         keymap.of([...formatKeys, ...defaultKeymap.filter(({ key }) => key !== 'Mod-Alt-\\'), ...historyKeymap, indentWithTab, leave]),
+        tabFocus,
         noteLanguage,
         pasteAddress,
         pasteRichText,

@@ -24,7 +24,14 @@ const current = computed(() => tree.current.value === props.item.id)
 const disabled = computed(() => tree.disabled?.(props.item))
 const drag = useDrag(props, open, () => tree.setOpen(props.item.id, true))
 
-watch([current, row], () => current.value && row.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+/** Scrolls the row into view. After `scrollIntoView`, Chromium's next Tab would start here and miss the skip link. */
+function reveal(element: Element) {
+  const list = element.closest('.scroll')
+  if (!list) return
+  const [inner, outer] = [element.getBoundingClientRect(), list.getBoundingClientRect()]
+  list.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom))
+}
+watch([current, row], () => current.value && row.value && reveal(row.value), { flush: 'post' })
 
 function choose(event: MouseEvent | KeyboardEvent) {
   if (event.ctrlKey || event.metaKey || event.shiftKey) return // the link opens elsewhere
