@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"sync"
@@ -232,16 +231,9 @@ func holdRelay(ctx context.Context, r *round) error {
 			}
 		}
 		wait(ctx, r.lasts)
-		for _, name := range r.Names("note") {
-			leads, err := r.metric(ctx, name, "relay_leader")
-			if err != nil {
-				return err
-			}
-			if leads != 0 {
-				return fmt.Errorf("%s relays without the lock", name)
-			}
-		}
-		return nil // closing the session releases the lock
+		relays, err := r.total(ctx, "note", "relay_leader")
+		r.check(relays == 0, "no replica relays")
+		return err // closing the session releases the lock
 	})
 }
 

@@ -157,7 +157,7 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 			continue
 		}
 		if other.GetSlug() == m.GetSlug() {
-			if r != nil || other.GetReleasedAt() == nil && !m.GetTakeOver() || other.Administrator != m.GetAdministrator() {
+			if r != nil || !other.adoptableBy(m) {
 				return nil, Refusal(connect.CodeFailedPrecondition, "slug-taken", "slug", "Another workspace has this slug.")
 			}
 			r = other
@@ -188,6 +188,10 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 		r.Version++
 	}
 	return connect.NewResponse(r.Workspace), nil
+}
+
+func (r *Row) adoptableBy(m *workspacev1.ApplyWorkspaceRequest) bool {
+	return r.Administrator == m.GetAdministrator() && (r.GetReleasedAt() != nil || m.GetTakeOver())
 }
 
 // registered returns the ways to sign in with a hash in place of the client's secret.
