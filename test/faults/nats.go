@@ -13,12 +13,15 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
+	"noteworks.dev/test/faults/crew"
 	"noteworks.dev/test/faults/link"
 	"noteworks.dev/test/local"
 )
 
 // natsFaults are faults of NATS and of the connections to it.
 func natsFaults() []scenario {
+	// At this pace, a reader misses fewer events in 20 s than the 1,024 that a gateway replays.
+	replayable := crew.Pace{Notes: 5, Every: 200 * time.Millisecond}
 	return []scenario{
 		{
 			name: "NATS down", row: "NATS down for 10 min",
@@ -26,7 +29,7 @@ func natsFaults() []scenario {
 			breaks: killNATS, during: degraded, heals: startAll, holds: writesWentOn,
 		},
 		{
-			name: "NATS down at start", row: "NATS down at start",
+			name: "NATS down at start", row: "NATS down at start", pace: replayable,
 			lasts: 45 * time.Second, breaks: startWithoutNATS, during: degraded, heals: startAll,
 		},
 		{
@@ -55,7 +58,7 @@ func natsFaults() []scenario {
 			lasts: 15 * time.Second, breaks: nothing, during: deleteUnread, heals: healLinks, mayResync: true, holds: writesWentOn,
 		},
 		{
-			name: "NATS refuses the credentials, then takes them", row: "auth error twice, then good credentials",
+			name: "NATS refuses the credentials, then takes them", row: "auth error twice, then good credentials", pace: replayable,
 			lasts: 12 * time.Second, breaks: func(_ context.Context, r *round) error { return r.RotateNATS(false) }, during: degraded,
 			heals: func(_ context.Context, r *round) error { return r.TellNATSPasswords() }, holds: writesWentOn,
 		},
