@@ -46,7 +46,7 @@ it('an assistant edits and suggests while 20 people type, nothing is lost, and a
   const id = /\/n\/([0-9a-f-]{36})/.exec(ann.page.url())![1]!
 
   await ann.page.goto('./settings/account/apps')
-  const address = await ann.page.getByText(/\/mcp$/).locator('xpath=descendant-or-self::code').innerText()
+  const address = await ann.page.getByRole('region', { name: 'API tokens' }).getByRole('code').innerText()
   await ann.page.getByRole('button', { name: 'Create token' }).click()
   const dialog = ann.page.getByRole('dialog')
   await dialog.getByLabel('Name').fill('Assistant')
