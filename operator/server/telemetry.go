@@ -131,7 +131,7 @@ func (h traced) Handle(ctx context.Context, r slog.Record) error {
 
 // expected reports whether a record is normal: events rejected in a namespace that is being
 // deleted, the lease released at a stop, and the lease that cannot be read for a moment, as when Helm
-// removes the operator's rights before its pod. Who loses the lease stops.
+// removes the operator's permissions before its pod. An operator that loses the lease stops.
 func expected(r slog.Record) bool {
 	if r.Message == "Server rejected event (will not retry!)" || r.Message == "error retrieving resource lock" {
 		return true

@@ -37,6 +37,7 @@ func TestTheOperatorLeavesBeforeItsWorkspaces(t *testing.T) {
 		t.Fatalf("helm uninstall does not stop with %q: %v\n%s", command, err, said)
 	}
 	m.gone(t, doomed, time.Minute)
+	p.logbook.expectOperatorUninstall()
 	_, err = p.helm("uninstall", operatorRelease, "--wait")
 	must(t, err)
 	t.Cleanup(func() { // for the other tests

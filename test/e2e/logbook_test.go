@@ -38,6 +38,8 @@ type logKey struct {
 type page struct {
 	pod, container string
 	lines          []string
+	errors         []string
+	uninstalled    bool
 }
 
 // openLogbook follows the logs of a namespace until ctx ends.
@@ -100,6 +102,20 @@ func (b *logbook) add(sheet *page, line string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	sheet.lines = append(sheet.lines, line)
+	crashed := strings.HasPrefix(line, "panic:") || strings.Contains(line, "DATA RACE")
+	if crashed || !sheet.uninstalled && strings.Contains(line, `"level":"ERROR"`) {
+		sheet.errors = append(sheet.errors, sheet.pod+": "+line)
+	}
+}
+
+// expectOperatorUninstall allows the operator's current pods to log errors from now on. Helm and Tilt
+// revoke its permissions without waiting for it to stop, and it rightly reports the denied requests.
+func (b *logbook) expectOperatorUninstall() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, sheet := range b.pages {
+		sheet.uninstalled = strings.HasPrefix(sheet.pod, operatorRelease)
+	}
 }
 
 // find returns the first line of a pod's log that contains all words.
@@ -138,11 +154,7 @@ func (b *logbook) errors() []string {
 	defer b.mu.Unlock()
 	var found []string
 	for _, sheet := range b.pages {
-		for _, line := range sheet.lines {
-			if strings.Contains(line, `"level":"ERROR"`) || strings.HasPrefix(line, "panic:") || strings.Contains(line, "DATA RACE") {
-				found = append(found, sheet.pod+": "+line)
-			}
-		}
+		found = append(found, sheet.errors...)
 	}
 	return found
 }

@@ -86,6 +86,7 @@ func (p *platform) installOperator() error {
 func (p *platform) installAnew(t *testing.T) {
 	t.Helper()
 	began := time.Now()
+	p.logbook.expectOperatorUninstall()
 	for _, name := range []string{operatorRelease, release} {
 		_, err := p.helm("uninstall", name, "--wait")
 		must(t, err)

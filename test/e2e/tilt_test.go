@@ -49,7 +49,7 @@ func TestTiltBringsSavedFilesIntoTheirPodsAndKeepsTheDataOverADown(t *testing.T)
 	}
 
 	stop()
-	d.run(t, "down")
+	d.down(t)
 	eventually(t, 2*time.Minute, "no pod is left", func(ctx context.Context) error {
 		pods, err := d.pods(ctx, "")
 		if err == nil && len(pods) > 0 {
@@ -136,7 +136,7 @@ func newDeveloper(t *testing.T) *developer {
 git ls-files -z --cached --others --exclude-standard | tar --create --null --files-from - --ignore-failed-read | tar --extract --directory %q
 for fetched in .tools web/node_modules; do ln -sfn "$PWD/$fetched" %[2]q/$fetched; done`, d.root, d.clone))
 	t.Cleanup(func() {
-		d.run(t, "down")
+		d.down(t)
 		d.shell(t, t.TempDir(), "kubectl delete --ignore-not-found --timeout 1m crd noteworkspaces.noteworks.dev noteworkspacebackups.noteworks.dev")
 	})
 	return d
@@ -193,6 +193,12 @@ func (d *developer) up(t *testing.T) (stop func()) {
 	})
 	t.Logf("tilt up took %v", took.Round(time.Second))
 	return stop
+}
+
+func (d *developer) down(t *testing.T) {
+	t.Helper()
+	d.logbook.expectOperatorUninstall()
+	d.run(t, "down")
 }
 
 func tail(text string) string { return text[max(0, len(text)-20_000):] }
