@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"os"
-	"time"
 
 	"noteworks.dev/test/load/measure"
 	"noteworks.dev/test/load/report"
@@ -12,14 +11,14 @@ import (
 const document = "docs/reference/performance.md"
 
 // write puts the results of one run, by their workloads, into the document at path.
-func write(path string, results map[string]*measure.Result, began time.Time) error {
+func write(path string, results map[string]*measure.Result) error {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return err
 	}
 	doc := string(text)
 	if len(results) > 1 {
-		said := fmt.Sprintf("Unless noted otherwise, the figures are from one run of %.0f minutes. %s", time.Since(began).Minutes(), machine())
+		said := "Unless noted otherwise, the figures are from one run of `make bench-all`. " + machine()
 		if doc, err = report.Between(doc, "machine", report.Wrapped(said)); err != nil {
 			return err
 		}
@@ -32,9 +31,9 @@ func write(path string, results map[string]*measure.Result, began time.Time) err
 	return os.WriteFile(path, []byte(doc), 0o644)
 }
 
-// machine says when and where a run was.
+// machine describes the machine that the figures are from.
 func machine() string {
 	m := measure.ThisMachine()
-	return fmt.Sprintf("Measured on %s, on %d cores (%s) with %d GB of memory and %s. The servers, PostgreSQL and the clients share them.",
-		time.Now().UTC().Format(time.DateOnly), m.Cores, m.CPU, m.Memory>>30, m.Go)
+	return fmt.Sprintf("Measured on %d cores (%s) with %d GB of memory and %s. The servers, PostgreSQL and the clients share them.",
+		m.Cores, m.CPU, m.Memory>>30, m.Go)
 }

@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"noteworks.dev/test/load/measure"
 )
@@ -40,7 +39,7 @@ func TestOneRunWritesEveryTableOfTheDocument(t *testing.T) {
 		results[w.name] = &measure.Result{Title: "New", Text: "Figures.", Columns: []measure.Column{{Key: "p95", Title: "p95", Format: "%.0f"}}}
 		put(results[w.name], "a row", map[string]float64{"p95": 7})
 	}
-	if err := write(path, results, time.Now()); err != nil {
+	if err := write(path, results); err != nil {
 		t.Fatal(err)
 	}
 	if text, err = os.ReadFile(path); err != nil {

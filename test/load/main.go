@@ -117,7 +117,7 @@ func run(ctx context.Context, o options, names []string) error {
 
 // measureAll ends at the first void run. After a missed budget it goes on, and fails at the end.
 func (s *suite) measureAll(ctx context.Context, chosen []workload) (missed error) {
-	began, results := time.Now(), map[string]*measure.Result{}
+	results := map[string]*measure.Result{}
 	for _, w := range chosen {
 		r, err := s.measure(ctx, w)
 		if errors.Is(err, errMissed) {
@@ -128,7 +128,7 @@ func (s *suite) measureAll(ctx context.Context, chosen []workload) (missed error
 		results[w.name] = r
 	}
 	if s.docs {
-		return errors.Join(write(document, results, began), missed)
+		return errors.Join(write(document, results), missed)
 	}
 	return missed
 }
