@@ -103,13 +103,15 @@ func (b *logbook) add(sheet *page, line string) {
 	defer b.mu.Unlock()
 	sheet.lines = append(sheet.lines, line)
 	crashed := strings.HasPrefix(line, "panic:") || strings.Contains(line, "DATA RACE")
-	if crashed || !sheet.uninstalled && strings.Contains(line, `"level":"ERROR"`) {
+	denied := strings.Contains(line, "is forbidden") || strings.Contains(line, "Unauthorized")
+	expected := sheet.uninstalled && denied
+	if crashed || !expected && strings.Contains(line, `"level":"ERROR"`) {
 		sheet.errors = append(sheet.errors, sheet.pod+": "+line)
 	}
 }
 
-// expectOperatorUninstall allows the operator's current pods to log errors from now on. Helm and Tilt
-// revoke its permissions without waiting for it to stop, and it rightly reports the denied requests.
+// expectOperatorUninstall allows the operator's current pods to log denied requests from now on. Helm
+// and Tilt delete its role bindings and service account without waiting for it to stop.
 func (b *logbook) expectOperatorUninstall() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
