@@ -17,7 +17,7 @@ import (
 )
 
 // SQLSTATE codes of a database that has not been migrated.
-const codeUndefinedTable, codeUndefinedObject, codeInsufficientPrivilege = "42P01", "42704", "42501"
+const codeUndefinedTable, codeInsufficientPrivilege = "42P01", "42501"
 
 // Await is db.Await until the database has all of the migrations. A database with more migrations belongs
 // to a newer version and is accepted.

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/pressly/goose/v3/database"
+
 	"noteworks.dev/services/internal/pg"
 )
 
@@ -18,28 +20,63 @@ var grantsSQL string
 // errNoGrantee means that the service's role has not been created yet.
 var errNoGrantee = errors.New("the service's role does not exist yet")
 
-// grantAll gives the service's role its rights on everything that the owner has created. It uses
-// one transaction, so that a running service never loses a right temporarily.
-func grantAll(ctx context.Context, db *sql.DB, cfg pg.Config) error {
+// grantee returns the service's role, or "" if the service connects as the owner.
+func grantee(ctx context.Context, db *sql.DB, cfg pg.Config) (string, error) {
+	if cfg.MigrateURL == "" || cfg.MigrateURL == cfg.URL {
+		return "", nil
+	}
 	role, err := cfg.Role()
 	if err != nil {
-		return fmt.Errorf("grants: %w", err)
+		return "", fmt.Errorf("grants: %w", err)
 	}
-	tx, err := db.BeginTx(ctx, nil)
+	var exists bool
+	if err := db.QueryRowContext(ctx, "select exists (select from pg_roles where rolname = $1)", role).Scan(&exists); err != nil {
+		return "", fmt.Errorf("grants: %w", err)
+	}
+	if !exists {
+		return "", fmt.Errorf("%w: %s", errNoGrantee, role)
+	}
+	return role, nil
+}
+
+// grantingStore commits each migration together with the rights on what it has created. Pods of the
+// earlier version keep running, and a new trigger or function can lead them to a new table at once.
+// PostgreSQL's default privileges would also open the partitions, which grants.sql keeps closed.
+type grantingStore struct {
+	database.StoreExtender
+	role string
+}
+
+// newStore returns goose's record of the applied migrations.
+func newStore(role string) (database.Store, error) {
+	store, err := database.NewStore(database.DialectPostgres, "goose_db_version")
+	if err != nil || role == "" {
+		return store, err
+	}
+	extended, ok := store.(database.StoreExtender)
+	if !ok {
+		return nil, errors.New("goose's store cannot check whether its table exists")
+	}
+	return grantingStore{extended, role}, nil
+}
+
+// Insert is the last step in a migration's transaction.
+func (s grantingStore) Insert(ctx context.Context, tx database.DBTxConn, req database.InsertRequest) error {
+	if err := grant(ctx, tx, s.role); err != nil {
+		return err
+	}
+	return s.StoreExtender.Insert(ctx, tx, req)
+}
+
+// grant gives the role its rights on everything that the owner has created. They change in one
+// statement, so that a running service never loses a right temporarily. conn must be a single connection.
+func grant(ctx context.Context, conn database.DBTxConn, role string) error {
+	_, err := conn.ExecContext(ctx, "select set_config('noteworks.grantee', $1, false)", role)
+	if err == nil {
+		_, err = conn.ExecContext(ctx, grantsSQL)
+	}
 	if err != nil {
-		return fmt.Errorf("grants: %w", err)
-	}
-	defer func() { _ = tx.Rollback() }() // does nothing after the commit
-	if _, err := tx.ExecContext(ctx, "select set_config('noteworks.grantee', $1, true)", role); err != nil {
-		return fmt.Errorf("grants: %w", err)
-	}
-	if _, err := tx.ExecContext(ctx, grantsSQL); pg.IsState(err, codeUndefinedObject) {
-		return fmt.Errorf("%w: %s", errNoGrantee, role)
-	} else if err != nil {
 		return fmt.Errorf("grants to %s: %w", role, err)
-	}
-	if err := tx.Commit(); err != nil {
-		return fmt.Errorf("grants: %w", err)
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ import (
 // awaitTimeout is how long Apply waits for an unavailable database: services start in any order.
 const awaitTimeout = 30 * time.Second
 
-// Apply updates the schema as the owner (Config.MigrateURL, or URL when that is empty). Then it
+// Apply updates the schema as the owner (Config.MigrateURL, or URL when that is empty). Each migration
 // gives the service's role, the user in URL, exactly the rights that it needs. It waits up to 30 s
 // for an unavailable database.
 //
@@ -79,16 +79,22 @@ func migrateOnce(ctx context.Context, cfg pg.Config, migrations []fs.FS) error {
 	}
 	db := stdlib.OpenDB(*owner)
 	defer func() { _ = db.Close() }() // it has no open statements
-	if err := applyAll(ctx, db, migrations); err != nil {
+	role, err := grantee(ctx, db, cfg)
+	if err != nil {
 		return err
 	}
-	if cfg.MigrateURL == "" || cfg.MigrateURL == cfg.URL {
-		return nil
+	if err := applyAll(ctx, db, role, migrations); err != nil || role == "" {
+		return err
 	}
-	return grantAll(ctx, db, cfg)
+	conn, err := db.Conn(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = conn.Close() }()
+	return grant(ctx, conn, role) // the role can be new even if no migration is
 }
 
-func applyAll(ctx context.Context, db *sql.DB, migrations []fs.FS) error {
+func applyAll(ctx context.Context, db *sql.DB, role string, migrations []fs.FS) error {
 	merged, err := mergeMigrations(migrations)
 	if err != nil || len(merged) == 0 {
 		return err
@@ -98,7 +104,11 @@ func applyAll(ctx context.Context, db *sql.DB, migrations []fs.FS) error {
 	if err != nil {
 		return err
 	}
-	provider, err := goose.NewProvider(goose.DialectPostgres, db, merged,
+	store, err := newStore(role)
+	if err != nil {
+		return err
+	}
+	provider, err := goose.NewProvider(goose.DialectCustom, db, merged, goose.WithStore(store),
 		goose.WithSessionLocker(locker), goose.WithAllowOutofOrder(true), goose.WithDisableGlobalRegistry(true))
 	if err != nil {
 		return err

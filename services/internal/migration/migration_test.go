@@ -164,6 +164,30 @@ func TestTheServicesRoleMayUseWhatIsThereAndNothingElse(t *testing.T) {
 	}
 }
 
+func TestARunningServiceKeepsWritingBetweenTwoMigrations(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, schema())
+	upgrade := fstest.MapFS{
+		"00101_trigger.sql": sqlFile(`create table writes (id serial);
+			create function count_write() returns trigger language plpgsql as 'begin insert into writes default values; return null; end';
+			create trigger count_write after insert on things execute function count_write();`),
+		"00102_slow.sql": sqlFile("select pg_advisory_xact_lock(4711);"),
+	}
+	release := hold(t, w)
+	done := make(chan error, 1)
+	go func() { done <- migration.Apply(t.Context(), w.Config, schema(), upgrade) }()
+	servicetest.Eventually(t, "it is in the middle of the second", func() bool { return w.Count(t, waiting) == 1 })
+
+	err := w.DB.Tx(t.Context(), func(tx *gorm.DB) error { return tx.Exec("insert into things values (1)").Error })
+	if n := w.Count(t, "select count(*) from writes"); err != nil || n != 1 {
+		t.Errorf("the trigger counted %d writes: %v", n, err)
+	}
+	release()
+	if err := <-done; err != nil {
+		t.Error(err)
+	}
+}
+
 func TestGrantsFollowARoleWithAnOddName(t *testing.T) {
 	t.Parallel()
 	w := pgtest.NewPrivate(t)
