@@ -13,15 +13,12 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"noteworks.dev/test/faults/crew"
 	"noteworks.dev/test/faults/link"
 	"noteworks.dev/test/local"
 )
 
 // natsFaults are faults of NATS and of the connections to it.
 func natsFaults() []scenario {
-	// At this pace, a reader misses fewer events in 20 s than the 1,024 that a gateway replays.
-	replayable := crew.Pace{Notes: 5, Every: 200 * time.Millisecond}
 	return []scenario{
 		{
 			name: "NATS down", row: "NATS down for 10 min",
@@ -29,7 +26,7 @@ func natsFaults() []scenario {
 			breaks: killNATS, during: degraded, heals: startAll, holds: writesWentOn,
 		},
 		{
-			name: "NATS down at start", row: "NATS down at start", pace: replayable,
+			name: "NATS down at start", row: "NATS down at start", pace: replayable(),
 			lasts: 45 * time.Second, breaks: startWithoutNATS, during: degraded, heals: startAll,
 		},
 		{
@@ -58,7 +55,7 @@ func natsFaults() []scenario {
 			lasts: 15 * time.Second, breaks: nothing, during: deleteUnread, heals: healLinks, mayResync: true, holds: writesWentOn,
 		},
 		{
-			name: "NATS refuses the credentials, then takes them", row: "auth error twice, then good credentials", pace: replayable,
+			name: "NATS refuses the credentials, then takes them", row: "auth error twice, then good credentials", pace: replayable(),
 			lasts: 12 * time.Second, breaks: func(_ context.Context, r *round) error { return r.RotateNATS(false) }, during: degraded,
 			heals: func(_ context.Context, r *round) error { return r.TellNATSPasswords() }, holds: writesWentOn,
 		},
@@ -67,7 +64,7 @@ func natsFaults() []scenario {
 			lasts: 5 * time.Second, breaks: func(_ context.Context, r *round) error { return r.RotateNATS(true) }, holds: writesWentOn,
 		},
 		{
-			name: "one of three NATS servers killed", row: "NATS killed: one of three servers", own: true,
+			name: "one of three NATS servers killed", row: "NATS killed: one of three servers", own: true, pace: replayable(),
 			shape: func(_ *world, o *local.SpreadOptions) error {
 				o.NATS = 3
 				o.Settings["NATS_STREAM_REPLICAS"] = "3"

@@ -22,7 +22,7 @@ func networkFaults() []scenario {
 		poisoned("200 ms between all parts", everywhere, link.Latency(200*time.Millisecond), crew.Pace{}, 20*time.Second),
 		poisoned("2 s between gateway and note", []string{"gateway-* to note"}, link.Latency(2*time.Second), crew.Pace{}, 20*time.Second),
 		poisoned("2 s to PostgreSQL", []string{"* to postgres"}, link.Latency(2*time.Second), crew.Pace{}, 20*time.Second),
-		poisoned("2 s to NATS", []string{"* to nats-1"}, link.Latency(2*time.Second), crew.Pace{}, 20*time.Second),
+		poisoned("2 s to NATS", []string{"* to nats-1"}, link.Latency(2*time.Second), replayable(), 20*time.Second),
 		poisoned("silence between gateway and note", []string{"gateway-* to note"}, link.Silence(), crew.Pace{}, 30*time.Second),
 		poisoned("silence to PostgreSQL", []string{"* to postgres"}, link.Silence(), crew.Pace{}, 20*time.Second),
 		hushed(poisoned("silence to NATS", []string{"* to nats-1"}, link.Silence(), crew.Pace{}, 30*time.Second)),

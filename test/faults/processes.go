@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"syscall"
 	"time"
 
@@ -27,7 +28,7 @@ func processes() []scenario {
 		},
 		{
 			name: "the relaying note replica hangs", row: "two replicas of a service, one killed while relaying: it hangs, and holds on to what it has",
-			lasts: 45 * time.Second, breaks: nothing, during: hangRelay, heals: awaken, holds: deadlinesHonoured,
+			lasts: 45 * time.Second, pace: replayable(), breaks: nothing, during: hangRelay, heals: awaken, holds: deadlinesHonoured,
 		},
 		{
 			name: "the user service down", row: "the user service down",
@@ -101,8 +102,12 @@ func startAll(ctx context.Context, r *round) error {
 
 // relay returns the note replica that is publishing events.
 func (r *round) relay(ctx context.Context) (string, error) {
+	return r.relayAmong(ctx, r.Names("note"))
+}
+
+func (r *round) relayAmong(ctx context.Context, replicas []string) (string, error) {
 	for ctx.Err() == nil {
-		for _, name := range r.Names("note") {
+		for _, name := range replicas {
 			if v, err := r.metric(ctx, name, "relay_leader"); err == nil && v == 1 {
 				return name, nil
 			}
@@ -134,11 +139,13 @@ func hangRelay(ctx context.Context, r *round) error {
 	}
 	r.Process(name).Signal(syscall.SIGSTOP)
 	began := time.Now()
-	heir, err := r.relay(withTimeout(ctx, 40*time.Second))
-	if err != nil {
+	// Asking the frozen replica would add the timeout of a scrape to the result.
+	others := slices.DeleteFunc(r.Names("note"), func(other string) bool { return other == name })
+	if _, err := r.relayAmong(withTimeout(ctx, 40*time.Second), others); err != nil {
 		return err
 	}
-	r.check(heir != name, "the other replica publishes after %v", time.Since(began).Round(100*time.Millisecond))
+	took := time.Since(began)
+	r.check(took < 25*time.Second, "the other replica publishes after %v", took.Round(100*time.Millisecond))
 	return nil
 }
 
