@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"noteworks.dev/test/testenv"
 )
 
 // A flip is a chart with one changed value.
@@ -216,6 +218,7 @@ func together(t *testing.T) [][]flip {
 // objects.
 func TestEachValueChangedStillMakesAGoodRelease(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it renders the charts once for each value")
 	var made sync.Map
 	t.Run("each", func(t *testing.T) {
 		for _, chart := range chartFolders(t) {

@@ -54,7 +54,7 @@ func naming(values map[string]any) map[string]any {
 
 func TestTwoRenderingsWithoutAClusterAreTheSameBytes(t *testing.T) {
 	t.Parallel()
-	cases := installs(t)
+	cases := someInstalls(t)
 	for name, values := range profiles(t) {
 		cases["with "+name+" values and all Secrets named"] = install{values: naming(values), offline: true}
 	}

@@ -13,6 +13,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
+
+	"noteworks.dev/test/testenv"
 )
 
 // An excuse is an accepted finding of kube-score for one chart's objects.
@@ -59,6 +61,7 @@ const critical = 1 // kube-score's grades: 1 critical, 5 warning, 7 almost, 10 o
 // version of client-go.
 func score(t *testing.T, releases map[string]*release) map[string][]string {
 	t.Helper()
+	testenv.Long(t, "it needs kube-score")
 	var input bytes.Buffer
 	inNamespace := map[string]string{}
 	for i, name := range slices.Sorted(maps.Keys(releases)) {

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"noteworks.dev/test/testenv"
 )
 
 // profiles returns the umbrella's default values and its profiles.
@@ -61,6 +63,16 @@ func installs(t *testing.T) map[string]install {
 		}
 	}
 	return found
+}
+
+// someInstalls is installs for tests that render each several times: under -short, it returns a sample.
+func someInstalls(t *testing.T) map[string]install {
+	t.Helper()
+	all, some := installs(t), map[string]install{}
+	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(all)), 5) {
+		some[name] = all[name]
+	}
+	return some
 }
 
 func TestEveryProfileMakesAGoodRelease(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 // silently render nothing.
 func TestTemplatesReadOnlyValuesThatThereAre(t *testing.T) {
 	t.Parallel()
-	for name, in := range installs(t) {
+	for name, in := range someInstalls(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if in.chart == "" {

@@ -44,7 +44,7 @@ func kept(r *release) []object {
 
 func TestAnUpgradeChangesNothing(t *testing.T) {
 	t.Parallel()
-	for name, in := range installs(t) {
+	for name, in := range someInstalls(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			first := rendered(t, in)

@@ -16,7 +16,7 @@ import (
 // watcher misses nothing and sees nothing twice.
 func TestStreamsAreRebuiltByCommandWhileSomebodyWatches(t *testing.T) {
 	t.Parallel()
-	worlds(t, func(w *world) {
+	ownWorlds(t, func(w *world) {
 		ann, bob := w.owner(), w.signUp("bob")
 		live := w.watch(bob, "")
 		n, err := ann.Create(w.ctx(), "Hello", "0")

@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/noteworks/cli"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // lived is a workspace that has been used in every way.
@@ -139,7 +140,7 @@ func (w *world) requireSame(slug string, want archive.Manifest) {
 
 func TestAnArchiveIsTheWholeWorkspace(t *testing.T) {
 	t.Parallel()
-	from, to := live(startWorld(t, nil)), startWorld(t, launchPrograms(t))
+	from, to := live(startWorld(t, nil)), startWorld(t, (*world).inThisProcess)
 	requireSaid(from.world, from.command("files", "move"), "iles")
 	if stored, err := os.ReadDir(from.filesDir()); err != nil || len(stored) != 1 {
 		t.Errorf("the files of one workspace are in %d folders (%v)", len(stored), err)
@@ -219,6 +220,7 @@ func (l *lived) worksIn(to *world) {
 // A restore is two commits. What the first one left behind is replaced when the command is repeated.
 func TestARestoreThatBreaksOffIsRepeated(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it copies whole workspaces several times")
 	w := startWorld(t, nil)
 	ann := w.owner()
 	n, err := ann.Create(w.ctx(), "Plan", "text")

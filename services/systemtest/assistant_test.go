@@ -37,7 +37,7 @@ func (b bearer) RoundTrip(r *http.Request) (*http.Response, error) {
 
 func (w *world) assistant(token string) assistant {
 	w.t.Helper()
-	return w.assistantAt(w.stack.URL(), client.Loopback(), token)
+	return w.assistantAt(w.url(), client.Loopback(), token)
 }
 
 func (w *world) assistantAt(base string, transport http.RoundTripper, token string, ending ...string) assistant {
@@ -143,7 +143,7 @@ func (w *world) shown(c *client.Client, path string) string {
 
 func TestAnAssistantsEditsMergeWithWhatOthersTypeOrAreRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	a := w.assistant(w.apiToken(ann, "write").Token)
 	id := a.calls("create_note", args{"title": "Plan", "body": "We 🚀 launch on Monday.\r\nBring cake, cake and tea."}).ID
@@ -181,7 +181,7 @@ func TestAnAssistantsEditsMergeWithWhatOthersTypeOrAreRefused(t *testing.T) {
 
 func TestPeopleSeeWhatAnAssistantDoes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	a, live := w.assistant(w.apiToken(ann, "write").Token), w.watch(ann, "")
 	id := a.calls("create_note", args{"title": "Plan", "body": "Zebras on Monday at nine."}).ID
@@ -233,7 +233,7 @@ func TestPeopleSeeWhatAnAssistantDoes(t *testing.T) {
 
 func TestAnAssistantHasItsPersonsRightsAndGivesNobodyAccess(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.signUp("Ann"), w.signUp("Bob")
 	a, b := w.assistant(w.apiToken(ann, "write").Token), w.assistant(w.apiToken(bob, "write").Token)
 	create := func(title string) string { return a.calls("create_note", args{"title": title, "body": "Text"}).ID }
@@ -267,13 +267,13 @@ func TestMCPSpeaksOlderRevisionsAndRefusesStrangers(t *testing.T) {
 	worlds(t, func(w *world) {
 		token := w.apiToken(w.owner(), "read").Token
 		post := func(body string, headers ...string) (int, string) {
-			req, err := http.NewRequestWithContext(w.ctx(), http.MethodPost, w.stack.URL()+"/mcp", strings.NewReader(body))
+			req, err := http.NewRequestWithContext(w.ctx(), http.MethodPost, w.url()+"/mcp", strings.NewReader(body))
 			w.must(err)
 			req.Header = http.Header{"Content-Type": {"application/json"}, "Accept": {"application/json, text/event-stream"}}
 			for pair := range slices.Chunk(headers, 2) {
 				req.Header.Set(pair[0], pair[1])
 			}
-			res, err := http.DefaultClient.Do(req)
+			res, err := loopback.RoundTrip(req)
 			w.must(err)
 			defer func() { _ = res.Body.Close() }()
 			text, err := io.ReadAll(res.Body)
@@ -289,9 +289,10 @@ func TestMCPSpeaksOlderRevisionsAndRefusesStrangers(t *testing.T) {
 			requireSaid(w, agreed+listed, revision, `"notes":[`)
 			w.collector.requirePaths(w.t, began.trace, []string{"gateway: POST /mcp", "note: tools/call list_notes"})
 		}
-		slash := w.assistantAt(w.stack.URL(), client.Loopback(), token, "/")
+		slash := w.assistantAt(w.url(), client.Loopback(), token, "/")
 		slash.calls("list_notes", args{"parent": nil, "tag": nil})
-		slash.calls("read_note", args{"id": w.stack.URL() + "/n/" + w.assistant(w.apiToken(w.owner(), "write").Token).calls("create_note", args{"title": "Plan"}).ID})
+		plan := w.assistant(w.apiToken(w.owner(), "write").Token).calls("create_note", args{"title": "Plan"})
+		slash.calls("read_note", args{"id": w.url() + "/n/" + plan.ID})
 		slash.isRefused("read_note", args{"id": nil}, "id")
 		for want, got := range map[int][]string{
 			http.StatusUnauthorized: {call},
@@ -307,9 +308,9 @@ func TestMCPSpeaksOlderRevisionsAndRefusesStrangers(t *testing.T) {
 
 func TestAnAssistantListsAndSearchesBelowTheAddressOfANote(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	a := w.assistant(w.apiToken(w.signUp("Ann"), "write").Token)
-	address := w.stack.URL() + "/n/" + a.calls("create_note", args{"title": "Zoo"}).ID
+	address := w.url() + "/n/" + a.calls("create_note", args{"title": "Zoo"}).ID
 	child := a.calls("create_note", args{"title": "Zebra", "parent": address}).ID
 	requireSaid(w, a.calls("list_notes", args{"parent": address}).text, child)
 	servicetest.Eventually(t, "the search to find the note", func() bool {

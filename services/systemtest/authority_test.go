@@ -69,7 +69,7 @@ func TestEndedSessionsCloseTheirSocketsAndAreRefusedWithinASecond(t *testing.T) 
 			return err
 		},
 		"password changed in another browser": func(w *world, _, bob *client.Client) error {
-			elsewhere := client.New(w.stack.URL(), nil)
+			elsewhere := client.New(w.url(), nil)
 			if err := elsewhere.Login(w.ctx(), bob.User().Email, password); err != nil {
 				return err
 			}
@@ -80,7 +80,7 @@ func TestEndedSessionsCloseTheirSocketsAndAreRefusedWithinASecond(t *testing.T) 
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := startWorld(t, nil)
+			w := newWorkspace(t)
 			owner, bob := w.owner(), w.signUp("bob")
 			live := w.watch(bob, "")
 			w.must(end(w, owner, bob))
@@ -104,7 +104,7 @@ func TestEndedSessionsCloseTheirSocketsAndAreRefusedWithinASecond(t *testing.T) 
 
 func TestIdentityComesFromTheTokenAndNeverFromAHeader(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	n, err := ann.Create(w.ctx(), "Hello", "hello")
 	w.must(err)
@@ -118,7 +118,7 @@ func TestIdentityComesFromTheTokenAndNeverFromAHeader(t *testing.T) {
 	if _, err := bob.Do(w.ctx(), http.MethodGet, "/api/v1/notes/"+n.ID, claims, nil, nil); client.StatusOf(err) != http.StatusNotFound {
 		t.Errorf("Bob claims to be Ann in headers and gets: %v", err)
 	}
-	anonymous := client.New(w.stack.URL(), nil)
+	anonymous := client.New(w.url(), nil)
 	if _, err := anonymous.Do(w.ctx(), http.MethodGet, "/api/v1/notes/"+n.ID, claims, nil, nil); client.StatusOf(err) != http.StatusUnauthorized {
 		t.Errorf("without a token, claims in headers get: %v", err)
 	}
@@ -126,9 +126,9 @@ func TestIdentityComesFromTheTokenAndNeverFromAHeader(t *testing.T) {
 
 func TestThePublicDoorAnswersNoInternalCall(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	_, token := w.stack.UserRPC()
-	anonymous := client.New(w.stack.URL(), nil)
+	anonymous := client.New(w.url(), nil)
 	for _, path := range []string{
 		"/workspace.v1.WorkspaceService/ApplyWorkspace", "/user.v1.DirectoryService/GetPerson", "/note.v1.UsageService/GetUsage",
 		"/.well-known/jwks.json", "/metrics", "/livez", "/readyz",
@@ -144,7 +144,7 @@ func TestThePublicDoorAnswersNoInternalCall(t *testing.T) {
 
 func TestAWorkspaceThatDoesNotExistHasAPageThatSaysSo(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	nowhere := client.New(strings.Replace(w.stack.URL(), "localhost", "nowhere.localhost", 1), client.Loopback())
 	_, err := nowhere.Do(w.ctx(), http.MethodGet, "/", http.Header{"Accept": {"text/html"}}, nil, nil)
 	if client.StatusOf(err) != http.StatusNotFound || !strings.Contains(strings.ToLower(err.Error()), "<!doctype html") {

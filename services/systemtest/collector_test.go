@@ -29,7 +29,7 @@ type collector struct {
 	news   chan struct{} // closed and replaced for each arrival
 }
 
-func startCollector(t *testing.T) *collector {
+func startCollector(t testing.TB) *collector {
 	t.Helper()
 	c := &collector{traces: map[string]trace.Trace{}, news: make(chan struct{})}
 	srv := httptest.NewServer(http.HandlerFunc(c.receive))
@@ -107,7 +107,7 @@ func (c *collector) all() map[string]trace.Trace {
 
 // requirePaths waits until the trace contains each path: spans named "service: part of the name",
 // each a descendant of the previous one.
-func (c *collector) requirePaths(t *testing.T, traceID string, paths ...[]string) {
+func (c *collector) requirePaths(t testing.TB, traceID string, paths ...[]string) {
 	t.Helper()
 	timeout := time.After(20 * time.Second)
 	for {
@@ -128,7 +128,7 @@ func (c *collector) requirePaths(t *testing.T, traceID string, paths ...[]string
 
 // requireWhole waits until every span of the trace, except the browser's, has its parent in the
 // trace.
-func (c *collector) requireWhole(t *testing.T, traceID, browser string) {
+func (c *collector) requireWhole(t testing.TB, traceID, browser string) {
 	t.Helper()
 	timeout := time.After(20 * time.Second)
 	for {

@@ -104,7 +104,7 @@ func (w *world) guest(by *client.Client, email string, share fields) *client.Cli
 
 func TestAnAdministratorHasNoWayToAPrivateNote(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann := w.owner()
 	ada, puppet, bob, cleo := w.administrator(ann, "ada@example.com"), w.signUp("puppet"), w.signUp("bob"), w.signUp("cleo")
 	handbook := w.page(bob, "Handbook", "")
@@ -147,7 +147,7 @@ func TestAnAdministratorHasNoWayToAPrivateNote(t *testing.T) {
 
 func TestTheOwnerHandsTheWorkspaceOver(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob, cleo := w.owner(), w.signUp("bob"), w.signUp("cleo")
 	var reset struct{ Code string }
 	w.code(ann, http.MethodPost, userAt(cleo, "/password-reset"), nil, &reset)
@@ -172,7 +172,8 @@ func TestTheOwnerHandsTheWorkspaceOver(t *testing.T) {
 	requireSaid(w, w.text(ann, "/api/v1/me"), `"role":"member"`, `"admin":true`)
 	w.refused(ann, "reset-invalid", http.MethodPost, "/api/v1/auth/reset-password", fields{"code": reset.Code, "password": "a way in for the last owner"})
 
-	requireSaid(w, w.command("make-owner", "Cleo@example.com"), "cleo owns the workspace default")
+	made := w.command("make-owner", "Cleo@example.com", "--workspace", w.slug)
+	requireSaid(w, made, "cleo owns the workspace "+w.slug)
 	requireSaid(w, w.text(bob, "/api/v1/me"), `"role":"member"`, `"admin":false`)
 	requireSaid(w, w.text(cleo, "/api/v1/audit?action=owner.changed"), "noteworks make-owner", `"objectName":"bob"`)
 }
@@ -231,7 +232,7 @@ func TestAGuestSeesWhatIsSharedWithThemAndNobodyElse(t *testing.T) {
 
 func TestTheOwnerOfATreeGivesItAwayAndStaysAnEditor(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	bob, cleo := w.signUp("bob"), w.signUp("cleo")
 	top := w.page(bob, "Top", "")
 	closed, toCleo, live := w.page(bob, "Closed", top), fields{"userId": cleo.User().ID}, w.watch(cleo, "")
@@ -249,7 +250,7 @@ func TestTheOwnerOfATreeGivesItAwayAndStaysAnEditor(t *testing.T) {
 
 func TestWhenSomebodyLeavesSharedNotesGoOnAndPrivateOnesAreSealed(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob, cleo, dora := w.owner(), w.signUp("bob"), w.signUp("cleo"), w.signUp("dora")
 	handbook, diary := w.page(bob, "Handbook", ""), w.page(bob, "Diary", "")
 	w.page(bob, "Chapter", handbook)

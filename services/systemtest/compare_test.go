@@ -12,6 +12,7 @@ import (
 
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/test/testenv"
 )
 
 // The operator restores with these flags, and opens the workspace only after a result with counts.
@@ -36,6 +37,7 @@ func TestARestoreFailsIfTheWorkspaceThenDiffersFromItsArchive(t *testing.T) {
 
 func TestAJobThatWaitedInAnArchiveIsDoneAndIsNoDifference(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it copies whole workspaces several times")
 	w := startWorld(t, nil)
 	ann, bob := w.owner(), w.signUp("bob")
 	n, err := ann.Create(w.ctx(), "Plan", "For [@All](/groups/everybody)")

@@ -108,7 +108,7 @@ func checkTarget(t *testing.T, from, target string) {
 func eachSourceFile(t *testing.T, visit func(path, text string)) {
 	t.Helper()
 	sources := []string{".ci", ".github", "charts", "config", "docs", "operator", "services", "test", "tools", "web"}
-	skipped := []string{"node_modules", "dist", "screenshots", "testdata", "released"}
+	skipped := []string{"node_modules", "dist", "screenshots", "testdata"}
 	err := filepath.WalkDir(repository, func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil || path == repository:
@@ -148,7 +148,7 @@ func anchorsOf(t *testing.T, file string) map[string]bool {
 }
 
 // page returns a page of the documentation.
-func page(t *testing.T, name string) string {
+func page(t testing.TB, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("../../docs", name))
 	if err != nil {

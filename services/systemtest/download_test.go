@@ -16,6 +16,7 @@ import (
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // download begins to download the workspace as c.
@@ -36,7 +37,7 @@ func (w *world) download(ctx context.Context, c *client.Client) *http.Response {
 
 func TestTheOwnerDownloadsAnArchiveThatRestores(t *testing.T) {
 	t.Parallel()
-	l := live(startWorld(t, launchPrograms(t)))
+	l := live(startWorld(t, (*world).inThisProcess))
 	l.backup("default") // waits for the jobs
 	path := filepath.Join(t.TempDir(), "team.zip")
 	file, err := os.Create(path)
@@ -58,7 +59,7 @@ func TestTheOwnerDownloadsAnArchiveThatRestores(t *testing.T) {
 
 func TestOnlyTheOwnerDownloadsTheWorkspace(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	for name, c := range map[string]struct {
 		*client.Client
@@ -66,7 +67,7 @@ func TestOnlyTheOwnerDownloadsTheWorkspace(t *testing.T) {
 	}{
 		"a member":                   {bob, "owner-only"},
 		"a token that only writes":   {w.with(ann, "write"), "insufficient-scope"},
-		"somebody without a session": {client.New(w.stack.URL(), nil), "unauthenticated"},
+		"somebody without a session": {client.New(w.url(), nil), "unauthenticated"},
 	} {
 		var p *client.Problem
 		if _, err := c.Do(w.ctx(), http.MethodGet, "/api/v1/archive", nil, nil, nil); !errors.As(err, &p) || p.Code != c.code {
@@ -84,8 +85,9 @@ func TestOnlyTheOwnerDownloadsTheWorkspace(t *testing.T) {
 // note service, which lacks a part of a file.
 func TestADownloadOfTheWorkspaceThatEndsEarly(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it moves 64 MB several times")
 	s := &settings{of: map[string]map[string]string{}}
-	w := startWorld(t, func(l *servicetest.Log, c *collector) launcher { return s.around(launchPrograms(t)(l, c)) })
+	w := startWorld(t, func(w *world) launcher { return s.around(w.inThisProcess()) })
 	ann := w.owner()
 	n, err := ann.Create(w.ctx(), "Films", "")
 	w.must(err)
@@ -122,7 +124,7 @@ func TestADownloadOfTheWorkspaceThatEndsEarly(t *testing.T) {
 // with returns a client that uses an API token of c.
 func (w *world) with(c *client.Client, scope string) *client.Client {
 	w.t.Helper()
-	return client.New(w.stack.URL(), nil).WithToken(w.apiToken(c, scope).Token)
+	return client.New(w.url(), nil).WithToken(w.apiToken(c, scope).Token)
 }
 
 // uploadLarge adds a file that cannot be compressed.

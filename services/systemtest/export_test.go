@@ -13,7 +13,7 @@ import (
 
 func TestExportsAreInTheAuditLog(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	own, err := bob.Create(w.ctx(), "Plan", "text")
 	w.must(err)

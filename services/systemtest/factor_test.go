@@ -8,6 +8,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // offeredCode begins to add an app, and returns its code.
@@ -47,6 +48,7 @@ func (a *attacked) factorTarget(x attempt, name string) (by *client.Client, ids 
 
 func TestASecondFactorOutlivesAMoveAndTheCommandRemovesItOnRecord(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it copies whole workspaces several times")
 	from, to := startWorld(t, nil), startWorld(t, nil)
 	_, recovery := from.addApp(from.signUp("bob"))
 	path, _ := from.backup("default")

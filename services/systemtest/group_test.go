@@ -129,7 +129,7 @@ func dataOf(f client.Frame) (data struct{ NoteID, Role string }) {
 
 func TestEachMemberHearsOfTheirOwnNewRoleOnly(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, plain, viewer, editor, outside := w.owner(), w.signUp("plain"), w.signUp("viewer"), w.signUp("editor"), w.signUp("outside")
 	n, err := ann.Create(w.ctx(), "Plan", "text")
 	w.must(err)
@@ -170,7 +170,7 @@ func TestEachMemberHearsOfTheirOwnNewRoleOnly(t *testing.T) {
 
 func TestWhoJoinsAGroupGetsNothingFromBefore(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	group := w.group(ann, "Design")
 	own, err := bob.Create(w.ctx(), "Own", "")

@@ -12,13 +12,15 @@ import (
 	"noteworks.dev/services/noteworks/root"
 	"noteworks.dev/services/noteworks/terminal"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // TestAFolderIsImportedOnce uses the built web app's importer. web/e2e/command.test.ts compares the
 // result with that of a browser.
 func TestAFolderIsImportedOnce(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	web := filepath.Dir(testenv.Make(t, testenv.WebApp))
+	w := startWorld(t, nil) // only the workspace default has two names
 	ann := w.signUp("ann")
 	folder, token := filepath.Join(t.TempDir(), "Vault"), filepath.Join(t.TempDir(), "token")
 	write := func(path, content string) {
@@ -32,7 +34,7 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	run := func(want int, said string, args ...string) {
 		t.Helper()
 		var out bytes.Buffer
-		args = append([]string{"import", "--web", filepath.Join("..", "..", "web", "dist")}, args...)
+		args = append([]string{"import", "--web", web}, args...)
 		if status := root.Run(w.ctx(), args, terminal.Env{Out: &out, Err: &out}); status != want || !strings.Contains(out.String(), said) {
 			t.Errorf("%v: status %d, want %d and %q:\n%s", args, status, want, said, out.String())
 		}

@@ -11,7 +11,7 @@ import (
 func TestNoOperationTakesAnotherSpellingOfAnID(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
-	for _, x := range a.attempts() {
+	for _, x := range a.someAttempts() {
 		o := x.operation
 		for _, p := range o.params {
 			if p.In != "path" {
@@ -58,7 +58,7 @@ func TestNoOperationTakesABadParameter(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
 	seen := 0
-	for _, x := range a.attempts() {
+	for _, x := range a.someAttempts() {
 		o := x.operation
 		for _, p := range o.params {
 			seen++

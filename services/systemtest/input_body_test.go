@@ -20,7 +20,7 @@ const maxBody = 2 << 20
 func TestNoOperationTakesABadBody(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
-	for _, x := range a.attempts() {
+	for _, x := range a.someAttempts() {
 		o := x.operation
 		if o.body == nil {
 			continue
@@ -207,7 +207,7 @@ func TestNoOperationTakesABodyThatIsTooLargeOrPackedOrOfAnotherKind(t *testing.T
 	t.Parallel()
 	a := attack(t)
 	bomb := packed(t, maxBody*40)
-	for _, x := range a.attempts() {
+	for _, x := range a.someAttempts() {
 		o := x.operation
 		if o.body == nil {
 			continue
@@ -257,7 +257,7 @@ func (l letter) with(name string, values ...string) letter {
 }
 
 // packed returns compressed bodies that expand to size bytes of spaces.
-func packed(t *testing.T, size int) map[string]string {
+func packed(t testing.TB, size int) map[string]string {
 	t.Helper()
 	var zipped, deflated bytes.Buffer
 	z := gzip.NewWriter(&zipped)

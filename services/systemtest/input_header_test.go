@@ -13,7 +13,7 @@ func TestNoHeaderOpensOrBreaksAnOperation(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
 	foreign := a.apiToken(a.mallory, "admin").Token
-	for _, x := range a.attempts() {
+	for _, x := range a.someAttempts() {
 		o := x.operation
 		token := x.Token()
 		noMethod := []int{http.StatusMethodNotAllowed, http.StatusNotFound}
@@ -31,7 +31,8 @@ func TestNoHeaderOpensOrBreaksAnOperation(t *testing.T) {
 		a.requireRefusal(x.String()+": an address of 9 kB", a.send(token, longer(a.good(o))), http.StatusBadRequest)
 		if o.by == "accessToken" {
 			a.requireRefusal(x.String()+": forged headers without a token", a.send("", a.good(o).forged(a)), http.StatusUnauthorized)
-			a.requireRefusal(x.String()+": at the other workspace's host", a.send(token, a.at("other.localhost", a.good(o))), http.StatusUnauthorized)
+			a.requireRefusal(x.String()+": at the other workspace's host",
+				a.send(token, a.at(a.other.host(), a.good(o))), http.StatusUnauthorized)
 			a.requireRefusal(x.String()+": the other workspace's token", a.send(a.mallory.Token(), a.good(o).forged(a)), http.StatusUnauthorized)
 			a.requireRefusal(x.String()+": the other workspace's API token", a.send(foreign, a.good(o).forged(a)), http.StatusUnauthorized)
 		}
@@ -97,8 +98,10 @@ func TestHeadersThatMeanNothingHereDoNoHarm(t *testing.T) {
 func (l letter) forged(a *attacked) letter {
 	ann := a.ann.User()
 	for name, value := range map[string]string{
-		"X-Forwarded-For": "127.0.0.1, 10.0.0.1", "X-Forwarded-Host": "other.localhost", "X-Forwarded-Proto": "https", "X-Forwarded-User": ann.ID, "X-Forwarded-Email": ann.Email,
-		"Forwarded": "for=127.0.0.1;host=other.localhost", "X-Real-Ip": "127.0.0.1", "X-User-Id": ann.ID, "X-User": ann.ID, "X-Workspace-Id": ann.ID, "X-Auth-User": ann.ID,
+		"X-Forwarded-For": "127.0.0.1, 10.0.0.1", "X-Forwarded-Host": a.other.host(), "X-Forwarded-Proto": "https",
+		"X-Forwarded-User": ann.ID, "X-Forwarded-Email": ann.Email,
+		"Forwarded": "for=127.0.0.1;host=" + a.other.host(), "X-Real-Ip": "127.0.0.1",
+		"X-User-Id": ann.ID, "X-User": ann.ID, "X-Workspace-Id": ann.ID, "X-Auth-User": ann.ID,
 		"X-Remote-User": ann.ID, "Remote-User": ann.ID, "X_User_Id": ann.ID, "X-Original-Url": "/api/v1/me", "X-Rewrite-Url": "/api/v1/me", "X-Role": "owner",
 		"Baggage":     "user.id=" + ann.ID + ",filler=" + strings.Repeat("x", 8<<10),
 		"Traceparent": "00-ffffffffffffffffffffffffffffffff-0000000000000000-zz", "Tracestate": strings.Repeat("a=b,", 500),
@@ -110,7 +113,7 @@ func (l letter) forged(a *attacked) letter {
 
 // at returns l with another host and the same port.
 func (a *attacked) at(host string, l letter) letter {
-	_, port, _ := strings.Cut(strings.TrimPrefix(a.stack.URL(), "http://"), ":")
+	_, port, _ := strings.Cut(strings.TrimPrefix(a.url(), "http://"), ":")
 	l.host = host + ":" + port
 	return l
 }

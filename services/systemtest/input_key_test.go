@@ -28,7 +28,7 @@ func TestOneIdempotencyKeyIsOneNote(t *testing.T) {
 		for _, l := range []struct {
 			token string
 			letter
-		}{{a.bob.Token(), one(a.good(o))}, {a.mallory.Token(), a.at("other.localhost", one(a.good(o)))}} {
+		}{{a.bob.Token(), one(a.good(o))}, {a.mallory.Token(), a.at(a.other.host(), one(a.good(o)))}} {
 			got := a.send(l.token, l.letter)
 			if got.status != http.StatusCreated || got.header.Get("Idempotent-Replayed") != "" {
 				t.Errorf("%s with another person's key: %d %v %s", x, got.status, got.header, got.text)

@@ -60,12 +60,14 @@ func handshake() letter {
 
 // foreignOrigins returns origins other than the workspace's own, and invalid ones.
 func (a *attacked) foreignOrigins() map[string][]string {
-	own := a.stack.URL()
+	own := a.url()
 	host := strings.TrimPrefix(own, "http://")
 	return map[string][]string{
-		"foreign": {"https://evil.example"}, "the other workspace's": {a.otherURL()}, "null": {"null"}, "empty": {""}, "two": {own, own}, "two, one foreign": {own, "https://evil.example"},
+		"foreign": {"https://evil.example"}, "the other workspace's": {a.other.url()}, "null": {"null"},
+		"empty": {""}, "two": {own, own}, "two, one foreign": {own, "https://evil.example"},
 		"two in one": {own + ", https://evil.example"}, "ours as a user": {"http://" + host + "@evil.example"}, "ours as a prefix": {own + ".evil.example"}, "ours as a path": {"http://evil.example/" + host},
-		"ours without its port": {"http://localhost"}, "ours at another port": {"http://localhost:1"}, "ours with a slash": {own + "/"}, "ours with a query": {own + "?"}, "ours by its address": {"http://127.0.0.1"},
+		"ours without its port": {"http://" + a.host()}, "ours at another port": {"http://" + a.host() + ":1"},
+		"ours with a slash": {own + "/"}, "ours with a query": {own + "?"}, "ours by its address": {"http://127.0.0.1"},
 		"a file's": {"file://"}, "of a scheme nobody serves": {"ws://" + host}, "an extension's": {"chrome-extension://" + host}, "a wildcard": {"*"}, "a wildcard of ours": {"http://*.localhost"},
 		"NUL": {own + "%00"}, "no UTF-8": {own + "\xff"}, "8 kB": {"http://" + strings.Repeat("a", 8<<10)},
 	}
@@ -99,25 +101,27 @@ func TestNoFirstFrameLetsAStrangerIn(t *testing.T) {
 	var all sync.WaitGroup
 	for what, frames := range bad {
 		all.Go(func() {
-			a.requireEnd(what, "localhost", frames, "unauthenticated", "token-expired", "wrong-workspace", "malformed-frame", "frame-too-large")
+			a.requireEnd(what, a.host(), frames,
+				"unauthenticated", "token-expired", "wrong-workspace", "malformed-frame", "frame-too-large")
 		})
 	}
 	for _, w := range a.ways {
 		all.Go(func() {
-			a.requireEnd(w.how+" at the other workspace", "other.localhost", signIn(w.Client), "wrong-workspace", "unauthenticated")
+			a.requireEnd(w.how+" at the other workspace", a.other.host(), signIn(w.Client),
+				"wrong-workspace", "unauthenticated")
 		})
 	}
 	good := signIn(a.bob)
 	for what, c := range map[string]struct{ host, frames, code string }{
-		"bob at the other workspace":     {"other.localhost", good, "wrong-workspace"},
-		"mallory at this workspace":      {"localhost", signIn(a.mallory), "wrong-workspace"},
-		"ann on bob's socket":            {"localhost", good + signIn(a.ann), "other-person"},
-		"mallory on bob's socket":        {"localhost", good + signIn(a.mallory), "wrong-workspace"},
-		"nobody on bob's socket":         {"localhost", good + text(`{"type":"auth"}`), "unauthenticated"},
-		"no frame on bob's socket":       {"localhost", good + text("x"), "malformed-frame"},
-		"a good frame, in binary":        {"localhost", binaryFrame(authFrame(a.bob).String()), "binary-frame"},
-		"a binary frame on bob's socket": {"localhost", good + binaryFrame("{}"), "binary-frame"},
-		"nothing":                        {"localhost", "", "unauthenticated"},
+		"bob at the other workspace":     {a.other.host(), good, "wrong-workspace"},
+		"mallory at this workspace":      {a.host(), signIn(a.mallory), "wrong-workspace"},
+		"ann on bob's socket":            {a.host(), good + signIn(a.ann), "other-person"},
+		"mallory on bob's socket":        {a.host(), good + signIn(a.mallory), "wrong-workspace"},
+		"nobody on bob's socket":         {a.host(), good + text(`{"type":"auth"}`), "unauthenticated"},
+		"no frame on bob's socket":       {a.host(), good + text("x"), "malformed-frame"},
+		"a good frame, in binary":        {a.host(), binaryFrame(authFrame(a.bob).String()), "binary-frame"},
+		"a binary frame on bob's socket": {a.host(), good + binaryFrame("{}"), "binary-frame"},
+		"nothing":                        {a.host(), "", "unauthenticated"},
 	} {
 		all.Go(func() { a.requireEnd(what, c.host, c.frames, c.code) })
 	}
@@ -173,11 +177,12 @@ func TestFramesThatNoClientSendsEndTheirOwnSocketOnly(t *testing.T) {
 	}
 	for who, before := range firstFrames {
 		for what, c := range hostileFrames() {
-			all.Go(func() { a.requireEnd(who+" with "+what, "localhost", before+c.frames, c.codes...) })
+			all.Go(func() { a.requireEnd(who+" with "+what, a.host(), before+c.frames, c.codes...) })
 		}
 	}
 	all.Go(func() {
-		a.requireEnd("bob with a fragment that never goes on", "localhost", signIn(a.bob)+fragment(false, opText, "{"), "malformed-frame")
+		a.requireEnd("bob with a fragment that never goes on",
+			a.host(), signIn(a.bob)+fragment(false, opText, "{"), "malformed-frame")
 	})
 	all.Wait()
 	a.requireUnharmed()
@@ -228,7 +233,7 @@ func TestNoWildcardHearsOfOthers(t *testing.T) {
 	workspace := a.claims(a.ann.Token()).WorkspaceID
 	wildcards := []string{"*", ">", ".", " ", "*.*", "ws.*.>", "ws.>", "ws." + workspace + ".>", workspace, workspace + ".>", "note.v1.NoteCreated", a.cursor, a.ids["id"], a.bob.User().ID}
 	var lines []*line
-	_, secretOf := a.stack.Owner("other")
+	_, secretOf := a.other.firstOwner()
 	ways := a.waysOf(a.mallory, secretOf, "admin")
 	for i, w := range slices.Repeat(wildcards, len(ways)) {
 		word, err := json.Marshal(w)
@@ -237,7 +242,7 @@ func TestNoWildcardHearsOfOthers(t *testing.T) {
 		for _, name := range []string{"since", "workspace", "workspaceId", "wid", "subject", "note", "person"} {
 			auth = append(auth, member{name, w})
 		}
-		l, err := a.dial("other.localhost")
+		l, err := a.dial(a.other.host())
 		a.must(err)
 		for _, frame := range []string{auth.String(), fmt.Sprintf(`{"type":%s}`, word), fmt.Sprintf(`{"type":"subscribe","subject":%s,"note":%s}`, word, word), fmt.Sprintf(`{"type":"viewing","note":%q}`, a.ids["id"])} {
 			a.must(l.write(text(frame)))

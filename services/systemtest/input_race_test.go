@@ -88,7 +88,7 @@ func TestEveryChangeThatComesManyTimesAtOnceIsMadeOnce(t *testing.T) {
 	// Creating the target sends these events too, and so does giving a group its role in it.
 	allowed := map[string]int{"note.v1.NoteShared": 2, "note.v1.NoteChanged": 2, "note.v1.ThreadChanged": 2, "note.v1.NoteGroupsChanged": 3}
 	seen := 0
-	for _, x := range a.attempts() {
+	for _, x := range a.someAttempts() {
 		o := x.operation
 		if o.by != "accessToken" || o.method == http.MethodGet || o.takes("Idempotency-Key") || o.id == "checkMail" { // which changes nothing
 			continue

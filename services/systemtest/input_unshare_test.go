@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // heardBefore reads a socket in the background, because the gateway ends one that does not answer its
@@ -53,10 +54,11 @@ func TestWhoIsUnsharedMeanwhileDoesItBeforeOrNotAtAll(t *testing.T) {
 	a := attack(t)
 	a.bodies["createLink"] = a.bodies["createLink"].without("password") // one may not set many passwords in a minute
 	ofNote := slices.DeleteFunc(slices.Clone(a.operations), func(o operation) bool { return !o.ofNote() })
-	for _, w := range a.editorsWays() {
+	interrupted := testenv.Sample(t, ofNote, 9)
+	for _, w := range testenv.Sample(t, a.editorsWays(), 3) {
 		live := a.watch(w.Client, "")
 		heard := a.heardBefore(live)
-		for _, o := range ofNote {
+		for _, o := range interrupted {
 			ids := a.unshareDuring(attempt{o, w})
 			for _, after := range ofNote {
 				if copied := o.id == "duplicateNote" && after.id == "getFile"; !after.discreet() && !copied {
@@ -77,8 +79,9 @@ func TestWhoIsUnsharedMeanwhileDoesItBeforeOrNotAtAll(t *testing.T) {
 				unshared[fact.NoteID] = true
 			}
 		}
-		if len(unshared) != len(ofNote) || len(ofNote) < 10 {
-			t.Errorf("%s: the loss of %d notes was told, and %d were taken away", w.how, len(unshared), len(ofNote))
+		if len(unshared) != len(interrupted) || len(ofNote) < 10 {
+			t.Errorf("%s: the loss of %d notes was told, and %d were taken away",
+				w.how, len(unshared), len(interrupted))
 		}
 		live.Close()
 	}

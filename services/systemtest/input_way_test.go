@@ -8,6 +8,7 @@ import (
 
 	"noteworks.dev/services/internal/testing/oidctest"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // The ways in. A public link is another one; its operations have its secret in their bodies.
@@ -42,6 +43,8 @@ func (a *attacked) editorsWays() []way {
 // throughProvider links c's account to one at the identity provider, and signs in there.
 func (a *attacked) throughProvider(c *client.Client, password string) *client.Client {
 	a.t.Helper()
+	a.signIn.Lock()
+	defer a.signIn.Unlock()
 	a.provider.Set(func() {
 		a.provider.Account = oidctest.Account{Subject: c.User().ID, Email: c.User().Email, Verified: true}
 	})
@@ -104,4 +107,10 @@ func (a *attacked) attempts() (all []attempt) {
 		}
 	}
 	return all
+}
+
+// someAttempts is attempts for tests that send many requests for each: under -short, it returns a sample.
+func (a *attacked) someAttempts() []attempt {
+	a.t.Helper()
+	return testenv.Sample(a.t, a.attempts(), 13)
 }

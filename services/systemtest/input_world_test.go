@@ -14,16 +14,17 @@ import (
 	"noteworks.dev/services/internal/testing/oidctest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
-// attacked is a stack of real programs with data that no test request may change.
+// attacked is a workspace with data that no test request may change.
 type attacked struct {
 	*world
+	*configured
+	other      *world // a second workspace
 	operations []operation
 	documented map[string]bool   // error codes
-	settings   *settings         // of the services
 	bodies     map[string]object // a valid one for each operation with a body
-	provider   *oidctest.Provider
 
 	ann, bob, mallory *client.Client // ann is the owner, bob a member who may edit her note, and mallory the owner of the other workspace
 	furniture                        // of ann
@@ -59,19 +60,31 @@ func (s *settings) around(launch launcher) launcher {
 	}
 }
 
+// configured is a stack with an identity provider, and with known settings.
+type configured struct {
+	first    *world    // its workspace default
+	settings *settings // of the services
+	provider *oidctest.Provider
+	signIn   sync.Mutex // the provider has one current account
+}
+
+// target is the stack that the tests of bad input share.
+var target = testenv.Share(func(t testing.TB) *configured { //nolint:gochecknoglobals // TestMain stops it
+	c := &configured{provider: oidctest.Start(t)}
+	c.settings = &settings{of: map[string]map[string]string{}, issuer: c.provider.URL}
+	c.first = startWorld(t, func(w *world) launcher { return c.settings.around(w.inThisProcess()) })
+	return c
+})
+
 func attack(t *testing.T) *attacked {
 	t.Helper()
-	a := &attacked{operations: operations(t), documented: documentedCodes(t), provider: oidctest.Start(t)}
-	a.settings = &settings{of: map[string]map[string]string{}, issuer: a.provider.URL}
+	a := &attacked{configured: target.Get(t), operations: operations(t), documented: documentedCodes(t)}
 	a.bodies = goodBodies(t, a.operations)
-	a.world = startWorld(t, func(l *servicetest.Log, c *collector) launcher { return a.settings.around(launchPrograms(t)(l, c)) })
-	a.provider.Set(func() { a.provider.Sites = []string{a.stack.URL(), a.otherURL()} })
-	a.ann, a.bob = a.owner(), a.signUp("bob")
-	a.mallory = client.New(a.otherURL(), client.Loopback())
-	email, secret := a.stack.Owner("other")
-	a.must(a.mallory.Login(a.ctx(), email, secret))
+	a.world, a.other = a.first.newWorkspace(t), a.first.newWorkspace(t)
+	a.provider.Set(func() { a.provider.Sites = append(a.provider.Sites, a.url(), a.other.url()) })
+	a.ann, a.bob, a.mallory = a.owner(), a.signUp("bob"), a.other.owner()
 
-	a.furniture = a.furnish("default", a.ann, a.bob)
+	a.furniture = a.furnish(a.world, a.ann, a.bob)
 	a.bodies["openLink"] = a.bodies["openLink"].set("secret", a.secret)
 	a.bodies["getLinkedFile"] = a.bodies["getLinkedFile"].set("secret", a.secret).set("id", a.ids["fileId"])
 	a.bodies["commentByLink"] = a.bodies["commentByLink"].set("secret", a.secret).set("threadId", a.ids["threadId"])
@@ -102,12 +115,13 @@ type furniture struct {
 }
 
 // furnish gives the owner a note that member may edit, and everything else that has an id.
-func (a *attacked) furnish(slug string, owner, member *client.Client) furniture {
+func (a *attacked) furnish(in *world, owner, member *client.Client) furniture {
 	a.t.Helper()
+	slug := in.slug
 	f := furniture{gus: client.New(owner.Base(), nil)}
 	a.must(f.gus.Register(a.ctx(), "gus@"+slug+".example", "Gus", password))
 	f.editors = a.group(owner, "Editors", f.gus)
-	_, ownersPassword := a.stack.Owner(slug)
+	_, ownersPassword := in.firstOwner()
 	f.gwen = a.guest(owner, "gwen@"+slug+".example", nil)
 	f.ways = append(a.waysOf(owner, ownersPassword, "admin"), way{byGroup, f.gus}, way{asAdmin, a.administrator(owner, "ada@"+slug+".example")}, way{asGuest, f.gwen})
 
@@ -169,10 +183,6 @@ func (a *attacked) waitForAll(live *client.Live) {
 	a.must(a.ann.Share(a.ctx(), n.ID, a.bob.User().ID, "viewer"))
 	a.cursor = a.waitFor(live, "note.v1.NoteShared", n.ID).Cursor
 	live.Close()
-}
-
-func (a *attacked) otherURL() string {
-	return strings.Replace(a.stack.URL(), "localhost", "other.localhost", 1)
 }
 
 // everything returns all data that people can read in both workspaces.

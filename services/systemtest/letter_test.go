@@ -40,7 +40,7 @@ func (a *attacked) send(token string, l letter) answered {
 }
 
 func (a *attacked) try(token string, l letter) (answered, error) {
-	req, err := http.NewRequestWithContext(a.t.Context(), l.method, a.stack.URL(), l.body)
+	req, err := http.NewRequestWithContext(a.t.Context(), l.method, a.url(), l.body)
 	if err != nil {
 		return answered{}, err
 	}

@@ -28,7 +28,7 @@ func (w *world) publicLink(c *client.Client, noteID, role string) publicLink {
 func (w *world) asStranger(l publicLink, action string, body map[string]string, into any) string {
 	w.t.Helper()
 	body["secret"] = l.secret()
-	_, err := client.New(w.stack.URL(), client.Loopback()).Do(w.ctx(), http.MethodPost, "/api/v1/links/"+action, nil, body, into)
+	_, err := client.New(w.url(), nil).Do(w.ctx(), http.MethodPost, "/api/v1/links/"+action, nil, body, into)
 	if problem, refused := errors.AsType[*client.Problem](err); refused {
 		return problem.Code
 	}

@@ -72,7 +72,7 @@ func TestTheTraceOfApplyWorkspaceReachesTheNoteServicesCopy(t *testing.T) {
 	worlds(t, func(w *world) {
 		apply := newClick()
 		w.apply(apply, &workspacev1.ApplyWorkspaceRequest{
-			WorkspaceId: uuid.NewString(), Slug: "third", Title: "Third",
+			WorkspaceId: uuid.NewString(), Slug: newSlug(), Title: "Third",
 			Owner: &workspacev1.Owner{Email: "owner@third.example", Name: "Cleo", InitialPassword: "a long first password"},
 		})
 		w.collector.requirePaths(w.t, apply.trace,

@@ -101,13 +101,13 @@ func oddTexts() map[string]string {
 }
 
 // in returns good with w in its place. It creates missing parents.
-func (w wrong) in(t *testing.T, good map[string]any) string {
+func (w wrong) in(t testing.TB, good map[string]any) string {
 	t.Helper()
 	const here = "\x01here\x01"
 	return strings.Replace(inJSON(t, with(good, w.at, here)), inJSON(t, here), w.raw, 1)
 }
 
-func inJSON(t *testing.T, value any) string {
+func inJSON(t testing.TB, value any) string {
 	t.Helper()
 	text, err := json.Marshal(value)
 	if err != nil {

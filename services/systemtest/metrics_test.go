@@ -15,8 +15,6 @@ import (
 	dto "github.com/prometheus/client_model/go"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
-
-	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // inventory lists every metric that alerts and dashboards may use. `make metrics` updates its
@@ -29,7 +27,8 @@ const inventory = "../../docs/reference/metrics.md"
 func TestTheInventoryOfMetricsIsWhatTheProgramsExpose(t *testing.T) {
 	t.Parallel()
 	ops := addresses{}
-	w := startWorld(t, func(l *servicetest.Log, c *collector) launcher { return ops.around(launchPrograms(t)(l, c)) })
+	programs := launchPrograms(t)
+	w := startWorld(t, func(w *world) launcher { return ops.around(programs(w)) })
 	ann, bob := w.owner(), w.signUp("bob")
 	live := w.watch(bob, "")
 	n, err := ann.Create(w.ctx(), "Hello", "hello")

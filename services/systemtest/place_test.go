@@ -9,10 +9,12 @@ import (
 
 	"noteworks.dev/services/internal/testing/s3test"
 	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/test/testenv"
 )
 
 func TestArchivesAreKeptInAFolderOrABucket(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it needs an S3 server")
 	w := startWorld(t, nil)
 	ann := w.owner()
 	n, err := ann.Create(w.ctx(), "Plan", "text")

@@ -80,8 +80,9 @@ func documented(t *testing.T, language string, port int, target string) (all []s
 // startServing starts the program for people at public, and returns its own address.
 func startServing(t *testing.T, public string, changes ...func(*server.Options)) (w *world, target string) {
 	t.Helper()
-	w = &world{t: t, data: migratedDataDir(t), logs: &servicetest.Log{}}
+	w = &world{t: t, slug: "default", data: migratedDataDir(t), logs: &servicetest.Log{}}
 	options := server.Options{Data: w.data, Web: webDir(t, w.data), URL: public, Workspaces: []server.Workspace{{Slug: "default", Title: "Noteworks"}}}
+	options.CheapPasswords = true
 	for _, change := range changes {
 		change(&options)
 	}

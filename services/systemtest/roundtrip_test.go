@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/noteworks/root"
 	"noteworks.dev/services/noteworks/terminal"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // hardNames are titles and names of files that collide, are reserved, or mean something in Markdown, in an
@@ -44,7 +45,8 @@ func hardBlocks() []string {
 // TestRandomTreesComeBackFromAnExport uses the built web app's importer. Each run has other trees.
 func TestRandomTreesComeBackFromAnExport(t *testing.T) {
 	t.Parallel()
-	w, seed := startWorld(t, nil), uint64(time.Now().UnixNano())
+	web := filepath.Dir(testenv.Make(t, testenv.WebApp))
+	w, seed := newWorkspace(t), uint64(time.Now().UnixNano())
 	if given := os.Getenv("SEED"); given != "" {
 		_, err := fmt.Sscan(given, &seed)
 		w.must(err)
@@ -57,7 +59,7 @@ func TestRandomTreesComeBackFromAnExport(t *testing.T) {
 		w.must(os.WriteFile(export, w.bytesAt(ann, "/api/v1/export?note="+top), 0o600))
 		w.must(os.WriteFile(token, []byte(w.apiToken(bob, "write").Token), 0o600))
 		var out bytes.Buffer
-		args := []string{"import", "--web", filepath.Join("..", "..", "web", "dist"), "--url", w.stack.URL(), "--token-file", token, export}
+		args := []string{"import", "--web", web, "--url", w.url(), "--token-file", token, export}
 		if status := root.Run(t.Context(), args, terminal.Env{Out: &out, Err: &out}); status != 0 || strings.Contains(out.String(), "NOT IMPORTED") {
 			t.Errorf("SEED=%d: the import ends with %d:\n%s", seed, status, out.String())
 		}
@@ -131,9 +133,9 @@ func (w *world) describeNotes(c *client.Client) (all []string) {
 
 func (w *world) bytesAt(c *client.Client, path string) []byte {
 	w.t.Helper()
-	req, err := http.NewRequestWithContext(w.ctx(), http.MethodGet, w.stack.URL()+path, nil)
+	req, err := http.NewRequestWithContext(w.ctx(), http.MethodGet, w.url()+path, nil)
 	w.must(err)
-	res, err := bearer{c.Token(), http.DefaultTransport}.RoundTrip(req)
+	res, err := bearer{c.Token(), loopback}.RoundTrip(req)
 	w.must(err)
 	defer func() { _ = res.Body.Close() }()
 	content, err := io.ReadAll(res.Body)

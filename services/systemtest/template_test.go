@@ -17,12 +17,14 @@ import (
 	noteserver "noteworks.dev/services/note/server"
 	"noteworks.dev/services/noteworks/server"
 	userserver "noteworks.dev/services/user/server"
+	"noteworks.dev/test/testenv"
 )
 
 // migratedDataDir returns a data folder whose databases are migrated and empty. Copying them is much faster
 // than initdb and the migrations.
-func migratedDataDir(t *testing.T) string {
+func migratedDataDir(t testing.TB) string {
 	t.Helper()
+	testenv.InstallPostgres(t)
 	if err := buildTemplate(); err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // TestNoRouteReachesAcrossWorkspaces calls every operation of both OpenAPI files in each way into one
@@ -15,18 +16,19 @@ import (
 func TestNoRouteReachesAcrossWorkspaces(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
-	member := client.New(a.otherURL(), nil)
+	member := client.New(a.other.url(), nil)
 	a.must(member.Register(a.ctx(), "max@other.example", "Max", password))
-	own := a.furnish("other", a.mallory, member)
+	own := a.furnish(a.other, a.mallory, member)
 	a.before = a.everything()
-	secrets := []string{"Plan of default", "bob@example.com", "default.example", a.ann.User().ID, a.gus.User().ID, a.editors, a.secret}
+	// The slug is in the title of the note, and in the other addresses.
+	secrets := []string{a.slug, "bob@example.com", a.ann.User().ID, a.gus.User().ID, a.editors, a.secret}
 	for name, id := range a.ids {
 		if name != "version" {
 			secrets = append(secrets, id)
 		}
 	}
 	ask := func(what, token string, l letter) answered {
-		got := a.send(token, a.at("other.localhost", l))
+		got := a.send(token, a.at(a.other.host(), l))
 		for _, secret := range secrets {
 			if strings.Contains(got.text, secret) && !strings.Contains(l.path, secret) {
 				t.Errorf("%s answered %d with the other workspace's %s: %.300s", what, got.status, secret, got.text)
@@ -34,7 +36,7 @@ func TestNoRouteReachesAcrossWorkspaces(t *testing.T) {
 		}
 		return got
 	}
-	for _, w := range own.ways {
+	for _, w := range testenv.Sample(t, own.ways, 3) {
 		for _, o := range a.operations {
 			x := attempt{o, w}
 			if o.by != "accessToken" || !w.reaches(o) {

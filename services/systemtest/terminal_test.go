@@ -26,7 +26,7 @@ func (w *world) shell(c *client.Client) shell {
 	w.t.Helper()
 	s := shell{w, map[string]string{"HOME": w.t.TempDir()}}
 	s.fails(1, "noteworks login", "", "ls")
-	requireSaid(w, s.runs(w.apiToken(c, "write").Token+"\n", "login", w.stack.URL()+"/"), "as "+c.User().Name)
+	requireSaid(w, s.runs(w.apiToken(c, "write").Token+"\n", "login", w.url()+"/"), "as "+c.User().Name)
 	return s
 }
 
@@ -63,7 +63,7 @@ func (w *world) fileText(parts ...string) string {
 
 func TestAPersonReadsAndWritesNotesFromTheTerminal(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	s := w.shell(ann)
 	if info, err := os.Stat(filepath.Join(s.env["HOME"], ".config/noteworks/login.json")); err != nil || info.Mode().Perm() != 0o600 {
@@ -103,20 +103,20 @@ func TestAPersonReadsAndWritesNotesFromTheTerminal(t *testing.T) {
 	s.fails(1, "not-found", "", "cat", threadID)
 	s.fails(1, "UTF-8", "\xff", "new", "Bytes")
 	s.fails(1, "1 MiB", strings.Repeat("x", 1<<20+1), "append", child.ID)
-	s.fails(1, "not a complete API token", "nwt_short", "login", w.stack.URL())
+	s.fails(1, "not a complete API token", "nwt_short", "login", w.url())
 	s.fails(2, "address of a workspace", "", "login", "ftp://notes")
 	s.fails(2, "table or json", "", "ls", "-o", "yaml")
 	s.fails(2, "cat --help", "", "cat")
 
 	s.runs("", "logout")
 	s.fails(1, "not signed in", "", "ls")
-	s.env["NOTEWORKS_URL"], s.env["NOTEWORKS_TOKEN"] = w.stack.URL(), w.apiToken(ann, "read").Token
+	s.env["NOTEWORKS_URL"], s.env["NOTEWORKS_TOKEN"] = w.url(), w.apiToken(ann, "read").Token
 	s.fails(1, "insufficient-scope", "x", "append", child.ID)
 }
 
 func TestEachSaveInTheEditorMergesWithWhatOthersType(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	s := w.shell(ann)
 	n, err := ann.Create(w.ctx(), "Plan", "We launch on Monday at nine.")
@@ -148,7 +148,8 @@ func TestEachSaveInTheEditorMergesWithWhatOthersType(t *testing.T) {
 
 	s.env["EDITOR"] = ": >"
 	s.fails(1, "empty", "", "edit", n.ID)
-	s.env["NOTEWORKS_URL"], s.env["NOTEWORKS_TOKEN"], s.env["EDITOR"] = w.stack.URL(), w.apiToken(ann, "read").Token, "echo Mine >>"
+	s.env["NOTEWORKS_URL"], s.env["NOTEWORKS_TOKEN"] = w.url(), w.apiToken(ann, "read").Token
+	s.env["EDITOR"] = "echo Mine >>"
 	_, kept, _ := strings.Cut(strings.TrimSpace(s.fails(1, "insufficient-scope", "", "edit", n.ID)), "Your text is in ")
 	requireSaid(w, w.fileText(kept), "Mine")
 	w.must(os.Remove(kept))
@@ -156,7 +157,7 @@ func TestEachSaveInTheEditorMergesWithWhatOthersType(t *testing.T) {
 
 func TestPullKeepsAFolderUpToDateAndLeavesOtherFilesAlone(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	s, dir := w.shell(ann), t.TempDir()
 	top := w.do(ann, http.MethodPost, "/api/v1/notes", args{"title": "Handbook", "body": "First"})
@@ -182,7 +183,7 @@ func TestPullKeepsAFolderUpToDateAndLeavesOtherFilesAlone(t *testing.T) {
 
 func TestTheEditorInventsNoWordAndReportsConflicts(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	s := w.shell(ann)
 	// saves lets Ann replace words in the app while the editor is open, and then saves a text there.

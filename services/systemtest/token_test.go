@@ -35,7 +35,7 @@ func (w *world) endToken(c *client.Client, id string) {
 // The search is repeated, because it finds a new note only a moment later.
 func TestTheDocumentedCommandsWork(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := startWorld(t, nil) // older versions of curl do not find *.localhost
 	ann := w.owner()
 	_, section, _ := strings.Cut(page(t, "reference/api.md"), "\n## API tokens\n")
 	section, _, _ = strings.Cut(section, "\n## ")
@@ -43,7 +43,7 @@ func TestTheDocumentedCommandsWork(t *testing.T) {
 	if len(commands) != 3 {
 		t.Fatalf("%d commands are documented: %v", len(commands), commands)
 	}
-	environment := append(os.Environ(), "URL="+w.stack.URL(), "TOKEN="+w.apiToken(ann, "write").Token)
+	environment := append(os.Environ(), "URL="+w.url(), "TOKEN="+w.apiToken(ann, "write").Token)
 	run := func(command string) string {
 		cmd := exec.CommandContext(w.ctx(), "sh", "-c", command)
 		cmd.Env = environment
@@ -101,7 +101,7 @@ func TestAnEndedTokenIsRefusedEverywhereWithinASecond(t *testing.T) {
 
 func TestAProgramHearsWhatItsPersonHears(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	live := w.watch(bob.WithToken(w.apiToken(bob, "read").Token), "")
 	n, err := ann.WithToken(w.apiToken(ann, "write").Token).Create(w.ctx(), "Hello", "from a program")

@@ -99,7 +99,7 @@ func TestTracesAreFoundByIDsAndHoldNoTextOrAddress(t *testing.T) {
 
 func TestTheTraceOfASharedNoteHasTheSpansThatTheManualExplains(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	w.watch(bob, "")
 	n, err := ann.Create(w.ctx(), "Hello", "hello")
@@ -121,7 +121,7 @@ func TestTheTraceOfASharedNoteHasTheSpansThatTheManualExplains(t *testing.T) {
 
 func TestVersionsAndAuditEntriesNameTheirTraces(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	var n struct{ ID string }
 	create := w.click(ann, http.MethodPost, "/api/v1/notes", map[string]string{"title": "Hello", "body": "hello"}, &n)
@@ -144,7 +144,7 @@ func TestVersionsAndAuditEntriesNameTheirTraces(t *testing.T) {
 
 func TestOnlyTheOwnerLearnsWhereJaegerIs(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	for who, want := range map[*client.Client]string{w.owner(): jaegerURL, w.signUp("bob"): ""} {
 		var me struct{ JaegerURL string }
 		if w.click(who, http.MethodGet, "/api/v1/me", nil, &me); me.JaegerURL != want {

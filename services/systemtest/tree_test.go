@@ -15,6 +15,7 @@ import (
 
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 var treeSeeds = flag.Int("tree-seeds", 1, "how many seeds the random test of trees tries") //nolint:gochecknoglobals // flags are parsed before tests run
@@ -23,15 +24,16 @@ func TestEveryWayToReadFollowsTheRulesOfTrees(t *testing.T) {
 	t.Parallel()
 	for seed := range *treeSeeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			g := newGarden(startWorld(t, nil), uint64(seed))
-			for range 5 {
+			g := newGarden(newWorkspace(t), uint64(seed))
+			rounds := testenv.Size(t, 1, 5)
+			for range rounds {
 				for range 70 {
 					g.step()
 				}
 				g.compare()
 			}
 			for _, rare := range []string{"cycle", "parent-trashed", "not-nested", "role-too-low", "not-found", "another owner", "hidden parent"} {
-				if seed == 0 && g.met[rare] == 0 {
+				if seed == 0 && rounds > 1 && g.met[rare] == 0 {
 					t.Errorf("%q never happened: %v", rare, g.met)
 				}
 			}

@@ -10,14 +10,16 @@ import (
 
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // TestCredentialsReadOnlyWhatTheRulesAllowAndNobodyLosesTheirText mixes the features that decide about access.
 func TestCredentialsReadOnlyWhatTheRulesAllowAndNobodyLosesTheirText(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it takes hundreds of random steps to meet each rare case")
 	for seed := range *treeSeeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			c := newCompany(newGarden(startWorld(t, nil), uint64(seed)))
+			c := newCompany(newGarden(newWorkspace(t), uint64(seed)))
 			for range 3 {
 				for range 90 {
 					c.step(c.invite, c.give, c.reuseID, c.duplicate, c.paste, c.paste, c.goBack, c.narrow, c.assistantMoves, c.movesAndKeeps)

@@ -176,9 +176,9 @@ func (g *garden) compareInbox(c *client.Client) {
 }
 
 func (g *garden) compareExport(c *client.Client) {
-	request := servicetest.Request(g.ctx(), g.t, http.MethodGet, g.stack.URL()+"/api/v1/export", nil)
+	request := servicetest.Request(g.ctx(), g.t, http.MethodGet, g.url()+"/api/v1/export", nil)
 	request.Header.Set("Authorization", "Bearer "+c.Token())
-	content := servicetest.Send(g.t, http.DefaultTransport, request).Want(http.StatusOK).Body
+	content := servicetest.Send(g.t, loopback, request).Want(http.StatusOK).Body
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	g.must(err)
 	got, want, files := []string{}, []string{}, []string{}

@@ -11,7 +11,7 @@ import (
 )
 
 // nowhere returns the address of a server that must get no request: it is private, and nothing allows it.
-func nowhere(t *testing.T) string {
+func nowhere(t testing.TB) string {
 	t.Helper()
 	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("a private address got a request") }))
 	t.Cleanup(s.Close)
@@ -35,7 +35,7 @@ func (w *world) webhook(c *client.Client) (id, deliveryID string) {
 
 func TestTakingAnAccountBackEndsItsWebhooksOnRecord(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	w.webhook(bob)
 	var link struct{ Code string }

@@ -15,28 +15,68 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/freeport"
 	"noteworks.dev/services/internal/testing/s3test"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/noteworks/server"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 // timeout is the time limit of each wait.
 const timeout = 20 * time.Second
 
-// world is a running stack with helpers for the tests.
+// world is a workspace on a running stack, with helpers for the tests.
 type world struct {
-	t         *testing.T
+	t         testing.TB
+	slug      string
 	data      string
 	stack     *server.Server
 	collector *collector
 	logs      *servicetest.Log
 }
 
-// worlds runs a test with both forms of the stack.
+// The stacks that tests share: the services in this process, and as separate programs.
+//
+//nolint:gochecknoglobals // TestMain stops them
+var (
+	oneProcess     = testenv.Share(func(t testing.TB) *world { return startWorld(t, nil) })
+	threeProcesses = testenv.Share(func(t testing.TB) *world { return startWorld(t, launchPrograms(t)) })
+)
+
+func TestMain(m *testing.M) {
+	s3test.UseCredentials() // also so that no client looks for them elsewhere
+	code := testenv.Main(m, oneProcess, threeProcesses, target)
+	_, _ = os.RemoveAll(programsDir()), os.RemoveAll(templateDir())
+	os.Exit(code)
+}
+
+// newWorkspace gives t a workspace on the shared stack.
+func newWorkspace(t *testing.T) *world {
+	t.Helper()
+	return oneProcess.Get(t).newWorkspace(t)
+}
+
+// worlds runs a test with both forms of the shared stack.
 func worlds(t *testing.T, story func(w *world)) {
+	t.Helper()
+	t.Run("one process", func(t *testing.T) {
+		t.Parallel()
+		story(newWorkspace(t))
+	})
+	t.Run("three processes", func(t *testing.T) {
+		t.Parallel()
+		testenv.Long(t, "it builds the services")
+		story(threeProcesses.Get(t).newWorkspace(t))
+	})
+}
+
+// ownWorlds is worlds for a test that needs a stack of its own.
+func ownWorlds(t *testing.T, story func(w *world)) {
 	t.Helper()
 	t.Run("one process", func(t *testing.T) {
 		t.Parallel()
@@ -48,11 +88,49 @@ func worlds(t *testing.T, story func(w *world)) {
 	})
 }
 
+// newWorkspace creates another workspace on the stack of w, and waits until the note service knows it.
+func (w *world) newWorkspace(t testing.TB) *world {
+	t.Helper()
+	other := *w
+	other.t = t
+	other.slug = newSlug()
+	email, password := other.firstOwner()
+	applied := newClick()
+	other.apply(applied, &workspacev1.ApplyWorkspaceRequest{
+		WorkspaceId: uuid.NewString(), Slug: other.slug, Title: "Noteworks",
+		Owner: &workspacev1.Owner{Email: email, Name: "Owner", InitialPassword: password},
+	})
+	w.collector.requirePaths(t, applied.trace, []string{"note: process workspace.v1.WorkspaceApplied"})
+	return &other
+}
+
+func newSlug() string { return "w" + strings.ToLower(rand.Text()[:12]) }
+
+// url returns the workspace's address.
+func (w *world) url() string {
+	return strings.Replace(w.stack.URL(), "localhost", w.host(), 1)
+}
+
+// host returns the workspace's host name.
+func (w *world) host() string {
+	return strings.TrimPrefix(w.slug+".localhost", "default.")
+}
+
+// firstOwner returns the credentials with which the workspace was created.
+func (w *world) firstOwner() (email, password string) {
+	if w.slug == "default" {
+		return w.stack.Owner(w.slug)
+	}
+	return "owner@" + w.slug + ".example", "the first password of " + w.slug[1:6]
+}
+
 type launcher = func(context.Context, string, map[string]string) (func(context.Context) error, error)
 
-func startWorld(t *testing.T, launch func(*servicetest.Log, *collector) launcher) *world {
+// startWorld starts a stack with the workspaces default and other, for a test that breaks or configures it,
+// or uses its data folder. launch is nil for services in this process.
+func startWorld(t testing.TB, launch func(*world) launcher) *world {
 	t.Helper()
-	w := &world{t: t, data: migratedDataDir(t), collector: startCollector(t)}
+	w := &world{t: t, slug: "default", data: migratedDataDir(t), collector: startCollector(t)}
 	err := w.start(launch)
 	for range 2 { // another connection may have taken a free port before the service listens
 		if err == nil || !strings.Contains(err.Error()+w.logs.String(), "address already in use") {
@@ -74,13 +152,16 @@ func startWorld(t *testing.T, launch func(*servicetest.Log, *collector) launcher
 	return w
 }
 
-func (w *world) start(launch func(*servicetest.Log, *collector) launcher) error {
+func (w *world) start(launch func(*world) launcher) error {
 	w.t.Helper()
 	w.logs = &servicetest.Log{}
-	o := server.Options{Data: w.data, Web: webDir(w.t, w.data), Workspaces: []server.Workspace{{Slug: "default", Title: "Noteworks"}, {Slug: "other", Title: "Others"}}}
+	o := server.Options{
+		Data: w.data, Web: webDir(w.t, w.data), CheapPasswords: true,
+		Workspaces: []server.Workspace{{Slug: "default", Title: "Noteworks"}, {Slug: "other", Title: "Others"}},
+	}
 	settings := w.collector.settings()
 	if launch != nil {
-		o.Launch = launch(w.logs, w.collector)
+		o.Launch = launch(w)
 	} else {
 		settings["FILES_URL"] = "file://" + w.filesDir()
 	}
@@ -88,6 +169,13 @@ func (w *world) start(launch func(*servicetest.Log, *collector) launcher) error 
 	ctx, cancel := context.WithTimeout(context.Background(), 90*time.Second)
 	defer cancel()
 	return w.stack.Start(ctx)
+}
+
+// inThisProcess launches the services as the stack does by default, but leaves files in the database.
+func (w *world) inThisProcess() launcher {
+	return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
+		return w.stack.LaunchInProcess(ctx, service, settings)
+	}
 }
 
 // filesDir returns the folder where one process stores files. Three processes have them in the database.
@@ -100,7 +188,7 @@ func (w *world) filesDir() string {
 
 const jaegerURL = "https://jaeger.example.org"
 
-// settings make a service export every trace to this collector quickly.
+// settings are those of every service under test. It exports every trace to this collector quickly.
 func (c *collector) settings() map[string]string {
 	return map[string]string{
 		"OTEL_EXPORTER_OTLP_ENDPOINT": c.url,
@@ -108,12 +196,15 @@ func (c *collector) settings() map[string]string {
 		"JAEGER_URL":                  jaegerURL + "/",
 		"LOG_LEVEL":                   "info",
 		"PUSH_SERVICES":               "127.0.0.1", // not those of the browsers' makers
+		// All tests on a shared stack have one address.
+		"RATE_LIMIT_ADDRESS_PER_MINUTE": "100000",
+		"RATE_LIMIT_ADDRESS_BURST":      "100000",
 	}
 }
 
 // dataDir returns a directory outside t.TempDir, because PostgreSQL's account cannot enter that one
 // when the tests run as root.
-func dataDir(t *testing.T) string {
+func dataDir(t testing.TB) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "noteworks-systemtest-")
 	if err != nil {
@@ -127,7 +218,7 @@ func dataDir(t *testing.T) string {
 }
 
 // webDir creates a page that replaces the built web app, which has its own tests.
-func webDir(t *testing.T, dir string) string {
+func webDir(t testing.TB, dir string) string {
 	t.Helper()
 	web := filepath.Join(dir, "web")
 	if err := os.MkdirAll(web, 0o755); err != nil {
@@ -154,31 +245,25 @@ var buildPrograms = sync.OnceValue(func() error { //nolint:gochecknoglobals // t
 	return nil
 })
 
-func TestMain(m *testing.M) {
-	s3test.UseCredentials() // also so that no client looks for them elsewhere
-	code := m.Run()
-	_, _ = os.RemoveAll(programsDir()), os.RemoveAll(templateDir())
-	os.Exit(code)
-}
-
 // launchPrograms starts each service as a separate program, configured only by its environment.
-func launchPrograms(t *testing.T) func(*servicetest.Log, *collector) launcher {
+func launchPrograms(t testing.TB) func(*world) launcher {
 	t.Helper()
+	testenv.Long(t, "it builds the services")
 	if err := buildPrograms(); err != nil {
 		t.Fatal(err)
 	}
-	return func(l *servicetest.Log, c *collector) launcher {
+	return func(w *world) launcher {
 		return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
 			ops, err := opsAddress(settings)
 			if err != nil {
 				return nil, err
 			}
 			cmd := exec.Command(filepath.Join(programsDir(), service))
-			cmd.Stdout, cmd.Stderr = l, l
+			cmd.Stdout, cmd.Stderr = w.logs, w.logs
 			for k, v := range settings {
 				cmd.Env = append(cmd.Env, k+"="+v)
 			}
-			for k, v := range c.settings() {
+			for k, v := range w.collector.settings() {
 				cmd.Env = append(cmd.Env, k+"="+v)
 			}
 			cmd.Env = append(cmd.Env, "OPS_ADDR="+ops, "OTEL_SERVICE_NAME="+service)
@@ -253,11 +338,11 @@ func (w *world) must(err error) {
 	}
 }
 
-// owner signs in the owner of the default workspace.
+// owner signs in the owner of the workspace.
 func (w *world) owner() *client.Client {
 	w.t.Helper()
-	c := client.New(w.stack.URL(), nil)
-	email, password := w.stack.Owner("default")
+	c := client.New(w.url(), nil)
+	email, password := w.firstOwner()
 	w.must(c.Login(w.ctx(), email, password))
 	return c
 }
@@ -282,10 +367,10 @@ func (w *world) elsewhere() string {
 	return ""
 }
 
-// signUp registers a new person in the default workspace.
+// signUp registers a new person in the workspace.
 func (w *world) signUp(name string) *client.Client {
 	w.t.Helper()
-	c := client.New(w.stack.URL(), nil)
+	c := client.New(w.url(), nil)
 	w.must(c.Register(w.ctx(), name+"@example.com", name, "correct horse battery staple"))
 	return c
 }

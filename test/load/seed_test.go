@@ -7,11 +7,14 @@ import (
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/load/world"
 	"noteworks.dev/test/local"
+	"noteworks.dev/test/testenv"
 )
 
 // The seed writes into the services' tables, so a migration can break it.
 func TestTheSeedMakesNotesThatTheAPIShows(t *testing.T) {
 	t.Parallel()
+	testenv.Make(t, testenv.WebApp)
+	testenv.InstallPostgres(t)
 	must := func(err error) {
 		t.Helper()
 		if err != nil {

@@ -12,10 +12,13 @@ import (
 
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/local"
+	"noteworks.dev/test/testenv"
 )
 
 func TestAPackageServesATeamAndNoStranger(t *testing.T) {
 	t.Parallel()
+	testenv.Make(t, testenv.WebApp)
+	testenv.InstallPostgres(t)
 	ctx := t.Context()
 	command(t, "../..", "make", "package", "VERSION=0.0.0-test")
 	archives, err := filepath.Glob("../../dist/noteworks_0.0.0-test_*.tar.gz")

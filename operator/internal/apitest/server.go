@@ -9,14 +9,16 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"syscall"
+	"testing"
 	"time"
 
 	"github.com/go-logr/logr"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"noteworks.dev/test/testenv"
 )
 
 // startTimeout allows for busy processors; an idle machine needs three seconds.
@@ -33,13 +35,20 @@ type server struct {
 // shared is the only global variable of the package: each process starts one server.
 //
 //nolint:gochecknoglobals // see above
-var shared = sync.OnceValues(start)
-
-func start() (*server, error) {
-	root, err := repository()
-	if err != nil {
-		return nil, err
+var shared = testenv.Share(func(t testing.TB) *server {
+	tools := os.Getenv("KUBEBUILDER_ASSETS")
+	if tools == "" {
+		testenv.Make(t, ".tools/bin/kube-apiserver")
+		tools = filepath.Dir(testenv.Make(t, ".tools/bin/etcd"))
 	}
+	s, err := start(tools, testenv.Repository(t))
+	if err != nil {
+		t.Fatalf("start the API server for the tests: %v", err)
+	}
+	return s
+})
+
+func start(tools, root string) (*server, error) {
 	dir, err := os.MkdirTemp("", "noteworks-apitest-")
 	if err != nil {
 		return nil, err
@@ -49,7 +58,7 @@ func start() (*server, error) {
 		return nil, errors.Join(err, os.RemoveAll(dir))
 	}
 	ctrllog.SetLogger(logr.Discard()) // otherwise controller-runtime warns that no logger is set
-	s, err := startIn(dir, filepath.Join(root, ".tools", "bin"), root)
+	s, err := startIn(dir, tools, root)
 	if err != nil {
 		return nil, errors.Join(err, alive.Close())
 	}
@@ -60,7 +69,7 @@ func start() (*server, error) {
 func startIn(dir, tools, root string) (*server, error) {
 	for _, name := range []string{"etcd", "kube-apiserver", "kubectl"} {
 		if _, err := os.Stat(filepath.Join(tools, name)); err != nil {
-			return nil, fmt.Errorf("%s is missing: run `make tools`: %w", name, err)
+			return nil, fmt.Errorf("%s is missing: %w", name, err)
 		}
 	}
 	routes, err := gatewayCRD(root)
@@ -105,22 +114,6 @@ func startIn(dir, tools, root string) (*server, error) {
 		Paths: []string{filepath.Join(root, "config/crd/noteworks.dev_noteworkspaces.yaml"), filepath.Join(root, "config/crd/noteworks.dev_noteworkspacebackups.yaml"), routes},
 	})
 	return s, err
-}
-
-// repository returns the folder of go.mod, above the package under test.
-func repository() (string, error) {
-	dir, err := os.Getwd()
-	if err != nil {
-		return "", err
-	}
-	for ; ; dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
-			return dir, nil
-		}
-		if dir == filepath.Dir(dir) {
-			return "", errors.New("no go.mod above the working directory")
-		}
-	}
 }
 
 // gatewayCRD returns the file with HTTPRoute's schema, which is part of the Gateway API's Go

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/test/testenv"
 )
 
 // service merges edits as the note service does: requests that arrive together become one version.
@@ -167,7 +168,7 @@ func (w *world) settled() bool {
 
 func TestAllWhoTypeEndWithTheSameText(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(2000) {
+	for seed := range testenv.Size[uint64](t, 300, 2000) {
 		w := newWorld(t, seed)
 		for range 20 + w.IntN(200) {
 			w.step(true)

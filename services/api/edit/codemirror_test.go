@@ -2,13 +2,13 @@ package edit_test
 
 import (
 	"encoding/json"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"reflect"
 	"testing"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/test/testenv"
 )
 
 // codeMirror is a node process that runs testdata/codemirror.mjs.
@@ -20,10 +20,8 @@ type codeMirror struct {
 
 func startCodeMirror(t *testing.T) codeMirror {
 	t.Helper()
+	testenv.Make(t, testenv.WebPackages)
 	web := must(filepath.Abs("../../../web"))(t)
-	if _, err := os.Stat(filepath.Join(web, "node_modules/@codemirror/state")); err != nil {
-		t.Fatalf("This test compares with CodeMirror. Run `npm ci --prefix web` in the repository first. (%v)", err)
-	}
 	node := exec.CommandContext(t.Context(), "node", "testdata/codemirror.mjs", filepath.Join(web, "package.json"))
 	node.Stderr = t.Output()
 	in, out := must(node.StdinPipe())(t), must(node.StdoutPipe())(t)

@@ -13,15 +13,17 @@ import (
 	"testing"
 
 	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/test/testenv"
 )
 
 // startReader returns the CommonMark examples, and the web app's renderer.
 func startReader(t *testing.T) (examples []string, render func(string) string) {
 	t.Helper()
+	testenv.Make(t, testenv.WebPackages)
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
-			t.Fatalf("This test needs Node.js, and `npm ci --prefix web` in the repository: %v", err)
+			t.Fatal(err)
 		}
 	}
 	web, err := filepath.Abs("../../../web")

@@ -19,6 +19,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // names is a resolver whose results tests can change.
@@ -82,6 +83,9 @@ func newWorld(t *testing.T, h http.Handler, replicas ...string) *world {
 // replica serves h at addr, on the port of the first one.
 func (w *world) replica(t *testing.T, addr string, h http.Handler) *httptest.Server {
 	t.Helper()
+	if addr != "127.0.0.1" {
+		testenv.Long(t, "it needs a second loopback address, which macOS lacks by default")
+	}
 	ln, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", fmt.Sprintf("%s:%d", addr, w.port))
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // secret is part of every event of a workspace that is to be forgotten.
@@ -360,7 +361,8 @@ func TestForgettingGoesOnWhereItWasKilled(t *testing.T) {
 func TestARelayKilledAtRandomForgetsInTheEnd(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	const seed, rounds, each = 11, 40, 6
+	const seed, each = 11, 6
+	rounds := testenv.Size[uint64](t, 10, 40)
 	random := rand.New(rand.NewPCG(seed, seed))
 	bus := w.nats.Bus(t, "note", telemetry.Discard())
 	writer := outbox.New(w.DB, bus, config(), telemetry.Discard())
@@ -389,6 +391,7 @@ func TestARelayKilledAtRandomForgetsInTheEnd(t *testing.T) {
 
 func TestALargeWorkspaceIsForgottenWhileOthersWrite(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it writes thousands of events")
 	w := newWorld(t)
 	o := w.relay(t)
 	const batches, size = 20, 600 // more rows than one step deletes

@@ -12,6 +12,7 @@ import (
 	"noteworks.dev/services/internal/outbox"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // partitions counts the partitions except the default one.
@@ -28,6 +29,7 @@ func (w *world) rotating(t *testing.T) *outbox.Outbox {
 
 func TestRotationCutsDaysAndDropsOldOnes(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it waits for twelve rotations")
 	w := newWorld(t)
 	o := w.rotating(t)
 	for day := 1; day <= 12; day++ {

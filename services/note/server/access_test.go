@@ -70,7 +70,7 @@ func TestTheIDOfADeletedNoteIsNeverUsedAgain(t *testing.T) {
 
 func TestAnImporterLearnsWhichOfItsOwnIDsAreDeleted(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	const imported = "6d0ea7f4-0000-8000-8000-000000000001"
 	ann.do("POST", notes, map[string]any{"id": imported}).Want(http.StatusCreated)
@@ -132,7 +132,7 @@ func TestASuccessorGetsOnlyWhatAnotherActivePersonSees(t *testing.T) {
 
 func TestMovingATreeIntoAnothersKeepsTheMoverAnEditorOfRestrictedNotes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	space, project := ann.writes("Space", ""), bob.writes("Project", "")
 	ann.shares(space.Id, bob, "editor")
@@ -149,7 +149,7 @@ func TestMovingATreeIntoAnothersKeepsTheMoverAnEditorOfRestrictedNotes(t *testin
 
 func TestATokenWithoutSharingChangesNoShareAndNoRestriction(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	top := ann.writes("Top", "")
 	closed, open, other := ann.writesBelow(top, "Closed", ""), ann.writesBelow(top, "Open", ""), ann.writesBelow(top, "Other", "")
@@ -168,7 +168,7 @@ func TestATokenWithoutSharingChangesNoShareAndNoRestriction(t *testing.T) {
 
 func TestCopiedTextBringsOnlyTheFilesOfItsSource(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	for way, copies := range map[string]func(bait noterest.Note) noterest.Note{
 		"a duplicate": ann.duplicates,
@@ -193,7 +193,7 @@ func TestCopiedTextBringsOnlyTheFilesOfItsSource(t *testing.T) {
 
 func TestASuggestionKeepsTheRestrictionsOfItsToken(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "Look.")
 	ann.shares(n.Id, bob, "editor")
@@ -206,7 +206,7 @@ func TestASuggestionKeepsTheRestrictionsOfItsToken(t *testing.T) {
 
 func TestAPublicLinkWritesOnlyIntoThreadsThatItShows(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Offer", "We pay a lot.")
 	lena := ann.guestOf(n.Id)

@@ -12,7 +12,7 @@ import (
 
 func TestWhatBelongsInTheAuditLogIsPublished(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	g := w.group("Design", bob)
 	n := ann.writes("The secret plan", "text")

@@ -24,7 +24,7 @@ func (p *person) asks(q string) noterest.NoteList {
 
 func TestTheBestMatchesComeFirst(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	for _, n := range [][2]string{
 		{"One", "our policy"}, {"Many", "our policies"},
@@ -83,7 +83,7 @@ func TestTheBestMatchesComeFirst(t *testing.T) {
 
 func TestNeitherACorrectionNorTheOrderTellsOfHiddenNotes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	w.indexed(bob.writes("First", "takeover"))
 	w.indexed(bob.writes("Second", "layoffs"))
@@ -132,7 +132,7 @@ func TestAnOldNoteIsRankedAmongManyNewerHits(t *testing.T) {
 
 func TestArchivedNotesAreFoundLast(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	w.indexed(ann.writes("Current", "walrus"))
 	ann.do("PUT", notes+"/"+w.indexed(ann.writes("Former", "walrus")).Id+"/archive", nil).Want(http.StatusNoContent)
@@ -146,7 +146,7 @@ func TestArchivedNotesAreFoundLast(t *testing.T) {
 
 func TestHitsAreFilteredByAuthorAndDate(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	w.indexed(read[noterest.Note](ann.do("POST", notes, map[string]any{"title": "Old walrus", "createdAt": "2020-01-01T00:00:00Z"}).Want(http.StatusCreated)))
 	bob.shares(w.indexed(bob.writes("New walrus", "")).Id, ann, "viewer")
@@ -167,7 +167,7 @@ func TestHitsAreFilteredByAuthorAndDate(t *testing.T) {
 
 func TestTheEndOfALongTableIsFoundWithItsHeading(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	var body strings.Builder
 	body.WriteString("The spare parts are elsewhere.\n")

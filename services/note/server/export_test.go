@@ -46,7 +46,7 @@ func (p *person) exports(query string) map[string]string {
 
 func TestAPersonLeavesWithAllTheirNotes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	budget := bob.writes("Budget: 2027?", "1,000")
 	bob.shares(budget.Id, ann, "viewer")
@@ -105,7 +105,7 @@ func TestAPersonLeavesWithAllTheirNotes(t *testing.T) {
 // A title is text; a name of a file must work on every system.
 func TestEveryTitleBecomesAName(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	for _, title := range []string{"../../etc/passwd", "...", "a/b\\c", strings.Repeat("ä", 300), "a\u202eb", "Übung", "x.md", "[[link]] #tag"} {
 		read[noterest.Note](ann.do("POST", notes, map[string]any{"title": title}).Want(http.StatusCreated))
@@ -119,7 +119,7 @@ func TestEveryTitleBecomesAName(t *testing.T) {
 
 func TestANoteFromElsewhereKeepsItsIdAndDates(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	id := newID()
 	moved := map[string]any{"id": id, "title": "Old", "createdAt": "2019-05-01T10:00:00Z", "updatedAt": "2021-06-02T11:00:00+02:00"}
@@ -146,7 +146,7 @@ func TestANoteFromElsewhereKeepsItsIdAndDates(t *testing.T) {
 
 func TestAnExportHasThePictureOfATag(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	ann.changes(n, map[string]any{"body": `<img width="9" src="/files/` + ann.attaches(n, "a.png", []byte("png")).Id + `#8x6">`})

@@ -55,7 +55,7 @@ func (w *world) bytesUsed() int {
 
 func TestAFileIsSentInPartsAndReadInAny(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	content := noise(3*file.PieceSize + 1000)
@@ -190,7 +190,7 @@ func TestEqualFilesTakeTheSpaceOfOne(t *testing.T) {
 
 func TestADeletedFileComesBackWithItsId(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	content := noise(file.PieceSize + 1)
 	lost, kept := ann.writes("Lost", ""), ann.writes("Kept", "")
@@ -285,7 +285,7 @@ func TestAFileThatNothingShowsIsDeletedAfterAMonth(t *testing.T) {
 
 func TestOddFilesAreRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	list := notes + "/" + n.Id + "/files"

@@ -63,7 +63,7 @@ func TestANoteHasEveryFileThatItShows(t *testing.T) {
 
 func TestTheAddressOfAFileGivesNoAccessToIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, eve := w.person("Ann"), w.person("Eve")
 	secret := ann.attaches(ann.writes("Private", ""), "a.txt", noise(10))
 	bait := eve.writes("Bait", "![](/files/"+secret.Id+")")

@@ -16,6 +16,7 @@ import (
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // group creates a group in the user service.
@@ -60,7 +61,7 @@ func (p *person) soonHas(role, noteID string) {
 
 func TestAGroupSeesWhatIsSharedWithIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cem, eve := w.person("Ann"), w.person("Bob"), w.person("Cem"), w.person("Eve")
 	g := w.group("Design", bob, cem, ann) // the owner, too
 	n := ann.writes("Plan", "text", "tag")
@@ -381,7 +382,7 @@ func TestAJobNotifiesALargeGroupOnce(t *testing.T) {
 
 func TestThePeopleOfANoteComeInPagesAndAreFoundByName(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, _ := w.person("Ann"), w.person("Bob"), w.person("Özlem (CEO)")
 	w.crowd(120)
 	n := ann.writes("Plan", "")
@@ -404,6 +405,7 @@ func TestThePeopleOfANoteComeInPagesAndAreFoundByName(t *testing.T) {
 
 func TestFifteenHundredPeopleWhoJoinLater(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it adds 1,500 people")
 	w := startWorld(t)
 	user, ann := w.userEvents(), w.person("Ann")
 	n := ann.writes("Handbook", "")

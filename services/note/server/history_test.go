@@ -50,7 +50,7 @@ func TestAVersionNamesAllItsAuthors(t *testing.T) {
 
 func TestLinksLearnTheTitlesThatTheReaderMayKnow(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	shared, private, trashed := ann.writes("Draft", ""), ann.writes("Secret", ""), bob.writes("Old", "")
 	shared = ann.changes(ann.changes(shared, map[string]any{"title": "Plan"}), map[string]any{"title": "Roadmap"})

@@ -12,7 +12,7 @@ import (
 
 func TestManyNotesAreWrittenWithOneRequest(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	sends := func(items ...any) answer { return ann.do("POST", "/api/v1/import", map[string]any{"items": items}) }
 	old, late := newID(), newID()
 	first, second := map[string]any{"id": old, "title": "Old", "createdAt": "2019-05-01T10:00:00Z"}, map[string]any{"id": late, "tags": []string{"a"}}
@@ -39,7 +39,7 @@ func TestManyNotesAreWrittenWithOneRequest(t *testing.T) {
 
 func TestImportedNotesAtTheTopKeepTheirOrder(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	var items []any
 	var want, got []string
 	for i := range 40 {

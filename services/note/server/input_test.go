@@ -113,7 +113,7 @@ func TestBodies(t *testing.T) {
 
 func TestValuesAtTheLimitAreAllowed(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	var tags []string
 	for i := range 32 {
@@ -150,7 +150,7 @@ func (p *person) sendAs(kind, encoding, body string) answer {
 
 func TestIdsAndPaths(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	for _, id := range []string{
@@ -182,7 +182,7 @@ func TestIdsAndPaths(t *testing.T) {
 
 func TestParameters(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	for range 3 {
 		ann.writes("Plan", "", "t")
@@ -217,7 +217,7 @@ func TestParameters(t *testing.T) {
 // see, and cause no errors.
 func TestCursorsThatAreMadeUp(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	for what, c := range map[string]struct {
@@ -249,7 +249,7 @@ func TestCursorsThatAreMadeUp(t *testing.T) {
 
 func TestConditions(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	path, change := notes+"/"+n.Id, map[string]any{"title": "x"}
@@ -276,7 +276,7 @@ func TestConditions(t *testing.T) {
 
 func TestHeaders(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	ann.do("GET", notes, nil, header{"Cookie", strings.Repeat("x", 33<<10)}).Problem(http.StatusRequestHeaderFieldsTooLarge, "headers-too-large")
 	ann.do("GET", notes, nil, header{"Baggage", strings.Repeat("x", 8<<10)}).Want(http.StatusOK)

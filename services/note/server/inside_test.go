@@ -91,7 +91,7 @@ func TestUsage(t *testing.T) {
 
 func TestThePublicPortHasNoInternalRoutes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	ann.do("POST", notev1connect.UsageServiceGetUsageProcedure, `{}`).Problem(http.StatusNotFound, "not-found")
 	_, err := usageClient(w.srv.HTTPAddr(), operatorToken, http.DefaultClient).GetUsage(t.Context(), connect.NewRequest(&notev1.GetUsageRequest{WorkspaceId: w.workspace}))

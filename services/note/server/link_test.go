@@ -48,7 +48,7 @@ func (g guest) comments(thread, body string) *notev1.SharedThread {
 
 func TestAGuestSeesAQuoteOnlyWhileTheNoteHasItsWords(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Offer", "We pay 90,000 a year.")
 	thread, lena := ann.discusses(n, "pay 90,000", "Too much?"), ann.guestOf(n.Id)

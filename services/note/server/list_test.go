@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/api/gen/rest/noterest"
+	"noteworks.dev/test/testenv"
 )
 
 // seeds inserts notes of owner as rows, newest first. Note number i has the title "i". Every
@@ -40,6 +41,7 @@ insert into scope_roles select workspace_id, id, $1, false, 1 from seen`, p.id)
 // The list must always be the same.
 func TestListsAreCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "lists take their other paths only with thousands of notes")
 	w := startWorld(t)
 	const count = 9_000
 	owner := w.person("Owner")
@@ -126,6 +128,7 @@ func (p *person) pagesThrough(query string) []string {
 // For people who see few notes, all hits are ranked; others get the best 500, and among equals the newest.
 func TestSearchIsCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "the search takes its other paths only with thousands of notes")
 	w := startWorld(t)
 	const count = 12_000
 	owner := w.person("Owner")

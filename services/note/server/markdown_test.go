@@ -12,7 +12,7 @@ import (
 
 func TestAnExportFindsLinksAndPicturesAsTheReaderDoes(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	guide := ann.writes("Guide", "")
 	setup := ann.writesBelow(guide, "Set *up*", "")
 	ids := strings.NewReplacer("NOTE", setup.Id, "MAP", ann.attaches(guide, "map.png", []byte("map")).Id,
@@ -37,7 +37,7 @@ func TestAnExportFindsLinksAndPicturesAsTheReaderDoes(t *testing.T) {
 
 func TestADuplicateChangesLinksAndNoCode(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	n := ann.writes("Plan", "")
 	text := func(link string) string {
 		return "[a][s] <https://notes.example/n/" + link + "> `/n/" + n.Id + "`\n\n[s]: /n/" + link + "#top"
@@ -50,7 +50,7 @@ func TestADuplicateChangesLinksAndNoCode(t *testing.T) {
 
 func TestBacklinksAreTheLinksThatTheReaderShows(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	id := ann.writes("Target", "").Id
 	w.person("Bob").writes("hidden", "[a](/n/"+id+")")
@@ -68,7 +68,7 @@ func TestBacklinksAreTheLinksThatTheReaderShows(t *testing.T) {
 
 func TestOnlyAMentionThatTheReaderShowsNotifies(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	for written, want := range map[string]int{
 		"[@Bob](</people/ID> 'Bob')": 1, "[@Bob]\n\n[@Bob]: /people/ID": 1, "`[@Bob](/people/ID)`": 0, "```\n[@Bob](/people/ID)\n```": 0, `\[@Bob](/people/ID)`: 0,

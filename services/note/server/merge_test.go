@@ -12,6 +12,7 @@ import (
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/merge/mergetest"
+	"noteworks.dev/test/testenv"
 )
 
 // lateChange returns the request that changes a note's text to each of the texts in turn.
@@ -55,7 +56,7 @@ func (p *person) assists(tool string, n noterest.Note, pairs ...[2]string) (refu
 
 func TestALateChangeOfTheSameWordBecomesASuggestionOnce(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, ben := w.person("Ann"), w.person("Ben")
 	n := ann.writes("Offer", "Price: 100 EUR\r\nValid in May")
 	ann.shares(n.Id, ben, "editor")
@@ -80,7 +81,7 @@ func TestALateChangeOfTheSameWordBecomesASuggestionOnce(t *testing.T) {
 
 func TestALateChangeGoesOnFromEditsWhoseResponseWasLost(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	n := ann.writes("Offer", "Price: 100 EUR")
 	late := lateChange(n, "Price: 1 EUR", "Price: 15 EUR", "Price: 150 EUR", "Price: 1500 EUR")
 	ann.types(n, n.Version, late.Edits[0].Change, late.Edits[0].Key).Want(http.StatusOK)
@@ -93,7 +94,7 @@ func TestALateChangeGoesOnFromEditsWhoseResponseWasLost(t *testing.T) {
 
 func TestALateChangeThatCannotBeMadeSavesNothing(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, vic := w.person("Ann"), w.person("Vic")
 	n := ann.writes("Offer", "Price: 100 EUR")
 	ann.shares(n.Id, vic, "commenter")
@@ -111,7 +112,7 @@ func TestALateChangeThatCannotBeMadeSavesNothing(t *testing.T) {
 
 func TestTwoClicksOnABoxAtTheSameMomentCountOnce(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	n := ann.writes("List", "- [ ] milk")
 	for _, mark := range []string{"x", " "} {
 		clients := []*edit.Client{edit.NewClient(n.Body, int(n.Version), newID), edit.NewClient(n.Body, int(n.Version), newID)}
@@ -129,7 +130,7 @@ func TestTwoClicksOnABoxAtTheSameMomentCountOnce(t *testing.T) {
 
 func TestAssistantsAndSuggestionsAreRefusedForWordsThatGrew(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	for _, grown := range [][2]string{{" EUR", "0 EUR"}, {": ", ": 2"}, {" EUR", ",50 EUR"}} {
 		n := ann.writes("Offer", "Price: 100 EUR")
 		suggested := ann.suggests(n, "100", "120")
@@ -146,7 +147,7 @@ func TestAssistantsAndSuggestionsAreRefusedForWordsThatGrew(t *testing.T) {
 
 func TestAnInsertionWhoseSurroundingsWereReplacedIsOutdated(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	n := ann.writes("Plan", "We ship on Monday")
 	replace, insert := ann.suggests(n, "We ship on Monday", "Delivery is off"), ann.suggests(n, "ship|", " early")
 	ann.do("POST", replace+"/accept", nil).Want(http.StatusOK)
@@ -158,7 +159,7 @@ func TestAnInsertionWhoseSurroundingsWereReplacedIsOutdated(t *testing.T) {
 
 func TestAssistantsAndSuggestionsFollowAMovedParagraph(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	const more = "The hedge is cut.\n\nThe roof is new.\n\nThe door is red."
 	n := ann.writes("House", "Rent is 900 a month\n\n"+more)
 	suggested := ann.suggests(n, "900", "950")
@@ -171,7 +172,7 @@ func TestAssistantsAndSuggestionsFollowAMovedParagraph(t *testing.T) {
 
 func TestWordsThatEndInsideACharacterAreRefused(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	n := ann.writes("Plan", "one\r\ncafe\u0301")
 	for _, old := range []string{"one\r", "cafe"} {
 		if said := ann.assists("edit_note", n, [2]string{old, "x"}); !strings.HasPrefix(said, "invalid-edits") {
@@ -184,7 +185,7 @@ func TestWordsThatEndInsideACharacterAreRefused(t *testing.T) {
 // The app and the terminal both send late changes.
 func TestNoKindOfCallerInventsOrLosesAWord(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, ben := w.person("Ann"), w.person("Ben")
 	// Each kind prepares its change, and returns what makes it and says which texts are only suggested.
 	for kind, prepare := range map[string]func(*person, *mergetest.Case, noterest.Note) func() []string{
@@ -193,7 +194,7 @@ func TestNoKindOfCallerInventsOrLosesAWord(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
 			ann, ben := ann.in(t), ben.in(t)
-			for seed := range uint64(20) {
+			for seed := range testenv.Size[uint64](t, 3, 20) {
 				c := mergetest.NewInPlace(seed, 6)
 				if kind == "a late change" {
 					c = mergetest.New(seed, 6)

@@ -48,7 +48,7 @@ func mentioning(p *person) string { return "[@" + p.name + "](/people/" + p.id +
 
 func TestPeopleAreNotifiedOfWhatConcernsThem(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cyd, eve := w.person("Ann"), w.person("Bob"), w.person("Cyd"), w.person("Eve")
 	n := ann.writes("Plan", "We launch on Monday.")
 	ann.shares(n.Id, bob, "commenter")
@@ -78,7 +78,7 @@ func TestPeopleAreNotifiedOfWhatConcernsThem(t *testing.T) {
 
 func TestTextThatMentionsSomebodyNotifiesThemOnce(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, eve := w.person("Ann"), w.person("Bob"), w.person("Eve")
 	n := ann.writes("Plan", "To do: ")
 	ann.shares(n.Id, bob, "editor")
@@ -156,7 +156,7 @@ func TestTwoMentionsOfAGroupNotifyOnceWhenTheirJobsRunTogether(t *testing.T) {
 
 func TestADeviceIsToldOnlyOfWhatIsUnreadAndVisible(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "")
 	ann.shares(n.Id, bob, "viewer")
@@ -206,7 +206,7 @@ func TestADeviceIsToldOnlyOfWhatIsUnreadAndVisible(t *testing.T) {
 
 func TestPeopleChooseOfWhichCommentsTheyAreNotified(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cyd := w.person("Ann"), w.person("Bob"), w.person("Cyd")
 	n := ann.writes("Plan", "")
 	ann.shares(n.Id, bob, "commenter")
@@ -231,7 +231,7 @@ func TestPeopleChooseOfWhichCommentsTheyAreNotified(t *testing.T) {
 
 func TestALevelHoldsForTheNotesBelowAndTheNearestOneCounts(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, ben, cyd := w.person("Ann"), w.person("Ben"), w.person("Cyd")
 	space := ann.writes("Space", "")
 	ann.shares(space.Id, ben, "viewer")
@@ -263,7 +263,7 @@ func TestALevelHoldsForTheNotesBelowAndTheNearestOneCounts(t *testing.T) {
 
 func TestAMentionInANewNoteNotifiesUnlessTheTextIsCopied(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, ben, eve := w.person("Ann"), w.person("Ben"), w.person("Eve")
 	space := ann.writes("Space", "")
 	ann.shares(space.Id, ben, "viewer")
@@ -282,7 +282,7 @@ func TestAMentionInANewNoteNotifiesUnlessTheTextIsCopied(t *testing.T) {
 
 func TestWhatIsReadOnOneDeviceIsReadOnAll(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	for _, title := range []string{"First", "Second", "Third"} {
 		ann.shares(ann.writes(title, "").Id, bob, "viewer")
@@ -392,7 +392,7 @@ func TestNotesAreQuotedOutsideOnlyWhereTheWorkspaceAllowsIt(t *testing.T) {
 
 func TestAGuestMentionsNobody(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cyd := w.person("Ann"), w.person("Bob"), w.person("Cyd")
 	design := w.group("Design", bob)
 	n := ann.writes("Plan", "")

@@ -15,7 +15,7 @@ const place = "52.5200 N 13.4050 E"
 
 func TestAPictureKeepsItsPlaceOnlyOnPurpose(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	list := notes + "/" + ann.writes("Holiday", "").Id + "/files?name=a.webp"
 	// WebP has the place after the picture: here in the second of three pieces.
 	pixels := slices.Concat([]byte("VP8 \x00\x00\x04\x00"), noise(file.PieceSize))

@@ -34,7 +34,7 @@ func atOnce[T any](all ...func() T) []T {
 
 func TestOfTwoConcurrentEditsOneIsRejected(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "")
 	ann.shares(n.Id, bob, "editor")
@@ -131,7 +131,7 @@ insert into scope_roles values ($1, $2, $3, false, 4)`, ann.workspace, id, ann.i
 
 func TestTwoDeletesAtOnce(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	trash := func() answer { return ann.do("DELETE", notes+"/"+n.Id, nil) }

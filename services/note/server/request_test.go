@@ -25,7 +25,7 @@ func (p *person) requests(noteID string) (names []string) {
 
 func TestThoseWhoCanShareANoteHearWhoAsksForIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cem, eve := w.person("Ann"), w.person("Bob"), w.person("Cem"), w.person("Eve")
 	n := ann.writes("Plan", "")
 	ann.shares(n.Id, bob, "editor")

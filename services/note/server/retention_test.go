@@ -8,6 +8,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // tidied restarts the service at a later time and waits until it has cleaned up these workspaces.
@@ -35,7 +36,7 @@ func TestTheWorkspaceSetsTheRetentionOfTheTrash(t *testing.T) {
 	g.applies(&workspacev1.Policy{Retention: &workspacev1.Retention{TrashDays: 3}})
 	g.db.Exec(t, `insert into workspaces values ($1, 'other', 'Other', 1)`, elsewhere.workspace)
 	var all []string
-	for range 120 { // more than a batch
+	for range testenv.Size(t, 5, 120) { // 120 are more than a batch
 		n := ann.writes("Trashed", "text")
 		ann.trashes(n.Id)
 		all = append(all, n.Id)

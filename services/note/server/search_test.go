@@ -35,7 +35,7 @@ func (p *person) finds(q string, more ...string) []string {
 
 func TestSearch(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	for _, n := range []noterest.Note{
 		ann.writes("Quarterly planning", "numbers and more numbers", "finance"),
@@ -141,7 +141,7 @@ func TestSearchFollowsChangesAndAccess(t *testing.T) {
 
 func TestANoteIsIndexedAtMostEveryTwoSecondsWhileItChanges(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := w.indexed(ann.writes("Plan", ""))
 	began := time.Now()
@@ -155,7 +155,7 @@ func TestANoteIsIndexedAtMostEveryTwoSecondsWhileItChanges(t *testing.T) {
 
 func TestWhatIsTypedIsFoundWhileTheTypingGoesOn(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := w.indexed(ann.writes("Plan", ""))
 	length := 0
@@ -174,7 +174,7 @@ func TestWhatIsTypedIsFoundWhileTheTypingGoesOn(t *testing.T) {
 
 func TestSearchPagesAndShowsTheHit(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	want := map[string]bool{}
 	for i := range 11 {
@@ -206,7 +206,7 @@ func TestSearchPagesAndShowsTheHit(t *testing.T) {
 
 func TestALongNoteIsIndexed(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	var body strings.Builder
 	for i := 0; body.Len() < 1<<20-20; i++ {
@@ -241,7 +241,7 @@ func TestNotesAreIndexedAgainAfterAChangeOfTheRules(t *testing.T) {
 
 func TestCommentsAreFound(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "text")
 	w.indexed(n)
@@ -262,7 +262,7 @@ func TestCommentsAreFound(t *testing.T) {
 
 func TestPartsOfVersionsNumbersAndCodesAreFound(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	w.indexed(ann.writes("Codes", "Release v2.7.1 of go1.26.3-rc2 for PROJ42 costs EUR1234.50, see RE-2026/0815b at 192.168.10.7 and ISO9001:2015."))
 	for query, found := range map[string]bool{

@@ -28,11 +28,6 @@ import (
 
 const adminToken = "the token of people on call"
 
-func TestMain(m *testing.M) {
-	s3test.UseCredentials()
-	os.Exit(m.Run())
-}
-
 // storedAt makes the service store files at a URL.
 func storedAt(url string) option {
 	return func(c *server.Config) {

@@ -71,7 +71,7 @@ func ids(people ...*person) []string {
 
 func TestTwoPeopleShareANote(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 
 	created := ann.do("POST", notes, map[string]any{"title": "Plan", "body": "one", "tags": []string{" Work ", "work", "Home"}}).Want(http.StatusCreated)
@@ -119,7 +119,7 @@ func TestTwoPeopleShareANote(t *testing.T) {
 
 func TestWhoMayShare(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, eve, dan := w.person("Ann"), w.person("Bob"), w.person("Eve"), w.person("Dan")
 	n := ann.writes("Plan", "")
 	path := notes + "/" + n.Id + "/shares/"
@@ -204,7 +204,7 @@ func TestTheTrash(t *testing.T) {
 
 func TestMarksAreVisibleToTheirOwnerOnly(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "")
 	ann.shares(n.Id, bob, "viewer")
@@ -243,7 +243,7 @@ func TestMarksAreVisibleToTheirOwnerOnly(t *testing.T) {
 
 func TestRevisions(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("First", "one", "a")
 	ann.shares(n.Id, bob, "editor")
@@ -294,7 +294,7 @@ func TestAnEditWithoutADifferenceCreatesNoVersion(t *testing.T) {
 
 func TestALongBodyIsLeftOutOfTheEvent(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	long := make([]byte, 64<<10+1)
 	for i := range long {
@@ -314,7 +314,7 @@ func TestALongBodyIsLeftOutOfTheEvent(t *testing.T) {
 
 func TestValidators(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "text")
 	path := notes + "/" + n.Id
@@ -351,7 +351,7 @@ func TestValidators(t *testing.T) {
 
 func TestVersionsArriveInOrder(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("0", "")
 	for range 30 {
@@ -369,7 +369,7 @@ func TestVersionsArriveInOrder(t *testing.T) {
 
 func TestTagsAreCounted(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	shared := ann.writes("1", "", "Work", "x")
 	ann.writes("2", "", "work")
@@ -395,7 +395,7 @@ func TestTagsAreCounted(t *testing.T) {
 
 func TestThePagesOfAListContainEveryNoteOnce(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	want := map[string]bool{}
 	for i := range 37 {
@@ -444,7 +444,7 @@ func TestThePagesOfAListContainEveryNoteOnce(t *testing.T) {
 
 func TestSharesArePaged(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	var want []string

@@ -40,7 +40,7 @@ func (p *person) retypes(id, words, by string) noterest.Note {
 
 func TestASuggestionChangesTheTextOnceWhenAnEditorAcceptsIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, vic := w.person("Ann"), w.person("Bob"), w.person("Vic")
 	n := ann.writes("Plan", "We launch 🚀 on Monday, I guess.")
 	ann.shares(n.Id, bob, "commenter")
@@ -91,7 +91,7 @@ func TestASuggestionChangesTheTextOnceWhenAnEditorAcceptsIt(t *testing.T) {
 
 func TestASuggestionForWordsThatHaveChangedIsOutdated(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "We launch on Monday.")
 	first, second := ann.suggests(n, "on Monday", "on Friday"), ann.suggests(n, "Monday", "Sunday")
@@ -118,7 +118,7 @@ func TestASuggestionForWordsThatHaveChangedIsOutdated(t *testing.T) {
 
 func TestASuggestionStaysItsAuthorsWhenTheirCommentIsDeleted(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "On Monday.")
 	ann.shares(n.Id, bob, "commenter")
@@ -134,7 +134,7 @@ func TestASuggestionStaysItsAuthorsWhenTheirCommentIsDeleted(t *testing.T) {
 
 func TestASuggestedAddressGivesOnlyFilesThatItsAuthorMayRead(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "Look.")
 	ann.shares(n.Id, bob, "commenter")
@@ -146,7 +146,7 @@ func TestASuggestedAddressGivesOnlyFilesThatItsAuthorMayRead(t *testing.T) {
 
 func TestASuggestionThatCannotBeMadeIsRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "🚀 Monday")
 	at := func(version, from, to int) map[string]int {

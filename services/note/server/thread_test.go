@@ -65,7 +65,7 @@ func bodies(t noterest.Thread) (all []string) {
 
 func TestATeamDiscussesInANote(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, vic := w.person("Ann"), w.person("Bob"), w.person("Vic")
 	n := ann.writes("Plan", "We launch 🚀 on Monday.")
 	ann.shares(n.Id, bob, "commenter")
@@ -107,7 +107,7 @@ func TestATeamDiscussesInANote(t *testing.T) {
 
 func TestEverybodyWhoSeesTheNoteHearsOfComments(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "Some words")
 	ann.shares(n.Id, bob, "viewer")
@@ -132,7 +132,7 @@ func TestEverybodyWhoSeesTheNoteHearsOfComments(t *testing.T) {
 
 func TestRolesDecideWhoMayComment(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, eda, cem, dan, vic, out := w.person("Ann"), w.person("Eda"), w.person("Cem"), w.person("Dan"), w.person("Vic"), w.person("Out")
 	n := ann.writes("Plan", "text")
 	ann.shares(n.Id, eda, "editor")
@@ -170,7 +170,7 @@ func TestRolesDecideWhoMayComment(t *testing.T) {
 
 func TestARepeatedRequestCommentsOnce(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "text")
 	ann.shares(n.Id, bob, "editor")
@@ -198,7 +198,7 @@ func TestARepeatedRequestCommentsOnce(t *testing.T) {
 
 func TestABadCommentIsRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "a😀b")
 	for body, code := range map[string]string{
@@ -271,7 +271,7 @@ func TestAThreadStaysWithItsWords(t *testing.T) {
 // Each step is read, so the anchor is stored while its words are gone.
 func TestAThreadFollowsWordsThatAreReplacedAndMoved(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "on Monday.\nend")
 	ann.discusses(n, "Monday", "Sure?")

@@ -35,7 +35,7 @@ func (p *person) restricts(n noterest.Note) {
 
 func TestATreeHasAtMost32Levels(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	chain := []noterest.Note{ann.writes("1", "")}
 	for len(chain) < 32 {
 		chain = append(chain, ann.writesBelow(chain[len(chain)-1], "", ""))
@@ -53,7 +53,7 @@ func TestATreeHasAtMost32Levels(t *testing.T) {
 
 func TestSiblingsKeepTheirOrderHoweverOftenOneSpotIsChosen(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	book := ann.writes("Book", "")
 	for parent, list := range map[any]string{book.Id: book.Id, nil: "none"} {
@@ -76,7 +76,7 @@ func TestSiblingsKeepTheirOrderHoweverOftenOneSpotIsChosen(t *testing.T) {
 
 func TestTwoOppositeMovesAtOnceMakeNoCycle(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	top := ann.writes("Top", "")
 	for round := range 20 {
 		pair := []noterest.Note{ann.writes("A", ""), ann.writes("B", "")}
@@ -99,7 +99,7 @@ func TestTwoOppositeMovesAtOnceMakeNoCycle(t *testing.T) {
 
 func TestTypingGoesOnWhileTheNoteIsMoved(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	homes := []noterest.Note{ann.writes("Ann's", ""), bob.writes("Bob's", "")}
 	ann.shares(homes[0].Id, bob, "editor")
@@ -143,7 +143,7 @@ func TestTypingGoesOnWhileTheNoteIsMoved(t *testing.T) {
 
 func TestANoteThatIsCreatedWhileItsParentIsRestrictedIsRestrictedWithIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	top := ann.writes("Top", "")
 	ann.shares(top.Id, bob, "viewer")
@@ -161,7 +161,7 @@ func TestANoteThatIsCreatedWhileItsParentIsRestrictedIsRestrictedWithIt(t *testi
 
 func TestSharesSayWhatSomebodyCanDoAndWhy(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, eve := w.person("Ann"), w.person("Bob"), w.person("Eve")
 	design := newID()
 	w.user.groups[w.workspace+design] = &userv1.Group{GroupId: design, Name: "Design", Version: 1, MemberIds: ids(bob)}
@@ -184,7 +184,7 @@ func TestSharesSayWhatSomebodyCanDoAndWhy(t *testing.T) {
 
 func TestABrowserKeepsNoOldPlaceOfANote(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	book := ann.writes("Book", "")
 	flat := ann.do("GET", notes+"/"+book.Id, nil).Want(http.StatusOK)
 	ann.writesBelow(book, "Page", "")
@@ -196,7 +196,7 @@ func TestABrowserKeepsNoOldPlaceOfANote(t *testing.T) {
 
 func TestTheTrashShowsWhereANoteWasAndWhatWentWithIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, ben := w.person("Ann"), w.person("Ben")
 	party := ann.writes("Summer party", "")
 	ann.shares(party.Id, ben, "editor")
@@ -240,7 +240,7 @@ func TestADeletedPersonsTreesGoToTheirSuccessor(t *testing.T) {
 
 func TestADuplicateHasFilesAndLinksOfItsOwnAndShowsNothingNew(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, eve := w.person("Ann"), w.person("Bob"), w.person("Eve")
 	book := ann.writes("Book", "")
 	ann.shares(book.Id, bob, "editor")
@@ -279,7 +279,7 @@ func TestADuplicateHasFilesAndLinksOfItsOwnAndShowsNothingNew(t *testing.T) {
 
 func TestAnExportHasAFolderForTheChildrenOfEachNote(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).person("Ann")
+	ann := newWorkspace(t).person("Ann")
 	book := ann.writes("Files", "")
 	last := ann.writesBelow(book, "A", "")
 	first := ann.writesBelow(book, "A", "[next](/n/"+last.Id+")")

@@ -25,7 +25,7 @@ func (p *person) types(n noterest.Note, version int32, change edit.Change, key s
 
 func TestEditsOfOneVersionAreMerged(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "hello")
 	ann.shares(n.Id, bob, "editor")
@@ -57,7 +57,7 @@ func TestEditsOfOneVersionAreMerged(t *testing.T) {
 
 func TestEveryWayToChangeANoteIsAVersionForThoseWhoType(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "one\r\ntwo")
 	ann.changes(n, map[string]any{"body": "one\r\ntwo and a half"})
@@ -75,7 +75,7 @@ func TestEveryWayToChangeANoteIsAVersionForThoseWhoType(t *testing.T) {
 
 func TestAnEditThatDoesNotFitIsRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cleo := w.person("Ann"), w.person("Bob"), w.person("Cleo")
 	n := ann.writes("Plan", "a😀b")
 	ann.shares(n.Id, bob, "viewer")
@@ -190,7 +190,7 @@ func TestAWorkingDayLeavesFewerThanTwentyCopiesOfANote(t *testing.T) {
 
 func TestLargeEditsAreLeftOutOfTheEventAndAskedFor(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	pasted := edit.Replace(0, 0, 0, strings.Repeat("x", 65<<10))
@@ -211,7 +211,7 @@ func TestLargeEditsAreLeftOutOfTheEventAndAskedFor(t *testing.T) {
 
 func TestRestoringARevisionIsAnEditForThoseWhoType(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.changes(ann.writes("Plan", "one, end"), map[string]any{"body": "one and two, end"})
 	ann.do("POST", notes+"/"+n.Id+"/revisions/1/restore", nil, ifMatch(n.Version)).Want(http.StatusOK)

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/usage"
+	"noteworks.dev/test/testenv"
 )
 
 // requireCounted compares the reported usage with the actual rows.
@@ -46,11 +47,12 @@ func TestTheCountedUsageIsCorrect(t *testing.T) {
 	g.applies(&workspacev1.Policy{Limits: &workspacev1.Limits{Notes: 25, Bytes: 400}, Retention: &workspacev1.Retention{TrashDays: 1}})
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("seed %d", seed)
+	steps := testenv.Size(t, 15, 60)
 	var walks []func() *walk
 	for i := range uint64(4) {
 		w := &walk{person: g.person("Walker"), rand: rand.New(rand.NewPCG(seed, i))}
 		walks = append(walks, func() *walk {
-			for range 60 {
+			for range steps {
 				w.step()
 			}
 			return w

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"slices"
 	"sync"
 	"testing"
@@ -30,10 +31,12 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/internal/testing/s3test"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/server"
+	"noteworks.dev/test/testenv"
 )
 
 const (
@@ -45,8 +48,8 @@ const (
 	keyID         = "test-key"
 )
 
-// world is a note service with its own database and NATS server. The user service is simulated: its
-// directory and its published keys are served over HTTP, and its events come from a real outbox.
+// world is a workspace on a note service with a database and a NATS server. The user service is
+// simulated: its directory and published keys are served over HTTP, and its events come from a real outbox.
 type world struct {
 	t         testing.TB
 	db        *pgtest.World
@@ -59,10 +62,43 @@ type world struct {
 	workspace string
 	heard     *heard
 	clock     *servicetest.Clock
+	events    *events // nil until userEvents
+}
+
+// shared is the service on which newWorkspace creates workspaces.
+var shared = testenv.Share(func(t testing.TB) *world { //nolint:gochecknoglobals // TestMain stops it
+	w := startWorld(t)
+	w.userEvents()
+	return w
+})
+
+func TestMain(m *testing.M) {
+	s3test.UseCredentials()
+	os.Exit(testenv.Main(m, shared))
+}
+
+// newWorkspace gives t a workspace on the shared service. Its database has the rows of other tests, too.
+func newWorkspace(t testing.TB) *world {
+	t.Helper()
+	service := shared.Get(t)
+	w := &world{
+		t: t, db: service.db, srv: service.srv, user: service.user, events: service.events,
+		workspace: newID(), clock: servicetest.NewClock(),
+	}
+	w.heard = &heard{t: t, workspace: w.workspace, eventLog: service.heard.eventLog}
+	before := len(service.logs.String())
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("the shared service's log:\n%s", service.logs.String()[before:])
+		}
+	})
+	return w
 }
 
 type option func(*server.Config)
 
+// startWorld starts a service for a test that configures or breaks it, moves its clock, or reads its
+// logs, spans or whole tables.
 func startWorld(t testing.TB, options ...option) *world {
 	t.Helper()
 	w := &world{
@@ -213,10 +249,14 @@ type events struct {
 
 func (w *world) userEvents() *events {
 	w.t.Helper()
+	if w.events != nil {
+		return &events{w, w.events.db, w.events.outbox}
+	}
 	db := pgtest.New(w.t, outbox.Migrations)
 	out := outbox.New(db.DB, w.nats.Bus(w.t, "user", telemetry.Discard()), outbox.Config{Stream: event.StreamUser, Source: "user"}, telemetry.Discard())
 	servicetest.Start(w.t, out)
-	return &events{w, db.DB, out}
+	w.events = &events{w, db.DB, out}
+	return w.events
 }
 
 // say publishes messages about one person or the workspace, in order.
@@ -241,14 +281,20 @@ func (e *events) say(key string, messages ...proto.Message) {
 
 // heard receives the note service's events like the gateway.
 type heard struct {
-	t    testing.TB
+	t         testing.TB
+	workspace string // empty for all
+	*eventLog
+}
+
+// eventLog holds the events of all workspaces.
+type eventLog struct {
 	mu   sync.Mutex
 	all  []event.Event
 	news chan struct{}
 }
 
 func listenTo(t testing.TB, nats *natstest.Server) *heard {
-	h := &heard{t: t, news: make(chan struct{})}
+	h := &heard{t: t, eventLog: &eventLog{news: make(chan struct{})}}
 	bus := nats.Bus(t, "gateway", telemetry.Discard())
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
@@ -271,7 +317,8 @@ func (h *heard) take(e event.Event) {
 func (h *heard) snapshot() ([]event.Event, <-chan struct{}) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return slices.Clone(h.all), h.news
+	foreign := func(e event.Event) bool { return h.workspace != "" && e.WorkspaceID != h.workspace }
+	return slices.DeleteFunc(slices.Clone(h.all), foreign), h.news
 }
 
 // until waits until find returns true for the received events.

@@ -185,7 +185,7 @@ func (s *Server) startServices(ctx context.Context) error {
 	s.tls = s.certificates()
 	launch := s.options.Launch
 	if launch == nil {
-		launch = s.inThisProcess
+		launch = s.LaunchInProcess
 	}
 	bounded := func(e environmentOf) (func(context.Context) error, error) {
 		ctx, cancel := context.WithTimeout(ctx, startTimeout)
@@ -226,14 +226,17 @@ func (s *Server) operations() map[string]string {
 	return all
 }
 
-// inThisProcess is the default Launch: it starts the service's own server package.
-func (s *Server) inThisProcess(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
+// LaunchInProcess is the default Launch: it starts the service's own server package.
+func (s *Server) LaunchInProcess(
+	ctx context.Context, service string, settings map[string]string,
+) (func(context.Context) error, error) {
 	lookup := environment(settings, s.lookup)
 	switch service {
 	case "user":
 		return program.Start(ctx, service, lookup, s.logs, func(ctx context.Context, cfg userserver.Config, tel *telemetry.Telemetry) (*userserver.Server, error) {
 			cfg.NATS.InProcess = s
 			cfg.Now = s.options.Now
+			cfg.CheapPasswords = s.options.CheapPasswords
 			made, err := userserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
 			return made, err

@@ -143,8 +143,8 @@ func TestAnotherInvitationReplacesTheFirst(t *testing.T) {
 
 func TestASignUpWithoutTheCodeAlsoUsesTheInvitation(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	owner.invite("ann@example.org")
 	w.signUp("Ann")
 	if l := owner.invitations(""); len(l.Items) != 0 {
@@ -154,13 +154,13 @@ func TestASignUpWithoutTheCodeAlsoUsesTheInvitation(t *testing.T) {
 
 func TestARevokedInvitationIsInvalid(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	made := owner.invite("ann@example.org")
 	at := "/api/v1/invitations/" + made.ID
 	owner.do(http.MethodDelete, at, nil).Want(http.StatusNoContent)
 	owner.do(http.MethodDelete, at, nil).Problem(http.StatusNotFound, "not-found")
-	w.browser("default").join("ann@example.org", made.Code).Problem(http.StatusForbidden, "invitation-invalid")
+	w.browser(w.slug).join("ann@example.org", made.Code).Problem(http.StatusForbidden, "invitation-invalid")
 }
 
 func TestOnlyTheOwnerInvites(t *testing.T) {

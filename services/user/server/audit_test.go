@@ -238,10 +238,10 @@ func sessionOf(t *testing.T, b *browser) string {
 
 func TestTheDownloadTheListAndTheLogSayTheSame(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	for _, name := range []string{"=1+1", "@SUM(A1)", "Ann"} {
-		b := w.browser("default")
+		b := w.browser(w.slug)
 		b.post("/api/v1/auth/register", map[string]string{"email": newID(t) + "@example.org", "name": name, "password": password}).Want(http.StatusCreated)
 	}
 	listed := owner.audited("")
@@ -266,7 +266,7 @@ func TestTheDownloadTheListAndTheLogSayTheSame(t *testing.T) {
 	if err != nil || len(rows) != 5 || rows[0][0] != "id" {
 		t.Fatalf("%v in %s", err, table.Body)
 	}
-	for i, want := range []string{"Ann", "'@SUM(A1)", "'=1+1", "Olga default"} {
+	for i, want := range []string{"Ann", "'@SUM(A1)", "'=1+1", "Olga " + w.slug} {
 		if got := rows[i+1][8]; got != want {
 			t.Errorf("the table has the name %q, want %q", got, want)
 		}

@@ -11,9 +11,9 @@ import (
 
 func TestSigningInAndOut(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	w.signUp("Ann")
-	ann := w.browser("default")
+	ann := w.browser(w.slug)
 	ann.login("  ANN@Example.org ", password).Want(http.StatusOK)
 	ann.get("/api/v1/me").Want(http.StatusOK)
 
@@ -32,8 +32,8 @@ func TestSigningInAndOut(t *testing.T) {
 
 func TestTheCookieIsForTheAuthRoutesOnly(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	ann := w.browser("default")
+	w := newWorkspace(t)
+	ann := w.browser(w.slug)
 	cookies := ann.register("Ann").Want(http.StatusCreated).Cookies()
 	if len(cookies) != 1 {
 		t.Fatalf("%d cookies", len(cookies))
@@ -173,7 +173,7 @@ func TestAStolenTokenEndsTheSessionForBoth(t *testing.T) {
 
 func TestInventedRefreshTokensEndNothing(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	good := ann.cookie
 	flipped := []byte(good)

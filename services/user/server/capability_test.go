@@ -9,15 +9,15 @@ import (
 // program returns a client that uses a new API token of b, as the gateway forwards its requests.
 func (b *browser) program(scope string) *browser {
 	b.w.t.Helper()
-	program := b.w.browser("default")
+	program := b.w.browser(b.w.slug)
 	program.token = b.w.mustExchange(b.place().ID, b.createToken(scope).Token)
 	return program
 }
 
 func TestTheOwnersAdminTokenCanDoWhatAdministratorsCanAndDownloadTheArchive(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, bob, lea := w.owner("default"), w.signUp("Bob"), w.signUp("Lea")
+	w := newWorkspace(t)
+	owner, bob, lea := w.owner(w.slug), w.signUp("Bob"), w.signUp("Lea")
 	ada, program := owner.appoints(w.signUp("Ada")), owner.program("admin")
 	at := func(b *browser) string { return "/api/v1/users/" + b.user.ID }
 	program.do(http.MethodDelete, at(lea)+"?successor="+owner.user.ID, nil).Want(http.StatusNoContent)

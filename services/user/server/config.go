@@ -97,8 +97,8 @@ type Config struct {
 
 	// documentsTLS is nil for the default. Only tests set it.
 	documentsTLS *tls.Config
-	// passwordCost is zero for the default. Only tests set it.
-	passwordCost argon2id.Params
+	// CheapPasswords makes hashing fast and worthless. Only tests set it: it has no setting.
+	CheapPasswords bool
 
 	// ShutdownGrace is the maximum duration of a stop.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`
@@ -189,4 +189,11 @@ func passwordsAtOnce(cores int, memory int64) int {
 	}
 	each := int64(argon2id.Default().Memory) << 10
 	return max(1, min(cores, int(memory/2/each)))
+}
+
+func (c Config) passwordCost() argon2id.Params {
+	if c.CheapPasswords {
+		return argon2id.Params{Time: 1, Memory: 64, Threads: 1}
+	}
+	return argon2id.Default()
 }

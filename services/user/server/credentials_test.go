@@ -129,7 +129,7 @@ func (w *world) claimsOf(b *browser) auth.Claims {
 
 func TestOtherTokensAreRefusedAsAccessTokens(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	good, refresh := ann.token, ann.cookie
 	parts := strings.Split(good, ".")
@@ -177,8 +177,8 @@ func nameActor(r *http.Request, b *browser) {
 
 func TestHeadersChangeNobodysIdentity(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	ann, owner := w.signUp("Ann"), w.owner("default")
+	w := newWorkspace(t)
+	ann, owner := w.signUp("Ann"), w.owner(w.slug)
 	var me user
 	ann.do(http.MethodGet, "/api/v1/me", nil, func(r *http.Request) {
 		nameActor(r, owner)
@@ -265,7 +265,7 @@ func TestThePublishedKeysArePublic(t *testing.T) {
 
 func TestTheDatabaseContainsNoCredentialInPlainText(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, server.HashAsUsual)
+	w := startWorld(t, func(c *server.Config) { c.CheapPasswords = false })
 	ann := w.signUp("Ann")
 	ann.refresh().Want(http.StatusOK)
 	raw, err := base64.RawURLEncoding.DecodeString(ann.cookie)
@@ -297,7 +297,7 @@ func TestTheDatabaseContainsNoCredentialInPlainText(t *testing.T) {
 
 func TestAnUnknownKeyIsUnknown(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	w.signUp("Ann")
 	jwks := auth.NewJWKS("http://"+w.server.RPCAddr()+"/.well-known/jwks.json", w.http, w.clock.Now)
 	if _, err := jwks.Key(context.Background(), "nobody"); err == nil || errs.KindOf(err) == errs.KindUnavailable {

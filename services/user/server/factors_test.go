@@ -136,10 +136,10 @@ func TestWrongCodesWaitLongerAndLongerButARecoveryCodeDoesNot(t *testing.T) {
 
 func TestALinkForANewPasswordDoesNotSkipTheSecondFactor(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	ann, other := w.signUp("Ann"), w.browser("default")
+	w := newWorkspace(t)
+	ann, other := w.signUp("Ann"), w.browser(w.slug)
 	secret, _ := ann.addsApp()
-	link := w.owner("default").allowed(ann)
+	link := w.owner(w.slug).allowed(ann)
 	with := func(code string) answer {
 		return other.post("/api/v1/auth/reset-password", map[string]string{"code": link, "password": newPassword, "factorCode": code})
 	}
@@ -154,8 +154,8 @@ func TestALinkForANewPasswordDoesNotSkipTheSecondFactor(t *testing.T) {
 
 func TestChangingFactorsNeedsThePassword(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann := w.owner("default"), w.signUp("Ann")
+	w := newWorkspace(t)
+	owner, ann := w.owner(w.slug), w.signUp("Ann")
 	ann.post("/api/v1/me/recovery-codes", confirmed()).Problem(http.StatusConflict, "no-second-factor")
 	ann.post(factorsAt, map[string]string{"factorCode": "123456"}).Problem(http.StatusConflict, "offer-expired")
 	ann.post(factorsAt, map[string]string{"factorCode": w.code(ann.offered().Secret, time.Hour)}).Problem(http.StatusForbidden, "wrong-second-factor")

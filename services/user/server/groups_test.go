@@ -13,6 +13,7 @@ import (
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/test/testenv"
 )
 
 type group struct {
@@ -51,8 +52,8 @@ func (g group) names() (all []string) {
 
 func TestTheOwnerPutsPeopleIntoGroups(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann, bob := w.owner("default"), w.signUp("Ann"), w.signUp("Bob")
+	w := newWorkspace(t)
+	owner, ann, bob := w.owner(w.slug), w.signUp("Ann"), w.signUp("Bob")
 
 	var made group
 	events := w.since(func() { made = owner.createGroup(" Design  ", bob.user.ID, ann.user.ID, ann.user.ID) })
@@ -86,8 +87,8 @@ func TestTheOwnerPutsPeopleIntoGroups(t *testing.T) {
 
 func TestADeletedPersonIsInNoGroup(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann, bob := w.owner("default"), w.signUp("Ann"), w.signUp("Bob")
+	w := newWorkspace(t)
+	owner, ann, bob := w.owner(w.slug), w.signUp("Ann"), w.signUp("Bob")
 	made := owner.createGroup("Design", ann.user.ID, bob.user.ID)
 	owner.do(http.MethodDelete, "/api/v1/users/"+ann.user.ID, nil).Want(http.StatusNoContent)
 	if names := owner.group(made.ID).names(); !slices.Equal(names, []string{"Bob"}) {
@@ -140,8 +141,8 @@ func TestWhatCannotBecomeOfAGroup(t *testing.T) {
 
 func TestTheNoteServiceAsksForAGroup(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann := w.owner("default"), w.signUp("Ann")
+	w := newWorkspace(t)
+	owner, ann := w.owner(w.slug), w.signUp("Ann")
 	made := owner.createGroup("Design", ann.user.ID)
 	client, options := rpc.NewClient(rpc.Config{URL: "http://" + w.server.RPCAddr(), Token: noteToken, Timeout: timeout}, telemetry.Discard())
 	t.Cleanup(client.CloseIdleConnections)
@@ -160,6 +161,7 @@ func TestTheNoteServiceAsksForAGroup(t *testing.T) {
 
 func TestTwentyThousandMembersTravelInEventsThatFitAndAreListedInPages(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it adds 20,000 people")
 	w := startWorld(t)
 	owner := w.owner("default")
 	var all []string

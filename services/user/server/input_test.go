@@ -79,9 +79,9 @@ func TestOddBodiesAreRefusedAndChangeNothing(t *testing.T) {
 
 func TestOddContentTypesAreRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	b := w.browser("default")
-	good := `{"email":"` + ownerEmail("default") + `","password":"` + password + `"}`
+	w := newWorkspace(t)
+	b := w.browser(w.slug)
+	good := `{"email":"` + ownerEmail(w.slug) + `","password":"` + password + `"}`
 	var packed bytes.Buffer
 	z := gzip.NewWriter(&packed)
 	if _, err := z.Write([]byte(good)); err != nil {
@@ -178,8 +178,8 @@ func TestFieldsThatAreNotTheCallersToSet(t *testing.T) {
 
 func TestOddSignUps(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	b := w.browser("default")
+	w := newWorkspace(t)
+	b := w.browser(w.slug)
 	body := func(email, name, password string) map[string]string {
 		return map[string]string{"email": email, "name": name, "password": password}
 	}
@@ -214,7 +214,7 @@ func TestOddSignUps(t *testing.T) {
 
 func TestOddRequests(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	ann.do(http.MethodTrace, "/api/v1/me", nil).Problem(http.StatusMethodNotAllowed, "method-not-allowed")
 	a := ann.do(http.MethodPut, "/api/v1/me", `{}`).Problem(http.StatusMethodNotAllowed, "method-not-allowed")

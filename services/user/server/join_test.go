@@ -44,13 +44,13 @@ func (b *browser) joinLinks() []invitation {
 
 func TestTheOwnerChoosesWhoMayJoin(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, stranger := w.owner("default"), w.browser("default")
+	w := newWorkspace(t)
+	owner, stranger := w.owner(w.slug), w.browser(w.slug)
 
 	requireTypes(t, w.since(func() { owner.admit("invitation").Want(http.StatusOK) }), "workspace.v1.WorkspaceApplied")
 	requireTypes(t, w.since(func() { owner.admit("invitation").Want(http.StatusOK) }), "")
 	stranger.join("ann@example.org", "").Problem(http.StatusForbidden, "invitation-needed")
-	requireStory(t, owner.audited("action=workspace.changed"), "Olga default: workspace.changed signUp")
+	requireStory(t, owner.audited("action=workspace.changed"), "Olga "+w.slug+": workspace.changed signUp")
 
 	owner.admit("closed").Want(http.StatusOK)
 	stranger.join("ann@example.org", "").Problem(http.StatusForbidden, "sign-up-closed")

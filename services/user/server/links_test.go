@@ -158,7 +158,7 @@ func (w *world) open(slug string, l publicLink, more map[string]string) answer {
 
 func (w *world) requireGone(l publicLink) {
 	w.t.Helper()
-	w.open("default", l, nil).Problem(http.StatusNotFound, "link-not-found")
+	w.open(w.slug, l, nil).Problem(http.StatusNotFound, "link-not-found")
 }
 
 func TestALinkShowsTheNoteToAnybodyUntilItIsEnded(t *testing.T) {
@@ -301,7 +301,7 @@ func TestALinkOpensInItsWorkspaceOnlyAndIfThatAllowsIt(t *testing.T) {
 
 func TestWithoutANoteServiceThereAreNoLinks(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	ann.post(linksPath, map[string]string{"role": "viewer"}).Problem(http.StatusForbidden, "public-links-forbidden")
 	if all := ann.links(); len(all) != 0 {

@@ -21,7 +21,7 @@ func trusting(networks ...string) change {
 
 func TestANewNameIsPublished(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	events := w.since(func() {
 		for range 2 { // the second call changes nothing
@@ -40,9 +40,9 @@ func TestANewNameIsPublished(t *testing.T) {
 
 func TestANewPasswordEndsTheOtherSessions(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
-	phone := w.browser("default")
+	phone := w.browser(w.slug)
 	phone.login("ann@example.org", password).Want(http.StatusOK)
 	const next = "the owl of athena "
 
@@ -71,8 +71,8 @@ func TestANewPasswordEndsTheOtherSessions(t *testing.T) {
 
 func TestTheOwnerDeactivatesAndReactivatesAPerson(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann := w.owner("default"), w.signUp("Ann")
+	w := newWorkspace(t)
+	owner, ann := w.owner(w.slug), w.signUp("Ann")
 	at := "/api/v1/users/" + ann.user.ID
 	events := w.since(func() {
 		for range 2 { // once is enough
@@ -98,8 +98,8 @@ func TestTheOwnerDeactivatesAndReactivatesAPerson(t *testing.T) {
 
 func TestTheOwnerIsTheSuccessorOfADeletedPerson(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann := w.owner("default"), w.signUp("Ann")
+	w := newWorkspace(t)
+	owner, ann := w.owner(w.slug), w.signUp("Ann")
 	at := "/api/v1/users/" + ann.user.ID
 	events := w.since(func() { owner.do(http.MethodDelete, at, nil).Want(http.StatusNoContent) })
 	requireTypes(t, events, "user.v1.UserDeleted user.v1.SessionsRevoked")
@@ -114,8 +114,8 @@ func TestTheOwnerIsTheSuccessorOfADeletedPerson(t *testing.T) {
 
 func TestOnlyTheOwnerAdministers(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann, bob := w.owner("default"), w.signUp("Ann"), w.signUp("Bob")
+	w := newWorkspace(t)
+	owner, ann, bob := w.owner(w.slug), w.signUp("Ann"), w.signUp("Bob")
 	acts := []struct{ method, end string }{{http.MethodPost, "/deactivate"}, {http.MethodPost, "/reactivate"}, {http.MethodDelete, ""}}
 	events := w.since(func() {
 		for _, act := range acts {
@@ -229,7 +229,7 @@ func TestPagesOfPeople(t *testing.T) {
 
 func TestOddListRequests(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	for query, code := range map[string]string{
 		"?limit=0": "invalid-limit", "?limit=-1": "invalid-limit", "?limit=101": "invalid-limit", "?limit=1000000000": "invalid-limit",
@@ -246,7 +246,7 @@ func TestOddListRequests(t *testing.T) {
 
 func TestPrivateResponsesAreRevalidated(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	for _, path := range []string{"/api/v1/me", "/api/v1/users", "/api/v1/workspace"} {
 		first := ann.get(path).Want(http.StatusOK)

@@ -2,8 +2,10 @@ package server_test
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +13,7 @@ import (
 	"noteworks.dev/services/internal/testing/oidctest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
+	"noteworks.dev/test/testenv"
 )
 
 // recipe has what docs/administer/providers.md says to set for a provider.
@@ -29,7 +32,7 @@ func startLike(t *testing.T, name string) *provider {
 
 func TestPeopleAndTheirGroupsFollowEachProvider(t *testing.T) {
 	t.Parallel()
-	for name := range oidctest.Profiles() {
+	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(oidctest.Profiles())), 4) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := startLike(t, name)

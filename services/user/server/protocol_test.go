@@ -154,8 +154,8 @@ func TestOnlyTheRightCallerMayCall(t *testing.T) {
 
 func TestTheOperationsPort(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	b := w.browser("default")
+	w := newWorkspace(t)
+	b := w.browser(w.slug)
 	b.addr = w.server.OpsAddr()
 	for _, path := range []string{"/livez", "/readyz", "/metrics"} {
 		b.get(path).Want(http.StatusOK)

@@ -33,7 +33,7 @@ const pushPath = "/api/v1/me/push"
 
 // device is a browser that has subscribed at a push service. It decrypts what it gets as RFC 8291 says.
 type device struct {
-	t        *testing.T
+	t        testing.TB
 	service  *httptest.Server
 	private  *ecdh.PrivateKey
 	auth     []byte
@@ -49,7 +49,7 @@ type pushed struct {
 	size     int
 }
 
-func startDevice(t *testing.T) *device {
+func startDevice(t testing.TB) *device {
 	t.Helper()
 	private, err := ecdh.P256().GenerateKey(nil)
 	if err != nil {

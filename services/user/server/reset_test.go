@@ -30,10 +30,10 @@ const newPassword = "a brand new password"
 
 func TestAForgottenPasswordIsReplacedOnceWithTheOwnersCode(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann := w.owner("default"), w.signUp("Ann")
+	w := newWorkspace(t)
+	owner, ann := w.owner(w.slug), w.signUp("Ann")
 	code := owner.allowed(ann)
-	again := w.browser("default")
+	again := w.browser(w.slug)
 	again.resets(code, "short").Problem(http.StatusBadRequest, "password-too-short")
 	ann.get("/api/v1/me").Want(http.StatusOK)
 
@@ -51,8 +51,8 @@ func TestAForgottenPasswordIsReplacedOnceWithTheOwnersCode(t *testing.T) {
 // The gateway refuses sessions that began before the event, and knows their start only to a millisecond.
 func TestTheEventOfAResetSparesTheSessionThatTheResetOpens(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	code, ann := w.owner("default").allowed(w.signUp("Ann")), w.browser("default")
+	w := newWorkspace(t)
+	code, ann := w.owner(w.slug).allowed(w.signUp("Ann")), w.browser(w.slug)
 	events := w.since(func() { ann.resets(code, newPassword).Want(http.StatusOK) })
 	requireTypes(t, events, "user.v1.SessionsRevoked")
 	var sessions struct{ Items []struct{ ID string } }
@@ -105,8 +105,8 @@ func TestACodeThatIsNoLongerValidResetsNothing(t *testing.T) {
 
 func TestOnlyTheOwnerAllowsANewPassword(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.signUp("Ann"), w.signUp("Bob")
 	ann.post("/api/v1/users/"+bob.user.ID+"/password-reset", nil).Problem(http.StatusForbidden, "owner-only")
-	w.owner("default").post("/api/v1/users/"+newID(t)+"/password-reset", nil).Problem(http.StatusNotFound, "not-found")
+	w.owner(w.slug).post("/api/v1/users/"+newID(t)+"/password-reset", nil).Problem(http.StatusNotFound, "not-found")
 }

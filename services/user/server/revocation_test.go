@@ -10,16 +10,16 @@ import (
 
 func TestALeaverCannotReturnByTheirOwnInvitationOrJoinLink(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	ada := owner.appoints(w.signUp("Ada"))
 	owner.admit("invitation").Want(http.StatusOK)
 	codes, owners := []string{ada.invite("home@example.org").Code, ada.joinLink(30).Code}, owner.invite("bob@example.org")
 	owner.do(http.MethodDelete, "/api/v1/users/"+ada.user.ID+"?successor="+owner.user.ID, nil).Want(http.StatusNoContent)
 	for _, code := range codes {
-		w.browser("default").join("home@example.org", code).Problem(http.StatusForbidden, "invitation-invalid")
+		w.browser(w.slug).join("home@example.org", code).Problem(http.StatusForbidden, "invitation-invalid")
 	}
-	w.browser("default").join("bob@example.org", owners.Code).Want(http.StatusCreated)
+	w.browser(w.slug).join("bob@example.org", owners.Code).Want(http.StatusCreated)
 }
 
 // The note service is asked between the check of the session and the saving of the invitation.

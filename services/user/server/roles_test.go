@@ -46,8 +46,8 @@ func (b *browser) workspaceID() string {
 
 func TestAnAdministratorManagesPeopleUntilTheOwnerEndsThat(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ada, al, bob := w.owner("default"), w.signUp("Ada"), w.signUp("Al"), w.signUp("Bob")
+	w := newWorkspace(t)
+	owner, ada, al, bob := w.owner(w.slug), w.signUp("Ada"), w.signUp("Al"), w.signUp("Bob")
 	for _, b := range []*browser{ada, al} {
 		owner.patch("/api/v1/users/"+b.user.ID, fields{"admin": true}).Want(http.StatusOK)
 	}
@@ -193,7 +193,7 @@ func (b *browser) appoints(who *browser) *browser {
 // guest invites a guest for so many days, and returns their browser.
 func (b *browser) guest(email string, days int) *browser {
 	b.w.t.Helper()
-	guest := b.w.browser("default")
+	guest := b.w.browser(b.w.slug)
 	invited := b.post("/api/v1/invitations", fields{"email": email, "guest": true, "guestDays": days}).Want(http.StatusCreated)
 	guest.join(email, read[invitation](invited).Code).Want(http.StatusCreated)
 	return guest

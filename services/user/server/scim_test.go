@@ -16,7 +16,7 @@ const scimUsers, scimGroups = "/scim/v2/Users", "/scim/v2/Groups"
 type provisioner struct{ *browser }
 
 func (w *world) provisioner(owner *browser) provisioner {
-	b := w.browser("default")
+	b := w.browser(w.slug)
 	b.token = read[struct{ Token string }](owner.post("/api/v1/scim-token", nil).Want(http.StatusCreated)).Token
 	return provisioner{b}
 }
@@ -65,8 +65,8 @@ func (p provisioner) requireMembers(group string, want ...string) {
 
 func TestEntraProvisionsPeopleAndGroups(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, bob := w.owner("default"), w.signUp("Bob")
+	w := newWorkspace(t)
+	owner, bob := w.owner(w.slug), w.signUp("Bob")
 	entra := w.provisioner(owner)
 	if got := entra.find(scimUsers, `userName eq "9a1d0c5e-7b1f-4c0e-8d53-0f6a3b2c1d4e"`); got == nil || len(got) > 0 { // its test of the connection
 		t.Fatalf("found %v", got)
@@ -111,8 +111,8 @@ func TestEntraProvisionsPeopleAndGroups(t *testing.T) {
 
 func TestOktaProvisionsPeopleAndGroups(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	okta := w.provisioner(owner)
 	person := func(family string) string {
 		return `{"schemas":["urn:ietf:params:scim:schemas:core:2.0:User"],"userName":"ann@example.org","name":{"givenName":"Ann","familyName":"` + family + `"},
@@ -126,7 +126,7 @@ func TestOktaProvisionsPeopleAndGroups(t *testing.T) {
 	if got := okta.send(http.MethodPut, ann, person("Poe"), http.StatusOK); got.DisplayName != "Ann Poe" {
 		t.Errorf("replaced by %+v", got)
 	}
-	w.browser("default").login("ann@example.org", password).Problem(http.StatusUnauthorized, "wrong-credentials")
+	w.browser(w.slug).login("ann@example.org", password).Problem(http.StatusUnauthorized, "wrong-credentials")
 	if got := okta.send(http.MethodGet, scimUsers+"?startIndex=2&count=1", "", http.StatusOK); got.TotalResults != 2 || len(got.Resources) != 1 || got.Resources[0].ID != id {
 		t.Errorf("the second page is %+v", got)
 	}
@@ -150,8 +150,8 @@ func TestOktaProvisionsPeopleAndGroups(t *testing.T) {
 
 func TestDeletingBySCIMStartsTheLeavingAndDestroysNothing(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	p := w.provisioner(owner)
 	const ann = `{"userName":"ann@example.org","externalId":"1"}`
 	id := p.send(http.MethodPost, scimUsers, ann, http.StatusCreated).ID
@@ -180,8 +180,8 @@ func TestDeletingBySCIMStartsTheLeavingAndDestroysNothing(t *testing.T) {
 
 func TestSCIMNeitherAddsNorRemovesGuests(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, bob := w.owner("default"), w.signUp("Bob")
+	w := newWorkspace(t)
+	owner, bob := w.owner(w.slug), w.signUp("Bob")
 	p, gwen := w.provisioner(owner), owner.guest("gwen@example.org", 0)
 	id := p.send(http.MethodPost, scimGroups, `{"displayName":"Sales"}`, http.StatusCreated).ID
 	sales, herself := scimGroups+"/"+id, `[{"value":"`+gwen.user.ID+`"}]`
@@ -198,8 +198,8 @@ func TestSCIMNeitherAddsNorRemovesGuests(t *testing.T) {
 
 func TestSCIMReactivatesOnlyPeopleWhomItDeactivated(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	p := w.provisioner(owner)
 	for name, keepOut := range map[string]func(id string) answer{
 		"lea": func(id string) answer {
@@ -218,7 +218,7 @@ func TestSCIMReactivatesOnlyPeopleWhomItDeactivated(t *testing.T) {
 		if p.send(http.MethodPost, scimUsers, body, http.StatusCreated).Active || p.send(http.MethodPut, at, body, http.StatusOK).Active {
 			t.Errorf("creating %s again has let them in", name)
 		}
-		w.browser("default").login(name+"@example.org", password).Want(http.StatusUnauthorized)
+		w.browser(w.slug).login(name+"@example.org", password).Want(http.StatusUnauthorized)
 
 		owner.post("/api/v1/users/"+id+"/reactivate", nil).Want(http.StatusNoContent)
 		if p.change(at, `{"op":"replace","value":{"active":false}}`, http.StatusOK).Active || !p.send(http.MethodPut, at, body, http.StatusOK).Active {
@@ -229,8 +229,8 @@ func TestSCIMReactivatesOnlyPeopleWhomItDeactivated(t *testing.T) {
 
 func TestSCIMGivesNobodyTheAccountOfAPersonWithoutAnExternalID(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, lea := w.owner("default"), w.signUp("Lea")
+	w := newWorkspace(t)
+	owner, lea := w.owner(w.slug), w.signUp("Lea")
 	p := w.provisioner(owner)
 	p.send(http.MethodDelete, scimUsers+"/"+lea.user.ID, "", http.StatusNoContent)
 	const colleague = `{"userName":"lea@example.org","externalId":"new"}`
@@ -270,8 +270,8 @@ func TestSCIMAdoptsAMemberWithAnotherUserNameAndDeactivatesThem(t *testing.T) {
 
 func TestAdoptingTakesTheAccountFromWhoeverSignedUpWithTheAddress(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w := newWorkspace(t)
+	owner := w.owner(w.slug)
 	p := w.provisioner(owner)
 	for name, adopt := range map[string]func(at, body string){
 		"post":  func(_, body string) { p.send(http.MethodPost, scimUsers, body, http.StatusCreated) },
@@ -306,8 +306,8 @@ func TestAdoptingSparesAMemberWhoHasSignedInAtTheProvider(t *testing.T) {
 
 func TestAnAddressFollowsTheUserNameOnlyWithoutEmails(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	p := w.provisioner(w.owner("default"))
+	w := newWorkspace(t)
+	p := w.provisioner(w.owner(w.slug))
 	const deleted = "283405f5083a4f1b9c0e5d6a7b8c9d0e"
 	for _, c := range []struct{ created, userName, want string }{
 		{`{"userName":"ann@example.org","emails":[{"type":"work","value":"ann@example.org"}]}`, "alee@example.org", "ann@example.org"},
@@ -324,8 +324,8 @@ func TestAnAddressFollowsTheUserNameOnlyWithoutEmails(t *testing.T) {
 
 func TestSCIMTakesAnyNameAndKnowsNoManagers(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	p := w.provisioner(w.owner("default"))
+	w := newWorkspace(t)
+	p := w.provisioner(w.owner(w.slug))
 	ann := p.send(http.MethodPost, scimUsers, `{"userName":"ann@example.org","displayName":"\u200eAnn\tLee"}`, http.StatusCreated)
 	if ann.DisplayName != "Ann Lee" || len(p.find(scimUsers, `id eq "`+ann.ID+`" and manager eq "`+ann.ID+`"`)) > 0 {
 		t.Errorf("she is %+v, or has a manager", ann)

@@ -3,7 +3,6 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -132,7 +131,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	devices := push.Devices{DB: s.db, Services: cfg.pushServices()}
 	added := s.push(devices, jobs)
 	s.keys = keyring.New(s.db.DB, keyring.Secrets(s.db.Secrets), cfg.keys(), cfg.Now, s.tel.Log)
-	hasher := argon2id.New(cmp.Or(cfg.passwordCost, argon2id.Default()), cfg.hashing())
+	hasher := argon2id.New(cfg.passwordCost(), cfg.hashing())
 	accounts := account.Accounts{DB: s.db, Hasher: hasher, Collaborators: s.notes.Collaborators}
 	job.Handle(jobs, job.Short, accounts.EndOverdue)
 	jobs.InEach(time.Hour, account.EndOverdue{}, s.db.Workspaces)

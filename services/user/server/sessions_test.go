@@ -49,9 +49,9 @@ func TestAPersonSeesWhereTheyAreSignedIn(t *testing.T) {
 
 func TestAPersonSignsOutElsewhere(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.signUp("Ann"), w.signUp("Bob")
-	phone, tablet, work := w.browser("default"), w.browser("default"), w.browser("default")
+	phone, tablet, work := w.browser(w.slug), w.browser(w.slug), w.browser(w.slug)
 	for _, b := range []*browser{phone, tablet, work} {
 		b.login("ann@example.org", password).Want(http.StatusOK)
 	}

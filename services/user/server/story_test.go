@@ -7,8 +7,8 @@ import (
 
 func TestANewPersonIsSignedInAndListed(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	ann := w.browser("default")
+	w := newWorkspace(t)
+	ann := w.browser(w.slug)
 	var a answer
 	events := w.since(func() { a = ann.register("Ann").Want(http.StatusCreated) })
 

@@ -127,7 +127,7 @@ func TestAnAPITokenIsShownOnceAndActsForItsPerson(t *testing.T) {
 
 func TestADraftOfATokenIsChecked(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	for code, draft := range map[string]map[string]any{
 		"name-missing":   tokenDraft(" ", "read", 1),
@@ -147,7 +147,7 @@ func TestADraftOfATokenIsChecked(t *testing.T) {
 	if all := ann.tokens(); len(all) != 0 {
 		t.Errorf("made %+v", all)
 	}
-	w.owner("default").post("/api/v1/me/tokens", tokenDraft("x", "admin", 365)).Want(http.StatusCreated)
+	w.owner(w.slug).post("/api/v1/me/tokens", tokenDraft("x", "admin", 365)).Want(http.StatusCreated)
 }
 
 func TestNobodyHasMoreThanFiftyTokens(t *testing.T) {
@@ -173,7 +173,7 @@ func TestNobodyHasMoreThanFiftyTokens(t *testing.T) {
 
 func TestAnEndedTokenIsRefusedAndAnnounced(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.signUp("Ann"), w.signUp("Bob")
 	here := ann.place().ID
 	made, kept := ann.createToken("read"), ann.createToken("read")
@@ -182,7 +182,7 @@ func TestAnEndedTokenIsRefusedAndAnnounced(t *testing.T) {
 	}
 	bob.endToken(made.ID).Problem(http.StatusNotFound, "not-found")
 	ann.do(http.MethodDelete, "/api/v1/me/sessions/"+made.ID, nil).Problem(http.StatusNotFound, "not-found")
-	program := w.browser("default")
+	program := w.browser(w.slug)
 	program.token = w.mustExchange(here, made.Token)
 
 	events := w.since(func() { ann.endToken(made.ID).Want(http.StatusNoContent) })
@@ -197,8 +197,8 @@ func TestAnEndedTokenIsRefusedAndAnnounced(t *testing.T) {
 
 func TestWhatEndsAPersonsTokens(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann, bob := w.owner("default"), w.signUp("Ann"), w.signUp("Bob")
+	w := newWorkspace(t)
+	owner, ann, bob := w.owner(w.slug), w.signUp("Ann"), w.signUp("Bob")
 	here := ann.place().ID
 	anns, bobs := ann.createToken("read").Token, bob.createToken("read").Token
 

@@ -1,8 +1,10 @@
 package server_test
 
 import (
+	"crypto/rand"
 	"errors"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +22,7 @@ import (
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/user/server"
+	"noteworks.dev/test/testenv"
 )
 
 const (
@@ -30,9 +33,11 @@ const (
 	timeout       = 20 * time.Second
 )
 
-// world is the service with a cloned database and its own NATS server.
+// world is a workspace on the service, which has a cloned database and a NATS server.
 type world struct {
-	t      *testing.T
+	t      testing.TB
+	slug   string
+	shared string // the workspace's id on the shared service; empty if the test has the service to itself
 	db     *pgtest.World
 	nats   *natstest.Server
 	clock  *servicetest.Clock
@@ -45,16 +50,44 @@ type world struct {
 
 type change func(*server.Config)
 
-// startWorld creates the workspace default with its owner.
-func startWorld(t *testing.T, changes ...change) *world {
+// shared is the service on which newWorkspace creates workspaces.
+var shared = testenv.Share(func(t testing.TB) *world { //nolint:gochecknoglobals // TestMain stops it
+	return startWorld(t)
+})
+
+func TestMain(m *testing.M) { os.Exit(testenv.Main(m, shared)) }
+
+// newWorkspace gives t a workspace with its owner on the shared service. Its database and its log have
+// the entries of other tests, too.
+func newWorkspace(t testing.TB) *world {
+	t.Helper()
+	service := shared.Get(t)
+	w := &world{
+		t: t, slug: "w" + strings.ToLower(rand.Text()[:12]), clock: servicetest.NewClock(),
+		db: service.db, logs: service.logs, server: service.server, http: service.http,
+	}
+	before := len(w.logs.String())
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("the shared service's log:\n%s", w.logs.String()[before:])
+		}
+	})
+	w.shared = w.apply(w.slug).GetWorkspaceId()
+	return w
+}
+
+// startWorld starts a service with the workspace default and its owner, for a test that configures or breaks
+// it, moves its clock, needs certain slugs, or reads its spans or whole tables.
+func startWorld(t testing.TB, changes ...change) *world {
 	t.Helper()
 	return startOn(t, pgtest.New(t, server.Migrations()...), changes...)
 }
 
-func startOn(t *testing.T, db *pgtest.World, changes ...change) *world {
+func startOn(t testing.TB, db *pgtest.World, changes ...change) *world {
 	t.Helper()
 	w := &world{
-		t: t, db: db, nats: natstest.Start(t), clock: servicetest.NewClock(), spans: spantest.New(), logs: &servicetest.Log{},
+		t: t, slug: "default", db: db, nats: natstest.Start(t), clock: servicetest.NewClock(),
+		spans: spantest.New(), logs: &servicetest.Log{},
 		http: &http.Client{Transport: &http.Transport{}, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }},
 	}
 	t.Cleanup(w.http.CloseIdleConnections)
@@ -84,7 +117,7 @@ func (w *world) config(changes ...change) server.Config {
 		w.t.Fatal(err)
 	}
 	cfg.Database, cfg.NATS, cfg.Now = w.db.Config, w.nats.Config("user"), w.clock.Now
-	server.HashCheaply(&cfg)
+	cfg.CheapPasswords = true
 	for _, c := range changes {
 		c(&cfg)
 	}
@@ -128,7 +161,7 @@ func (w *world) apply(slug string) *workspacev1.Workspace {
 	return res.Msg
 }
 
-func newID(t *testing.T) string {
+func newID(t testing.TB) string {
 	t.Helper()
 	id, err := uuid.NewV7()
 	if err != nil {
@@ -161,10 +194,10 @@ func (w *world) browser(slug string) *browser {
 	return &browser{w: w, host: host, addr: w.server.HTTPAddr()}
 }
 
-// signUp registers a new member of default.
+// signUp registers a new member.
 func (w *world) signUp(name string) *browser {
 	w.t.Helper()
-	b := w.browser("default")
+	b := w.browser(w.slug)
 	b.register(name).Want(http.StatusCreated)
 	return b
 }
@@ -248,10 +281,12 @@ type published struct {
 	Data            map[string]any
 }
 
-// published returns all events so far, in the order of each workspace.
+// published returns all events so far, in the order of each workspace. It leaves out those of other tests.
 func (w *world) published() []published {
 	w.t.Helper()
-	rows, err := w.db.Superuser.Query(w.t.Context(), "select type, workspace_id::text, data::jsonb from outbox order by id")
+	const query = `select type, workspace_id::text, data::jsonb from outbox
+		where $1 in ('', workspace_id::text) order by id`
+	rows, err := w.db.Superuser.Query(w.t.Context(), query, w.shared)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -286,7 +321,7 @@ func types(events []published) string {
 	return strings.Join(names, " ")
 }
 
-func requireTypes(t *testing.T, events []published, want string) {
+func requireTypes(t testing.TB, events []published, want string) {
 	t.Helper()
 	if got := types(events); got != want {
 		t.Fatalf("published %q, want %q", got, want)

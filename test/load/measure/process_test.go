@@ -4,10 +4,13 @@ import (
 	"os"
 	"os/exec"
 	"testing"
+
+	"noteworks.dev/test/testenv"
 )
 
 func TestATreeCountsItsChildren(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it needs Linux's /proc")
 	// A shell that uses CPU time first in a child and then itself, and then waits for input.
 	cmd := exec.CommandContext(t.Context(), "sh", "-c", `(i=0; while [ $i -lt 150000 ]; do i=$((i+1)); done); echo ready; read -r end`)
 	in, err := cmd.StdinPipe()
@@ -40,6 +43,7 @@ func TestATreeCountsItsChildren(t *testing.T) {
 
 func TestWhatHasEndedUsesNothing(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it needs Linux's /proc")
 	if u := Process(1 << 30); u != (Usage{}) {
 		t.Errorf("%+v", u)
 	}

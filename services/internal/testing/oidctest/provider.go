@@ -28,7 +28,7 @@ const (
 // Provider is an identity provider with one client.
 type Provider struct {
 	*httptest.Server
-	t *testing.T
+	t testing.TB
 
 	mu sync.Mutex
 	// Sites are the addresses of workspaces to which it sends browsers back.
@@ -64,7 +64,7 @@ type key struct {
 	*ecdsa.PrivateKey
 }
 
-func newKey(t *testing.T) key {
+func newKey(t testing.TB) key {
 	t.Helper()
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -84,7 +84,7 @@ func (k publicKey) Use() string                        { return "sig" }
 func (k publicKey) Key() any                           { return k.Public() }
 
 // Start starts a provider, which ends with t.
-func Start(t *testing.T) *Provider {
+func Start(t testing.TB) *Provider {
 	t.Helper()
 	p := &Provider{t: t, requests: map[string]*request{}, key: newKey(t)}
 	routes := http.NewServeMux()

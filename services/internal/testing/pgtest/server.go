@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/embeddedpg"
+	"noteworks.dev/test/testenv"
 )
 
 // EnvURL is the variable with the superuser's URL of a running server that test processes share.
@@ -24,6 +25,7 @@ var shared = sync.OnceValues(findOrStart)
 
 func sharedServer(t testing.TB) *cluster {
 	t.Helper()
+	testenv.InstallPostgres(t)
 	c, err := shared()
 	if err != nil {
 		t.Fatalf("PostgreSQL for the tests: %v", err)
@@ -104,14 +106,4 @@ func stopAndRemove(server *embeddedpg.Server, dir string) error {
 	ctx, cancel := background()
 	defer cancel()
 	return errors.Join(server.Stop(ctx), os.RemoveAll(server.DataDir()), os.RemoveAll(dir))
-}
-
-// Run starts a server, calls do with its superuser's URL, and cleans up. The command pgtest/run
-// uses it.
-func Run(ctx context.Context, do func(url string) error) error {
-	server, dir, err := startTemporary(ctx)
-	if err != nil {
-		return err
-	}
-	return errors.Join(do(server.AdminURL()), stopAndRemove(server, dir))
 }

@@ -1,9 +1,9 @@
 // Package pgtest gives each test its own database on a real PostgreSQL server: a clone of a
 // migrated template, with an owner and a service role that have the same rights as in production.
 //
-// If NOTEWORKS_TEST_POSTGRES contains a superuser's URL, all test processes share that server
-// (`make test` sets it through pgtest/run). Otherwise the first test of a process that needs a
-// server starts one. It ends with the process, also after a panic or a kill.
+// The first test of a process that needs a server starts one, after fetching PostgreSQL if it is
+// missing. The server ends with the process, also after a panic or a kill. If NOTEWORKS_TEST_POSTGRES
+// contains a superuser's URL, all test processes use that server instead.
 //
 // Test-only. Imports testing, pg and embeddedpg.
 package pgtest
@@ -22,6 +22,7 @@ import (
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 const (
@@ -70,6 +71,7 @@ func NewPrivate(t testing.TB, migrations ...fs.FS) *World {
 // StartServer starts an empty server for this test. It stops when t ends.
 func StartServer(t testing.TB) *embeddedpg.Server {
 	t.Helper()
+	testenv.InstallPostgres(t)
 	server, dir, err := startTemporary(t.Context())
 	if err != nil {
 		t.Fatal(err)

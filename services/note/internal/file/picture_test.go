@@ -12,6 +12,8 @@ import (
 	"os"
 	"slices"
 	"testing"
+
+	"noteworks.dev/test/testenv"
 )
 
 const secret = "52.5200 N 13.4050 E"
@@ -137,7 +139,7 @@ func TestMetadataIsFoundWhereverThePiecesEnd(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			for i := range 250 { // the first piece is also searched alone
+			for i := range testenv.Size(t, 25, 250) { // the first piece is also searched alone
 				original := after((1+i%2)*PieceSize + 10 - i)
 				at := bytes.Index(original, []byte(secret))
 				_, stored := store(t, original)

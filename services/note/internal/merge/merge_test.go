@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/merge/mergetest"
+	"noteworks.dev/test/testenv"
 )
 
 // shown returns the text with each conflict as {saved→late}.
@@ -81,7 +82,7 @@ func TestALateChangeIsMergedByWholeWords(t *testing.T) {
 
 func TestNoWordIsInventedOrLostAndUnrelatedChangesNeverConflict(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(1000) {
+	for seed := range testenv.Size[uint64](t, 200, 1000) {
 		c := mergetest.New(seed, 12)
 		r := merge.Merge(c.Base, c.Late, c.Saved)
 		var suggested []string

@@ -11,6 +11,7 @@ import (
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/test/testenv"
 )
 
 // fill adds n entries, one each minute up to now, of ten people and all actions.
@@ -94,6 +95,7 @@ func TestOldAuditEntriesAreDeletedInAllWorkspaces(t *testing.T) {
 
 func TestAPageOfALongAuditLogTakesMilliseconds(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it fills a long audit log")
 	w := startWorld(t)
 	ours := w.apply(t, "ours")
 	w.fill(t, w.apply(t, "acme"), 50_000)

@@ -1,0 +1,47 @@
+// Package testenv has what the tests of all packages share: the rule for long tests, fixtures that
+// outlive one test, and the programs that tests need.
+//
+// Test-only. Imports the standard library.
+package testenv
+
+import "testing"
+
+// Long skips t under -short. It is the only way to skip a test. The reason says what the test needs
+// besides PostgreSQL and NATS, or why it is slow.
+func Long(t testing.TB, reason string) {
+	t.Helper()
+	if hasLongForm(t) {
+		t.Skip("a long test: " + reason) //nolint:forbidigo // `make check` runs it
+	}
+}
+
+// Size returns small under -short, and full otherwise.
+func Size[T any](t testing.TB, small, full T) T {
+	t.Helper()
+	if hasLongForm(t) {
+		return small
+	}
+	return full
+}
+
+// Sample returns every nth of the cases under -short, and all of them otherwise.
+func Sample[T any](t testing.TB, cases []T, nth int) []T {
+	t.Helper()
+	step := Size(t, nth, 1)
+	var chosen []T
+	for i := 0; i < len(cases); i += step {
+		chosen = append(chosen, cases[i])
+	}
+	return chosen
+}
+
+// hasLongForm reports whether -short is set. If so, it gives t the attribute by which tools/long-tests
+// finds the tests that `make check` has to run in full.
+func hasLongForm(t testing.TB) bool {
+	t.Helper()
+	if !testing.Short() {
+		return false
+	}
+	t.Attr("tier", "long")
+	return true
+}
