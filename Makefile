@@ -24,15 +24,13 @@ PUSH ?=
 IMAGE_LOAD ?= kind load image-archive --name "$$(kubectl config current-context | sed 's/^kind-//')"
 # How long `make fuzz` looks at each parser
 FUZZTIME ?= 60s
-# The packages that `make test` runs with the race detector: those that share memory between goroutines. The detector makes
+# The packages that `make check` runs with the race detector: those that share memory between goroutines. The detector makes
 # tests several times slower, so the services' own tests get it only in `make test-all`.
 RACE ?= $(addprefix ./services/internal/,auth background balance/... event httpserver inbox job outbox pg rpc telemetry) \
 	./services/gateway/... ./services/note/internal/groupcommit ./services/note/internal/typing $(addprefix ./services/user/internal/,argon2id keyring ratelimit)
-# The packages and flags of `make test-go`
-PKG ?= $$(go list ./services/... ./operator/... ./test/... | grep -vxF "$$(go list $(RACE) $(BUILDERS))")
-GOTEST ?= -timeout 30m
-# Tests that build and start a program are never cached, because Go's cache does not see that the program has changed.
-BUILDERS := ./services/systemtest ./test/load ./test/package
+# The packages and flags of `make test-go`. The slowest come first, so that no processor is idle at the end.
+PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
+GOTEST ?=
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
 STORIES ?= sharing trees comments files link joining nothing-lost
 
@@ -48,10 +46,13 @@ export GORACE := atexit_sleep_ms=0
 TOOLS := .tools/bin
 export PATH := $(CURDIR)/$(TOOLS):$(PATH)
 comma := ,
-# Where `make test` notes how long things took, for `make times`
-export TIMES := $(CURDIR)/dist/times
-# go_test FLAGS,PACKAGES: on a PostgreSQL of their own; the race detector needs C.
-go_test = go run ./services/internal/testing/pgtest/run env CGO_ENABLED=$(if $(findstring -race,$(1)),1,0) go test $(1) $(2)
+# Where tests leave their results and times, for `make times`
+export REPORTS := $(CURDIR)/dist/reports
+# go_test REPORT,ARGUMENTS: the race detector needs C. Many tests mostly wait, so more of them than processors run at once.
+# With GOGC=400, linking the test programs takes a quarter less time.
+go_test = mkdir -p '$(REPORTS)' && go tool gotestsum --format-hide-empty-pkg --hide-summary=skipped --jsonfile '$(REPORTS)/$(1).json' --raw-command -- \
+	env GOGC=400 CGO_ENABLED=$(if $(findstring -race,$(2)),1,0) go test -json -timeout 30m -parallel $(PARALLEL) $(2)
+PARALLEL ?= $$((2 * $$(getconf _NPROCESSORS_ONLN)))
 with_browser = CHROMIUM="$$(tools/chromium)"
 say = printf '\033[1m==> %s\033[0m\n'
 # quietly COMMAND: shows its output only if it fails.
@@ -137,22 +138,29 @@ web/dist/index.html: $(WEB_MODULES) $(WEB_SOURCES)
 
 ##@ Check
 
-# In the order in which mistakes are cheapest to hear of. One after the other: each of them uses all processors.
+# One after the other: each step uses all processors.
 .PHONY: test
-test: need-go need-npm need-cc need-chromium ## The daily checks, on real servers: linters, Go and web tests, a few faults, the main stories in Chromium
-	@rm -f '$(TIMES)' '$(TIMES)'.*
+test: need-go need-npm ## Every feature in minutes: the short Go tests on real PostgreSQL and NATS, and the web app's unit tests
+	@rm -rf '$(REPORTS)'
+	@$(MAKE) --silent --jobs=2 $(WEB_MODULES) $(POSTGRES)
+	@tools/timed $(MAKE) test-short
+	@tools/timed $(MAKE) test-web
+	@node tools/report.mjs count
+	@echo '`make check` adds the long tests, linters, the race detector, faults and browsers.'
+
+# In the order in which mistakes are cheapest to hear of.
+.PHONY: check
+check: need-cc need-chromium test ## ... and linters, generated code, the long tests, the race detector, a few faults, the main stories in Chromium
 	@tools/timed $(MAKE) test-generated
 	@tools/timed $(MAKE) lint
-	@tools/timed $(MAKE) test-web
-	@tools/timed $(MAKE) test-charts
-	@tools/timed $(MAKE) test-go
+	@tools/timed $(MAKE) test-long
 	@tools/timed $(MAKE) test-race
 	@tools/timed $(MAKE) test-faults
 	@tools/timed $(MAKE) test-e2e
-	@$(say) 'all tests passed'
+	@$(say) 'all checks passed'
 
 .PHONY: test-all
-test-all: test ## ... and all that is slow and rarely fails: hours; needs root and micromamba
+test-all: check ## ... and all that is slow and rarely fails: hours; needs root and micromamba
 	@tools/timed $(MAKE) test-race RACE='./services/note/... ./services/user/...'
 	@tools/timed $(MAKE) test-workflows
 	@tools/timed $(MAKE) test-monitoring
@@ -170,23 +178,35 @@ test-all: test ## ... and all that is slow and rarely fails: hours; needs root a
 	@$(say) 'the slow tests passed, too'
 
 .PHONY: times
-times: ## How long each step of the last `make test` took, and the slowest Go packages
-	@tools/times
+times: ## How long each step of the last `make test` or `make check` took, and the slowest Go packages
+	@node tools/report.mjs times
 
+.PHONY: test-short
+test-short: $(POSTGRES)
+	@$(say) 'Go tests (the first time, compiling takes minutes)'
+	@$(call go_test,short,-short $(PKG))
+
+# The tests that test-short skipped, or ran in a small form; test-race has those of its packages. Many build and start a
+# program, and Go's cache of results would not see that it has changed.
+.PHONY: test-long
+test-long: tools
+	@$(say) 'long Go tests'
+	@tests=$$(node tools/report.mjs long-tests); \
+		packages=$$(node tools/report.mjs long-packages | grep -vxF "$$(go list $(RACE))"); \
+		$(call go_test,long,-count=1 -run "$$tests" $$packages)
+	@$(say) 'long web tests'
+	@npm run --prefix web --silent test:long
+
+# A test fetches or builds the programs that it needs.
 .PHONY: test-go
-test-go: $(POSTGRES) $(FRONTS) $(S3_SERVER) web/dist/index.html $(API_SERVER) ## Go tests on real servers: PKG=./services/note/... GOTEST='-run X'
+test-go: need-go ## Go tests, also long ones: PKG=./services/note/... GOTEST='-short -run X'
 	@$(say) 'Go tests'
-ifeq ($(origin PKG),file)
-	@$(call go_test,$(GOTEST),$(PKG))
-	@$(call go_test,-count=1 $(GOTEST),$(BUILDERS))
-else
-	@$(call go_test,-count=1 $(GOTEST),$(PKG))
-endif
+	@$(call go_test,go,-count=1 $(GOTEST) $(PKG))
 
 .PHONY: test-race
-test-race: $(POSTGRES) $(FRONTS) $(S3_SERVER) web/dist/index.html $(API_SERVER) ## ... with the race detector, where memory is shared: RACE=./... for all of them
+test-race: need-cc ## ... with the race detector, where memory is shared: RACE=./... for all of them
 	@$(say) 'Go tests, with the race detector'
-	@$(call go_test,-race $(GOTEST),$(RACE))
+	@$(call go_test,race,-race $(GOTEST) $(RACE))
 
 .tools/postgres-17/version: tools/postgres/fetch
 	@$(say) 'fetching an earlier PostgreSQL, for tests'
@@ -195,17 +215,17 @@ test-race: $(POSTGRES) $(FRONTS) $(S3_SERVER) web/dist/index.html $(API_SERVER) 
 .PHONY: test-upgrade
 test-upgrade: $(POSTGRES) .tools/postgres-17/version ## Data of an earlier major version of PostgreSQL; needs micromamba
 	@$(say) 'PostgreSQL of an earlier version'
-	@$(call go_test,-tags upgrade -count=1 -run Earlier\|AMoveThat $(GOTEST),./services/internal/embeddedpg)
+	@$(call go_test,upgrade,-tags upgrade -count=1 -run Earlier\|AMoveThat $(GOTEST) ./services/internal/embeddedpg)
 
 .PHONY: test-proxies
 test-proxies: $(POSTGRES) $(PROXIES) ## The configurations of docs/operate/proxies.md for Caddy, Traefik and Apache
 	@$(say) 'other proxies'
-	@$(call go_test,-tags proxies -run OtherProxies -count=1 $(GOTEST),./services/systemtest)
+	@$(call go_test,proxies,-tags proxies -run OtherProxies -count=1 $(GOTEST) ./services/systemtest)
 
 .PHONY: test-charts
-test-charts: need-go $(TOOLS)/helm $(API_SERVER) ## The charts, rendered and validated by an API server, and the tools: RUN=Each/each/user/replicas
+test-charts: need-go ## The charts, rendered with each value: RUN=Each/each/user/replicas
 	@$(say) 'chart tests'
-	@go test $(if $(RUN),-v -run '$(RUN)' ./charts,./charts/... ./tools/...)
+	@go test $(if $(RUN),-v -run '$(RUN)') ./charts
 
 # Alone, since each fault has a time within which it has to heal.
 .PHONY: test-faults
@@ -232,7 +252,7 @@ test-workflows: .tools/actionlint/actionlint ## The GitHub workflows, by actionl
 .PHONY: test-web
 test-web: $(WEB_MODULES) ## Unit tests of the web app
 	@$(say) 'web tests'
-	@npm run --prefix web --silent test
+	@npm run --prefix web --silent test -- --reporter=dot --reporter=json --outputFile='$(REPORTS)/web.json'
 
 .PHONY: test-e2e
 test-e2e: $(if $(filter programs,$(or $(STORIES),programs)),.tools/mailpit/mailpit $(MCP_REMOTE))
@@ -247,7 +267,7 @@ test-generated: ## Fail when generated code differs from what its sources make
 
 .PHONY: lint
 lint: ## All linters
-	@$(MAKE) --jobs=2 $(if $(filter output-sync,$(.FEATURES)),--output-sync) lint-web lint-go lint-api lint-charts # the first uses one processor
+	@$(MAKE) --jobs=2 $(if $(filter output-sync,$(.FEATURES)),--output-sync) lint-web lint-go lint-api lint-charts lint-columns # the first uses one processor
 
 .PHONY: lint-go
 lint-go: $(TOOLS)/golangci-lint
@@ -255,17 +275,25 @@ lint-go: $(TOOLS)/golangci-lint
 	@tools/lint/run run
 	@cd tools/images && ../lint/run run
 
+# Lines of 0.4.0 may stay longer.
+.PHONY: lint-columns
+lint-columns:
+	@$(say) 'lint: columns'
+	@node tools/lint/columns.mjs fb75aaf0
+
 .PHONY: lint-api
 lint-api: $(TOOLS)/buf $(TOOLS)/oasdiff
 	@$(say) 'lint: contracts'
 	@buf lint services/api
 	@tools/contract/breaking
 
+SCRIPTS := tools/report.mjs tools/lint/columns.mjs
 .PHONY: lint-web
 lint-web: $(WEB_MODULES)
 	@$(say) 'lint: web'
 	@npm run --prefix web --silent lint
-	@web/node_modules/.bin/eslint --config web/eslint.config.js --rule "no-console: off" test/peers
+	@web/node_modules/.bin/eslint --config web/eslint.config.js --rule "no-console: off" test/peers $(SCRIPTS)
+	@web/node_modules/.bin/tsc --allowJs --noEmit --strict --skipLibCheck --module nodenext --typeRoots web/node_modules/@types --types node $(SCRIPTS)
 
 .PHONY: lint-charts
 lint-charts: $(TOOLS)/helm
@@ -361,7 +389,7 @@ generate-web: $(WEB_MODULES)
 
 .PHONY: metrics
 metrics: $(POSTGRES) ## Regenerate docs/reference/metrics.md from the running programs
-	@UPDATE=1 go run ./services/internal/testing/pgtest/run go test -count=1 -run TestTheInventoryOfMetrics ./services/systemtest
+	@UPDATE=1 go test -count=1 -run TestTheInventoryOfMetrics ./services/systemtest
 
 .PHONY: pictures-app
 pictures-app: need-chromium ready ## Regenerate the pictures of the app in docs/pictures
@@ -373,7 +401,7 @@ fmt: $(TOOLS)/golangci-lint $(TOOLS)/buf ## Format Go and protobuf files
 	@buf format -w services/api
 
 .PHONY: tools
-tools: $(TOOLS)/buf $(TOOLS)/oasdiff $(TOOLS)/oapi-codegen $(TOOLS)/protoc-gen-go $(TOOLS)/protoc-gen-connect-go $(TOOLS)/golangci-lint $(TOOLS)/helm $(TOOLS)/controller-gen $(API_SERVER) $(POSTGRES) $(FRONTS) $(S3_SERVER) ## Build and fetch all tools into ignored folders
+tools: $(TOOLS)/buf $(TOOLS)/oasdiff $(TOOLS)/oapi-codegen $(TOOLS)/protoc-gen-go $(TOOLS)/protoc-gen-connect-go $(TOOLS)/golangci-lint $(TOOLS)/helm $(TOOLS)/controller-gen $(API_SERVER) $(POSTGRES) $(FRONTS) $(S3_SERVER) web/dist/index.html ## Build and fetch all tools into ignored folders
 	@cd tools/kubescore && go tool -n kube-score >/dev/null # the chart tests run it from Go's cache
 
 $(TOOLS)/buf: tools/buf/package-lock.json

@@ -35,11 +35,11 @@ dist/first-release/noteworks: $(POSTGRES)
 
 .PHONY: bench-trees
 bench-trees: $(POSTGRES) ## Measure moving, sharing, restricting and trashing 10,000 notes, and opening 5,000 children
-	@$(call go_test,-run '^$$' -bench Trees -benchtime 3x,./services/note/server)
+	@go test -run '^$$' -bench Trees -benchtime 3x ./services/note/server
 
 .PHONY: bench-relevance
 bench-relevance: $(POSTGRES) test/peers/node_modules ## Compare what the search finds with a BM25 library: COLLECTION=a folder with CISI or Cranfield
-	@export COLLECTION='$(abspath $(COLLECTION))'; $(call go_test,-v -run '^$$' -bench Relevance -benchtime 1x,./services/note/server)
+	@COLLECTION='$(abspath $(COLLECTION))' go test -v -run '^$$' -bench Relevance -benchtime 1x ./services/note/server
 
 .PHONY: bench-screens
 bench-screens: need-chromium ready ## Measure a key press to the other person's screen in two real browsers; part of BENCH=typing

@@ -12,7 +12,7 @@ E2E_TAGS ?= e2e
 e2e: need-go helm-package $(if $(findstring $(comma),$(E2E_TAGS)),,need-chromium $(WEB_MODULES) .tools/traefik/traefik) ## The end-to-end suite, on the cluster that KUBECONFIG names or on one made for it: E2E='-run TwoPeople'
 ifdef KUBECONFIG
 	@$(say) 'end-to-end tests'
-	@$(if $(findstring $(comma),$(E2E_TAGS)),,$(with_browser)) go test ./test/e2e -tags $(E2E_TAGS) -count=1 -v -timeout 120m $(E2E)
+	@$(if $(findstring $(comma),$(E2E_TAGS)),,$(with_browser)) go tool gotestsum --format standard-verbose -- ./test/e2e -tags $(E2E_TAGS) -count=1 -timeout 120m $(E2E)
 else
 	@$(MAKE) cluster-images
 	@$(if $(E2E_IMAGES),$(MAKE) $(E2E_IMAGES))
@@ -100,7 +100,7 @@ $(CLUSTER)/cloudnativepg.yaml: $(wildcard tools/cloudnativepg/*) $(S3_SERVER)
 	@mkdir -p $(CLUSTER)
 	@tools/cloudnativepg/build $(S3_SERVER) $(CLUSTER)
 
-# Tests upgrade from a release: make load-release RELEASE=b2677758
+# Tests upgrade from a release: make load-release RELEASE=fb75aaf0
 .PHONY: load-release
 load-release: dist/released/$(RELEASE)
 	@for image in $</dist/images/*.tar; do $(IMAGE_LOAD) "$$image"; done

@@ -1,4 +1,4 @@
-// Package make_test checks what the Makefile and its scripts do when a step fails.
+// Package make_test checks the Makefile and its scripts.
 package make_test
 
 import (
@@ -9,11 +9,11 @@ import (
 	"testing"
 )
 
-func run(t *testing.T, input, program string, args ...string) (string, error) {
+func run(t *testing.T, reports, input, program string, args ...string) (string, error) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), program, args...)
 	cmd.Dir, cmd.Stdin = "../..", strings.NewReader(input)
-	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "TIMES="+filepath.Join(t.TempDir(), "times"))
+	cmd.Env = append(os.Environ(), "MAKEFLAGS=", "REPORTS="+reports)
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }
@@ -22,18 +22,93 @@ func run(t *testing.T, input, program string, args ...string) (string, error) {
 func TestAFailureInAPipeOrALoopFailsTheTargetWithoutShellFlags(t *testing.T) {
 	t.Parallel()
 	for recipe, fails := range map[string]bool{"true | cat": false, "false | cat": true, "for step in false true; do $$step; done": true} {
-		if out, err := run(t, "probe:\n\t"+recipe+"\n", "make", "-f", "Makefile", "-f", "-", ".SHELLFLAGS=-c", "probe"); (err != nil) != fails {
+		out, err := run(t, "", "probe:\n\t"+recipe+"\n", "make", "-f", "Makefile", "-f", "-", ".SHELLFLAGS=-c", "probe")
+		if (err != nil) != fails {
 			t.Errorf("%s: %v\n%s", recipe, err, out)
 		}
 	}
 }
 
-func TestAFailedStepEndsWithItsTestsAndTheCommandsThatRepeatThem(t *testing.T) {
+func TestAFailedStepFailsAndIsNamedInTheTimes(t *testing.T) {
 	t.Parallel()
-	const output = "--- FAIL: TestOne (1s)\n    --- FAIL: TestOne/case (1s)\n        one_test.go:7: too late\nFAIL\nFAIL\tnoteworks.dev/services/note/server\t2s\nok  \tother\t1s\n"
-	out, err := run(t, output, "tools/timed", "sh", "-c", "cat; exit 3", "test-go")
-	_, summary, _ := strings.Cut(out, "FAILED")
-	if err == nil || !strings.Contains(summary, "one_test.go:7: too late") || !strings.HasSuffix(summary, `make test-go PKG=./services/note/server GOTEST='-run "TestOne"'`+"\n") {
+	reports := t.TempDir()
+	if out, err := run(t, reports, "", "tools/timed", "sh", "-c", "exit 3"); err == nil {
+		t.Errorf("it passed: %s", out)
+	}
+	out, err := run(t, reports, "", "node", "tools/report.mjs", "times")
+	if err != nil || !strings.Contains(out, "sh -c exit 3 (failed)") {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+// shortRun is what `go test -short -json` reports for a short test, one with a small form, and a long subtest.
+const shortRun = `{"Action":"pass","Package":"a","Test":"TestShort"}
+{"Action":"attr","Package":"a","Test":"TestSampled","Key":"tier","Value":"long"}
+{"Action":"pass","Package":"a","Test":"TestSampled"}
+{"Action":"attr","Package":"b","Test":"TestForms/bucket","Key":"tier","Value":"long"}
+{"Action":"skip","Package":"b","Test":"TestForms/bucket"}
+{"Action":"pass","Package":"b","Test":"TestForms"}
+{"Action":"skip","Package":"without-tests"}
+`
+
+func report(t *testing.T, short, command string) (string, error) {
+	t.Helper()
+	reports := t.TempDir()
+	write(t, filepath.Join(reports, "short.json"), short)
+	write(t, filepath.Join(reports, "web.json"), `{"numPassedTests":5}`)
+	return run(t, reports, "", "node", "tools/report.mjs", command)
+}
+
+func write(t *testing.T, path, text string) {
+	t.Helper()
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestTheLongRunHasEveryTestThatTheShortOneSkippedOrSampled(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]string{
+		"long-tests":    "^(TestSampled|TestForms)$\n",
+		"long-packages": "a\nb\n",
+		"count":         "8 passed, 0 failed, 1 skipped\n",
+	} {
+		if out, err := report(t, shortRun, command); err != nil || out != want {
+			t.Errorf("%s: %q, %v; want %q", command, out, err, want)
+		}
+	}
+}
+
+func TestASkippedTestThatIsNotLongFailsTheRun(t *testing.T) {
+	t.Parallel()
+	out, err := report(t, shortRun+`{"Action":"skip","Package":"a","Test":"TestLazy"}`+"\n", "count")
+	if err == nil || !strings.Contains(out, "TestLazy") {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+func TestOnlyNewAndChangedLinesHaveALimitOfColumns(t *testing.T) {
+	t.Parallel()
+	script, err := filepath.Abs("../lint/columns.mjs")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	inDir := func(command string) (string, error) {
+		return run(t, "", "", "sh", "-c", `cd "$0" && `+command, dir, script)
+	}
+	old := strings.Repeat("x", 130) + "\n"
+	write(t, filepath.Join(dir, "old.go"), old)
+	if out, err := inDir("git init -q && git add . && git write-tree >.git/base"); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	write(t, filepath.Join(dir, "old.go"), "\t"+old+strings.Repeat("é", 120)+"\n\t"+strings.Repeat("y", 117)+"\n")
+	write(t, filepath.Join(dir, "new.vue"), old)
+	write(t, filepath.Join(dir, "new.md"), old)
+
+	out, err := inDir(`node "$1" "$(cat .git/base)"`)
+	const want = "old.go:3: 121 columns, and the limit is 120\nnew.vue:1: 130 columns, and the limit is 120\n"
+	if err == nil || out != want {
 		t.Errorf("%v\n%s", err, out)
 	}
 }
