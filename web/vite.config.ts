@@ -8,6 +8,9 @@ const backend = process.env.BASE_URL ?? 'http://localhost:8080'
 
 const source = (path: string) => fileURLToPath(new URL(`./src${path}`, import.meta.url))
 
+// These tests need Node's own streams and errors, so each file gets a process.
+const nodeTests = ['src/api/*.test.ts', 'src/features/import/**/*.test.ts']
+
 export default defineConfig({
   // Files find each other wherever the gateway serves them, see src/api/base.ts.
   base: './',
@@ -65,7 +68,13 @@ export default defineConfig({
   server: { proxy: { '/api': { target: backend, ws: true, changeOrigin: false }, '/p/': backend } },
   test: {
     environment: 'node',
-    include: ['src/**/*.test.ts'],
+    setupFiles: ['src/testing/setup.ts'],
+    testTimeout: 60_000, // only a bug reaches it, also on a busy machine
+    projects: [
+      // A worker loads jsdom once, and gives each file a new context.
+      { extends: true, test: { name: 'app', pool: 'vmForks', include: ['src/**/*.test.ts'], exclude: nodeTests } },
+      { extends: true, test: { name: 'node', include: nodeTests } },
+    ],
     maxWorkers: '100%', // the default leaves one core idle, which is half of a small machine
   },
 })

@@ -3,9 +3,9 @@ import { Client } from '@modelcontextprotocol/sdk/client/index.js'
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js'
 import { expect, it, onTestFinished } from 'vitest'
 import { api } from './api'
-import { eventually, newAccount, stack, twoBrowsers } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers({ worker: false })
+const { signedUp } = sharedBrowser({ worker: false })
 
 interface Read {
   body: string
@@ -39,7 +39,7 @@ async function typist(note: string, line: string, goesOn: () => Promise<boolean>
 }
 
 it('an assistant edits and suggests while 20 people type, nothing is lost, and a person accepts', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const title = `Launch ${Date.now()}`
   const lines = Array.from({ length: 20 }, (_, n) => `P${n}: `)
   await ann.writes(title, ['We launch on Monday in room 0.', ...lines, 'End'].join('\n'))

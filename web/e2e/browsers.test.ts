@@ -2,15 +2,15 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { drive, type Engine, keys } from './webDriver'
-import { eventually, newAccount, screenshots, stack, twoBrowsers } from './world'
+import { eventually, newAccount, screenshots, stack, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers({ worker: false })
+const { signedUp } = sharedBrowser({ worker: false })
 
 const field = (label: string) => `//input[@id=//label[normalize-space()="${label}"]/@for] | //label[normalize-space()="${label}"]//input`
 const text = '//*[@aria-label="Text of the note"]'
 
 it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, gets a note at once, and writes in it with a colleague', async (engine) => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const account = newAccount('ben')
   const ben = await drive(engine)
   onTestFinished(async () => {

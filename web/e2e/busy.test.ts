@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Note, NoteList } from '@/api/gen/note'
 import type { Session } from '@/api/gen/user'
-import { type Account, eventually, newAccount, type Person, stack, twoBrowsers } from './world'
+import { type Account, eventually, newAccount, type Person, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 /** BUSY_NOTES=3000 for a longer test. */
 const count = Number(process.env.BUSY_NOTES ?? 600)
@@ -88,7 +88,7 @@ describe('an open page asks for hardly anything', { timeout }, () => {
     const account = newAccount('Ann')
     const program = await Program.signedUp(account)
     const alone = await program.writes('Before')
-    const ann = await at(0, account)
+    const ann = await at(account)
     await ann.signsIn()
     const sent = await requestsOf(ann)
     const drawn = await ann.page.locator('section[aria-label="List of notes"]').evaluateHandle((list) => {
@@ -104,7 +104,7 @@ describe('an open page asks for hardly anything', { timeout }, () => {
   })
 
   it('while somebody shares many notes with the person', async () => {
-    const ben = await signedUp(1, 'Ben')
+    const ben = await signedUp('Ben')
     const bens = await Program.signedIn(ben.account)
     const anns = await Program.signedUp(newAccount('Ann'))
     const sent = await requestsOf(ben)

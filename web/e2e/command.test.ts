@@ -10,9 +10,9 @@ import * as programs from '../src/features/import/testdata/programs'
 import { tarOf } from '../src/features/import/testdata/tar'
 import { zipOf } from '../src/features/import/testdata/zip'
 import { ask, command, root, saved, tokenOf, webClip } from './command'
-import { stack, twoBrowsers } from './world'
+import { stack, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers({ worker: false })
+const { signedUp } = sharedBrowser({ worker: false })
 
 /** A file of each kind, with links between them. */
 async function everyFormat(): Promise<Uint8Array> {
@@ -67,7 +67,7 @@ async function notesOf(token: string, top = 'none'): Promise<string[]> {
 const count = 47
 
 it('the command imports the same notes as the browser, in both of its engines', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const annsToken = await tokenOf(ann)
   const file = await saved('all.zip', await everyFormat())
 
@@ -78,7 +78,7 @@ it('the command imports the same notes as the browser, in both of its engines', 
   expect(await command(annsToken, file)).toMatchObject({ known: count, imported: 0 })
 
   for (const node of [process.execPath, '']) {
-    const token = await tokenOf(await signedUp(1, 'Ben'))
+    const token = await tokenOf(await signedUp('Ben'))
     const { code, imported, problems } = await command(token, '--node', node, file)
     expect({ code, imported }).toEqual({ code: 1, imported: count }) // one file is broken
     expect(problems.map(({ path, why }) => `${nameOf(path)}: ${why}`).toSorted()).toEqual([
@@ -94,7 +94,7 @@ it('the command imports the same notes as the browser, in both of its engines', 
 })
 
 it('an export of Noteworks, imported again, is the same', async () => {
-  const [ann, ben] = [await tokenOf(await signedUp(0, 'Ann')), await tokenOf(await signedUp(1, 'Ben'))]
+  const [ann, ben] = [await tokenOf(await signedUp('Ann')), await tokenOf(await signedUp('Ben'))]
   await command(ann, await saved('all.zip', await everyFormat()))
   const exported = await fetch(`${stack().url}/api/v1/export`, { headers: { Authorization: `Bearer ${ann}` } })
   const { id } = await ask<Note>('/api/v1/notes', ben, { title: 'From Ann' })

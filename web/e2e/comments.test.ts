@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { eventually, type Person, twoBrowsers } from './world'
+import { eventually, type Person, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers()
+const { signedUp } = sharedBrowser()
 
 /** Selects words in the editor or in the reading view. */
 async function selects({ page }: Person, words: string) {
@@ -49,7 +49,7 @@ async function suggests(person: Person, words: string, replacement: string) {
 
 describe('suggestions', () => {
   it('show in the text with a name until an editor accepts or rejects them', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Draft ${Date.now()}`
     await ann.writes(title, 'We launch on Monday at nine, in the small room, with cake.')
     await ann.shares(ben.account, 'can comment')
@@ -96,7 +96,7 @@ describe('suggestions', () => {
 
 describe('comments', () => {
   it('stay with their words while others type, and go when they are resolved', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Launch ${Date.now()}`
     await ann.writes(title, 'We launch on Monday at nine.')
     await ann.shares(ben.account, 'can edit')
@@ -148,7 +148,7 @@ describe('comments', () => {
   })
 
   it('come from people who can only read and comment, and a reader sees them without a form', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Plan ${Date.now()}`
     await ann.writes(title, '# The plan\n\nSee [the plan](https://example.org/the/plan) of **the plan** group.')
     await ann.shares(ben.account, 'can comment')
@@ -168,7 +168,7 @@ describe('comments', () => {
   })
 
   it('mention somebody, who finds the comment by their inbox', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Budget ${Date.now()}`
     await ann.writes(title, 'Numbers follow.')
     await ann.shares(ben.account, 'can comment')
@@ -208,7 +208,7 @@ describe('comments', () => {
   })
 
   it('has links to people and notes in its text, which their other end knows', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     await ann.writes('Packing list', 'Tent, stove.')
     await ann.writes('Trip', 'Plans: ')
     await ann.shares(ben.account, 'can view')
@@ -237,7 +237,7 @@ describe('comments', () => {
   })
 
   it('wait for the network, and bring somebody in who did not see the note', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     await ann.writes('Venue', 'The old mill.')
     await ann.page.getByRole('button', { name: 'Comments', exact: true }).click()
     await ann.page.getByRole('button', { name: 'Comment on the note' }).click()

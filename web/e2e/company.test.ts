@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startMailServer } from './mailServer'
 import { startStack } from './stack'
-import { eventually, newAccount, twoBrowsers, type Person } from './world'
+import { eventually, newAccount, sharedBrowser, type Person } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at } = sharedBrowser({ worker: false })
 let mail: Awaited<ReturnType<typeof startMailServer>>
 let own: Awaited<ReturnType<typeof startStack>>
 
@@ -18,13 +18,13 @@ afterAll(async () => {
 })
 
 async function theOwner(): Promise<Person> {
-  const owner = await at(0, { name: 'Ann Lee', ...own.stack.owner }, { baseURL: own.stack.url })
+  const owner = await at({ name: 'Ann Lee', ...own.stack.owner }, { baseURL: own.stack.url })
   await owner.signsIn()
   return owner
 }
 
-async function member(browser: 0 | 1, name: string): Promise<Person> {
-  const person = await at(browser, newAccount(name), { baseURL: own.stack.url })
+async function member(name: string): Promise<Person> {
+  const person = await at(newAccount(name), { baseURL: own.stack.url })
   await person.signsUp()
   return person
 }
@@ -38,11 +38,11 @@ async function chooses({ page }: Person, what: string, whom: Person) {
 }
 
 it('an administrator invites a guest, who sees one page and nobody else', async () => {
-  const [owner, ada] = await Promise.all([theOwner(), member(1, 'Ada')])
+  const [owner, ada] = await Promise.all([theOwner(), member('Ada')])
   await (await chooses(owner, 'Make administrator', ada)).getByRole('button', { name: 'Make administrator' }).click()
   await owner.page.getByText('is an administrator').first().waitFor()
 
-  const gwen = await at(0, newAccount('Gwen'), { baseURL: own.stack.url })
+  const gwen = await at(newAccount('Gwen'), { baseURL: own.stack.url })
   await ada.page.reload()
   await ada.writes('Offer', 'Ten chairs.')
   await ada.page.getByRole('button', { name: 'Share', exact: true }).first().click()
@@ -70,7 +70,7 @@ it('an administrator invites a guest, who sees one page and nobody else', async 
 })
 
 it('a person leaves by SCIM in mid-sentence, and their successor owns the handbook', async () => {
-  const [owner, ben, cleo] = await Promise.all([theOwner(), member(1, 'Ben'), member(0, 'Cleo')])
+  const [owner, ben, cleo] = await Promise.all([theOwner(), member('Ben'), member('Cleo')])
   await owner.page.goto('/settings/workspace/provisioning')
   await owner.page.getByRole('button', { name: 'Create SCIM token' }).click()
   const headers = { Authorization: `Bearer ${await owner.page.getByRole('textbox', { name: 'SCIM token' }).inputValue()}` }
@@ -117,7 +117,7 @@ it('a person leaves by SCIM in mid-sentence, and their successor owns the handbo
 })
 
 it('a person is told who has joined their group, and changes their address', async () => {
-  const [owner, dora] = await Promise.all([theOwner(), member(1, 'Dora')])
+  const [owner, dora] = await Promise.all([theOwner(), member('Dora')])
   await owner.page.goto('/people/groups')
   await owner.page.getByRole('button', { name: 'New group' }).click()
   await owner.page.getByLabel('Name of the group').fill('Board')

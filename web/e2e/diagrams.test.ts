@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { eventually, newAccount, twoBrowsers } from './world'
+import { eventually, newAccount, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 const flow = '```mermaid\nflowchart LR\n  idea[An idea] -- becomes --> note[A note]\n```'
 
 it('is drawn in writing, reading and printing, and its words are told', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   const diagrams = page.getByRole('img', { name: /^Diagram: .*An idea.*A note/ })
   await ann.writes('Drawn', `First\n\n${flow}\n\nThe end`)
@@ -30,7 +30,7 @@ it('is drawn in writing, reading and printing, and its words are told', async ()
 })
 
 it('is printed also if it was never on the screen', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   await ann.writes('Long', `${'Some words.\n\n'.repeat(60)}${flow}`)
   await page.reload()
@@ -48,7 +48,7 @@ it('is printed also if it was never on the screen', async () => {
 })
 
 it('is drawn on the page for a public link, where a wide one scrolls', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   await ann.writes('Shared', `\`\`\`mermaid\nflowchart LR\n${Array.from({ length: 9 }, (_, index) => `n${index}[Step ${index}] --> n${index + 1}`).join('\n')}\n\`\`\``)
   await ann.page.getByRole('button', { name: 'Share', exact: true }).first().click()
   const dialog = ann.page.getByRole('dialog')
@@ -56,7 +56,7 @@ it('is drawn on the page for a public link, where a wide one scrolls', async () 
   await dialog.getByRole('button', { name: 'Create link' }).click()
   const address = await dialog.locator('[data-test=hand-over]').inputValue()
 
-  const reader = await at(1, newAccount('Reader'), { viewport: { width: 390, height: 740 } })
+  const reader = await at(newAccount('Reader'), { viewport: { width: 390, height: 740 } })
   await reader.page.goto(address)
   await reader.page.getByRole('img', { name: /^Diagram: .*Step 8/ }).waitFor()
   await reader.expectAccessibleInLightAndDark('diagram-link')
@@ -64,7 +64,7 @@ it('is drawn on the page for a public link, where a wide one scrolls', async () 
 })
 
 it('says what is wrong with a diagram, and shows its source', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   await ann.writes('Wrong', '```mermaid\nflowchart LR\n  a --> ]\n```\n\n```mermaid\nhello\n```\n\nThe end')
   await page.getByText(/because of line 2: Unexpected/).waitFor()
@@ -74,7 +74,7 @@ it('says what is wrong with a diagram, and shows its source', async () => {
 })
 
 it('does not draw one that nobody could read', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const arrows = Array.from({ length: 2_000 }, (_, index) => `n${(index * 7) % 97}-->n${(index * 13) % 89}`).join(';')
   await ann.writes('Large', `\`\`\`mermaid\nflowchart TD\n${arrows}\n\`\`\`\n\nThe end`)
   await ann.page.getByText('too large to be drawn').waitFor()

@@ -3,9 +3,9 @@
 import type { EditorView } from '@codemirror/view'
 import { it } from 'vitest'
 import { summary } from './times'
-import { twoBrowsers, type Person } from './world'
+import { sharedBrowser, type Person } from './world'
 
-const { signedUp } = twoBrowsers()
+const { signedUp } = sharedBrowser()
 
 const table = `| Person | Covers | Until |\n|:--|:--|--:|\n${'| Mia | Billing and *more* | 14:00 |\n'.repeat(6)}`
 const tasks = '- [ ] Call **somebody** about it\n- [x] Read [the plan](https://example.org/plan)\n'.repeat(2)
@@ -55,7 +55,7 @@ async function open(person: Person): Promise<number> {
 }
 
 it('measures typing and opening', { timeout: 600_000 }, async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   await ann.writes('Short', 'x')
   await ann.writes('Long', text)
   const typed = { drawn: [] as number[], plain: [] as number[] }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { eventually, twoBrowsers, type Person } from './world'
+import { eventually, sharedBrowser, type Person } from './world'
 
-const { signedUp } = twoBrowsers({ worker: false })
+const { signedUp } = sharedBrowser({ worker: false })
 
 const box = ({ page }: Person, index: number) => page.getByRole('checkbox').nth(index)
 
@@ -13,7 +13,7 @@ async function switchMarkdown({ page }: Person): Promise<void> {
 
 describe('a note that is written', () => {
   it('looks as it will be read, except where the cursor is', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     await ann.writes('Plan', '## First\n\nSome **bold** words.\n\nThe end')
     const line = page.locator('.cm-line', { hasText: 'Some' })
@@ -44,7 +44,7 @@ describe('a note that is written', () => {
   })
 
   it('has tasks that are ticked by a click, in writing and in reading', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Errands ${Date.now()}`
     await ann.writes(title, '- [ ] milk\n- [ ] bread')
     await ann.shares(ben.account, 'can edit')
@@ -61,7 +61,7 @@ describe('a note that is written', () => {
 })
 
 it('has the end of a line behind its marks, for keys and clicks', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   await ann.writes('Ends', 'First\n\nSome **bold**\n\nA [link](https://example.org)\n\nThe end')
   const press = async (...keys: string[]) => {
@@ -83,7 +83,7 @@ it('has the end of a line behind its marks, for keys and clicks', async () => {
 })
 
 it('finds and replaces in the whole note, also below the screen', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   const lines = Array.from({ length: 400 }, (_, line) => `Line ${line}.`)
   await ann.writes('Long', [...lines, 'The **last** words.'].join('\n'))
@@ -108,7 +108,7 @@ it('finds and replaces in the whole note, also below the screen', async () => {
 
 describe('a table', () => {
   it('is written by two people at once, each in a cell', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Shifts ${Date.now()}`
     await ann.writes(title, '| Who | When |\n|--|--|\n| a | b |\n\nThe end')
     await ann.shares(ben.account, 'can edit')
@@ -141,7 +141,7 @@ describe('a table', () => {
   })
 
   it('takes what an input method composes, also in an empty cell', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     await ann.writes('Table', '| a | b |\n|--|--|\n|  |  |\n\nThe end')
     const keyboard = await page.context().newCDPSession(page)
@@ -154,7 +154,7 @@ describe('a table', () => {
   })
 
   it('that ends the note has a line below it, which is in the text once somebody writes there', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     const table = '| a | b |\n|--|--|\n| c | d |'
     await ann.writes('Table', table)
@@ -177,7 +177,7 @@ describe('a table', () => {
   })
 
   it('is a table for screen readers, too', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Table', 'Before\n\n| Who | When |\n|--|--|\n| Mia | **now** |\n\nThe end')
     await eventually(async () =>
       expect(await ann.body.ariaSnapshot()).toContain(['- table:', '  - row "Who When":', '    - columnheader "Who"', '    - columnheader "When"', '  - row "Mia now":', '    - cell "Mia"', '    - cell "now"'].map((line) => `  ${line}`).join('\n')),
@@ -185,7 +185,7 @@ describe('a table', () => {
   })
 
   it('keeps cells in place: a click in a cell and the arrow keys stay in its column', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const long = 'a long text that needs more than one line in its cell, '.repeat(3)
     await ann.writes('Table', `| One | Two |\n|--|--|\n| x | ${long}|\n| y | end |`)
     await ann.page.locator('.nw-cell', { hasText: 'end' }).click()
@@ -198,7 +198,7 @@ describe('a table', () => {
 })
 
 it('has links to its headings, which stay in the tab', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   const filler = 'Some words.\n\n'.repeat(60)
   await ann.writes('Long', `[down](#schluß-und-ende) [up](#中文)\n\n# 中文\n\n${filler}# Schluß und Ende\n\n${filler}`)
@@ -226,7 +226,7 @@ it('has links to its headings, which stay in the tab', async () => {
 })
 
 it('prints the note alone, as it reads, while it is written', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   const rows = Array.from({ length: 300 }, (_, row) => `| ${row} | **b** |`).join('\n')
   await ann.writes('On paper', `| Number | Word |\n|--|--|\n${rows}`)
@@ -245,7 +245,7 @@ it('prints the note alone, as it reads, while it is written', async () => {
 })
 
 it('is written by somebody who knows no Markdown: heading, task, table, link and picture by mouse', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const add = async (block: string) => {
@@ -290,7 +290,7 @@ it('is written by somebody who knows no Markdown: heading, task, table, link and
 })
 
 it('draws code, formulas and boxes in writing and in reading, as the content policy allows', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   await ann.writes('Drawn', '```js\nlet a = 1\n```\n\n$\\frac{a}{b}$\n\nSo:\n$$\n\\sqrt{c}\n$$\n\n> [!TIP]\n> Look[^1]\n\n[^1]: there')
   await page.locator('.cm-content math msqrt').waitFor()

@@ -2,9 +2,9 @@
 import { createHmac } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startStack } from './stack'
-import { newAccount, twoBrowsers, type Person } from './world'
+import { newAccount, sharedBrowser, type Person } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at } = sharedBrowser({ worker: false })
 let own: Awaited<ReturnType<typeof startStack>>
 beforeAll(async () => void (own = await startStack({ NOTEWORKS_OWNER: 'Ann Lee <ann@example.org>' })))
 afterAll(() => own?.stop())
@@ -34,7 +34,7 @@ async function entersCode({ page }: Person, code: string): Promise<void> {
 }
 
 it('the owner signs in by passkey and requires a second factor, and a newcomer sets up an app', async () => {
-  const ann = await at(0, { name: 'Ann Lee', ...own.stack.owner }, { baseURL: own.stack.url })
+  const ann = await at({ name: 'Ann Lee', ...own.stack.owner }, { baseURL: own.stack.url })
   const { page } = ann
   ann.mayComplain(/status of 403/)
   const browser = await page.context().newCDPSession(page)
@@ -68,7 +68,8 @@ it('the owner signs in by passkey and requires a second factor, and a newcomer s
   await page.getByRole('button', { name: 'Use your passkey' }).click()
   await ann.isIn()
 
-  const ben = await at(1, newAccount('Ben'), { baseURL: own.stack.url, viewport: { width: 360, height: 740 }, colorScheme: 'dark' })
+  const viewport = { width: 360, height: 740 }
+  const ben = await at(newAccount('Ben'), { baseURL: own.stack.url, viewport, colorScheme: 'dark' })
   ben.mayComplain(/status of 403/)
   await ben.page.goto('/sign-up')
   await ben.page.getByLabel('E-mail').fill(ben.account.email)

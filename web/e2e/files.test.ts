@@ -4,9 +4,9 @@ import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { holds } from './holds'
 import { type Chosen, film, hand, picture } from './picture'
-import { eventually, newAccount, type Person, twoBrowsers } from './world'
+import { eventually, newAccount, type Person, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers()
+const { at, signedUp } = sharedBrowser()
 
 const adds = ({ page }: Person, ...files: Chosen[]) => page.locator('input[type=file]').setInputFiles(files)
 
@@ -16,7 +16,7 @@ const picturesOn = (page: Page) =>
 
 describe('files in a note', () => {
   it('show on the other screen, in their place', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const title = `Figures ${Date.now()}`
     await ann.writes(title, 'The curve goes up.')
     await ann.shares(ben.account, 'can view')
@@ -56,7 +56,12 @@ describe('files in a note', () => {
   })
 
   it('are pasted and dropped, and open in place on a phone', async () => {
-    const ann = await at(0, newAccount('Ann'), { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, serviceWorkers: 'block' }) // it would answer instead of the routes below
+    const ann = await at(newAccount('Ann'), {
+      viewport: { width: 390, height: 844 },
+      hasTouch: true,
+      isMobile: true,
+      serviceWorkers: 'block', // it would answer instead of the routes below
+    })
     const { page } = ann
     await ann.signsUp()
     await ann.writes('Visit', 'First\n\nLast')
@@ -117,7 +122,7 @@ describe('files in a note', () => {
   })
 
   it('in a new note arrive, although its author leaves before it has reached the server', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     await ann.writes('Before', 'text')
     let reached = () => {}
@@ -138,7 +143,7 @@ describe('files in a note', () => {
   })
 
   it('that were added offline are sent when the network is back, also after the page was closed', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket/)
     const title = `Travel ${Date.now()}`
     await ann.writes(title, 'Look:')

@@ -13,9 +13,9 @@ import { TextReader, Uint8ArrayReader, ZipWriter } from '@zip.js/zip.js'
 import type { Page } from 'playwright-core'
 import { it, onTestFinished } from 'vitest'
 import { command, saved, tokenOf, webClip } from './command'
-import { twoBrowsers } from './world'
+import { sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers()
+const { signedUp } = sharedBrowser()
 
 const notes = Number(process.env.NOTES || 10_000)
 const files = Number(process.env.FILES || 0)
@@ -48,7 +48,7 @@ async function secondsOf(work: () => Promise<unknown>): Promise<string> {
 }
 
 it.each([200, 1_400])('measures the preview of a web clip of %i kB', { timeout: 900_000 }, async (kilobytes) => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const [token, file] = [await tokenOf(ann), await saved('Clip.enex', webClip(kilobytes))]
   await ann.page.goto('./move')
   const input = ann.page.locator('input[type=file]').first()
@@ -63,7 +63,7 @@ it('measures an import', { timeout: 900_000 }, async () => {
   const dir = await mkdtemp(join(tmpdir(), 'noteworks-bench-'))
   onTestFinished(() => rm(dir, { recursive: true }))
   await writeArchive(join(dir, 'notes.zip'))
-  const { page } = await signedUp(0, 'Ann')
+  const { page } = await signedUp('Ann')
   await page.goto('./move')
   const measure = await memoryOf(page)
   const samples = [await measure()]

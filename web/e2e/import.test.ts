@@ -7,9 +7,9 @@ import { zipOf } from '../src/features/import/testdata/zip'
 import { ask, tokenOf } from './command'
 import { holds } from './holds'
 import { hand } from './picture'
-import { eventually, newAccount, type Person, stack, twoBrowsers } from './world'
+import { eventually, newAccount, type Person, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 async function vault(): Promise<Buffer> {
   const zip = new ZipWriter(new BlobWriter())
@@ -28,7 +28,7 @@ async function chooses({ page }: Person, name: string, buffer: Buffer) {
 
 describe('a team moves', () => {
   it('in with a folder of Markdown, and out again', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     await page.getByRole('button', { name: /^Your account/ }).click()
     await page.getByRole('menuitem', { name: 'Import and export' }).click()
@@ -71,7 +71,7 @@ describe('a team moves', () => {
     }
 
     // Elsewhere, they are new; and they go as they came.
-    const ben = await signedUp(1, 'Ben')
+    const ben = await signedUp('Ben')
     await ben.page.goto('/move')
     await chooses(ben, 'notes.zip', archive)
     await ben.page.getByRole('button', { name: 'Import', exact: true }).click()
@@ -89,7 +89,7 @@ describe('a team moves', () => {
   })
 
   it('in below a note, and after undoing that, to the top', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     const token = await tokenOf(ann)
     const { id } = await ask<Note>('/api/v1/notes', token, { title: 'Handbook' })
@@ -119,7 +119,7 @@ describe('a team moves', () => {
   })
 
   it('nothing, by cancelling while a page is converted', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     await page.goto('/move')
     await page.route('**/convertWorker-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'onmessage = () => { for (;;); }' }))
@@ -132,7 +132,7 @@ describe('a team moves', () => {
   })
 
   it('in by dropping a file, and learns what was left out, on a phone', async () => {
-    const ann = await at(0, newAccount('Ann'), { viewport: { width: 390, height: 844 } })
+    const ann = await at(newAccount('Ann'), { viewport: { width: 390, height: 844 } })
     const { page } = ann
     await ann.signsUp()
     await page.goto('/move')
@@ -160,7 +160,7 @@ describe('a team moves', () => {
   })
 
   it('away with everything, which only the owner can do', async () => {
-    const owner = await at(0, { name: 'owner', ...stack().owner })
+    const owner = await at({ name: 'owner', ...stack().owner })
     await owner.signsIn()
     const { page } = owner
     await page.goto('/move')
@@ -180,7 +180,7 @@ describe('a team moves', () => {
     await page.getByRole('button', { name: 'Stop' }).click()
     await page.getByRole('button', { name: 'Download the workspace' }).waitFor()
 
-    const ann = await signedUp(1, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.goto('/move')
     await ann.page.getByRole('button', { name: 'Download all notes' }).waitFor()
     expect(await ann.page.getByRole('button', { name: 'Download the workspace' }).count()).toBe(0)

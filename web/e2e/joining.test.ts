@@ -4,16 +4,16 @@ import { resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { startStack } from './stack'
-import { eventually, newAccount, twoBrowsers, type Person } from './world'
+import { eventually, newAccount, sharedBrowser, type Person } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at } = sharedBrowser({ worker: false })
 const publicUrl = 'https://notes.example.org'
 let own: Awaited<ReturnType<typeof startStack>>
 let owner: Person
 
 beforeEach(async () => {
   own = await startStack({ NOTEWORKS_URL: publicUrl, NOTEWORKS_OWNER: 'Ann Lee <ann@example.org>', NOTEWORKS_TITLE: 'Garden club' })
-  owner = await at(0, { name: 'Ann Lee', ...own.stack.owner }, { baseURL: own.stack.url })
+  owner = await at({ name: 'Ann Lee', ...own.stack.owner }, { baseURL: own.stack.url })
   await owner.signsIn()
 })
 afterEach(async () => {
@@ -27,7 +27,7 @@ function here(link: string): string {
 }
 
 it('a stranger stays out, a colleague joins by the link, both type in one note, and the owner gets back in by the command', async () => {
-  const ben = await at(1, newAccount('Ben'), { baseURL: own.stack.url })
+  const ben = await at(newAccount('Ben'), { baseURL: own.stack.url })
   await ben.page.goto('/sign-up')
   await ben.page.getByRole('heading', { name: 'Garden club' }).waitFor()
   await ben.page.getByText('You need an invitation').waitFor()
@@ -62,7 +62,7 @@ it('a stranger stays out, a colleague joins by the link, both type in one note, 
   await Promise.all([owner.page.goto('about:blank'), ben.page.goto('about:blank')])
 
   const { stdout } = await promisify(execFile)(resolve(import.meta.dirname, '../../bin/noteworks'), ['reset-password', '--data', own.data, 'ann@example.org'])
-  owner = await at(0, owner.account, { baseURL: own.stack.url })
+  owner = await at(owner.account, { baseURL: own.stack.url })
   await owner.page.goto(here(/https:\S+/.exec(stdout)![0]))
   await owner.page.getByLabel('New password', { exact: true }).fill('another quiet password')
   await owner.page.getByLabel('Also revoke my API tokens, webhooks and public links').check()

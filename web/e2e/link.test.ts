@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
 import { picture } from './picture'
-import { eventually, newAccount, stack, twoBrowsers } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers()
+const { at, signedUp } = sharedBrowser()
 
 describe('a public link', () => {
   it('shows a note with its picture to a stranger with the password, until it is ended', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const icon = `${stack().url}/icon.svg`
     await ann.writes('Summer party', `## Bring\n\n- [x] Plates\n- [ ] **Salad**\n\n| Who | What |\n| --- | --- |\n| Ben | Bread |\n\n![The tent](${icon})`)
     await ann.page.getByRole('button', { name: 'Share', exact: true }).first().click()
@@ -22,7 +22,7 @@ describe('a public link', () => {
     await ann.page.setViewportSize({ width: 360, height: 740 })
     await ann.expectAccessibleInLightAndDark('link-made')
 
-    const reader = await at(1, newAccount('Reader'), { viewport: { width: 360, height: 740 } })
+    const reader = await at(newAccount('Reader'), { viewport: { width: 360, height: 740 } })
     reader.mayComplain(/status of (403|404)/) // the answers without a password, and after the end
     const { page } = reader
     await page.goto(address)
@@ -54,7 +54,7 @@ describe('a public link', () => {
   })
 
   it('shows the pictures in a note, and hands out its files', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Figures', 'The curve goes up.\n\n')
     const plan = { name: 'plan.bin', mimeType: 'application/octet-stream', buffer: Buffer.alloc(700_000, 'a plan') }
     await ann.page.locator('input[type=file]').setInputFiles([await picture(ann, 'curve.png'), plan])
@@ -66,7 +66,7 @@ describe('a public link', () => {
     await dialog.getByRole('button', { name: 'Create link' }).click()
     const address = await dialog.locator('[data-test=hand-over]').inputValue()
 
-    const reader = await at(1, newAccount('Reader'), { viewport: { width: 360, height: 740 } })
+    const reader = await at(newAccount('Reader'), { viewport: { width: 360, height: 740 } })
     reader.mayComplain(/status of 403/) // the answer without a password
     const { page } = reader
     await page.goto(address)
@@ -81,7 +81,7 @@ describe('a public link', () => {
   })
 
   it('lets a stranger comment, and the author answer', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Menu', 'Soup and bread.')
     await ann.page.getByRole('button', { name: 'Share', exact: true }).first().click()
     const dialog = ann.page.getByRole('dialog')
@@ -92,7 +92,7 @@ describe('a public link', () => {
     await dialog.locator('[data-test=link]').getByText('can comment').waitFor()
     await ann.closesDialog()
 
-    const reader = await at(1, newAccount('Reader'), { viewport: { width: 360, height: 740 } })
+    const reader = await at(newAccount('Reader'), { viewport: { width: 360, height: 740 } })
     const { page } = reader
     await page.goto(address)
     await page.getByLabel('Your name').fill('Lena')

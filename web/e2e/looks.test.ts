@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { eventually, newAccount, stack, twoBrowsers } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 const text = `We ship on **Thursday at 9:00**, before the newsletter.
 
@@ -33,7 +33,12 @@ const screens = [
 describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
   it.each(screens)('on a $name screen every page fits and can be used by everyone', async ({ name, width, height, scale, axe }) => {
     const wide = width >= 1100
-    const person = await at(0, newAccount('Ann'), { colorScheme: scheme, viewport: { width, height }, deviceScaleFactor: scale, reducedMotion: 'reduce' })
+    const person = await at(newAccount('Ann'), {
+      colorScheme: scheme,
+      viewport: { width, height },
+      deviceScaleFactor: scale,
+      reducedMotion: 'reduce',
+    })
     const { page } = person
     const look = async (what: string) => {
       await person.screenshot(`${name}-${scheme}-${what}`)
@@ -118,7 +123,7 @@ describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
 
 describe('on a phone', () => {
   it('a list is found where it was left, the menu closes, and no finger hits two things', async () => {
-    const person = await signedUp(0, 'Ann')
+    const person = await signedUp('Ann')
     const { page } = person
     for (const title of ['One', 'Two', 'Three', 'Four']) await person.writes(title, 'words')
     await page.getByRole('button', { name: 'Add a tag' }).click()
@@ -147,7 +152,7 @@ describe('on a phone', () => {
 })
 
 it('a panel that could not be fetched ahead comes when it is opened, and looks as it should', async () => {
-  const person = await at(0, newAccount('Ann'))
+  const person = await at(newAccount('Ann'))
   const { page } = person
   person.mayComplain(/ERR_FAILED/)
   await page.route(/RightRail/, (route) => route.abort())
@@ -163,7 +168,7 @@ it('a panel that could not be fetched ahead comes when it is opened, and looks a
 
 describe('by keyboard alone', () => {
   it('opens and closes the panel beside a note, which leaves the header free', async () => {
-    const person = await at(0, newAccount('Ann'), { viewport: { width: 1000, height: 700 } })
+    const person = await at(newAccount('Ann'), { viewport: { width: 1000, height: 700 } })
     const { page } = person
     await person.signsUp()
     await person.writes('Plan', '# First')
@@ -179,7 +184,7 @@ describe('by keyboard alone', () => {
   })
 
   it('tabs through a note without changing it, and indents only while writing', async () => {
-    const person = await signedUp(0, 'Ann')
+    const person = await signedUp('Ann')
     const { page, body } = person
     const focus = page.locator(':focus')
     await person.writes('Plan', 'text')
@@ -198,9 +203,9 @@ describe('by keyboard alone', () => {
   })
 
   it('begins at the skip link, also if the sidebar has scrolled to the note', async () => {
-    const writer = await signedUp(0, 'Ann')
+    const writer = await signedUp('Ann')
     await writer.writes('Plan', 'text')
-    const person = await at(1, writer.account, { viewport: { width: 1440, height: 360 } })
+    const person = await at(writer.account, { viewport: { width: 1440, height: 360 } })
     const { page } = person
     await page.goto(writer.page.url())
     await person.signsInHere()
@@ -211,7 +216,7 @@ describe('by keyboard alone', () => {
   })
 
   it('returns from a dialog to the menu that opened it', async () => {
-    const person = await signedUp(0, 'Ann')
+    const person = await signedUp('Ann')
     const { page } = person
     await person.writes('Plan', 'text')
     const menu = page.getByRole('button', { name: 'More about this note' })
@@ -225,8 +230,8 @@ describe('by keyboard alone', () => {
   })
 
   it('signs up, writes, shares, searches and signs out', async () => {
-    const colleague = await signedUp(1, 'Cleo')
-    const person = await at(0, newAccount('Dora'))
+    const colleague = await signedUp('Cleo')
+    const person = await at(newAccount('Dora'))
     const { page, account } = person
     const press = (...keys: string[]) => keys.reduce((before, key) => before.then(() => page.keyboard.press(key)), Promise.resolve())
     const type = (words: string) => page.keyboard.type(words)
@@ -298,7 +303,7 @@ describe('by keyboard alone', () => {
 
 describe('first load', () => {
   it('brings no editor and stays small', async () => {
-    const person = await at(0, newAccount('Ann'))
+    const person = await at(newAccount('Ann'))
     const loaded: string[] = []
     person.page.on('response', (response) => void loaded.push(new URL(response.url()).pathname))
     await person.signsUp()

@@ -3,9 +3,9 @@ import { resolve } from 'node:path'
 import type { Locator } from 'playwright-core'
 import { it } from 'vitest'
 import { api } from './api'
-import { type Account, type Person, twoBrowsers } from './world'
+import { type Account, type Person, sharedBrowser } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at } = sharedBrowser({ worker: false })
 
 const release = `We ship on **Thursday at 9:00**, before the newsletter goes out. Nothing about this launch should be loud.
 
@@ -63,7 +63,7 @@ async function save(name: string, { page }: Person, part?: Locator) {
 it('takes the pictures of the manual', async () => {
   const team = await seed()
   const viewport = { width: 1280, height: 800 }
-  const [ann, ben] = [await at(0, team.ann.account, { viewport }), await at(1, team.ben.account, { viewport })]
+  const [ann, ben] = [await at(team.ann.account, { viewport }), await at(team.ben.account, { viewport })]
   for (const person of [ann, ben]) {
     await person.signsIn()
     await person.page.goto(`./n/${team.id}`)

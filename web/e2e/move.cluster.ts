@@ -1,12 +1,12 @@
 // A person types while the workspace moves. test/e2e runs this on a cluster: it moves the workspace once the note is
 // there, and then creates a note with the title "Moved".
 import { expect, it } from 'vitest'
-import { eventually, stack, twoBrowsers } from './world'
+import { eventually, stack, sharedBrowser } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at } = sharedBrowser({ worker: false })
 
 it('keeps every keystroke once, says why it waits, and nobody signs in again', { timeout: 900_000 }, async () => {
-  const ann = await at(0, { name: 'Ann', ...stack().owner })
+  const ann = await at({ name: 'Ann', ...stack().owner })
   ann.mayComplain(/status of (401|503)|handshake: Unexpected response code: 503/)
   await ann.signsIn()
   let text = 'Begin'

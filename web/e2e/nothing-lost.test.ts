@@ -1,11 +1,11 @@
 import type { Route } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { eventually, type Person, twoBrowsers } from './world'
+import { eventually, type Person, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers()
+const { signedUp } = sharedBrowser()
 
 async function sharedNote(body: string) {
-  const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+  const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
   await ann.writes('Together', body)
   await ann.shares(ben.account, 'can edit')
   await ann.closesDialog()
@@ -91,7 +91,7 @@ describe('no text is lost', () => {
   })
 
   it('when the first note is begun without a network: the editor is there already', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.waitForFunction(() => ['MarkdownEditor', 'session'].every((part) => performance.getEntriesByType('resource').some(({ name }) => name.includes(`/${part}-`))))
     await offline(ann, true)
     await ann.page.keyboard.press('n')
@@ -224,7 +224,7 @@ describe('no text is lost', () => {
   })
 
   it('when the page goes away while offline: the draft waits on the device and is sent next time', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Kept', 'Sent words.')
     await offline(ann, true)
     await ann.cursorAfter('Sent words.')
@@ -243,7 +243,7 @@ describe('no text is lost', () => {
   })
 
   it('when the page is loaded again without a network: it opens with what one has read, and goes on by itself', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.evaluate(() => navigator.serviceWorker.ready)
     await ann.page.reload()
     await ann.isIn()
@@ -273,7 +273,7 @@ describe('no text is lost', () => {
   })
 
   it('when a note is written offline: it is created once the network is back', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.getByText('No notes yet.').waitFor()
     await ann.page.getByRole('button', { name: 'New note' }).first().click()
     await ann.body.waitFor()
@@ -289,7 +289,7 @@ describe('no text is lost', () => {
   })
 
   it('when one may only read meanwhile: it says who decided that, and the text stays', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     await ann.writes('Minutes', 'Agreed.')
     await ann.shares(ben.account, 'can edit')
     await ben.opens('Minutes')
@@ -308,7 +308,7 @@ describe('no text is lost', () => {
   })
 
   it('when the server refuses it: the text stays, with a way out', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Refused', 'Words.')
     ann.mayComplain(/status of 422/)
     await ann.page.route(changes, (route) =>

@@ -7,9 +7,9 @@ import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/
 import type { OAuthClientInformationMixed, OAuthTokens } from '@modelcontextprotocol/sdk/shared/auth.js'
 import { expect, it, onTestFinished } from 'vitest'
 import { startStack } from './stack'
-import { eventually, stack, twoBrowsers } from './world'
+import { eventually, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 /** A server that listens on a free port of the loopback interface until the test ends. */
 async function listening(): Promise<{ port: number; close(): Promise<unknown> }> {
@@ -52,7 +52,8 @@ it.each(['', '/notes'])('an assistant connects by OAuth at "%s/mcp", works only 
   const helper = await assistant(url)
   await expect(helper.connect()).rejects.toThrow(UnauthorizedError)
 
-  const ann = await at(0, { name: 'Owner', ...own.stack.owner }, { baseURL: `${url}/`, viewport: path ? { width: 360, height: 740 } : undefined })
+  const viewport = path ? { width: 360, height: 740 } : undefined
+  const ann = await at({ name: 'Owner', ...own.stack.owner }, { baseURL: `${url}/`, viewport })
   const { page } = ann
   await page.goto(helper.kept.consent!.href)
   await page.getByLabel('E-mail').fill(ann.account.email)
@@ -87,7 +88,7 @@ it.each(['', '/notes'])('an assistant connects by OAuth at "%s/mcp", works only 
 })
 
 it('the site that opens the consent page in a pop-up keeps its window', async () => {
-  const { page } = await signedUp(0, 'Ann')
+  const { page } = await signedUp('Ann')
   await page.goto(`http://127.0.0.1:${(await listening()).port}`)
   const [popup, opened] = await Promise.all([page.waitForEvent('popup'), page.evaluateHandle((url) => ({ window: window.open(url)! }), `${stack().url}/connect?client_id=a`)])
   await popup.getByRole('heading').waitFor()

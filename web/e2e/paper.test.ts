@@ -3,9 +3,9 @@ import type { Locator, Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { api } from './api'
 import { picture } from './picture'
-import { eventually, type Person, stack, twoBrowsers } from './world'
+import { eventually, type Person, stack, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers({ worker: false })
+const { signedUp } = sharedBrowser({ worker: false })
 
 const everything = `
 ## What is new?
@@ -28,7 +28,7 @@ flowchart LR
 
 /** A note with a picture that has left the screen. */
 async function written(): Promise<Person> {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   await ann.writes('All </title><script>document.title = 1</script>', `${everything}\n\n${'Some words.\n\n'.repeat(80)}`)
   await ann.page.locator('.cm-content').press('Control+Home')
   await ann.page.locator('input[type=file]').setInputFiles([await picture(ann, 'curve.png')])
@@ -101,7 +101,7 @@ it('a note is printed complete, by the menu and by the keyboard', async () => {
 
 /** Opens a handbook whose notes link to each other, and to a note outside. */
 async function handbook(): Promise<{ ann: Person; outside: string }> {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { email, password } = ann.account
   const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', { email, password })
   const [top, travel, trains, meals, outside] = Array.from({ length: 5 }, () => crypto.randomUUID())

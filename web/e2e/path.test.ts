@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startBelow } from './nginx'
-import { eventually, newAccount, twoBrowsers } from './world'
+import { eventually, newAccount, sharedBrowser } from './world'
 
-const { at } = twoBrowsers()
+const { at } = sharedBrowser()
 let own: Awaited<ReturnType<typeof startBelow>>
 
 beforeAll(async () => {
@@ -12,7 +12,7 @@ afterAll(() => own?.stop())
 
 it('people write together below a path, follow links there, and start the app without a network', async () => {
   const browser = { baseURL: `${own.stack.url}/` }
-  const [ann, ben] = await Promise.all([at(0, newAccount('Ann'), browser), at(1, newAccount('Ben'), browser)])
+  const [ann, ben] = await Promise.all([at(newAccount('Ann'), browser), at(newAccount('Ben'), browser)])
   await Promise.all([ann.signsUp(), ben.signsUp()])
   await ann.writes('Target', 'The end.')
   const target = new URL(ann.page.url())
@@ -47,7 +47,7 @@ it('people write together below a path, follow links there, and start the app wi
 })
 
 it('a person who writes more than the proxy accepts learns which proxy it is, and keeps the text', async () => {
-  const ann = await at(0, newAccount('Ann'), { baseURL: `${own.stack.url}/` })
+  const ann = await at(newAccount('Ann'), { baseURL: `${own.stack.url}/` })
   ann.mayComplain(/status of 413/)
   await ann.signsUp()
   await ann.writes('Long', 'One.')

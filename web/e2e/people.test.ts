@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises'
 import type { Route } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { eventually, newAccount, stack, twoBrowsers } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 describe('signing in and out', () => {
   it('says what is wrong, and nothing of who exists', async () => {
-    const ann = await at(0, newAccount('Ann'))
+    const ann = await at(newAccount('Ann'))
     ann.mayComplain(/status of 401/)
     await ann.page.goto('/sign-in')
     await ann.page.getByLabel('E-mail').fill(ann.account.email)
@@ -17,7 +17,7 @@ describe('signing in and out', () => {
   })
 
   it('says so when one has to wait for others, and goes on by itself', async () => {
-    const ann = await at(1, (await signedUp(0, 'Ann')).account)
+    const ann = await at((await signedUp('Ann')).account)
     ann.mayComplain(/status of 503/)
     await ann.page.route('**/auth/login', (route) => route.fulfill({ status: 503, contentType: 'application/problem+json', json: { code: 'busy' } }))
     const signedIn = ann.signsIn()
@@ -28,7 +28,7 @@ describe('signing in and out', () => {
   })
 
   it('leads back to where one wanted to go', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Deep link', 'x')
     const { pathname } = new URL(ann.page.url())
     await ann.page.getByRole('button', { name: /Your account/ }).click()
@@ -40,7 +40,7 @@ describe('signing in and out', () => {
   })
 
   it('survives a reload and reaches every tab', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.reload()
     await ann.isIn()
     const second = await ann.page.context().newPage()
@@ -52,7 +52,7 @@ describe('signing in and out', () => {
   })
 
   it('keeps no token where scripts of tomorrow could find it', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const kept = await ann.page.evaluate(() => JSON.stringify({ ...localStorage, ...sessionStorage }) + document.cookie + location.href)
     expect(kept).not.toMatch(/eyJ|nw_refresh/)
   })
@@ -60,8 +60,8 @@ describe('signing in and out', () => {
 
 describe('the owner', () => {
   it('invites a person by a link, which is used up by joining and stands nowhere afterwards', async () => {
-    const owner = await at(0, { name: 'owner', ...stack().owner })
-    const ben = await at(1, newAccount('Ben'))
+    const owner = await at({ name: 'owner', ...stack().owner })
+    const ben = await at(newAccount('Ben'))
     await owner.signsIn()
     await owner.page.goto('/people/invitations')
     await owner.page.getByRole('button', { name: 'Invite people' }).click()
@@ -86,8 +86,8 @@ describe('the owner', () => {
   })
 
   it('keeps a person out, who is signed out at once and whose text stays', async () => {
-    const owner = await at(0, { name: 'owner', ...stack().owner })
-    const ben = await signedUp(1, 'Ben')
+    const owner = await at({ name: 'owner', ...stack().owner })
+    const ben = await signedUp('Ben')
     await ben.writes('Mine', 'Words.')
     ben.mayComplain(/status of 503/)
     const away = (route: Route) => (route.request().method() === 'POST' ? route.fulfill({ status: 503 }) : route.continue())
@@ -118,8 +118,8 @@ describe('the owner', () => {
   })
 
   it('reads in the audit log who did what, and downloads it', async () => {
-    const owner = await at(0, { name: 'owner', ...stack().owner })
-    const ben = await signedUp(1, 'Ben')
+    const owner = await at({ name: 'owner', ...stack().owner })
+    const ben = await signedUp('Ben')
     await ben.writes('A secret title', 'Words.')
     await ben.shares(owner.account, 'can edit')
     await owner.signsIn()
@@ -147,8 +147,8 @@ describe('the owner', () => {
   })
 
   it('hands over a link with which a person replaces a forgotten password', async () => {
-    const owner = await at(0, { name: 'owner', ...stack().owner })
-    const ben = await signedUp(1, 'Ben')
+    const owner = await at({ name: 'owner', ...stack().owner })
+    const ben = await signedUp('Ben')
     await owner.signsIn()
     await owner.page.goto('/people')
     await owner.page.getByRole('searchbox').fill(ben.account.email)
@@ -171,8 +171,8 @@ describe('the owner', () => {
   })
 
   it('gives a group a note, which is gone within a second when a person leaves the group', async () => {
-    const owner = await at(0, { name: 'owner', ...stack().owner })
-    const ben = await signedUp(1, 'Ben')
+    const owner = await at({ name: 'owner', ...stack().owner })
+    const ben = await signedUp('Ben')
     const { name } = newAccount('Designers')
     await owner.signsIn()
     await owner.page.goto('/people/groups')
@@ -212,7 +212,7 @@ describe('the owner', () => {
   })
 
   it('has a people page that a member does not see', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.goto('/people')
     await ann.page.getByText('Only the workspace owner and administrators can see this page.').waitFor()
   })
@@ -220,7 +220,7 @@ describe('the owner', () => {
 
 describe('a profile', () => {
   it('changes name and password', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.goto('/settings')
     await ann.page.getByLabel('Name', { exact: true }).fill('Anna Maria')
     await ann.page.getByRole('button', { name: 'Save name' }).click()
@@ -241,8 +241,8 @@ describe('a profile', () => {
 
 describe('sessions', () => {
   it('are listed, and end on the other device at once', async () => {
-    const ann = await signedUp(0, 'Ann')
-    const phone = await at(1, ann.account)
+    const ann = await signedUp('Ann')
+    const phone = await at(ann.account)
     await phone.signsIn()
     await ann.page.goto('/settings/account/security')
     const entries = ann.page.locator('[data-test=session]')
@@ -258,7 +258,7 @@ describe('sessions', () => {
 
 describe('API tokens', () => {
   it('are created, shown once, used by a program, and ended', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.page.goto('/settings#tokens')
     await ann.page.getByText('With an API token, a script can use Noteworks').waitFor()
     await ann.page.getByRole('button', { name: 'Create token' }).click()
@@ -287,7 +287,7 @@ describe('API tokens', () => {
 
 describe('an address without a workspace', () => {
   it('says so', async () => {
-    const ann = await at(0, newAccount('Ann'))
+    const ann = await at(newAccount('Ann'))
     ann.mayComplain(/status of 404/)
     const { port } = new URL(stack().url)
     await ann.page.goto(`http://nobody-lives-here.localhost:${port}/`)

@@ -10,9 +10,9 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { expect, it, onTestFinished } from 'vitest'
 import { root } from './command'
 import { startStack } from './stack'
-import { eventually, newAccount, stack, twoBrowsers } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 async function freePort(): Promise<string> {
   const server = createServer().listen(0, '127.0.0.1')
@@ -61,7 +61,7 @@ it.each(['starttls', 'implicit'] as const)('Mailpit with %s TLS gets a German me
   const mailpit = await startMailpit(tls)
   const own = await startStack(mailpit.settings)
   onTestFinished(() => own.stop())
-  const ann = await at(0, newAccount('Ann'), { baseURL: own.stack.url })
+  const ann = await at(newAccount('Ann'), { baseURL: own.stack.url })
   await ann.signsUp()
   const post = (path: string, body: object) =>
     fetch(`${own.stack.url}/api/v1/auth/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json', 'Accept-Language': 'de' }, body: JSON.stringify(body) })
@@ -101,7 +101,7 @@ it.each([
   ['/mcp', 'none'],
   ['/mcp/', 'client_secret_basic'],
 ])('two processes of mcp-remote share one connection to %s, as a client with the method %s', async (path, method) => {
-  const [ann, folder] = [await signedUp(0, 'Ann'), await newFolder()]
+  const [ann, folder] = [await signedUp('Ann'), await newFolder()]
   const args = [stack().url + path, await freePort(), '--host', '127.0.0.1', '--static-oauth-client-metadata', JSON.stringify({ token_endpoint_auth_method: method })]
   ann.mayComplain(/Scripts may close only/) // mcp-remote's page
   const first = terminal(folder, ...args)

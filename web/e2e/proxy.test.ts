@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { eventually, twoBrowsers } from './world'
+import { eventually, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers()
+const { signedUp } = sharedBrowser()
 
 describe('behind a proxy that passes no WebSockets', () => {
   it('people see what others write, and write with them', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     ben.mayComplain(/WebSocket connection/)
     await ben.page.addInitScript(() => {
       const Real = WebSocket

@@ -3,9 +3,9 @@ import type { AddressInfo } from 'node:net'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { NotificationList } from '../src/api/gen/note'
-import { eventually, stack, twoBrowsers } from './world'
+import { eventually, stack, sharedBrowser } from './world'
 
-const { signedUp } = twoBrowsers({ push: true })
+const { signedUp } = sharedBrowser({ push: true })
 
 /** Stands in for the browser maker's push service, which a test cannot reach. */
 let service: Server
@@ -39,7 +39,7 @@ async function delivers(page: Page, message: object) {
 
 describe('a device', () => {
   it('is told of a notification while the app is closed, and leads to its place', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     const { page } = ben
     await subscribesAt(page)
     await page.context().grantPermissions(['notifications'])
@@ -69,7 +69,7 @@ describe('a device', () => {
   })
 
   it('of Apple shows every message, and subscribes again when the browser has ended it', async () => {
-    const ben = await signedUp(1, 'Ben')
+    const ben = await signedUp('Ben')
     const { page } = ben
     await subscribesAt(page)
     await page.context().grantPermissions(['notifications'])

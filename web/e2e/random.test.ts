@@ -2,9 +2,9 @@
 // be in the text where the cursor was, and looking at a note must never change it.
 import type { EditorView } from '@codemirror/view'
 import { expect, it } from 'vitest'
-import { eventually, twoBrowsers, type Person } from './world'
+import { eventually, sharedBrowser, type Person } from './world'
 
-const { signedUp } = twoBrowsers({ worker: false })
+const { signedUp } = sharedBrowser({ worker: false })
 
 const odd = `Title
 =====
@@ -98,7 +98,7 @@ const edits = ['Enter', 'Backspace', 'Delete', 'Tab', 'Shift+Tab', 'ControlOrMet
 it.each([1, 2, 3])('keeps the text: random work, seed %i', async (seed) => {
   const random = randomOf(seed)
   const pick = <T>(from: readonly T[]): T => from[Math.floor(random() * from.length)]!
-  const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+  const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
   const { page } = ann
   const title = `Odd ${seed} ${Date.now()}`
   await ann.writes(title, odd)

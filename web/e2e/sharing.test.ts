@@ -1,19 +1,20 @@
 import { describe, expect, it } from 'vitest'
-import { eventually, stack, twoBrowsers } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 /** Two people who have signed up, each with their own browser. */
 async function two() {
-  const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+  const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
   return { ann, ben }
 }
 
 describe('the main job', () => {
   it('the owner writes and shares a note, someone who just signed up sees it live, and both edit it', async () => {
-    const owner = await at(0, { name: 'owner', ...stack().owner })
+    const owner = await at({ name: 'owner', ...stack().owner })
     await owner.signsIn()
-    const ben = await signedUp(1, 'Ben')
+    const ben = await at(newAccount('Ben'))
+    await ben.signsUp()
     await ben.page.getByText('No notes yet.').waitFor()
 
     const title = `Launch plan ${Date.now()}`
@@ -150,7 +151,7 @@ describe('the main job', () => {
   })
 
   it('pins, archives, tags, trashes and restores', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Tidy me', 'Words.')
     const menu = async (item: string) => {
       await ann.page.getByRole('button', { name: 'More about this note' }).click()
@@ -190,7 +191,7 @@ describe('the main job', () => {
   })
 
   it('finds notes while typing, and marks what was found', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     await ann.writes('Herbs', 'Rosemary and thyme.')
     await ann.writes('季度回顾', '我们比计划提前两周完成了迁移。')
     const find = async (q: string, title: string, mark: string) => {
@@ -206,7 +207,7 @@ describe('the main job', () => {
   })
 
   it('leads from the palette to all results, and from a hit to its passage', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const filler = Array.from({ length: 80 }, (_, i) => `Paragraph ${i}.`).join('\n\n')
     await ann.writes('Old herbs', 'A receipt.')
     await ann.writes('Handbook', `${filler}\n\n## Expenses\n\nKeep the receipt for the marzipan.\n\n${filler}`)
@@ -236,7 +237,7 @@ describe('the main job', () => {
   })
 
   it('brings an earlier version back', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const first = 'The first words. '.repeat(8) // the server keeps a version at once if 100 bytes are deleted
     await ann.writes('Versions', first)
     await ann.body.click()

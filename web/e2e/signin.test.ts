@@ -3,9 +3,9 @@ import { startIdentityProvider } from './identityProvider'
 import { startMailServer } from './mailServer'
 import { startBelow } from './nginx'
 import { startStack } from './stack'
-import { newAccount, twoBrowsers } from './world'
+import { newAccount, sharedBrowser } from './world'
 
-const { at } = twoBrowsers()
+const { at } = sharedBrowser()
 const ben = newAccount('Ben')
 let mail: Awaited<ReturnType<typeof startMailServer>>
 let provider: Awaited<ReturnType<typeof startIdentityProvider>>
@@ -25,7 +25,7 @@ afterAll(async () => {
 
 it('someone joins by a link and the provider, sees a note through a group, and loses it within a second when the group does', async () => {
   const browser = { baseURL: `${own.stack.url}/` }
-  const owner = await at(0, { name: 'owner', ...own.stack.owner }, browser)
+  const owner = await at({ name: 'owner', ...own.stack.owner }, browser)
   await owner.signsIn()
   await owner.page.goto('./people/invitations')
   const link = await owner.createsJoinLink()
@@ -36,7 +36,7 @@ it('someone joins by a link and the provider, sees a note through a group, and l
   await owner.page.getByRole('button', { name: 'Save group' }).click()
   await owner.page.getByRole('status').filter({ hasText: 'Designers is saved' }).waitFor()
 
-  const newcomer = await at(1, ben, browser)
+  const newcomer = await at(ben, browser)
   const { page } = newcomer
   await page.goto(link)
   await page.getByRole('button', { name: 'Sign in with Example' }).waitFor()
@@ -70,8 +70,8 @@ it('someone joins by a link and the provider, sees a note through a group, and l
 })
 
 it('someone who is invited by e-mail forgets their password, and is in with a new one by another e-mail', async () => {
-  const owner = await at(1, { name: 'owner', ...own.stack.owner }, { baseURL: `${own.stack.url}/` })
-  const cem = await at(0, newAccount('Cem'), { baseURL: `${own.stack.url}/` })
+  const owner = await at({ name: 'owner', ...own.stack.owner }, { baseURL: `${own.stack.url}/` })
+  const cem = await at(newAccount('Cem'), { baseURL: `${own.stack.url}/` })
   await owner.signsIn()
   await owner.page.goto('./people')
   await owner.page.getByRole('button', { name: 'Invite people' }).click()
@@ -80,7 +80,7 @@ it('someone who is invited by e-mail forgets their password, and is in with a ne
   await cem.page.goto(await mail.linkTo(cem.account.email))
   await cem.signsUpHere()
   await cem.leaves()
-  const again = await at(0, { ...cem.account, password: 'another quiet password' }, { baseURL: `${own.stack.url}/` })
+  const again = await at({ ...cem.account, password: 'another quiet password' }, { baseURL: `${own.stack.url}/` })
   await again.page.goto('./sign-in')
   await again.page.getByLabel('E-mail').fill(cem.account.email)
   await again.page.getByRole('button', { name: /^Forgot your password/ }).click()
@@ -98,7 +98,7 @@ it('without passwords, the sign-in page offers only the provider, and says when 
   away.stop()
   const only = await startStack({ ...away.settings, PASSWORD_SIGN_IN: 'Disabled' })
   onTestFinished(only.stop)
-  const dana = await at(0, newAccount('Dana'), { baseURL: only.stack.url })
+  const dana = await at(newAccount('Dana'), { baseURL: only.stack.url })
   await dana.page.goto('/')
   const button = dana.page.getByRole('button', { name: 'Sign in with Example' })
   await button.waitFor()
@@ -109,7 +109,7 @@ it('without passwords, the sign-in page offers only the provider, and says when 
 })
 
 it('the owner tests the provider and the mail server, and is told what to change', async () => {
-  const owner = await at(0, { name: 'owner', ...own.stack.owner }, { baseURL: `${own.stack.url}/` })
+  const owner = await at({ name: 'owner', ...own.stack.owner }, { baseURL: `${own.stack.url}/` })
   const { page } = owner
   const result = page.locator('[data-test=check]')
   await owner.signsIn()

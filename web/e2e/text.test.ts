@@ -2,9 +2,9 @@
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { ask } from './command'
-import { eventually, newAccount, type Person, stack, twoBrowsers } from './world'
+import { eventually, newAccount, type Person, stack, sharedBrowser } from './world'
 
-const { at, signedUp } = twoBrowsers({ worker: false })
+const { at, signedUp } = sharedBrowser({ worker: false })
 
 const mode = (page: Page, name: 'Read' | 'Write') => page.getByRole('button', { name, exact: true }).click()
 const idOf = ({ page }: Person) => /\/n\/([0-9a-f-]{36})/.exec(page.url())![1]!
@@ -24,13 +24,13 @@ async function visitorOf(person: Person): Promise<Person> {
   await page.getByRole('button', { name: 'Create public link' }).click()
   await page.getByRole('button', { name: 'Create link' }).click()
   const address = await page.locator('[data-test=hand-over]').inputValue()
-  const visitor = await at(1, newAccount('Visitor'))
+  const visitor = await at(newAccount('Visitor'))
   await visitor.page.goto(address)
   return visitor
 }
 
 it('formats hold while somebody types, also with an input method, and are copied for other programs', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   await ann.writes('Formats', '- ')
   await press(ann, 'ControlOrMeta+b')
@@ -55,7 +55,7 @@ it('formats hold while somebody types, also with an input method, and are copied
 })
 
 it('a comment follows its words, and a version names all who wrote it', async () => {
-  const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+  const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
   const { page } = ann
   await ann.writes('Trip', 'We leave on Monday.\n\n| What | Price |\n| --- | --- |\n| tea | 40 |\n| rice | 7 |\n\nThe end.')
   await ann.shares(ben.account, 'can edit')
@@ -96,7 +96,7 @@ it('a comment follows its words, and a version names all who wrote it', async ()
 })
 
 it('links and mentions are one piece with today’s name', async () => {
-  const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+  const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
   const { page } = ann
   await ben.writes('Plan', 'Soon.')
   await ben.shares(ann.account, 'can view')
@@ -141,7 +141,7 @@ it('links and mentions are one piece with today’s name', async () => {
 const drawing = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 400 100" onload="console.error(1)"><rect width="400" height="100" fill="#7aa"/></svg>'
 
 it('callouts, folds, highlights and drawings show in all views, and tables stay in their place', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   await ann.writes('Looks', 'x')
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(drawing) })
@@ -195,7 +195,7 @@ it('callouts, folds, highlights and drawings show in all views, and tables stay 
 })
 
 it('24 MB of sound start at once and seek, on a line of 1 MB a second', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const seconds = 3_000
   const sound = Buffer.concat([Buffer.from('RIFF\0\0\0\0WAVEfmt \x10\0\0\0\x01\0\x01\0\x40\x1f\0\0\x40\x1f\0\0\x01\0\x08\0data\0\0\0\0', 'latin1'), Buffer.alloc(8_000 * seconds, 128)])
   sound.writeUInt32LE(sound.length - 8, 4)
@@ -227,7 +227,7 @@ it('24 MB of sound start at once and seek, on a line of 1 MB a second', async ()
 })
 
 it('the address from Copy link is a link to the note: pasted, typed, and for a visitor', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   await ann.writes('Guide', 'Read ')
   const guide = page.url()
@@ -253,14 +253,14 @@ it('the address from Copy link is a link to the note: pasted, typed, and for a v
   await page.getByRole('button', { name: 'Create public link' }).click()
   await page.getByLabel('Also show the notes below').check()
   await page.getByRole('button', { name: 'Create link' }).click()
-  const visitor = await at(1, newAccount('Visitor'))
+  const visitor = await at(newAccount('Visitor'))
   await visitor.page.goto(await page.locator('[data-test=hand-over]').inputValue())
   await visitor.page.getByRole('article').getByRole('link', { name: 'Setup', exact: true }).nth(1).click()
   await visitor.page.getByRole('heading', { name: 'Setup' }).waitFor()
 })
 
 it('a note whose only picture is a tag downloads as a zip file', async () => {
-  const ann = await signedUp(0, 'Ann')
+  const ann = await signedUp('Ann')
   const { page } = ann
   ann.mayComplain(/404.*\/files\//)
   await ann.writes('Map', '<img src="/files/0190a5b4-0000-7000-8000-000000000001" width="100">')

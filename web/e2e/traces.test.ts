@@ -4,9 +4,9 @@ import type { AddressInfo } from 'node:net'
 import type { Locator } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startStack } from './stack'
-import { eventually, newAccount, twoBrowsers, type Person } from './world'
+import { eventually, newAccount, sharedBrowser, type Person } from './world'
 
-const { at } = twoBrowsers()
+const { at } = sharedBrowser()
 let own: Awaited<ReturnType<typeof startStack>>
 let address: string
 /** All that was exported, in hex. */
@@ -41,7 +41,7 @@ async function opensVersion({ page }: Person): Promise<Locator> {
 }
 
 it('the owner gets from a version, an error and an audit entry to their traces', async () => {
-  const owner = await at(0, { name: 'owner', ...own.stack.owner }, { baseURL: `${own.stack.url}/` })
+  const owner = await at({ name: 'owner', ...own.stack.owner }, { baseURL: `${own.stack.url}/` })
   const { page } = owner
   await owner.signsIn()
   await owner.writes('Plan', 'One.')
@@ -63,7 +63,7 @@ it('the owner gets from a version, an error and an audit entry to their traces',
 })
 
 it('a member gets no link', async () => {
-  const ann = await at(0, newAccount('Ann'), { baseURL: `${own.stack.url}/` })
+  const ann = await at(newAccount('Ann'), { baseURL: `${own.stack.url}/` })
   await ann.signsUp()
   await ann.writes('Plan', 'One.')
   expect(await showTrace(await opensVersion(ann)).count()).toBe(0)

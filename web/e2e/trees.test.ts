@@ -3,9 +3,9 @@ import type { Locator } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { api } from './api'
 import { tokenOf } from './command'
-import { eventually, newAccount, twoBrowsers, type Person } from './world'
+import { eventually, newAccount, sharedBrowser, type Person } from './world'
 
-const { at, signedUp: signsUp } = twoBrowsers({ worker: false })
+const { at, signedUp: signsUp } = sharedBrowser({ worker: false })
 
 /** When a tree goes to the trash, pages read everything again, and may ask for its notes before they have dropped them. */
 async function signedUp(...who: Parameters<typeof signsUp>): Promise<Person> {
@@ -57,7 +57,7 @@ async function chooses({ page }: Person, entry: string): Promise<void> {
 
 describe('trees', { timeout: 180_000 }, () => {
   it('one person builds a handbook and shares it once; the other sees it grow, loses a restricted page, and types while it moves', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     await ann.writes('Handbook', 'How we work.')
     await addsBelow(ann, 'Handbook', 'People')
     await ann.page.locator('section[aria-label="List of notes"]').waitFor({ state: 'detached' })
@@ -111,7 +111,7 @@ describe('trees', { timeout: 180_000 }, () => {
   })
 
   it('the keyboard does it all, and so does a phone', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     const { keyboard } = page
     const tabsTo = (target: Locator) =>
@@ -149,7 +149,7 @@ describe('trees', { timeout: 180_000 }, () => {
     await keyboard.press('Enter')
     await item(item(rail(ann), 'One'), 'Two').waitFor()
 
-    const phone = await at(1, ann.account, { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true })
+    const phone = await at(ann.account, { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true })
     await phone.signsIn()
     await phone.page.getByRole('button', { name: 'Open the menu' }).tap()
     for (const title of [space, 'One']) await row(phone, title).locator('[data-test=toggle]').tap()
@@ -172,7 +172,7 @@ describe('trees', { timeout: 180_000 }, () => {
   })
 
   it('a note moves to the owner’s spaces when an editor shares it with everybody, and back when that ends', async () => {
-    const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+    const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
     await ann.writes('Roadmap', 'For all, soon.')
     await ann.shares(ben.account, 'can edit')
     await ann.closesDialog()
@@ -187,7 +187,7 @@ describe('trees', { timeout: 180_000 }, () => {
   })
 
   it('the trash says where a note was, and shows the notes below it', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     await ann.writes('Summer party', 'In July.')
     await addsBelow(ann, 'Summer party', 'Menu')
@@ -209,7 +209,7 @@ describe('trees', { timeout: 180_000 }, () => {
   })
 
   it('templates, duplicates, many notes at once, tags, and a public link with the notes below', async () => {
-    const ann = await signedUp(0, 'Ann')
+    const ann = await signedUp('Ann')
     const { page } = ann
     await ann.writes('Minutes', 'By {{name}}')
     await chooses(ann, 'Offer as a template')
@@ -280,7 +280,7 @@ describe('trees', { timeout: 180_000 }, () => {
     await page.getByRole('button', { name: /public link/i }).click()
     await page.getByLabel('Also show the notes below').check()
     await page.getByRole('button', { name: 'Create link' }).click()
-    const stranger = await at(1, newAccount('Stranger'))
+    const stranger = await at(newAccount('Stranger'))
     await stranger.page.goto(await page.getByRole('dialog').getByRole('textbox').last().inputValue())
     await stranger.page.getByRole('navigation', { name: 'Notes below' }).getByRole('link', { name: 'Monday' }).waitFor()
     await stranger.expectAccessibleInLightAndDark('tree-public')

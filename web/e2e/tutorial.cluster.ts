@@ -1,8 +1,8 @@
 // Steps 4 to 7 of docs/start/tutorial.md. test/e2e runs this on a cluster, once for each kind of workspace.
 import { expect, it } from 'vitest'
-import { eventually, stack, twoBrowsers, type Person } from './world'
+import { eventually, stack, sharedBrowser, type Person } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at } = sharedBrowser({ worker: false })
 
 /** The spans that tell the story of a share, in Jaeger's words: the service, then the operation. */
 const story = [
@@ -21,8 +21,8 @@ async function choose({ page }: Person, entry: string) {
 }
 
 it('two people share a note, see it live, and find the whole trace on the first screen of Jaeger', { timeout: 300_000 }, async () => {
-  const ann = await at(0, { name: 'Ann', ...stack().owner })
-  const ben = await at(1, { name: 'Ben', email: 'ben@garden.example', password: 'quiet Ben writes notes' })
+  const ann = await at({ name: 'Ann', ...stack().owner })
+  const ben = await at({ name: 'Ben', email: 'ben@garden.example', password: 'quiet Ben writes notes' })
   await ann.signsIn()
 
   await choose(ann, 'People')

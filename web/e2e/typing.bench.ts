@@ -2,9 +2,9 @@
 // while both type. Run it by `make bench BENCH=typing`.
 import { expect, it } from 'vitest'
 import { summary } from './times'
-import { eventually, twoBrowsers, type Person } from './world'
+import { eventually, sharedBrowser, type Person } from './world'
 
-const { signedUp } = twoBrowsers()
+const { signedUp } = sharedBrowser()
 
 const keys = 150
 
@@ -25,7 +25,7 @@ const watch = ({ body }: Person, others: string) =>
   }, others)
 
 it('measures a key press to the other screen', async () => {
-  const [ann, ben] = await Promise.all([signedUp(0, 'Ann'), signedUp(1, 'Ben')])
+  const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
   await ann.writes('Together', 'one\n\ntwo')
   await ann.shares(ben.account, 'can edit')
   await ann.closesDialog()

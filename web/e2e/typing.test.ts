@@ -1,15 +1,15 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { badNetwork, type Condition } from './badNetwork'
-import { eventually, newAccount, stack, twoBrowsers } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
-const { at } = twoBrowsers()
+const { at } = sharedBrowser()
 
 const conditions: Condition[] = ['good', 'deaf', 'good', 'slow', 'good', 'down', 'good', 'slow', 'deaf']
 
-async function behindBadNetwork(browser: 0 | 1, name: string, keys: string) {
+async function behindBadNetwork(name: string, keys: string) {
   const network = await badNetwork(stack().url)
   onTestFinished(network.close)
-  const person = await at(browser, newAccount(name), { baseURL: network.url })
+  const person = await at(newAccount(name), { baseURL: network.url })
   person.mayComplain(/net::ERR_|WebSocket connection/)
   await person.signsUp()
   /** Types until this time, with another condition for each round of keys, and returns all letters. */
@@ -26,7 +26,7 @@ async function behindBadNetwork(browser: 0 | 1, name: string, keys: string) {
 }
 
 it('two people type into one sentence for a minute on bad networks, and every letter is there once', { timeout: 240_000 }, async () => {
-  const both = await Promise.all([behindBadNetwork(0, 'Ann', 'abcdefghijklm'), behindBadNetwork(1, 'Ben', '0123456789')])
+  const both = await Promise.all([behindBadNetwork('Ann', 'abcdefghijklm'), behindBadNetwork('Ben', '0123456789')])
   const [{ person: ann }, { person: ben }] = both
   await ann.writes('Together', 'ONE SENTENCE.')
   await ann.shares(ben.account, 'can edit')
@@ -42,15 +42,15 @@ it('two people type into one sentence for a minute on bad networks, and every le
   const text = await ann.text()
   expect(text.replace(/\d/g, '')).toBe(`ONE SENT${letters}ENCE.`)
   expect(text.replace(/\D/g, '')).toBe(digits)
-  const elsewhere = await at(0, ann.account) // has only what the server has
+  const elsewhere = await at(ann.account) // has only what the server has
   await elsewhere.signsIn()
   await elsewhere.opens('Together')
   expect(await elsewhere.text()).toBe(text)
 })
 
 it('two people type right to left into a note of 300 kB, one of them on a phone', async () => {
-  const ann = await at(0, newAccount('Ann'))
-  const ben = await at(1, newAccount('Ben'), { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true })
+  const ann = await at(newAccount('Ann'))
+  const ben = await at(newAccount('Ben'), { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true })
   await Promise.all([ann.signsUp(), ben.signsUp()])
   await ann.writes('Together', 'שלום עולם')
   await ann.cursorAfter('עולם')

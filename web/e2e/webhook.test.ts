@@ -3,9 +3,9 @@ import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { startStack } from './stack'
-import { eventually, twoBrowsers } from './world'
+import { eventually, sharedBrowser } from './world'
 
-const { at } = twoBrowsers({ worker: false })
+const { at } = sharedBrowser({ worker: false })
 let own: Awaited<ReturnType<typeof startStack>>
 let status = 410
 const got: { type: string; data: { title: string; url: string } }[] = []
@@ -26,7 +26,7 @@ afterAll(async () => {
 })
 
 it('a webhook for one tree fails, says why, and is sent again', async () => {
-  const ann = await at(0, { name: 'Owner', ...own.stack.owner }, { baseURL: own.stack.url })
+  const ann = await at({ name: 'Owner', ...own.stack.owner }, { baseURL: own.stack.url })
   const { page } = ann
   await ann.signsIn()
   await ann.writes('Handbook', 'Be kind.')

@@ -98,6 +98,16 @@ export class Person {
     await this.isIn()
   }
 
+  /** Signs up without the form, which has its own tests, and opens the app. */
+  async signsUpByAPI(): Promise<void> {
+    const { page, account } = this
+    const { origin } = new URL(stack().url)
+    const response = await page.request.post('./api/v1/auth/register', { data: account, headers: { origin } })
+    expect(response.status(), await response.text()).toBe(201)
+    await page.goto('./?signed-in') // as after an identity provider: the app then uses the cookie
+    await this.isIn()
+  }
+
   async signsUp(): Promise<void> {
     await this.page.goto('./sign-up')
     await this.signsUpHere()
@@ -266,18 +276,19 @@ export class Person {
 }
 
 /**
- * Two browsers for all tests of a file, with push messages if a test needs them. A test fails at its
- * end if one of its browsers reported an error. Tests that neither go offline nor leave the app can do
+ * One Chromium for all tests of a file, with push messages if a test needs them. Each person has a context
+ * of their own in it, with separate cookies and storage. A test fails at its end if one of its
+ * pages reported an error. Tests that neither go offline nor leave the app can do
  * without the service worker, whose copy of the app takes a third of their processor time.
  */
-export function twoBrowsers({ push = false, worker = true } = {}) {
-  let browsers: Browser[]
+export function sharedBrowser({ push = false, worker = true } = {}) {
+  let browser: Browser
   let people: Person[] = []
 
   beforeAll(async () => {
-    browsers = await Promise.all([launch(push), launch(push)])
+    browser = await launch(push)
   })
-  afterAll(() => Promise.all(browsers.map((browser) => browser.close())))
+  afterAll(() => browser.close())
   afterEach(async ({ task }) => {
     const here = people
     people = []
@@ -289,15 +300,15 @@ export function twoBrowsers({ push = false, worker = true } = {}) {
     }
   })
 
-  async function at(browser: 0 | 1, account: Account, options?: BrowserContextOptions): Promise<Person> {
-    const person = await Person.at(browsers[browser]!, account, { serviceWorkers: worker ? 'allow' : 'block', ...options })
+  async function at(account: Account, options?: BrowserContextOptions): Promise<Person> {
+    const person = await Person.at(browser, account, { serviceWorkers: worker ? 'allow' : 'block', ...options })
     people.push(person)
     return person
   }
 
-  async function signedUp(browser: 0 | 1, name: string): Promise<Person> {
-    const person = await at(browser, newAccount(name))
-    await person.signsUp()
+  async function signedUp(name: string): Promise<Person> {
+    const person = await at(newAccount(name))
+    await person.signsUpByAPI()
     return person
   }
 

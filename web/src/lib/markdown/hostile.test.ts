@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
+import { size } from '@/testing/size'
 import { outlineOf } from './headings'
 import { excerptOf, oneLine } from './plain'
 import { renderMarkdown, sanitize } from './render'
@@ -140,7 +141,7 @@ describe('whatever is written', () => {
           expect(holder.getAttribute('data-image')).toMatch(/^https?:/i)
         }
       }),
-      { numRuns: 500 },
+      { numRuns: size(100, 500) },
     )
   })
 
@@ -153,7 +154,7 @@ describe('whatever is written', () => {
           expect(level >= 1 && level <= 6 && line >= 0 && line < lines).toBe(true)
         }
       }),
-      { numRuns: 500 },
+      { numRuns: size(100, 500) },
     )
   })
 })
@@ -166,7 +167,7 @@ describe('whatever HTML there were', () => {
         expectHarmless(fragment)
         expectHarmless(parsedAgain(fragment))
       }),
-      { numRuns: 500 },
+      { numRuns: size(100, 500) },
     )
   })
 })
@@ -203,7 +204,7 @@ describe('twice the text', () => {
         const piece = pieces.join('')
         expect(workOf(piece.repeat(600))).toBeLessThanOrEqual(3 * workOf(piece.repeat(300)) + 1000)
       }),
-      { numRuns: 30, seed: 1 }, // a fixed seed: the bound must not depend on luck
+      { numRuns: size(5, 30), seed: 1 }, // a fixed seed: the bound must not depend on luck
     )
   })
 })

@@ -3,6 +3,7 @@ import { ensureSyntaxTree } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
+import { size } from '@/testing/size'
 import { renderMarkdown } from './render'
 import { noteLanguage } from './syntax'
 
@@ -115,7 +116,7 @@ describe('the editor and the page agree', () => {
         fc.pre(!/~{3}/.test(source))
         expect(edited(source).replace(/\s/g, '')).toBe(read(source).replace(/\s/g, ''))
       }),
-      { numRuns: 500, seed: 1 }, // a fixed seed: both may differ on nonsense that nobody writes
+      { numRuns: size(100, 500), seed: 1 }, // a fixed seed: both may differ on nonsense that nobody writes
     )
   })
 })

@@ -1,6 +1,7 @@
 import { ChangeSet, type ChangeSpec, Text } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
 import type { NewEdit, TextVersion } from '@/api/gen/note'
+import { size } from '@/testing/size'
 import { TextClient, type UnsentEdit } from './client'
 import { textOf } from './text'
 
@@ -110,7 +111,8 @@ function run(seed: number): void {
 }
 
 describe('people who type into one text', () => {
-  it.each(Array.from({ length: 10 }, (_, i) => 1 + i * 40))('end with the same text: 40 runs from seed %i', (first) => {
+  const firstSeeds = Array.from({ length: size(3, 10) }, (_, i) => 1 + i * 40)
+  it.each(firstSeeds)('end with the same text: 40 runs from seed %i', (first) => {
     for (let seed = first; seed < first + 40; seed++) {
       try {
         run(seed)

@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { renderMarkdown } from '../markdown/render'
+import { size } from '@/testing/size'
 import { markdownOf } from './convert'
 
 // Only a hanging test takes this long.
@@ -186,7 +187,7 @@ it('whatever is pasted reads as it did', () => {
     fc.property(html, (source) => {
       expect(seen(renderMarkdown(markdownOf(source)))).toBe(seen(pageOf(source)))
     }),
-    { numRuns: 300, seed: 1 }, // a fixed seed: the pages that chance makes have no end
+    { numRuns: size(50, 300), seed: 1 }, // a fixed seed: the pages that chance makes have no end
   )
 })
 

@@ -7,6 +7,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { noteLanguage } from '@/lib/markdown/syntax'
+import { size } from '@/testing/size'
 import { formats } from './pieces'
 import { toggleFormat } from './toggle'
 import { typingInFormats } from './typing'
@@ -104,7 +105,7 @@ describe('a selection', () => {
           }
         }
       }),
-      { numRuns: 60, seed: 1 },
+      { numRuns: size(15, 60), seed: 1 },
     )
   })
 })
