@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: noteworks-operator-backup
   namespace: noteworks
 spec:
@@ -21,8 +21,8 @@ spec:
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: noteworks-operator
         app.kubernetes.io/part-of: noteworks
-        app.kubernetes.io/version: 0.4.0
-        helm.sh/chart: noteworks-operator-0.4.0
+        app.kubernetes.io/version: 0.5.0
+        helm.sh/chart: noteworks-operator-0.5.0
     spec:
       activeDeadlineSeconds: 86400
       backoffLimit: 2
@@ -36,7 +36,7 @@ spec:
         spec:
           automountServiceAccountToken: false
           containers:
-          - image: noteworks/operator:0.4.0
+          - image: noteworks/operator:0.5.0
             imagePullPolicy: IfNotPresent
             name: backup
             resources:
@@ -88,7 +88,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: noteworks-operator-backup
   namespace: noteworks
 spec:
@@ -137,7 +137,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: noteworks-operator
   namespace: noteworks
 spec:
@@ -217,7 +217,7 @@ spec:
           value: 1m
         - name: WORKERS
           value: "8"
-        image: noteworks/operator:0.4.0
+        image: noteworks/operator:0.5.0
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 6
@@ -316,7 +316,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: noteworks-operator
   namespace: noteworks
 spec:
@@ -382,7 +382,7 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: noteworks-operator
   namespace: noteworks
 spec:
@@ -402,6 +402,6 @@ metadata:
     app.kubernetes.io/instance: noteworks-operator
     app.kubernetes.io/name: noteworks-operator
     app.kubernetes.io/part-of: noteworks
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: noteworks-operator
   namespace: noteworks

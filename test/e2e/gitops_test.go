@@ -57,7 +57,7 @@ func TestTheStackRunsWithTheIDsThatAClusterAssigns(t *testing.T) {
 // loadLastRelease builds the images of the last release, loads them, and returns the folder of its charts.
 func (s *stack) loadLastRelease(t *testing.T) string {
 	t.Helper()
-	const folder = "dist/released/b2677758"
+	const folder = "dist/released/fb75aaf0"
 	s.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", s.root, path.Base(folder)))
 	return folder + "/charts"
 }

@@ -12,6 +12,7 @@ import (
 
 	"noteworks.dev/services/noteworks/cli"
 	noteworks "noteworks.dev/services/noteworks/server"
+	"noteworks.dev/test/testenv"
 )
 
 // timeout is the time limit of each wait.
@@ -92,6 +93,8 @@ type machine struct {
 
 func machineAt(t *testing.T, release string) *machine {
 	t.Helper()
+	testenv.Long(t, "it needs xz, and migrates the data of a release")
+	testenv.InstallPostgres(t)
 	k := readJSON[keys](t, filepath.Join(release, "keys.json"))
 	return &machine{t: t, release: release, data: filepath.Join(openDir(t), "data"), keys: k, behind: time.Since(k.Written)}
 }

@@ -1,7 +1,7 @@
 // Package released tests that what was written against a release still works: clients, settings, chart
 // values, custom resources and data. It has nothing but tests.
 //
-// Each release has a folder, named by its commit. Its files never change:
+// Each release is one archive, named by its commit, which never changes. It contains:
 //
 //	openapi, proto, buf.yaml  the API; tools/contract/breaking compares it, and the tests here the rest
 //	crd, charts               the custom resources, and the charts' values with their schemas
@@ -11,7 +11,7 @@
 //	keys.json                 when the data was written, and its passwords, tokens and links
 //	data.json                 what the release's program answered about it
 //
-// tools/contract/release writes the folder of a new release, with the data of story_test.go. The data of
+// tools/contract/release writes the archive of a new release, with the data of story_test.go. The data of
 // feb2916 has four people, one of them deactivated, an invitation, notes with shares and revisions, a
 // pinned, an archived and an empty note, one in the trash, and events that NATS has not seen.
 //

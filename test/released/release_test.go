@@ -14,6 +14,7 @@ import (
 
 	noteworks "noteworks.dev"
 	"noteworks.dev/test/local"
+	"noteworks.dev/test/testenv"
 )
 
 const repository = "../.."
@@ -24,10 +25,23 @@ var (
 	itsProgram = flag.String("program", "", "the noteworks `program` of that release") //nolint:gochecknoglobals // a flag
 )
 
+// unpacked is a directory with a folder for each release.
+var unpacked = testenv.Share(func(t testing.TB) string { //nolint:gochecknoglobals // TestMain removes it
+	dir := t.TempDir()
+	archives, err := filepath.Glob("*.tar.gz")
+	must(t, err)
+	for _, archive := range archives {
+		run(t, exec.CommandContext(t.Context(), "tar", "-xzf", archive, "-C", dir))
+	}
+	return dir
+})
+
+func TestMain(m *testing.M) { os.Exit(testenv.Main(m, unpacked)) }
+
 // releasesWith returns the folders of the releases that have a file.
 func releasesWith(t *testing.T, file string) []string {
 	t.Helper()
-	all, err := filepath.Glob(filepath.Join("*", file))
+	all, err := filepath.Glob(filepath.Join(unpacked.Get(t), "*", file))
 	if err != nil || len(all) == 0 {
 		t.Fatalf("no release has %s (error %v)", file, err)
 	}
@@ -41,7 +55,7 @@ func releasesWith(t *testing.T, file string) []string {
 func eachRelease(t *testing.T, file string, test func(t *testing.T, release string)) {
 	t.Helper()
 	for _, release := range releasesWith(t, file) {
-		t.Run(release, func(t *testing.T) {
+		t.Run(filepath.Base(release), func(t *testing.T) {
 			t.Parallel()
 			test(t, release)
 		})
@@ -67,8 +81,8 @@ func TestTheVersionIsThatOfNoRelease(t *testing.T) {
 	eachRelease(t, "version.txt", func(t *testing.T, release string) {
 		text, err := os.ReadFile(filepath.Join(release, "version.txt"))
 		must(t, err)
-		if strings.TrimSpace(string(text)) == noteworks.Version() {
-			t.Errorf("%s is released as %s: put the next number into the file VERSION, and run make generate", release, noteworks.Version())
+		if version := strings.TrimSpace(string(text)); version == noteworks.Version() {
+			t.Errorf("%s is released: put the next number into the file VERSION, and run make generate", version)
 		}
 	})
 }
@@ -113,14 +127,14 @@ func pack(t *testing.T, data, file string) {
 	run(t, exec.CommandContext(t.Context(), "tar", "-I", "xz -9", "-cf", file, "-C", filepath.Dir(data), filepath.Base(data)))
 }
 
-func must(t *testing.T, err error) {
+func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
 }
 
-func run(t *testing.T, command *exec.Cmd) {
+func run(t testing.TB, command *exec.Cmd) {
 	t.Helper()
 	if out, err := command.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v\n%s", command, err, out)
