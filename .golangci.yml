@@ -26,7 +26,7 @@ linters:
     - gochecknoinits # so does start-up
     - sloglint # log facts as attributes, and with the context that holds the trace
     - spancheck # a span that never ends is never seen
-    - paralleltest # a fresh world per test makes all of them parallel
+    - paralleltest # a workspace per test makes all of them parallel
     - usetesting # t.Context and t.TempDir clean up after themselves
     - godoclint # what is exported says what it promises
     - gocognit # a function one cannot hold in the head
@@ -46,8 +46,8 @@ linters:
           msg: take the caller's context
         - pattern: ^time\.Sleep$
           msg: wait for what you wait for; inject a clock
-        - pattern: ^testing\.(common|T|B|F|TB)\.Skip(f|Now)?$
-          msg: a skipped test is green without testing; provide what it needs
+        - pattern: ^testing\.((common|T|B|F|TB)\.Skip(f|Now)?|Short)$
+          msg: use testenv.Long or testenv.Size, so that make check runs the whole test
         - pattern: ^fmt\.Print(f|ln)?$
           msg: programs write to the writer they are given
         - pattern: ^gorm\.DB\.AutoMigrate$
@@ -293,6 +293,9 @@ linters:
       - path: _test\.go
         linters: [forbidigo]
         text: programs write to the writer
+      - path: test/testenv/long\.go
+        linters: [forbidigo]
+        text: use testenv
       # Methods whose interface says it all.
       - linters: [godoclint]
         text: \("(Error|Unwrap|Is|String|ServeHTTP)"\)

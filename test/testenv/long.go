@@ -11,7 +11,7 @@ import "testing"
 func Long(t testing.TB, reason string) {
 	t.Helper()
 	if hasLongForm(t) {
-		t.Skip("a long test: " + reason) //nolint:forbidigo // `make check` runs it
+		t.Skip("a long test: " + reason)
 	}
 }
 

@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { size } from '@/testing/size'
 import { tarOf } from './testdata/tar'
 import { Workspace } from './testdata/workspace'
 import { type Files, zipOf } from './testdata/zip'
@@ -84,10 +85,10 @@ it('names of 200 characters stay whole', async () => {
   expect(workspace.note('a')?.body).toBe(`[it](note:${name})`)
 })
 
-it('20,000 notes of one name arrive once, with their links', { timeout: 60_000 }, async () => {
-  const count = 20_000
+it('thousands of notes of one name arrive once, with their links', { timeout: 120_000 }, async () => {
+  const count = size(2_000, 20_000)
   const files = Object.fromEntries(Array.from({ length: count }, (_, at) => [`V/${at}/index.md`, `---\ntitle: N${at}\n---\n[[${(at + 1) % count}/index|next]]`]))
   const workspace = new Workspace()
   expect(await workspace.imports(files, { isFlat: true })).toEqual({ made: count, report: [] })
-  expect(workspace.note('N12345')?.body).toBe('[next](note:N12346)')
+  expect(workspace.note('N1234')?.body).toBe('[next](note:N1235)')
 })
