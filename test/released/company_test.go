@@ -8,6 +8,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -177,6 +178,9 @@ func goOnWithOtherPrograms(t *testing.T, site string, k keys, now time.Time) {
 	}
 }
 
+// receiverInUse makes the tests of several releases take turns at the address receiver.
+var receiverInUse sync.Mutex //nolint:gochecknoglobals // the port belongs to the machine
+
 // receive returns the target and type of the first delivery that is signed with secret.
 func receive(t *testing.T, secret string) <-chan string {
 	t.Helper()
@@ -190,6 +194,8 @@ func receive(t *testing.T, secret string) <-chan string {
 			delivered <- r.RequestURI + " " + delivery.Type
 		}
 	})}}
+	receiverInUse.Lock()
+	t.Cleanup(receiverInUse.Unlock)
 	server.Listener, err = net.Listen("tcp", receiver)
 	must(t, err)
 	server.Start()

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	project "noteworks.dev"
 	"noteworks.dev/services/noteworks/cli"
 	noteworks "noteworks.dev/services/noteworks/server"
 	"noteworks.dev/test/testenv"
@@ -105,10 +106,16 @@ func (m *machine) unpack() {
 	run(m.t, exec.CommandContext(m.t.Context(), "tar", "-xf", filepath.Join(m.release, "data.tar.xz"), "-C", filepath.Dir(m.data)))
 }
 
-// answered returns what the release's program answered about its data.
+// answered returns what the release's program answered about its data, with today's version.
 func (m *machine) answered() views {
 	m.t.Helper()
-	return readJSON[views](m.t, filepath.Join(m.release, "data.json"))
+	all := readJSON[views](m.t, filepath.Join(m.release, "data.json"))
+	for _, seen := range all {
+		if me, _ := seen["/api/v1/me"].(map[string]any); me["version"] != nil {
+			me["version"] = project.Version()
+		}
+	}
+	return all
 }
 
 func (m *machine) start() {
