@@ -293,9 +293,6 @@ linters:
       - path: _test\.go
         linters: [forbidigo]
         text: programs write to the writer
-      - path: test/testenv/long\.go
-        linters: [forbidigo]
-        text: use testenv
       # Methods whose interface says it all.
       - linters: [godoclint]
         text: \("(Error|Unwrap|Is|String|ServeHTTP)"\)

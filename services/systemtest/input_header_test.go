@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"noteworks.dev/test/testenv"
 )
 
 // TestNoHeaderOpensOrBreaksAnOperation adds headers of proxies, attackers and broken clients to
@@ -55,7 +57,7 @@ func TestAMethodInAHeaderIsNoMethod(t *testing.T) {
 	for _, o := range a.operations {
 		readable[o.path] = readable[o.path] || o.method == http.MethodGet
 	}
-	for _, x := range a.attempts() {
+	for _, x := range a.someAttempts() {
 		o := x.operation
 		if o.method == http.MethodGet {
 			continue
@@ -79,7 +81,7 @@ func TestAMethodInAHeaderIsNoMethod(t *testing.T) {
 func TestHeadersThatMeanNothingHereDoNoHarm(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
-	for _, w := range a.editorsWays() {
+	for _, w := range testenv.Sample(t, a.editorsWays(), 4) {
 		for _, o := range a.operations {
 			if o.method != http.MethodGet {
 				continue

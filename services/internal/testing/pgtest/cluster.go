@@ -46,7 +46,8 @@ func (c *cluster) clone(ctx context.Context, migrations []fs.FS) (string, error)
 		return "", fmt.Errorf("template database: %w", err)
 	}
 	name := "test_" + strings.ToLower(rand.Text())
-	if _, err := conn.Exec(ctx, "create database "+name+" template "+template); err != nil {
+	// Without fsync, copying the files is faster than writing each block to the WAL.
+	if _, err := conn.Exec(ctx, "create database "+name+" template "+template+" strategy file_copy"); err != nil {
 		return "", fmt.Errorf("clone the template database: %w", err)
 	}
 	return name, embeddedpg.Restrict(ctx, conn, name, ownerRole, appRole)
