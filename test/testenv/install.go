@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"syscall"
 	"testing"
 )
@@ -46,6 +47,10 @@ const (
 	WebPackages = "web/node_modules/.package-lock.json"
 )
 
+// made holds the targets that this process has made. A link to an installed program always looks outdated
+// to make, which would replace it while another test starts it.
+var made sync.Map //nolint:gochecknoglobals // files belong to the process
+
 // Make brings a file up to date that is a target of the Makefile, and returns its absolute path. It makes t
 // a long test. `make tools` builds all such files ahead of time.
 func Make(t testing.TB, target string) string {
@@ -53,7 +58,10 @@ func Make(t testing.TB, target string) string {
 	Long(t, "it needs "+target)
 	root := Repository(t)
 	defer lock(t, filepath.Join(root, "Makefile"))()
-	run(t, "env", "MAKEFLAGS=", "make", "-C", root, target)
+	if _, done := made.Load(target); !done {
+		run(t, "env", "MAKEFLAGS=", "make", "-C", root, target)
+		made.Store(target, true)
+	}
 	return filepath.Join(root, target)
 }
 
