@@ -220,6 +220,7 @@ func TestOnlyWhoMayShareTheNoteMakesAndEndsLinks(t *testing.T) {
 func TestALinkExpires(t *testing.T) {
 	t.Parallel()
 	w, _, ann := startWithNote(t)
+	w.clock.Stop()
 	made := ann.createLink(map[string]any{"expiresInDays": 1})
 	w.clock.Move(24*time.Hour - time.Second)
 	w.open("default", made, nil).Want(http.StatusOK)

@@ -138,6 +138,7 @@ func TestSealedNotesAreDeletedAfter30DaysUnlessTheirPersonIsBack(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	owner, bob, cleo := w.owner("default"), w.signUp("Bob"), w.signUp("Cleo")
+	w.clock.Stop()
 	for _, b := range []*browser{bob, cleo} {
 		owner.do(http.MethodDelete, "/api/v1/users/"+b.user.ID+"?successor="+owner.user.ID, nil).Want(http.StatusNoContent)
 	}

@@ -35,3 +35,11 @@ func (c *Clock) Move(d time.Duration) {
 	defer c.mu.Unlock()
 	c.moved += d
 }
+
+// Stop lets the time change only by Move from now on. A test of the last second before a limit needs that.
+func (c *Clock) Stop() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	at := c.base()
+	c.base = func() time.Time { return at }
+}
