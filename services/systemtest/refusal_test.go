@@ -2,6 +2,8 @@ package systemtest
 
 import (
 	"encoding/json"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -57,4 +59,14 @@ func documentedCodes(t *testing.T) map[string]bool {
 		t.Fatalf("only %d codes are documented", len(codes))
 	}
 	return codes
+}
+
+// page returns a page of the documentation.
+func page(t testing.TB, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("../../docs", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
 }

@@ -1,4 +1,4 @@
-package systemtest
+package docs
 
 import (
 	"io/fs"
@@ -17,7 +17,7 @@ func TestEveryErrorCodeIsDocumented(t *testing.T) {
 	t.Parallel()
 	text := page(t, "reference/errors.md")
 	found := 0
-	eachGoFile(t, "..", func(path, source string) {
+	eachGoFile(t, "../services", func(path, source string) {
 		if strings.HasSuffix(path, "_test.go") {
 			return
 		}
@@ -33,7 +33,8 @@ func TestEveryErrorCodeIsDocumented(t *testing.T) {
 	}
 }
 
-const repository = "../.."
+// Tests that list the repository belong here: Go runs their package again whenever any file in it has changed.
+const repository = ".."
 
 var (
 	markdownLink = regexp.MustCompile(`\]\(([^)\s]+)\)`)
@@ -150,7 +151,7 @@ func anchorsOf(t *testing.T, file string) map[string]bool {
 // page returns a page of the documentation.
 func page(t testing.TB, name string) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("../../docs", name))
+	text, err := os.ReadFile(name)
 	if err != nil {
 		t.Fatal(err)
 	}
