@@ -219,6 +219,7 @@ linters:
             - "!**/services/internal/outbox/**"
             - "!**/services/internal/inbox/**"
             - "!**/services/internal/job/**"
+            - "!**/services/internal/dataid/**"
             - "!**/services/internal/freeze/**"
             - "!**/services/internal/migration/**"
             - "!**/services/internal/pg/**"

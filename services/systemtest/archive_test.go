@@ -247,10 +247,10 @@ func (w *world) breakOff(path, slug string, committed bool) {
 	var access cli.Access
 	w.must(json.Unmarshal(content, &access))
 	ctx := w.ctx()
-	_, target, err := transfer.NewClient(access.Services["user"], access.Token).Describe(ctx, slug)
+	_, target, err := transfer.NewClient(access.Services["user"], access.Token).Describe(ctx, slug, "")
 	w.must(err)
 	notes := transfer.NewClient(access.Services["note"], access.Token)
-	_, part, err := notes.Describe(ctx, slug)
+	_, part, err := notes.Describe(ctx, slug, "")
 	w.must(err)
 	load := notes.Load(ctx, transfer.Target{Workspace: target.Workspace, People: target.People})
 	defer load.Close()
@@ -280,7 +280,7 @@ func TestOnlyAdministratorsGetAnArchive(t *testing.T) {
 	address, _ := w.stack.UserRPC()
 	for caller, want := range map[string]connect.Code{"": connect.CodeUnauthenticated, "note": connect.CodePermissionDenied} {
 		user := transfer.NewClient(address, secrets.Callers[caller])
-		_, _, described := user.Describe(w.ctx(), "default")
+		_, _, described := user.Describe(w.ctx(), "default", "")
 		_, dumped := user.Dump(w.ctx(), "00000000-0000-0000-0000-000000000000")
 		load := user.Load(w.ctx(), transfer.Target{})
 		loaded := load.Complete()

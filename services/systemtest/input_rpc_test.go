@@ -147,6 +147,7 @@ func (a *attacked) goodMessage(p procedure) map[string]any {
 		"SetForward":        {"workspaceId": own, "hosts": []any{own + ".example.org"}, "target": "http://gateway:8084"},
 		"FindForward":       {"host": "nobody.example.org"},
 		"FreezeWorkspace":   {"workspaceId": own},
+		"IdentifyData":      {"workspaceId": own, "identity": map[string]any{"id": own, "recoveries": []any{"first"}}},
 		"GetHealth":         {},
 		"CheckOwner":        {"workspaceId": in, "password": password},
 		"GetGroup":          {"workspaceId": in, "groupId": a.ids["groupId"]},

@@ -2,6 +2,7 @@ package systemtest
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -116,6 +117,9 @@ func TestAMovedWorkspaceKeepsItsSessionsAndSecrets(t *testing.T) {
 	if complaint := from.copyTo(to, archive, "--check", "1") + from.copyTo(to, archive); complaint != "" {
 		t.Fatal(complaint)
 	}
+	if complaint := from.copyTo(to, archive); complaint != "" {
+		t.Errorf("a second run, as after an eviction: %s", complaint)
+	}
 	l.must(l.bob.Refresh(l.ctx())) // after the copy, and still valid in the target
 	to.refused(l.bob.At(to.stack.URL()), "workspace-moving", http.MethodPost, "/api/v1/auth/refresh", nil)
 	l.must(to.freeze(false, 2))
@@ -142,6 +146,24 @@ func TestAMovedWorkspaceKeepsItsSessionsAndSecrets(t *testing.T) {
 	if manifest := l.command("archive", "verify", archive, "-o", "json"); strings.Contains(manifest, "sessions") || strings.Contains(manifest, "webhooks") {
 		t.Errorf("the archive has %s", manifest)
 	}
+}
+
+func TestAMoveIsRefusedIfItWouldStopWebhooks(t *testing.T) {
+	t.Parallel()
+	from := operate(startWorld(t, nil))
+	to := operate(startWorld(t, func(w *world) launcher {
+		launch := w.inThisProcess()
+		return func(ctx context.Context, service string, given map[string]string) (func(context.Context) error, error) {
+			given["WEBHOOKS_DISABLED"] = "true"
+			return launch(ctx, service, given)
+		}
+	}))
+	archive := filepath.Join(t.TempDir(), "move.zip")
+	if complaint := from.copyTo(to, archive, "--check", "1"); complaint != "" {
+		t.Errorf("without webhooks: %s", complaint)
+	}
+	from.webhook(from.owner())
+	requireSaid(from.world, from.copyTo(to, archive, "--check", "1"), "note.webhooks.enabled")
 }
 
 func TestAFrozenWorkspaceIsReadButNotWrittenAndOthersGoOn(t *testing.T) {

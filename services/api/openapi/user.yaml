@@ -829,6 +829,8 @@ components:
         emailDomains: { type: array, items: { type: string }, description: "If not empty, addresses of these domains only, unless invited." }
         suspended: { type: boolean, description: Nobody comes in for the time being. }
         moving: { type: boolean, description: "With `suspended`: only for some seconds, while the workspace moves to another stack." }
+        unavailable: { type: boolean, description: "With `suspended`: its data is missing or being recovered. For the gateway, which then responds with 503 `workspace-unavailable`." }
+        dataId: { type: string, description: "The identity of its data, if the operator manages the workspace." }
         sendsPush: { type: boolean, description: "Browsers can be told of new notifications by web push." }
         sendsMail: { type: boolean, description: "Invitations, links for forgotten passwords and unread notifications go out by e-mail." }
         apiTokensForbidden: { type: boolean, description: Nobody can create or use API tokens. }

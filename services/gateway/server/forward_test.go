@@ -12,6 +12,7 @@ import (
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // forwards simulates the user service's forwarded hosts.
@@ -85,7 +86,7 @@ func TestARequestIsForwardedOnlyOnce(t *testing.T) {
 	platform, dedicated := startTwoStacks(t)
 	dedicated.user.handle("/api/v1/workspace", http.NotFound)
 	dedicated.forwards.targets.Store("localhost", "http://"+platform.gateway.HTTPAddr())
-	if got := platform.call(http.MethodGet, "/api/v1/notes", nil, nil); got.code != "workspace-not-found" {
+	if got := platform.call(http.MethodGet, "/api/v1/notes", nil, nil); got.code != "upstream-unavailable" {
 		t.Errorf("got %+v", got)
 	}
 }
@@ -102,5 +103,17 @@ func TestAStackThatIsDownIsReportedAsUnavailable(t *testing.T) {
 	got := platform.call(http.MethodGet, "/", http.Header{"Accept": {"text/html"}}, nil)
 	if got.status != http.StatusServiceUnavailable || !strings.Contains(got.body, "Workspace unavailable") {
 		t.Errorf("the page is %+v", got)
+	}
+}
+
+func TestAForwardedRequestIsCountedAndLoggedWithoutItsPath(t *testing.T) {
+	t.Parallel()
+	platform, _ := startTwoStacks(t)
+	platform.call(http.MethodPost, "/api/v1/SECRET", nil, nil) // only refusals are logged by default
+	servicetest.Eventually(t, "the request is counted", func() bool {
+		return strings.Contains(platform.ops("/metrics"), `http_route="/{forwarded}"`)
+	})
+	if log := platform.log.String(); !strings.Contains(log, "/{forwarded}") || strings.Contains(log, "SECRET") {
+		t.Errorf("the log is %s", log)
 	}
 }

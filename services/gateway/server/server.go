@@ -124,8 +124,7 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 	s.sockets = socket.NewServer(s.cfg.Live, s.hub, edgeHandler, s.tel, s.cfg.Now)
 	edgeHandler.Live, edgeHandler.Polls = s.sockets, http.HandlerFunc(s.sockets.Poll)
 
-	traced := httpserver.Instrument(httpserver.AccessLog(edgeHandler, s.tel), s.tel, httpserver.PublicPort(), httpserver.Routine(edge.IsRoutine))
-	handler := edge.Below(s.cfg.PublicPath, edge.Untraced(traced))
+	handler := edge.Below(s.cfg.PublicPath, s.instrument(edgeHandler))
 	serving := []httpserver.Option{
 		httpserver.WithRequestTimeout(s.cfg.RequestTimeout),
 		httpserver.WithLinger(s.cfg.ShutdownLinger),
@@ -148,10 +147,17 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 	if s.cfg.TLS != nil {
 		serving = append(serving, httpserver.WithTLS(s.cfg.TLS))
 	}
-	s.public = httpserver.New(name+" http", s.cfg.HTTPAddr, s.forwarder.Or(handler), s.tel, serving...)
+	s.public = httpserver.New(name+" http", s.cfg.HTTPAddr, s.forwarder.Or(handler, s.instrument), s.tel, serving...)
 
 	// The sockets come last, so that they are closed first, while requests are still answered.
 	s.Parts = program.NewParts(name, s.waiting, s.cfg.ShutdownGrace, append(parts, s.public, s.sockets)...)
+}
+
+// instrument adds metrics, spans and log lines to a handler of the public port.
+func (s *Server) instrument(h http.Handler) http.Handler {
+	h = httpserver.AccessLog(h, s.tel)
+	h = httpserver.Instrument(h, s.tel, httpserver.PublicPort(), httpserver.Routine(edge.IsRoutine))
+	return edge.Untraced(h)
 }
 
 // close releases the resources that all parts share.

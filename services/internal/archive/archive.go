@@ -52,6 +52,8 @@ type Manifest struct {
 type Workspace struct {
 	Slug  string `json:"slug"`
 	Title string `json:"title"`
+	// DataID is the identity of its data. It is empty without the operator, and before release 0.5.0.
+	DataID string `json:"dataId,omitempty"`
 }
 
 // Entry is a file in the archive.

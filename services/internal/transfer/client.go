@@ -64,19 +64,21 @@ func (bearer) WrapStreamingHandler(next connect.StreamingHandlerFunc) connect.St
 	return next
 }
 
-// Describe returns the name of the service, and what it says about the workspace with this slug.
-func (c Client) Describe(ctx context.Context, slug string) (service string, d Description, err error) {
+// Describe returns the name of the service, and what it says about a workspace; see Store.Describe.
+func (c Client) Describe(ctx context.Context, slug, workspace string) (service string, d Description, err error) {
 	const timeout = 15 * time.Second // longer than the service's own
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	res, err := c.calls.DescribeWorkspace(ctx, connect.NewRequest(&archivev1.DescribeWorkspaceRequest{Slug: slug}))
+	req := &archivev1.DescribeWorkspaceRequest{Slug: slug, WorkspaceId: workspace}
+	res, err := c.calls.DescribeWorkspace(ctx, connect.NewRequest(req))
 	if err != nil {
 		return "", d, err
 	}
 	m := res.Msg
 	return m.GetService(), Description{
 		Entries: m.GetEntries(), Workspace: m.GetWorkspaceId(), Title: m.GetTitle(), People: m.GetPersonIds(),
-		Version: m.GetVersion(), IdentityProvider: m.GetIdentityProvider(),
+		Version: m.GetVersion(), IdentityProvider: m.GetIdentityProvider(), Data: m.GetData(),
+		Indexing: m.GetIndexing(), HasWebhooks: m.GetHasWebhooks(), WebhooksDisabled: m.GetWebhooksDisabled(),
 	}, nil
 }
 
@@ -137,7 +139,9 @@ type Load struct {
 // Load begins to fill a workspace.
 func (c Client) Load(ctx context.Context, target Target) *Load {
 	ctx, cancel := context.WithCancel(ctx)
-	l := &Load{cancel: cancel, stream: c.calls.LoadWorkspace(ctx), first: &archivev1.LoadWorkspaceRequest{WorkspaceId: target.Workspace, PersonIds: target.People}}
+	l := &Load{cancel: cancel, stream: c.calls.LoadWorkspace(ctx), first: &archivev1.LoadWorkspaceRequest{
+		WorkspaceId: target.Workspace, PersonIds: target.People, Identity: target.Identity,
+	}}
 	l.send = func(p *archivev1.Part) error { return l.say(&archivev1.LoadWorkspaceRequest{Part: p}) }
 	return l
 }

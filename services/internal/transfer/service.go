@@ -40,13 +40,14 @@ func Mount(s *rpc.Server, name string, store Store, state State, tel *telemetry.
 
 // DescribeWorkspace implements archivev1connect.ArchiveServiceHandler.
 func (s service) DescribeWorkspace(ctx context.Context, req *connect.Request[archivev1.DescribeWorkspaceRequest]) (*connect.Response[archivev1.WorkspaceDescription], error) {
-	d, err := s.store.Describe(ctx, req.Msg.GetSlug())
+	d, err := s.store.Describe(ctx, req.Msg.GetSlug(), req.Msg.GetWorkspaceId())
 	if err != nil {
 		return nil, err
 	}
 	return connect.NewResponse(&archivev1.WorkspaceDescription{
 		Service: s.name, Entries: d.Entries, WorkspaceId: d.Workspace, Title: d.Title, PersonIds: d.People,
 		Version: version.Of(), IdentityProvider: d.IdentityProvider,
+		Data: d.Data, Indexing: d.Indexing, HasWebhooks: d.HasWebhooks, WebhooksDisabled: d.WebhooksDisabled,
 	}), nil
 }
 
@@ -83,7 +84,8 @@ func (s service) LoadWorkspace(ctx context.Context, stream *connect.BidiStream[a
 		}
 		return m.GetPart(), nil
 	}}
-	err = s.store.Load(ctx, Target{Workspace: first.GetWorkspaceId(), People: first.GetPersonIds()}, in, func() error {
+	target := Target{Workspace: first.GetWorkspaceId(), People: first.GetPersonIds(), Identity: first.GetIdentity()}
+	err = s.store.Load(ctx, target, in, func() error {
 		if err := stream.Send(&archivev1.LoadWorkspaceResponse{}); err != nil {
 			return errBroken
 		}

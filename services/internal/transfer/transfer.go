@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/api/gen/archive/v1/archivev1connect"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/errs"
 )
 
@@ -29,13 +30,17 @@ type Description struct {
 	// Entries are those that Load needs, in this order. One that ends with a slash stands for all
 	// entries that begin with it.
 	Entries []string
-	// The others are empty in all services but user. People has at most two.
+	// These are empty in all services but user. People has at most two.
 	Workspace, Title string
 	People           []string
 	// IdentityProvider is its issuer, if there is one.
 	IdentityProvider string
 	// Version is that of the service. Only the client gets it.
 	Version string
+	// Data is nil from releases before 0.5.0.
+	Data *workspacev1.DataState
+	// The others are only from the note service. Indexing means that restored notes wait for the search index.
+	Indexing, HasWebhooks, WebhooksDisabled bool
 }
 
 // Target is the workspace to fill.
@@ -43,12 +48,14 @@ type Target struct {
 	Workspace string
 	// People are those who are there: the first owner, or nobody.
 	People []string
+	// Identity is stored with the data, unless it is nil.
+	Identity *workspacev1.DataIdentity
 }
 
 // Store is a service's data.
 type Store interface {
-	// Describe returns the workspace with this slug.
-	Describe(ctx context.Context, slug string) (Description, error)
+	// Describe returns the workspace with this slug. The note service needs its id instead, which may be empty.
+	Describe(ctx context.Context, slug, workspace string) (Description, error)
 	// Dump calls begun when changes are no longer included, and then writes all entries.
 	Dump(ctx context.Context, workspace string, begun func() error, to Writer) error
 	// Load fills a workspace in one transaction. It calls commit when everything is written, and

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/internal/admin"
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/config"
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/freeze"
 	"noteworks.dev/services/internal/httpserver"
@@ -170,6 +171,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Trees: trees, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now), Export: &export.Exporter{DB: db, Files: files},
 		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
+		Identities: &dataid.Store{DB: s.db},
 	}
 	api.MCP = (&mcp.Tools{
 		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,
@@ -181,7 +183,8 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		}))
 
 	inner := kitrpc.NewServer(callers, s.tel)
-	rpc.MountUsage(inner, usage.Meter{DB: db}, cfg.Now)
+	rpc.MountUsage(inner, usage.Meter{DB: db}, api.Identities, cfg.Now)
+	rpc.MountData(inner, api.Identities)
 	rpc.MountLinks(inner, api.Notes, api.Trees, api.Threads, files)
 	rpc.MountGuests(inner, api.Notes)
 	rpc.MountNotifications(inner, api.Notifications)
@@ -190,7 +193,10 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	state := transfer.State{
 		Freeze: freeze.Switch{DB: s.db, Outbox: s.outbox, Inboxes: []*inbox.Inbox{s.people, s.groups, s.search}}, Keys: cfg.webhookKeys(), Tables: backup.Moved(),
 	}
-	transfer.Mount(inner, name, backup.Archive{DB: db, Storage: contents, Limit: limiter(cfg.BackupRate), State: state}, state, s.tel)
+	part := backup.Archive{
+		DB: db, Storage: contents, Limit: limiter(cfg.BackupRate), State: state, WebhooksDisabled: cfg.WebhooksDisabled,
+	}
+	transfer.Mount(inner, name, part, state, s.tel)
 	inner.Allow("user", archivev1connect.ArchiveServiceDumpWorkspaceProcedure) // for the owner of the workspace
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(func(r *http.Request) bool {
 		return transfer.Streams(r) || rpc.MovesFiles(r)

@@ -8,13 +8,14 @@ import (
 	"strings"
 	"time"
 
-	"noteworks.dev/services/internal/archive"
-	"noteworks.dev/services/internal/retry"
-	"noteworks.dev/services/internal/transfer"
-
 	"github.com/spf13/pflag"
 
+	"noteworks.dev/services/internal/archive"
+	"noteworks.dev/services/internal/dataid"
+	"noteworks.dev/services/internal/retry"
+	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/noteworks/command"
+	"noteworks.dev/services/noteworks/retention"
 )
 
 func workspaceFlag(o *options, f *pflag.FlagSet) {
@@ -29,6 +30,8 @@ func archiveFlags(o *options, f *pflag.FlagSet) {
 func backupFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
 	f.IntVar(&o.keep, "keep", 0, "number of archives to keep in the same folder or bucket; older ones are deleted (0 keeps all)")
+	f.StringVar(&o.dataID, "data-id", "", "fail unless the workspace's data has this identity")
+	f.BoolVar(&o.salvage, "salvage", false, "write what is left of a workspace whose data is missing")
 }
 
 // file returns the name of the archive.
@@ -55,9 +58,9 @@ func (s *session) services(ctx context.Context) (user, note service, err error) 
 	found := map[string]service{}
 	until := time.Now().Add(s.waitFor)
 	for _, t := range targets {
-		name, d, err := t.archives.Describe(ctx, s.workspace)
+		name, d, err := t.archives.Describe(ctx, s.workspace, "")
 		for unanswered(err) && time.Now().Before(until) && retry.Wait(ctx, time.Second/4) {
-			name, d, err = t.archives.Describe(ctx, s.workspace)
+			name, d, err = t.archives.Describe(ctx, s.workspace, "")
 		}
 		if err != nil {
 			return user, note, t.explain(err)
@@ -68,6 +71,9 @@ func (s *session) services(ctx context.Context) (user, note service, err error) 
 	if user.url == "" || note.url == "" {
 		return user, note, command.Misused("this needs both user and note: give --server and --token-file once for each of them")
 	}
+	if _, note.Description, err = note.archives.Describe(ctx, s.workspace, user.Workspace); err != nil {
+		return user, note, note.explain(err)
+	}
 	return user, note, nil
 }
 
@@ -76,25 +82,51 @@ func backup(ctx context.Context, s *session) error {
 	if err != nil {
 		return err
 	}
-	if s.keep < 0 || s.keep > 0 && !byTime.MatchString(path) {
+	if s.keep < 0 || s.keep > 0 && !retention.Applies(path) {
 		return command.Misused("--keep is a number of archives that are named by their time, such as 20261224T030000Z.zip")
 	}
 	user, note, err := s.services(ctx)
 	if err != nil {
 		return err
 	}
-	written, err := s.write(ctx, path, func(to io.Writer) error {
-		_, err := s.collect(ctx, user, note, to)
-		return err
-	})
+	written, err := s.backUp(ctx, path, stack{user, note})
 	if err != nil {
 		return err
 	}
-	defer func() { _ = written.Close() }() // it was only read
-	if err := s.prune(ctx, path); err != nil {
+	result := summaryOf(written)
+	if err := written.Close(); err != nil { // before the other archives take memory
 		return err
 	}
-	return s.summarize(path, written)
+	if s.keep > 0 {
+		if result.listing, err = prune(ctx, path, s.keep); err != nil {
+			return err
+		}
+	}
+	return s.summarize(path, result)
+}
+
+var errDataMissing = errors.New("the workspace's data is missing from a database, so no archive is written")
+
+// backUp writes the archive of a workspace that has its data from the beginning to the end.
+func (s *session) backUp(ctx context.Context, path string, from stack) (*archive.Reader, error) {
+	if !s.hasData(from) {
+		return nil, errDataMissing
+	}
+	return s.write(ctx, path, func(to io.Writer) error {
+		if _, err := s.collect(ctx, from.user, from.note, to); err != nil {
+			return err
+		}
+		user, note, err := s.services(ctx)
+		if err == nil && (user.Workspace != from.user.Workspace || !s.hasData(stack{user, note})) {
+			return errDataMissing
+		}
+		return err
+	})
+}
+
+func (s *session) hasData(in stack) bool {
+	expected := s.dataID == "" || in.user.Data == nil || in.user.Data.GetIdentity().GetId() == s.dataID
+	return s.salvage || expected && len(in.user.People) > 0 && !dataid.Differ(in.user.Data, in.note.Data)
 }
 
 // collect writes the archive. The note service begins, so that the archive has everybody who wrote or
@@ -110,7 +142,9 @@ func (s *session) collect(ctx context.Context, user, note service, to io.Writer)
 	if err != nil {
 		return m, user.explain(err)
 	}
-	out, err := transfer.NewPack(io.MultiWriter(to, s.progress.Of("written")), archive.Workspace{Slug: s.workspace, Title: user.Title})
+	out, err := transfer.NewPack(io.MultiWriter(to, s.progress.Of("written")), archive.Workspace{
+		Slug: s.workspace, Title: user.Title, DataID: user.Data.GetIdentity().GetId(),
+	})
 	if err != nil {
 		return m, err
 	}
@@ -135,7 +169,7 @@ func verify(ctx context.Context, s *session) error {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	defer func() { _ = r.Close() }() // it was only read
-	return s.summarize(path, r)
+	return s.summarize(path, summaryOf(r))
 }
 
 // check opens an archive and reads all of it.
@@ -158,15 +192,23 @@ type interruptible struct {
 // Write implements io.Writer.
 func (i interruptible) Write(data []byte) (int, error) { return len(data), i.ctx.Err() }
 
-// summarize prints what an archive has.
-func (s *session) summarize(path string, r *archive.Reader) error {
+// summary is what a command prints about an archive.
+type summary struct {
+	archive.Manifest
+	Bytes int64 `json:"bytes"`
+	listing
+}
+
+func summaryOf(r *archive.Reader) summary {
 	m := r.Manifest
+	m.Entries = nil // they may be many, and are in the archive
+	return summary{Manifest: m, Bytes: r.Size}
+}
+
+// summarize prints what an archive has.
+func (s *session) summarize(path string, m summary) error {
 	if s.format == "json" {
-		m.Entries = nil // they may be many, and are in the archive
-		return indented(s.out, struct {
-			archive.Manifest
-			Bytes int64 `json:"bytes"`
-		}{m, r.Size})
+		return indented(s.out, m)
 	}
 	count := func(table, one, many string) string {
 		if n := m.Counts[table]; n != 1 {
@@ -179,5 +221,9 @@ func (s *session) summarize(path string, r *archive.Reader) error {
 		count("people", "person", "people"), count("notes", "note", "notes"), count("note_revisions", "earlier version", "earlier versions"),
 		count("note_threads", "thread of comments", "threads of comments"), count("note_files", "file", "files"),
 	}, ", "))
+	for _, a := range m.Held {
+		say(s.out, "%s has %d notes, over twice as many as the next archive. It stays until %s.\n",
+			a.Name, a.Notes, a.HeldUntil.Format(time.DateOnly))
+	}
 	return nil
 }

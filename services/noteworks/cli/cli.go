@@ -4,8 +4,8 @@
 // given addresses and tokens.
 //
 // It prints the contents of an event only on request. Empty results are a sentence, and errors say
-// what to do. Imports cobra, connect, the generated clients, gocloud.dev, OpenTelemetry, package command, and the
-// internal packages archive, bucket, retry, transfer and version, and no service.
+// what to do. Imports cobra, connect, the generated clients, gocloud.dev, OpenTelemetry, command, retention, and the
+// internal packages archive, bucket, dataid, retry, transfer and version, and no service.
 package cli
 
 import (
@@ -20,6 +20,9 @@ import (
 
 	"noteworks.dev/services/noteworks/command"
 )
+
+// Commands that only the operator's Jobs run. The help does not list them.
+const copyCommand, listCommand = "copy", "archive ls"
 
 // definition describes a command, whose name has one or two words.
 type definition struct {
@@ -42,7 +45,8 @@ func definitions() []definition {
 		{"make-owner", "EMAIL", "make a member the owner of a workspace whose owner is gone", workspaceFlag, makeOwner},
 		{"backup", "FILE", "write a workspace to an archive, without downtime", backupFlags, backup},
 		{"restore", "FILE", "restore an archive into a new workspace", restoreFlags, restore},
-		{copyCommand, "FILE", "copy a frozen workspace to another stack, by way of an archive", copyFlags, copyWorkspace},
+		{copyCommand, "FILE", "fill an empty workspace from a frozen one or an archive", copyFlags, copyWorkspace},
+		{listCommand, "FILE", "list the archives in the folder of a file", nil, listArchives},
 		{"archive verify", "FILE", "verify an archive; needs no running server", nil, verify},
 	}
 }
@@ -70,7 +74,8 @@ func Commands() []*cobra.Command {
 
 func (d definition) command() *cobra.Command {
 	o := &options{program: "noteworks"}
-	c := &cobra.Command{Use: strings.TrimSpace(d.name[strings.IndexByte(d.name, ' ')+1:] + " " + d.args), Short: d.does, Hidden: d.name == copyCommand}
+	c := &cobra.Command{Use: strings.TrimSpace(d.name[strings.IndexByte(d.name, ' ')+1:] + " " + d.args), Short: d.does}
+	c.Hidden = d.name == copyCommand || d.name == listCommand
 	c.RunE = func(c *cobra.Command, args []string) error {
 		o.words = args
 		if err := d.check(o); err != nil {

@@ -17,13 +17,10 @@ import (
 	"go.opentelemetry.io/otel/propagation"
 
 	"noteworks.dev/services/internal/archive"
+	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/transfer"
-
 	"noteworks.dev/services/noteworks/command"
 )
-
-// copyCommand is what the operator's Jobs run to move a workspace. The help does not list it.
-const copyCommand = "copy"
 
 func copyFlags(o *options, f *pflag.FlagSet) {
 	archiveFlags(o, f)
@@ -31,17 +28,24 @@ func copyFlags(o *options, f *pflag.FlagSet) {
 	f.StringArrayVar(&o.toTokenFiles, "to-token-file", nil, "like --token-file, for the target")
 	f.StringVar(&o.toID, "to-id", "", "the workspace's id in the target")
 	f.Int64Var(&o.checkBytes, "check", 0, "only check both stacks, and that there is room for an archive of this size in bytes")
+	f.StringVar(&o.dataID, "data-id", "", "the identity of the data, which the target gets")
+	f.StringArrayVar(&o.recoveries, "recovery", nil, "a recovery that the data has been through (may be repeated)")
 }
 
 // stack is the two services of a workspace.
 type stack struct{ user, note service }
 
-// copyWorkspace copies a frozen workspace into an empty one, by way of an archive, and compares the two.
+// copyWorkspace fills an empty, frozen workspace from an archive, and compares the two. For a move, it first writes
+// the archive from a frozen source. Without --to-server, it recovers: the archive exists, and --server is the
+// target. If it is interrupted, it can run again.
 func copyWorkspace(ctx context.Context, s *session) error {
 	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": os.Getenv("TRACEPARENT")})
 	path, err := s.file()
 	if err != nil {
 		return err
+	}
+	if len(s.toServers) == 0 {
+		return s.copyFromArchive(ctx, path)
 	}
 	from, to, err := s.stacks(ctx)
 	if err != nil {
@@ -53,31 +57,86 @@ func copyWorkspace(ctx context.Context, s *session) error {
 		}
 		return indented(s.out, struct{}{})
 	}
-	if _, err := from.stateHashes(ctx); err != nil { // it must be frozen before the archive is written
+	sent, err := from.stateHashes(ctx) // it must be frozen before the archive is written
+	if err != nil {
 		return err
 	}
-	written, err := s.write(ctx, path, func(w io.Writer) error {
-		_, err := s.collect(ctx, from.user, from.note, w)
-		return err
-	})
+	written, err := s.backUp(ctx, path, from)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = written.Close() }() // it was only read
-	sent := hashes{}
-	err = s.fill(ctx, written, to.user, to.note, func(name string, load *transfer.Load) error { return from.sendState(ctx, name, sent, load) })
+	err = s.fillTarget(ctx, written, to, func(name string, load *transfer.Load) error {
+		return from.sendState(ctx, name, sent, load)
+	})
 	if err != nil {
 		return err
 	}
 	if err := s.compareCopy(ctx, written.Manifest, sent, to); err != nil {
 		return err
 	}
-	return s.summarize(path, written)
+	return s.finishCopy(ctx, path, written, to)
+}
+
+func (s *session) copyFromArchive(ctx context.Context, path string) error {
+	from, err := s.check(ctx, path)
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	defer func() { _ = from.Close() }() // it was only read
+	if from.Manifest.Counts["people"] == 0 {
+		return fmt.Errorf("%s has no people, so nobody could sign in: unpack it to read its notes", path)
+	}
+	var to stack
+	if to.user, to.note, err = s.services(ctx); err != nil {
+		return err
+	}
+	if err := checkKnown(from, to.user, to.note); err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	if s.checkBytes > 0 {
+		return s.summarize(path, summaryOf(from))
+	}
+	if err := s.fillTarget(ctx, from, to, nothingMore); err != nil {
+		return err
+	}
+	if err := s.compareWith(ctx, from, to.user, to.note); err != nil {
+		return err
+	}
+	return s.finishCopy(ctx, path, from, to)
+}
+
+// fillTarget loads the archive, unless an earlier run has done so: people are committed last.
+func (s *session) fillTarget(ctx context.Context, from *archive.Reader, to stack, more addition) error {
+	switch {
+	case to.user.Workspace != s.toID:
+		return errOtherTarget
+	case len(to.user.People) > 0:
+		return nil
+	}
+	return s.fill(ctx, from, to.user, to.note, more)
+}
+
+var errOtherTarget = errors.New("the target has another workspace with this slug")
+
+// finishCopy waits until the target's search finds all notes.
+func (s *session) finishCopy(ctx context.Context, path string, from *archive.Reader, to stack) error {
+	for {
+		_, now, err := to.note.archives.Describe(ctx, s.workspace, to.user.Workspace)
+		switch {
+		case err != nil:
+			return to.note.explain(err)
+		case !now.Indexing:
+			return s.summarize(path, summaryOf(from))
+		case !retry.Wait(ctx, time.Second/2):
+			return ctx.Err()
+		}
+	}
 }
 
 // stacks returns the source and the target, if the workspace can move between them.
 func (s *session) stacks(ctx context.Context) (from, to stack, err error) {
-	if len(s.toServers) == 0 || len(s.toServers) != len(s.toTokenFiles) {
+	if len(s.toServers) != len(s.toTokenFiles) {
 		return from, to, command.Misused("give --to-server and --to-token-file once for user, and once for note")
 	}
 	if from.user, from.note, err = s.services(ctx); err != nil {
@@ -90,7 +149,10 @@ func (s *session) stacks(ctx context.Context) (from, to stack, err error) {
 	}
 	switch versions := slices.Compact([]string{from.user.Version, from.note.Version, to.user.Version, to.note.Version}); {
 	case to.user.Workspace != s.toID:
-		err = errors.New("the target has another workspace with this slug")
+		err = errOtherTarget
+	case from.note.HasWebhooks && !from.note.WebhooksDisabled && to.note.WebhooksDisabled:
+		err = errors.New("the workspace has webhooks, and the target sends none: delete them, or set " +
+			"note.webhooks.enabled (for a dedicated stack, in stacks.values of the operator's chart)")
 	case len(versions) > 1:
 		err = fmt.Errorf("the two stacks run different versions (%s): finish the upgrade first", command.Printable(strings.Join(versions, ", ")))
 	case from.user.IdentityProvider != "" && from.user.IdentityProvider != to.user.IdentityProvider:

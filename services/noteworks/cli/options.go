@@ -34,6 +34,10 @@ type options struct {
 	toID                    string
 	checkBytes              int64
 
+	dataID     string
+	recoveries []string
+	salvage    bool
+
 	url string
 }
 

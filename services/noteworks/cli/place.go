@@ -9,15 +9,12 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 
 	"gocloud.dev/blob"
 
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/bucket"
-
 	"noteworks.dev/services/noteworks/command"
 )
 
@@ -148,42 +145,6 @@ func (s *session) upload(ctx context.Context, name string, fill func(io.Writer) 
 	return written, nil
 }
 
-// byTime matches archives that are named by their time.
-var byTime = regexp.MustCompile(`(?:^|/)\d{8}T\d{6}Z\.zip(?:$|\?)`)
-
-// prune deletes older archives beside this one, whose names are times as its own. It keeps as many as
-// --keep says.
-func (s *session) prune(ctx context.Context, name string) error {
-	if s.keep == 0 {
-		return nil
-	}
-	b, _, err := folderOf(ctx, name)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = b.Close() }() // everything is done
-	var all []string
-	for list := b.List(&blob.ListOptions{Delimiter: "/"}); ; {
-		o, err := list.Next(ctx)
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return fmt.Errorf("look for older archives: %w", err)
-		}
-		if byTime.MatchString(o.Key) {
-			all = append(all, o.Key)
-		}
-	}
-	slices.Sort(all)
-	for _, old := range all[:max(0, len(all)-s.keep)] {
-		if err := b.Delete(ctx, old); err != nil {
-			return fmt.Errorf("delete the older archive %s: %w", old, err)
-		}
-	}
-	return nil
-}
-
 // ranges reads a blob at any place. Reading on from the last place needs no new request.
 type ranges struct {
 	ctx    context.Context //nolint:containedctx // io.ReaderAt takes none
@@ -191,6 +152,8 @@ type ranges struct {
 	key    string
 	open   *blob.Reader
 	at     int64
+	// borrowed means that Close leaves the bucket open.
+	borrowed bool
 }
 
 // ReadAt implements io.ReaderAt.
@@ -229,6 +192,9 @@ func (r *ranges) seek(to int64) (err error) {
 func (r *ranges) Close() error {
 	if r.open != nil {
 		_ = r.open.Close() // it was only read
+	}
+	if r.borrowed {
+		return nil
 	}
 	return r.bucket.Close()
 }

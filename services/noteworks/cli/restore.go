@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"noteworks.dev/services/internal/archive"
-	"noteworks.dev/services/internal/transfer"
-
 	"connectrpc.com/connect"
 	"github.com/spf13/pflag"
 
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/services/internal/archive"
+	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/noteworks/command"
 )
 
@@ -44,7 +44,7 @@ func restore(ctx context.Context, s *session) error {
 	}
 	err = errNotEmpty
 	if len(user.People) <= 1 {
-		err = s.fill(ctx, from, user, note, func(string, *transfer.Load) error { return nil })
+		err = s.fill(ctx, from, user, note, nothingMore)
 	}
 	if s.ifNew && errors.Is(err, errNotEmpty) {
 		return s.leave(ctx, path, from, user, note)
@@ -79,7 +79,7 @@ func (s *session) leave(ctx context.Context, path string, from *archive.Reader, 
 
 func (s *session) restored(path string, from *archive.Reader) error {
 	if s.format == "json" {
-		return s.summarize(path, from)
+		return s.summarize(path, summaryOf(from))
 	}
 	say(s.out, "The workspace %s has everything of %s. People sign in with the e-mail addresses and passwords that they had there.\n", s.workspace, path)
 	return nil
@@ -104,6 +104,8 @@ var errDisturbed = errors.New("nothing was restored")
 // addition sends more than the archive has to the service with this name.
 type addition func(name string, to *transfer.Load) error
 
+func nothingMore(string, *transfer.Load) error { return nil }
+
 // fill tries again after a disturbance, because nothing has changed then.
 func (s *session) fill(ctx context.Context, from *archive.Reader, user, note service, more addition) (err error) {
 	for range 3 {
@@ -118,6 +120,9 @@ func (s *session) fill(ctx context.Context, from *archive.Reader, user, note ser
 // the first owner can enter, and the command can be repeated.
 func (s *session) fillOnce(ctx context.Context, from *archive.Reader, user, note service, more addition) error {
 	target := transfer.Target{Workspace: user.Workspace, People: user.People}
+	if s.dataID != "" {
+		target.Identity = &workspacev1.DataIdentity{Id: s.dataID, Recoveries: s.recoveries}
+	}
 	var loads []*transfer.Load
 	for _, to := range []service{note, user} {
 		load := to.archives.Load(ctx, target)

@@ -19,6 +19,7 @@ import (
 	"noteworks.dev/services/internal/admin"
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/config"
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/freeze"
 	"noteworks.dev/services/internal/httpserver"
@@ -143,7 +144,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		Refusals: s.limit("refusal", refusalsPerMinute, refusalsAtOnce),
 	}
 	workspaces := &workspace.Workspaces{
-		DB: s.db, Hasher: hasher, Meter: s.meter(), Base: cfg.BaseDomain, AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
+		DB: s.db, Hasher: hasher, Notes: s.noteService(), Base: cfg.BaseDomain,
+		AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
 	}
 
 	invitations := invitation.Invitations{DB: s.db}
@@ -161,7 +163,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		Handlers: credential.Handlers{
 			Site: &call.Site{
 				Workspaces: workspaces, Telemetry: s.tel, TrustedProxies: cfg.TrustedProxies,
-				PublicURL: cfg.PublicURL, JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"), SendsMail: cfg.Mail.Host != "",
+				Identities: &dataid.Store{DB: s.db.DB},
+				PublicURL:  cfg.PublicURL, JaegerURL: strings.TrimSuffix(cfg.JaegerURL, "/"), SendsMail: cfg.Mail.Host != "",
 				ByAddress: s.limit("address", cfg.AddressPerMinute, cfg.AddressBurst), ByAccount: s.limit("account", cfg.AccountPerMinute, cfg.AccountBurst),
 			},
 			Sessions: sessions, Accounts: accounts, Groups: groups, Factors: factors, APITokens: tokens, OAuth: s.oauth(), Devices: devices, Hasher: hasher,
@@ -224,11 +227,11 @@ func (s *Server) jobs() *job.Runner {
 	return jobs
 }
 
-func (s *Server) meter() workspace.Meter {
+func (s *Server) noteService() workspace.Notes {
 	if s.cfg.NoteURL == "" {
 		return nil
 	}
-	return rpc.NewMeter(s.cfg.note(), s.tel)
+	return rpc.NewNoteService(s.cfg.note(), s.tel)
 }
 
 // archive returns nil without a note service.

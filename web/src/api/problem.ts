@@ -52,7 +52,10 @@ export async function problemOf(answer: Response, traceId: string, sent?: unknow
   const body = await problemBody(answer)
   const refusedByProxy = answer.status === 413 && !body.code
   const wait = Number(answer.headers.get('Retry-After'))
-  return new ApiError(answer.status, body.code ?? `http-${answer.status}`, body.detail ?? '', body.traceId ?? traceId, {
+  // A database that has lost the workspace says nothing about the note, so the page keeps it and tries again.
+  const outage = body.code === 'workspace-not-found' && /\/api\/v1\/notes\b/.test(answer.url)
+  const status = outage ? 503 : answer.status
+  return new ApiError(status, body.code ?? `http-${answer.status}`, body.detail ?? '', body.traceId ?? traceId, {
     field: body.field,
     current: body.current,
     secondFactor: body.secondFactor,

@@ -15,6 +15,7 @@ package edge
 import (
 	"cmp"
 	"context"
+	"errors"
 	"log/slog"
 	"net/http"
 	"net/netip"
@@ -128,6 +129,8 @@ func (d *Handler) page(w http.ResponseWriter, r *http.Request) {
 	}
 	workspace, err := d.find(r.Context(), r.Host)
 	switch {
+	case workspace.Unavailable && web.IsNavigation(r):
+		web.Unavailable(w, r)
 	case workspace.Suspended && !workspace.Moving && web.IsNavigation(r):
 		web.Suspended(w, r)
 	case errs.KindOf(err) != errs.KindNotFound && strings.HasPrefix(r.URL.Path, linkPrefix):
@@ -172,10 +175,14 @@ func (d *Handler) AuthorizeSocket(r *http.Request) (socket.Visit, error) {
 func (d *Handler) admit(r *http.Request) error {
 	w, err := d.find(r.Context(), r.Host)
 	telemetry.Tag(r.Context(), telemetry.WorkspaceTag, w.ID)
+	r.Header.Del(httpserver.DataIDHeader)
+	if w.DataID != "" {
+		r.Header.Set(httpserver.DataIDHeader, w.DataID)
+	}
 	switch {
 	case err != nil:
 		return err
-	case r.URL.Path == workspacePath:
+	case r.URL.Path == workspacePath && !w.Unavailable:
 		return d.identify(r, w)
 	case w.Suspended:
 		return w.ErrSuspended()
@@ -189,8 +196,8 @@ func (d *Handler) admit(r *http.Request) error {
 // find returns the workspace of this stack at host.
 func (d *Handler) find(ctx context.Context, host string) (tenant.Workspace, error) {
 	w, err := d.Workspaces.Find(ctx, host)
-	if w.Forward != nil {
-		return tenant.Workspace{}, tenant.ErrUnknown()
+	if w.Forward != nil { // the forwarder's own lookup failed or was earlier, or the request is a forwarded one
+		return tenant.Workspace{}, tenant.ErrUnavailable(errors.New("the workspace runs in another stack"))
 	}
 	return w, err
 }

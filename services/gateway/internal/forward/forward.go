@@ -20,11 +20,15 @@ import (
 	"net/url"
 	"time"
 
+	"go.opentelemetry.io/otel/propagation"
+	"go.opentelemetry.io/otel/trace"
+
 	"noteworks.dev/services/gateway/internal/tenant"
 	"noteworks.dev/services/gateway/internal/web"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
+	"noteworks.dev/services/internal/telemetry"
 )
 
 const (
@@ -60,19 +64,30 @@ func (f *Forwarder) Close() {
 	f.transport.CloseIdleConnections()
 }
 
-// Or returns a handler that forwards the requests for other stacks, and passes the rest to local.
-func (f *Forwarder) Or(local http.Handler) http.Handler {
+// Or returns a handler that forwards the requests for other stacks, and passes the rest to local. instrument
+// gives forwarded requests their metrics, spans and log lines.
+func (f *Forwarder) Or(local http.Handler, instrument func(http.Handler) http.Handler) http.Handler {
+	forwarded := instrument(http.HandlerFunc(f.forward))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		workspace, _ := f.workspaces.Find(r.Context(), r.Host) // local reports the error
+		workspace, _ := f.workspaces.Find(r.Context(), r.Host) // local looks again, and reports the error
 		if workspace.Forward == nil {
 			local.ServeHTTP(w, r)
 			return
 		}
-		ctx, cancel := context.WithCancel(r.Context())
-		defer cancel()
-		defer context.AfterFunc(f.closed, cancel)()
-		f.proxyTo(workspace.Forward).ServeHTTP(w, r.WithContext(ctx))
+		forwarded.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), targetKey{}, workspace.Forward)))
 	})
+}
+
+type targetKey struct{}
+
+func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request) {
+	httpserver.SetSecretRoute(r, "/{forwarded}") // only the other gateway knows which paths contain secrets
+	telemetry.Waits(r.Context())                 // and which requests are slow
+	target, _ := r.Context().Value(targetKey{}).(*url.URL)
+	ctx, cancel := context.WithCancel(r.Context())
+	defer cancel()
+	defer context.AfterFunc(f.closed, cancel)()
+	f.proxyTo(target).ServeHTTP(w, r.WithContext(ctx))
 }
 
 func (f *Forwarder) proxyTo(target *url.URL) http.Handler {
@@ -84,25 +99,22 @@ func (f *Forwarder) proxyTo(target *url.URL) http.Handler {
 			r.Out.URL.RawQuery = r.In.URL.RawQuery // ReverseProxy has dropped unreadable parameters, which the other gateway must refuse
 			r.Out.Header.Set("X-Forwarded-For", httpserver.ClientIP(r.In, f.trusted).String())
 			r.Out.Header.Set("X-Forwarded-Proto", httpserver.Scheme(r.In, f.trusted))
+			if trace.SpanContextFromContext(r.In.Context()).IsSampled() { // otherwise the other gateway decides
+				propagation.TraceContext{}.Inject(r.In.Context(), propagation.HeaderCarrier(r.Out.Header))
+			}
 		},
 	}
 }
 
-// unreachable answers a request that got no response from the other stack. A target whose name does not
-// exist belonged to a workspace that has been deleted.
+// unreachable answers a request that got no response from the other stack. It never says that there is no
+// workspace, which the app takes as final: the target's Service is also missing while it is replaced.
 func unreachable(w http.ResponseWriter, r *http.Request, err error) {
-	var name *net.DNSError
 	var tooLarge *http.MaxBytesError
-	deleted := errors.As(err, &name) && name.IsNotFound
 	switch {
 	case errors.Is(err, context.Canceled):
 		problem.Write(w, r, err)
 	case errors.As(err, &tooLarge):
 		problem.Write(w, r, errs.TooLarge("body-too-large", "The body is over %d bytes.", tooLarge.Limit))
-	case deleted && web.IsNavigation(r):
-		web.NoWorkspace(w, r)
-	case deleted:
-		problem.Write(w, r, tenant.ErrUnknown())
 	case web.IsNavigation(r):
 		web.Unavailable(w, r)
 	default:

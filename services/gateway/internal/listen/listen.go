@@ -39,8 +39,8 @@ const Since = 10 * time.Minute
 
 // Workspaces caches workspaces and must be notified of changes.
 type Workspaces interface {
-	// Changed means that the workspace was created, changed or deleted.
-	Changed(id string)
+	// Changed means that the workspace was created, changed or deleted. names are its slug and its own host.
+	Changed(id string, names ...string)
 }
 
 // Listener follows the streams for one hub, from Start to Stop.
@@ -118,7 +118,8 @@ func streamOf(name string) live.Stream {
 func (l *Listener) take(e event.Event) {
 	begin := time.Now()
 	if strings.HasPrefix(e.Type, "workspace.v1.") {
-		l.workspaces.Changed(e.WorkspaceID) // before sockets are closed, because clients may reconnect immediately
+		// Before sockets are closed, because clients may reconnect immediately.
+		l.workspaces.Changed(e.WorkspaceID, namesIn(e)...)
 	}
 	known, err := translate(e)
 	if err != nil {
@@ -159,9 +160,19 @@ func translate(e event.Event) (*live.Event, error) {
 		m, err := event.Decode[*workspacev1.WorkspaceApplied](e)
 		known.Suspended, known.APITokensForbidden = new(m.GetPolicy().GetSuspended()), m.GetPolicy().GetApiTokensForbidden()
 		known.Moving = m.GetPolicy().GetMoving()
+		known.Unavailable = m.GetPolicy().GetUnavailable()
 		return known, err
 	}
 	return known, nil
+}
+
+// namesIn returns the slug and the host of an applied workspace, and nothing for other events.
+func namesIn(e event.Event) []string {
+	m, err := event.Decode[*workspacev1.WorkspaceApplied](e)
+	if err != nil {
+		return nil
+	}
+	return []string{m.GetSlug(), m.GetHost()}
 }
 
 // checkData makes sure that the event's data, which is copied into a frame, is valid JSON.

@@ -66,7 +66,7 @@ func (w *world) listen() {
 }
 
 // Changed makes the world the listener's Workspaces.
-func (w *world) Changed(id string) { w.changed <- id }
+func (w *world) Changed(id string, _ ...string) { w.changed <- id }
 
 type testLog struct{ t *testing.T }
 

@@ -46,6 +46,8 @@ type Event struct {
 	Suspended *bool
 	// Moving means that it is suspended because it runs in another stack.
 	Moving bool
+	// Unavailable means that it is suspended because its data is missing or being recovered.
+	Unavailable bool
 	// APITokensForbidden means that the workspace accepts no API tokens any more.
 	APITokensForbidden bool
 }
@@ -82,4 +84,15 @@ func (e *Event) forBrowsers() bool { return e.Everyone || len(e.Audience) > 0 }
 // valid reports whether the event's position is valid.
 func (e *Event) valid() bool {
 	return int(e.Stream) < streams && e.Lane >= 0 && e.Lane < Lanes && e.Position > 0
+}
+
+// suspensionCode returns the code with which a suspension closes sockets.
+func (e Event) suspensionCode() string {
+	switch {
+	case e.Unavailable:
+		return CodeUnavailable
+	case e.Moving:
+		return CodeWorkspaceMoving
+	}
+	return CodeWorkspaceSuspended
 }

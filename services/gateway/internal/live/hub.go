@@ -218,7 +218,7 @@ func (h *Hub) Publish(e *Event) (sockets int) {
 		h.endSockets(e.Workspace, e.Revoked.Person)
 	}
 	if e.Suspended != nil {
-		h.suspend(e.Workspace, *e.Suspended, e.Moving)
+		h.suspend(e.Workspace, *e.Suspended, e.suspensionCode())
 	}
 	if e.APITokensForbidden {
 		h.endTokens(e.Workspace)
@@ -345,14 +345,10 @@ func (h *Hub) endSockets(workspace, person string) {
 }
 
 // suspend disconnects everyone in workspace, or allows them to connect again.
-func (h *Hub) suspend(workspace string, is, moving bool) {
+func (h *Hub) suspend(workspace string, is bool, code string) {
 	if !is {
 		h.suspended.remove(workspace)
 		return
-	}
-	code := CodeWorkspaceSuspended
-	if moving {
-		code = CodeWorkspaceMoving
 	}
 	h.suspended.put(workspace, code, h.now().Add(suspensionTTL))
 	r := h.rooms[workspace]

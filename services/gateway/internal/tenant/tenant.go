@@ -27,6 +27,7 @@ import (
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/httpserver"
 )
 
 // Workspace is a workspace as the gateway needs it.
@@ -38,6 +39,10 @@ type Workspace struct {
 	Suspended bool `json:"suspended"`
 	// Moving means that it is suspended here because it runs in another stack.
 	Moving bool `json:"moving"`
+	// Unavailable means that it is suspended because its data is missing or being recovered.
+	Unavailable bool `json:"unavailable"`
+	// DataID is the identity of its data; empty without the operator.
+	DataID string `json:"dataId"`
 	// RequestsPerMinute is the request limit; 0 means none.
 	RequestsPerMinute int `json:"requestsPerMinute"`
 	// APITokensForbidden means that API tokens are not accepted.
@@ -48,10 +53,14 @@ type Workspace struct {
 }
 
 const (
-	knownFor   = 30 * time.Second
+	knownFor = 30 * time.Second
+	// closedFor is for a workspace that is moving or unavailable. No event announces its forward, or that
+	// its database is back.
+	closedFor  = time.Second
 	unknownFor = 5 * time.Second
 	maxKnown   = 10_000
 	maxUnknown = 1_000
+	// maxLookups run at once. The others wait for up to half of lookupTime.
 	maxLookups = 16
 	lookupTime = 2 * time.Second
 	maxAnswer  = 64 << 10
@@ -62,14 +71,24 @@ func ErrUnknown() *errs.Error {
 	return errs.NotFound("workspace-not-found", "There is no workspace at this address.")
 }
 
-// ErrSuspended returns errs.Unavailable "workspace-suspended" or "workspace-moving".
+// ErrSuspended returns errs.Unavailable "workspace-suspended", "workspace-moving" or "workspace-unavailable".
 func (w Workspace) ErrSuspended() *errs.Error {
+	if w.Unavailable {
+		return httpserver.ErrDataMissing()
+	}
 	if w.Moving {
 		return errs.Unavailable("workspace-moving", "This workspace is moving. Please try again in a moment.").WithRetryAfter(time.Second)
 	}
 	return errs.Unavailable("workspace-suspended",
 		"This workspace is suspended. Its data is kept. Ask its administrator why it is suspended and for how long.").
 		WithRetryAfter(time.Minute)
+}
+
+func (w Workspace) cachedFor() time.Duration {
+	if w.Moving || w.Unavailable {
+		return closedFor
+	}
+	return knownFor
 }
 
 // Directory finds workspaces by host. Its methods are safe for concurrent use.
@@ -97,7 +116,19 @@ type entry struct {
 }
 
 // question is a running request, with the workspaces that changed since it began.
-type question struct{ changed []string }
+type question struct{ changed []change }
+
+// change has the arguments of Changed.
+type change struct {
+	id    string
+	names []string
+}
+
+// affects reports whether host may lead to another answer than w now.
+func (c change) affects(host string, w Workspace) bool {
+	label, _, _ := strings.Cut(host, ".")
+	return w.ID == c.id || slices.Contains(c.names, host) || slices.Contains(c.names, label)
+}
 
 // New returns a directory that asks the user service at base through transport.
 func New(base string, transport http.RoundTripper, now func() time.Time) *Directory {
@@ -132,19 +163,21 @@ func (d *Directory) Find(ctx context.Context, host string) (Workspace, error) {
 	}
 }
 
-// Changed drops cached answers for a workspace, and for hosts that it may have taken: forwarded ones and
-// those without a workspace. It also makes running requests discard their answers about them.
-func (d *Directory) Changed(id string) {
+// Changed drops cached answers for a workspace, and for hosts that it may have taken: those with one of
+// its names, which are its slug and its own host, and those without a workspace. It also makes running requests
+// discard their answers about them.
+func (d *Directory) Changed(id string, names ...string) {
+	c := change{id, names}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for name, e := range d.known {
-		if e.workspace.ID == id || e.workspace.Forward != nil {
+		if c.affects(name, e.workspace) {
 			delete(d.known, name)
 		}
 	}
 	clear(d.unknown)
 	for q := range d.asking {
-		q.changed = append(q.changed, id)
+		q.changed = append(q.changed, c)
 	}
 }
 
@@ -202,14 +235,14 @@ func (d *Directory) lookup(ctx context.Context, name string) <-chan singleflight
 }
 
 func (d *Directory) askAndKeep(ctx context.Context, name string) (Workspace, error) {
+	ctx, cancel := context.WithTimeout(ctx, lookupTime)
+	defer cancel()
 	select {
 	case d.places <- struct{}{}:
 		defer func() { <-d.places }()
-	default:
+	case <-time.After(lookupTime / 2):
 		return Workspace{}, ErrUnavailable(errors.New("too many lookups at once"))
 	}
-	ctx, cancel := context.WithTimeout(ctx, lookupTime)
-	defer cancel()
 	for {
 		q := d.begin()
 		w, err := d.ask(ctx, name)
@@ -237,12 +270,17 @@ func (d *Directory) keep(name string, q *question, w Workspace, err error) bool 
 	defer d.mu.Unlock()
 	delete(d.asking, q)
 	switch {
-	case err == nil && slices.Contains(q.changed, w.ID), (w.Forward != nil || errs.KindOf(err) == errs.KindNotFound) && len(q.changed) > 0:
+	case err == nil && slices.ContainsFunc(q.changed, func(c change) bool { return c.affects(name, w) }),
+		errs.KindOf(err) == errs.KindNotFound && len(q.changed) > 0:
 		return false
 	case err == nil:
 		delete(d.unknown, name)
 		makeRoom(d.known, maxKnown)
-		d.known[name] = entry{w, d.now().Add(knownFor)}
+		d.known[name] = entry{w, d.now().Add(w.cachedFor())}
+	case errs.KindOf(err) == errs.KindNotFound && d.known[name].workspace.DataID != "":
+		lost := d.known[name].workspace // the event of a deletion drops the entry
+		lost.Suspended, lost.Unavailable = true, true
+		d.known[name] = entry{lost, d.now().Add(closedFor)}
 	case errs.KindOf(err) == errs.KindNotFound:
 		delete(d.known, name)
 		makeRoom(d.unknown, maxUnknown)

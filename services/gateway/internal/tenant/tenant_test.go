@@ -10,8 +10,13 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"connectrpc.com/connect"
+
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
 	"noteworks.dev/services/gateway/internal/tenant"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/testing/servicetest"
@@ -22,6 +27,7 @@ type users struct {
 	mu      sync.Mutex
 	hosts   map[string]string // id by host
 	away    bool
+	more    string        // further fields of each workspace
 	hang    chan struct{} // nil means that it answers immediately
 	asked   atomic.Int64
 	hostsIn []string
@@ -48,6 +54,9 @@ func (u *users) RoundTrip(r *http.Request) (*http.Response, error) {
 	id, ok := u.hosts[r.Host]
 	if !ok {
 		return answer(http.StatusNotFound, `{"code":"workspace-not-found"}`), nil
+	}
+	if u.more != "" {
+		return answer(http.StatusOK, fmt.Sprintf(`{"id":%q,%s}`, id, u.more)), nil
 	}
 	return answer(http.StatusOK, fmt.Sprintf(`{"id":%q,"slug":"s","title":"T","signUp":"open"}`, id)), nil
 }
@@ -344,3 +353,78 @@ func TestAnAnswerWithoutSenseIsNoAnswer(t *testing.T) {
 type roundTrip func(*http.Request) (*http.Response, error)
 
 func (f roundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+type forwards struct {
+	workspacev1connect.ForwardServiceClient
+}
+
+func (forwards) FindForward(
+	context.Context, *connect.Request[workspacev1.FindForwardRequest],
+) (*connect.Response[workspacev1.FindForwardResponse], error) {
+	return connect.NewResponse(&workspacev1.FindForwardResponse{Target: "http://other:8084"}), nil
+}
+
+func TestAForwardOutlivesTheChangesOfOtherWorkspaces(t *testing.T) {
+	t.Parallel()
+	d, u, _ := start(t)
+	d.Forwards = forwards{}
+	for range 2 {
+		if w, err := d.Find(t.Context(), "b.localhost"); w.Forward == nil {
+			t.Fatalf("got %+v, %v", w, err)
+		}
+		u.set(func() { u.away = true })
+		d.Changed("id-a", "a", "")
+	}
+	u.set(func() { u.away, u.hosts["b.localhost"] = false, "id-b" })
+	d.Changed("id-b", "b", "")
+	requireID(t, d, "b.localhost", "id-b")
+}
+
+func TestTheSeventeenthLookupWaitsForItsTurn(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		d, u, _ := start(t)
+		u.hang = make(chan struct{})
+		var all sync.WaitGroup
+		for i := range 40 {
+			all.Go(func() { requireUnknown(t, d, fmt.Sprintf("h%d.localhost", i)) })
+		}
+		synctest.Wait()
+		close(u.hang)
+		all.Wait()
+	})
+}
+
+func TestAMovingWorkspaceIsLookedUpAgainAfterASecond(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		d, u, clock := start(t)
+		u.more = `"suspended":true,"moving":true`
+		requireID(t, d, "a.localhost", "id-a")
+		d.Forwards = forwards{} // no event says so
+		clock.Move(time.Second)
+		requireID(t, d, "a.localhost", "id-a")
+		synctest.Wait()
+		if w, err := d.Find(t.Context(), "a.localhost"); w.Forward == nil {
+			t.Errorf("got %+v, %v", w, err)
+		}
+	})
+}
+
+func TestAWorkspaceThatVanishesWithoutADeletionIsUnavailable(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		d, u, clock := start(t)
+		u.more = `"dataId":"a"`
+		requireID(t, d, "a.localhost", "id-a")
+		u.set(func() { clear(u.hosts) })
+		clock.Move(time.Minute)
+		requireID(t, d, "a.localhost", "id-a")
+		synctest.Wait()
+		if w, err := d.Find(t.Context(), "a.localhost"); !w.Unavailable {
+			t.Errorf("got %+v, %v", w, err)
+		}
+		d.Changed("id-a")
+		requireUnknown(t, d, "a.localhost")
+	})
+}

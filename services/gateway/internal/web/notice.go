@@ -37,8 +37,8 @@ func Suspended(w http.ResponseWriter, r *http.Request) {
 	writeNotice(w, r, http.StatusServiceUnavailable, "Workspace suspended", suspended)
 }
 
-// Unavailable answers a browser at a workspace whose own stack does not respond. The page reloads every
-// ten seconds.
+// Unavailable answers a browser at a workspace whose own stack does not respond, or whose data is missing. The
+// page reloads every ten seconds.
 func Unavailable(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Retry-After", "10")
 	w.Header().Set("Refresh", "10")

@@ -15,6 +15,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 	t.Parallel()
 	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations).RequireCopied(t, backup.Archived(), map[string]string{
 		"workspaces":               "the user service's event has filled it",
+		"data_identities":          "it is in the manifest",
 		"freezes":                  "it belongs to the stack",
 		"people":                   "they are in the user service's part",
 		"groups":                   "likewise",

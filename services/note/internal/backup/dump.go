@@ -14,12 +14,14 @@ import (
 	"golang.org/x/time/rate"
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/export"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/storage"
 	"noteworks.dev/services/note/internal/thread"
 )
@@ -31,15 +33,31 @@ type Archive struct {
 	// Limit is in bytes a second, for the files and pages of all dumps together.
 	Limit *rate.Limiter
 	State transfer.State
+	// WebhooksDisabled is the service's setting, which a move checks.
+	WebhooksDisabled bool
 }
 
 // Describe implements transfer.Store.
-func (Archive) Describe(context.Context, string) (d transfer.Description, err error) {
+func (a Archive) Describe(ctx context.Context, _, workspace string) (d transfer.Description, err error) {
 	for _, t := range slices.Concat(copied(), Archived(), earlier()) {
 		d.Entries = append(d.Entries, transfer.TableEntry(t.Name))
 	}
 	d.Entries = append(d.Entries, jobsEntry, earlierJobsEntry, filesFolder)
-	return d, nil
+	d.WebhooksDisabled = a.WebhooksDisabled
+	if workspace == "" {
+		return d, nil
+	}
+	err = a.DB.InWorkspace(ctx, workspace, func(tx *gorm.DB) error {
+		if d.Data, err = dataid.Read(tx, workspace); err != nil {
+			return err
+		}
+		if d.Indexing, err = search.IsRestoring(tx); err != nil {
+			return err
+		}
+		return tx.Raw(`select exists (select from webhooks where workspace_id = ?)`, workspace).
+			Scan(&d.HasWebhooks).Error
+	})
+	return d, err
 }
 
 // filesFolder has a folder for each content, because files with equal content share it.

@@ -11,6 +11,7 @@ import (
 	"github.com/google/uuid"
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/transfer"
@@ -48,6 +49,9 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 			return fmt.Errorf("derive the roles: %w", err)
 		}
 		if err := derive(tx, workspace, hasUses); err != nil {
+			return err
+		}
+		if err := dataid.Add(tx, target.Workspace, target.Identity); err != nil {
 			return err
 		}
 		return commit()

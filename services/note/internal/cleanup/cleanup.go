@@ -14,6 +14,7 @@ import (
 	"gorm.io/gorm"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
@@ -99,13 +100,16 @@ func (DeleteWorkspace) Kind() string { return "delete-workspace" }
 // Queue implements job.Job.
 func (DeleteWorkspace) Queue() string { return postgres.SlowQueue }
 
-// Tables returns the tables with a workspace's rows, except workspaces, file_objects and its jobs.
+// Tables returns the tables with a workspace's rows, except workspaces, data_identities, file_objects and its jobs.
 func Tables() []string {
 	return slices.Concat([]string{"notes", "deleted_notes"}, trash.OfNotes(), access.Tables(), []string{"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "note_files", "file_uses", "file_pieces"})
 }
 
 // DeleteWorkspace runs the job. It ends with the workspace's last event, which deletes the earlier ones.
 func (c Cleanup) DeleteWorkspace(ctx context.Context, in note.WorkspaceID, _ DeleteWorkspace) error {
+	if err := c.DB.In(ctx, in, func(tx *gorm.DB) error { return dataid.Delete(tx, string(in)) }); err != nil {
+		return err
+	}
 	for _, table := range Tables() {
 		if err := c.DB.Repeat(ctx, in, `delete from `+table+` where ctid = any(array(select ctid from `+table+` limit $1))`); err != nil {
 			return fmt.Errorf("clear %s: %w", table, err)

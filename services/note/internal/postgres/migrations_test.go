@@ -199,3 +199,19 @@ insert into webhooks select w, person, person, '', '', '[]', null, '', '', now()
 		t.Error("the webhook of the active person is not the one that is left")
 	}
 }
+
+func TestMigrationGivesAnIdentityOnlyToWorkspacesWithData(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, job.Migrations, before(t, "00142"))
+	w.Exec(t, `insert into workspaces (workspace_id, slug, title, version, deleted)
+		select md5(s)::uuid, s, '', 1, s = 'deleted' from unnest(array['acme', 'deleted', 'empty']) s`)
+	w.Exec(t, `insert into people (workspace_id, id, name, name_version, active, active_version)
+		select workspace_id, workspace_id, '', 1, true, 1 from workspaces where slug <> 'empty'`)
+	if err := migration.Apply(t.Context(), w.Config, job.Migrations, postgres.Migrations); err != nil {
+		t.Fatal(err)
+	}
+	const all = "select count(*) from data_identities"
+	if w.Count(t, all) != 1 || w.Count(t, all+" where data_id = 'legacy-' || md5('acme')::uuid") != 1 {
+		t.Error("acme has no identity, or another workspace has one")
+	}
+}

@@ -15,6 +15,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/auth"
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
 	"noteworks.dev/services/internal/telemetry"
@@ -55,6 +56,7 @@ type API struct {
 	MCP           http.Handler
 	Webhooks      webhook.Webhooks
 	Tokens        *auth.Verifier
+	Identities    *dataid.Store
 	Telemetry     *telemetry.Telemetry
 }
 
@@ -71,6 +73,10 @@ func (a *API) authenticate(c *gin.Context) {
 		return
 	}
 	c.Request = c.Request.WithContext(ctx)
+	who, _ := auth.From(ctx)
+	if err := a.Identities.Verify(c.Request, who.WorkspaceID); err != nil {
+		fail(c, err)
+	}
 }
 
 // incoming returns gin's context, the request's own context and the actor. Handlers use the

@@ -12,6 +12,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/note/internal/note"
 )
@@ -22,14 +23,15 @@ type Meter interface {
 }
 
 // MountUsage adds UsageService to s, for the user service.
-func MountUsage(s *rpc.Server, meter Meter, now func() time.Time) {
-	s.Mount(notev1connect.NewUsageServiceHandler(usage{meter, now}, s.Options()...))
+func MountUsage(s *rpc.Server, meter Meter, identities *dataid.Store, now func() time.Time) {
+	s.Mount(notev1connect.NewUsageServiceHandler(usage{meter, identities, now}, s.Options()...))
 	s.Allow("user", notev1connect.UsageServiceGetUsageProcedure)
 }
 
 type usage struct {
-	meter Meter
-	now   func() time.Time
+	meter      Meter
+	identities *dataid.Store
+	now        func() time.Time
 }
 
 // GetUsage implements the RPC.
@@ -39,5 +41,11 @@ func (u usage) GetUsage(ctx context.Context, req *connect.Request[notev1.GetUsag
 	if err != nil {
 		return nil, err
 	}
-	return connect.NewResponse(&notev1.Usage{Notes: held.Notes, Bytes: held.Bytes, AsOf: timestamppb.New(asOf)}), nil
+	data, err := u.identities.Read(ctx, req.Msg.GetWorkspaceId())
+	if err != nil {
+		return nil, err
+	}
+	return connect.NewResponse(&notev1.Usage{
+		Notes: held.Notes, Bytes: held.Bytes, AsOf: timestamppb.New(asOf), Data: data,
+	}), nil
 }

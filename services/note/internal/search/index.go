@@ -166,6 +166,12 @@ func Restored(tx *gorm.DB) error {
 	return job.Add(tx, Reindex{})
 }
 
+// IsRestoring reports whether restored notes still wait for that job.
+func IsRestoring(tx *gorm.DB) (waiting bool, err error) {
+	err = tx.Raw(`select exists (select from note_search where version = 0)`).Scan(&waiting).Error
+	return waiting, err
+}
+
 // Reindex runs the job for some seconds, and adds another one for the rest.
 func (s Notes) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) error {
 	const share = 20 * time.Second

@@ -14,7 +14,9 @@ import (
 	"io"
 	"time"
 
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
@@ -82,14 +84,18 @@ func (d *Downloads) permit(ctx context.Context, by person.Actor) (workspace.Work
 	if d.write == nil {
 		return workspace.Workspace{}, errs.Unavailable("upstream-unavailable", "This installation has no note service.")
 	}
-	used, err := d.workspaces.Meter.Usage(ctx, by.Workspace)
+	used, err := d.workspaces.Notes.Usage(ctx, by.Workspace)
 	if err != nil {
 		return workspace.Workspace{}, err
 	}
 	if used.Notes > maxNotes {
 		return workspace.Workspace{}, ErrTooLarge
 	}
-	return d.workspaces.Get(ctx, by.Workspace)
+	w, err := d.workspaces.Get(ctx, by.Workspace)
+	if err == nil && dataid.Differ(w.Data, used.Data) {
+		return w, httpserver.ErrDataMissing()
+	}
+	return w, err
 }
 
 // failed records why a download ended early, also when its client has left.

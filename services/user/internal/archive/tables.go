@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/pgcopy"
 	"noteworks.dev/services/internal/transfer"
@@ -73,12 +74,12 @@ type Part struct {
 }
 
 // Describe implements transfer.Store.
-func (a Part) Describe(ctx context.Context, slug string) (d transfer.Description, err error) {
+func (a Part) Describe(ctx context.Context, slug, _ string) (d transfer.Description, err error) {
 	w, err := a.Workspaces.OfSlug(ctx, slug)
 	if err != nil {
 		return d, err
 	}
-	d = transfer.Description{Workspace: string(w.ID), Title: w.Title}
+	d = transfer.Description{Workspace: string(w.ID), Title: w.Title, Data: w.Data}
 	if at := a.Workspaces.Methods.With(w.SignIn).Provider; at != nil {
 		d.IdentityProvider = at.Issuer
 	}
@@ -129,6 +130,9 @@ func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Re
 			return err
 		}
 		if err := a.replaced(tx, first); err != nil {
+			return err
+		}
+		if err := dataid.Add(tx, target.Workspace, target.Identity); err != nil {
 			return err
 		}
 		return commit()

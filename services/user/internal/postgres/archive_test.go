@@ -25,6 +25,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireCopied(t, archive.Tables(), map[string]string{
 		"workspaces":              "the workspace to fill is there, with the settings of its administrator",
 		"slugs":                   "likewise",
+		"data_identities":         "it is in the manifest",
 		"freezes":                 "it belongs to the stack",
 		"sessions":                "people sign in again",
 		"push_subscriptions":      "they belong to sessions",
@@ -136,16 +137,19 @@ func TestLinesThatAreNoRowsChangeNothing(t *testing.T) {
 }
 
 // notes is the usage of a workspace with that many notes.
-type notes int32
+type notes struct {
+	workspace.Notes
+	count int32
+}
 
 func (n notes) Usage(context.Context, tenant.ID) (workspace.Usage, error) {
-	return workspace.Usage{Notes: int32(n)}, nil
+	return workspace.Usage{Notes: n.count}, nil
 }
 
 func TestDownloadsNeedLimitedMemory(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
-	w.workspaces.Meter = notes(300_000)
+	w.workspaces.Notes = notes{count: 300_000}
 	begun, end, done := make(chan bool), make(chan bool), make(chan error)
 	d := archive.NewDownloads(w.workspaces, func(context.Context, workspace.Workspace, io.Writer) error {
 		begun <- true
@@ -171,7 +175,7 @@ func TestDownloadsNeedLimitedMemory(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	w.workspaces.Meter = notes(300_001)
+	w.workspaces.Notes = notes{count: 300_001}
 	if err := d.Download(t.Context(), by, io.Discard); !errors.Is(err, archive.ErrTooLarge) {
 		t.Errorf("more notes: %v", err)
 	}

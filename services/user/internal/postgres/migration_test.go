@@ -78,3 +78,17 @@ func TestMigrationsRevokeWhatHasOutlivedItsIssuerOrItsNote(t *testing.T) {
 		}
 	}
 }
+
+func TestMigrationGivesTheOperatorsWorkspacesAnIdentity(t *testing.T) {
+	t.Parallel()
+	db := pgtest.New(t, outbox.Migrations, job.Migrations, before(t, "00123"))
+	db.Exec(t, earlierRows+"; update workspaces set administrator = 'team' where title = 'acme'")
+	err := migration.Apply(t.Context(), db.Config, outbox.Migrations, job.Migrations, postgres.Migrations())
+	if err != nil {
+		t.Fatal(err)
+	}
+	const all = "select count(*) from data_identities"
+	if db.Count(t, all) != 1 || db.Count(t, all+" where data_id = 'legacy-' || md5('acme')::uuid") != 1 {
+		t.Error("acme has no identity, or another workspace has one")
+	}
+}

@@ -105,6 +105,12 @@ func workspaceOf(w workspace.Workspace) userrest.Workspace {
 	if w.Policy.Moving {
 		answer.Moving = &w.Policy.Moving
 	}
+	if w.Policy.Unavailable {
+		answer.Unavailable = &w.Policy.Unavailable
+	}
+	if id := w.Data.GetIdentity().GetId(); id != "" {
+		answer.DataId = &id
+	}
 	if w.Policy.APITokensForbidden {
 		answer.ApiTokensForbidden = &w.Policy.APITokensForbidden
 	}

@@ -24,7 +24,9 @@ func NewArchive(people transfer.Store, cfg rpc.Config, tel *telemetry.Telemetry)
 		if err != nil {
 			return err
 		}
-		out, err := transfer.NewPack(to, archive.Workspace{Slug: string(of.Slug), Title: of.Title})
+		out, err := transfer.NewPack(to, archive.Workspace{
+			Slug: string(of.Slug), Title: of.Title, DataID: of.Data.GetIdentity().GetId(),
+		})
 		if err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/api/gen/workspace/v1/workspacev1connect"
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/rpc"
@@ -32,5 +33,8 @@ func (s healthService) GetHealth(ctx context.Context, _ *connect.Request[workspa
 	ctx, cancel := context.WithTimeout(ctx, pingTime)
 	defer cancel()
 	connected, since := s.bus.Connected()
-	return connect.NewResponse(&workspacev1.Health{DatabaseDown: s.db.Ready(ctx) != nil, NatsDown: !connected && time.Since(since) > reconnectTime}), nil
+	return connect.NewResponse(&workspacev1.Health{
+		DatabaseDown: s.db.Ready(ctx) != nil, NatsDown: !connected && time.Since(since) > reconnectTime,
+		TablesMissing: dataid.TablesMissing(ctx, s.db),
+	}), nil
 }

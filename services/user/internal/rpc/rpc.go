@@ -5,6 +5,7 @@ package rpc
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"connectrpc.com/connect"
@@ -80,6 +81,7 @@ func specOf(m *workspacev1.ApplyWorkspaceRequest) (workspace.Spec, error) {
 	spec := workspace.Spec{
 		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: workspace.ParseDesiredPolicy(m.GetPolicy()),
 		SignIn: workspace.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(), TakeOver: m.GetTakeOver(),
+		Identity: m.GetIdentity(),
 	}
 	if m.GetNewId() != "" && err == nil {
 		spec.NewID, err = tenantID(m.GetNewId())
@@ -100,6 +102,9 @@ func (s *workspaceService) GetWorkspace(
 		return nil, err
 	}
 	found, err := s.workspaces.Find(ctx, id)
+	if errors.Is(err, workspace.ErrNotFound) && req.Msg.GetAdministrator() != "" {
+		found, err = s.workspaces.OfAdministrator(ctx, req.Msg.GetAdministrator(), req.Msg.GetSlug())
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -172,6 +177,7 @@ func messageOf(w workspace.Workspace, used workspace.Usage) *workspacev1.Workspa
 		WorkspaceId: string(w.ID), Slug: string(w.Slug), Title: w.Title, OwnerId: string(w.OwnerID), Version: w.Version,
 		CreatedAt: timestamppb.New(w.CreatedAt), Host: w.Host, Policy: workspace.PolicyMessage(w.Policy), ReleasedAt: stamp(w.ReleasedAt),
 		SignIn: workspace.SignInMessage(w.SignIn), SignUpFixed: &w.AdmissionFixed,
+		Claim: string(w.Claim), UserData: w.Data, NoteData: used.Data,
 		Usage: &workspacev1.Usage{Members: w.Members, Notes: used.Notes, Bytes: used.Bytes, AsOf: stamp(used.AsOf)},
 	}
 }

@@ -29,6 +29,8 @@ type Policy struct {
 	SearchLanguages []string
 	// Moving is the reason for Suspended: the workspace runs in another stack.
 	Moving bool
+	// Unavailable is the reason for Suspended: its data is missing or being recovered.
+	Unavailable bool
 }
 
 // Limits are a workspace's limits; 0 means no limit.

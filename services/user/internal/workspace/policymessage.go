@@ -14,7 +14,7 @@ func PolicyMessage(p Policy) *workspacev1.Policy {
 		},
 		Retention:          &workspacev1.Retention{TrashDays: p.Retention.TrashDays, RevisionDays: p.Retention.RevisionDays},
 		ApiTokensForbidden: p.APITokensForbidden, PublicLinksForbidden: p.PublicLinksForbidden, NotificationText: p.NotificationText,
-		SearchLanguages: p.SearchLanguages, Moving: p.Moving,
+		SearchLanguages: p.SearchLanguages, Moving: p.Moving, Unavailable: p.Unavailable,
 	}
 }
 
@@ -30,6 +30,7 @@ func ParsePolicy(m *workspacev1.Policy) Policy {
 		Retention: Retention{TrashDays: kept.GetTrashDays(), RevisionDays: kept.GetRevisionDays()},
 		Suspended: m.GetSuspended(), APITokensForbidden: m.GetApiTokensForbidden(), PublicLinksForbidden: m.GetPublicLinksForbidden(),
 		NotificationText: m.GetNotificationText(), SearchLanguages: m.GetSearchLanguages(), Moving: m.GetMoving(),
+		Unavailable: m.GetUnavailable(),
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
@@ -153,6 +154,9 @@ func (w *Workspaces) read(tx *gorm.DB, id tenant.ID) (Workspace, error) {
 	}
 	// An earlier release writes only the policy, and only for the administrator.
 	found.AdmissionFixed = r.Row.AdmissionFixed || !found.OwnAdmission.Same(found.Policy.Admission)
+	if found.Data, err = dataid.Read(tx, string(id)); err != nil {
+		return Workspace{}, err
+	}
 	found.SignIn, err = ReadSignIn(tx, w.DB, id)
 	return found, err
 }
@@ -178,6 +182,9 @@ func (w *Workspaces) save(tx *gorm.DB, is Workspace) error {
 	case pg.IsUniqueViolation(err, "slugs_claim"):
 		return ErrChanged.WithCause(err)
 	case err != nil:
+		return err
+	}
+	if err := dataid.Add(tx, string(is.ID), is.Data.GetIdentity()); err != nil {
 		return err
 	}
 	return putSignIn(tx, w.DB, is.ID, is.SignIn)

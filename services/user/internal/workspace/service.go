@@ -24,11 +24,13 @@ type Usage struct {
 	Notes int32
 	Bytes int64
 	AsOf  time.Time
+	Data  *workspacev1.DataState
 }
 
-// Meter reads a workspace's usage from the note service.
-type Meter interface {
+// Notes is the note service.
+type Notes interface {
 	Usage(ctx context.Context, id tenant.ID) (Usage, error)
+	Identify(ctx context.Context, id tenant.ID, identity *workspacev1.DataIdentity) error
 }
 
 // Spec is the desired state of a workspace.
@@ -53,14 +55,16 @@ type Spec struct {
 	Owner *person.Registration
 	// NewID makes it the target of a move: it gets this id, adopts nothing, and needs no owner.
 	NewID tenant.ID
+	// Identity is stored in both databases, unless it is nil or the workspace has one.
+	Identity *workspacev1.DataIdentity
 }
 
 // Workspaces has the use cases for workspaces.
 type Workspaces struct {
 	DB     *postgres.DB
 	Hasher person.Hasher
-	// Meter is nil without a note service. Then the usage is unknown.
-	Meter Meter
+	// Notes is nil without a note service. Then the usage is unknown.
+	Notes Notes
 	// Base is the domain above all slugs.
 	Base string
 	// AnyHost means that the default workspace answers at every host that no other workspace has.
@@ -97,6 +101,15 @@ func (w *Workspaces) OfSlug(ctx context.Context, slug string) (Workspace, error)
 	return w.Get(ctx, id)
 }
 
+// OfAdministrator is OfSlug, but does not find the workspaces of other administrators.
+func (w *Workspaces) OfAdministrator(ctx context.Context, administrator, slug string) (Workspace, error) {
+	found, err := w.OfSlug(ctx, slug)
+	if err == nil && found.Administrator != administrator {
+		return Workspace{}, ErrNotFound
+	}
+	return found, err
+}
+
 // HostOf returns a host name that leads to the workspace.
 func (w *Workspaces) HostOf(in Workspace) string {
 	switch {
@@ -118,6 +131,9 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 	}
 	owner, err := w.newOwner(ctx, spec, d)
 	if err != nil {
+		return Workspace{}, err
+	}
+	if d.identity, err = w.identifyNotes(ctx, spec, d); err != nil {
 		return Workspace{}, err
 	}
 	return w.update(pg.DespiteFreeze(ctx), d.claim, d.slug, spec.NewID, func(have *Workspace) (*person.Person, error) {
@@ -142,6 +158,24 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 		have.OwnerID, have.Members = owner.ID, have.Members+1
 		return owner, nil
 	})
+}
+
+// identifyNotes stores a new identity in the note service, and returns it. That comes first, because an
+// identity that only the user service has means that the notes are lost.
+func (w *Workspaces) identifyNotes(ctx context.Context, spec Spec, d desired) (*workspacev1.DataIdentity, error) {
+	if spec.Identity == nil || spec.NewID != "" || w.Notes == nil {
+		return nil, nil
+	}
+	have, err := w.find(ctx, d.claim, d.slug)
+	switch {
+	case errors.Is(err, ErrNotFound):
+		have.ID = spec.ID
+	case err != nil:
+		return nil, err
+	case have.Data.GetIdentity() != nil:
+		return nil, nil
+	}
+	return spec.Identity, w.Notes.Identify(ctx, have.ID, spec.Identity)
 }
 
 // validate checks spec, except the owner.
@@ -218,10 +252,10 @@ func (w *Workspaces) Find(ctx context.Context, claim tenant.ID) (Workspace, erro
 // Usage returns the workspace's usage. If the note service does not respond, the usage is
 // unknown, which is no error.
 func (w *Workspaces) Usage(ctx context.Context, id tenant.ID) (Usage, error) {
-	if w.Meter == nil {
+	if w.Notes == nil {
 		return Usage{}, nil
 	}
-	used, err := w.Meter.Usage(ctx, id)
+	used, err := w.Notes.Usage(ctx, id)
 	if err != nil {
 		return Usage{}, ctx.Err()
 	}

@@ -56,6 +56,8 @@ type Workspace struct {
 	// OwnerID is empty while there is no owner. Members is the number of active people.
 	OwnerID person.ID
 	Members int32
+	// Data is the identity of its data, and whether it is frozen.
+	Data *workspacev1.DataState
 }
 
 // Errors that callers distinguish.
@@ -143,6 +145,8 @@ type desired struct {
 	// admissionFixed is false if the owner's rules for joining replace those of policy.
 	admissionFixed bool
 	signIn         identity.Settings
+	// identity is nil unless the workspace gets one now.
+	identity *workspacev1.DataIdentity
 }
 
 // accepts returns an error if d must not change w. It may if its id claims w, or if the same
@@ -169,6 +173,9 @@ func (w *Workspace) apply(d desired) {
 	was := *w
 	w.Claim, w.Slug, w.Title, w.Host, w.Administrator, w.Policy = d.claim, d.slug, d.title, d.host, d.administrator, d.policy
 	w.SignIn, w.AdmissionFixed, w.ReleasedAt = d.signIn, d.admissionFixed, time.Time{}
+	if d.identity != nil && w.Data.GetIdentity() == nil {
+		w.Data = &workspacev1.DataState{Identity: d.identity, Frozen: w.Data.GetFrozen()}
+	}
 	if w.Version == 0 || len(w.differences(was)) > 0 {
 		w.Version++
 	}

@@ -2,6 +2,7 @@ import type en from './en'
 
 export default {
   'workspace-moving': 'Dieser Arbeitsbereich zieht um und nimmt kurz keine Änderungen an. Versuch es in einer Minute noch einmal.',
+  'workspace-unavailable': 'Dieser Arbeitsbereich ist nicht verfügbar, bis seine Daten wiederhergestellt sind.',
   'workspace-suspended': 'Dieser Arbeitsbereich ist gesperrt. Seine Notizen sind sicher. Frag die Verwaltung nach Grund und Dauer.',
   'requests-limit-reached': 'Dieser Arbeitsbereich sendet zu viele Anfragen. Warte einen Moment, und versuch es noch einmal.',
   'members-limit-reached': 'Der Arbeitsbereich hat die Höchstzahl an Personen erreicht. Deaktiviere jemanden, oder bitte die Verwaltung um eine höhere Grenze.',

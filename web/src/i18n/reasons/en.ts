@@ -1,6 +1,7 @@
 /** Why a request was refused, by the code of its response (docs/reference/errors.md), and what to do. */
 export default {
   'workspace-moving': 'This workspace is moving, and accepts no changes for a moment. Please try again in a minute.',
+  'workspace-unavailable': 'This workspace is unavailable until its administrator has recovered its data.',
   'workspace-suspended': 'This workspace is suspended. Its notes are safe. Ask your administrator why it is suspended and for how long.',
   'requests-limit-reached': 'This workspace is sending too many requests. Wait a moment, then try again.',
   'members-limit-reached': 'The workspace has reached its limit of people. Deactivate somebody, or ask your administrator for a higher limit.',

@@ -13,6 +13,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
+	v1 "noteworks.dev/services/api/gen/workspace/v1"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -26,8 +27,10 @@ const (
 )
 
 type DescribeWorkspaceRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Slug          string                 `protobuf:"bytes,1,opt,name=slug,proto3" json:"slug,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Slug  string                 `protobuf:"bytes,1,opt,name=slug,proto3" json:"slug,omitempty"`
+	// For the note service, which does not look up slugs. Without it, it describes only itself.
+	WorkspaceId   string `protobuf:"bytes,2,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -69,6 +72,13 @@ func (x *DescribeWorkspaceRequest) GetSlug() string {
 	return ""
 }
 
+func (x *DescribeWorkspaceRequest) GetWorkspaceId() string {
+	if x != nil {
+		return x.WorkspaceId
+	}
+	return ""
+}
+
 type WorkspaceDescription struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The service that answers, such as user.
@@ -85,6 +95,14 @@ type WorkspaceDescription struct {
 	Version string `protobuf:"bytes,6,opt,name=version,proto3" json:"version,omitempty"`
 	// The issuer of the identity provider with which people sign in, if any. Only from the user service.
 	IdentityProvider string `protobuf:"bytes,7,opt,name=identity_provider,json=identityProvider,proto3" json:"identity_provider,omitempty"`
+	// Not set by releases before 0.5.0.
+	Data *v1.DataState `protobuf:"bytes,8,opt,name=data,proto3" json:"data,omitempty"`
+	// The others are only from the note service. Restored notes still wait for the search index.
+	Indexing bool `protobuf:"varint,9,opt,name=indexing,proto3" json:"indexing,omitempty"`
+	// The workspace has webhooks.
+	HasWebhooks bool `protobuf:"varint,10,opt,name=has_webhooks,json=hasWebhooks,proto3" json:"has_webhooks,omitempty"`
+	// The service sends none.
+	WebhooksDisabled bool `protobuf:"varint,11,opt,name=webhooks_disabled,json=webhooksDisabled,proto3" json:"webhooks_disabled,omitempty"`
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -166,6 +184,34 @@ func (x *WorkspaceDescription) GetIdentityProvider() string {
 		return x.IdentityProvider
 	}
 	return ""
+}
+
+func (x *WorkspaceDescription) GetData() *v1.DataState {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+func (x *WorkspaceDescription) GetIndexing() bool {
+	if x != nil {
+		return x.Indexing
+	}
+	return false
+}
+
+func (x *WorkspaceDescription) GetHasWebhooks() bool {
+	if x != nil {
+		return x.HasWebhooks
+	}
+	return false
+}
+
+func (x *WorkspaceDescription) GetWebhooksDisabled() bool {
+	if x != nil {
+		return x.WebhooksDisabled
+	}
+	return false
 }
 
 type DumpWorkspaceRequest struct {
@@ -397,10 +443,12 @@ type LoadWorkspaceRequest struct {
 	// Only in the first message.
 	WorkspaceId string `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
 	// The people who are there, from DescribeWorkspace. Only in the first message.
-	PersonIds     []string `protobuf:"bytes,2,rep,name=person_ids,json=personIds,proto3" json:"person_ids,omitempty"`
-	Part          *Part    `protobuf:"bytes,3,opt,name=part,proto3" json:"part,omitempty"`
-	Complete      bool     `protobuf:"varint,4,opt,name=complete,proto3" json:"complete,omitempty"`
-	Commit        bool     `protobuf:"varint,5,opt,name=commit,proto3" json:"commit,omitempty"`
+	PersonIds []string `protobuf:"bytes,2,rep,name=person_ids,json=personIds,proto3" json:"person_ids,omitempty"`
+	Part      *Part    `protobuf:"bytes,3,opt,name=part,proto3" json:"part,omitempty"`
+	Complete  bool     `protobuf:"varint,4,opt,name=complete,proto3" json:"complete,omitempty"`
+	Commit    bool     `protobuf:"varint,5,opt,name=commit,proto3" json:"commit,omitempty"`
+	// Is stored in the same transaction, unless the workspace has one. Only in the first message.
+	Identity      *v1.DataIdentity `protobuf:"bytes,6,opt,name=identity,proto3" json:"identity,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -470,6 +518,13 @@ func (x *LoadWorkspaceRequest) GetCommit() bool {
 	return false
 }
 
+func (x *LoadWorkspaceRequest) GetIdentity() *v1.DataIdentity {
+	if x != nil {
+		return x.Identity
+	}
+	return nil
+}
+
 type LoadWorkspaceResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -511,9 +566,10 @@ var File_archive_v1_archive_proto protoreflect.FileDescriptor
 const file_archive_v1_archive_proto_rawDesc = "" +
 	"\n" +
 	"\x18archive/v1/archive.proto\x12\n" +
-	"archive.v1\x1a\x1fgoogle/protobuf/timestamp.proto\".\n" +
+	"archive.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\"Q\n" +
 	"\x18DescribeWorkspaceRequest\x12\x12\n" +
-	"\x04slug\x18\x01 \x01(\tR\x04slug\"\xe9\x01\n" +
+	"\x04slug\x18\x01 \x01(\tR\x04slug\x12!\n" +
+	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\x82\x03\n" +
 	"\x14WorkspaceDescription\x12\x18\n" +
 	"\aservice\x18\x01 \x01(\tR\aservice\x12\x18\n" +
 	"\aentries\x18\x02 \x03(\tR\aentries\x12!\n" +
@@ -522,7 +578,12 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\n" +
 	"person_ids\x18\x05 \x03(\tR\tpersonIds\x12\x18\n" +
 	"\aversion\x18\x06 \x01(\tR\aversion\x12+\n" +
-	"\x11identity_provider\x18\a \x01(\tR\x10identityProvider\"O\n" +
+	"\x11identity_provider\x18\a \x01(\tR\x10identityProvider\x12+\n" +
+	"\x04data\x18\b \x01(\v2\x17.workspace.v1.DataStateR\x04data\x12\x1a\n" +
+	"\bindexing\x18\t \x01(\bR\bindexing\x12!\n" +
+	"\fhas_webhooks\x18\n" +
+	" \x01(\bR\vhasWebhooks\x12+\n" +
+	"\x11webhooks_disabled\x18\v \x01(\bR\x10webhooksDisabled\"O\n" +
 	"\x14DumpWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\bR\x05state\"\x8a\x01\n" +
@@ -537,14 +598,15 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\x05entry\x18\x01 \x01(\tR\x05entry\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12;\n" +
 	"\vmodified_at\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\n" +
-	"modifiedAt\"\xb2\x01\n" +
+	"modifiedAt\"\xea\x01\n" +
 	"\x14LoadWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x1d\n" +
 	"\n" +
 	"person_ids\x18\x02 \x03(\tR\tpersonIds\x12$\n" +
 	"\x04part\x18\x03 \x01(\v2\x10.archive.v1.PartR\x04part\x12\x1a\n" +
 	"\bcomplete\x18\x04 \x01(\bR\bcomplete\x12\x16\n" +
-	"\x06commit\x18\x05 \x01(\bR\x06commit\"\x17\n" +
+	"\x06commit\x18\x05 \x01(\bR\x06commit\x126\n" +
+	"\bidentity\x18\x06 \x01(\v2\x1a.workspace.v1.DataIdentityR\bidentity\"\x17\n" +
 	"\x15LoadWorkspaceResponse2\xf4\x02\n" +
 	"\x0eArchiveService\x12`\n" +
 	"\x11DescribeWorkspace\x12$.archive.v1.DescribeWorkspaceRequest\x1a .archive.v1.WorkspaceDescription\"\x03\x90\x02\x01\x12E\n" +
@@ -574,24 +636,28 @@ var file_archive_v1_archive_proto_goTypes = []any{
 	(*Part)(nil),                     // 5: archive.v1.Part
 	(*LoadWorkspaceRequest)(nil),     // 6: archive.v1.LoadWorkspaceRequest
 	(*LoadWorkspaceResponse)(nil),    // 7: archive.v1.LoadWorkspaceResponse
-	(*timestamppb.Timestamp)(nil),    // 8: google.protobuf.Timestamp
+	(*v1.DataState)(nil),             // 8: workspace.v1.DataState
+	(*timestamppb.Timestamp)(nil),    // 9: google.protobuf.Timestamp
+	(*v1.DataIdentity)(nil),          // 10: workspace.v1.DataIdentity
 }
 var file_archive_v1_archive_proto_depIdxs = []int32{
-	8, // 0: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
-	5, // 1: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
-	0, // 2: archive.v1.ArchiveService.DescribeWorkspace:input_type -> archive.v1.DescribeWorkspaceRequest
-	2, // 3: archive.v1.ArchiveService.DumpWorkspace:input_type -> archive.v1.DumpWorkspaceRequest
-	6, // 4: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
-	3, // 5: archive.v1.ArchiveService.FreezeWorkspace:input_type -> archive.v1.FreezeWorkspaceRequest
-	1, // 6: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
-	5, // 7: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
-	7, // 8: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
-	4, // 9: archive.v1.ArchiveService.FreezeWorkspace:output_type -> archive.v1.FreezeWorkspaceResponse
-	6, // [6:10] is the sub-list for method output_type
-	2, // [2:6] is the sub-list for method input_type
-	2, // [2:2] is the sub-list for extension type_name
-	2, // [2:2] is the sub-list for extension extendee
-	0, // [0:2] is the sub-list for field type_name
+	8,  // 0: archive.v1.WorkspaceDescription.data:type_name -> workspace.v1.DataState
+	9,  // 1: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
+	5,  // 2: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
+	10, // 3: archive.v1.LoadWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
+	0,  // 4: archive.v1.ArchiveService.DescribeWorkspace:input_type -> archive.v1.DescribeWorkspaceRequest
+	2,  // 5: archive.v1.ArchiveService.DumpWorkspace:input_type -> archive.v1.DumpWorkspaceRequest
+	6,  // 6: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
+	3,  // 7: archive.v1.ArchiveService.FreezeWorkspace:input_type -> archive.v1.FreezeWorkspaceRequest
+	1,  // 8: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
+	5,  // 9: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
+	7,  // 10: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
+	4,  // 11: archive.v1.ArchiveService.FreezeWorkspace:output_type -> archive.v1.FreezeWorkspaceResponse
+	8,  // [8:12] is the sub-list for method output_type
+	4,  // [4:8] is the sub-list for method input_type
+	4,  // [4:4] is the sub-list for extension type_name
+	4,  // [4:4] is the sub-list for extension extendee
+	0,  // [0:4] is the sub-list for field type_name
 }
 
 func init() { file_archive_v1_archive_proto_init() }

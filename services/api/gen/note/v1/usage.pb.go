@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
+	v1 "noteworks.dev/services/api/gen/workspace/v1"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -73,6 +74,7 @@ type Usage struct {
 	// The size of all bodies in bytes, including the trash.
 	Bytes         int64                  `protobuf:"varint,2,opt,name=bytes,proto3" json:"bytes,omitempty"`
 	AsOf          *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=as_of,json=asOf,proto3" json:"as_of,omitempty"`
+	Data          *v1.DataState          `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -128,17 +130,25 @@ func (x *Usage) GetAsOf() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *Usage) GetData() *v1.DataState {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
 var File_note_v1_usage_proto protoreflect.FileDescriptor
 
 const file_note_v1_usage_proto_rawDesc = "" +
 	"\n" +
-	"\x13note/v1/usage.proto\x12\anote.v1\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
+	"\x13note/v1/usage.proto\x12\anote.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\"4\n" +
 	"\x0fGetUsageRequest\x12!\n" +
-	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"d\n" +
+	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x91\x01\n" +
 	"\x05Usage\x12\x14\n" +
 	"\x05notes\x18\x01 \x01(\x05R\x05notes\x12\x14\n" +
 	"\x05bytes\x18\x02 \x01(\x03R\x05bytes\x12/\n" +
-	"\x05as_of\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x04asOf2I\n" +
+	"\x05as_of\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x04asOf\x12+\n" +
+	"\x04data\x18\x04 \x01(\v2\x17.workspace.v1.DataStateR\x04data2I\n" +
 	"\fUsageService\x129\n" +
 	"\bGetUsage\x12\x18.note.v1.GetUsageRequest\x1a\x0e.note.v1.Usage\"\x03\x90\x02\x01B/Z-noteworks.dev/services/api/gen/note/v1;notev1b\x06proto3"
 
@@ -159,16 +169,18 @@ var file_note_v1_usage_proto_goTypes = []any{
 	(*GetUsageRequest)(nil),       // 0: note.v1.GetUsageRequest
 	(*Usage)(nil),                 // 1: note.v1.Usage
 	(*timestamppb.Timestamp)(nil), // 2: google.protobuf.Timestamp
+	(*v1.DataState)(nil),          // 3: workspace.v1.DataState
 }
 var file_note_v1_usage_proto_depIdxs = []int32{
 	2, // 0: note.v1.Usage.as_of:type_name -> google.protobuf.Timestamp
-	0, // 1: note.v1.UsageService.GetUsage:input_type -> note.v1.GetUsageRequest
-	1, // 2: note.v1.UsageService.GetUsage:output_type -> note.v1.Usage
-	2, // [2:3] is the sub-list for method output_type
-	1, // [1:2] is the sub-list for method input_type
-	1, // [1:1] is the sub-list for extension type_name
-	1, // [1:1] is the sub-list for extension extendee
-	0, // [0:1] is the sub-list for field type_name
+	3, // 1: note.v1.Usage.data:type_name -> workspace.v1.DataState
+	0, // 2: note.v1.UsageService.GetUsage:input_type -> note.v1.GetUsageRequest
+	1, // 3: note.v1.UsageService.GetUsage:output_type -> note.v1.Usage
+	3, // [3:4] is the sub-list for method output_type
+	2, // [2:3] is the sub-list for method input_type
+	2, // [2:2] is the sub-list for extension type_name
+	2, // [2:2] is the sub-list for extension extendee
+	0, // [0:2] is the sub-list for field type_name
 }
 
 func init() { file_note_v1_usage_proto_init() }

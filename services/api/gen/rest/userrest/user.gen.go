@@ -1083,6 +1083,9 @@ type Workspace struct {
 	// ApiTokensForbidden Nobody can create or use API tokens.
 	ApiTokensForbidden *bool `json:"apiTokensForbidden,omitempty"`
 
+	// DataId The identity of its data, if the operator manages the workspace.
+	DataId *string `json:"dataId,omitempty"`
+
 	// EmailDomains If not empty, addresses of these domains only, unless invited.
 	EmailDomains *[]string `json:"emailDomains,omitempty"`
 	Id           string    `json:"id"`
@@ -1115,6 +1118,9 @@ type Workspace struct {
 	// Suspended Nobody comes in for the time being.
 	Suspended *bool  `json:"suspended,omitempty"`
 	Title     string `json:"title"`
+
+	// Unavailable With `suspended`: its data is missing or being recovered. For the gateway, which then responds with 503 `workspace-unavailable`.
+	Unavailable *bool `json:"unavailable,omitempty"`
 }
 
 // WorkspaceSignUp The rule for signing up: everybody, invited people, or nobody.

@@ -62,9 +62,11 @@ func (*GetHealthRequest) Descriptor() ([]byte, []int) {
 // A server counts as down when the user service has not reached it for some seconds, so that a failover
 // does not.
 type Health struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	DatabaseDown  bool                   `protobuf:"varint,1,opt,name=database_down,json=databaseDown,proto3" json:"database_down,omitempty"`
-	NatsDown      bool                   `protobuf:"varint,2,opt,name=nats_down,json=natsDown,proto3" json:"nats_down,omitempty"`
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	DatabaseDown bool                   `protobuf:"varint,1,opt,name=database_down,json=databaseDown,proto3" json:"database_down,omitempty"`
+	NatsDown     bool                   `protobuf:"varint,2,opt,name=nats_down,json=natsDown,proto3" json:"nats_down,omitempty"`
+	// The database responds, and has lost its tables since the service started.
+	TablesMissing bool `protobuf:"varint,3,opt,name=tables_missing,json=tablesMissing,proto3" json:"tables_missing,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -113,15 +115,23 @@ func (x *Health) GetNatsDown() bool {
 	return false
 }
 
+func (x *Health) GetTablesMissing() bool {
+	if x != nil {
+		return x.TablesMissing
+	}
+	return false
+}
+
 var File_workspace_v1_health_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_health_proto_rawDesc = "" +
 	"\n" +
 	"\x19workspace/v1/health.proto\x12\fworkspace.v1\"\x12\n" +
-	"\x10GetHealthRequest\"J\n" +
+	"\x10GetHealthRequest\"q\n" +
 	"\x06Health\x12#\n" +
 	"\rdatabase_down\x18\x01 \x01(\bR\fdatabaseDown\x12\x1b\n" +
-	"\tnats_down\x18\x02 \x01(\bR\bnatsDown2W\n" +
+	"\tnats_down\x18\x02 \x01(\bR\bnatsDown\x12%\n" +
+	"\x0etables_missing\x18\x03 \x01(\bR\rtablesMissing2W\n" +
 	"\rHealthService\x12F\n" +
 	"\tGetHealth\x12\x1e.workspace.v1.GetHealthRequest\x1a\x14.workspace.v1.Health\"\x03\x90\x02\x01B9Z7noteworks.dev/services/api/gen/workspace/v1;workspacev1b\x06proto3"
 

@@ -106,7 +106,10 @@ type Policy struct {
 	SearchLanguages []string `protobuf:"bytes,11,rep,name=search_languages,json=searchLanguages,proto3" json:"search_languages,omitempty"`
 	// With suspended: the workspace is closed in this stack because it runs in another one, from which or
 	// to which it is moving. The gateway responds with 503 "workspace-moving".
-	Moving        bool `protobuf:"varint,12,opt,name=moving,proto3" json:"moving,omitempty"`
+	Moving bool `protobuf:"varint,12,opt,name=moving,proto3" json:"moving,omitempty"`
+	// With suspended: the workspace is closed because its data is missing or being recovered. The gateway
+	// responds with 503 "workspace-unavailable".
+	Unavailable   bool `protobuf:"varint,13,opt,name=unavailable,proto3" json:"unavailable,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -207,6 +210,13 @@ func (x *Policy) GetSearchLanguages() []string {
 func (x *Policy) GetMoving() bool {
 	if x != nil {
 		return x.Moving
+	}
+	return false
+}
+
+func (x *Policy) GetUnavailable() bool {
+	if x != nil {
+		return x.Unavailable
 	}
 	return false
 }
@@ -346,7 +356,7 @@ var File_workspace_v1_policy_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x19workspace/v1/policy.proto\x12\fworkspace.v1\"\xb7\x03\n" +
+	"\x19workspace/v1/policy.proto\x12\fworkspace.v1\"\xd9\x03\n" +
 	"\x06Policy\x12-\n" +
 	"\asign_up\x18\x01 \x01(\x0e2\x14.workspace.v1.SignUpR\x06signUp\x12#\n" +
 	"\remail_domains\x18\x02 \x03(\tR\femailDomains\x12,\n" +
@@ -358,7 +368,8 @@ const file_workspace_v1_policy_proto_rawDesc = "" +
 	"\x11notification_text\x18\n" +
 	" \x01(\bR\x10notificationText\x12)\n" +
 	"\x10search_languages\x18\v \x03(\tR\x0fsearchLanguages\x12\x16\n" +
-	"\x06moving\x18\f \x01(\bR\x06moving\"~\n" +
+	"\x06moving\x18\f \x01(\bR\x06moving\x12 \n" +
+	"\vunavailable\x18\r \x01(\bR\vunavailable\"~\n" +
 	"\x06Limits\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x05R\amembers\x12\x14\n" +
 	"\x05notes\x18\x02 \x01(\x05R\x05notes\x12\x14\n" +

@@ -103,7 +103,10 @@ type ApplyWorkspaceRequest struct {
 	NewId string `protobuf:"bytes,10,opt,name=new_id,json=newId,proto3" json:"new_id,omitempty"`
 	// Adopts the administrator's workspace with this slug even if it was not released. For a caller that
 	// has lost the earlier workspace_id, and knows that nobody uses it any more.
-	TakeOver      bool `protobuf:"varint,11,opt,name=take_over,json=takeOver,proto3" json:"take_over,omitempty"`
+	TakeOver bool `protobuf:"varint,11,opt,name=take_over,json=takeOver,proto3" json:"take_over,omitempty"`
+	// Is written to both databases, unless the user service has an identity for the workspace already.
+	// UNAVAILABLE while the note service is down.
+	Identity      *DataIdentity `protobuf:"bytes,12,opt,name=identity,proto3" json:"identity,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -213,6 +216,13 @@ func (x *ApplyWorkspaceRequest) GetTakeOver() bool {
 		return x.TakeOver
 	}
 	return false
+}
+
+func (x *ApplyWorkspaceRequest) GetIdentity() *DataIdentity {
+	if x != nil {
+		return x.Identity
+	}
+	return nil
 }
 
 // How people sign in to one workspace.
@@ -458,8 +468,11 @@ func (x *Owner) GetInitialPassword() string {
 }
 
 type GetWorkspaceRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	WorkspaceId   string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	// With both, the administrator's workspace with this slug is found under any id.
+	Slug          string `protobuf:"bytes,2,opt,name=slug,proto3" json:"slug,omitempty"`
+	Administrator string `protobuf:"bytes,3,opt,name=administrator,proto3" json:"administrator,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -497,6 +510,20 @@ func (*GetWorkspaceRequest) Descriptor() ([]byte, []int) {
 func (x *GetWorkspaceRequest) GetWorkspaceId() string {
 	if x != nil {
 		return x.WorkspaceId
+	}
+	return ""
+}
+
+func (x *GetWorkspaceRequest) GetSlug() string {
+	if x != nil {
+		return x.Slug
+	}
+	return ""
+}
+
+func (x *GetWorkspaceRequest) GetAdministrator() string {
+	if x != nil {
+		return x.Administrator
 	}
 	return ""
 }
@@ -792,7 +819,13 @@ type Workspace struct {
 	SignIn     *SignIn                `protobuf:"bytes,11,opt,name=sign_in,json=signIn,proto3" json:"sign_in,omitempty"`
 	// Whether the administrator, not the owner, has set who can join in policy. A service whose owners
 	// cannot choose leaves it out.
-	SignUpFixed   *bool `protobuf:"varint,12,opt,name=sign_up_fixed,json=signUpFixed,proto3,oneof" json:"sign_up_fixed,omitempty"`
+	SignUpFixed *bool `protobuf:"varint,12,opt,name=sign_up_fixed,json=signUpFixed,proto3,oneof" json:"sign_up_fixed,omitempty"`
+	// The workspace_id with which it was last applied.
+	Claim string `protobuf:"bytes,13,opt,name=claim,proto3" json:"claim,omitempty"`
+	// Not set by releases before 0.5.0.
+	UserData *DataState `protobuf:"bytes,14,opt,name=user_data,json=userData,proto3" json:"user_data,omitempty"`
+	// Not set while the note service does not respond, or is of a release before 0.5.0.
+	NoteData      *DataState `protobuf:"bytes,15,opt,name=note_data,json=noteData,proto3" json:"note_data,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -911,6 +944,27 @@ func (x *Workspace) GetSignUpFixed() bool {
 	return false
 }
 
+func (x *Workspace) GetClaim() string {
+	if x != nil {
+		return x.Claim
+	}
+	return ""
+}
+
+func (x *Workspace) GetUserData() *DataState {
+	if x != nil {
+		return x.UserData
+	}
+	return nil
+}
+
+func (x *Workspace) GetNoteData() *DataState {
+	if x != nil {
+		return x.NoteData
+	}
+	return nil
+}
+
 type Usage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The number of active people.
@@ -986,7 +1040,7 @@ var File_workspace_v1_workspace_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\n" +
-	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x19workspace/v1/policy.proto\"\x8c\x03\n" +
+	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\x1a\x19workspace/v1/policy.proto\"\xc4\x03\n" +
 	"\x15ApplyWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -999,7 +1053,8 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x14begins_by_invitation\x18\t \x01(\bR\x12beginsByInvitation\x12\x15\n" +
 	"\x06new_id\x18\n" +
 	" \x01(\tR\x05newId\x12\x1b\n" +
-	"\ttake_over\x18\v \x01(\bR\btakeOver\"\xc5\x01\n" +
+	"\ttake_over\x18\v \x01(\bR\btakeOver\x126\n" +
+	"\bidentity\x18\f \x01(\v2\x1a.workspace.v1.DataIdentityR\bidentity\"\xc5\x01\n" +
 	"\x06SignIn\x128\n" +
 	"\bpassword\x18\x01 \x01(\x0e2\x1c.workspace.v1.PasswordSignInR\bpassword\x12K\n" +
 	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\x124\n" +
@@ -1019,9 +1074,11 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x05Owner\x12\x14\n" +
 	"\x05email\x18\x01 \x01(\tR\x05email\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12)\n" +
-	"\x10initial_password\x18\x03 \x01(\tR\x0finitialPassword\"8\n" +
+	"\x10initial_password\x18\x03 \x01(\tR\x0finitialPassword\"r\n" +
 	"\x13GetWorkspaceRequest\x12!\n" +
-	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"R\n" +
+	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
+	"\x04slug\x18\x02 \x01(\tR\x04slug\x12$\n" +
+	"\radministrator\x18\x03 \x01(\tR\radministrator\"R\n" +
 	"\x11CheckOwnerRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x1a\n" +
 	"\bpassword\x18\x02 \x01(\tR\bpassword\"u\n" +
@@ -1034,7 +1091,7 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x18ReleaseWorkspaceResponse\";\n" +
 	"\x16DeleteWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x19\n" +
-	"\x17DeleteWorkspaceResponse\"\xdc\x03\n" +
+	"\x17DeleteWorkspaceResponse\"\xde\x04\n" +
 	"\tWorkspace\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -1050,7 +1107,10 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	" \x01(\v2\x1a.google.protobuf.TimestampR\n" +
 	"releasedAt\x12-\n" +
 	"\asign_in\x18\v \x01(\v2\x14.workspace.v1.SignInR\x06signIn\x12'\n" +
-	"\rsign_up_fixed\x18\f \x01(\bH\x00R\vsignUpFixed\x88\x01\x01B\x10\n" +
+	"\rsign_up_fixed\x18\f \x01(\bH\x00R\vsignUpFixed\x88\x01\x01\x12\x14\n" +
+	"\x05claim\x18\r \x01(\tR\x05claim\x124\n" +
+	"\tuser_data\x18\x0e \x01(\v2\x17.workspace.v1.DataStateR\buserData\x124\n" +
+	"\tnote_data\x18\x0f \x01(\v2\x17.workspace.v1.DataStateR\bnoteDataB\x10\n" +
 	"\x0e_sign_up_fixed\"~\n" +
 	"\x05Usage\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x05R\amembers\x12\x14\n" +
@@ -1099,35 +1159,40 @@ var file_workspace_v1_workspace_proto_goTypes = []any{
 	(*Workspace)(nil),                // 12: workspace.v1.Workspace
 	(*Usage)(nil),                    // 13: workspace.v1.Usage
 	(*Policy)(nil),                   // 14: workspace.v1.Policy
-	(*timestamppb.Timestamp)(nil),    // 15: google.protobuf.Timestamp
+	(*DataIdentity)(nil),             // 15: workspace.v1.DataIdentity
+	(*timestamppb.Timestamp)(nil),    // 16: google.protobuf.Timestamp
+	(*DataState)(nil),                // 17: workspace.v1.DataState
 }
 var file_workspace_v1_workspace_proto_depIdxs = []int32{
 	4,  // 0: workspace.v1.ApplyWorkspaceRequest.owner:type_name -> workspace.v1.Owner
 	14, // 1: workspace.v1.ApplyWorkspaceRequest.policy:type_name -> workspace.v1.Policy
 	2,  // 2: workspace.v1.ApplyWorkspaceRequest.sign_in:type_name -> workspace.v1.SignIn
-	0,  // 3: workspace.v1.SignIn.password:type_name -> workspace.v1.PasswordSignIn
-	3,  // 4: workspace.v1.SignIn.identity_provider:type_name -> workspace.v1.IdentityProvider
-	15, // 5: workspace.v1.Workspace.created_at:type_name -> google.protobuf.Timestamp
-	13, // 6: workspace.v1.Workspace.usage:type_name -> workspace.v1.Usage
-	14, // 7: workspace.v1.Workspace.policy:type_name -> workspace.v1.Policy
-	15, // 8: workspace.v1.Workspace.released_at:type_name -> google.protobuf.Timestamp
-	2,  // 9: workspace.v1.Workspace.sign_in:type_name -> workspace.v1.SignIn
-	15, // 10: workspace.v1.Usage.as_of:type_name -> google.protobuf.Timestamp
-	1,  // 11: workspace.v1.WorkspaceService.ApplyWorkspace:input_type -> workspace.v1.ApplyWorkspaceRequest
-	5,  // 12: workspace.v1.WorkspaceService.GetWorkspace:input_type -> workspace.v1.GetWorkspaceRequest
-	6,  // 13: workspace.v1.WorkspaceService.CheckOwner:input_type -> workspace.v1.CheckOwnerRequest
-	8,  // 14: workspace.v1.WorkspaceService.ReleaseWorkspace:input_type -> workspace.v1.ReleaseWorkspaceRequest
-	10, // 15: workspace.v1.WorkspaceService.DeleteWorkspace:input_type -> workspace.v1.DeleteWorkspaceRequest
-	12, // 16: workspace.v1.WorkspaceService.ApplyWorkspace:output_type -> workspace.v1.Workspace
-	12, // 17: workspace.v1.WorkspaceService.GetWorkspace:output_type -> workspace.v1.Workspace
-	7,  // 18: workspace.v1.WorkspaceService.CheckOwner:output_type -> workspace.v1.CheckedOwner
-	9,  // 19: workspace.v1.WorkspaceService.ReleaseWorkspace:output_type -> workspace.v1.ReleaseWorkspaceResponse
-	11, // 20: workspace.v1.WorkspaceService.DeleteWorkspace:output_type -> workspace.v1.DeleteWorkspaceResponse
-	16, // [16:21] is the sub-list for method output_type
-	11, // [11:16] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	15, // 3: workspace.v1.ApplyWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
+	0,  // 4: workspace.v1.SignIn.password:type_name -> workspace.v1.PasswordSignIn
+	3,  // 5: workspace.v1.SignIn.identity_provider:type_name -> workspace.v1.IdentityProvider
+	16, // 6: workspace.v1.Workspace.created_at:type_name -> google.protobuf.Timestamp
+	13, // 7: workspace.v1.Workspace.usage:type_name -> workspace.v1.Usage
+	14, // 8: workspace.v1.Workspace.policy:type_name -> workspace.v1.Policy
+	16, // 9: workspace.v1.Workspace.released_at:type_name -> google.protobuf.Timestamp
+	2,  // 10: workspace.v1.Workspace.sign_in:type_name -> workspace.v1.SignIn
+	17, // 11: workspace.v1.Workspace.user_data:type_name -> workspace.v1.DataState
+	17, // 12: workspace.v1.Workspace.note_data:type_name -> workspace.v1.DataState
+	16, // 13: workspace.v1.Usage.as_of:type_name -> google.protobuf.Timestamp
+	1,  // 14: workspace.v1.WorkspaceService.ApplyWorkspace:input_type -> workspace.v1.ApplyWorkspaceRequest
+	5,  // 15: workspace.v1.WorkspaceService.GetWorkspace:input_type -> workspace.v1.GetWorkspaceRequest
+	6,  // 16: workspace.v1.WorkspaceService.CheckOwner:input_type -> workspace.v1.CheckOwnerRequest
+	8,  // 17: workspace.v1.WorkspaceService.ReleaseWorkspace:input_type -> workspace.v1.ReleaseWorkspaceRequest
+	10, // 18: workspace.v1.WorkspaceService.DeleteWorkspace:input_type -> workspace.v1.DeleteWorkspaceRequest
+	12, // 19: workspace.v1.WorkspaceService.ApplyWorkspace:output_type -> workspace.v1.Workspace
+	12, // 20: workspace.v1.WorkspaceService.GetWorkspace:output_type -> workspace.v1.Workspace
+	7,  // 21: workspace.v1.WorkspaceService.CheckOwner:output_type -> workspace.v1.CheckedOwner
+	9,  // 22: workspace.v1.WorkspaceService.ReleaseWorkspace:output_type -> workspace.v1.ReleaseWorkspaceResponse
+	11, // 23: workspace.v1.WorkspaceService.DeleteWorkspace:output_type -> workspace.v1.DeleteWorkspaceResponse
+	19, // [19:24] is the sub-list for method output_type
+	14, // [14:19] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_workspace_v1_workspace_proto_init() }
@@ -1135,6 +1200,7 @@ func file_workspace_v1_workspace_proto_init() {
 	if File_workspace_v1_workspace_proto != nil {
 		return
 	}
+	file_workspace_v1_data_proto_init()
 	file_workspace_v1_policy_proto_init()
 	file_workspace_v1_workspace_proto_msgTypes[11].OneofWrappers = []any{}
 	type x struct{}

@@ -5,10 +5,12 @@ package call
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/netip"
 
 	"github.com/gin-gonic/gin"
 
+	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/person"
@@ -20,6 +22,7 @@ import (
 // Site has the settings that all handlers share.
 type Site struct {
 	Workspaces *workspace.Workspaces
+	Identities *dataid.Store
 	Telemetry  *telemetry.Telemetry
 	// ByAddress and ByAccount limit attempts to sign in and to open a link with a password; for
 	// ByAccount, a link is an account.
@@ -45,7 +48,14 @@ func Incoming(ctx context.Context) (*gin.Context, context.Context) {
 
 // WorkspaceOf returns the workspace of an anonymous request.
 func (s *Site) WorkspaceOf(ctx context.Context, c *gin.Context) (tenant.ID, error) {
-	return s.Workspaces.OfHost(ctx, c.Request.Host)
+	id, err := s.Workspaces.OfHost(ctx, c.Request.Host)
+	if errors.Is(err, workspace.ErrNotFound) && c.GetHeader(httpserver.DataIDHeader) != "" {
+		return "", httpserver.ErrDataMissing()
+	}
+	if err != nil {
+		return "", err
+	}
+	return id, s.Identities.Verify(c.Request, string(id))
 }
 
 // Origin returns the address of the workspace that the request is for, without a path.

@@ -25,6 +25,14 @@ export type Workspace = {
      */
     moving?: boolean;
     /**
+     * With `suspended`: its data is missing or being recovered. For the gateway, which then responds with 503 `workspace-unavailable`.
+     */
+    unavailable?: boolean;
+    /**
+     * The identity of its data, if the operator manages the workspace.
+     */
+    dataId?: string;
+    /**
      * Browsers can be told of new notifications by web push.
      */
     sendsPush?: boolean;
