@@ -84,6 +84,7 @@ func TestWithoutAClusterOneJobCreatesTheSecretsThatHelmWould(t *testing.T) {
 			if with, without := len(all[*batchv1.Job](helm)), len(all[*batchv1.Job](template)); with != 0 || without != 1 {
 				t.Errorf("%d Jobs with a cluster, %d without", with, without)
 			}
+			helm.objects = slices.DeleteFunc(helm.objects, hasKindOfDatabase) // only a lookup reads it
 			if !maps.EqualFunc(secretData(helm), described(template), func(a, b map[string]string) bool {
 				return slices.Equal(slices.Sorted(maps.Keys(a)), slices.Sorted(maps.Keys(b)))
 			}) {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/url"
 	"slices"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -67,6 +68,7 @@ func TestSecretsOutliveAnUpgradeToAnotherProfile(t *testing.T) {
 	t.Parallel()
 	first := rendered(t, install{values: profiles(t)["dev"]})
 	before := secretData(first)
+	delete(before, "noteworks-database")
 	if len(before) < 5 {
 		t.Fatalf("dev has only %d Secrets", len(before))
 	}
@@ -77,7 +79,7 @@ func TestSecretsOutliveAnUpgradeToAnotherProfile(t *testing.T) {
 	for name, values := range profiles(t) {
 		t.Run("from dev to "+name, func(t *testing.T) {
 			t.Parallel()
-			second := rendered(t, install{values: values, upgrade: true, cluster: kept(first)})
+			second := rendered(t, install{values: values, upgrade: true, cluster: allowing("cloudnativepg", first)})
 			after := secretData(second)
 			for _, s := range all[*corev1.Secret](second) {
 				if was, there := kind[s.Name]; there && was != s.Type {
@@ -92,6 +94,41 @@ func TestSecretsOutliveAnUpgradeToAnotherProfile(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// allowing is kept, after the manual's command that allows another kind of database.
+func allowing(kind string, r *release) []object {
+	objects := kept(r)
+	objects[slices.IndexFunc(objects, hasKindOfDatabase)].meta().GetAnnotations()["noteworks.dev/change-to"] = kind
+	return objects
+}
+
+func hasKindOfDatabase(o object) bool { return strings.HasSuffix(o.String(), "-database") }
+
+func TestAnUpgradeThatWouldSwapTheDatabaseIsRefusedUnlessItIsAllowed(t *testing.T) {
+	t.Parallel()
+	own := map[string]any{"database": map[string]any{"existingSecret": "own"}}
+	kinds := map[string]map[string]any{
+		"single":        {},
+		"cloudnativepg": {"postgres": map[string]any{"mode": "cloudnativepg"}},
+		"external":      {"postgres": map[string]any{"enabled": false}, "user": copied(own), "note": own},
+	}
+	for _, values := range kinds {
+		set(values, []string{"user", "signingKeys", "existingSecret"}, "keys")
+	}
+	for _, change := range [][2]string{
+		{"single", "cloudnativepg"}, {"cloudnativepg", "single"}, {"single", "external"}, {"external", "single"},
+	} {
+		first := rendered(t, install{values: kinds[change[0]]})
+		next := install{values: kinds[change[1]], upgrade: true, cluster: kept(first)}
+		refused(t, next, "an empty one of the kind "+change[1], "Change the kind of database")
+		if !slices.Contains(change[:], "external") {
+			next.cluster = slices.DeleteFunc(next.cluster, hasKindOfDatabase) // as release 0.4.0 left it
+			refused(t, next, "an empty one")
+		}
+		next.cluster = allowing(change[1], first)
+		rendered(t, next)
 	}
 }
 
@@ -131,7 +168,7 @@ func TestTwoInstallsHaveNoSecretInCommonAndNothingElseApart(t *testing.T) {
 }
 
 func isPassword(key string) bool {
-	return key != "email" && key != "username" && key != "user"
+	return key != "email" && key != "username" && key != "user" && key != "kind"
 }
 
 // blank removes random values and the checksums of them, which restart pods.
