@@ -4,6 +4,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"slices"
 	"syscall"
 
+	"noteworks.dev/operator/internal/transfer"
 	"noteworks.dev/operator/server"
 	"noteworks.dev/services/noteworks/cli"
 )
@@ -26,7 +28,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if args := os.Args[1:]; cli.IsCommand(args) {
-		os.Exit(cli.Run(ctx, args, io.MultiWriter(os.Stdout, terminationLog{}), os.Stderr))
+		os.Exit(runCommand(ctx, args))
 	}
 	if len(os.Args) == 2 && slices.Contains([]string{"--version", "-version", "version"}, os.Args[1]) {
 		_, _ = fmt.Fprintln(os.Stdout, "operator", cli.Version())
@@ -46,14 +48,14 @@ func main() {
 	}
 }
 
-// terminationLog writes to the file from which Kubernetes takes what a container said at its end.
-type terminationLog struct{}
-
-// Write implements io.Writer. Outside a pod, there is no such file.
-func (terminationLog) Write(text []byte) (int, error) {
-	if f, err := os.OpenFile("/dev/termination-log", os.O_WRONLY|os.O_APPEND, 0); err == nil {
-		_, _ = f.Write(text) // standard output has it, too
+// runCommand also leaves the command's output as the container's termination message. Outside a pod, there is no
+// file for that.
+func runCommand(ctx context.Context, args []string) int {
+	var output bytes.Buffer
+	status := cli.Run(ctx, args, io.MultiWriter(os.Stdout, &output), os.Stderr)
+	if f, err := os.OpenFile("/dev/termination-log", os.O_WRONLY, 0); err == nil {
+		_, _ = f.WriteString(transfer.TerminationMessage(output.Bytes())) // the operator reports a missing one
 		_ = f.Close()
 	}
-	return len(text), nil
+	return status
 }

@@ -3,11 +3,14 @@ global:
   imageRegistry: ""
   imageTag: ""
   imagePullPolicy: IfNotPresent
+  # The namespace of a dedicated stack gets a copy of each, unless it has a Secret with that name.
   imagePullSecrets: []
   baseDomain: localhost
   # The ConfigMap must also exist in the namespace of each dedicated stack.
   trustedCAs: ""
   assignedIDs: false
+  # The networks of the proxies in front of dedicated stacks.
+  trustedProxies: []
   tracing:
     # Set it to false if the platform has no Jaeger, and no endpoint is set.
     enabled: true

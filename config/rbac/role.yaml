@@ -123,6 +123,7 @@ rules:
   - delete
   - get
   - list
+  - patch
   - watch
 - apiGroups:
   - noteworks.dev
@@ -194,8 +195,10 @@ rules:
   - jobs
   verbs:
   - create
+  - delete
   - get
   - list
+  - patch
 - apiGroups:
   - coordination.k8s.io
   resources:

@@ -17,7 +17,7 @@ import (
 func main() {
 	log.SetLogger(logr.Discard()) // without a logger, the library prints a warning
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	status := plugin.Run(ctx, os.Args[1:], os.Stdout, os.Stderr)
+	status := plugin.Run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
 	stop()
 	os.Exit(status)
 }

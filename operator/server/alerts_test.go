@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/test/recording"
 )
 
@@ -27,7 +27,7 @@ func TestTheOperatorsFaultIsRecorded(t *testing.T) {
 	w := startWorld(t, "ROUTE_KIND=none", "METRICS_ADDR="+addr)
 	_, _ = w.run()
 	old := w.apply("old")
-	old = w.untilCondition(old, v1alpha1.ConditionReady, controller.ReasonReady)
+	old = w.untilCondition(old, v1alpha1.ConditionReady, condition.ReasonReady)
 
 	r, err := recording.Begin(os.Getenv("RECORDINGS"), recording.Fault{
 		Name: "no place for backups, the user service unreachable, and a webhook that rejects the operator's writes", Chart: "noteworks-operator",
@@ -46,7 +46,7 @@ func TestTheOperatorsFaultIsRecorded(t *testing.T) {
 
 	r.Begins()
 	w.must(w.Client.Patch(t.Context(), old, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"backup":{"schedule":"@daily"}}}`))))
-	old = w.untilCondition(old, v1alpha1.ConditionBackedUp, controller.ReasonBackupBlocked)
+	old = w.untilCondition(old, v1alpha1.ConditionBackedUp, condition.ReasonBackupBlocked)
 	w.platform.Down.Store(true)
 	away := w.webhook()
 	w.must(w.Client.Create(t.Context(), away))
@@ -54,15 +54,15 @@ func TestTheOperatorsFaultIsRecorded(t *testing.T) {
 		w.pass()
 	}
 	made := w.apply("new")
-	w.untilCondition(old, v1alpha1.ConditionReady, controller.ReasonPlatformUnavailable)
+	w.untilCondition(old, v1alpha1.ConditionReady, condition.ReasonPlatformUnavailable)
 	record(lasts)
 
 	r.Ends()
 	w.must(w.Client.Delete(t.Context(), away))
 	w.platform.Down.Store(false)
 	w.must(w.Client.Patch(t.Context(), old, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"backup":null}}`))))
-	w.untilCondition(old, v1alpha1.ConditionReady, controller.ReasonReady)
-	w.untilCondition(made, v1alpha1.ConditionReady, controller.ReasonReady)
+	w.untilCondition(old, v1alpha1.ConditionReady, condition.ReasonReady)
+	w.untilCondition(made, v1alpha1.ConditionReady, condition.ReasonReady)
 	record(recording.After)
 	w.must(r.Close())
 }

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 )
 
 // counting counts the operator's writes to the API server.
@@ -164,7 +164,8 @@ func (w *world) watchReady() *readiness {
 			if !ok || event.Type == watch.Deleted {
 				continue
 			}
-			if c := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionReady); c != nil && c.Reason == controller.ReasonReady {
+			c := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionReady)
+			if c != nil && c.Reason == condition.ReasonReady {
 				select {
 				case r.of(ws.Name) <- time.Now():
 				default: // already recorded

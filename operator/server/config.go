@@ -19,7 +19,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/route"
 )
 
 // Config are the operator's settings, which come from environment variables. An empty variable
@@ -138,7 +138,7 @@ func (c *Config) validate() []error {
 	check(domain.MatchString(c.BaseDomain), "BASE_DOMAIN")
 	check(slices.Contains([]string{"http", "https"}, c.PublicScheme), "PUBLIC_SCHEME")
 	check(c.PublicPort >= 0 && c.PublicPort <= 65535, "PUBLIC_PORT")
-	check(slices.Contains([]string{controller.RouteNone, controller.RouteHTTP, controller.RouteIngress}, c.RouteKind), "ROUTE_KIND")
+	check(slices.Contains([]string{route.None, route.HTTP, route.Ingress}, c.RouteKind), "ROUTE_KIND")
 	policies := []string{"", string(corev1.PullAlways), string(corev1.PullIfNotPresent), string(corev1.PullNever)}
 	check(slices.Contains(policies, c.ImagePullPolicy), "IMAGE_PULL_POLICY")
 	check(c.UpgradeAtOnce >= 1, "UPGRADE_AT_ONCE")
@@ -152,7 +152,7 @@ func (c *Config) validate() []error {
 	_, _, notAnAddress := net.SplitHostPort(c.MetricsAddr)
 	check(notAnAddress == nil, "METRICS_ADDR")
 	check(c.PlatformURL == "" || isURL(c.PlatformURL), "PLATFORM_RPC_URL")
-	if c.RouteKind == controller.RouteHTTP && len(c.RouteParentRefs) == 0 {
+	if c.RouteKind == route.HTTP && len(c.RouteParentRefs) == 0 {
 		all = append(all, wrong("ROUTE_PARENT_REFS", "is not set, but ROUTE_KIND is httproute"))
 	}
 	return append(all, c.Tracing.validate()...)

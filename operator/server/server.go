@@ -30,7 +30,9 @@ import (
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/metrics"
 	"noteworks.dev/operator/internal/registry"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/operator/internal/transfer"
 )
@@ -118,7 +120,9 @@ func New(ctx context.Context, cfg Config, cluster *rest.Config, log *slog.Logger
 		return nil, err
 	}
 	if r.Config.Backups {
-		b := &backup.Reconciler{Client: consistent, Tasks: jobs, Stack: r.StackOf, Events: r.Events, Log: log, Now: time.Now}
+		b := &backup.Reconciler{
+			Client: consistent, Tasks: jobs, Sites: r.Sites(), Events: r.Events, Log: log, Now: time.Now,
+		}
 		if err := b.Setup(s.manager); err != nil {
 			return nil, err
 		}
@@ -212,7 +216,7 @@ func (c *Config) controller() controller.Config {
 		BaseDomain:        c.BaseDomain,
 		Scheme:            c.PublicScheme,
 		Port:              c.PublicPort,
-		Route: controller.RouteConfig{
+		Route: route.Config{
 			Kind: c.RouteKind, ParentRefs: c.RouteParentRefs, OmitTimeouts: !c.RouteTimeouts,
 			IngressClass: c.RouteIngressClass, TLSSecret: c.RouteTLSSecret, Annotations: c.RouteAnnotations,
 		},
@@ -224,7 +228,7 @@ func (c *Config) controller() controller.Config {
 // operations serves metrics and health on their own port, on all replicas.
 func operations(addr string, mgr manager.Manager) *manager.Server {
 	own := prometheus.NewRegistry()
-	own.MustRegister(controller.NewMetrics(mgr.GetCache()))
+	own.MustRegister(metrics.New(mgr.GetCache()))
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(prometheus.Gatherers{controllermetrics.Registry, own}, promhttp.HandlerOpts{}))
 	mux.HandleFunc("GET /livez", func(http.ResponseWriter, *http.Request) {})

@@ -23,7 +23,7 @@ import (
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/apitest"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
 	"noteworks.dev/test/local"
 )
@@ -182,20 +182,20 @@ func TestWithItsOwnRightsTheOperatorMakesAWorkspaceKeepsItAndLetsItGo(t *testing
 
 	route := until(w, &gatewayv1.HTTPRouteList{}, "a route", func(watch.EventType, *gatewayv1.HTTPRoute) bool { return true })
 	w.accept(route)
-	w.untilCondition(ws, v1alpha1.ConditionReady, controller.ReasonReady)
+	w.untilCondition(ws, v1alpha1.ConditionReady, condition.ReasonReady)
 
 	// Watching, not polling, finds manual changes.
 	w.must(w.Client.Delete(t.Context(), route))
 	again := until(w, &gatewayv1.HTTPRouteList{}, "another route", func(_ watch.EventType, seen *gatewayv1.HTTPRoute) bool { return seen.UID != route.UID })
 	w.accept(again)
-	w.untilCondition(ws, v1alpha1.ConditionReady, controller.ReasonReady)
+	w.untilCondition(ws, v1alpha1.ConditionReady, condition.ReasonReady)
 
 	// A change of the spec reaches the user service.
 	have := &v1alpha1.NoteWorkspace{}
 	w.must(w.Client.Get(t.Context(), client.ObjectKeyFromObject(ws), have))
 	have.Spec.Suspended = true
 	w.must(w.Client.Update(t.Context(), have))
-	w.untilCondition(ws, v1alpha1.ConditionReady, controller.ReasonSuspended)
+	w.untilCondition(ws, v1alpha1.ConditionReady, condition.ReasonSuspended)
 
 	// Without changes nothing is written, also after a restart.
 	settled := w.version(ws)
@@ -217,7 +217,7 @@ func TestWithItsOwnRightsTheOperatorMakesAWorkspaceKeepsItAndLetsItGo(t *testing
 
 	w.must(w.Client.Delete(t.Context(), ws))
 	until(w, &corev1.EventList{}, "the event about the deletion", func(_ watch.EventType, e *corev1.Event) bool {
-		return e.InvolvedObject.UID == ws.UID && e.Reason == controller.EventDataDeleted
+		return e.InvolvedObject.UID == ws.UID && e.Reason == condition.EventDataDeleted
 	})
 	w.platform.Rows(func(rows map[string]*platformtest.Row) {
 		if len(rows) != 0 {
@@ -250,7 +250,7 @@ func TestMetricsAndHealthAreServed(t *testing.T) {
 	w := startWorld(t, "ROUTE_KIND=none", "METRICS_ADDR="+addr)
 	_, _ = w.run()
 	ws := w.apply("acme")
-	w.untilCondition(ws, v1alpha1.ConditionReady, controller.ReasonReady)
+	w.untilCondition(ws, v1alpha1.ConditionReady, condition.ReasonReady)
 	for _, path := range []string{"/livez", "/readyz"} {
 		if code, body := get(t, "http://"+addr+path); code != http.StatusOK {
 			t.Errorf("%s answers %d: %s", path, code, body)
@@ -303,11 +303,11 @@ func TestOfTwoReplicasOneWorksAndTheOtherFollowsAtOnce(t *testing.T) {
 	w := startWorld(t, "ROUTE_KIND=none", "LEADER_ELECTION=true")
 	_, stopFirst := w.run()
 	first := w.apply("first")
-	w.untilCondition(first, v1alpha1.ConditionReady, controller.ReasonReady)
+	w.untilCondition(first, v1alpha1.ConditionReady, condition.ReasonReady)
 	_, _ = w.run()
 	stopFirst()
 	second := w.apply("second")
-	w.untilCondition(second, v1alpha1.ConditionReady, controller.ReasonReady)
+	w.untilCondition(second, v1alpha1.ConditionReady, condition.ReasonReady)
 }
 
 func TestEveryReasonStandsInTheGuide(t *testing.T) {
@@ -316,7 +316,7 @@ func TestEveryReasonStandsInTheGuide(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	source, err := os.ReadFile("../internal/controller/reason.go")
+	source, err := os.ReadFile("../internal/condition/reason.go")
 	if err != nil {
 		t.Fatal(err)
 	}

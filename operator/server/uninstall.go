@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/claim"
 )
 
 // MayUninstall returns an error that says what to do if workspaces would wait for ever for an
@@ -46,7 +46,7 @@ func mayUninstall(ctx context.Context, cluster *rest.Config) error {
 	}
 	waiting := map[string][]string{}
 	for i := range all.Items {
-		if ws := &all.Items[i]; controllerutil.ContainsFinalizer(ws, controller.Finalizer) {
+		if ws := &all.Items[i]; controllerutil.ContainsFinalizer(ws, claim.Finalizer) {
 			waiting[ws.Namespace] = append(waiting[ws.Namespace], ws.Name)
 		}
 	}

@@ -75,7 +75,8 @@ func narrower(path string, then, now map[string]any) []string {
 		}
 	}
 	for _, rule := range rules(now) {
-		if !amongOrWider(rule, rules(then)) && !aboutNew(rule, object(then, "properties")) && !aboutAMove(rule) {
+		reviewed := aboutAMove(rule) || aboutASwap(rule)
+		if !amongOrWider(rule, rules(then)) && !aboutNew(rule, object(then, "properties")) && !reviewed {
 			fault("it has to hold that %s", rule)
 		}
 	}
@@ -94,6 +95,14 @@ func aboutAMove(rule string) bool {
 		"self.spec.isolation == oldSelf.spec.isolation",
 		"self.spec.isolation == 'Dedicated' || has(self.spec.dedicated) || !has(oldSelf.spec.dedicated)",
 	})
+}
+
+// aboutASwap reports whether a rule can only refuse another kind of database. That corrects a wrong result: the
+// releases accepted it, and opened an empty workspace.
+func aboutASwap(rule string) bool {
+	const kind = "(!has(self.spec.dedicated) ? 0 : has(self.spec.dedicated.postgres) ? 1 : " +
+		"has(self.spec.dedicated.profile) && self.spec.dedicated.profile == 'ha' ? 2 : 0)"
+	return strings.HasSuffix(rule, " || "+kind+" == "+strings.ReplaceAll(kind, "self", "oldSelf"))
 }
 
 // aboutNew reports whether a rule only applies to objects with a property that was not there.

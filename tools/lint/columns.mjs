@@ -1,6 +1,7 @@
 // @ts-check
 // columns.mjs COMMIT: fails if a line of Go or of the web app that is new or changed since the commit has more
-// than 120 columns. A tab counts as four. Changes of white space alone and generated files do not count.
+// than 120 columns. A tab counts as four. Changes of white space alone and generated files do not count,
+// and neither do kubebuilder's markers, which cannot be wrapped.
 // The linters' own rules for this cannot tell old lines from new ones.
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -17,7 +18,7 @@ function git(...args) {
 /** @param {string} file @param {number} number @param {string} line */
 function check(file, number, line) {
   const columns = [...line.replaceAll('\t', '    ')].length
-  if (columns <= limit) return
+  if (columns <= limit || line.includes('// +kubebuilder:')) return
   console.error(`${file}:${number}: ${columns} columns, and the limit is ${limit}`)
   process.exitCode = 1
 }

@@ -133,6 +133,10 @@ func scenes() map[string]scene {
 				noteworks_operator_workspaces{S,job="noteworks-operator",pod="o",isolation="Shared",ready="False",reason="HostTaken"} 0x20 1x5 0x4
 				noteworks_operator_workspaces{S,job="noteworks-operator",pod="o",isolation="Shared",ready="False",reason="Suspended"} 3x30`,
 		},
+		"NoteworksDataMissing": {
+			fires: `noteworks_operator_workspaces{S,job="noteworks-operator",reason="DataMissing"} 0x25 1x5`,
+			calm:  `noteworks_operator_workspaces{S,job="noteworks-operator",reason="Recovering"} 0x25 1x5`,
+		},
 		"NoteworksBackupsMissing": {
 			fires: `noteworks_operator_backups{S,job="noteworks-operator",pod="o",backed_up="False",reason="BackupFailed"} 1x30`,
 			calm: `

@@ -465,6 +465,34 @@ spec:
                 - Allowed
                 - Forbidden
                 type: string
+              recover:
+                description: Replaces the workspace's data by that of an archive,
+                  once for each requestID.
+                properties:
+                  archive:
+                    description: An archive in the workspace's backup storage, as
+                      in status.archives.
+                    maxLength: 253
+                    pattern: ^([A-Za-z0-9][A-Za-z0-9._-]*/)*[A-Za-z0-9][A-Za-z0-9._-]*$
+                    type: string
+                  empty:
+                    description: Starts again with only the owner, in place of an
+                      archive.
+                    type: boolean
+                  requestID:
+                    description: Names this request, such as incident-42. Each runs
+                      only once.
+                    maxLength: 63
+                    pattern: ^[a-z0-9][a-z0-9-]*$
+                    type: string
+                required:
+                - requestID
+                type: object
+                x-kubernetes-validations:
+                - message: 'set either archive, or empty: true'
+                  rule: has(self.archive) != (has(self.empty) && self.empty)
+                - message: another recovery needs another requestID
+                  rule: self == oldSelf || self.requestID != oldSelf.requestID
               restoreFrom:
                 description: Fills the new workspace from a backup.
                 properties:
@@ -649,6 +677,58 @@ spec:
               observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
+              archives:
+                description: The archives in its backup storage.
+                properties:
+                  error:
+                    description: Why the storage could not be listed.
+                    type: string
+                  items:
+                    description: The newest first.
+                    items:
+                      description: Archive is a backup in the storage.
+                      properties:
+                        bytes:
+                          description: Its size.
+                          format: int64
+                          type: integer
+                        dataID:
+                          description: The identity of its data. Archives of releases
+                            before 0.5.0 have none.
+                          type: string
+                        heldUntil:
+                          description: It stays at least until then, because the next
+                            archive had under half of its notes.
+                          format: date-time
+                          type: string
+                        name:
+                          description: Its name, for spec.recover.archive.
+                          type: string
+                        notes:
+                          description: Number of notes in it, trash included.
+                          format: int64
+                          type: integer
+                        time:
+                          description: It has the workspace as it was at this time.
+                          format: date-time
+                          type: string
+                      required:
+                      - bytes
+                      - name
+                      - notes
+                      - time
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  listing:
+                    description: Names the operator's last listing.
+                    type: string
+                  omitted:
+                    description: Number of older archives for which the list has no
+                      room.
+                    format: int32
+                    type: integer
+                type: object
               backup:
                 description: The newest backup.
                 properties:
@@ -722,6 +802,9 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              dataID:
+                description: The identity of its data. It stays the same in a move.
+                type: string
               isolation:
                 description: Where the workspace runs now.
                 enum:
@@ -833,6 +916,16 @@ spec:
           rule: self.spec.isolation == 'Dedicated' || has(self.spec.dedicated) ||
             !has(oldSelf.spec.dedicated) || !has(oldSelf.status) || !has(oldSelf.status.isolation)
             || oldSelf.status.isolation == 'Shared'
+        - fieldPath: .spec.dedicated
+          message: 'a change into or out of the profile ha, or adding or removing
+            postgres, would replace the database by an empty one: move the workspace
+            to isolation: Shared, make the change, and move it back'
+          rule: '!has(oldSelf.status) || !has(oldSelf.status.workspaceID) || !has(oldSelf.status.isolation)
+            || oldSelf.status.isolation != ''Dedicated'' || (!has(self.spec.dedicated)
+            ? 0 : has(self.spec.dedicated.postgres) ? 1 : has(self.spec.dedicated.profile)
+            && self.spec.dedicated.profile == ''ha'' ? 2 : 0) == (!has(oldSelf.spec.dedicated)
+            ? 0 : has(oldSelf.spec.dedicated.postgres) ? 1 : has(oldSelf.spec.dedicated.profile)
+            && oldSelf.spec.dedicated.profile == ''ha'' ? 2 : 0)'
         - message: the name of a NoteWorkspace has at most 63 characters
           rule: self.metadata.name.size() <= 63
         - fieldPath: .spec.slug
@@ -1284,6 +1377,34 @@ spec:
                 - Allowed
                 - Forbidden
                 type: string
+              recover:
+                description: Replaces the workspace's data by that of an archive,
+                  once for each requestID.
+                properties:
+                  archive:
+                    description: An archive in the workspace's backup storage, as
+                      in status.archives.
+                    maxLength: 253
+                    pattern: ^([A-Za-z0-9][A-Za-z0-9._-]*/)*[A-Za-z0-9][A-Za-z0-9._-]*$
+                    type: string
+                  empty:
+                    description: Starts again with only the owner, in place of an
+                      archive.
+                    type: boolean
+                  requestID:
+                    description: Names this request, such as incident-42. Each runs
+                      only once.
+                    maxLength: 63
+                    pattern: ^[a-z0-9][a-z0-9-]*$
+                    type: string
+                required:
+                - requestID
+                type: object
+                x-kubernetes-validations:
+                - message: 'set either archive, or empty: true'
+                  rule: has(self.archive) != (has(self.empty) && self.empty)
+                - message: another recovery needs another requestID
+                  rule: self == oldSelf || self.requestID != oldSelf.requestID
               restoreFrom:
                 description: Fills the new workspace from a backup.
                 properties:
@@ -1468,6 +1589,58 @@ spec:
               observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
+              archives:
+                description: The archives in its backup storage.
+                properties:
+                  error:
+                    description: Why the storage could not be listed.
+                    type: string
+                  items:
+                    description: The newest first.
+                    items:
+                      description: Archive is a backup in the storage.
+                      properties:
+                        bytes:
+                          description: Its size.
+                          format: int64
+                          type: integer
+                        dataID:
+                          description: The identity of its data. Archives of releases
+                            before 0.5.0 have none.
+                          type: string
+                        heldUntil:
+                          description: It stays at least until then, because the next
+                            archive had under half of its notes.
+                          format: date-time
+                          type: string
+                        name:
+                          description: Its name, for spec.recover.archive.
+                          type: string
+                        notes:
+                          description: Number of notes in it, trash included.
+                          format: int64
+                          type: integer
+                        time:
+                          description: It has the workspace as it was at this time.
+                          format: date-time
+                          type: string
+                      required:
+                      - bytes
+                      - name
+                      - notes
+                      - time
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  listing:
+                    description: Names the operator's last listing.
+                    type: string
+                  omitted:
+                    description: Number of older archives for which the list has no
+                      room.
+                    format: int32
+                    type: integer
+                type: object
               backup:
                 description: The newest backup.
                 properties:
@@ -1541,6 +1714,9 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              dataID:
+                description: The identity of its data. It stays the same in a move.
+                type: string
               isolation:
                 description: Where the workspace runs now.
                 enum:
@@ -1652,6 +1828,16 @@ spec:
           rule: self.spec.isolation == 'Dedicated' || has(self.spec.dedicated) ||
             !has(oldSelf.spec.dedicated) || !has(oldSelf.status) || !has(oldSelf.status.isolation)
             || oldSelf.status.isolation == 'Shared'
+        - fieldPath: .spec.dedicated
+          message: 'a change into or out of the profile ha, or adding or removing
+            postgres, would replace the database by an empty one: move the workspace
+            to isolation: Shared, make the change, and move it back'
+          rule: '!has(oldSelf.status) || !has(oldSelf.status.workspaceID) || !has(oldSelf.status.isolation)
+            || oldSelf.status.isolation != ''Dedicated'' || (!has(self.spec.dedicated)
+            ? 0 : has(self.spec.dedicated.postgres) ? 1 : has(self.spec.dedicated.profile)
+            && self.spec.dedicated.profile == ''ha'' ? 2 : 0) == (!has(oldSelf.spec.dedicated)
+            ? 0 : has(oldSelf.spec.dedicated.postgres) ? 1 : has(oldSelf.spec.dedicated.profile)
+            && oldSelf.spec.dedicated.profile == ''ha'' ? 2 : 0)'
         - message: the name of a NoteWorkspace has at most 63 characters
           rule: self.metadata.name.size() <= 63
         - fieldPath: .spec.slug

@@ -49,7 +49,7 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{/* stacks.values, and what holds for all pods of this cluster. */}}
 {{- define "operator.stackValues" -}}
 {{- $values := deepCopy .Values.stacks.values -}}
-{{- range $name, $value := pick .Values.global "trustedCAs" "assignedIDs" -}}
+{{- range $name, $value := pick .Values.global "trustedCAs" "assignedIDs" "trustedProxies" -}}
 {{- if $value }}{{ $values = mergeOverwrite (dict "global" (dict $name $value)) $values }}{{ end -}}
 {{- end -}}
 {{- with $values }}{{ toYaml . }}{{ end -}}

@@ -119,6 +119,7 @@
   - delete
   - get
   - list
+  - patch
   - watch
 - apiGroups:
   - noteworks.dev
@@ -185,8 +186,10 @@
   - jobs
   verbs:
   - create
+  - delete
   - get
   - list
+  - patch
 - apiGroups:
   - coordination.k8s.io
   resources:

@@ -31,6 +31,14 @@ spec:
             summary: {{ `"{{ $value | humanize }} workspaces are not ready: {{ $labels.reason }}"` }}
             description: {{ `"For 15 minutes, {{ $value | humanize }} workspaces have not been ready, for the reason {{ $labels.reason }}. Their status says what to do."` }}
             runbook_url: {{ $runbook }}noteworksworkspacesnotready
+        - alert: NoteworksDataMissing
+          expr: sum by (namespace, stack, job) (noteworks_operator_workspaces{ {{- $this -}} ,reason="DataMissing"}) > 0
+          for: 1m
+          labels: {severity: critical}
+          annotations:
+            summary: {{ `"The data of {{ $value | humanize }} workspaces is missing"` }}
+            description: {{ `"A database does not have the data of {{ $value | humanize }} workspaces, so they are closed. Their status names the newest archive and the next command."` }}
+            runbook_url: {{ $runbook }}noteworksdatamissing
         - alert: NoteworksBackupsMissing
           expr: sum by (namespace, stack, job, reason) (noteworks_operator_backups{ {{- $this -}} ,backed_up="False"}) > 0
           for: 15m

@@ -113,3 +113,14 @@ type ExternalNATS struct {
 	// With the keys user, note and gateway: the passwords of these NATS users.
 	SecretRef SecretReference `json:"secretRef"`
 }
+
+// Database names the kind of server that has the stack's data. A stack with another kind would start empty.
+func (d *Dedicated) Database() string {
+	switch {
+	case d != nil && d.Postgres != nil:
+		return "your own PostgreSQL (spec.dedicated.postgres)"
+	case d != nil && d.Profile == ProfileHA:
+		return "CloudNativePG (profile ha)"
+	}
+	return "a single PostgreSQL (profile dev or small)"
+}

@@ -22,6 +22,7 @@ import (
 // +kubebuilder:validation:XValidation:fieldPath=".spec.slug",rule="(has(self.spec.slug) ? self.spec.slug : self.metadata.name) == (has(oldSelf.spec.slug) ? oldSelf.spec.slug : self.metadata.name)",message="slug is immutable: create another NoteWorkspace instead"
 // +kubebuilder:validation:XValidation:fieldPath=".spec.isolation",rule="self.spec.isolation == oldSelf.spec.isolation || has(oldSelf.status) && has(oldSelf.status.isolation) && has(oldSelf.status.workspaceID)",message="isolation can be changed once an operator of version 0.4.0 or later has registered the workspace"
 // +kubebuilder:validation:XValidation:fieldPath=".spec.dedicated",rule="self.spec.isolation == 'Dedicated' || has(self.spec.dedicated) || !has(oldSelf.spec.dedicated) || !has(oldSelf.status) || !has(oldSelf.status.isolation) || oldSelf.status.isolation == 'Shared'",message="keep dedicated until the workspace has moved: its stack needs these settings until then"
+// +kubebuilder:validation:XValidation:fieldPath=".spec.dedicated",rule="!has(oldSelf.status) || !has(oldSelf.status.workspaceID) || !has(oldSelf.status.isolation) || oldSelf.status.isolation != 'Dedicated' || (!has(self.spec.dedicated) ? 0 : has(self.spec.dedicated.postgres) ? 1 : has(self.spec.dedicated.profile) && self.spec.dedicated.profile == 'ha' ? 2 : 0) == (!has(oldSelf.spec.dedicated) ? 0 : has(oldSelf.spec.dedicated.postgres) ? 1 : has(oldSelf.spec.dedicated.profile) && oldSelf.spec.dedicated.profile == 'ha' ? 2 : 0)",message="a change into or out of the profile ha, or adding or removing postgres, would replace the database by an empty one: move the workspace to isolation: Shared, make the change, and move it back"
 // +kubebuilder:validation:XValidation:rule="self.metadata.name.size() <= 63",message="the name of a NoteWorkspace has at most 63 characters"
 // +kubebuilder:validation:XValidation:fieldPath=".spec.slug",rule="(has(self.spec.slug) ? self.spec.slug : self.metadata.name).matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')",message="a slug consists of lower-case letters, digits and inner hyphens, such as sales-emea; without spec.slug, the name is the slug"
 // +kubebuilder:validation:XValidation:fieldPath=".spec.slug",rule="!((has(self.spec.slug) ? self.spec.slug : self.metadata.name) in ['www','api','admin','app','auth','login','static','assets','cdn','mail','smtp','ftp','ns','ns1','ns2','live','status','health','metrics','internal','localhost','noteworks','operator','root','support','system'] || (has(self.spec.slug) ? self.spec.slug : self.metadata.name).startsWith('xn--'))",message="this slug is reserved for the platform: set another spec.slug"
@@ -121,6 +122,10 @@ type NoteWorkspaceSpec struct {
 	// Fills the new workspace from a backup.
 	// +optional
 	RestoreFrom *RestoreFrom `json:"restoreFrom,omitempty"`
+
+	// Replaces the workspace's data by that of an archive, once for each requestID.
+	// +optional
+	Recover *Recover `json:"recover,omitempty"`
 
 	// Retain, the default: the next one with this slug here gets the data. Delete: it is removed.
 	// BackUpAndDelete: it is removed after a last backup.

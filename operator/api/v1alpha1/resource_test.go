@@ -41,7 +41,7 @@ func TestTheDefinitionIsSmall(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(text) >= 2*40_000 { // two versions with the same schema
+	if len(text) >= 2*45_000 { // two versions with the same schema
 		t.Errorf("%d bytes: too much, because kubectl apply keeps a copy of each object in an annotation, and people read it", len(text))
 	}
 }

@@ -167,6 +167,7 @@ func TestASpecThatBreaksNoRuleIsTaken(t *testing.T) {
 
 func TestWhatCannotChangeSaysWhyAndWhatToDo(t *testing.T) {
 	t.Parallel()
+	const ownDatabase, recovery = "postgres: {secretRef: {name: db}}", owner + "recover: {requestID: a, "
 	w := apitest.Start(t)
 	for _, c := range []struct {
 		changes  string
@@ -183,6 +184,17 @@ func TestWhatCannotChangeSaysWhyAndWhatToDo(t *testing.T) {
 		{changes: "the isolation back", runsIn: "Dedicated", from: dedicated("profile: dev"), to: owner + "dedicated: {profile: dev}"},
 		{changes: "the isolation back, without the stack's settings", runsIn: "Dedicated", from: dedicated("profile: dev"), to: owner, says: "keep dedicated until"},
 		{changes: "the isolation back, to cancel a move", runsIn: "Shared", from: dedicated("profile: dev"), to: owner},
+		{"into ha", "Dedicated", owner + "isolation: Dedicated", dedicated("profile: ha"), "to isolation: Shared"},
+		{"out of ha", "Dedicated", dedicated("profile: ha"), dedicated("profile: dev"), "an empty one"},
+		{"to an own database", "Dedicated", dedicated(""), dedicated(ownDatabase), "an empty one"},
+		{"from an own database", "Dedicated", dedicated(ownDatabase), dedicated(""), "an empty one"},
+		{"ha with an own database", "Dedicated", dedicated(ownDatabase), dedicated(ownDatabase + ", profile: ha"), ""},
+		{"between the small profiles", "Dedicated", dedicated("profile: dev"), dedicated(""), ""},
+		{"out of an ha that never ran", "", dedicated("profile: ha"), dedicated(""), ""},
+		{"into ha while shared", "Shared", dedicated(""), dedicated("profile: ha"), ""},
+		{"a recovery without a source", "", owner, recovery + "empty: false}", "either archive"},
+		{"a recovery with two", "", owner, recovery + "archive: a.zip, empty: true}", "either archive"},
+		{"a recovery's archive", "", recovery + "archive: a.zip}", recovery + "archive: b.zip}", "another requestID"},
 		{changes: "the size of a volume, up", from: dedicated("storage: {postgres: 1Gi}"), to: dedicated("storage: {postgres: 2048Mi}")},
 		{changes: "the size of a volume, down", from: dedicated("storage: {postgres: 2Gi}"), to: dedicated("storage: {postgres: 1Gi}"), says: "postgres cannot shrink"},
 		{changes: "the size of NATS's volume, down", from: dedicated("storage: {nats: 2Gi}"), to: dedicated("storage: {nats: 1Gi}"), says: "nats cannot shrink"},

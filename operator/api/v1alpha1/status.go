@@ -24,6 +24,9 @@ type NoteWorkspaceStatus struct {
 	// The id in tokens, events and tables.
 	// +optional
 	WorkspaceID string `json:"workspaceID,omitempty"`
+	// The identity of its data. It stays the same in a move.
+	// +optional
+	DataID string `json:"dataID,omitempty"`
 	// The Secret with the owner's first password.
 	// +optional
 	OwnerSecret string `json:"ownerSecret,omitempty"`
@@ -36,6 +39,9 @@ type NoteWorkspaceStatus struct {
 	// The newest backup.
 	// +optional
 	Backup *LastBackup `json:"backup,omitempty"`
+	// The archives in its backup storage.
+	// +optional
+	Archives *Archives `json:"archives,omitempty"`
 	// The trace id of the last reconcile that changed something.
 	// +optional
 	LastTraceID string `json:"lastTraceID,omitempty"`
@@ -52,12 +58,13 @@ type Usage struct {
 }
 
 // Condition types. All of them exist from the first reconcile on, except for Restored, which needs
-// spec.restoreFrom, BackedUp, which needs spec.backup, and the last two.
+// spec.restoreFrom, Recovered, which needs spec.recover, BackedUp, which needs spec.backup, and the last three.
 const (
 	ConditionReady      = "Ready"
 	ConditionStackReady = "StackReady"
 	ConditionRegistered = "Registered"
 	ConditionRestored   = "Restored"
+	ConditionRecovered  = "Recovered"
 	ConditionRouted     = "Routed"
 	ConditionBackedUp   = "BackedUp"
 	// ConditionDegraded is present only while it is true: the workspace works, but not all of it.

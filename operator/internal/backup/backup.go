@@ -1,5 +1,5 @@
-// Package backup reconciles NoteWorkspaceBackups: each becomes one archive of its workspace. Imports
-// controller-runtime, the API types, and the package transfer, which runs the Jobs.
+// Package backup schedules a workspace's NoteWorkspaceBackups, turns each into one archive, and lists the archives
+// in the workspace's status. Package transfer runs the Jobs.
 package backup
 
 import (
@@ -9,6 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,20 +21,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/site"
 	"noteworks.dev/operator/internal/transfer"
 )
-
-// Tasks runs backups. *transfer.Jobs implements it.
-type Tasks interface {
-	Run(ctx context.Context, t transfer.Task) (transfer.State, error)
-}
 
 // Reconciler reconciles NoteWorkspaceBackups. All fields are required.
 type Reconciler struct {
 	Client client.Client
-	Tasks  Tasks
-	// Stack returns a task for the stack of a workspace.
-	Stack  func(*v1alpha1.NoteWorkspace) transfer.Task
+	Tasks  transfer.Runner
+	Sites  site.Sites
 	Events events.EventRecorder
 	Log    *slog.Logger
 	Now    func() time.Time
@@ -55,41 +52,61 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 // Reconcile starts the backup, or reads how far it is.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	b := &v1alpha1.NoteWorkspaceBackup{}
-	if err := r.Client.Get(ctx, req.NamespacedName, b); err != nil {
+	if err := r.Client.Get(ctx, req.NamespacedName, b); err != nil || b.DeletionTimestamp != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	if b.Complete() || b.Failed() || b.DeletionTimestamp != nil {
-		return ctrl.Result{}, nil
+	if b.Complete() || b.Failed() {
+		return ctrl.Result{}, client.IgnoreNotFound(r.remember(ctx, b, b.Status))
 	}
-	next := b.DeepCopy()
-	state, err := r.run(ctx, next)
-	if err != nil {
-		return ctrl.Result{}, fmt.Errorf("backup %s: %w", req, err)
+	status, ended := recall(b)
+	if !ended {
+		state, err := r.run(ctx, b, &status)
+		if err != nil {
+			return ctrl.Result{}, fmt.Errorf("backup %s: %w", req, err)
+		}
+		setState(&status, b.Generation, state)
+		ended = state.Done
 	}
-	c := metav1.Condition{Type: v1alpha1.ConditionComplete, Status: metav1.ConditionFalse, Message: state.Message, ObservedGeneration: b.Generation}
+	if ended {
+		if err := r.remember(ctx, b, status); err != nil {
+			return ctrl.Result{}, client.IgnoreNotFound(err)
+		}
+	}
+	if err := r.writeStatus(ctx, b, status); err != nil || ended {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	return ctrl.Result{RequeueAfter: r.pause(b)}, nil
+}
+
+func setState(status *v1alpha1.NoteWorkspaceBackupStatus, generation int64, state transfer.State) {
+	c := condition.False(v1alpha1.BackupRunning, state.Message)
 	switch {
 	case state.Failed:
 		c.Reason = v1alpha1.BackupFailed
 	case state.Blocked:
 		c.Reason = v1alpha1.BackupBlocked
-	case !state.Done:
-		c.Reason = v1alpha1.BackupRunning
-	default:
-		c.Status, c.Reason = metav1.ConditionTrue, v1alpha1.BackupComplete
-		c.Message = "the archive has been written and read again"
-		at := metav1.NewTime(state.Result.CreatedAt)
-		next.Status.Bytes, next.Status.Notes, next.Status.Time = state.Result.Bytes, state.Result.Counts["notes"], &at
+	case state.Done:
+		c = condition.True(v1alpha1.BackupComplete, "the archive has been written and read again")
+		status.Bytes, status.Notes = state.Result.Bytes, state.Result.Counts["notes"]
+		status.Time = new(metav1.NewTime(state.Result.CreatedAt))
 	}
-	if meta.SetStatusCondition(&next.Status.Conditions, c) {
-		if err := r.Client.Status().Patch(ctx, next, client.MergeFrom(b)); err != nil {
-			return ctrl.Result{}, client.IgnoreNotFound(err)
-		}
-		r.tell(ctx, next, c)
+	c.Type, c.ObservedGeneration = v1alpha1.ConditionComplete, generation
+	meta.SetStatusCondition(&status.Conditions, c)
+}
+
+func (r *Reconciler) writeStatus(
+	ctx context.Context, b *v1alpha1.NoteWorkspaceBackup, status v1alpha1.NoteWorkspaceBackupStatus,
+) error {
+	if equality.Semantic.DeepEqual(b.Status, status) {
+		return nil
 	}
-	if next.Complete() || next.Failed() {
-		return ctrl.Result{}, nil
+	next := b.DeepCopy()
+	next.Status = status
+	if err := r.Client.Status().Patch(ctx, next, client.MergeFrom(b)); err != nil {
+		return err
 	}
-	return ctrl.Result{RequeueAfter: r.pause(b)}, nil
+	r.tell(ctx, next, *meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionComplete))
+	return nil
 }
 
 // pause returns the time until the next look, which grows with the age of the backup.
@@ -98,22 +115,76 @@ func (r *Reconciler) pause(b *v1alpha1.NoteWorkspaceBackup) time.Duration {
 	return max(shortest, min(r.Now().Sub(b.CreationTimestamp.Time)/10, longest))
 }
 
-// run runs the task of b, whose status gets the archive's name.
-func (r *Reconciler) run(ctx context.Context, b *v1alpha1.NoteWorkspaceBackup) (transfer.State, error) {
+// run runs the task of b. status gets the archive's name.
+func (r *Reconciler) run(
+	ctx context.Context, b *v1alpha1.NoteWorkspaceBackup, status *v1alpha1.NoteWorkspaceBackupStatus,
+) (transfer.State, error) {
 	ws := &v1alpha1.NoteWorkspace{}
 	err := r.Client.Get(ctx, client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.Workspace}, ws)
 	switch {
 	case apierrors.IsNotFound(err):
-		return transfer.State{Done: true, Failed: true, Message: fmt.Sprintf("there is no NoteWorkspace %s in this namespace", b.Spec.Workspace)}, nil
+		return failed("there is no NoteWorkspace " + b.Spec.Workspace + " in this namespace"), nil
 	case err != nil:
 		return transfer.State{}, err
-	case !meta.IsStatusConditionTrue(ws.Status.Conditions, v1alpha1.ConditionRegistered):
+	// One that has begun goes on. After a pause, it could overwrite its archive with other data.
+	case status.Archive == "" && !meta.IsStatusConditionTrue(ws.Status.Conditions, v1alpha1.ConditionRegistered):
 		return transfer.State{Blocked: true, Message: "the workspace is not registered: see its status"}, nil
 	}
-	b.Status.Archive = transfer.ArchiveName(ws, b.CreationTimestamp.Time)
-	task := r.Stack(ws)
-	task.ID, task.Archive, task.Bucket, task.Keep = string(b.UID), b.Status.Archive, ws.Spec.Backup.BucketOrNil(), ws.Spec.Backup.KeepOrDefault()
-	return r.Tasks.Run(ctx, task)
+	if status.Archive == "" {
+		if status.Archive, err = r.freeName(ctx, ws); err != nil {
+			return transfer.State{}, err
+		}
+		if err := r.remember(ctx, b, *status); err != nil {
+			return transfer.State{}, err
+		}
+	}
+	task := r.Sites.In(ws, ws.RunsIn()).Task(transfer.Backup, string(b.UID), status.Archive)
+	task.Keep, task.DataID = ws.Spec.Backup.KeepOrDefault(), ws.Status.DataID
+	state, err := r.Tasks.Run(ctx, task)
+	if err != nil || len(state.Result.Archives) == 0 {
+		return state, err
+	}
+	return state, r.reportArchives(ctx, ws, state.Result)
+}
+
+func failed(message string) transfer.State {
+	return transfer.State{Done: true, Failed: true, Message: message}
+}
+
+// freeName returns a name for now, or for the next second that no other backup has.
+func (r *Reconciler) freeName(ctx context.Context, ws *v1alpha1.NoteWorkspace) (string, error) {
+	others, err := backupsOf(ctx, r.Client, ws)
+	if err != nil {
+		return "", err
+	}
+	taken := map[string]bool{}
+	for _, b := range others {
+		status, _ := recall(b)
+		taken[status.Archive] = true
+	}
+	at := r.Now()
+	for taken[transfer.ArchiveName(ws, at)] {
+		at = at.Add(time.Second)
+	}
+	return transfer.ArchiveName(ws, at), nil
+}
+
+// reportArchives puts what a backup has found in the storage into its workspace's status and events.
+func (r *Reconciler) reportArchives(ctx context.Context, ws *v1alpha1.NoteWorkspace, result transfer.Result) error {
+	next := ws.DeepCopy()
+	next.Status.Archives = archivesIn(ws, result)
+	if last := ws.Status.Archives; last != nil {
+		next.Status.Archives.Listing = last.Listing
+	}
+	if err := r.Client.Status().Patch(ctx, next, client.MergeFrom(ws)); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	for _, a := range result.Held {
+		r.Events.Eventf(ws, nil, corev1.EventTypeWarning, condition.EventArchiveHeld, "BackUp",
+			"%s/%s has %d notes, and the next backup has under half of them. It stays until %s.",
+			ws.Name, a.Name, a.Notes, a.HeldUntil.Format(time.DateOnly))
+	}
+	return nil
 }
 
 // tell records the end of a backup.

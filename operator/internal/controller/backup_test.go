@@ -1,57 +1,23 @@
 package controller_test
 
 import (
-	"context"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/backup"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/metrics"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/transfer"
 )
-
-// transfers replaces the Jobs, which have their own tests: without a kubelet, they never end.
-type transfers struct {
-	mu     sync.Mutex
-	state  transfer.State
-	last   transfer.Task
-	copied func(workspaceID string)
-}
-
-func (f *transfers) set(state transfer.State) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.state = state
-}
-
-func (f *transfers) asked() transfer.Task {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return f.last
-}
-
-func (f *transfers) Run(_ context.Context, t transfer.Task) (transfer.State, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.last = t; t.Move != nil && t.Move.CheckBytes == 0 && f.state.Done && !f.state.Failed {
-		f.copied(t.Move.WorkspaceID)
-	}
-	return f.state, nil
-}
-
-func complete() transfer.State {
-	return transfer.State{Done: true, Result: transfer.Result{Bytes: 1200, CreatedAt: time.Now(), Counts: map[string]int64{"notes": 3}}}
-}
 
 // backups returns the backups of the team's namespace.
 func (w *world) backups() []v1alpha1.NoteWorkspaceBackup {
@@ -65,7 +31,8 @@ func (w *world) backups() []v1alpha1.NoteWorkspaceBackup {
 func (w *world) backUp(ws *v1alpha1.NoteWorkspace) {
 	w.Helper()
 	r := &backup.Reconciler{
-		Client: w.Client, Tasks: w.transfers, Stack: w.reconciler.StackOf, Events: events.NewFakeRecorder(100), Log: w.reconciler.Log, Now: w.reconciler.Now,
+		Client: w.Client, Tasks: w.transfers, Sites: w.reconciler.Sites(), Events: w.events,
+		Log: w.reconciler.Log, Now: w.reconciler.Now,
 	}
 	for _, b := range w.backups() {
 		_, err := r.Reconcile(w.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&b)})
@@ -81,18 +48,18 @@ func nightly(ws *v1alpha1.NoteWorkspace) {
 
 func TestAWorkspaceIsBackedUpAtOnceAndThenOnSchedule(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", nightly)
 	w.reconcile(ws)
 	w.ready(ws)
-	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionUnknown, controller.ReasonBackupRunning)
+	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionUnknown, condition.ReasonBackupRunning)
 	w.reconcile(ws)
 	if n := len(w.backups()); n != 1 {
 		t.Fatalf("%d backups", n)
 	}
 	w.transfers.set(complete())
 	w.backUp(ws)
-	c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, controller.ReasonBackedUp)
+	c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, condition.ReasonBackedUp)
 	last := w.get(ws).Status.Backup
 	if last.Bytes != 1200 || !strings.HasPrefix(last.Archive, "acme/") || !strings.Contains(c.Message, last.Archive) {
 		t.Errorf("the status names %+v: %s", last, c.Message)
@@ -119,15 +86,16 @@ func TestAWorkspaceIsBackedUpAtOnceAndThenOnSchedule(t *testing.T) {
 
 func TestAFailedBackupIsReportedAndRepeated(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", nightly)
 	w.reconcile(ws)
 	w.transfers.set(transfer.State{Blocked: true, Message: "there is no Secret"})
 	w.backUp(ws)
-	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, controller.ReasonBackupBlocked)
+	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, condition.ReasonBackupBlocked)
 	w.transfers.set(transfer.State{Done: true, Failed: true, Message: "the bucket is full"})
 	w.backUp(ws)
-	if c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, controller.ReasonBackupFailed); !strings.Contains(c.Message, "the bucket is full") {
+	c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, condition.ReasonBackupFailed)
+	if !strings.Contains(c.Message, "the bucket is full") {
 		t.Errorf("it says %s", c.Message)
 	}
 	w.ready(ws) // people can go on
@@ -135,7 +103,7 @@ func TestAFailedBackupIsReportedAndRepeated(t *testing.T) {
 	w.ahead.Store(int64(61 * time.Minute))
 	w.reconcile(ws)
 	w.backUp(ws)
-	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, controller.ReasonBackedUp)
+	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, condition.ReasonBackedUp)
 	w.reconcile(ws)
 	if n := len(w.backups()); n != 1 {
 		t.Errorf("%d backups: the failed one stays", n)
@@ -146,7 +114,7 @@ func TestAFailedBackupIsReportedAndRepeated(t *testing.T) {
 func (w *world) alarming() (reasons string) {
 	w.Helper()
 	registry := prometheus.NewRegistry()
-	w.must(registry.Register(controller.NewMetrics(client.NewNamespacedClient(w.Client, w.namespace))))
+	w.must(registry.Register(metrics.New(client.NewNamespacedClient(w.Client, w.namespace))))
 	families, err := registry.Gather()
 	w.must(err)
 	for _, family := range families {
@@ -161,7 +129,7 @@ func (w *world) alarming() (reasons string) {
 
 func TestABackupThatDoesNotEndIsOverdue(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", nightly)
 	w.reconcile(ws)
 	w.transfers.set(transfer.State{Message: "the pod cannot start"})
@@ -172,15 +140,16 @@ func TestABackupThatDoesNotEndIsOverdue(t *testing.T) {
 	}
 	w.ahead.Store(int64(7 * time.Hour))
 	w.backUp(ws)
-	c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, controller.ReasonBackupOverdue)
-	if reasons := w.alarming(); reasons != controller.ReasonBackupOverdue || !strings.Contains(c.Message, "the pod cannot start") {
+	c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, condition.ReasonBackupOverdue)
+	reasons := w.alarming()
+	if reasons != condition.ReasonBackupOverdue || !strings.Contains(c.Message, "the pod cannot start") {
 		t.Errorf("the alert fires for %q, and the condition says %s", reasons, c.Message)
 	}
 }
 
 func TestALastBackupThatIsTooOldIsOverdueAlsoIfNoOtherBegins(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Backup = &v1alpha1.Backup{Schedule: "0 * * * *"} })
 	w.reconcile(ws)
 	w.transfers.set(complete())
@@ -189,7 +158,7 @@ func TestALastBackupThatIsTooOldIsOverdueAlsoIfNoOtherBegins(t *testing.T) {
 	for _, c := range []struct {
 		after time.Duration
 		want  string
-	}{{5 * time.Hour, ""}, {8 * time.Hour, controller.ReasonBackupOverdue}} {
+	}{{5 * time.Hour, ""}, {8 * time.Hour, condition.ReasonBackupOverdue}} {
 		w.ahead.Store(int64(c.after))
 		w.reconcile(ws)
 		if reasons := w.alarming(); reasons != c.want || len(w.backups()) != 1 {
@@ -203,7 +172,7 @@ func TestALastBackupThatIsTooOldIsOverdueAlsoIfNoOtherBegins(t *testing.T) {
 	now.Result.CreatedAt = w.reconciler.Now()
 	w.transfers.set(now)
 	w.backUp(ws)
-	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, controller.ReasonBackedUp)
+	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionTrue, condition.ReasonBackedUp)
 
 	w.change(ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Suspended = true })
 	w.ahead.Store(int64(48 * time.Hour))
@@ -215,15 +184,15 @@ func TestALastBackupThatIsTooOldIsOverdueAlsoIfNoOtherBegins(t *testing.T) {
 
 func TestAScheduleThatNeverComesIsWrong(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Backup = &v1alpha1.Backup{Schedule: "0 3 30 2 *"} })
 	w.reconcile(ws)
-	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, controller.ReasonInvalidSchedule)
+	w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, condition.ReasonInvalidSchedule)
 }
 
 func TestABackupIsTakenOnRequest(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	for _, of := range []string{"acme", "other"} {
@@ -249,11 +218,12 @@ func TestABackupIsTakenOnRequest(t *testing.T) {
 
 func TestAWrongScheduleIsNamed(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Backup = &v1alpha1.Backup{Schedule: "0 99 * * *"} })
 	w.reconcile(ws)
 	w.ready(ws)
-	if c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, controller.ReasonInvalidSchedule); !strings.Contains(c.Message, "99") {
+	c := w.condition(ws, v1alpha1.ConditionBackedUp, metav1.ConditionFalse, condition.ReasonInvalidSchedule)
+	if !strings.Contains(c.Message, "99") {
 		t.Errorf("it says %s", c.Message)
 	}
 }
@@ -274,20 +244,20 @@ func (w *world) suspended() (is bool) {
 
 func TestANewWorkspaceIsFilledBeforePeopleEnter(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", restored, nightly)
 	w.reconcile(ws)
-	w.notReady(ws, controller.ReasonRestoring)
+	w.notReady(ws, condition.ReasonRestoring)
 	if !w.suspended() || len(w.backups()) != 0 {
 		t.Error("it is open, or backed up, before it is filled")
 	}
 	w.transfers.set(transfer.State{Done: true, Failed: true, Message: "there is no such archive"})
 	w.reconcile(ws)
-	w.notReady(ws, controller.ReasonRestoreFailed)
+	w.notReady(ws, condition.ReasonRestoreFailed)
 	w.transfers.set(complete())
 	w.reconcile(ws)
 	w.ready(ws)
-	if task := w.transfers.asked(); !task.Restore || task.Archive != "old/20261224T030000Z.zip" {
+	if task := w.transfers.asked(); task.Kind != transfer.Restore || task.Archive != "old/20261224T030000Z.zip" {
 		t.Errorf("the task was %+v", task)
 	}
 	if w.suspended() || w.secret("acme-owner") != nil || w.get(ws).Status.OwnerSecret != "" {
@@ -300,12 +270,12 @@ func TestANewWorkspaceIsFilledBeforePeopleEnter(t *testing.T) {
 
 func TestAWorkspaceWithDataIsNotFilled(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", restored)
 	w.transfers.set(transfer.State{Done: true})
 	w.reconcile(ws)
 	w.ready(ws)
-	w.condition(ws, v1alpha1.ConditionRestored, metav1.ConditionTrue, controller.ReasonNotRestored)
+	w.condition(ws, v1alpha1.ConditionRestored, metav1.ConditionTrue, condition.ReasonNotRestored)
 	if w.secret("acme-owner") == nil {
 		t.Error("the owner's password is gone")
 	}
@@ -313,13 +283,14 @@ func TestAWorkspaceWithDataIsNotFilled(t *testing.T) {
 
 func TestAWorkspaceStaysClosedIfItsRestoreWentWrong(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", restored)
 	w.transfers.set(transfer.State{Done: true, Failed: true, Message: "the restored workspace differs"})
 	w.reconcile(ws)
 	w.transfers.set(transfer.State{Done: true}) // the next attempt finds other data
 	w.reconcile(ws)
-	if c := w.notReady(ws, controller.ReasonRestoreFailed); !strings.Contains(c.Message, "remove spec.restoreFrom") || !w.suspended() {
+	c := w.notReady(ws, condition.ReasonRestoreFailed)
+	if !strings.Contains(c.Message, "remove spec.restoreFrom") || !w.suspended() {
 		t.Errorf("it says %s", c.Message)
 	}
 	w.change(ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.RestoreFrom = nil })
@@ -332,7 +303,7 @@ func TestAWorkspaceStaysClosedIfItsRestoreWentWrong(t *testing.T) {
 
 func TestDataIsDeletedOnlyAfterALastBackup(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.DeletionPolicy = v1alpha1.DeletionBackUpAndDelete })
 	w.reconcile(ws)
 	w.ready(ws)
@@ -340,7 +311,7 @@ func TestDataIsDeletedOnlyAfterALastBackup(t *testing.T) {
 	w.transfers.set(transfer.State{Done: true, Failed: true, Message: "the volume is full"})
 	w.ahead.Store(int64(time.Hour)) // longer than a deletion that keeps the data waits
 	w.reconcile(ws)
-	if c := w.notReady(ws, controller.ReasonDeletionBlocked); !strings.Contains(c.Message, "the volume is full") {
+	if c := w.notReady(ws, condition.ReasonDeletionBlocked); !strings.Contains(c.Message, "the volume is full") {
 		t.Errorf("it says %s", c.Message)
 	}
 	if !w.suspended() {
@@ -350,7 +321,7 @@ func TestDataIsDeletedOnlyAfterALastBackup(t *testing.T) {
 	w.reconcile(ws)
 	w.transfers.set(transfer.State{Done: true, Failed: true, Message: "the Job is gone"})
 	w.reconcile(ws)
-	if !w.gone(ws) || !w.heard(controller.ReasonLastBackup) {
+	if !w.gone(ws) || !w.heard(condition.ReasonLastBackup) {
 		t.Error("it is still there, or nobody was told about the archive")
 	}
 	if archive := w.transfers.asked().Archive; !strings.HasSuffix(archive, "Z-last.zip") {
@@ -361,4 +332,42 @@ func TestDataIsDeletedOnlyAfterALastBackup(t *testing.T) {
 			t.Error("its data is still there")
 		}
 	})
+}
+
+func TestRestoredBackupObjectsDoNotRunAgain(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	now := time.Now()
+	m.reconciler.Now = func() time.Time { return now }
+	if first, second := m.backUpNow(), m.backUpNow(); first == second {
+		t.Errorf("two backups of one second are both %s", first)
+	}
+	released := v1alpha1.NoteWorkspaceBackup{Spec: v1alpha1.NoteWorkspaceBackupSpec{Workspace: "acme"}}
+	released.Namespace, released.Name = m.namespace, "acme-20260101-0300"
+	released.Labels = map[string]string{"noteworks.dev/scheduled": "true"}
+	for _, b := range append(m.backups(), released) {
+		m.must(client.IgnoreNotFound(m.Client.Delete(t.Context(), &b)))
+		b.ResourceVersion, b.UID = "", ""
+		m.must(m.Client.Create(t.Context(), &b))
+	}
+	m.backUp(m.ws)
+	for _, b := range m.backups() {
+		if b.Name != released.Name && (!b.Complete() || m.storage.index(b.Status.Archive) < 0) {
+			t.Errorf("%s has %+v", b.Name, b.Status)
+		}
+	}
+	if len(m.storage.archives) != 2 {
+		t.Errorf("the archives are %v", m.storage.archives)
+	}
+}
+
+func TestAnEventSaysThatAnArchiveIsHeld(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.backUpNow()
+	m.storage.archives[0].Notes = 10
+	m.backUpNow()
+	if list := m.get(m.ws).Status.Archives.Items; list[1].HeldUntil == nil || !m.heard(condition.EventArchiveHeld) {
+		t.Errorf("there is no event, or the status has %+v", list)
+	}
 }

@@ -11,10 +11,11 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	ctrl "sigs.k8s.io/controller-runtime"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/route"
 )
 
 var errFault = errors.New("injected fault")
@@ -188,13 +189,13 @@ func TestWhateverFailsAtWhateverCallTheEndIsTheSame(t *testing.T) {
 // with runs the story with a fault in its first reconcile, then reconciles as a new process until
 // nothing is left to do.
 func (s story) with(t *testing.T, f *faultAt) {
-	w := startWorld(t, controller.RouteHTTP)
+	w := startWorld(t, route.HTTP)
 	ws := s.begin(w)
-	w.reconciler = w.start(controller.RouteHTTP)
+	w.reconciler = w.start(route.HTTP)
 	w.faults.set(f.around)
 	_, _ = w.try(w.reconciler, ws)
 	w.faults.set(nil)
-	w.reconciler = w.start(controller.RouteHTTP)
+	w.reconciler = w.start(route.HTTP)
 	w.settle(ws, 3)
 	t.Logf("the fault hit %q", f.hit)
 	s.end(w, ws)
@@ -205,7 +206,10 @@ func (w *world) settle(ws *v1alpha1.NoteWorkspace, looks int) {
 	w.Helper()
 	var err error
 	for range looks {
-		if _, err = w.try(w.reconciler, ws); err == nil && (w.gone(ws) || !w.unsettled(ws)) {
+		var result ctrl.Result
+		result, err = w.try(w.reconciler, ws)
+		gone := w.gone(ws)
+		if err == nil && (gone && result.IsZero() || !gone && !w.unsettled(ws)) {
 			return
 		}
 	}
@@ -214,7 +218,7 @@ func (w *world) settle(ws *v1alpha1.NoteWorkspace, looks int) {
 
 func (w *world) unsettled(ws *v1alpha1.NoteWorkspace) bool {
 	have := w.get(ws)
-	if have.DeletionTimestamp != nil {
+	if have.DeletionTimestamp != nil || have.Status.ObservedGeneration != have.Generation {
 		return true
 	}
 	for _, c := range have.Status.Conditions {
@@ -231,7 +235,7 @@ func TestOneInFiveCallsMayFailForAnyReason(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for seed := range uint64(5) {
-				w := startWorld(t, controller.RouteHTTP)
+				w := startWorld(t, route.HTTP)
 				ws := s.begin(w)
 				w.faults.set(flaky(seed))
 				w.settle(ws, 60)

@@ -3,15 +3,20 @@ package controller_test
 import (
 	"errors"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"connectrpc.com/connect"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 )
 
@@ -27,11 +32,11 @@ func (w *world) applyDedicated(change ...func(*v1alpha1.NoteWorkspace)) (*v1alph
 
 func TestThePlatformForwardsToADedicatedWorkspaceUntilItIsDeleted(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws, _ := w.applyDedicated()
 	w.reconcile(ws)
 	w.ready(ws)
-	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, controller.ReasonRoutedByPlatform)
+	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, condition.ReasonRoutedByPlatform)
 	want := map[string]string{w.slug() + ".notes.example.org": "http://" + w.slug() + "-nw-gateway-forwarded." + w.namespace + ".svc:8084"}
 	if got := w.platform.Forwards(); !maps.Equal(got, want) {
 		t.Errorf("the platform forwards %v; want %v", got, want)
@@ -52,21 +57,52 @@ func TestThePlatformForwardsToADedicatedWorkspaceUntilItIsDeleted(t *testing.T) 
 
 func TestADedicatedWorkspaceIsNotReadyBeforeThePlatformForwardsToIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws, _ := w.applyDedicated()
+	running := w.stacks.state
+	w.stacks.set(stack.State{Reason: stack.Progressing, Message: "coming"})
+	w.reconcile(ws)
+	w.stacks.set(running)
 	w.platform.Down.Store(true)
 	w.reconcile(ws)
-	w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionUnknown, controller.ReasonPlatformUnavailable)
+	w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionUnknown, condition.ReasonPlatformUnavailable)
 }
 
 func TestWithoutAForwardTheStatusAsksForAManualRoute(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws, _ := w.applyDedicated()
 	w.platform.Refuses.Store(connect.NewError(connect.CodeUnimplemented, errors.New("an earlier release")))
 	w.reconcile(ws)
-	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, controller.ReasonRouteByHand)
-	if got := w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionTrue, controller.ReasonReady); !strings.Contains(got.Message, "Service "+w.slug()+"-nw-gateway") {
+	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, condition.ReasonRouteByHand)
+	got := w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionTrue, condition.ReasonReady)
+	if !strings.Contains(got.Message, "Service "+w.slug()+"-nw-gateway") {
 		t.Errorf("Ready says %q", got.Message)
 	}
+}
+
+func TestAnOwnHostGetsItsOwnCertificate(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.Ingress)
+	w.reconciler.Config.Route.TLSSecret = "wildcard"
+	host := w.slug() + ".example.net"
+	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Host = host })
+	requireSecret := func(want string) {
+		t.Helper()
+		w.reconcile(ws)
+		var all networkingv1.IngressList
+		w.must(w.Client.List(t.Context(), &all, client.InNamespace(w.releasedIn)))
+		tls := all.Items[0].Spec.TLS
+		own := tls[len(tls)-1]
+		if tls[0].SecretName != "wildcard" || own.SecretName != want || !slices.Contains(own.Hosts, host) {
+			t.Errorf("the certificates are %+v", tls)
+		}
+	}
+	requireSecret("wildcard")
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.releasedIn, Name: host + "-tls"}}
+	w.must(w.Client.Create(t.Context(), secret))
+	requireSecret(secret.Name)
+	w.must(w.Client.Delete(t.Context(), secret))
+	w.reconciler.Config.Route.Annotations = map[string]string{"cert-manager.io/cluster-issuer": "public"}
+	requireSecret(secret.Name)
 }

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/stack"
 )
 
@@ -54,7 +54,7 @@ func TestDeploymentToolsGiveUpOnlyForTheDocumentedReasons(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/reference/conditions.md")
 	w.must(err)
 	rows := regexp.MustCompile("(?m)^\\| `(\\w+)` \\| (Reconciling|Stalled) \\|").FindAllStringSubmatch(string(text), -1)
-	if !slices.ContainsFunc(rows, func(row []string) bool { return row[1] == controller.ReasonSlugTaken }) {
+	if !slices.ContainsFunc(rows, func(row []string) bool { return row[1] == condition.ReasonSlugTaken }) {
 		t.Fatalf("the table has %q", rows)
 	}
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Isolation = v1alpha1.IsolationDedicated })

@@ -12,7 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 )
 
@@ -47,7 +48,7 @@ func (w *world) install(namespace, release string) (setReady func(part string, r
 
 func TestReadyNamesThePartOfThePlatformThatIsDown(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	setReady := w.install(w.releasedIn, "noteworks")
 	ws := w.apply("acme")
 	for part, says := range map[string]string{"postgres": "PostgreSQL is down", "user": "the user service is down", "note": "the note service is down", "gateway": "the gateway is down"} {
@@ -55,7 +56,7 @@ func TestReadyNamesThePartOfThePlatformThatIsDown(t *testing.T) {
 		w.ready(ws)
 		setReady(part, false)
 		w.reconcile(ws)
-		if got := w.notReady(ws, controller.ReasonPlatformUnavailable); !strings.HasPrefix(got.Message, says) {
+		if got := w.notReady(ws, condition.ReasonPlatformUnavailable); !strings.HasPrefix(got.Message, says) {
 			t.Errorf("without %s, Ready says %q", part, got.Message)
 		}
 		before := w.get(ws).ResourceVersion
@@ -69,13 +70,14 @@ func TestReadyNamesThePartOfThePlatformThatIsDown(t *testing.T) {
 
 func TestWithoutNATSAWorkspaceIsReadyAndDegraded(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	setReady := w.install(w.releasedIn, "noteworks")
 	ws := w.apply("acme")
 	setReady("nats", false)
 	w.reconcile(ws)
-	w.condition(ws, v1alpha1.ConditionDegraded, metav1.ConditionTrue, controller.ReasonLiveUpdatesPaused)
-	if got := w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionTrue, controller.ReasonReady); !strings.Contains(got.Message, "live updates are paused") {
+	w.condition(ws, v1alpha1.ConditionDegraded, metav1.ConditionTrue, condition.ReasonLiveUpdatesPaused)
+	got := w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionTrue, condition.ReasonReady)
+	if !strings.Contains(got.Message, "live updates are paused") {
 		t.Errorf("Ready says %q", got.Message)
 	}
 	setReady("nats", true)
@@ -86,7 +88,7 @@ func TestWithoutNATSAWorkspaceIsReadyAndDegraded(t *testing.T) {
 
 func TestThePlatformIsCheckedOnceForAllItsWorkspaces(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	setReady := w.install(w.releasedIn, "noteworks")
 	first, second := w.apply("first"), w.apply("second", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Slug += "-2" })
 	now := time.Now()
@@ -99,17 +101,17 @@ func TestThePlatformIsCheckedOnceForAllItsWorkspaces(t *testing.T) {
 
 func TestAnInstalledPlatformIsNeverReportedAsNotFound(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	w.install(w.releasedIn, "noteworks")
 	w.faults.noAddress = true
 	ws := w.apply("acme")
 	w.reconcile(ws)
-	w.notReady(ws, controller.ReasonPlatformUnavailable)
+	w.notReady(ws, condition.ReasonPlatformUnavailable)
 }
 
 func TestADedicatedStackStaysReadyDuringARolloutAndNamesAnOutage(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws, _ := w.applyDedicated()
 	setReady, inPlatform := w.install(w.namespace, stack.Name(ws)), w.install(w.releasedIn, "noteworks")
 	w.reconcile(ws)
@@ -121,7 +123,7 @@ func TestADedicatedStackStaysReadyDuringARolloutAndNamesAnOutage(t *testing.T) {
 	}
 	setReady("postgres", false)
 	w.reconcile(ws)
-	if got := w.notReady(ws, controller.ReasonStackUnavailable); !strings.HasPrefix(got.Message, "PostgreSQL is down") {
+	if got := w.notReady(ws, condition.ReasonStackUnavailable); !strings.HasPrefix(got.Message, "PostgreSQL is down") {
 		t.Errorf("Ready says %q", got.Message)
 	}
 	setReady("postgres", true)
@@ -130,5 +132,5 @@ func TestADedicatedStackStaysReadyDuringARolloutAndNamesAnOutage(t *testing.T) {
 	w.ready(ws)
 	inPlatform("gateway", false)
 	w.reconcile(ws)
-	w.notReady(ws, controller.ReasonPlatformUnavailable)
+	w.notReady(ws, condition.ReasonPlatformUnavailable)
 }

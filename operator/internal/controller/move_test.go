@@ -12,9 +12,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
-	"noteworks.dev/operator/internal/registry"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/operator/internal/transfer"
 )
@@ -22,34 +22,35 @@ import (
 // mover is a world with a workspace, the platform, and the services of a dedicated stack.
 type mover struct {
 	*world
-	ws    *v1alpha1.NoteWorkspace
-	route string
-	in    map[v1alpha1.Isolation]*platformtest.Platform
+	ws        *v1alpha1.NoteWorkspace
+	routeKind string
+	in        map[v1alpha1.Isolation]*platformtest.Platform
+	storage   *storage
 	// reasons are those of Ready so far.
 	reasons []string
 }
 
 const shared, own = v1alpha1.IsolationShared, v1alpha1.IsolationDedicated
 
-func startMover(t *testing.T, route string, from v1alpha1.Isolation) *mover {
+func startMover(t *testing.T, routeKind string, from v1alpha1.Isolation) *mover {
 	t.Helper()
-	w := startWorld(t, route)
-	m := &mover{world: w, route: route, ws: w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Isolation = from })}
+	w := startWorld(t, routeKind)
+	m := &mover{world: w, routeKind: routeKind}
+	m.ws = w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Isolation = from })
 	m.in = map[v1alpha1.Isolation]*platformtest.Platform{shared: w.platform, own: platformtest.Start(w, w.Client, stack.Audience(m.ws), stack.NoteAudience(m.ws))}
 	w.faults.dedicated = strings.TrimPrefix(m.in[own].URL, "http://")
 	w.stacks.set(stack.State{Ready: true, Reason: stack.Ready, Message: stack.ReadyMessage, Version: "1"})
 	w.stacks.removal = stack.State{Gone: true}
 	w.stacks.erase = m.in[own].Erase
 	w.transfers.set(complete())
-	w.transfers.copied = func(id string) { m.in[shared].Fill(id); m.in[own].Fill(id) }
-	m.restart()
-	m.until(controller.ReasonReady)
+	m.storage = &storage{m: m, texts: map[string]string{}, ended: map[string]transfer.State{}}
+	w.transfers.work = m.storage.run
+	m.until(condition.ReasonReady)
 	return m
 }
 
 func (m *mover) restart() {
-	m.reconciler = m.start(m.route)
-	m.reconciler.Config.PlatformNotes = registry.Stack{URL: m.platform.URL, Audience: "noteworks-user"}
+	m.reconciler = m.start(m.routeKind)
 }
 
 func (m *mover) wants(to v1alpha1.Isolation) {
@@ -99,21 +100,21 @@ func (m *mover) runsIn(where v1alpha1.Isolation) {
 
 func TestAWorkspaceMovesThereAndBackInOneTraceEach(t *testing.T) {
 	t.Parallel()
-	for _, route := range []string{controller.RouteNone, controller.RouteIngress} {
-		t.Run(route, func(t *testing.T) {
+	for _, kind := range []string{route.None, route.Ingress} {
+		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
-			m := startMover(t, route, shared)
+			m := startMover(t, kind, shared)
 			for _, to := range []v1alpha1.Isolation{own, shared} {
 				m.wants(to)
 				m.reasons, m.spans.ended = nil, nil
-				m.until(controller.ReasonMovePreparing)
-				m.condition(m.ws, v1alpha1.ConditionReconciling, metav1.ConditionTrue, controller.ReasonMovePreparing)
-				m.until(controller.ReasonReady)
+				m.until(condition.ReasonMovePreparing)
+				m.condition(m.ws, v1alpha1.ConditionReconciling, metav1.ConditionTrue, condition.ReasonMovePreparing)
+				m.until(condition.ReasonReady)
 				if want := "[MovePreparing MoveChecking MovePausing MoveCopying MoveSwitching MoveCleaningUp Ready]"; fmt.Sprint(m.reasons) != want {
 					t.Errorf("the steps were %v", m.reasons)
 				}
 				for name, id := range m.spans.names() {
-					if !strings.Contains(m.transfers.asked().Move.TraceParent, id) {
+					if !strings.Contains(m.transfers.asked().TraceParent, id) {
 						t.Errorf("%s is in another trace", name)
 					}
 				}
@@ -149,7 +150,7 @@ func TestAChangeOfMindAtAnyStepLeavesOneWholeWorkspace(t *testing.T) {
 		for what, interrupt := range map[string]func(*mover){
 			"changed back": func(m *mover) {
 				m.wants(from)
-				m.until(controller.ReasonReady)
+				m.until(condition.ReasonReady)
 				m.runsIn(from)
 			},
 			"suspended": func(m *mover) {
@@ -160,7 +161,7 @@ func TestAChangeOfMindAtAnyStepLeavesOneWholeWorkspace(t *testing.T) {
 				}
 				m.runsIn(ends)
 				m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Suspended = false })
-				m.until(controller.ReasonReady)
+				m.until(condition.ReasonReady)
 				m.runsIn(to)
 			},
 			"deleted": func(m *mover) {
@@ -175,7 +176,7 @@ func TestAChangeOfMindAtAnyStepLeavesOneWholeWorkspace(t *testing.T) {
 		} {
 			t.Run(what+" in "+name, func(t *testing.T) {
 				t.Parallel()
-				m := startMover(t, controller.RouteIngress, from)
+				m := startMover(t, route.Ingress, from)
 				m.wants(to)
 				m.until(name)
 				interrupt(m)
@@ -187,29 +188,30 @@ func TestAChangeOfMindAtAnyStepLeavesOneWholeWorkspace(t *testing.T) {
 func TestAFailedMoveReopensTheSourceAndSaysWhy(t *testing.T) {
 	t.Parallel()
 	for step, job := range map[string]transfer.State{
-		controller.ReasonMoveChecking: {Blocked: true, Message: "the platform has no place for backups"},
-		controller.ReasonMoveCopying:  {Done: true, Failed: true, Message: "the copy differs"},
-		controller.ReasonMovePausing:  {Message: "the pod cannot start"},
+		condition.ReasonMoveChecking: {Blocked: true, Message: "the platform has no place for backups"},
+		condition.ReasonMoveCopying:  {Done: true, Failed: true, Message: "the copy differs"},
+		condition.ReasonMovePausing:  {Message: "the pod cannot start"},
 	} {
 		t.Run(step, func(t *testing.T) {
 			t.Parallel()
-			m := startMover(t, controller.RouteNone, shared)
+			m := startMover(t, route.None, shared)
 			m.wants(own)
 			m.until(step)
 			m.transfers.set(job)
-			m.until(controller.ReasonMoveFailed)
+			m.until(condition.ReasonMoveFailed)
 			m.runsIn(shared)
-			if c := m.condition(m.ws, v1alpha1.ConditionStalled, metav1.ConditionTrue, controller.ReasonMoveFailed); !strings.Contains(c.Message, job.Message) {
+			c := m.condition(m.ws, v1alpha1.ConditionStalled, metav1.ConditionTrue, condition.ReasonMoveFailed)
+			if !strings.Contains(c.Message, job.Message) {
 				t.Error(c.Message)
 			}
-			if job.Blocked && slices.Contains(m.reasons, controller.ReasonMovePausing) {
+			if job.Blocked && slices.Contains(m.reasons, condition.ReasonMovePausing) {
 				t.Error("writes were paused")
 			}
 			m.transfers.set(complete())
 			m.wants(shared)
-			m.until(controller.ReasonReady)
+			m.until(condition.ReasonReady)
 			m.wants(own)
-			m.until(controller.ReasonReady)
+			m.until(condition.ReasonReady)
 			m.runsIn(own)
 		})
 	}
@@ -217,10 +219,10 @@ func TestAFailedMoveReopensTheSourceAndSaysWhy(t *testing.T) {
 
 func TestAMoveDoesNotTouchTheRetainedDataOfAnEarlierWorkspace(t *testing.T) {
 	t.Parallel()
-	m := startMover(t, controller.RouteNone, shared)
+	m := startMover(t, route.None, shared)
 	m.stacks.exists = true
 	m.wants(own)
-	m.until(controller.ReasonMoveFailed)
+	m.until(condition.ReasonMoveFailed)
 	if m.runsIn(shared); m.stacks.applied+len(m.stacks.kept) > 0 {
 		t.Error("the earlier stack was started or removed")
 	}
@@ -231,7 +233,7 @@ func TestAMoveEndsWholeHoweverOftenTheOperatorIsKilled(t *testing.T) {
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			m, random := startMover(t, controller.RouteIngress, shared), rand.New(rand.NewPCG(seed, 1))
+			m, random := startMover(t, route.Ingress, shared), rand.New(rand.NewPCG(seed, 1))
 			for _, to := range []v1alpha1.Isolation{own, shared} {
 				m.wants(to)
 				for range 25 {
@@ -242,9 +244,47 @@ func TestAMoveEndsWholeHoweverOftenTheOperatorIsKilled(t *testing.T) {
 						t.Fatal("both stacks accept writes")
 					}
 				}
-				m.until(controller.ReasonReady)
+				m.until(condition.ReasonReady)
 				m.runsIn(to)
 			}
 		})
+	}
+}
+
+func TestAFailedReadOfItsJobDoesNotEndALongCopyAndACancelledMoveLeavesNoJob(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.wants(own)
+	m.until(condition.ReasonMoveCopying)
+	m.transfers.set(transfer.State{Running: true, Message: "runs"})
+	m.reconcile(m.ws)
+	m.ahead.Add(int64(5 * time.Minute))
+	m.transfers.err = errFault
+	m.reconcile(m.ws)
+	m.transfers.err = nil
+	m.transfers.set(transfer.State{Message: "an evicted pod starts again"})
+	m.reconcile(m.ws)
+	m.notReady(m.ws, condition.ReasonMoveCopying)
+
+	m.wants(shared)
+	m.until(condition.ReasonReady)
+	if !slices.Contains(m.transfers.cancelled, m.transfers.asked().ID) {
+		t.Errorf("cancelled are only %v", m.transfers.cancelled)
+	}
+}
+
+func TestACopyInAPlatformThatWasRestoredToBeforeTheMoveIsClosed(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	before, _ := m.platform.Only()
+	m.wants(own)
+	m.until(condition.ReasonReady)
+	m.write("new")
+	m.platform.Rows(func(rows map[string]*platformtest.Row) {
+		rows[before.GetWorkspaceId()] = &platformtest.Row{Workspace: before, Administrator: m.namespace}
+	})
+	m.reconcile(m.ws)
+	if stale, _ := m.platform.Only(); !stale.GetPolicy().GetMoving() {
+		t.Error("people reach the old copy")
 	}
 }

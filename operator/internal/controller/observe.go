@@ -2,142 +2,138 @@ package controller
 
 import (
 	"context"
+	"errors"
 	"time"
 
-	"github.com/google/uuid"
-	"go.opentelemetry.io/otel/trace"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/registry"
-	"noteworks.dev/operator/internal/stack"
+	"noteworks.dev/operator/internal/claim"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/health"
+	"noteworks.dev/operator/internal/outage"
+	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/record"
+	"noteworks.dev/operator/internal/report"
+	"noteworks.dev/operator/internal/site"
 )
 
-// work is the state of one reconcile: the workspace at its start, and the result of each step.
-type work struct {
-	ws    *v1alpha1.NoteWorkspace // as read, plus the finalizer
-	began time.Time
+// observation is what a reconcile finds before it decides.
+type observation struct {
+	plan.Facts
+	site site.Site // the recorded place
+	// health is that of the workspace's stack.
+	health, platform health.Health
 
-	taken                     string // the reason if another workspace has its slug or host
-	stack, registered, routed verdict
-	restored, backedUp        verdict
-	moved                     verdict                      // only while the workspace is not where its spec says
-	found                     v1alpha1.NoteWorkspaceStatus // the new status without its conditions
-
-	health, platform health // of its own stack, and of the platform
-	// hasRun means that its dedicated stack has been ready with the present spec.
-	hasRun bool
-
-	// again means that the next reconcile follows at once.
-	again bool
-
-	parent *work // whose trace this belongs to; see other
-	tracer trace.Tracer
-	span   trace.Span
-	// unanswered is the error of reading the workspace from the user service.
+	// stack is the condition StackReady.
+	stack        metav1.Condition
+	stackVersion string
+	// unreached is the condition Registered unless Reached. unanswered is the user service's error.
+	unreached  metav1.Condition
 	unanswered error
+
+	report *report.Reconcile
 }
 
-// observe reads the workspace. It returns nil if the object is gone, or is kept only by others.
-func (r *Reconciler) observe(ctx context.Context, key types.NamespacedName) (*work, error) {
-	ws := &v1alpha1.NoteWorkspace{}
-	if err := r.Client.Get(ctx, key, ws); err != nil {
-		return nil, wrap("observe "+key.String(), client.IgnoreNotFound(err))
+func (r *Reconciler) begin(ws *v1alpha1.NoteWorkspace) *observation {
+	return &observation{
+		Facts: plan.Facts{Workspace: ws}, stack: condition.Of(ws, v1alpha1.ConditionStackReady),
+		report: &report.Reconcile{Workspace: ws, Began: r.Now(), Tracer: r.Tracer, Events: r.Events, Log: r.Log},
 	}
-	if ws.DeletionTimestamp != nil && !controllerutil.ContainsFinalizer(ws, Finalizer) {
-		return nil, nil //nolint:nilnil // cleanupOrphan checks what is left
-	}
-	w := &work{ws: ws, began: r.Now(), tracer: r.Tracer, found: *ws.Status.DeepCopy()}
-	w.found.Isolation = ws.RunsIn()
-	w.stack = w.before(v1alpha1.ConditionStackReady)
-	w.registered = w.before(v1alpha1.ConditionRegistered)
-	if ws.Spec.RestoreFrom != nil {
-		w.restored = w.before(v1alpha1.ConditionRestored)
-	}
-	w.routed = w.before(v1alpha1.ConditionRouted)
-	w.backedUp = w.before(v1alpha1.ConditionBackedUp)
-	return w, nil
 }
 
-// addFinalizer keeps the object until its data is deleted.
-func (r *Reconciler) addFinalizer(ctx context.Context, w *work) error {
-	if controllerutil.ContainsFinalizer(w.ws, Finalizer) {
+func (o *observation) deleted() bool    { return o.Workspace.DeletionTimestamp != nil }
+func (o *observation) ownsRecord() bool { return o.Record.Owner.UID == o.Workspace.UID }
+
+// observe finds the workspace's place and asks its services. For that, it takes the record and keeps a dedicated
+// stack running. It changes no data.
+func (r *Reconciler) observe(ctx context.Context, o *observation) (err error) {
+	maxAge := health.Interval
+	if o.deleted() {
+		maxAge = time.Second // somebody is waiting
+	}
+	if o.platform, err = r.platformHealth(ctx, maxAge); err != nil {
+		return err
+	}
+	if o.Record, err = r.records().Get(ctx, o.Workspace.Namespace, o.Workspace.SlugOrName()); err != nil {
+		return err
+	}
+	o.report.WorkspaceID, o.report.TraceParent = o.Record.WorkspaceID, o.Record.TraceParent()
+	if o.unreached, err = r.claim(ctx, o); err != nil {
+		return err
+	}
+	if !o.ownsRecord() {
+		o.Record = &record.Record{Isolation: o.Workspace.RunsIn()} // never saved
+	}
+	if err := r.ensureFinalizer(ctx, o); err != nil {
+		return err
+	}
+	o.site = r.Sites().In(o.Workspace, o.Record.Isolation)
+	if err := r.observeStack(ctx, o); err != nil {
+		return err
+	}
+	if o.unreached.Status != "" {
 		return nil
 	}
-	held := w.ws.DeepCopy()
-	controllerutil.AddFinalizer(held, Finalizer)
-	if err := r.Client.Patch(w.changing(ctx), held, lockedTo(w.ws)); err != nil {
-		return wrap("add the finalizer", vanished(err))
+	return r.observeData(ctx, o)
+}
+
+// claim takes the record. It returns the condition Registered if the workspace cannot have its address.
+func (r *Reconciler) claim(ctx context.Context, o *observation) (refusal metav1.Condition, err error) {
+	var all v1alpha1.NoteWorkspaceList
+	err = r.Client.List(ctx, &all, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+	if err != nil {
+		return refusal, wrap("list workspaces", err)
 	}
-	w.ws = held
+	reason := claim.Conflict(o.Workspace, o.Record, all.Items, r.Config.BaseDomain)
+	if reason != "" && !o.deleted() {
+		refusal = condition.Taken(o.Workspace, reason)
+	}
+	if o.ownsRecord() || reason != "" && o.Workspace.Status.WorkspaceID == "" {
+		return refusal, nil
+	}
+	err = r.claims().Take(ctx, o.Workspace, o.Record, o.platform)
+	if errors.Is(err, claim.ErrOwned) {
+		return condition.Taken(o.Workspace, condition.ReasonSlugTaken), nil
+	}
+	if err != nil {
+		return r.Sites().In(o.Workspace, v1alpha1.IsolationShared).Explain(err, o.platform, r.Config.Operator)
+	}
+	return refusal, r.records().Save(ctx, o.Record)
+}
+
+// observeData asks the user service, which asks the note service.
+func (r *Reconciler) observeData(ctx context.Context, o *observation) (err error) {
+	needsData := o.Record.Moving() || o.Record.Recovering() ||
+		o.Workspace.Spec.DeletionPolicy == v1alpha1.DeletionBackUpAndDelete && !o.Record.LastBackupDone
+	if o.deleted() && o.site.Dedicated && !needsData {
+		return nil
+	}
+	if err = o.health.UserServiceDown(); err == nil {
+		o.Have, err = o.site.Get(ctx)
+		o.unanswered = err
+	}
+	switch {
+	case err == nil:
+		o.Reached = true
+	case o.health.Emptied:
+		o.unreached = condition.False(condition.ReasonDataMissing, "the database has lost all its tables"+
+			outage.BeforeToDo+"bring the database back, or restart the services, and this message names the newest "+
+			"archive: "+o.health.Restart)
+	default:
+		o.unreached, err = o.site.Explain(err, o.health, r.Config.Operator)
+		return err
+	}
 	return nil
 }
 
-// lockedTo returns a patch of the changes to from. The API server rejects it if the object has
-// changed since it was read.
-func lockedTo(from client.Object) client.Patch {
-	return client.MergeFromWithOptions(from, client.MergeFromWithOptimisticLock{})
-}
-
-func (w *work) deleted() bool   { return w.ws.DeletionTimestamp != nil }
-func (w *work) dedicated() bool { return w.ws.RunsIn() == v1alpha1.IsolationDedicated }
-
-// id is the workspace's id in the user service. A dedicated stack's database belongs to one slug in
-// one namespace, so its id comes from these two: the next workspace with the slug finds the data,
-// even if nothing released it.
-func (w *work) id() string {
-	if w.dedicated() {
-		return uuid.NewSHA1(uuid.NameSpaceDNS, []byte(stack.Name(w.ws)+"."+w.ws.Namespace+".noteworks.dev")).String()
+// platformHealth returns the last check of the platform, or makes a new one if that is older than maxAge.
+func (r *Reconciler) platformHealth(ctx context.Context, maxAge time.Duration) (health.Health, error) {
+	c := &r.Config
+	check := health.Check{
+		Live: r.Live, Registry: r.Registry, Namespace: c.PlatformNamespace, Release: c.PlatformRelease,
+		User: c.Platform,
 	}
-	return string(w.ws.UID)
-}
-
-// at returns the user service that the workspace belongs to.
-func (r *Reconciler) at(w *work) registry.Stack {
-	return r.StackOf(w.ws).User
-}
-
-// verdict is the result of one step, as its condition reports it.
-type verdict struct {
-	status  metav1.ConditionStatus
-	reason  string
-	message string
-	// the generation of the spec that was checked
-	generation int64
-}
-
-func (v verdict) is() bool { return v.status == metav1.ConditionTrue }
-
-func (w *work) yes(reason, message string) verdict {
-	return verdict{metav1.ConditionTrue, reason, message, w.ws.Generation}
-}
-
-func (w *work) no(reason, message string) verdict {
-	return verdict{metav1.ConditionFalse, reason, message, w.ws.Generation}
-}
-
-func (w *work) unknown(reason, message string) verdict {
-	return verdict{metav1.ConditionUnknown, reason, message, w.ws.Generation}
-}
-
-// before returns the result of the last reconcile.
-func (w *work) before(condition string) verdict {
-	c := meta.FindStatusCondition(w.ws.Status.Conditions, condition)
-	if c == nil {
-		return verdict{}
-	}
-	return verdict{c.Status, c.Reason, c.Message, c.ObservedGeneration}
-}
-
-// since returns how long the condition has had its status; 0 if it is new.
-func (w *work) since(condition string, now time.Time) time.Duration {
-	c := meta.FindStatusCondition(w.ws.Status.Conditions, condition)
-	if c == nil {
-		return 0
-	}
-	return now.Sub(c.LastTransitionTime.Time)
+	return r.platform.Get(ctx, check, r.Now, maxAge)
 }

@@ -12,9 +12,9 @@ package controller
 // +kubebuilder:rbac:groups=noteworks.dev,resources=noteworkspaces/status,verbs=patch
 // +kubebuilder:rbac:groups=noteworks.dev,resources=noteworkspaces/finalizers,verbs=update
 
-// Backups: the schedule creates them, and deletes those whose archives are gone.
+// Backups: the schedule creates them, and deletes old ones. An annotation records that one has run.
 //
-// +kubebuilder:rbac:groups=noteworks.dev,resources=noteworkspacebackups,verbs=get;list;watch;create;delete
+// +kubebuilder:rbac:groups=noteworks.dev,resources=noteworkspacebackups,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=noteworks.dev,resources=noteworkspacebackups/status,verbs=patch
 
 // Objects of dedicated stacks: applied (create and patch), watched for changes and health, and
@@ -58,5 +58,5 @@ package controller
 // +kubebuilder:rbac:namespace=noteworks,groups=coordination.k8s.io,resources=leases,verbs=create
 // +kubebuilder:rbac:namespace=noteworks,groups=coordination.k8s.io,resources=leases,resourceNames=noteworks-operator,verbs=get;update
 // +kubebuilder:rbac:namespace=noteworks,groups="",resources=serviceaccounts/token,resourceNames=noteworks-operator,verbs=create
-// +kubebuilder:rbac:namespace=noteworks,groups=batch,resources=jobs,verbs=get;list;create
+// +kubebuilder:rbac:namespace=noteworks,groups=batch,resources=jobs,verbs=get;list;create;patch;delete
 // +kubebuilder:rbac:namespace=noteworks,groups=batch,resources=cronjobs,verbs=get

@@ -1,27 +1,36 @@
 package controller
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"net"
+	"strconv"
 	"sync"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/claim"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/health"
+	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/registry"
-	"noteworks.dev/operator/internal/stack"
+	"noteworks.dev/operator/internal/route"
+	"noteworks.dev/operator/internal/site"
+	"noteworks.dev/operator/internal/transfer"
+	"noteworks.dev/operator/internal/workflow"
 )
-
-// Finalizer keeps a deleted object until its data is deleted, too.
-const Finalizer = "noteworks.dev/data"
 
 // soon is the pause before a reconcile that has work to do at once.
 const soon = 100 * time.Millisecond
@@ -29,13 +38,6 @@ const soon = 100 * time.Millisecond
 // stackInterval is the longest time between two checks of a dedicated stack, and so the longest
 // time that a manual change lasts.
 const stackInterval = 30 * time.Second
-
-// Stacks creates and removes the stacks of dedicated workspaces. *stack.Engine implements it.
-type Stacks interface {
-	Apply(ctx context.Context, ws *v1alpha1.NoteWorkspace) (stack.State, error)
-	Remove(ctx context.Context, ws *v1alpha1.NoteWorkspace, keepData bool) (stack.State, error)
-	Exists(ctx context.Context, ws *v1alpha1.NoteWorkspace) (bool, error)
-}
 
 // Config are the platform's settings for all workspaces.
 type Config struct {
@@ -56,7 +58,7 @@ type Config struct {
 	BaseDomain string
 	Scheme     string
 	Port       int
-	Route      RouteConfig
+	Route      route.Config
 
 	// Backups is false if the cluster has no NoteWorkspaceBackup.
 	Backups bool
@@ -75,16 +77,49 @@ type Reconciler struct {
 	// Live reads from the API server.
 	Live      client.Reader
 	Registry  *registry.Client
-	Stacks    Stacks
-	Transfers Transfers
+	Stacks    workflow.Stacks
+	Transfers transfer.Runner
 	Events    events.EventRecorder
 	Tracer    trace.Tracer
 	Log       *slog.Logger
 	Config    Config
 	Now       func() time.Time
 
-	recorded sync.Map // the UIDs of workspaces that have a record, by their names
-	platform platformCheck
+	platform health.Cache
+	locks    sync.Map // a *sync.Mutex for each record
+}
+
+// Sites returns the way to the workspaces in their stacks.
+func (r *Reconciler) Sites() site.Sites {
+	return site.Sites{
+		Registry: r.Registry, Client: r.Client, Platform: r.Config.Platform, PlatformNotes: r.Config.PlatformNotes,
+		URL: r.Config.url,
+	}
+}
+
+func (r *Reconciler) router() route.Router {
+	c := &r.Config
+	return route.Router{
+		Config: c.Route, Client: r.Client, Registry: r.Registry, BaseDomain: c.BaseDomain,
+		Platform: c.Platform, PlatformNamespace: c.PlatformNamespace, PlatformRelease: c.PlatformRelease,
+	}
+}
+
+func (r *Reconciler) records() record.Store {
+	return record.Store{Client: r.Client, Live: r.Live, Namespace: r.Config.Namespace}
+}
+
+func (r *Reconciler) claims() claim.Claims {
+	return claim.Claims{Live: r.Live, Sites: r.Sites(), Stacks: r.Stacks, Router: r.router()}
+}
+
+// url is below the platform's domain, because spec.host may have no DNS record yet.
+func (c *Config) url(ws *v1alpha1.NoteWorkspace) string {
+	host := ws.SlugOrName() + "." + c.BaseDomain
+	if c.Port != 0 {
+		host = net.JoinHostPort(host, strconv.Itoa(c.Port))
+	}
+	return c.Scheme + "://" + host
 }
 
 // Reconcile reconciles one NoteWorkspace and schedules the next reconcile. If the operator stops in
@@ -111,48 +146,68 @@ func vanished(err error) error {
 	return err
 }
 
-func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (result ctrl.Result, err error) {
-	w, err := r.observe(ctx, req.NamespacedName)
+func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	ws := &v1alpha1.NoteWorkspace{}
+	err := r.Client.Get(ctx, req.NamespacedName, ws)
+	if apierrors.IsNotFound(err) || err == nil && claim.IsReleased(ws) {
+		return r.cleanUpOrphans(ctx, req.NamespacedName)
+	}
 	if err != nil {
-		return ctrl.Result{}, err
+		return ctrl.Result{}, wrap("read "+req.String(), err)
 	}
-	if w == nil {
-		return r.cleanupOrphan(ctx, req.NamespacedName)
-	}
-	defer func() { w.endTrace(err, r.Now()) }()
-	if w.deleted() {
-		if w.health, err = r.platformHealth(ctx, time.Second); err != nil { // somebody is waiting for the answer
-			return ctrl.Result{}, err
-		}
-		return r.remove(ctx, w)
-	}
-	for _, step := range []func(context.Context, *work) error{
-		r.ensureFinalizer, r.claim, r.stack, r.checkHealth, r.register, r.restore, r.move, r.route, r.backup, r.status,
-	} {
-		if err := step(ctx, w); err != nil {
-			return ctrl.Result{}, err
-		}
-	}
-	return ctrl.Result{RequeueAfter: r.requeueAfter(w)}, nil
+	defer r.lock(ws)()
+	o := r.begin(ws)
+	ctx = o.report.Into(ctx)
+	after, err := r.converge(ctx, o)
+	o.report.End(ctx, cmp.Or(err, o.unanswered), r.Now())
+	return ctrl.Result{RequeueAfter: after}, err
 }
 
-// requeueAfter returns the time until the next reconcile. The longer a problem lasts, the longer it
-// is.
-func (r *Reconciler) requeueAfter(w *work) time.Duration {
-	switch m := w.found.Move; {
-	case w.again:
+// converge returns the time until the next reconcile.
+func (r *Reconciler) converge(ctx context.Context, o *observation) (time.Duration, error) {
+	if err := r.observe(ctx, o); err != nil {
+		return 0, err
+	}
+	if o.deleted() {
+		return r.finalize(ctx, o)
+	}
+	done, err := r.act(ctx, o, plan.Decide(o.Facts))
+	if err != nil {
+		return 0, err
+	}
+	ready := o.ready(done, r.Now())
+	return r.requeueAfter(o, done, ready), r.writeStatus(ctx, o, done, ready)
+}
+
+// lock keeps the cleanup of an earlier object away from the record of ws, until its result is called.
+func (r *Reconciler) lock(ws *v1alpha1.NoteWorkspace) (unlock func()) {
+	found, _ := r.locks.LoadOrStore(ws.Namespace+"/"+ws.SlugOrName(), &sync.Mutex{})
+	mu, _ := found.(*sync.Mutex)
+	mu.Lock()
+	return mu.Unlock
+}
+
+// requeueAfter grows with the time for which a problem has lasted.
+func (r *Reconciler) requeueAfter(o *observation, done outcome, ready metav1.Condition) time.Duration {
+	switch rec := o.Record; {
+	case done.progress.Advanced:
 		return soon
-	case m.IsRunning() && m.Step != v1alpha1.MovePreparing:
+	case o.Reached && rec.Recovering(), rec.Moving() && rec.Move.Step != v1alpha1.MovePreparing && !done.dataMissing():
 		return time.Second // people may be waiting to write
 	}
 	longest := r.Config.UsageInterval
-	if w.dedicated() {
+	if o.site.Dedicated || done.dataMissing() {
 		longest = min(longest, stackInterval)
 	}
-	if w.ready().is() || w.ws.Spec.Suspended && w.registered.is() {
+	settled := condition.IsTrue(ready) || o.Workspace.Spec.Suspended && condition.IsTrue(done.registered)
+	if settled && !done.listing {
 		return jitter(longest)
 	}
-	return jitter(backoff(w.since(v1alpha1.ConditionReady, r.Now()), longest))
+	last := condition.Of(o.Workspace, v1alpha1.ConditionReady)
+	if last.Status != ready.Status || last.Reason != ready.Reason {
+		return jitter(time.Second)
+	}
+	return jitter(backoff(r.Now().Sub(last.LastTransitionTime.Time), longest))
 }
 
 // backoff returns the delay before the next attempt after failing for this long.

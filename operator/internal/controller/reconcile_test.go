@@ -15,12 +15,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
-
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/claim"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
 func dedicated(ws *v1alpha1.NoteWorkspace) { ws.Spec.Isolation = v1alpha1.IsolationDedicated }
@@ -28,7 +29,7 @@ func deleting(ws *v1alpha1.NoteWorkspace)  { ws.Spec.DeletionPolicy = v1alpha1.D
 
 func TestASharedWorkspaceIsReadyAtTheFirstLook(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) {
 		members, bytes := int32(5), resource.MustParse("5Gi")
 		ws.Spec.Limits = v1alpha1.Limits{Members: &members, Bytes: &bytes}
@@ -39,9 +40,9 @@ func TestASharedWorkspaceIsReadyAtTheFirstLook(t *testing.T) {
 	w.reconcile(ws)
 
 	w.ready(ws)
-	w.condition(ws, v1alpha1.ConditionStackReady, metav1.ConditionTrue, controller.ReasonSharedStack)
-	w.condition(ws, v1alpha1.ConditionRegistered, metav1.ConditionTrue, controller.ReasonRegistered)
-	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, controller.ReasonRoutedByPlatform)
+	w.condition(ws, v1alpha1.ConditionStackReady, metav1.ConditionTrue, condition.ReasonSharedStack)
+	w.condition(ws, v1alpha1.ConditionRegistered, metav1.ConditionTrue, condition.ReasonRegistered)
+	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, condition.ReasonRoutedByPlatform)
 	have := w.get(ws)
 	if want := "https://" + w.slug() + ".notes.example.org"; have.Status.URL != want {
 		t.Errorf("url is %s, want %s", have.Status.URL, want)
@@ -63,7 +64,7 @@ func TestASharedWorkspaceIsReadyAtTheFirstLook(t *testing.T) {
 			t.Errorf("policy is %v", p)
 		}
 	})
-	if !w.heard(controller.ReasonReady) {
+	if !w.heard(condition.ReasonReady) {
 		t.Error("no event reports that it is ready")
 	}
 	if n := len(w.faults.written()); n > 6+2 { // plus creating the token and the event
@@ -73,7 +74,7 @@ func TestASharedWorkspaceIsReadyAtTheFirstLook(t *testing.T) {
 
 func TestAnOperatorThatStopsHasNotFailedAndTheNextOneGoesOn(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	stopping, stop := context.WithCancel(t.Context())
 	stop()
@@ -86,7 +87,7 @@ func TestAnOperatorThatStopsHasNotFailedAndTheNextOneGoesOn(t *testing.T) {
 
 func TestWhatIsAtRestIsOnlyLookedAt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteHTTP)
+	w := startWorld(t, route.HTTP)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	w.acceptRoutes(metav1.ConditionTrue, "Accepted", "")
@@ -99,7 +100,7 @@ func TestWhatIsAtRestIsOnlyLookedAt(t *testing.T) {
 	for range 3 {
 		w.reconcile(ws)
 	}
-	w.reconciler = w.start(controller.RouteHTTP)
+	w.reconciler = w.start(route.HTTP)
 	again := w.reconcile(ws).RequeueAfter
 
 	if written := w.faults.written(); !slices.Equal(written, []string{"create token"}) { // by the operator, which has just started
@@ -118,7 +119,7 @@ func TestWhatIsAtRestIsOnlyLookedAt(t *testing.T) {
 
 func TestTheTraceGoesFromTheReconcileThroughTheCallAndStandsInTheStatus(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	spans, told := w.spans.names(), w.get(ws).Status.LastTraceID
@@ -138,54 +139,54 @@ func TestWhatCannotBeSaysWhyAndWhatToDo(t *testing.T) {
 	}{
 		"the platform is away": {
 			prepare: func(w *world) { w.platform.Down.Store(true) },
-			reason:  controller.ReasonPlatformUnavailable, says: "does not respond",
+			reason:  condition.ReasonPlatformUnavailable, says: "does not respond",
 		},
 		"the platform is not installed": {
 			prepare: func(w *world) { w.reconciler.Config.Platform.URL = "http://noteworks-user.nowhere.invalid:8082" },
-			reason:  controller.ReasonPlatformNotFound, says: "is the platform installed",
+			reason:  condition.ReasonPlatformNotFound, says: "is the platform installed",
 		},
 		"the operator is not known": {
 			prepare: func(w *world) { w.reconciler.Config.Platform.Audience = "somebody-else" },
-			reason:  controller.ReasonNotPermitted, says: "user.rpc.callers.operator",
+			reason:  condition.ReasonNotPermitted, says: "user.rpc.callers.operator",
 		},
 		"the operator's account is gone": {
 			prepare: func(w *world) {
 				w.must(w.Client.Delete(w.Context(), &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.releasedIn, Name: "operator"}}))
 			},
-			reason: controller.ReasonNotPermitted, says: "no token for the ServiceAccount",
+			reason: condition.ReasonNotPermitted, says: "no token for the ServiceAccount",
 		},
 		"the service fails": {
 			prepare: func(w *world) {
 				w.platform.Refuses.Store(platformtest.Refusal(connect.CodeInternal, "internal", "", "internal error"))
 			},
-			reason: controller.ReasonPlatformFailed, says: "log",
+			reason: condition.ReasonPlatformFailed, says: "log",
 		},
 		"a field is refused": {
 			change: func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Title = "refused" },
-			reason: controller.ReasonInvalidSpec, says: "spec.title",
+			reason: condition.ReasonInvalidSpec, says: "spec.title",
 		},
 		"the Secret of the owner is somebody else's": {
 			prepare: func(w *world) {
 				w.must(w.Client.Create(w.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "acme-owner"}}))
 			},
-			reason: controller.ReasonOwnerSecretTaken, says: "acme-owner",
+			reason: condition.ReasonOwnerSecretTaken, says: "acme-owner",
 		},
 		"the slug is another's": {
 			prepare: func(w *world) { w.reconcile(w.apply("first")) },
-			reason:  controller.ReasonSlugTaken, says: "another spec.slug",
+			reason:  condition.ReasonSlugTaken, says: "another spec.slug",
 		},
 		"the host is another's": {
 			prepare: func(w *world) {
 				w.reconcile(w.apply("first", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Slug += "-1"; ws.Spec.Host = w.slug() + ".example.net" }))
 			},
 			change: func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Host = ws.Spec.Slug + ".example.net" },
-			reason: controller.ReasonHostTaken, says: "spec.host",
+			reason: condition.ReasonHostTaken, says: "spec.host",
 		},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := startWorld(t, controller.RouteHTTP)
+			w := startWorld(t, route.HTTP)
 			if c.prepare != nil {
 				c.prepare(w)
 			}
@@ -199,7 +200,7 @@ func TestWhatCannotBeSaysWhyAndWhatToDo(t *testing.T) {
 
 			got := w.notReady(ws, c.reason)
 			w.condition(ws, v1alpha1.ConditionRegistered, metav1.ConditionFalse, c.reason)
-			w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionFalse, controller.ReasonWaitingForRegistration)
+			w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionFalse, condition.ReasonWaitingForRegistration)
 			if !strings.Contains(got.Message, c.says) {
 				t.Errorf("message is %q", got.Message)
 			}
@@ -222,35 +223,35 @@ func TestWhatCannotBeSaysWhyAndWhatToDo(t *testing.T) {
 
 func TestAWorkspaceThatWasReadyIsNotKnownToBeWhileThePlatformIsAway(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	w.platform.Down.Store(true)
 	for range 2 {
 		w.reconcile(ws)
-		w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionUnknown, controller.ReasonPlatformUnavailable)
+		w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionUnknown, condition.ReasonPlatformUnavailable)
 	}
 	w.platform.Down.Store(false)
 	w.reconcile(ws)
 	w.ready(ws)
 }
 
-func TestWhatTheUserServiceLostIsRegisteredAgainWithTheSamePassword(t *testing.T) {
+func TestSettingsThatTheUserServiceLostAreRegisteredAgain(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	password := string(w.secret("acme-owner").Data["password"])
-	w.platform.Rows(func(rows map[string]*platformtest.Row) { clear(rows) })
+	w.platform.Rows(func(rows map[string]*platformtest.Row) { rows[string(ws.UID)].Title = "An old title" })
 
 	w.reconcile(ws)
 
 	w.ready(ws)
-	if !w.heard(controller.EventRegisteredAgain) {
+	if !w.heard(condition.EventRegisteredAgain) {
 		t.Error("no event")
 	}
 	w.platform.Rows(func(rows map[string]*platformtest.Row) {
-		if len(rows) != 1 || rows[string(ws.UID)].Password != password {
+		if r := rows[string(ws.UID)]; len(rows) != 1 || r.Password != password || r.GetTitle() != w.slug() {
 			t.Errorf("registered: %v", rows)
 		}
 	})
@@ -258,7 +259,7 @@ func TestWhatTheUserServiceLostIsRegisteredAgainWithTheSamePassword(t *testing.T
 
 func TestAChangeOfSpecReachesTheUserServiceAndNeverTheSpec(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	w.change(ws, func(ws *v1alpha1.NoteWorkspace) {
@@ -269,8 +270,8 @@ func TestAChangeOfSpecReachesTheUserServiceAndNeverTheSpec(t *testing.T) {
 
 	w.reconcile(ws)
 
-	w.notReady(ws, controller.ReasonSuspended)
-	w.condition(ws, v1alpha1.ConditionRegistered, metav1.ConditionTrue, controller.ReasonRegistered)
+	w.notReady(ws, condition.ReasonSuspended)
+	w.condition(ws, v1alpha1.ConditionRegistered, metav1.ConditionTrue, condition.ReasonRegistered)
 	w.platform.Rows(func(rows map[string]*platformtest.Row) {
 		if r := rows[string(ws.UID)]; r.GetTitle() != "Acme" || !r.GetPolicy().GetSuspended() || r.Email != owner {
 			t.Errorf("registered: %v", r)
@@ -287,7 +288,7 @@ func TestAChangeOfSpecReachesTheUserServiceAndNeverTheSpec(t *testing.T) {
 
 func TestTheOwnersChoiceOfWhoCanJoinStaysUnlessTheSpecSaysIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	w.platform.Rows(func(rows map[string]*platformtest.Row) {
@@ -308,14 +309,15 @@ func TestTheOwnersChoiceOfWhoCanJoinStaysUnlessTheSpecSaysIt(t *testing.T) {
 
 func TestARouteIsMadeReadBackAndRestored(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteHTTP)
+	w := startWorld(t, route.HTTP)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Host = w.slug() + ".example.net" })
 	w.reconcile(ws)
-	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionUnknown, controller.ReasonRoutePending)
+	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionUnknown, condition.ReasonRoutePending)
 
 	w.acceptRoutes(metav1.ConditionFalse, "NotAllowedByListeners", "no listener is called that")
 	w.reconcile(ws)
-	if got := w.notReady(ws, controller.ReasonRouteNotAccepted); !strings.Contains(got.Message, "no listener is called that") {
+	got := w.notReady(ws, condition.ReasonRouteNotAccepted)
+	if !strings.Contains(got.Message, "no listener is called that") {
 		t.Errorf("message is %q", got.Message)
 	}
 
@@ -334,25 +336,25 @@ func TestARouteIsMadeReadBackAndRestored(t *testing.T) {
 	if again := w.routes(); !slices.Equal(again[0].Spec.Hostnames, made[0].Spec.Hostnames) {
 		t.Errorf("hostnames are %v", again[0].Spec.Hostnames)
 	}
-	if !w.heard(controller.EventRouteRestored) {
+	if !w.heard(condition.EventRouteRestored) {
 		t.Error("no event reports the repair")
 	}
 	w.acceptRoutes(metav1.ConditionTrue, "Accepted", "")
 	w.reconcile(ws)
 	w.must(w.Client.Delete(t.Context(), &made[0]))
 	w.reconcile(ws)
-	if len(w.routes()) != 1 || !w.heard(controller.EventRouteRestored) {
+	if len(w.routes()) != 1 || !w.heard(condition.EventRouteRestored) {
 		t.Error("a deleted route is not created again, or there is no event")
 	}
 }
 
 func TestAnIngressLeadsToTheWorkspace(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteIngress)
+	w := startWorld(t, route.Ingress)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	w.ready(ws)
-	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, controller.ReasonRouteApplied)
+	w.condition(ws, v1alpha1.ConditionRouted, metav1.ConditionTrue, condition.ReasonRouteApplied)
 	w.faults.written()
 	w.reconcile(ws)
 	if written := w.faults.written(); len(written) > 0 {
@@ -362,44 +364,44 @@ func TestAnIngressLeadsToTheWorkspace(t *testing.T) {
 
 func TestADedicatedWorkspaceWaitsForItsStack(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	w.stacks.set(stack.State{Reason: stack.Progressing, Message: "waits for Deployment user", Changed: true})
 	ws := w.apply("acme", dedicated)
 	w.reconcile(ws)
 	w.notReady(ws, stack.Progressing)
-	w.condition(ws, v1alpha1.ConditionRegistered, metav1.ConditionFalse, controller.ReasonWaitingForStack)
-	if calls := w.platform.Calls(); len(calls) > 0 {
+	w.condition(ws, v1alpha1.ConditionRegistered, metav1.ConditionFalse, condition.ReasonWaitingForStack)
+	if calls := w.platform.Calls(); !slices.Equal(calls, []string{"GetWorkspace"}) { // for retained data
 		t.Errorf("the platform's user service was called for a dedicated workspace: %v", calls)
 	}
 
 	w.stacks.set(stack.State{Ready: true, Reason: stack.Ready, Version: "1"})
 	w.reconcile(ws) // its user service does not exist: the host name cannot be resolved
-	w.notReady(ws, controller.ReasonPlatformNotFound)
+	w.notReady(ws, condition.ReasonPlatformNotFound)
 	if v := w.get(ws).Status.StackVersion; v != "1" {
 		t.Errorf("the stack's version is %q", v)
 	}
 
-	if w.heard(controller.EventStackRestored) {
+	if w.heard(condition.EventStackRestored) {
 		t.Error("an event reports the first stack as a repair")
 	}
 	w.stacks.set(stack.State{Ready: true, Reason: stack.Ready, Version: "1", Changed: true})
 	w.reconcile(ws)
-	if !w.heard(controller.EventStackRestored) {
+	if !w.heard(condition.EventStackRestored) {
 		t.Error("no event reports the repair of the stack")
 	}
 }
 
 func TestOfASharedAndADedicatedWorkspaceOfOneSlugOneHasIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	first := w.apply("first")
 	w.reconcile(first)
 	second := w.apply("second", dedicated)
 	third := w.apply("third", dedicated, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Slug += "-3"; ws.Spec.Host = w.slug() + ".notes.example.org" })
 	w.reconcile(second)
-	w.notReady(second, controller.ReasonSlugTaken)
+	w.notReady(second, condition.ReasonSlugTaken)
 	w.reconcile(third)
-	w.notReady(third, controller.ReasonHostTaken)
+	w.notReady(third, condition.ReasonHostTaken)
 	for _, without := range []*v1alpha1.NoteWorkspace{second, third} {
 		if url := w.get(without).Status.URL; url != "" {
 			t.Errorf("%s shows the URL %s and has none", without.Name, url)
@@ -414,10 +416,10 @@ func TestOfASharedAndADedicatedWorkspaceOfOneSlugOneHasIt(t *testing.T) {
 
 func TestDeletionPolicyDeleteLeavesNothing(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteHTTP)
+	w := startWorld(t, route.HTTP)
 	ws := w.apply("acme", deleting)
 	w.reconcile(ws)
-	if ws := w.get(ws); !slices.Contains(ws.Finalizers, controller.Finalizer) {
+	if ws := w.get(ws); !slices.Contains(ws.Finalizers, claim.Finalizer) {
 		t.Fatal("the object has no finalizer")
 	}
 	w.must(w.Client.Delete(t.Context(), ws))
@@ -433,7 +435,7 @@ func TestDeletionPolicyDeleteLeavesNothing(t *testing.T) {
 			t.Errorf("rows are left in the platform: %v", rows)
 		}
 	})
-	if !w.heard(controller.EventDataDeleted) {
+	if !w.heard(condition.EventDataDeleted) {
 		t.Error("no event reports the deletion")
 	}
 }
@@ -443,13 +445,13 @@ func TestWhatIsRetainedIsAdoptedByTheNextOfTheSameSlug(t *testing.T) {
 	for _, name := range []string{"acme", "another"} {
 		t.Run("called "+name, func(t *testing.T) {
 			t.Parallel()
-			w := startWorld(t, controller.RouteNone)
+			w := startWorld(t, route.None)
 			ws := w.apply("acme")
 			w.reconcile(ws)
 			password := w.secret("acme-owner").Data["password"]
 			w.must(w.Client.Delete(t.Context(), ws))
 			w.reconcile(ws)
-			if !w.gone(ws) || !w.heard(controller.EventDataKept) {
+			if !w.gone(ws) || !w.heard(condition.EventDataKept) {
 				t.Fatal("the object still exists, or no event says how to get the data back")
 			}
 
@@ -458,7 +460,7 @@ func TestWhatIsRetainedIsAdoptedByTheNextOfTheSameSlug(t *testing.T) {
 
 			w.ready(next)
 			have := w.get(next)
-			if have.Status.WorkspaceID != string(ws.UID) || !w.heard(controller.EventAdopted) {
+			if have.Status.WorkspaceID != string(ws.UID) || !w.heard(condition.EventAdopted) {
 				t.Errorf("the id is %s, not that of the retained data", have.Status.WorkspaceID)
 			}
 			if got := w.secret("acme-owner"); string(got.Data["password"]) != string(password) {
@@ -481,7 +483,7 @@ func TestWhatIsRetainedIsAdoptedByTheNextOfTheSameSlug(t *testing.T) {
 
 func TestDataThatIsToGoIsWaitedFor(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", deleting)
 	w.reconcile(ws)
 	w.must(w.Client.Delete(t.Context(), ws))
@@ -492,8 +494,9 @@ func TestDataThatIsToGoIsWaitedFor(t *testing.T) {
 	if took := time.Since(began); took > 5*time.Second {
 		t.Errorf("the condition came after %s", took)
 	}
-	got := w.notReady(ws, controller.ReasonDeletionBlocked)
-	if !strings.Contains(got.Message, "does not respond") || !strings.Contains(got.Message, "deletionPolicy to Retain") || !w.heard(controller.ReasonDeletionBlocked) {
+	got := w.notReady(ws, condition.ReasonDeletionBlocked)
+	if !strings.Contains(got.Message, "does not respond") ||
+		!strings.Contains(got.Message, "deletionPolicy to Retain") || !w.heard(condition.ReasonDeletionBlocked) {
 		t.Errorf("message is %q, or there is no event", got.Message)
 	}
 	if again < 20*time.Second {
@@ -504,20 +507,21 @@ func TestDataThatIsToGoIsWaitedFor(t *testing.T) {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.namespace}}
 	w.must(w.Client.Delete(t.Context(), namespace))
 	w.reconcile(ws)
-	if !w.gone(ws) || !w.heard(controller.EventLeftBehind) {
+	if !w.gone(ws) || !w.heard(condition.EventLeftBehind) {
 		t.Error("it blocks the deletion of its namespace")
 	}
 }
 
 func TestAnUninstalledPlatformHoldsNothingUpForEver(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", deleting)
 	w.reconcile(ws)
 	w.reconciler.Config.Platform.URL = "http://noteworks-user.nowhere.invalid:8082"
 	w.must(w.Client.Delete(t.Context(), ws))
 	w.reconcile(ws)
-	if got := w.notReady(ws, controller.ReasonDeletionBlocked); !strings.Contains(got.Message, "is the platform installed") {
+	got := w.notReady(ws, condition.ReasonDeletionBlocked)
+	if !strings.Contains(got.Message, "is the platform installed") {
 		t.Errorf("message is %q", got.Message)
 	}
 	w.change(ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.DeletionPolicy = v1alpha1.DeletionRetain })
@@ -530,19 +534,19 @@ func TestAnUninstalledPlatformHoldsNothingUpForEver(t *testing.T) {
 
 func TestADedicatedStackGoesWithItsVolumes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", dedicated, deleting)
 	w.stacks.set(stack.State{Reason: stack.Progressing, Message: "coming"})
 	w.reconcile(ws)
 	w.must(w.Client.Delete(t.Context(), ws))
 	w.stacks.removal = stack.State{Reason: stack.Removing, Message: "waits for Pod acme-nw-postgres-0"}
 	w.reconcile(ws)
-	if got := w.notReady(ws, controller.ReasonDeleting); !strings.Contains(got.Message, "postgres-0") {
+	if got := w.notReady(ws, condition.ReasonDeleting); !strings.Contains(got.Message, "postgres-0") {
 		t.Errorf("message is %q", got.Message)
 	}
 	w.ahead.Store(int64(time.Minute))
 	w.reconcile(ws)
-	w.notReady(ws, controller.ReasonDeletionBlocked)
+	w.notReady(ws, condition.ReasonDeletionBlocked)
 	w.stacks.removal = stack.State{Gone: true}
 	w.reconcile(ws)
 	if !w.gone(ws) || w.stacks.kept[0] {
@@ -552,7 +556,7 @@ func TestADedicatedStackGoesWithItsVolumes(t *testing.T) {
 
 func TestAForgedStatusIsPutRight(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	forged := w.get(ws)

@@ -13,8 +13,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/claim"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 )
 
@@ -47,25 +49,27 @@ func TestARetainedWorkspaceNeedsNoOperatorToGoAndIsClosedByTheNextOne(t *testing
 	t.Parallel()
 	for name, change := range map[string]func(*v1alpha1.NoteWorkspace){
 		"a new one": func(*v1alpha1.NoteWorkspace) {},
-		"one with the finalizer of an earlier version": func(ws *v1alpha1.NoteWorkspace) { ws.Finalizers = []string{controller.Finalizer} },
+		"one with the finalizer of an earlier version": func(ws *v1alpha1.NoteWorkspace) {
+			ws.Finalizers = []string{claim.Finalizer}
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := startWorld(t, controller.RouteHTTP)
+			w := startWorld(t, route.HTTP)
 			ws := w.apply("acme", change)
 			w.reconcile(ws)
 			w.must(w.Client.Delete(t.Context(), ws))
 			if !w.gone(ws) || !w.open(ws) {
 				t.Fatal("the object waits for an operator, or the workspace is closed without one")
 			}
-			w.reconciler = w.start(controller.RouteHTTP)
+			w.reconciler = w.start(route.HTTP)
 			w.platform.Down.Store(true)
 			if again := w.reconcile(ws).RequeueAfter; again == 0 || again > time.Minute {
 				t.Errorf("while the platform is away, the next attempt is after %s", again)
 			}
 			w.platform.Down.Store(false)
 			w.reconcile(ws)
-			if w.open(ws) || len(w.routes()) > 0 || w.records() > 0 || !w.heard(controller.EventDataKept) {
+			if w.open(ws) || len(w.routes()) > 0 || w.records() != 1 || !w.heard(condition.EventDataKept) {
 				t.Errorf("open: %t, routes: %d, records: %d, or there is no event", w.open(ws), len(w.routes()), w.records())
 			}
 		})
@@ -74,7 +78,7 @@ func TestARetainedWorkspaceNeedsNoOperatorToGoAndIsClosedByTheNextOne(t *testing
 
 func TestAnObjectThatIsOnlyMissingFromAListClosesNothing(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteHTTP)
+	w := startWorld(t, route.HTTP)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	resource := schema.GroupResource{Group: "noteworks.dev", Resource: "noteworkspaces"}
@@ -101,7 +105,7 @@ func TestAnObjectThatIsOnlyMissingFromAListClosesNothing(t *testing.T) {
 
 func TestADeletedWorkspaceThatTheCacheStillHasIsNoError(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	cached := []*v1alpha1.NoteWorkspace{w.get(ws)} // without the finalizer
 	w.reconcile(ws)
@@ -127,7 +131,7 @@ func TestADeletedWorkspaceThatTheCacheStillHasIsNoError(t *testing.T) {
 
 func TestARecordThatIsDeletedWhileItIsWrittenIsNoError(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	first := w.apply("acme")
 	w.reconcile(first)
 	w.must(w.Client.Delete(t.Context(), first))
@@ -153,12 +157,12 @@ func TestARecordThatIsDeletedWhileItIsWrittenIsNoError(t *testing.T) {
 
 func TestANewObjectOfTheSameNameTakesOverWhatNobodyHasReleased(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	w.must(w.Client.Delete(t.Context(), ws))
 	next := w.apply("acme")
-	w.reconciler = w.start(controller.RouteNone)
+	w.reconciler = w.start(route.None)
 	w.reconcile(next)
 	w.ready(next)
 	if id := w.get(next).Status.WorkspaceID; id != string(ws.UID) {
@@ -168,22 +172,22 @@ func TestANewObjectOfTheSameNameTakesOverWhatNobodyHasReleased(t *testing.T) {
 
 func TestAWorkspaceWhoseObjectWasLostIsTakenOverOnlyInItsNamespace(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	lost := w.apply("acme")
 	w.reconcile(lost)
 	w.must(w.Client.Delete(t.Context(), lost))
 	w.must(w.Client.Delete(t.Context(), w.secret("acme-owner")))
 	w.must(w.Client.DeleteAllOf(t.Context(), &corev1.ConfigMap{}, client.InNamespace(w.releasedIn)))
-	w.reconciler = w.start(controller.RouteNone)
+	w.reconciler = w.start(route.None)
 
 	rival := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Namespace = w.Namespace(t) })
 	w.reconcile(rival)
-	w.notReady(rival, controller.ReasonSlugTaken)
+	w.notReady(rival, condition.ReasonSlugTaken)
 
 	next := w.apply("acme")
 	w.reconcile(next)
 	w.ready(next)
-	if id := w.get(next).Status.WorkspaceID; id != string(lost.UID) || !w.heard(controller.EventAdopted) {
+	if id := w.get(next).Status.WorkspaceID; id != string(lost.UID) || !w.heard(condition.EventAdopted) {
 		t.Errorf("the id is %s, not that of the data, or no event says so", id)
 	}
 	if w.secret("acme-owner") != nil {
@@ -193,7 +197,7 @@ func TestAWorkspaceWhoseObjectWasLostIsTakenOverOnlyInItsNamespace(t *testing.T)
 
 func TestADedicatedStackThatIsRetainedKeepsItsVolumes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", dedicated)
 	w.stacks.set(stack.State{Reason: stack.Progressing, Message: "coming"})
 	w.reconcile(ws)
@@ -204,7 +208,7 @@ func TestADedicatedStackThatIsRetainedKeepsItsVolumes(t *testing.T) {
 	}
 	w.stacks.removal = stack.State{Gone: true}
 	w.reconcile(ws)
-	if !w.stacks.kept[0] || w.records() > 0 {
+	if !w.stacks.kept[0] || w.records() != 1 {
 		t.Errorf("data kept: %v, records: %d", w.stacks.kept, w.records())
 	}
 }

@@ -1,193 +1,199 @@
 package controller
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"log/slog"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	ctrl "sigs.k8s.io/controller-runtime"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"noteworks.dev/operator/internal/registry"
+	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/claim"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/record"
+	"noteworks.dev/operator/internal/report"
+	"noteworks.dev/operator/internal/workflow"
 )
 
-// blocked is the error of a deletion that must wait. left describes what stays behind if the
-// deletion times out.
-type blocked struct {
-	reason string
-	by     string
-	left   string
-}
-
-func (b *blocked) Error() string { return b.by }
-
-// remove releases the workspace's data and objects, then removes the finalizer.
-func (r *Reconciler) remove(ctx context.Context, w *work) (ctrl.Result, error) {
-	err := r.release(ctx, w)
-	var held *blocked
-	if errors.As(err, &held) {
-		return r.wait(ctx, w, held)
-	}
-	if err != nil {
-		return ctrl.Result{}, err
-	}
-	if w.ws.Spec.DeletionPolicy.RemovesData() {
-		r.event(w, corev1.EventTypeNormal, EventDataDeleted, "The workspace and all its data are deleted."+r.external(w))
-	} else {
-		r.dataKept(w)
-	}
-	return ctrl.Result{}, r.finish(ctx, w)
-}
-
-func (r *Reconciler) dataKept(w *work) {
-	r.event(w, corev1.EventTypeNormal, EventDataKept, fmt.Sprintf(
-		"The data is kept. To get it back, apply a NoteWorkspace with the slug %s in namespace %s.", w.ws.SlugOrName(), w.ws.Namespace))
-}
-
-// finish forgets the workspace and lets its object go.
-func (r *Reconciler) finish(ctx context.Context, w *work) error {
-	if err := r.forget(ctx, client.ObjectKeyFromObject(w.ws)); err != nil {
-		return err
-	}
-	return r.removeFinalizer(ctx, w)
-}
-
-// release removes the route first, so that people lose access before their data. It returns
-// *blocked if the deletion must wait.
-func (r *Reconciler) release(ctx context.Context, w *work) error {
-	if err := r.endMove(ctx, w); err != nil {
-		return err
-	}
-	if err := r.removeRoute(ctx, w); err != nil {
-		return err
-	}
-	if err := r.backUpLast(ctx, w); err != nil {
-		return err
-	}
-	forGood := w.ws.Spec.DeletionPolicy.RemovesData()
-	var err error
-	if w.dedicated() {
-		err = r.removeStack(ctx, w, forGood)
-	} else {
-		err = r.releaseRows(ctx, w, forGood)
-	}
-	if err != nil || !forGood {
-		return err
-	}
-	secret, err := r.ownerSecret(ctx, w)
-	if err != nil || secret == nil || !ours(w, secret) {
-		return err
-	}
-	return r.deleteSecret(w.changing(ctx), secret)
-}
-
-// releaseRows makes the platform's user service keep or delete the workspace's data.
-func (r *Reconciler) releaseRows(ctx context.Context, w *work, forGood bool) error {
-	do, verb := r.Registry.Release, "release"
-	if forGood {
-		do, verb = r.Registry.Delete, "delete"
-	}
-	err := w.health.userServiceDown()
-	if err == nil {
-		err = do(w.changing(ctx), r.at(w), w.id())
-	}
-	var f *registry.Failure
-	if !errors.As(err, &f) {
-		return wrap(verb, err)
-	}
-	if err := r.unregistered(w, err); err != nil {
-		return err
-	}
-	return &blocked{
-		reason: ReasonDeletionBlocked,
-		by:     w.registered.message,
-		left: fmt.Sprintf("the workspace %s in the platform's databases, with its people and notes: "+
-			"apply a NoteWorkspace with the slug %s in a namespace called %s to get it back, or to delete it with deletionPolicy: Delete", w.id(), w.ws.SlugOrName(), w.ws.Namespace),
-	}
-}
-
-// removeStack removes the stack, with or without its volumes. Its database needs no release,
-// because the id depends only on the slug and namespace (work.id).
-func (r *Reconciler) removeStack(ctx context.Context, w *work, forGood bool) error {
-	state, err := r.Stacks.Remove(ctx, w.ws, !forGood)
-	held := &blocked{reason: ReasonDeleting, by: state.Message, left: fmt.Sprintf(
-		"objects of the stack in namespace %s: kubectl get all,pvc,configmap,secret -n %s", w.ws.Namespace, w.ws.Namespace)}
-	if refusal(err) {
-		held.reason, held.by = ReasonDeletionBlocked, err.Error()
-		return held
-	}
-	if err != nil {
-		return wrap("remove the stack", err)
-	}
-	if state.Changed {
-		ctx = w.changing(ctx)
-		r.Log.InfoContext(ctx, "stack removed", logged(w), slog.Bool("volumes", forGood))
-	}
-	if state.Gone {
+// ensureFinalizer makes a deletion wait for the operator if it removes data, or has to end a move. Other objects
+// and their namespaces can be deleted without an operator; see cleanUpOrphans.
+func (r *Reconciler) ensureFinalizer(ctx context.Context, o *observation) error {
+	if o.deleted() {
 		return nil
 	}
-	if !state.Changed && r.deleting(w) >= stackInterval {
-		held.reason = ReasonDeletionBlocked // after this time it counts as blocked
-	}
-	w.stack = w.no(state.Reason, state.Message)
-	return held
+	return r.setFinalizer(ctx, o.Workspace, o.Workspace.Spec.DeletionPolicy.RemovesData() || o.Record.Moving())
 }
 
-// external returns a note about data that the operator does not delete.
-func (r *Reconciler) external(w *work) string {
-	d := w.ws.Spec.Dedicated
-	if !w.dedicated() || d == nil || d.Postgres == nil && d.NATS == nil {
-		return ""
+func (r *Reconciler) setFinalizer(ctx context.Context, ws *v1alpha1.NoteWorkspace, wanted bool) error {
+	change, before := controllerutil.RemoveFinalizer, ws.DeepCopy()
+	if wanted {
+		change = controllerutil.AddFinalizer
 	}
-	return " Delete the data in your own PostgreSQL or NATS yourself."
+	if !change(ws, claim.Finalizer) {
+		return nil
+	}
+	return wrap("change the finalizer", vanished(r.Client.Patch(report.Changing(ctx), ws, lockedTo(before))))
 }
 
-// wait reports what blocks the deletion. After DeletionTimeout it gives up and lets the object go,
-// unless the data must be deleted.
-func (r *Reconciler) wait(ctx context.Context, w *work, held *blocked) (ctrl.Result, error) {
-	ending, err := r.namespaceEnds(ctx, w)
+// finalize cleans up after a deleted object, and lets it go. It returns the time until the next attempt.
+func (r *Reconciler) finalize(ctx context.Context, o *observation) (time.Duration, error) {
+	ws := o.Workspace
+	if !o.ownsRecord() {
+		return 0, r.setFinalizer(ctx, ws, false)
+	}
+	waiting, err := r.remove(ctx, o)
 	if err != nil {
-		return ctrl.Result{}, err
+		return 0, err
 	}
-	mustDelete := w.ws.Spec.DeletionPolicy.RemovesData() && !ending
-	if !mustDelete && r.deleting(w) >= r.Config.DeletionTimeout {
-		r.event(w, corev1.EventTypeWarning, EventLeftBehind, fmt.Sprintf("Gave up after %s, because %s. Left behind: %s.", r.Config.DeletionTimeout, held.by, held.left))
-		r.Log.WarnContext(ctx, "deletion timed out", logged(w), slog.String("because", held.by), slog.String("left", held.left))
-		return ctrl.Result{}, r.finish(ctx, w)
+	if waiting.Status == "" {
+		return 0, r.setFinalizer(ctx, ws, false)
 	}
-	message := held.by
-	if held.reason == ReasonDeletionBlocked {
-		message = "the deletion is blocked: " + held.by
-		if mustDelete {
-			message += "; to keep the data and finish the deletion, set spec.deletionPolicy to Retain"
+	lasted := r.Now().Sub(ws.DeletionTimestamp.Time)
+	if lasted >= r.Config.DeletionTimeout {
+		if gaveUp, err := r.giveUp(ctx, o, waiting.Message); err != nil || gaveUp {
+			return 0, err
 		}
 	}
-	pause := jitter(backoff(r.deleting(w), stackInterval))
-	return ctrl.Result{RequeueAfter: pause}, r.writeStatus(ctx, w, w.no(held.reason, message))
-}
-
-// namespaceEnds reports whether the object's namespace is being deleted. It asks only if the answer
-// matters.
-func (r *Reconciler) namespaceEnds(ctx context.Context, w *work) (bool, error) {
-	if !w.ws.Spec.DeletionPolicy.RemovesData() || r.deleting(w) < r.Config.DeletionTimeout {
-		return false, nil // the answer does not matter
+	if waiting.Reason == condition.ReasonDeletionBlocked {
+		waiting.Message = "the deletion is blocked: " + waiting.Message
+		if ws.Spec.DeletionPolicy.RemovesData() {
+			waiting.Message += "; to keep the data and finish the deletion, set spec.deletionPolicy to Retain"
+		}
 	}
-	var namespace corev1.Namespace
-	err := r.Client.Get(ctx, client.ObjectKey{Name: w.ws.Namespace}, &namespace, byName)
-	return namespace.DeletionTimestamp != nil, wrap("read the namespace", err)
+	done := unchanged(o)
+	if o.Record.LastBackupDone {
+		done.backedUp = workflow.LastBackup(ws)
+	}
+	return jitter(backoff(lasted, stackInterval)), r.writeStatus(ctx, o, done, waiting)
 }
 
-func (r *Reconciler) deleting(w *work) time.Duration { return r.Now().Sub(w.ws.DeletionTimestamp.Time) }
+// giveUp lets the object go, unless its data must be deleted and its namespace stays.
+func (r *Reconciler) giveUp(ctx context.Context, o *observation, cause string) (bool, error) {
+	ws := o.Workspace
+	var namespace corev1.Namespace
+	if err := r.Live.Get(ctx, client.ObjectKey{Name: ws.Namespace}, &namespace); err != nil {
+		return false, wrap("read the namespace", err)
+	}
+	if ws.Spec.DeletionPolicy.RemovesData() && namespace.DeletionTimestamp == nil {
+		return false, nil
+	}
+	left := fmt.Sprintf("the workspace in the platform's databases: apply a NoteWorkspace with the slug %s in a "+
+		"namespace called %s to get it back, or to delete it with deletionPolicy: Delete", ws.SlugOrName(),
+		ws.Namespace)
+	if o.site.Dedicated {
+		left = "objects of the stack: kubectl get all,pvc,configmap,secret -n " + ws.Namespace
+	}
+	report.Warning(ctx, condition.EventLeftBehind,
+		fmt.Sprintf("Gave up after %s, because %s. Left behind: %s.", r.Config.DeletionTimeout, cause, left))
+	report.Log(ctx).WarnContext(ctx, "deletion timed out", "because", cause, "left", left)
+	return true, r.setFinalizer(ctx, ws, false)
+}
 
-// removeFinalizer lets Kubernetes delete the object.
-func (r *Reconciler) removeFinalizer(ctx context.Context, w *work) error {
-	free := w.ws.DeepCopy()
-	controllerutil.RemoveFinalizer(free, Finalizer)
-	err := r.Client.Patch(w.changing(ctx), free, lockedTo(w.ws))
-	w.ws = free
-	return wrap("remove the finalizer", client.IgnoreNotFound(err))
+// remove takes the next step of a deletion, and saves or deletes the record. It returns the condition Ready, or the
+// zero value at the end.
+func (r *Reconciler) remove(ctx context.Context, o *observation) (waiting metav1.Condition, err error) {
+	// People lose access before their data.
+	if err := r.router().Remove(ctx, o.Workspace, o.site.Dedicated); err != nil {
+		return waiting, err
+	}
+	switch p := plan.Decide(o.Facts); p.Action {
+	case plan.Retain, plan.Delete:
+		if waiting, err = r.release(ctx, o, p.Action == plan.Retain); err != nil || waiting.Status != "" {
+			return waiting, err
+		}
+		return waiting, r.closeRecord(ctx, o, p.Action == plan.Retain)
+	case plan.BackUpLast:
+		if waiting, err = r.backUpLast(ctx, o, p); err != nil {
+			return waiting, err
+		}
+	default:
+		detail := cmp.Or(r.workflow(o).Do(ctx, p.Action).Detail, "its next step follows")
+		waiting = condition.False(condition.ReasonDeleting, "a move or a recovery must end first: "+detail)
+	}
+	return waiting, r.records().Save(ctx, o.Record)
+}
+
+func (r *Reconciler) backUpLast(ctx context.Context, o *observation, p plan.Plan) (metav1.Condition, error) {
+	if p.State.IsMissing() {
+		return condition.False(condition.ReasonDeletionBlocked, "there can be no last backup, because "+string(p.State)+
+			"; to do without it, set spec.deletionPolicy to Delete"), nil
+	}
+	_, closed, err := r.register(ctx, o, p)
+	if err != nil || !condition.IsTrue(closed) {
+		const message = "the last backup needs the workspace's services: "
+		return condition.False(condition.ReasonDeletionBlocked, message+closed.Message), err
+	}
+	return r.workflow(o).BackUpLast(ctx)
+}
+
+// release closes or deletes the workspace. An unfinished move has a source, too.
+func (r *Reconciler) release(ctx context.Context, o *observation, keepData bool) (metav1.Condition, error) {
+	if o.Record.Switched() {
+		if err := r.workflow(o).ReleaseSource(ctx, keepData); err != nil {
+			return condition.False(condition.ReasonDeleting, fmt.Sprint("the source of a move: ", err)), nil
+		}
+	}
+	var err error
+	switch {
+	case o.site.Dedicated:
+		return r.removeStack(ctx, o.Workspace, keepData)
+	case !o.Reached:
+		return condition.False(condition.ReasonDeletionBlocked, o.unreached.Message), nil
+	case !keepData:
+		err = o.site.Delete(ctx, o.Have)
+	case o.Record.Known():
+		err = o.site.Release(ctx, o.Have)
+	default:
+		err = o.site.Release(ctx, nil) // a workspace with this slug may be another object's
+	}
+	if err == nil {
+		return metav1.Condition{}, nil
+	}
+	problem, err := o.site.Explain(err, o.health, r.Config.Operator)
+	return condition.False(condition.ReasonDeletionBlocked, problem.Message), err
+}
+
+// removeStack needs no release in the stack's database; see stack.WorkspaceID.
+func (r *Reconciler) removeStack(ctx context.Context, ws *v1alpha1.NoteWorkspace, keep bool) (metav1.Condition, error) {
+	state, err := r.Stacks.Remove(ctx, ws, keep)
+	switch {
+	case condition.IsRefusal(err):
+		return condition.False(condition.ReasonDeletionBlocked, err.Error()), nil
+	case err != nil:
+		return metav1.Condition{}, wrap("remove the stack", err)
+	case state.Gone:
+		report.Log(ctx).InfoContext(report.Changing(ctx), "stack removed", "volumes", !keep)
+		return metav1.Condition{}, nil
+	case !state.Changed && r.Now().Sub(ws.DeletionTimestamp.Time) >= stackInterval:
+		return condition.False(condition.ReasonDeletionBlocked, state.Message), nil
+	}
+	return condition.False(condition.ReasonDeleting, state.Message), nil
+}
+
+// closeRecord keeps the record of retained data for the next object, and deletes any other.
+func (r *Reconciler) closeRecord(ctx context.Context, o *observation, keepData bool) error {
+	rec := o.Record
+	if keepData {
+		report.Event(ctx, condition.EventDataKept, fmt.Sprintf("The data is kept. "+
+			"To get it back, apply a NoteWorkspace with the slug %s in namespace %s.", rec.Slug, rec.Namespace))
+		rec.Owner = record.Owner{}
+		if rec.IsLegacy() || !rec.Known() && !rec.IsDedicated() {
+			return r.records().Delete(ctx, rec)
+		}
+		return r.records().Save(ctx, rec)
+	}
+	if err := o.site.DeleteOwnerSecret(ctx); err != nil {
+		return err
+	}
+	message := "The workspace and all its data are deleted."
+	if rec.IsDedicated() {
+		message += workflow.ExternalData(rec.Dedicated)
+	}
+	report.Event(ctx, condition.EventDataDeleted, message)
+	return r.records().Delete(ctx, rec)
 }

@@ -7,23 +7,24 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
-
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/route"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
 func TestTheIdentityProviderIsRegisteredWithItsSecret(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme", func(ws *v1alpha1.NoteWorkspace) {
 		ws.Spec.SignIn = v1alpha1.SignIn{Password: v1alpha1.PasswordDisabled, SecondFactor: v1alpha1.SecondFactorRequired, OIDC: &v1alpha1.OIDC{
 			Issuer: "https://login.example.org", ClientID: "noteworks", ClientSecretRef: v1alpha1.SecretReference{Name: "login"}, AllowedDomains: []string{"example.org"},
 		}}
 	})
 	w.reconcile(ws)
-	if why := w.notReady(ws, controller.ReasonSecretMissing); !strings.Contains(why.Message, "login") || !strings.Contains(why.Message, "client-secret") {
+	why := w.notReady(ws, condition.ReasonSecretMissing)
+	if !strings.Contains(why.Message, "login") || !strings.Contains(why.Message, "client-secret") {
 		t.Errorf("the condition says %s", why.Message)
 	}
 

@@ -1,53 +1,88 @@
 package controller
 
 import (
+	"cmp"
 	"context"
-	"log/slog"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
+	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/health"
+	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/record"
+	"noteworks.dev/operator/internal/report"
+	"noteworks.dev/operator/internal/stack"
 )
 
-// stack creates or updates a dedicated workspace's stack.
-func (r *Reconciler) stack(ctx context.Context, w *work) error {
-	if !w.dedicated() {
-		w.stack = w.yes(ReasonSharedStack, "the workspace uses the platform's stack")
+// observeStack applies a dedicated stack, and checks whether its services can be asked.
+func (r *Reconciler) observeStack(ctx context.Context, o *observation) (err error) {
+	switch {
+	case !o.site.Dedicated:
+		o.health = o.platform
+		o.stack = condition.True(condition.ReasonSharedStack, "the workspace uses the platform's stack")
+		return nil
+	case o.deleted():
+		return nil
+	case o.unreached.Status != "":
+		o.stack = o.unreached
 		return nil
 	}
-	if w.taken != "" {
-		w.stack = w.no(w.taken, takenBy(w, w.taken))
-		return nil
-	}
-	settled := w.stack.is() && w.stack.generation == w.ws.Generation
-	ws := w.ws.DeepCopy()
-	ws.Spec.Suspended = ws.Spec.Suspended && !w.found.Move.IsRunning() // a move needs the pods until it has ended
-	state, err := r.Stacks.Apply(ctx, ws)
-	if refusal(err) {
-		w.stack = w.no(ReasonStackRefused, err.Error())
-		return nil
-	}
+	ws := stackSpec(o.Facts)
+	state, err := r.applyStack(ctx, ws, o.Record)
 	if err != nil {
-		return wrap("stack", err)
+		return err
 	}
-	w.stack = w.no(state.Reason, state.Message)
-	if state.Ready {
-		w.stack = w.yes(state.Reason, state.Message)
+	if !ws.Spec.Suspended {
+		check := health.Check{
+			Live: r.Live, Registry: r.Registry, Namespace: ws.Namespace, Release: stack.Name(ws), User: o.site.User,
+		}
+		if o.health, err = check.Run(ctx); err != nil {
+			return err
+		}
 	}
-	if state.Version != "" {
-		w.found.StackVersion = state.Version
+	o.stack, o.stackVersion = o.health.StackReady(ws, state), state.Version
+	if condition.IsTrue(o.stack) || o.health.Emptied {
+		return nil
 	}
-	if state.Changed {
-		ctx = w.changing(ctx)
-		r.Log.InfoContext(ctx, "stack applied", logged(w), slog.String("reason", state.Reason))
-	}
-	if state.Changed && settled && state.Version == w.ws.Status.StackVersion {
-		r.event(w, corev1.EventTypeNormal, EventStackRestored, "Objects of the stack had been changed or deleted. They are restored.")
+	o.unreached = condition.Of(ws, v1alpha1.ConditionRegistered)
+	if !condition.IsTrue(o.unreached) {
+		const message = "the workspace is registered as soon as its stack is ready"
+		o.unreached = condition.False(condition.ReasonWaitingForStack, message)
 	}
 	return nil
 }
 
-// refusal reports whether a retry is useless until somebody changes something.
-func refusal(err error) bool {
-	return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || meta.IsNoMatchError(err)
+// stackSpec returns the workspace as its stack has to be. A move and a recovery need the pods, and an object that
+// was created as Shared has no settings for the stack that it inherits.
+func stackSpec(f plan.Facts) *v1alpha1.NoteWorkspace {
+	ws := f.Workspace.DeepCopy()
+	ws.Spec.Suspended = ws.Spec.Suspended && !f.Record.Moving() && !f.Record.Recovering()
+	if ws.Spec.Isolation != v1alpha1.IsolationDedicated {
+		ws.Spec.Dedicated = cmp.Or(ws.Spec.Dedicated, f.Record.Dedicated)
+	}
+	return ws
+}
+
+func (r *Reconciler) applyStack(
+	ctx context.Context, ws *v1alpha1.NoteWorkspace, rec *record.Record,
+) (stack.State, error) {
+	// The API server refuses this change, too, but not in a new object or in one without a status.
+	if was, wanted := rec.Dedicated.Database(), ws.Spec.Dedicated.Database(); rec.Known() && was != wanted {
+		return stack.State{Reason: stack.Invalid, Message: "the data is in " + was + ", and " + wanted +
+			" would be empty: undo that change, move the workspace to isolation: Shared, make the change, " +
+			"and move it back"}, nil
+	}
+	rec.Dedicated = ws.Spec.Dedicated
+	state, err := r.Stacks.Apply(ctx, ws)
+	if condition.IsRefusal(err) {
+		return stack.State{Reason: condition.ReasonStackRefused, Message: err.Error()}, nil
+	}
+	if err != nil || !state.Changed {
+		return state, wrap("stack", err)
+	}
+	report.Log(ctx).InfoContext(report.Changing(ctx), "stack applied", "reason", state.Reason)
+	if condition.Settled(ws, v1alpha1.ConditionStackReady) && state.Version == ws.Status.StackVersion {
+		const message = "Objects of the stack had been changed or deleted. They are restored."
+		report.Event(ctx, condition.EventStackRestored, message)
+	}
+	return state, nil
 }

@@ -1,156 +1,180 @@
 package controller
 
 import (
+	"cmp"
 	"context"
-	"log/slog"
 	"slices"
+	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/outage"
+	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/stack"
+	"noteworks.dev/operator/internal/workflow"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
-// ready returns the condition Ready: an outage, or else the first step that is not true, decides.
-func (w *work) ready() verdict {
-	if w.ws.Spec.Suspended && !w.dedicated() && w.registered.is() {
-		return w.no(ReasonSuspended, "the workspace is closed and its data is kept; set spec.suspended to false to resume")
+// describe fills the status from the record and the user service's workspace. One that is not registered keeps the
+// URL of its last registration, because the one that its spec asks for can belong to another.
+func (r *Reconciler) describe(ctx context.Context, o *observation, done *outcome) (err error) {
+	status := &done.status
+	if o.Reached {
+		status.WorkspaceID, status.DataID = o.Record.WorkspaceID, o.Record.DataID
 	}
-	steps := []verdict{w.stack, w.registered, w.restored, w.moved, w.routed}
-	// An outage is the cause of all that waits. What needs somebody's decision stays first.
-	if !slices.ContainsFunc(steps, func(v verdict) bool { return needsSomebody(v.reason) && v.reason != stack.PodsFailing }) {
-		steps = slices.Insert(steps, 0, w.unavailable())
+	status.StackVersion = cmp.Or(o.stackVersion, status.StackVersion)
+	if !o.Record.IsDedicated() {
+		status.StackVersion = ""
 	}
-	for _, v := range steps {
-		if !v.is() && v != (verdict{}) {
-			v.generation = w.ws.Generation
-			return v
-		}
-	}
-	message := "people can use the workspace at " + w.found.URL
-	if w.routed.reason == ReasonRouteByHand {
-		message += "; but " + w.routed.message
-	}
-	if paused := w.health.about(outage.NATS); paused != "" {
-		message += "; but " + paused
-	}
-	return w.yes(ReasonReady, message)
-}
-
-// status writes the status if it has changed. A workspace that is not registered keeps the URL of
-// its last registration, because the one that its spec asks for can belong to another.
-func (r *Reconciler) status(ctx context.Context, w *work) error {
-	if w.registered.is() {
-		w.found.URL = r.url(w)
-	}
-	return r.writeStatus(ctx, w, w.ready())
-}
-
-// writeStatus writes the conditions, with ready as Ready.
-func (r *Reconciler) writeStatus(ctx context.Context, w *work, ready verdict) error {
-	next := w.ws.DeepCopy()
-	next.Status = w.found
-	next.Status.ObservedGeneration = w.ws.Generation
-	next.Status.Conditions = nil
-	for _, c := range []struct {
-		name string
-		verdict
-	}{
-		{v1alpha1.ConditionReady, ready},
-		{v1alpha1.ConditionStackReady, w.stack},
-		{v1alpha1.ConditionRegistered, w.registered},
-		{v1alpha1.ConditionRouted, w.routed},
-	} {
-		r.set(w, &next.Status.Conditions, c.name, c.verdict)
-	}
-	if w.ws.Spec.RestoreFrom != nil {
-		r.set(w, &next.Status.Conditions, v1alpha1.ConditionRestored, w.restored)
-	}
-	if w.ws.Spec.Backup != nil || w.backedUp.reason == ReasonLastBackup {
-		r.set(w, &next.Status.Conditions, v1alpha1.ConditionBackedUp, w.backedUp)
-	}
-	if paused := w.health.about(outage.NATS); paused != "" && !w.deleted() {
-		r.set(w, &next.Status.Conditions, v1alpha1.ConditionDegraded, w.yes(ReasonLiveUpdatesPaused, paused))
-	}
-	if name := outlook(ready); name != "" {
-		r.set(w, &next.Status.Conditions, name, w.yes(ready.reason, ready.message))
-	}
-	same := equality.Semantic.DeepEqual(w.ws.Status, next.Status)
-	if w.span != nil {
-		ctx = w.changing(ctx)
-		// The same rejection as before is no change.
-		if w.span.SpanContext().IsSampled() && (!same || w.registered.is()) {
-			next.Status.LastTraceID = w.span.SpanContext().TraceID().String()
-			same = false
-		}
-	}
-	if same {
+	if !o.Reached || !condition.IsTrue(done.registered) {
 		return nil
 	}
-	if err := r.Client.Status().Patch(ctx, next, lockedTo(w.ws)); err != nil {
+	status.URL = r.Config.url(o.Workspace)
+	status.Usage = usageOf(o.Have.GetUsage(), status.Usage)
+	if !condition.IsTrue(condition.Of(o.Workspace, v1alpha1.ConditionReady)) {
+		status.OwnerSecret, err = o.site.OwnerSecret(ctx)
+	}
+	return err
+}
+
+// usageOf converts the usage. While the user service has no numbers about notes, it keeps the last
+// ones.
+func usageOf(u *workspacev1.Usage, before *v1alpha1.Usage) *v1alpha1.Usage {
+	now := &v1alpha1.Usage{Members: u.GetMembers(), Notes: u.GetNotes(), Bytes: u.GetBytes()}
+	if u.GetAsOf() == nil && before != nil {
+		now.Notes, now.Bytes = before.Notes, before.Bytes
+	}
+	return now
+}
+
+// ready is the one place that decides the condition Ready: an outage, or else the first part that is not true.
+func (o *observation) ready(done outcome, now time.Time) metav1.Condition {
+	if o.Workspace.Spec.Suspended && o.Reached && condition.IsTrue(done.registered) {
+		return condition.False(condition.ReasonSuspended,
+			"the workspace is closed and its data is kept; set spec.suspended to false to resume")
+	}
+	recovered, moved := workflow.Recovered(o.Facts, done.progress.Detail), workflow.Moved(o.Facts, done.progress.Detail)
+	parts := []metav1.Condition{o.stack, done.registered, recovered, done.restored, moved, done.routed}
+	stalled := func(c metav1.Condition) bool { return condition.IsStalled(c.Reason) && c.Reason != stack.PodsFailing }
+	switch {
+	case o.Reached && o.Record.Recovering() && o.Have != nil:
+		return recovered
+	case done.dataMissing():
+		return done.registered
+	case !slices.ContainsFunc(parts, stalled): // an outage is the cause of all that waits
+		parts = slices.Insert(parts, 0, o.outage(done.routed, now))
+	}
+	for _, c := range parts {
+		if c.Status != "" && !condition.IsTrue(c) {
+			return c
+		}
+	}
+	if done.frozen {
+		return condition.False(condition.ReasonMoveCancelling, "writes resume in a moment")
+	}
+	message := "people can use the workspace at " + done.status.URL
+	if done.routed.Reason == condition.ReasonRouteByHand {
+		message += "; but " + done.routed.Message
+	}
+	if paused := o.health.About(outage.NATS); paused != "" {
+		message += "; but " + paused
+	}
+	return condition.True(condition.ReasonReady, message)
+}
+
+// outage returns the condition Ready during an outage that keeps people out, or the zero value.
+func (o *observation) outage(routed metav1.Condition, now time.Time) metav1.Condition {
+	if down := o.health.Blocking(); down != "" && !o.site.Dedicated {
+		return condition.False(condition.ReasonPlatformUnavailable, down)
+	}
+	var forwarding metav1.Condition
+	if down := o.platform.About(outage.Gateway); down != "" && routed.Reason == condition.ReasonRoutedByPlatform {
+		forwarding = condition.False(condition.ReasonPlatformUnavailable,
+			"in the platform, which forwards to this workspace, "+down)
+	}
+	return cmp.Or(o.health.StackOutage(o.Workspace, o.stack, now), forwarding)
+}
+
+// writeStatus writes the status if it has changed.
+func (r *Reconciler) writeStatus(ctx context.Context, o *observation, done outcome, ready metav1.Condition) error {
+	ws := o.Workspace
+	next := ws.DeepCopy()
+	next.Status = done.status
+	next.Status.ObservedGeneration = ws.Generation
+	next.Status.Isolation = o.Record.Isolation
+	next.Status.Move = nil
+	if m := o.Record.Move; m != nil {
+		next.Status.Move = &m.Move
+	}
+	o.setConditions(&next.Status.Conditions, done, ready, r.Now())
+	same := equality.Semantic.DeepEqual(ws.Status, next.Status)
+	if id := o.report.TraceID(); id != "" && (!same || condition.IsTrue(done.registered)) {
+		next.Status.LastTraceID = id // but the same rejection as before is no change
+	}
+	if same && next.Status.LastTraceID == ws.Status.LastTraceID {
+		return nil
+	}
+	if err := r.Client.Status().Patch(ctx, next, lockedTo(ws)); err != nil {
 		return wrap("write the status", vanished(err))
 	}
-	r.announce(ctx, w, ready)
+	announce(ctx, condition.Of(ws, v1alpha1.ConditionReady), ready)
 	return nil
 }
 
-// outlook returns the condition that says whether a workspace gets ready by itself; "" if it is as its
-// spec says.
-func outlook(ready verdict) string {
-	switch {
-	case ready.is(), ready.reason == ReasonSuspended:
-		return ""
-	case needsSomebody(ready.reason):
-		return v1alpha1.ConditionStalled
+func (o *observation) setConditions(all *[]metav1.Condition, done outcome, ready metav1.Condition, now time.Time) {
+	set := func(conditionType string, c metav1.Condition) {
+		if c.Status == "" {
+			meta.RemoveStatusCondition(all, conditionType)
+			return
+		}
+		c.Type = conditionType
+		c.ObservedGeneration = cmp.Or(c.ObservedGeneration, o.Workspace.Generation)
+		c.LastTransitionTime = metav1.NewTime(now).Rfc3339Copy() // only if the status changes
+		meta.SetStatusCondition(all, c)
 	}
-	return v1alpha1.ConditionReconciling
-}
-
-// set appends a condition. Its transition time changes only with its status.
-func (r *Reconciler) set(w *work, to *[]metav1.Condition, name string, v verdict) {
-	if v.status == "" {
-		v = w.unknown(ReasonDeleting, "not checked before the deletion")
+	var degraded, stalled, reconciling metav1.Condition
+	if paused := o.health.About(outage.NATS); paused != "" && !o.deleted() {
+		degraded = condition.True(condition.ReasonLiveUpdatesPaused, paused)
 	}
-	c := metav1.Condition{
-		Type: name, Status: v.status, Reason: v.reason, Message: v.message, ObservedGeneration: v.generation,
-		LastTransitionTime: metav1.NewTime(r.Now()).Rfc3339Copy(),
+	if condition.IsStalled(ready.Reason) {
+		stalled = condition.True(ready.Reason, ready.Message)
+	} else if !condition.IsTrue(ready) && ready.Reason != condition.ReasonSuspended {
+		reconciling = condition.True(ready.Reason, ready.Message)
 	}
-	if old := meta.FindStatusCondition(w.ws.Status.Conditions, name); old != nil && old.Status == c.Status {
-		c.LastTransitionTime = old.LastTransitionTime
-	}
-	*to = append(*to, c)
+	unchecked := condition.Unknown(condition.ReasonDeleting, "not checked before the deletion")
+	ready.ObservedGeneration = o.Workspace.Generation
+	set(v1alpha1.ConditionReady, ready)
+	set(v1alpha1.ConditionStackReady, cmp.Or(o.stack, unchecked))
+	set(v1alpha1.ConditionRegistered, cmp.Or(done.registered, unchecked))
+	set(v1alpha1.ConditionRouted, cmp.Or(done.routed, unchecked))
+	set(v1alpha1.ConditionRestored, done.restored)
+	set(v1alpha1.ConditionRecovered, workflow.Recovered(o.Facts, done.progress.Detail))
+	set(v1alpha1.ConditionBackedUp, done.backedUp)
+	set(v1alpha1.ConditionDegraded, degraded)
+	set(v1alpha1.ConditionStalled, stalled)
+	set(v1alpha1.ConditionReconciling, reconciling)
 }
 
 // announce records an event and a log line when Ready has changed.
-func (r *Reconciler) announce(ctx context.Context, w *work, now verdict) {
-	was := w.before(v1alpha1.ConditionReady)
-	if was.status == now.status && was.reason == now.reason {
+func announce(ctx context.Context, was, ready metav1.Condition) {
+	if was.Status == ready.Status && was.Reason == ready.Reason {
 		return
 	}
-	kind := corev1.EventTypeWarning
-	switch now.reason {
-	case ReasonReady, ReasonSuspended, ReasonDeleting, ReasonWaitingForStack, ReasonRestoring, ReasonRoutePending,
-		ReasonMovePreparing, ReasonMoveChecking, ReasonMovePausing, ReasonMoveCopying, ReasonMoveSwitching, ReasonMoveCleaningUp,
-		stack.Progressing, stack.Suspending, stack.Upgrading, stack.UpgradeQueued:
-		kind = corev1.EventTypeNormal // expected to pass
+	if condition.IsExpected(ready.Reason) {
+		report.Event(ctx, ready.Reason, ready.Message)
+	} else {
+		report.Warning(ctx, ready.Reason, ready.Message)
 	}
-	r.event(w, kind, now.reason, now.message)
-	r.Log.InfoContext(ctx, "workspace is "+now.reason, logged(w), slog.String("message", now.message))
+	report.Log(ctx).InfoContext(report.Changing(ctx), "workspace is "+ready.Reason, "message", ready.Message)
 }
 
-// event records an event. The API server accepts notes of up to 1 kB.
-func (r *Reconciler) event(w *work, kind, reason, message string) {
-	const longest = 950
-	if len(message) > longest {
-		message = message[:longest] + "…"
-	}
-	r.Events.Eventf(w.ws, nil, kind, reason, "Reconcile", "%s", w.withTrace(message))
-}
-
-func logged(w *work) slog.Attr {
-	return slog.Group("workspace", slog.String("namespace", w.ws.Namespace), slog.String("name", w.ws.Name))
+// lockedTo returns a patch of the changes to from. The API server rejects it if the object has
+// changed since it was read.
+func lockedTo(from client.Object) client.Patch {
+	return client.MergeFromWithOptions(from, client.MergeFromWithOptimisticLock{})
 }

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/route"
 )
 
 func TestAPollLeavesATraceOnlyIfItFailsOrIsSlow(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	w.reconcile(ws)
 	now, step := time.Now(), time.Duration(0)
@@ -41,7 +41,7 @@ func TestAPollLeavesATraceOnlyIfItFailsOrIsSlow(t *testing.T) {
 
 func TestAnEventNamesItsTrace(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, controller.RouteNone)
+	w := startWorld(t, route.None)
 	ws := w.apply("acme")
 	for _, down := range []bool{false, true} {
 		w.platform.Down.Store(down)

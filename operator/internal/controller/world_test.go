@@ -28,9 +28,11 @@ import (
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/apitest"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/controller"
 	"noteworks.dev/operator/internal/platformtest"
 	"noteworks.dev/operator/internal/registry"
+	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 )
 
@@ -59,19 +61,19 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-func startWorld(t testing.TB, route string) *world {
+func startWorld(t testing.TB, routeKind string) *world {
 	t.Helper()
 	w := &world{TB: t, World: apitest.Start(t), stacks: &stacks{}, transfers: &transfers{}, events: events.NewFakeRecorder(1000), spans: &spans{}}
 	w.namespace, w.releasedIn = w.Namespace(t), w.Namespace(t)
 	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: w.releasedIn, Name: "operator"}}
 	w.must(w.Client.Create(t.Context(), account))
 	w.platform = platformtest.Start(t, w.Client, "noteworks-user")
-	w.reconciler = w.start(route)
+	w.reconciler = w.start(routeKind)
 	return w
 }
 
 // start returns a reconciler as a new process has it.
-func (w *world) start(route string) *controller.Reconciler {
+func (w *world) start(routeKind string) *controller.Reconciler {
 	w.Helper()
 	direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
 	w.must(err)
@@ -84,9 +86,10 @@ func (w *world) start(route string) *controller.Reconciler {
 		Tracer: tracers.Tracer("test"), Log: slog.New(slog.NewTextHandler(w.Output(), nil)), Now: now,
 		Config: controller.Config{
 			Platform:          registry.Stack{URL: w.platform.URL, Audience: "noteworks-user"},
+			PlatformNotes:     registry.Stack{URL: w.platform.URL, Audience: "noteworks-user"},
 			PlatformNamespace: w.releasedIn, PlatformRelease: "noteworks", Operator: w.releasedIn + "/operator", Namespace: w.releasedIn,
 			BaseDomain: "notes.example.org", Scheme: "https", Backups: true, UsageInterval: time.Minute, DeletionTimeout: 10 * time.Minute,
-			Route: controller.RouteConfig{Kind: route, ParentRefs: []gatewayv1.ParentReference{{Name: "public"}}},
+			Route: route.Config{Kind: routeKind, ParentRefs: []gatewayv1.ParentReference{{Name: "public"}}},
 		},
 	}
 }
@@ -171,7 +174,7 @@ func (w *world) condition(ws *v1alpha1.NoteWorkspace, name string, status metav1
 
 func (w *world) ready(ws *v1alpha1.NoteWorkspace) {
 	w.Helper()
-	w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionTrue, controller.ReasonReady)
+	w.condition(ws, v1alpha1.ConditionReady, metav1.ConditionTrue, condition.ReasonReady)
 }
 
 func (w *world) notReady(ws *v1alpha1.NoteWorkspace, reason string) metav1.Condition {
@@ -250,6 +253,7 @@ func (s *stacks) Apply(context.Context, *v1alpha1.NoteWorkspace) (stack.State, e
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.applied++
+	s.exists = true
 	return s.state, nil
 }
 
@@ -259,6 +263,7 @@ func (s *stacks) Remove(_ context.Context, _ *v1alpha1.NoteWorkspace, keepData b
 	s.kept = append(s.kept, keepData)
 	if !keepData && s.erase != nil {
 		s.erase()
+		s.exists = false
 	}
 	return s.removal, nil
 }

@@ -1,4 +1,4 @@
-// Package platformtest replaces the user service, which the operator may not import. It implements
+// Package platformtest replaces a stack's services, which the operator may not import. It implements
 // workspace.proto in memory. The end-to-end suite uses the real service.
 //
 // Callers need a token that the API server issued for this audience to a service account called
@@ -42,6 +42,8 @@ type Platform struct {
 	URL string
 	// Down makes every call fail as without a database.
 	Down atomic.Bool
+	// NotesDown makes only the note service fail.
+	NotesDown atomic.Bool
 	// Refuses, if set, is the error of every call.
 	Refuses atomic.Pointer[connect.Error]
 
@@ -49,7 +51,8 @@ type Platform struct {
 	audiences []string
 
 	mu          sync.Mutex
-	rows        map[string]*Row // by their ids
+	rows        map[string]*Row   // by their ids
+	notes       map[string]*notes // the database notes, by workspace
 	forwards    map[string]*workspacev1.SetForwardRequest
 	known       map[string]bool // valid tokens
 	calls       []string
@@ -63,9 +66,6 @@ type Row struct {
 	*workspacev1.Workspace
 	Administrator, Email, Password string
 
-	asked []string // other ids that it was requested with
-
-	frozen    bool
 	decidedAt int64
 }
 
@@ -73,6 +73,7 @@ type Row struct {
 func Start(t testing.TB, api client.Client, audiences ...string) *Platform {
 	t.Helper()
 	p := &Platform{api: api, audiences: audiences, rows: map[string]*Row{}, known: map[string]bool{}, forwards: map[string]*workspacev1.SetForwardRequest{}}
+	p.notes = map[string]*notes{}
 	mux := http.NewServeMux()
 	admit := connect.WithInterceptors(connect.UnaryInterceptorFunc(p.admit))
 	mux.Handle(workspacev1connect.NewWorkspaceServiceHandler(p, admit))
@@ -133,10 +134,8 @@ func Refusal(code connect.Code, reason, field, detail string) *connect.Error {
 // find returns the row for an id. The caller must hold the lock.
 func (p *Platform) find(id string) *Row {
 	for _, r := range p.rows {
-		for _, a := range r.asked {
-			if a == id {
-				return r
-			}
+		if r.GetClaim() == id {
+			return r
 		}
 	}
 	return nil
@@ -161,7 +160,6 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 				return nil, Refusal(connect.CodeFailedPrecondition, "slug-taken", "slug", "Another workspace has this slug.")
 			}
 			r = other
-			r.asked = append(r.asked, m.GetWorkspaceId())
 			continue
 		}
 		if m.GetHost() != "" && other.GetHost() == m.GetHost() {
@@ -172,10 +170,11 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 		return nil, Refusal(connect.CodeFailedPrecondition, "workspace-exists", "slug", "The stack has another workspace with this slug.")
 	}
 	if r == nil {
-		r = &Row{Workspace: &workspacev1.Workspace{WorkspaceId: cmp.Or(m.GetNewId(), m.GetWorkspaceId()), Usage: &workspacev1.Usage{AsOf: timestamppb.Now()}}, asked: []string{m.GetWorkspaceId()}}
-		p.rows[r.GetWorkspaceId()] = r
+		r = p.create(m)
 	}
 	before := proto.CloneOf(r.Workspace)
+	r.Claim = m.GetWorkspaceId()
+	p.identify(r, m.GetIdentity())
 	r.Slug, r.Title, r.Host, r.Policy, r.ReleasedAt, r.Administrator = m.GetSlug(), m.GetTitle(), m.GetHost(), m.GetPolicy(), nil, m.GetAdministrator()
 	r.SignIn = registered(m.GetSignIn())
 	r.SignUpFixed = new(r.Policy.GetSignUp() != workspacev1.SignUp_SIGN_UP_UNSPECIFIED || len(r.Policy.GetEmailDomains()) > 0)
@@ -187,7 +186,16 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 	if !proto.Equal(before, r.Workspace) {
 		r.Version++
 	}
-	return connect.NewResponse(r.Workspace), nil
+	return connect.NewResponse(p.messageOf(r)), nil
+}
+
+func (p *Platform) create(m *workspacev1.ApplyWorkspaceRequest) *Row {
+	r := &Row{Workspace: &workspacev1.Workspace{
+		WorkspaceId: cmp.Or(m.GetNewId(), m.GetWorkspaceId()), CreatedAt: timestamppb.Now(),
+		Usage: &workspacev1.Usage{AsOf: timestamppb.Now()}, UserData: &workspacev1.DataState{},
+	}}
+	p.rows[r.GetWorkspaceId()] = r
+	return r
 }
 
 func (r *Row) adoptableBy(m *workspacev1.ApplyWorkspaceRequest) bool {
@@ -209,8 +217,11 @@ func (p *Platform) GetWorkspace(_ context.Context, req *connect.Request[workspac
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.poll = req.Header().Clone()
-	if r := p.find(req.Msg.GetWorkspaceId()); r != nil {
-		return connect.NewResponse(r.Workspace), nil
+	for _, r := range p.rows {
+		bySlug := r.GetSlug() == req.Msg.GetSlug() && r.Administrator == req.Msg.GetAdministrator()
+		if bySlug || r.GetClaim() == req.Msg.GetWorkspaceId() {
+			return connect.NewResponse(p.messageOf(r)), nil
+		}
 	}
 	return nil, Refusal(connect.CodeNotFound, "workspace-not-found", "", "There is no such workspace.")
 }
@@ -235,6 +246,7 @@ func (p *Platform) DeleteWorkspace(
 	defer p.mu.Unlock()
 	if r := p.find(req.Msg.GetWorkspaceId()); r != nil {
 		delete(p.rows, r.GetWorkspaceId())
+		delete(p.notes, r.GetWorkspaceId())
 	}
 	return connect.NewResponse(&workspacev1.DeleteWorkspaceResponse{}), nil
 }
@@ -243,6 +255,12 @@ func (p *Platform) DeleteWorkspace(
 func (p *Platform) SetForward(_ context.Context, req *connect.Request[workspacev1.SetForwardRequest]) (*connect.Response[workspacev1.SetForwardResponse], error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	for _, r := range p.rows {
+		inUse := r.GetReleasedAt() == nil && !r.GetPolicy().GetMoving()
+		if hosts := req.Msg.GetHosts(); inUse && len(hosts) > 0 && strings.HasPrefix(hosts[0], r.GetSlug()+".") {
+			return nil, Refusal(connect.CodeFailedPrecondition, "host-taken", "host", "Another workspace has it.")
+		}
+	}
 	p.forwards[req.Msg.GetWorkspaceId()] = req.Msg
 	return connect.NewResponse(&workspacev1.SetForwardResponse{}), nil
 }

@@ -31,16 +31,17 @@ type plugin struct {
 	flags *genericclioptions.ConfigFlags
 	// chosen is the flag --stack.
 	chosen      string
+	in          io.Reader
 	out, errOut io.Writer
 	// begun is true once the command line has been accepted.
 	begun bool
 }
 
 // Run runs the command in args, and returns the exit status.
-func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	ctx, cancel := context.WithCancel(ctx) // ends the port-forwards
 	defer cancel()
-	p := &plugin{flags: genericclioptions.NewConfigFlags(true), out: stdout, errOut: stderr}
+	p := &plugin{flags: genericclioptions.NewConfigFlags(true), in: stdin, out: stdout, errOut: stderr}
 	root := p.commands()
 	root.SetArgs(args)
 	root.SetOut(stdout)
@@ -64,7 +65,8 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 
 func (p *plugin) commands() *cobra.Command {
 	root := group("kubectl-noteworks", "Inspect and administer Noteworks on a cluster",
-		p.status(), p.open(), p.backup(), p.restore(), p.aboutPerson("reset-password"), p.aboutPerson("make-owner"), p.trace(), p.report(), p.roles(),
+		p.status(), p.open(), p.backup(), p.backups(), p.restore(), p.recover(),
+		p.aboutPerson("reset-password"), p.aboutPerson("make-owner"), p.trace(), p.report(), p.roles(),
 		group("dlq", "Inspect and repair failed events",
 			p.onCall("dlq", "ls"), p.onCall("dlq", "show"), p.onCall("dlq", "replay"), p.onCall("dlq", "discard")),
 		group("outbox", "Inspect the outboxes", p.onCall("outbox", "status")),

@@ -132,7 +132,7 @@ func TestBackupWaitsForTheOperatorsResult(t *testing.T) {
 				err := w.Client.List(ctx, &ordered, client.InNamespace(w.namespace))
 				return len(ordered.Items) > 0, err
 			}))
-			ordered.Items[0].Status.Conditions = []metav1.Condition{condition(v1alpha1.ConditionComplete, reason)}
+			ordered.Items[0].Status.Conditions = []metav1.Condition{conditionOf(v1alpha1.ConditionComplete, reason)}
 			w.must(w.Client.Status().Update(t.Context(), &ordered.Items[0]))
 			<-done
 

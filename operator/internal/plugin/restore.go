@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 )
 
 func (p *plugin) restore() *cobra.Command {
@@ -50,7 +50,8 @@ func (p *plugin) orderRestore(ctx context.Context, name, archive, owner string, 
 	}
 	ws := &v1alpha1.NoteWorkspace{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: name}, Spec: spec}
 	if err := p.custom.Create(ctx, ws); apierrors.IsAlreadyExists(err) {
-		return fmt.Errorf("the workspace %s exists, and a backup only fills a new one: choose another name", name)
+		return fmt.Errorf("the workspace %s exists, and restore only fills a new one: choose another name, "+
+			"or replace its data with: %s recover %[1]s %[3]s", name, program, archive)
 	} else if err != nil {
 		return err
 	}
@@ -60,7 +61,8 @@ func (p *plugin) orderRestore(ctx context.Context, name, archive, owner string, 
 	}
 	failed := func() bool {
 		return slices.ContainsFunc(ws.Status.Conditions, func(c metav1.Condition) bool {
-			return slices.Contains([]string{controller.ReasonRestoreFailed, controller.ReasonNotRestored, controller.ReasonSlugTaken, controller.ReasonInvalidSpec}, c.Reason)
+			return slices.Contains([]string{condition.ReasonRestoreFailed, condition.ReasonNotRestored,
+				condition.ReasonSlugTaken, condition.ReasonInvalidSpec}, c.Reason)
 		})
 	}
 	err = p.await(ctx, wait.timeout, ws, func() (*metav1.Condition, bool) {
@@ -85,6 +87,7 @@ func (p *plugin) specFor(ctx context.Context, archive string) (spec v1alpha1.Not
 		}
 	}
 	spec.Slug, spec.Host, spec.Suspended = "", "", false
+	spec.Recover = nil
 	if spec.Dedicated != nil {
 		spec.Dedicated.Postgres, spec.Dedicated.NATS = nil, nil
 	}

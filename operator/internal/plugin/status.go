@@ -16,7 +16,7 @@ import (
 
 	"noteworks.dev/docs"
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/controller"
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/outage"
 )
 
@@ -114,7 +114,8 @@ func printWorkspaces(out io.Writer, all []v1alpha1.NoteWorkspace) {
 		if ready := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionReady); ready != nil {
 			state = ready.Reason
 		}
-		if degraded := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionDegraded); degraded != nil && state == controller.ReasonReady {
+		degraded := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionDegraded)
+		if degraded != nil && state == condition.ReasonReady {
 			state = degraded.Reason
 		}
 		if last := ws.Status.Backup; last != nil && last.Time != nil {
@@ -138,7 +139,8 @@ func workspaceProblems(ws *v1alpha1.NoteWorkspace, known []problem) (found []pro
 	}
 	for _, name := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionDegraded, v1alpha1.ConditionBackedUp} {
 		c := meta.FindStatusCondition(ws.Status.Conditions, name)
-		if c == nil || c.Status == metav1.ConditionTrue && name != v1alpha1.ConditionDegraded || c.Reason == controller.ReasonSuspended || c.Reason == controller.ReasonBackupRunning ||
+		if c == nil || c.Status == metav1.ConditionTrue && name != v1alpha1.ConditionDegraded ||
+			c.Reason == condition.ReasonSuspended || c.Reason == condition.ReasonBackupRunning ||
 			slices.ContainsFunc(known, func(p problem) bool { return strings.HasSuffix(c.Message, p.todo) }) {
 			continue
 		}

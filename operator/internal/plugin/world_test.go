@@ -23,6 +23,7 @@ type world struct {
 	*testing.T
 	*apitest.World
 	namespace string
+	typed     string // on standard input
 }
 
 func startWorld(t *testing.T) *world {
@@ -42,7 +43,8 @@ func (w *world) must(err error) {
 // run runs a command in the namespace, and returns all that it prints.
 func (w *world) run(line string) (status int, said string) {
 	var out strings.Builder
-	status = Run(w.Context(), append(strings.Fields(line), "--kubeconfig", w.Kubeconfig, "--namespace", w.namespace), &out, &out)
+	args := append(strings.Fields(line), "--kubeconfig", w.Kubeconfig, "--namespace", w.namespace)
+	status = Run(w.Context(), args, strings.NewReader(w.typed), &out, &out)
 	return status, out.String()
 }
 
@@ -93,15 +95,16 @@ func (w *world) workspace(name, reason string, spec v1alpha1.NoteWorkspaceSpec) 
 	if reason == "" {
 		return
 	}
-	ws.Status = v1alpha1.NoteWorkspaceStatus{ObservedGeneration: ws.Generation, Conditions: []metav1.Condition{condition(v1alpha1.ConditionReady, reason)}}
+	ws.Status = v1alpha1.NoteWorkspaceStatus{ObservedGeneration: ws.Generation}
+	ws.Status.Conditions = []metav1.Condition{conditionOf(v1alpha1.ConditionReady, reason)}
 	if reason == v1alpha1.ConditionReady {
 		ws.Status.URL, ws.Status.WorkspaceID, ws.Status.OwnerSecret = "http://"+name+".localhost:8080", string(ws.UID), name+"-owner"
 	}
 	w.must(w.Client.Status().Update(w.Context(), ws))
 }
 
-// condition is true if its reason is its name.
-func condition(name, reason string) metav1.Condition {
+// conditionOf is true if its reason is its name.
+func conditionOf(name, reason string) metav1.Condition {
 	c := metav1.Condition{Type: name, Status: metav1.ConditionFalse, Reason: reason, Message: "says the operator", LastTransitionTime: metav1.Now()}
 	if reason == name {
 		c.Status = metav1.ConditionTrue

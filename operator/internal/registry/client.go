@@ -80,8 +80,10 @@ func (c *Client) Apply(ctx context.Context, to Stack, want *workspacev1.ApplyWor
 }
 
 // Get returns the workspace and its usage, or a Failure of kind NotFound.
-func (c *Client) Get(ctx context.Context, to Stack, id string) (*workspacev1.Workspace, error) {
-	return call(ctx, c, to, callTimeout, service.GetWorkspace, &workspacev1.GetWorkspaceRequest{WorkspaceId: id})
+func (c *Client) Get(
+	ctx context.Context, to Stack, req *workspacev1.GetWorkspaceRequest,
+) (*workspacev1.Workspace, error) {
+	return call(ctx, c, to, callTimeout, service.GetWorkspace, req)
 }
 
 // Release releases the workspace and keeps its data.

@@ -54,6 +54,9 @@ func (e *Engine) applyOwned(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *
 	if err != nil || state.Reason != "" {
 		return state, err
 	}
+	if err := e.copyPullSecrets(ctx, ws, secrets); err != nil {
+		return State{}, err
+	}
 	if state, stays, err := e.stays(ctx, ws, p); err != nil || stays {
 		return state, err
 	}

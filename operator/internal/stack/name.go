@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/google/uuid"
+
 	"noteworks.dev/operator/api/v1alpha1"
 )
 
@@ -64,4 +66,10 @@ func GatewayService(ws *v1alpha1.NoteWorkspace) (name string, port int32) {
 // ForwardTarget returns the URL to which the platform's gateway forwards the requests of ws.
 func ForwardTarget(ws *v1alpha1.NoteWorkspace) string {
 	return fmt.Sprintf("http://%s-gateway-forwarded.%s.svc:8084", Name(ws), ws.Namespace)
+}
+
+// WorkspaceID returns the id under which the operator applies ws in its own stack. It comes from the slug and the
+// namespace, so the next object with them finds the data, even if nothing released it.
+func WorkspaceID(ws *v1alpha1.NoteWorkspace) string {
+	return uuid.NewSHA1(uuid.NameSpaceDNS, []byte(Name(ws)+"."+ws.Namespace+".noteworks.dev")).String()
 }

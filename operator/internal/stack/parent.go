@@ -190,7 +190,7 @@ func (p *parent) writeTo(c *corev1.ConfigMap, ws *v1alpha1.NoteWorkspace) {
 		lines = append(lines, r.String())
 	}
 	slices.Sort(lines)
-	label(&c.Labels, map[string]string{setLabel: setID(ws), Label: Name(ws), managedByLabel: FieldOwner})
+	label(&c.Labels, map[string]string{setLabel: setID(ws), Label: Name(ws), ManagedByLabel: FieldOwner})
 	label(&c.Annotations, map[string]string{
 		toolingAnnotation: tooling, kindsAnnotation: strings.Join(slices.Sorted(maps.Keys(kinds)), ","),
 		slugAnnotation: p.slug, ownerAnnotation: p.owner, ownerUIDAnnotation: string(p.ownerUID),

@@ -75,13 +75,18 @@ func (e *Engine) delete(ctx context.Context, o *unstructured.Unstructured) (*uns
 
 // Remove removes the stack of ws. With keepData, the volumes and passwords stay for the next
 // NoteWorkspace with the same slug in the same namespace. It never waits: call it again until
-// State.Gone is true; until then, the Message says what blocks the removal.
+// State.Gone is true; until then, the Message says what blocks the removal. The caller must own the
+// workspace's record, because Remove also removes the stack of an earlier object that is gone.
 func (e *Engine) Remove(ctx context.Context, ws *v1alpha1.NoteWorkspace, keepData bool) (State, error) {
 	p, err := e.parent(ctx, ws)
 	if err != nil {
 		return State{}, err
 	}
-	if p.configMap == nil || p.ownerUID != ws.UID {
+	other, err := e.takenBy(ctx, p, ws)
+	if err != nil {
+		return State{}, err
+	}
+	if p.configMap == nil || other != "" || keepData && p.ownerUID == "" {
 		return State{Reason: Removed, Message: "this workspace has no stack", Gone: true}, nil
 	}
 	goes, keeps := p.objects, []ref(nil)

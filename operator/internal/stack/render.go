@@ -35,9 +35,10 @@ const (
 	Label = "noteworks.dev/stack"
 	// The digest of the object as it was last rendered and applied.
 	renderedAnnotation = "noteworks.dev/rendered"
-	managedByLabel     = "app.kubernetes.io/managed-by"
-	keepAnnotation     = "helm.sh/resource-policy"
-	hibernation        = "cnpg.io/hibernation"
+	// ManagedByLabel has the value FieldOwner on all objects that the operator creates.
+	ManagedByLabel = "app.kubernetes.io/managed-by"
+	keepAnnotation = "helm.sh/resource-policy"
+	hibernation    = "cnpg.io/hibernation"
 )
 
 // A rendering is a cached result, with the digest of its input.
@@ -130,7 +131,8 @@ func refused(err error) error {
 func finish(ws *v1alpha1.NoteWorkspace, o *unstructured.Unstructured) error {
 	release := Name(ws)
 	o.SetNamespace(ws.Namespace)
-	label(o.Object, map[string]string{managedByLabel: FieldOwner, Label: release, partOfLabel: setID(ws)}, "metadata", "labels")
+	label(o.Object, map[string]string{ManagedByLabel: FieldOwner, Label: release, partOfLabel: setID(ws)},
+		"metadata", "labels")
 	if !kept(o) {
 		// If the operator does not delete the object, the garbage collector does.
 		o.SetOwnerReferences([]metav1.OwnerReference{{

@@ -49,7 +49,7 @@ type Config struct {
 	Version string
 	// The images' registry, tag and pull policy. Default: the charts' values.
 	ImageRegistry, ImageTag, PullPolicy string
-	// Names of image pull Secrets, which must exist in the workspaces' namespaces.
+	// Names of image pull Secrets. A namespace that lacks one gets a copy of the operator's.
 	PullSecrets []string
 	// The domain above all slugs.
 	BaseDomain string

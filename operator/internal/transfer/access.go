@@ -30,8 +30,11 @@ func (j *Jobs) grant(ctx context.Context, t Task, job *batchv1.Job) error {
 		return err
 	}
 	audiences := map[string]string{"user": t.User.Audience, "note": t.Note.Audience}
-	if t.Move != nil {
-		audiences["to-user"], audiences["to-note"] = t.Move.User.Audience, t.Move.Note.Audience
+	if t.ToUser.URL != "" {
+		audiences["to-user"], audiences["to-note"] = t.ToUser.Audience, t.ToNote.Audience
+	}
+	if t.Kind == List {
+		clear(audiences)
 	}
 	for name, audience := range audiences {
 		token, err := j.Tokens.New(ctx, audience, tokenLife)

@@ -13,24 +13,19 @@
 package transfer
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
-	"strconv"
 	"strings"
 	"sync"
-	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/registry"
 )
 
@@ -43,53 +38,6 @@ type Config struct {
 	Store string
 	// AtOnce is how many Jobs may run at the same time.
 	AtOnce int
-}
-
-// Task is a backup, a restore, or a part of a move.
-type Task struct {
-	// ID is the task's own, and becomes a part of the Job's name.
-	ID string
-	// User and Note are the internal ports of the workspace's stack.
-	User, Note registry.Stack
-	Workspace  *v1alpha1.NoteWorkspace
-	// Archive is the archive's name in Bucket, or in the platform's store if that is nil.
-	Archive string
-	Bucket  *v1alpha1.Bucket
-	// Restore fills the workspace from the archive. Otherwise it is backed up.
-	Restore bool
-	// Keep is how many backups of the workspace are kept. 0 keeps all.
-	Keep int32
-	// Move copies the frozen workspace to another stack, by way of the archive.
-	Move *Move
-}
-
-// Move is the target of a copy.
-type Move struct {
-	User, Note  registry.Stack
-	WorkspaceID string
-	// CheckBytes, if set, only checks both stacks, and that there is room for an archive of this size.
-	CheckBytes  int64
-	TraceParent string
-}
-
-// State says how far a task is.
-type State struct {
-	// Blocked means that somebody has to solve what Message says before the task can start.
-	Blocked bool
-	// Running means that its pod has started.
-	Running bool
-	// Done means that the task has ended, and Failed that it did so without success.
-	Done, Failed bool
-	// Message says what the task waits for, or why it has failed.
-	Message string
-	Result  Result
-}
-
-// Result is what a Job says about its archive.
-type Result struct {
-	Bytes     int64            `json:"bytes"`
-	CreatedAt time.Time        `json:"createdAt"`
-	Counts    map[string]int64 `json:"counts"`
 }
 
 // Jobs runs tasks.
@@ -141,15 +89,17 @@ func (j *Jobs) run(ctx context.Context, t Task) (State, error) {
 	return j.state(ctx, t, job)
 }
 
-// ArchiveName returns the name for a backup of this time. Names of later ones sort after it.
-func ArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time) string {
-	return ws.Name + "/" + at.UTC().Format("20060102T150405Z") + ".zip"
-}
-
-// LastArchiveName returns the name for the backup of a deleted workspace. Keep applies only to the
-// names of ArchiveName, so a later workspace with the same name does not delete it.
-func LastArchiveName(ws *v1alpha1.NoteWorkspace) string {
-	return strings.TrimSuffix(ArchiveName(ws, ws.DeletionTimestamp.Time), ".zip") + "-last.zip"
+// Cancel deletes the Jobs of these tasks with their pods, if they exist.
+func (j *Jobs) Cancel(ctx context.Context, ids ...string) error {
+	for _, id := range ids {
+		job := &batchv1.Job{}
+		job.Namespace, job.Name = j.Config.Template.Namespace, nameOf(Task{ID: id})
+		err := j.Client.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationBackground))
+		if client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("delete the Job %s: %w", job.Name, err)
+		}
+	}
+	return nil
 }
 
 func nameOf(t Task) string { return "noteworks-" + t.ID }
@@ -166,6 +116,10 @@ func (j *Jobs) start(ctx context.Context, t Task) (*batchv1.Job, error) {
 	if err != nil {
 		return nil, err
 	}
+	job, err := j.build(&template, t)
+	if err != nil {
+		return nil, err
+	}
 	var others batchv1.JobList
 	if err := j.Client.List(ctx, &others, client.InNamespace(template.Namespace), client.MatchingLabels{label: template.Name}); err != nil {
 		return nil, err
@@ -176,20 +130,17 @@ func (j *Jobs) start(ctx context.Context, t Task) (*batchv1.Job, error) {
 			running++
 		}
 	}
-	if running >= j.Config.AtOnce && (t.Move == nil || t.Move.CheckBytes > 0) { // people wait for a copy
+	if running >= j.Config.AtOnce && !t.Urgent {
 		return nil, nil //nolint:nilnil // Run says so
-	}
-	job, err := j.build(&template, t)
-	if err != nil {
-		return nil, err
 	}
 	if _, err := j.credentials(ctx, t); err != nil { // before a pod waits for them
 		return nil, err
 	}
-	if err := j.Client.Create(ctx, job); err != nil {
-		return nil, err
+	err = j.Client.Create(ctx, job)
+	if apierrors.IsForbidden(err) { // such as by a quota
+		return nil, problem(err.Error())
 	}
-	return job, nil
+	return job, err
 }
 
 // build returns the Job for a task.
@@ -205,15 +156,20 @@ func (j *Jobs) build(template *batchv1.CronJob, t Task) (*batchv1.Job, error) {
 	}
 	job.Labels[label] = template.Name
 	job.Annotations = map[string]string{"noteworks.dev/workspace": client.ObjectKeyFromObject(t.Workspace).String()}
-	if t.Restore || t.Move != nil { // a second pod could not tell what the first one has done from what was there before
-		once := int32(0)
-		job.Spec.BackoffLimit = &once
+	if t.Kind != Backup { // a failure would only repeat itself, while people wait
+		job.Spec.BackoffLimit = new(int32(0))
 	}
+	job.Spec.PodFailurePolicy = &batchv1.PodFailurePolicy{Rules: []batchv1.PodFailurePolicyRule{{
+		Action: batchv1.PodFailurePolicyActionIgnore, // an eviction is none: each command can run again
+		OnPodConditions: []batchv1.PodFailurePolicyOnPodConditionsPattern{
+			{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue},
+		},
+	}}}
 	pod := &job.Spec.Template.Spec
 	container := &pod.Containers[0]
 	container.Args = arguments(t, at)
-	if t.Move != nil {
-		container.Env = append(container.Env, corev1.EnvVar{Name: "TRACEPARENT", Value: t.Move.TraceParent})
+	if t.TraceParent != "" {
+		container.Env = append(container.Env, corev1.EnvVar{Name: "TRACEPARENT", Value: t.TraceParent})
 	}
 	readable := int32(0o440) // for the pod's user
 	for i := range pod.Volumes {
@@ -247,92 +203,4 @@ func (j *Jobs) address(t Task) (string, error) {
 		at += "?" + options
 	}
 	return at, nil
-}
-
-func arguments(t Task, archive string) []string {
-	args := []string{
-		"backup", archive, "--workspace", t.Workspace.SlugOrName(), "-o", "json",
-		"--server", t.User.URL, "--token-file", accessPath + "/user", "--server", t.Note.URL, "--token-file", accessPath + "/note",
-		"--wait-for", "30s", // network policies admit a new pod a moment after its start
-	}
-	if t.Restore {
-		args[0] = "restore"
-		return append(args, "--if-new", "--compare")
-	}
-	if m := t.Move; m != nil {
-		args[0] = "copy"
-		return append(args, "--to-server", m.User.URL, "--to-token-file", accessPath+"/to-user", "--to-server", m.Note.URL, "--to-token-file", accessPath+"/to-note",
-			"--to-id", m.WorkspaceID, "--check", strconv.FormatInt(m.CheckBytes, 10))
-	}
-	if t.Keep > 0 {
-		args = append(args, "--keep", strconv.Itoa(int(t.Keep)))
-	}
-	return args
-}
-
-// end returns the condition with which the Job has ended.
-func end(job *batchv1.Job) (batchv1.JobConditionType, bool) {
-	for _, c := range job.Status.Conditions {
-		if (c.Type == batchv1.JobComplete || c.Type == batchv1.JobFailed) && c.Status == corev1.ConditionTrue {
-			return c.Type, true
-		}
-	}
-	return "", false
-}
-
-// state reads how far the Job is from its pods.
-func (j *Jobs) state(ctx context.Context, t Task, job *batchv1.Job) (State, error) {
-	how, ended := end(job)
-	if !ended {
-		if err := j.grant(ctx, t, job); err != nil {
-			return State{}, err
-		}
-	}
-	var pods corev1.PodList
-	if err := j.Client.List(ctx, &pods, client.InNamespace(job.Namespace), client.MatchingLabels{batchv1.JobNameLabel: job.Name}); err != nil {
-		return State{}, err
-	}
-	said := terminationLog(pods.Items)
-	switch {
-	case !ended:
-		started := slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool { return p.Status.Phase != corev1.PodPending })
-		return State{Running: started, Message: cmp.Or(waiting(pods.Items), "runs as the Job "+job.Namespace+"/"+job.Name)}, nil
-	case how == batchv1.JobFailed:
-		return State{Done: true, Failed: true, Message: cmp.Or(strings.TrimSpace(strings.TrimPrefix(said, "noteworks: ")), "the Job "+job.Namespace+"/"+job.Name+" has failed")}, nil
-	}
-	s := State{Done: true}
-	if err := json.Unmarshal([]byte(said), &s.Result); err != nil {
-		return State{}, fmt.Errorf("read the result of the Job %s: %w", job.Name, err)
-	}
-	return s, nil
-}
-
-// terminationLog returns what the newest container that has ended said.
-func terminationLog(pods []corev1.Pod) (said string) {
-	var at time.Time
-	for _, p := range pods {
-		for _, c := range p.Status.ContainerStatuses {
-			if e := c.State.Terminated; e != nil && !e.FinishedAt.Time.Before(at) {
-				said, at = e.Message, e.FinishedAt.Time
-			}
-		}
-	}
-	return said
-}
-
-// waiting says why no pod has started.
-func waiting(pods []corev1.Pod) string {
-	for _, p := range pods {
-		for _, c := range p.Status.Conditions {
-			if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-				return fmt.Sprintf("the pod %s cannot start: %s", p.Name, c.Message)
-			}
-		}
-		for _, c := range p.Status.ContainerStatuses {
-			if w := c.State.Waiting; w != nil && w.Message != "" {
-				return fmt.Sprintf("the pod %s cannot start: %s: %s", p.Name, w.Reason, w.Message)
-			}
-		}
-	}
-	return ""
 }

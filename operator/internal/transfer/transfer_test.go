@@ -70,7 +70,7 @@ func (w *world) template() *batchv1.CronJob {
 
 func (w *world) task(id string) transfer.Task {
 	return transfer.Task{
-		ID: id, Archive: "acme/20261224T030000Z.zip", Keep: 7,
+		Kind: transfer.Backup, ID: id, Archive: "acme/20261224T030000Z.zip", Keep: 7,
 		Workspace: &v1alpha1.NoteWorkspace{ObjectMeta: metav1.ObjectMeta{Namespace: w.team, Name: "acme"}},
 		User:      registry.Stack{URL: "http://user:8082", Audience: "for-user"}, Note: registry.Stack{URL: "http://note:8082", Audience: "for-note"},
 	}
@@ -141,7 +141,7 @@ func TestAFailedJobSaysWhatItsCommandSaid(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	task := w.task("a")
-	task.Restore = true
+	task.Kind = transfer.Restore
 	w.run(task)
 	if args := w.job("a").Spec.Template.Spec.Containers[0].Args; args[0] != "restore" || !slices.Contains(args, "--if-new") || !slices.Contains(args, "--compare") {
 		t.Errorf("it runs %v", args)

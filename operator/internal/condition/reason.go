@@ -1,4 +1,4 @@
-package controller
+package condition
 
 import "noteworks.dev/operator/internal/stack"
 
@@ -76,6 +76,15 @@ const (
 	// NotRestored: the workspace had data already, which is kept.
 	ReasonNotRestored = "NotRestored"
 
+	// DataMissing: a database lacks the data that the workspace is known to have.
+	ReasonDataMissing = "DataMissing"
+	// Recovering: the request in spec.recover runs, or waits.
+	ReasonRecovering = "Recovering"
+	// RecoveryFailed: the message names the reason. The operator tries again for another request id.
+	ReasonRecoveryFailed = "RecoveryFailed"
+	// Recovered: the request in spec.recover is done, and never runs again.
+	ReasonRecovered = "Recovered"
+
 	// The steps of a move to the other isolation.
 	ReasonMovePreparing  = "MovePreparing"
 	ReasonMoveChecking   = "MoveChecking"
@@ -108,13 +117,26 @@ const (
 	ReasonDeletionBlocked = "DeletionBlocked"
 )
 
-// needsSomebody reports whether a problem stays until somebody solves it. A platform that does not
+// IsStalled reports whether a problem stays until somebody solves it. A platform that does not
 // answer and a volume that is pending are none: they are usual while a cluster is being set up.
-func needsSomebody(reason string) bool {
+func IsStalled(reason string) bool {
 	switch reason {
 	case stack.Invalid, stack.PodsFailing, ReasonSecretMissing, ReasonStackRefused, ReasonSlugTaken, ReasonHostTaken,
 		ReasonInvalidSpec, ReasonOwnerSecretTaken, ReasonOwnerSecretRefused, ReasonNotPermitted, ReasonRestoreFailed,
-		ReasonRouteNotAccepted, ReasonRouteRefused, ReasonDeletionBlocked, ReasonMoveFailed:
+		ReasonRouteNotAccepted, ReasonRouteRefused, ReasonDeletionBlocked, ReasonMoveFailed,
+		ReasonDataMissing, ReasonRecoveryFailed:
+		return true
+	}
+	return false
+}
+
+// IsExpected reports whether a reason of Ready is a part of ordinary work, and needs no warning.
+func IsExpected(reason string) bool {
+	switch reason {
+	case ReasonReady, ReasonSuspended, ReasonDeleting, ReasonWaitingForStack, ReasonRestoring, ReasonRecovering,
+		ReasonRoutePending, ReasonMovePreparing, ReasonMoveChecking, ReasonMovePausing, ReasonMoveCopying,
+		ReasonMoveSwitching, ReasonMoveCleaningUp,
+		stack.Progressing, stack.Suspending, stack.Upgrading, stack.UpgradeQueued:
 		return true
 	}
 	return false
@@ -124,7 +146,7 @@ func needsSomebody(reason string) bool {
 const (
 	// EventAdopted: the workspace took over the retained data of its slug.
 	EventAdopted = "Adopted"
-	// EventRegisteredAgain: the user service had lost or changed the workspace.
+	// EventRegisteredAgain: the user service had other settings than the spec.
 	EventRegisteredAgain = "RegisteredAgain"
 	// EventRouteRestored: the route had been changed or deleted.
 	EventRouteRestored = "RouteRestored"
@@ -136,6 +158,12 @@ const (
 	EventMoved = "Moved"
 	// EventMoveCancelled: a move is undone, because the spec has changed.
 	EventMoveCancelled = "MoveCancelled"
+	// EventThawed: the workspace was frozen, and no move or recovery was running.
+	EventThawed = "Thawed"
+	// EventArchiveHeld: a backup had under half of the notes of the one before, which therefore stays.
+	EventArchiveHeld = "ArchiveHeld"
+	// EventEarlierArchives: the backup storage has only archives of other data with this name.
+	EventEarlierArchives = "EarlierArchives"
 	// EventDataKept: the object is deleted and its data is kept; the message says how to get it
 	// back.
 	EventDataKept = "DataKept"

@@ -1,4 +1,5 @@
-package controller
+// Package metrics reports the conditions of all workspaces to Prometheus.
+package metrics
 
 import (
 	"context"
@@ -17,8 +18,8 @@ type Metrics struct {
 	ready, backups *prometheus.Desc
 }
 
-// NewMetrics reads from workspaces, which should be a cache.
-func NewMetrics(workspaces client.Reader) *Metrics {
+// New reads from workspaces, which should be a cache.
+func New(workspaces client.Reader) *Metrics {
 	return &Metrics{
 		workspaces: workspaces,
 		ready: prometheus.NewDesc("noteworks_operator_workspaces",

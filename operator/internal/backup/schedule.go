@@ -1,0 +1,219 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/robfig/cron/v3"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/report"
+	"noteworks.dev/operator/internal/stack"
+)
+
+const (
+	// labelScheduled marks the NoteWorkspaceBackups that the operator created. Their names end with timeInName.
+	labelScheduled = "noteworks.dev/scheduled"
+	timeInName     = "20060102-1504"
+	// overdueAfter is how long after its time a backup that is not complete counts as missing.
+	overdueAfter = 6 * time.Hour
+	// retryAfter is the longest time until a failed backup is repeated.
+	retryAfter = time.Hour
+)
+
+// Schedule is the schedule of one workspace at one time.
+type Schedule struct {
+	Client    client.Client
+	Workspace *v1alpha1.NoteWorkspace
+	Now       time.Time
+	// Paused means that no backup may begin.
+	Paused bool
+}
+
+// Result is for the workspace's status. BackedUp is zero without spec.backup.
+type Result struct {
+	BackedUp metav1.Condition
+	Last     v1alpha1.LastBackup
+}
+
+// Run creates a NoteWorkspaceBackup if one is due, deletes old ones, and reports the newest.
+func (s Schedule) Run(ctx context.Context) (r Result, err error) {
+	all, err := backupsOf(ctx, s.Client, s.Workspace)
+	if err != nil {
+		return r, err
+	}
+	r.Last = s.last(all)
+	if err := s.prune(ctx, all); err != nil || s.Workspace.Spec.Backup == nil {
+		return r, err
+	}
+	times, invalid := cron.ParseStandard(s.Workspace.Spec.Backup.Schedule)
+	if invalid == nil && times.Next(s.Now).IsZero() {
+		invalid = errors.New("this day never comes")
+	}
+	if invalid != nil {
+		r.BackedUp = condition.False(condition.ReasonInvalidSchedule, fmt.Sprintf("spec.backup.schedule: %v", invalid))
+		return r, nil
+	}
+	var newest *v1alpha1.NoteWorkspaceBackup
+	if len(all) > 0 {
+		newest = all[0]
+	}
+	if s.isDue(times, newest, r.Last.ScheduledAt) {
+		newest, err = s.create(ctx)
+		if condition.IsRefusal(err) {
+			r.BackedUp = condition.False(condition.ReasonBackupBlocked, err.Error())
+			return r, nil
+		}
+		if err != nil {
+			return r, fmt.Errorf("create a backup: %w", err)
+		}
+		r.Last.ScheduledAt = new(metav1.NewTime(s.Now).Rfc3339Copy())
+	}
+	r.BackedUp = s.withAge(s.conditionOf(newest), times, r.Last.Time)
+	return r, nil
+}
+
+// backupsOf returns the workspace's backups, the newest first.
+func backupsOf(
+	ctx context.Context, c client.Reader, ws *v1alpha1.NoteWorkspace,
+) (all []*v1alpha1.NoteWorkspaceBackup, _ error) {
+	var list v1alpha1.NoteWorkspaceBackupList
+	if err := c.List(ctx, &list, client.InNamespace(ws.Namespace)); err != nil {
+		return nil, fmt.Errorf("list backups: %w", err)
+	}
+	for i := range list.Items {
+		if list.Items[i].Spec.Workspace == ws.Name {
+			all = append(all, &list.Items[i])
+		}
+	}
+	slices.SortFunc(all, func(a, b *v1alpha1.NoteWorkspaceBackup) int {
+		return cmp.Or(requestedAt(b).Compare(requestedAt(a).Time), cmp.Compare(b.Name, a.Name))
+	})
+	return all, nil
+}
+
+// requestedAt returns when b was created, or for a restored object, when it ran.
+func requestedAt(b *v1alpha1.NoteWorkspaceBackup) metav1.Time {
+	if b.Status.Time.Before(&b.CreationTimestamp) {
+		return *b.Status.Time
+	}
+	return b.CreationTimestamp
+}
+
+// last returns status.backup.
+func (s Schedule) last(all []*v1alpha1.NoteWorkspaceBackup) (last v1alpha1.LastBackup) {
+	if s.Workspace.Status.Backup != nil {
+		last = *s.Workspace.Status.Backup
+	}
+	if i := slices.IndexFunc(all, (*v1alpha1.NoteWorkspaceBackup).Complete); i >= 0 {
+		last.Archive, last.Bytes, last.Time = all[i].Status.Archive, all[i].Status.Bytes, all[i].Status.Time
+	}
+	return last
+}
+
+// isDue reports whether the schedule asks for a backup now. Those that were missed count as one.
+func (s Schedule) isDue(times cron.Schedule, newest *v1alpha1.NoteWorkspaceBackup, last *metav1.Time) bool {
+	switch {
+	case s.Paused, newest != nil && !newest.Complete() && !newest.Failed():
+		return false
+	case last == nil, newest != nil && newest.Failed() && s.Now.Sub(last.Time) >= retryAfter:
+		return true
+	}
+	return !times.Next(last.UTC()).After(s.Now)
+}
+
+// create names the backup by the time, so that it exists once if the status could not be written.
+func (s Schedule) create(ctx context.Context) (*v1alpha1.NoteWorkspaceBackup, error) {
+	b := &v1alpha1.NoteWorkspaceBackup{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: s.Workspace.Namespace, Name: s.Workspace.Name + "-" + s.Now.UTC().Format(timeInName),
+			Labels: map[string]string{labelScheduled: "true", stack.ManagedByLabel: stack.FieldOwner},
+		},
+		Spec: v1alpha1.NoteWorkspaceBackupSpec{Workspace: s.Workspace.Name},
+	}
+	err := s.Client.Create(report.Changing(ctx), b)
+	if apierrors.IsAlreadyExists(err) {
+		err = s.Client.Get(ctx, client.ObjectKeyFromObject(b), b)
+	}
+	return b, err
+}
+
+// prune deletes the objects beyond keep, and scheduled ones that failed before another. It touches no archive.
+func (s Schedule) prune(ctx context.Context, all []*v1alpha1.NoteWorkspaceBackup) error {
+	complete := int32(0)
+	for i, b := range all {
+		if b.Complete() {
+			complete++
+		}
+		old := b.Complete() && complete > s.Workspace.Spec.Backup.KeepOrDefault()
+		if !old && (i == 0 || !b.Failed() || b.Labels[labelScheduled] == "") {
+			continue
+		}
+		err := s.Client.Delete(report.Changing(ctx), b, client.Preconditions{UID: &b.UID})
+		if client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("delete an old backup: %w", err)
+		}
+	}
+	return nil
+}
+
+// conditionOf reports the newest backup, which may be nil. One that runs changes nothing until it takes too long.
+func (s Schedule) conditionOf(b *v1alpha1.NoteWorkspaceBackup) metav1.Condition {
+	last := condition.Of(s.Workspace, v1alpha1.ConditionBackedUp)
+	if b == nil {
+		const message = "the first backup begins as soon as the workspace is ready"
+		return cmp.Or(last, condition.Unknown(condition.ReasonBackupRunning, message))
+	}
+	c := cmp.Or(meta.FindStatusCondition(b.Status.Conditions, v1alpha1.ConditionComplete), &metav1.Condition{})
+	switch {
+	case c.Reason == v1alpha1.BackupBlocked:
+		return condition.False(condition.ReasonBackupBlocked, c.Message)
+	case b.Complete():
+		return condition.True(condition.ReasonBackedUp, fmt.Sprintf("the archive %s has everything until %s",
+			b.Status.Archive, b.Status.Time.UTC().Format(time.RFC3339)))
+	case b.Failed():
+		return condition.False(condition.ReasonBackupFailed, b.Name+" has failed: "+c.Message)
+	case s.Now.Sub(b.CreationTimestamp.Time) > overdueAfter:
+		return condition.False(condition.ReasonBackupOverdue,
+			fmt.Sprintf("%s has not ended after %s: %s", b.Name, overdueAfter, c.Message))
+	case last.Status == "" || last.Status == metav1.ConditionUnknown:
+		return condition.Unknown(condition.ReasonBackupRunning, "the first backup runs: "+b.Name)
+	}
+	last.ObservedGeneration = s.Workspace.Generation
+	return last
+}
+
+// withAge reports a last good backup that is too old, whatever keeps the next one from coming. Nothing
+// changes in a suspended workspace.
+func (s Schedule) withAge(c metav1.Condition, times cron.Schedule, last *metav1.Time) metav1.Condition {
+	if last == nil || s.Workspace.Spec.Suspended || c.Status == metav1.ConditionFalse {
+		return c
+	}
+	due := times.Next(last.UTC())
+	if s.Now.Sub(due) <= overdueAfter {
+		return c
+	}
+	return condition.False(condition.ReasonBackupOverdue, fmt.Sprintf(
+		"the last backup is of %s, and the next one was due at %s",
+		last.UTC().Format(time.RFC3339), due.Format(time.RFC3339)))
+}
+
+// WorkspaceOf lets a workspace look at its backups when one changes.
+func WorkspaceOf(_ context.Context, o client.Object) []reconcile.Request {
+	b, ok := o.(*v1alpha1.NoteWorkspaceBackup)
+	if !ok {
+		return nil
+	}
+	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: b.Namespace, Name: b.Spec.Workspace}}}
+}

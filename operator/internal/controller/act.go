@@ -1,0 +1,153 @@
+package controller
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/report"
+	"noteworks.dev/operator/internal/workflow"
+)
+
+// outcome is what a reconcile has done. Conditions that do not apply are zero.
+type outcome struct {
+	// status is the new one, without its conditions.
+	status                                 v1alpha1.NoteWorkspaceStatus
+	registered, restored, routed, backedUp metav1.Condition
+	progress                               workflow.Progress
+	// frozen means that a database refuses writes, and listing that a Job lists the archives.
+	frozen, listing bool
+}
+
+func (done *outcome) dataMissing() bool { return done.registered.Reason == condition.ReasonDataMissing }
+
+// unchanged returns the outcome of the last reconcile.
+func unchanged(o *observation) outcome {
+	ws := o.Workspace
+	return outcome{
+		status: *ws.Status.DeepCopy(), restored: workflow.Restored(o.Facts),
+		registered: cmp.Or(o.unreached, condition.Of(ws, v1alpha1.ConditionRegistered)),
+		routed:     condition.Of(ws, v1alpha1.ConditionRouted), backedUp: condition.Of(ws, v1alpha1.ConditionBackedUp),
+	}
+}
+
+// act carries the plan out, and saves the record.
+func (r *Reconciler) act(ctx context.Context, o *observation, p plan.Plan) (done outcome, err error) {
+	done = unchanged(o)
+	if p, done.registered, err = r.register(ctx, o, p); err != nil {
+		return done, err
+	}
+	done.frozen = o.Frozen() && !p.Thaw
+	if done.routed, err = r.route(ctx, o, done); err != nil {
+		return done, err
+	}
+	if err := r.runAction(ctx, o, p.Action, &done); err != nil {
+		return done, err
+	}
+	if o.ownsRecord() {
+		if err := r.records().Save(ctx, o.Record); err != nil {
+			return done, err
+		}
+	}
+	if err := r.describe(ctx, o, &done); err != nil {
+		return done, err
+	}
+	if err := r.listArchives(ctx, o, p.State, &done); err != nil {
+		return done, err
+	}
+	err = r.scheduleBackups(ctx, o, &done)
+	return done, err
+}
+
+func (r *Reconciler) workflow(o *observation) workflow.Workflow {
+	return workflow.Workflow{
+		Facts: o.Facts, Site: o.site, Stacks: r.Stacks, Tasks: r.Transfers, Router: r.router(), Live: r.Live,
+		Now: r.Now(),
+	}
+}
+
+func (r *Reconciler) runAction(ctx context.Context, o *observation, action plan.Action, done *outcome) (err error) {
+	w := r.workflow(o)
+	w.Routed = done.routed
+	if !o.Record.Moving() && !o.MoveFailed() {
+		o.Record.Move = nil
+	}
+	switch {
+	case (action == plan.Restore || action == plan.BeginMove) && !condition.IsTrue(done.registered):
+	case action == plan.SkipRestore:
+		done.restored = w.SkipRestore(ctx)
+	case action == plan.Restore:
+		if done.restored, err = w.Restore(ctx); condition.IsTrue(done.restored) {
+			_, done.registered, err = r.register(ctx, o, plan.Decide(o.Facts)) // which opens it
+		}
+	default:
+		done.progress = w.Do(ctx, action)
+	}
+	if o.Record.IsDedicated() != o.site.Dedicated {
+		done.routed = condition.Unknown(condition.ReasonRoutePending, "the route follows the workspace")
+	}
+	return err
+}
+
+// route returns the condition Routed. Only hosts that the user service has accepted get a route.
+func (r *Reconciler) route(ctx context.Context, o *observation, done outcome) (metav1.Condition, error) {
+	keepsAddress := o.Have.GetPolicy().GetUnavailable() && o.Have.GetHost() == o.Workspace.Spec.Host
+	if !condition.IsTrue(done.registered) && !keepsAddress {
+		const message = "the route is created as soon as the workspace is registered"
+		return cmp.Or(done.routed, condition.False(condition.ReasonWaitingForRegistration, message)), nil
+	}
+	routed, err := r.router().Ensure(ctx, o.Workspace, o.site.Dedicated, o.platform)
+	if o.site.Dedicated && routed.Reason == condition.ReasonRouteByHand && !o.Record.Moving() {
+		// A platform that was restored to a time before the move has an open copy, and refuses to forward.
+		_ = r.workflow(o).CloseOther(ctx) // the condition has the platform's error
+	}
+	return routed, err
+}
+
+// listArchives lists them when the workspace is new, has moved or was recovered, and when its data is missing.
+func (r *Reconciler) listArchives(ctx context.Context, o *observation, state plan.State, done *outcome) (err error) {
+	missing := state.IsMissing() && done.dataMissing()
+	if !missing && (state != plan.Present || o.Record.Moving() || o.Record.Recovering()) {
+		return nil
+	}
+	ws, status := o.Workspace, &done.status
+	occasion := o.Record.WorkspaceID
+	if missing {
+		occasion = fmt.Sprint(o.Have.GetWorkspaceId(), " ", o.Have.GetCreatedAt().AsTime(), o.Have.GetVersion())
+	}
+	if status.Archives, done.listing, err = backup.List(ctx, r.Transfers, ws, occasion, missing); err != nil {
+		return err
+	}
+	first := ws.Status.Archives == nil && status.Archives != nil && len(status.Archives.Items) > 0
+	if missing {
+		done.registered.Message += "; " + backup.Advice(ws, status)
+	} else if first && backup.Newest(status) == nil {
+		report.Warning(ctx, condition.EventEarlierArchives, "The backup storage has archives of an earlier workspace "+
+			"with this name: kubectl noteworks backups "+ws.Name+" --namespace "+ws.Namespace)
+	}
+	return nil
+}
+
+func (r *Reconciler) scheduleBackups(ctx context.Context, o *observation, done *outcome) error {
+	if !r.Config.Backups {
+		done.backedUp = metav1.Condition{}
+		if o.Workspace.Spec.Backup != nil {
+			done.backedUp = condition.False(condition.ReasonBackupBlocked, "the cluster has no NoteWorkspaceBackup: "+
+				"install the chart noteworks-crds of this version, and restart the operator")
+		}
+		return nil
+	}
+	paused := !condition.IsTrue(done.registered) || o.Closed() || o.Record.Moving() || o.Record.Recovering()
+	result, err := backup.Schedule{Client: r.Client, Workspace: o.Workspace, Now: r.Now(), Paused: paused}.Run(ctx)
+	done.backedUp = result.BackedUp
+	if result.Last != (v1alpha1.LastBackup{}) {
+		done.status.Backup = &result.Last
+	}
+	return err
+}

@@ -1,0 +1,140 @@
+package controller_test
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+	"sync"
+	"time"
+
+	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/registry"
+	"noteworks.dev/operator/internal/transfer"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/services/noteworks/retention"
+)
+
+// transfers replaces the Jobs, which have their own tests: without a kubelet, they never end.
+type transfers struct {
+	mu        sync.Mutex
+	state     transfer.State
+	last      transfer.Task
+	err       error
+	cancelled []string
+	// work, if set, runs the tasks that succeed.
+	work func(transfer.Task) transfer.State
+}
+
+func (f *transfers) set(state transfer.State) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.state = state
+}
+
+func (f *transfers) asked() transfer.Task {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.last
+}
+
+func (f *transfers) Run(_ context.Context, t transfer.Task) (transfer.State, error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	state := complete()
+	if t.Kind != transfer.List {
+		f.last, state = t, f.state
+	}
+	if f.work != nil && state.Done && !state.Failed {
+		state = f.work(t)
+	}
+	return state, f.err
+}
+
+func (f *transfers) Cancel(_ context.Context, ids ...string) error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.cancelled = append(f.cancelled, ids...)
+	return nil
+}
+
+func complete() transfer.State {
+	result := transfer.Result{Bytes: 1200, CreatedAt: time.Now(), Counts: map[string]int64{"notes": 3}}
+	return transfer.State{Done: true, Result: result}
+}
+
+// storage does what the Jobs' commands do, with the real rules of retention. Package systemtest tests the commands.
+type storage struct {
+	m        *mover
+	archives []retention.Archive // the newest first
+	texts    map[string]string   // the notes of each archive that was ever written
+	ended    map[string]transfer.State
+}
+
+func (s *storage) run(t transfer.Task) transfer.State {
+	if _, ended := s.ended[t.ID]; !ended {
+		state := complete()
+		state.Message = s.command(t, &state.Result)
+		state.Failed = state.Message != ""
+		state.Result.Archives = slices.Clone(s.archives)
+		s.ended[t.ID] = state
+	}
+	return s.ended[t.ID]
+}
+
+func (s *storage) command(t transfer.Task, result *transfer.Result) (failure string) {
+	moves := t.ToUser.URL != ""
+	if t.Kind == transfer.List || moves && t.CheckBytes > 0 {
+		return ""
+	}
+	if t.Kind == transfer.Backup || moves {
+		if failure = s.backUp(t, result); failure != "" || !moves {
+			return failure
+		}
+	}
+	i := s.index(t.Archive)
+	if i < 0 {
+		return "no such archive"
+	}
+	result.Workspace.DataID = s.archives[i].DataID
+	identity := &workspacev1.DataIdentity{Id: t.DataID, Recoveries: t.Recoveries}
+	if t.CheckBytes == 0 && !s.stackAt(cmp.Or(t.ToUser, t.User)).Fill(t.ToID, identity, s.texts[t.Archive]) {
+		return "no such workspace"
+	}
+	return ""
+}
+
+func (s *storage) backUp(t transfer.Task, result *transfer.Result) (failure string) {
+	have, text := s.stackAt(t.User).Only()
+	id := have.GetUserData().GetIdentity().GetId()
+	if !t.Salvage && (id == "" || id != have.GetNoteData().GetIdentity().GetId() || id != cmp.Or(t.DataID, id)) {
+		return "the data is missing"
+	}
+	s.texts[t.Archive] = text
+	if have.GetOwnerId() == "" {
+		return ""
+	}
+	a := retention.Archive{Name: path.Base(t.Archive), Time: s.m.reconciler.Now(), DataID: id, Notes: int64(len(text))}
+	s.archives = slices.Insert(s.archives, 0, a)
+	if t.Keep > 0 {
+		hold, expired := retention.Plan(s.archives, a, int(t.Keep))
+		for _, held := range hold {
+			s.archives[s.index(held.Name)] = held
+		}
+		s.archives = slices.DeleteFunc(s.archives,
+			func(a retention.Archive) bool { return slices.Contains(expired, a) })
+		result.Held = hold
+	}
+	return ""
+}
+
+func (s *storage) index(archive string) int {
+	return slices.IndexFunc(s.archives, func(a retention.Archive) bool { return a.Name == path.Base(archive) })
+}
+
+func (s *storage) stackAt(user registry.Stack) *platformtest.Platform {
+	if user.URL == s.m.platform.URL {
+		return s.m.platform
+	}
+	return s.m.in[own]
+}

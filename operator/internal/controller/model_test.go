@@ -1,0 +1,189 @@
+package controller_test
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path"
+	"slices"
+	"strconv"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/record"
+	"noteworks.dev/operator/internal/route"
+	"noteworks.dev/services/noteworks/retention"
+)
+
+// model knows what a workspace must have, whatever happens to it.
+type model struct {
+	*mover
+	random *rand.Rand
+	// notes are those that people have written, or that a recovery has brought back.
+	notes string
+	// requests has the notes for each recovery that has not run.
+	requests map[string]string
+	// lastGood has the newest archive of each identity that had all notes.
+	lastGood map[string]string
+	steps    int
+}
+
+// MODEL_SEEDS sets the number of seeds.
+func TestNoSequenceOfAccidentsPassesOffOtherNotesOrLosesTheLastArchive(t *testing.T) {
+	t.Parallel()
+	seeds, _ := strconv.Atoi(os.Getenv("MODEL_SEEDS"))
+	for seed := range uint64(cmp.Or(seeds, 4)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			t.Parallel()
+			m := &model{
+				mover:  startMover(t, route.Ingress, []v1alpha1.Isolation{shared, own}[seed%2]),
+				random: rand.New(rand.NewPCG(seed, 1)), requests: map[string]string{}, lastGood: map[string]string{},
+			}
+			m.change(m.ws, nightly)
+			accidents := m.accidents()
+			names := slices.Sorted(maps.Keys(accidents))
+			for range 40 {
+				name := names[m.random.IntN(len(names))]
+				t.Log(name)
+				accidents[name]()
+				m.check()
+				m.run(m.random.IntN(6))
+			}
+			m.settle()
+		})
+	}
+}
+
+func (m *model) accidents() map[string]func() {
+	return map[string]func(){
+		"move": func() {
+			if ws := m.get(m.ws); ws.Status.WorkspaceID != "" {
+				m.wants(map[v1alpha1.Isolation]v1alpha1.Isolation{shared: own, own: shared}[ws.Spec.Isolation])
+			}
+		},
+		"suspend or resume": func() {
+			m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Suspended = m.random.IntN(4) == 0 })
+		},
+		"replace the object":  func() { m.replace(m.anywhere) },
+		"delete and recreate": m.recreate,
+		"drop the status": func() {
+			drop := client.RawPatch(types.MergePatchType, []byte(`{"status":null}`))
+			m.must(m.Client.Status().Patch(m.Context(), m.ws, drop))
+		},
+		"lose a database": func() {
+			in := m.in[[]v1alpha1.Isolation{shared, own}[m.random.IntN(2)]]
+			[]func(){in.Erase, func() { in.LoseUsers() }, func() { in.LoseNotes() }}[m.random.IntN(3)]()
+		},
+		"kill the operator": func() {
+			m.faults.set((&faultAt{n: 1 + m.random.IntN(12), done: m.random.IntN(2) == 0, killed: true}).around)
+			_, _ = m.try(m.reconciler, m.ws)
+			m.faults.set(nil)
+			m.restart()
+		},
+		"back up": func() {
+			had := m.notes
+			if archive := m.backUpNow(); archive != "" && m.storage.texts[archive] == had {
+				m.lastGood[m.storage.archives[m.storage.index(archive)].DataID] = archive
+			}
+		},
+		"recover": m.requestRecovery,
+		"wait":    func() { m.run(6) },
+	}
+}
+
+func (m *model) anywhere(ws *v1alpha1.NoteWorkspace) {
+	ws.Spec.Isolation = []v1alpha1.Isolation{shared, own}[m.random.IntN(2)]
+}
+
+func (m *model) recreate() {
+	spec := m.get(m.ws).Spec
+	forGood := m.random.IntN(4) == 0
+	if forGood {
+		m.change(m.ws, deleting)
+		m.run(1)
+	}
+	m.must(m.Client.Delete(m.Context(), m.ws))
+	m.until("")
+	m.ws = m.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec = spec }, m.anywhere)
+	if forGood {
+		if m.records() > 0 || m.in[shared].Writable() || m.in[own].Writable() {
+			m.Fatal("Delete has left something")
+		}
+		m.notes = ""
+		m.run(1)
+	}
+}
+
+func (m *model) requestRecovery() {
+	m.steps++
+	id, archive := fmt.Sprint("request-", m.steps), ""
+	if newest := backup.Newest(&m.get(m.ws).Status); newest != nil && m.storage.index(newest.Name) >= 0 {
+		archive = newest.Name
+	}
+	m.requests[id] = m.storage.texts[archive]
+	m.recover(id, archive)
+}
+
+// run reconciles n times, while people try to write.
+func (m *model) run(n int) {
+	m.Helper()
+	for range n {
+		m.reconcile(m.ws)
+		m.check()
+		m.steps++
+		note := string(rune('a' + m.steps%26))
+		written := m.write(note)
+		if written {
+			m.notes += note
+		}
+		ws := m.get(m.ws)
+		_, text := m.in[ws.Status.Isolation].Only()
+		if condition.IsTrue(condition.Of(ws, v1alpha1.ConditionReady)) && (!written || text != m.notes) {
+			m.Fatalf("it is Ready with %q instead of %q; people can write: %t", text, m.notes, written)
+		}
+	}
+}
+
+// check has the rules that hold at every moment.
+func (m *model) check() {
+	m.Helper()
+	m.ahead.Add(int64(5 * time.Second))
+	m.heard("") // makes room for more events
+	rec, err := record.Store{Live: m.Client, Namespace: m.releasedIn}.Get(m.Context(), m.namespace, m.slug())
+	m.must(err)
+	for _, id := range rec.Recoveries {
+		if notes, pending := m.requests[id]; pending {
+			m.notes = notes
+			delete(m.requests, id)
+		}
+	}
+	if m.in[shared].Writable() && m.in[own].Writable() {
+		m.Fatal("two copies accept writes")
+	}
+	for id, good := range m.lastGood {
+		asGood := func(a retention.Archive) bool { return a.DataID == id && a.Name >= path.Base(good) }
+		if !slices.ContainsFunc(m.storage.archives, asGood) {
+			m.Fatalf("%s is deleted, and no later archive has that data", good)
+		}
+	}
+}
+
+// settle requires that at most one recovery makes the workspace ready.
+func (m *model) settle() {
+	m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Suspended = false })
+	m.run(20)
+	switch reason := condition.Of(m.get(m.ws), v1alpha1.ConditionReady).Reason; reason {
+	case condition.ReasonDataMissing, condition.ReasonRecoveryFailed, condition.ReasonMoveFailed:
+		m.requestRecovery()
+		m.run(20)
+	}
+	m.serves(m.notes)
+}

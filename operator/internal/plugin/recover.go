@@ -1,0 +1,107 @@
+package plugin
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/services/noteworks/command"
+)
+
+func (p *plugin) recover() *cobra.Command {
+	var (
+		empty, yes bool
+		wait       waiting
+	)
+	const does = "Replace a workspace's data by that of its newest or a named archive, at the same URL"
+	run := func(ctx context.Context, args []string) error {
+		ws, err := p.workspace(ctx, args[0])
+		if err != nil {
+			return err
+		}
+		request, err := recoveryFor(ws, args[1:], empty)
+		if err != nil {
+			return err
+		}
+		if !yes && !p.confirm(ws, request) {
+			return errors.New("not confirmed, so nothing has changed; --yes confirms without asking")
+		}
+		return p.orderRecovery(ctx, ws, request, wait)
+	}
+	c := p.command("recover NAME [ARCHIVE | --empty]", does, cobra.RangeArgs(1, 2), run)
+	c.Flags().BoolVar(&empty, "empty", false, "start again with only the owner; the archives stay")
+	c.Flags().BoolVar(&yes, "yes", false, "do not ask before replacing the data of a working workspace")
+	wait.addFlags(c)
+	return c
+}
+
+func recoveryFor(ws *v1alpha1.NoteWorkspace, archive []string, empty bool) (*v1alpha1.Recover, error) {
+	id := time.Now().UTC().Format("20060102-150405-") + strings.ToLower(rand.Text()[:4])
+	switch newest := backup.Newest(&ws.Status); {
+	case empty && len(archive) > 0:
+		return nil, command.Misused("name an archive or give --empty, not both")
+	case empty:
+		return &v1alpha1.Recover{RequestID: id, Empty: true}, nil
+	case len(archive) > 0:
+		return &v1alpha1.Recover{RequestID: id, Archive: archive[0]}, nil
+	case newest != nil:
+		return &v1alpha1.Recover{RequestID: id, Archive: newest.Name}, nil
+	}
+	return nil, fmt.Errorf("the status lists no archive of this workspace's data: name one, or give --empty. "+
+		"To see all: %s backups %s --namespace %s", program, ws.Name, ws.Namespace)
+}
+
+// confirm asks, unless the data is missing.
+func (p *plugin) confirm(ws *v1alpha1.NoteWorkspace, request *v1alpha1.Recover) bool {
+	if condition.Of(ws, v1alpha1.ConditionReady).Reason == condition.ReasonDataMissing {
+		return true
+	}
+	say(p.errOut, "This replaces all notes and people of %s by %s, and signs everybody out.\n"+
+		"The present state is backed up first. To continue, type the workspace's name: ",
+		ws.Name, cmp.Or(request.Archive, "an empty workspace"))
+	typed, _ := bufio.NewReader(p.in).ReadString('\n') // no input is no confirmation
+	return strings.TrimSpace(typed) == ws.Name
+}
+
+func (p *plugin) orderRecovery(
+	ctx context.Context, ws *v1alpha1.NoteWorkspace, request *v1alpha1.Recover, wait waiting,
+) error {
+	before := ws.DeepCopy()
+	ws.Spec.Recover = request
+	if err := p.custom.Patch(ctx, ws, client.MergeFrom(before)); err != nil {
+		return err
+	}
+	if ws.Generation == before.Generation {
+		return errors.New("the cluster does not know spec.recover: upgrade the chart noteworks-crds")
+	}
+	say(p.out, "The recovery to %s has been requested: %s status --namespace %s %s\n",
+		cmp.Or(request.Archive, "an empty workspace"), program, ws.Namespace, ws.Name)
+	if !wait.wanted {
+		return nil
+	}
+	err := p.await(ctx, wait.timeout, ws, func() (*metav1.Condition, bool) {
+		ready := condition.Of(ws, v1alpha1.ConditionReady)
+		if ready.ObservedGeneration < ws.Generation {
+			return nil, false
+		}
+		recovered := condition.Of(ws, v1alpha1.ConditionRecovered)
+		return &ready, recovered.Reason != condition.ReasonRecovering && ready.Reason != condition.ReasonRecovering
+	})
+	if err == nil && !meta.IsStatusConditionTrue(ws.Status.Conditions, v1alpha1.ConditionRecovered) {
+		return errors.New("the workspace was not recovered")
+	}
+	return err
+}

@@ -1,0 +1,132 @@
+// Package record remembers which data a workspace has and where it is, by namespace and slug. The status of a
+// NoteWorkspace only reports this, and may be lost at any moment.
+//
+// A record is a ConfigMap in the operator's namespace. It outlives an object whose data is retained, and ends
+// with the data, or with the namespace of a dedicated stack.
+package record
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"noteworks.dev/operator/api/v1alpha1"
+)
+
+// Record is what the operator knows about one slug in one namespace.
+type Record struct {
+	Namespace string `json:"namespace"`
+	Slug      string `json:"slug"`
+	// Owner is zero once a deleted object has been cleaned up.
+	Owner Owner `json:"owner,omitzero"`
+
+	// Isolation is where the data is, and Dedicated has the last settings of its own stack.
+	Isolation v1alpha1.Isolation  `json:"isolation"`
+	Dedicated *v1alpha1.Dedicated `json:"dedicated,omitempty"`
+	// WorkspaceID is empty until the workspace has existed.
+	WorkspaceID string `json:"workspaceID,omitempty"`
+	// DataID is empty until services of release 0.5.0 or later have reported it.
+	DataID string `json:"dataID,omitempty"`
+	// Recoveries are the request ids that must not run again.
+	Recoveries []string `json:"recoveries,omitempty"`
+
+	// Restore is the outcome of spec.restoreFrom so far, as a reason of the condition Restored.
+	Restore      string `json:"restore,omitempty"`
+	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// LastBackupDone means that BackUpAndDelete may delete the data.
+	LastBackupDone bool      `json:"lastBackupDone,omitempty"`
+	Move           *Move     `json:"move,omitempty"`
+	Recovery       *Recovery `json:"recovery,omitempty"`
+
+	stored *corev1.ConfigMap // nil before the first write
+}
+
+// Owner is a NoteWorkspace in the record's namespace.
+type Owner struct {
+	Name string    `json:"name"`
+	UID  types.UID `json:"uid"`
+}
+
+// Move is a move that runs or has failed.
+type Move struct {
+	v1alpha1.Move
+	Archive string `json:"archive"`
+	// Usage is the workspace's size at the start.
+	Usage v1alpha1.Usage `json:"usage"`
+	// CopyStarted means that a pod of the Job has run.
+	CopyStarted bool `json:"copyStarted,omitempty"`
+}
+
+// Recovery is a recovery that runs or has failed.
+type Recovery struct {
+	v1alpha1.Recover
+	Step          RecoveryStep `json:"step"`
+	StepStartedAt time.Time    `json:"stepStartedAt"`
+	// WorkspaceID and DataID are those of the recovered workspace.
+	WorkspaceID string `json:"workspaceID"`
+	DataID      string `json:"dataID"`
+	// Backup is the archive with the data from before, once it is complete.
+	Backup      string `json:"backup,omitempty"`
+	Failure     string `json:"failure,omitempty"`
+	TraceParent string `json:"traceParent,omitempty"`
+}
+
+// RecoveryStep is a step of a recovery.
+type RecoveryStep string
+
+// Values of RecoveryStep, in their order. Nothing is deleted before Replacing.
+const (
+	Checking   RecoveryStep = "Checking"
+	Pausing    RecoveryStep = "Pausing"
+	BackingUp  RecoveryStep = "BackingUp"
+	Replacing  RecoveryStep = "Replacing"
+	Copying    RecoveryStep = "Copying"
+	Cancelling RecoveryStep = "Cancelling"
+	Failed     RecoveryStep = "Failed"
+)
+
+// Known reports whether the workspace has existed. From then on, absent does not mean new.
+func (r *Record) Known() bool { return r.WorkspaceID != "" }
+
+// IsDedicated reports whether the data is in a stack of its own.
+func (r *Record) IsDedicated() bool { return r.Isolation == v1alpha1.IsolationDedicated }
+
+// Moving reports whether a move runs.
+func (r *Record) Moving() bool { return r.Move != nil && r.Move.IsRunning() }
+
+// Switched reports whether a move runs whose target has the data now.
+func (r *Record) Switched() bool { return r.Moving() && r.Move.To == r.Isolation }
+
+// Recovering reports whether a recovery runs.
+func (r *Record) Recovering() bool { return r.Recovery != nil && r.Recovery.Step != Failed }
+
+// AddRecoveries remembers request ids.
+func (r *Record) AddRecoveries(ids ...string) {
+	for _, id := range ids {
+		if !slices.Contains(r.Recoveries, id) {
+			r.Recoveries = append(r.Recoveries, id)
+		}
+	}
+}
+
+// TraceParent returns the trace of a running recovery or move, or "".
+func (r *Record) TraceParent() string {
+	switch {
+	case r.Recovering():
+		return r.Recovery.TraceParent
+	case r.Moving():
+		return r.Move.TraceParent
+	}
+	return ""
+}
+
+// Object returns the owner as far as it is recorded, for the cleanup after it is gone.
+func (r *Record) Object() *v1alpha1.NoteWorkspace {
+	return &v1alpha1.NoteWorkspace{
+		ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Owner.Name, UID: r.Owner.UID},
+		Spec:       v1alpha1.NoteWorkspaceSpec{Slug: r.Slug, Isolation: r.Isolation, Dedicated: r.Dedicated},
+	}
+}

@@ -1,0 +1,64 @@
+package transfer
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"io"
+	"strings"
+	"time"
+
+	"noteworks.dev/services/noteworks/retention"
+)
+
+// Result is what a Job's command prints.
+type Result struct {
+	Bytes     int64            `json:"bytes"`
+	CreatedAt time.Time        `json:"createdAt"`
+	Counts    map[string]int64 `json:"counts"`
+	Workspace struct {
+		DataID string `json:"dataId"`
+	} `json:"workspace"`
+	// Archives are those in the folder, the newest first, without the number Omitted of the oldest.
+	Archives []retention.Archive `json:"archives"`
+	Omitted  int32               `json:"omitted"`
+	// Held are the archives that this backup has held.
+	Held []retention.Archive `json:"held"`
+}
+
+// maxMessage is what Kubernetes keeps of a termination message in a pod with up to four containers.
+const maxMessage = 3 << 10
+
+// TerminationMessage returns a command's output as the operator reads it. A long one is compressed, and omits the
+// oldest archives until it fits.
+func TerminationMessage(output []byte) string {
+	var r Result
+	if len(output) <= maxMessage || json.Unmarshal(output, &r) != nil {
+		return string(output)
+	}
+	for {
+		var packed bytes.Buffer
+		w := gzip.NewWriter(&packed)
+		_ = errors.Join(json.NewEncoder(w).Encode(r), w.Close()) // a buffer takes everything
+		message := base64.StdEncoding.EncodeToString(packed.Bytes())
+		if len(message) <= maxMessage || len(r.Archives) == 0 {
+			return message
+		}
+		cut := 1 + len(r.Archives)/20
+		r.Archives = r.Archives[:len(r.Archives)-cut]
+		r.Omitted += int32(cut)
+	}
+}
+
+func decode(message string) (r Result, err error) {
+	var text io.Reader = strings.NewReader(message)
+	if !strings.HasPrefix(message, "{") {
+		if text, err = gzip.NewReader(base64.NewDecoder(base64.StdEncoding, text)); err != nil {
+			return r, err
+		}
+	}
+	err = json.NewDecoder(text).Decode(&r)
+	return r, err
+}
