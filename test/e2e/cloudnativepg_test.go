@@ -52,6 +52,42 @@ done
 exit 1
 `
 
+// withCloudNativePG installs it until the test ends.
+func (s *stack) withCloudNativePG(t *testing.T) {
+	t.Helper()
+	folder := t.TempDir()
+	operator := openLogbook(t.Context(), s.kube, "cnpg-system")
+	t.Cleanup(func() {
+		operator.close()
+		if t.Failed() {
+			t.Log(operator.last(40))
+		}
+		if os.Getenv("E2E_KEEP") == "" {
+			s.shell(t, folder, "kubectl delete --ignore-not-found --timeout 2m -f dist/cluster/cloudnativepg.yaml")
+		}
+	})
+	s.shell(t, folder, "cd "+strconv.Quote(s.root)+loadCloudNativePG)
+	s.shell(t, folder, installCloudNativePG)
+}
+
+func TestAnUpgradeToCloudNativePGIsRefusedAndItsRecipeKeepsTheNotes(t *testing.T) {
+	s, err := newStack()
+	must(t, err)
+	s.withCloudNativePG(t)
+	t.Cleanup(func() {
+		s.report(t)
+		must(t, s.remove())
+	})
+	must(t, s.install("--wait", "--set", "postgres.cloudnativepg.instances=1"))
+	both := s.pair(t)
+	const recipe = "Change the kind of database"
+	if err := s.upgrade("--set", "postgres.mode=cloudnativepg"); err == nil || !strings.Contains(err.Error(), recipe) {
+		t.Fatalf("the upgrade ends with %v", err)
+	}
+	s.shell(t, t.TempDir(), documented(t, s.root, "docs/operate/backup.md", recipe))
+	both.continues(t, s)
+}
+
 func loseAClusterWithCloudNativePG(t *testing.T) {
 	lost, err := newStack()
 	must(t, err)
@@ -62,16 +98,7 @@ func loseAClusterWithCloudNativePG(t *testing.T) {
 		"=id=…", "=id=test", "=secret=…", "=secret=test-secret",
 		"helm install ", "helm install "+mode, "helm upgrade ", "helm upgrade --wait "+mode,
 	)
-	operator := openLogbook(t.Context(), lost.kube, "cnpg-system")
-	t.Cleanup(func() {
-		operator.close()
-		if t.Failed() {
-			t.Log(operator.last(40))
-		}
-		if os.Getenv("E2E_KEEP") == "" {
-			lost.shell(t, folder, "kubectl delete --ignore-not-found --timeout 2m --filename dist/cluster/cloudnativepg.yaml")
-		}
-	})
+	lost.withCloudNativePG(t)
 	there := true
 	t.Cleanup(func() {
 		lost.report(t)
@@ -79,8 +106,6 @@ func loseAClusterWithCloudNativePG(t *testing.T) {
 			must(t, lost.remove())
 		}
 	})
-	lost.shell(t, folder, "cd "+strconv.Quote(lost.root)+loadCloudNativePG)
-	lost.shell(t, folder, installCloudNativePG)
 
 	lost.shell(t, folder, here.Replace(way.save)+"kubectl wait --for jsonpath='{.status.phase}'=completed backup --all --timeout 2m")
 	both := lost.pair(t)

@@ -41,7 +41,9 @@ func TestANewObjectTakesOverTheWorkspaceOfALostOne(t *testing.T) {
 	ann, note, _ := m.mainJob(t, lost)
 	var records corev1.ConfigMapList
 	must(t, m.api.List(t.Context(), &records, ctrl.InNamespace(m.namespace), ctrl.HasLabels{"noteworks.dev/record"}))
-	i := slices.IndexFunc(records.Items, func(c corev1.ConfigMap) bool { return strings.Contains(c.Data["workspace"], string(lost.UID)) })
+	i := slices.IndexFunc(records.Items, func(c corev1.ConfigMap) bool {
+		return strings.Contains(c.Data["record"], string(lost.UID))
+	})
 	if i < 0 {
 		t.Fatal("the workspace has no record")
 	}

@@ -51,6 +51,12 @@ helm install noteworks-operator %[1]s/noteworks-operator --wait --values %[1]s/n
 		}
 		return fmt.Errorf("its version is %s", dedicated.Status.StackVersion)
 	})
+	for _, w := range []*v1alpha1.NoteWorkspace{shared, dedicated} {
+		m.ready(t, w, time.Minute)
+		if w.Status.DataID != "legacy-"+w.Status.WorkspaceID {
+			t.Errorf("the data of %s has the identity %q", w.Name, w.Status.DataID)
+		}
+	}
 	if got, err := ann.Note(t.Context(), note.ID); err != nil || got.Body != note.Body {
 		t.Errorf("after the upgrade, the note is %+v: %v", got, err)
 	}

@@ -63,6 +63,7 @@ func keptObjects() []string {
 	return []string{
 		"persistentvolumeclaims/data-noteworks-nats-0",
 		"persistentvolumeclaims/data-noteworks-postgres-0",
+		"secrets/noteworks-database",
 		"secrets/noteworks-owner-default",
 		"secrets/noteworks-postgres",
 		"secrets/noteworks-postgres-note",

@@ -61,7 +61,7 @@ func (s *stack) keepsSecrets(t *testing.T, change func()) {
 	}
 }
 
-// secrets returns the stack's Secrets without Helm's own.
+// secrets returns the stack's Secrets without Helm's own, and without the kind of database, which is no password.
 func (s *stack) secrets(ctx context.Context) (map[string]map[string][]byte, error) {
 	list, err := s.kube.CoreV1().Secrets(s.namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -69,7 +69,7 @@ func (s *stack) secrets(ctx context.Context) (map[string]map[string][]byte, erro
 	}
 	all := map[string]map[string][]byte{}
 	for _, one := range list.Items {
-		if one.Type != corev1.SecretType("helm.sh/release.v1") {
+		if one.Type != corev1.SecretType("helm.sh/release.v1") && one.Name != s.name("database") {
 			all[one.Name] = one.Data
 		}
 	}
