@@ -130,7 +130,7 @@ func (r *Reconciler) run(
 	case status.Archive == "" && !meta.IsStatusConditionTrue(ws.Status.Conditions, v1alpha1.ConditionRegistered):
 		return transfer.State{Blocked: true, Message: "the workspace is not registered: see its status"}, nil
 	}
-	if status.Archive == "" {
+	if !transfer.IsArchiveName(ws, status.Archive) { // users can write the annotation that it comes from
 		if status.Archive, err = r.freeName(ctx, ws); err != nil {
 			return transfer.State{}, err
 		}

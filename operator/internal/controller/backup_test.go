@@ -371,3 +371,17 @@ func TestAnEventSaysThatAnArchiveIsHeld(t *testing.T) {
 		t.Errorf("there is no event, or the status has %+v", list)
 	}
 }
+
+func TestAnAnnotationCannotSendABackupToAnotherFolder(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	ws := w.apply("acme", nightly)
+	w.reconcile(ws)
+	b := w.backups()[0]
+	b.Annotations = map[string]string{"noteworks.dev/run": `{"status":{"archive":"../x/acme/20261224T030000Z.zip"}}`}
+	w.must(w.Client.Update(t.Context(), &b))
+	w.backUp(ws)
+	if archive := w.transfers.asked().Archive; !strings.HasPrefix(archive, "acme/2") {
+		t.Errorf("it goes to %s", archive)
+	}
+}

@@ -61,9 +61,17 @@ type Task struct {
 	CheckBytes int64
 }
 
+const timeInName = "20060102T150405Z"
+
 // ArchiveName returns the name for a backup of this time. Names of later ones sort after it.
 func ArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time) string {
-	return ws.Name + "/" + at.UTC().Format("20060102T150405Z") + ".zip"
+	return ws.Name + "/" + at.UTC().Format(timeInName) + ".zip"
+}
+
+// IsArchiveName reports whether ArchiveName can return name for ws.
+func IsArchiveName(ws *v1alpha1.NoteWorkspace, name string) bool {
+	at, err := time.Parse(timeInName+".zip", strings.TrimPrefix(name, ws.Name+"/"))
+	return err == nil && name == ArchiveName(ws, at)
 }
 
 // KeptArchiveName is ArchiveName for an archive that Keep neither counts nor deletes.
