@@ -13,7 +13,7 @@ show it in the URL that they kept. A rendering without a cluster cannot check.
 {{- end }}
 {{- end }}
 {{- $allowed := lookup "v1" "Secret" .Release.Namespace $name | dig "metadata" "annotations" "noteworks.dev/change-to" "" }}
-{{- if and $was (ne $was $kind) (ne $allowed $kind) }}
+{{- if and $was (ne $was $kind) (not (has $allowed (list $kind "any"))) }}
 {{- fail (printf "the data is in a PostgreSQL of the kind %s, and these values would replace it by an empty one of the kind %s: keep postgres.mode and postgres.enabled as they were, or follow \"Change the kind of database\" in docs/operate/backup.md" $was $kind) }}
 {{- end }}
 apiVersion: v1

@@ -50,6 +50,7 @@ func (e *Engine) Apply(ctx context.Context, ws *v1alpha1.NoteWorkspace) (State, 
 // applyOwned is Apply for the workspace that owns the stack.
 func (e *Engine) applyOwned(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *parent) (State, error) {
 	secrets := e.secrets(ws)
+	secrets.neverReady = p.whole == ""
 	named, state, err := external(ctx, ws, secrets)
 	if err != nil || state.Reason != "" {
 		return state, err

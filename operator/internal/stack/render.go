@@ -195,6 +195,8 @@ type secrets struct {
 	client    client.Client
 	namespace string
 	found     map[string]*corev1.Secret
+	// neverReady means that the stack has no data yet, so the chart may change its kind of database.
+	neverReady bool
 }
 
 // get returns nil if there is no Secret with this name.
@@ -302,6 +304,10 @@ func (s lookupSecrets) Get(_ context.Context, name string, _ metav1.GetOptions, 
 	l.seen[name] = dataDigest(secret)
 	if secret == nil {
 		return nil, apierrors.NewNotFound(corev1.Resource("secrets"), name)
+	}
+	if l.secrets.neverReady {
+		secret = secret.DeepCopy()
+		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, "noteworks.dev/change-to", "any")
 	}
 	object, err := runtime.DefaultUnstructuredConverter.ToUnstructured(secret)
 	return &unstructured.Unstructured{Object: object}, err
