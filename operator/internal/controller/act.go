@@ -11,6 +11,7 @@ import (
 	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/registration"
 	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/workflow"
 )
@@ -63,6 +64,15 @@ func (r *Reconciler) act(ctx context.Context, o *observation, p plan.Plan) (done
 	}
 	err = r.scheduleBackups(ctx, o, &done)
 	return done, err
+}
+
+func (r *Reconciler) register(ctx context.Context, o *observation, p plan.Plan) (plan.Plan, metav1.Condition, error) {
+	if !o.Reached {
+		return p, o.unreached, nil
+	}
+	return registration.Registration{
+		Facts: &o.Facts, Site: o.site, Health: o.health, Operator: r.Config.Operator, Now: r.Now(),
+	}.Run(ctx, p)
 }
 
 func (r *Reconciler) workflow(o *observation) workflow.Workflow {

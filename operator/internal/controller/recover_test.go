@@ -223,17 +223,27 @@ func TestAWorkspaceThatNoMoveOwnsIsThawed(t *testing.T) {
 	m.serves("ab")
 }
 
-func TestANewObjectCannotSwapTheDatabase(t *testing.T) {
+func TestOnlyAMoveChangesTheKindOfDatabase(t *testing.T) {
 	t.Parallel()
 	m := startMover(t, route.None, own)
 	applied := m.stacks.applied
-	m.replace(func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Dedicated = &v1alpha1.Dedicated{Profile: v1alpha1.ProfileHA} })
+	ha := func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Dedicated = &v1alpha1.Dedicated{Profile: v1alpha1.ProfileHA} }
+	m.write("a")
+	m.replace(ha)
 	m.reconcile(m.ws)
 	if c := m.notReady(m.ws, stack.Invalid); m.stacks.applied != applied || !strings.Contains(c.Message, "Shared") {
 		t.Errorf("the stack was changed, or Ready says %s", c.Message)
 	}
 	m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Dedicated = nil })
-	m.serves("")
+	m.serves("a")
+
+	m.wants(shared)
+	m.serves("a")
+	m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) {
+		dedicated(ws)
+		ha(ws)
+	})
+	m.serves("a")
 }
 
 func TestAnEmptiedPlatformGivesNoSlugToAnotherNamespace(t *testing.T) {

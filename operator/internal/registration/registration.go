@@ -1,13 +1,17 @@
-package controller
+// Package registration creates, adopts, opens and closes a workspace in its user service, as the plan says, and adds
+// what the databases have shown to its record.
+package registration
 
 import (
 	"cmp"
 	"context"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/health"
 	"noteworks.dev/operator/internal/outage"
 	"noteworks.dev/operator/internal/plan"
 	"noteworks.dev/operator/internal/report"
@@ -17,27 +21,35 @@ import (
 	"noteworks.dev/services/noteworks/retention"
 )
 
-// register carries out the plan's registration and thaw, and returns the condition Registered. The user service's
-// response is a newer observation, so it also returns the plan for that.
-func (r *Reconciler) register(ctx context.Context, o *observation, p plan.Plan) (plan.Plan, metav1.Condition, error) {
-	if !o.Reached {
-		return p, o.unreached, nil
-	}
-	before := o.Have
-	got, err := apply(ctx, o, p.Register)
+// Registration is a workspace whose user service has responded.
+type Registration struct {
+	// Facts get the service's response, which is a newer observation.
+	*plan.Facts
+	Site   site.Site
+	Health health.Health
+	// Operator is the operator's service account, for messages.
+	Operator string
+	Now      time.Time
+}
+
+// Run carries out the plan's registration and thaw. It returns the plan for the new facts, and the condition
+// Registered.
+func (r Registration) Run(ctx context.Context, p plan.Plan) (plan.Plan, metav1.Condition, error) {
+	before := r.Have
+	got, err := r.apply(ctx, p.Register)
 	if err == nil && got != before {
-		o.Have = got
-		announceChange(ctx, o, before)
-		p = plan.Decide(o.Facts)
+		r.Have = got
+		r.announceChange(ctx, before)
+		p = plan.Decide(*r.Facts)
 	}
-	remember(o.Facts, p)
+	remember(*r.Facts, p)
 	if err == nil && p.Thaw {
-		err = r.thaw(ctx, o, before)
+		err = r.thaw(ctx, before)
 	}
 	if err == nil {
-		return p, registered(o, p), nil
+		return p, r.registered(p), nil
 	}
-	problem, err := o.site.Explain(err, o.health, r.Config.Operator)
+	problem, err := r.Site.Explain(err, r.Health, r.Operator)
 	if p.State.IsMissing() {
 		problem = condition.False(condition.ReasonDataMissing,
 			string(p.State)+", and its address could not be closed: "+problem.Message)
@@ -45,26 +57,26 @@ func (r *Reconciler) register(ctx context.Context, o *observation, p plan.Plan) 
 	return p, problem, err
 }
 
-func apply(ctx context.Context, o *observation, what plan.Registration) (*workspacev1.Workspace, error) {
+func (r Registration) apply(ctx context.Context, what plan.Registration) (*workspacev1.Workspace, error) {
 	var options site.Options
-	if what == plan.Suspend || o.Closed() {
+	if what == plan.Suspend || r.Closed() {
 		options.Access = site.Suspended
 	}
 	switch what {
 	case "":
-		return o.Have, nil
+		return r.Have, nil
 	case plan.MarkUnavailable:
-		return o.site.MarkUnavailable(ctx, o.Have, o.Record.WorkspaceID)
+		return r.Site.MarkUnavailable(ctx, r.Have, r.Record.WorkspaceID)
 	case plan.Identify:
-		options.Identity = &workspacev1.DataIdentity{Id: retention.LegacyPrefix + o.Have.GetWorkspaceId()}
+		options.Identity = &workspacev1.DataIdentity{Id: retention.LegacyPrefix + r.Have.GetWorkspaceId()}
 	case plan.Create:
-		options.Identity = &workspacev1.DataIdentity{Id: string(o.Workspace.UID)} // the same in each attempt
+		options.Identity = &workspacev1.DataIdentity{Id: string(r.Workspace.UID)} // the same in each attempt
 		// for an empty workspace, which this is
-		if request := o.Workspace.Spec.Recover; request != nil {
+		if request := r.Workspace.Spec.Recover; request != nil {
 			options.Identity.Recoveries = []string{request.RequestID}
 		}
 	}
-	return o.site.Apply(ctx, o.Have, options)
+	return r.Site.Apply(ctx, r.Have, options)
 }
 
 // remember adds what the databases have shown to the record. It never replaces an identity.
@@ -83,8 +95,8 @@ func remember(f plan.Facts, p plan.Plan) {
 	}
 }
 
-func (r *Reconciler) thaw(ctx context.Context, o *observation, before *workspacev1.Workspace) error {
-	if err := o.site.Thaw(ctx, o.Have.GetWorkspaceId(), r.Now()); err != nil {
+func (r Registration) thaw(ctx context.Context, before *workspacev1.Workspace) error {
+	if err := r.Site.Thaw(ctx, r.Have.GetWorkspaceId(), r.Now); err != nil {
 		return err
 	}
 	if !before.GetPolicy().GetUnavailable() { // that is how each recovery ends
@@ -93,32 +105,32 @@ func (r *Reconciler) thaw(ctx context.Context, o *observation, before *workspace
 	return nil
 }
 
-func registered(o *observation, p plan.Plan) metav1.Condition {
+func (r Registration) registered(p plan.Plan) metav1.Condition {
 	switch {
-	case p.Register == "" && o.Record.Recovering():
+	case p.Register == "" && r.Record.Recovering():
 		return condition.False(condition.ReasonRecovering, "the workspace opens when the recovery has ended")
-	case p.State.IsMissing() && o.RecoveryFailed():
+	case p.State.IsMissing() && r.RecoveryFailed():
 		return condition.False(condition.ReasonDataMissing,
-			string(p.State)+"; "+workflow.Recovered(o.Facts, "").Message)
+			string(p.State)+"; "+workflow.Recovered(*r.Facts, "").Message)
 	case p.State.IsMissing():
 		return condition.False(condition.ReasonDataMissing, string(p.State))
-	case p.State == plan.Unconfirmed || o.Have.GetPolicy().GetUnavailable():
+	case p.State == plan.Unconfirmed || r.Have.GetPolicy().GetUnavailable():
 		message := "the note service has not confirmed that it has the notes" + outage.BeforeToDo +
-			"if this lasts, read its log; a database that has lost its tables needs: " + o.health.Restart
-		return condition.Unknown(condition.ReasonPlatformUnavailable, cmp.Or(o.health.About(outage.Note), message))
+			"if this lasts, read its log; a database that has lost its tables needs: " + r.Health.Restart
+		return condition.Unknown(condition.ReasonPlatformUnavailable, cmp.Or(r.Health.About(outage.Note), message))
 	}
 	return condition.True(condition.ReasonRegistered, "the user service has the workspace with the values of the spec")
 }
 
 // announceChange records an event if the registration has changed for another reason than the spec.
-func announceChange(ctx context.Context, o *observation, before *workspacev1.Workspace) {
-	ordinary := before.GetOwnerId() != "" && !before.GetPolicy().GetMoving() && !o.Have.GetPolicy().GetUnavailable()
+func (r Registration) announceChange(ctx context.Context, before *workspacev1.Workspace) {
+	ordinary := before.GetOwnerId() != "" && !before.GetPolicy().GetMoving() && !r.Have.GetPolicy().GetUnavailable()
 	switch {
 	case !ordinary:
-	case before.GetClaim() != o.Have.GetClaim():
+	case before.GetClaim() != r.Have.GetClaim():
 		report.Event(ctx, condition.EventAdopted,
 			"Took over the data of the earlier workspace with this slug. People sign in as before.")
-	case condition.Settled(o.Workspace, v1alpha1.ConditionReady) && before.GetUserData().GetIdentity() != nil:
+	case condition.Settled(r.Workspace, v1alpha1.ConditionReady) && before.GetUserData().GetIdentity() != nil:
 		report.Warning(ctx, condition.EventRegisteredAgain, "The user service had other settings than the spec, "+
 			"for example after a restored backup. The workspace is registered again.")
 	}
