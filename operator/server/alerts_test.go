@@ -30,8 +30,12 @@ func TestTheOperatorsFaultIsRecorded(t *testing.T) {
 	old = w.untilCondition(old, v1alpha1.ConditionReady, condition.ReasonReady)
 
 	r, err := recording.Begin(os.Getenv("RECORDINGS"), recording.Fault{
-		Name: "no place for backups, the user service unreachable, and a webhook that rejects the operator's writes", Chart: "noteworks-operator",
-		Fire: []string{"NoteworksReconcileFails", "NoteworksWorkspacesNotReady", "NoteworksBackupsMissing"},
+		Name: "no place for backups, a lost database, the user service unreachable, " +
+			"and a webhook that rejects the operator's writes",
+		Chart: "noteworks-operator",
+		Fire: []string{
+			"NoteworksReconcileFails", "NoteworksWorkspacesNotReady", "NoteworksBackupsMissing", "NoteworksDataMissing",
+		},
 	})
 	w.must(err)
 	record := func(d time.Duration) {
@@ -47,6 +51,11 @@ func TestTheOperatorsFaultIsRecorded(t *testing.T) {
 	r.Begins()
 	w.must(w.Client.Patch(t.Context(), old, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"backup":{"schedule":"@daily"}}}`))))
 	old = w.untilCondition(old, v1alpha1.ConditionBackedUp, condition.ReasonBackupBlocked)
+	bringBack := w.platform.LoseNotes()
+	w.untilCondition(old, v1alpha1.ConditionReady, condition.ReasonDataMissing)
+	record(2 * time.Minute)
+	bringBack()
+	old = w.untilCondition(old, v1alpha1.ConditionReady, condition.ReasonReady)
 	w.platform.Down.Store(true)
 	away := w.webhook()
 	w.must(w.Client.Create(t.Context(), away))

@@ -60,6 +60,8 @@ func (d *developer) inBrowsers(t *testing.T, name string) *v1alpha1.NoteWorkspac
 	t.Helper()
 	w := &v1alpha1.NoteWorkspace{ObjectMeta: metav1.ObjectMeta{Namespace: d.namespace, Name: name}}
 	(&team{platform: d.platform}).ready(t, w, time.Minute)
+	// Chromium aborts its requests whenever this machine gains or loses the network interface of a pod.
+	d.shell(t, d.clone, "kubectl wait nw --all --for jsonpath='{.status.archives.listing}' --timeout 2m")
 	owner, err := d.kube.CoreV1().Secrets(d.namespace).Get(t.Context(), w.Status.OwnerSecret, metav1.GetOptions{})
 	must(t, err)
 	browsers := exec.CommandContext(t.Context(), "npm", "run", "--silent", "e2e", "--", "tutorial")

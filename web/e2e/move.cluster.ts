@@ -8,6 +8,7 @@ const { at } = sharedBrowser({ worker: false })
 it('keeps every keystroke once, says why it waits, and nobody signs in again', { timeout: 900_000 }, async () => {
   const ann = await at({ name: 'Ann', ...stack().owner })
   ann.mayComplain(/status of (401|503)|handshake: Unexpected response code: 503/)
+  ann.mayComplain(/ERR_NETWORK_CHANGED/) // each pod of the move adds a network interface to this machine
   await ann.signsIn()
   let text = 'Begin'
   await ann.writes(process.env.NOTE_TITLE!, text)
