@@ -34,3 +34,16 @@ func TestARecoveredClusterIsNotInitialized(t *testing.T) {
 		})
 	}
 }
+
+// CloudNativePG finds that an empty list differs from its pods', and replaces them for ever.
+func TestAClusterHasNoEmptyPlacement(t *testing.T) {
+	t.Parallel()
+	r := rendered(t, install{values: map[string]any{"postgres": map[string]any{"mode": "cloudnativepg"}}})
+	cluster, found := named[*cnpgCluster](r, "noteworks-postgres")
+	if !found {
+		t.Fatal("there is no Cluster")
+	}
+	if affinity := cluster.Spec.Affinity; affinity.Tolerations != nil || affinity.NodeSelector != nil {
+		t.Errorf("the affinity is %#v", affinity)
+	}
+}

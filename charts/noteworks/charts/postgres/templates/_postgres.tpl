@@ -44,12 +44,15 @@
   "postgresql" (dict "parameters" $settings)
   "managed" (dict "roles" $roles)
   "bootstrap" (dict "initdb" (dict "dataChecksums" true))
-  "affinity" (dict "enablePodAntiAffinity" true "topologyKey" "kubernetes.io/hostname" "podAntiAffinityType" (ternary "required" "preferred" (eq .Values.topologySpread.nodes "DoNotSchedule")) "nodeSelector" .Values.nodeSelector "tolerations" .Values.tolerations)
+  "affinity" (dict "enablePodAntiAffinity" true "topologyKey" "kubernetes.io/hostname" "podAntiAffinityType" (ternary "required" "preferred" (eq .Values.topologySpread.nodes "DoNotSchedule")))
   "inheritedMetadata" (dict "labels" (dict "app.kubernetes.io/part-of" "noteworks"))
   "primaryUpdateStrategy" "unsupervised"
   "enablePDB" .Values.podDisruptionBudget.enabled
   "smartShutdownTimeout" 1
 -}}
+{{- /* CloudNativePG replaces its pods for ever if these are present and empty. */ -}}
+{{- with .Values.nodeSelector }}{{ $_ := set $spec.affinity "nodeSelector" . }}{{ end -}}
+{{- with .Values.tolerations }}{{ $_ := set $spec.affinity "tolerations" . }}{{ end -}}
 {{- with .Values.cloudnativepg.imageName }}{{ $_ := set $spec "imageName" . }}{{ end -}}
 {{- with .Values.priorityClassName }}{{ $_ := set $spec "priorityClassName" . }}{{ end -}}
 {{- with .Values.imagePullSecrets | default (dig "imagePullSecrets" list (.Values.global | default dict)) }}{{ $_ := set $spec "imagePullSecrets" . }}{{ end -}}
