@@ -53,9 +53,14 @@ helm install noteworks-operator %[1]s/noteworks-operator --wait --values %[1]s/n
 	})
 	for _, w := range []*v1alpha1.NoteWorkspace{shared, dedicated} {
 		m.ready(t, w, time.Minute)
-		if w.Status.DataID != "legacy-"+w.Status.WorkspaceID {
-			t.Errorf("the data of %s has the identity %q", w.Name, w.Status.DataID)
-		}
+		// Pods of the last release respond until they have drained, and know no identity.
+		eventually(t, time.Minute, w.Name+" has the identity of released data", func(ctx context.Context) error {
+			err := m.api.Get(ctx, ctrl.ObjectKeyFromObject(w), w)
+			if err != nil || w.Status.DataID == "legacy-"+w.Status.WorkspaceID {
+				return err
+			}
+			return fmt.Errorf("it is %q", w.Status.DataID)
+		})
 	}
 	if got, err := ann.Note(t.Context(), note.ID); err != nil || got.Body != note.Body {
 		t.Errorf("after the upgrade, the note is %+v: %v", got, err)
