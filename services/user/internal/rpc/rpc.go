@@ -4,6 +4,7 @@
 package rpc
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -177,7 +178,8 @@ func messageOf(w workspace.Workspace, used workspace.Usage) *workspacev1.Workspa
 		WorkspaceId: string(w.ID), Slug: string(w.Slug), Title: w.Title, OwnerId: string(w.OwnerID), Version: w.Version,
 		CreatedAt: timestamppb.New(w.CreatedAt), Host: w.Host, Policy: workspace.PolicyMessage(w.Policy), ReleasedAt: stamp(w.ReleasedAt),
 		SignIn: workspace.SignInMessage(w.SignIn), SignUpFixed: &w.AdmissionFixed,
-		Claim: string(w.Claim), UserData: w.Data, NoteData: used.Data,
+		// Only earlier releases respond without UserData.
+		Claim: string(w.Claim), UserData: cmp.Or(w.Data, &workspacev1.DataState{}), NoteData: used.Data,
 		Usage: &workspacev1.Usage{Members: w.Members, Notes: used.Notes, Bytes: used.Bytes, AsOf: stamp(used.AsOf)},
 	}
 }
