@@ -6,7 +6,6 @@ package rpc
 import (
 	"cmp"
 	"context"
-	"errors"
 	"time"
 
 	"connectrpc.com/connect"
@@ -102,10 +101,7 @@ func (s *workspaceService) GetWorkspace(
 	if err != nil {
 		return nil, err
 	}
-	found, err := s.workspaces.Find(ctx, id)
-	if errors.Is(err, workspace.ErrNotFound) && req.Msg.GetAdministrator() != "" {
-		found, err = s.workspaces.OfAdministrator(ctx, req.Msg.GetAdministrator(), req.Msg.GetSlug())
-	}
+	found, err := s.workspaces.FindFor(ctx, id, req.Msg.GetAdministrator(), req.Msg.GetSlug())
 	if err != nil {
 		return nil, err
 	}

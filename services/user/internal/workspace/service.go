@@ -101,9 +101,19 @@ func (w *Workspaces) OfSlug(ctx context.Context, slug string) (Workspace, error)
 	return w.Get(ctx, id)
 }
 
-// OfAdministrator is OfSlug, but does not find the workspaces of other administrators.
-func (w *Workspaces) OfAdministrator(ctx context.Context, administrator, slug string) (Workspace, error) {
-	found, err := w.OfSlug(ctx, slug)
+// FindFor is Find, and then looks for the administrator's own workspace with this slug. Both may be empty.
+func (w *Workspaces) FindFor(ctx context.Context, id tenant.ID, administrator, slug string) (Workspace, error) {
+	if _, err := parseAdministrator(administrator); err != nil {
+		return Workspace{}, err
+	}
+	if _, err := ParseSlug(slug); err != nil && slug != "" {
+		return Workspace{}, err
+	}
+	found, err := w.Find(ctx, id)
+	if !errors.Is(err, ErrNotFound) || administrator == "" {
+		return found, err
+	}
+	found, err = w.OfSlug(ctx, slug)
 	if err == nil && found.Administrator != administrator {
 		return Workspace{}, ErrNotFound
 	}
