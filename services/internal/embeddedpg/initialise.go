@@ -79,12 +79,19 @@ func (h home) initdb(ctx context.Context, bin binaries, dir string) error {
 }
 
 func (h home) runInitdb(ctx context.Context, bin binaries, dir, ctype string) ([]byte, error) {
+	major, err := bin.major()
+	if err != nil {
+		return nil, err
+	}
 	cmd := exec.CommandContext(ctx, bin.initdb(), // the path of the binaries that prepareBinaries returned
 		"--pgdata="+dir, "--username="+superuser, "--pwfile="+h.passwordFile(), "--auth=scram-sha-256",
 		"--wal-segsize=2", // MB: a new database creates its segments, filled with zeros, while commits wait; the default of 16 MB takes noticeably longer
-		"--encoding=UTF8", "--locale=C", "--lc-ctype="+ctype, "--locale-provider=builtin", "--builtin-locale=C.UTF-8",
+		"--encoding=UTF8", "--locale=C", "--lc-ctype="+ctype,
 		"--no-sync", // the server's first checkpoint syncs everything
 		"--no-instructions")
+	if major >= 17 { // only tests use older ones
+		cmd.Args = append(cmd.Args, "--locale-provider=builtin", "--builtin-locale=C.UTF-8")
+	}
 	cmd.Dir = h.dir
 	cmd.Env = environment()
 	cmd.SysProcAttr = processAttributes(h.account)

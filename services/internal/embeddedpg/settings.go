@@ -57,6 +57,9 @@ func ForTests() map[string]string {
 func arguments(major int, socketDir string, overrides map[string]string) []string {
 	all := defaults(major)
 	maps.Copy(all, overrides)
+	if major < 16 {
+		delete(all, "scram_iterations") // it is new
+	}
 	maps.Copy(all, map[string]string{
 		"listen_addresses":        "", // no TCP: the socket's directory is private
 		"unix_socket_directories": socketDir,

@@ -2,42 +2,17 @@ package migration
 
 import (
 	"context"
-	"database/sql"
 	_ "embed"
 	"errors"
 	"fmt"
 
 	"github.com/pressly/goose/v3/database"
-
-	"noteworks.dev/services/internal/pg"
 )
 
 // grantsSQL sets the rights of one role, whatever they were before.
 //
 //go:embed grants.sql
 var grantsSQL string
-
-// errNoGrantee means that the service's role has not been created yet.
-var errNoGrantee = errors.New("the service's role does not exist yet")
-
-// grantee returns the service's role, or "" if the service connects as the owner.
-func grantee(ctx context.Context, db *sql.DB, cfg pg.Config) (string, error) {
-	if cfg.MigrateURL == "" || cfg.MigrateURL == cfg.URL {
-		return "", nil
-	}
-	role, err := cfg.Role()
-	if err != nil {
-		return "", fmt.Errorf("grants: %w", err)
-	}
-	var exists bool
-	if err := db.QueryRowContext(ctx, "select exists (select from pg_roles where rolname = $1)", role).Scan(&exists); err != nil {
-		return "", fmt.Errorf("grants: %w", err)
-	}
-	if !exists {
-		return "", fmt.Errorf("%w: %s", errNoGrantee, role)
-	}
-	return role, nil
-}
 
 // grantingStore commits each migration together with the rights on what it has created. Pods of the
 // earlier version keep running, and a new trigger or function can lead them to a new table at once.

@@ -22,6 +22,9 @@ import (
 // awaitTimeout is how long Apply waits for an unavailable database: services start in any order.
 const awaitTimeout = 30 * time.Second
 
+// ErrRefused means that a check of the database has failed, so no migration has run.
+var ErrRefused = errors.New("nothing was changed")
+
 // Apply updates the schema as the owner (Config.MigrateURL, or URL when that is empty). Each migration
 // gives the service's role, the user in URL, exactly the rights that it needs. It waits up to 30 s
 // for an unavailable database.
@@ -58,7 +61,7 @@ func ApplyWhenReady(ctx context.Context, cfg pg.Config, say pg.ReportFunc, migra
 			return nil
 		case pg.Away(failed) != nil:
 			return pg.Away(failed)
-		case errors.Is(failed, errNoGrantee):
+		case errors.Is(failed, pg.ErrNoRole):
 			return failed
 		}
 		return nil
@@ -73,17 +76,29 @@ func ApplyWhenReady(ctx context.Context, cfg pg.Config, say pg.ReportFunc, migra
 }
 
 func migrateOnce(ctx context.Context, cfg pg.Config, migrations []fs.FS) error {
+	role, checks, err := cfg.CheckForMigration(ctx)
+	if err != nil {
+		return err
+	}
+	if err := checks.Err(); err != nil {
+		return fmt.Errorf("%w: %w", ErrRefused, err)
+	}
 	owner, err := cfg.Owner()
 	if err != nil {
 		return err
 	}
 	db := stdlib.OpenDB(*owner)
 	defer func() { _ = db.Close() }() // it has no open statements
-	role, err := grantee(ctx, db, cfg)
+	// A service that connects as the owner needs no grants.
+	var grantee string
+	err = db.QueryRowContext(ctx, "select coalesce(nullif($1, current_user), '')", role).Scan(&grantee)
 	if err != nil {
 		return err
 	}
-	if err := applyAll(ctx, db, role, migrations); err != nil || role == "" {
+	if err := applyAll(ctx, db, grantee, migrations); err != nil {
+		return err
+	}
+	if err := allowDump(ctx, db, role); err != nil || grantee == "" {
 		return err
 	}
 	conn, err := db.Conn(ctx)
@@ -91,7 +106,7 @@ func migrateOnce(ctx context.Context, cfg pg.Config, migrations []fs.FS) error {
 		return err
 	}
 	defer func() { _ = conn.Close() }()
-	return grant(ctx, conn, role) // the role can be new even if no migration is
+	return grant(ctx, conn, grantee) // the role can be new even if no migration is
 }
 
 func applyAll(ctx context.Context, db *sql.DB, role string, migrations []fs.FS) error {

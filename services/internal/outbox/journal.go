@@ -78,7 +78,7 @@ func (j *journal) lead(ctx context.Context, stream string) (bool, error) {
 	if err != nil {
 		return false, fmt.Errorf("ask for the relay lock: %w", err)
 	}
-	return got, nil
+	return got, pg.RequireWritable(j.conn.PgConn())
 }
 
 // lockOf returns the second number of the stream's relay lock.
@@ -126,7 +126,7 @@ func (j *journal) after(ctx context.Context, cursor event.Cursor, into []event.E
 	if err := found.Err(); err != nil {
 		return nil, fmt.Errorf("read outbox: %w", err)
 	}
-	return into, nil
+	return into, pg.RequireWritable(j.conn.PgConn())
 }
 
 // end returns the position of the last committed event of each lane.

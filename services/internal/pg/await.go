@@ -1,6 +1,7 @@
 package pg
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
 
 	"noteworks.dev/services/internal/retry"
 )
@@ -18,7 +20,7 @@ import (
 const (
 	// The delay between attempts to reach the database doubles from the first to the last value.
 	firstTry, lastTry = 100 * time.Millisecond, 2 * time.Second
-	tryTimeout        = 5 * time.Second
+	tryTimeout        = 20 * time.Second // for a few connections, each of which may wait for a host that is down
 )
 
 // SQLSTATE codes of a database that is not ready.
@@ -49,10 +51,26 @@ func (db *DB) Await(ctx context.Context, say ReportFunc, check func(context.Cont
 		if reason = check(ctx); reason != nil {
 			return reason
 		}
+		if reason = db.checkAtStart(ctx); reason != nil {
+			return reason
+		}
+		_ = db.queue.probe.ping() // connects it; a later ping tries again
 		db.warnOfCollation(ctx)
 		db.health.record(ctx, nil)
 		return nil
 	})
+}
+
+// checkAtStart returns the failures among the checks that need no owner, or logs their warnings.
+func (db *DB) checkAtStart(ctx context.Context) error {
+	err := db.pool.AcquireFunc(ctx, func(conn *pgxpool.Conn) error {
+		results, err := inspection{db.cfg, conn.Conn(), ""}.ofServer(ctx)
+		if err = cmp.Or(err, results.Err()); err == nil {
+			results.Log(ctx, db.log)
+		}
+		return err
+	})
+	return cmp.Or(Away(err), err)
 }
 
 // Away returns in one line why the database is away, if err says that it is, and otherwise nil.
@@ -94,6 +112,12 @@ func TryUntil(ctx context.Context, say ReportFunc, try func(context.Context) (re
 // absence shortens a connection error to one line. The same cause gives the same text, without port
 // numbers.
 func absence(err error) error {
+	if bypass, is := errors.AsType[*Bypass](err); is {
+		return bypass
+	}
+	if old, is := errors.AsType[versionError](err); is {
+		return old
+	}
 	at, role := "", ""
 	var connecting *pgconn.ConnectError
 	if errors.As(err, &connecting) && connecting.Config != nil {
@@ -106,6 +130,9 @@ func absence(err error) error {
 			return &away{"the database" + at + " refuses the role " + role + ": " + answer.Message, err}
 		}
 		return &away{"the database" + at + " answers: " + answer.Message + " (" + answer.Code + ")", err}
+	}
+	if errors.Is(err, errReadOnly) {
+		return &away{"the database has no server that takes writes, only a read-only one", err}
 	}
 	return &away{"the database" + at + " cannot be reached: " + cause(err), err}
 }

@@ -9,20 +9,22 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgxpool"
 	"github.com/jackc/pgx/v5/stdlib"
 )
 
 // openSQL wraps the pool as database/sql, which gorm needs. database/sql keeps no idle connections,
 // because the pool does.
-func openSQL(pool *pgxpool.Pool) *sql.DB {
-	db := sql.OpenDB(connector{stdlib.GetPoolConnector(pool)})
-	db.SetMaxIdleConns(0)
-	return db
+func openSQL(db *DB) *sql.DB {
+	wrapped := sql.OpenDB(connector{stdlib.GetPoolConnector(db.pool), db})
+	wrapped.SetMaxIdleConns(0)
+	return wrapped
 }
 
 // connector returns connections that begin a transaction with the statement in its context.
-type connector struct{ driver.Connector }
+type connector struct {
+	driver.Connector
+	db *DB
+}
 
 func (c connector) Connect(ctx context.Context) (driver.Conn, error) {
 	dc, err := c.Connector.Connect(ctx)
@@ -33,10 +35,13 @@ func (c connector) Connect(ctx context.Context) (driver.Conn, error) {
 	if !ok {
 		return nil, errors.Join(errors.New("pgx returned a connection of an unexpected type"), dc.Close())
 	}
-	return conn{std}, nil
+	return conn{std, c.db}, nil
 }
 
-type conn struct{ *stdlib.Conn }
+type conn struct {
+	*stdlib.Conn
+	db *DB
+}
 
 type beginKey struct{}
 
@@ -54,11 +59,15 @@ func (c conn) BeginTx(ctx context.Context, opts driver.TxOptions) (driver.Tx, er
 	if c.Conn.Conn().IsClosed() {
 		return nil, driver.ErrBadConn
 	}
-	tx, err := c.Conn.Conn().BeginTx(ctx, pgx.TxOptions{BeginQuery: query})
+	options := pgx.TxOptions{BeginQuery: query}
+	if ctx.Value(confirmingKey{}) != nil && stateOf(c.Conn.Conn()).mayAwaitReplica {
+		options.CommitQuery = "-- COMMIT\n" + awaitReplica + "; commit"
+	}
+	tx, err := c.Conn.Conn().BeginTx(ctx, options)
 	if err != nil {
 		return nil, retryElsewhere(ctx, err)
 	}
-	return transaction{ctx: ctx, tx: tx}, nil
+	return transaction{ctx: ctx, tx: tx, db: c.db}, nil
 }
 
 // retryElsewhere makes database/sql try another connection when this one is dead. That is safe,
@@ -74,9 +83,10 @@ func retryElsewhere(ctx context.Context, err error) error {
 type transaction struct {
 	ctx context.Context // database/sql/driver.Tx has no context of its own
 	tx  pgx.Tx
+	db  *DB
 }
 
-func (t transaction) Commit() error { return t.tx.Commit(t.ctx) }
+func (t transaction) Commit() error { return t.db.commit(t.ctx, t.tx.Conn(), t.tx.Commit) }
 
 // Rollback also works after the context has ended, which is the usual reason for it. Otherwise each
 // cancelled request would cost a connection.

@@ -7,12 +7,15 @@
 //   - While the database is away, callers get errs.Unavailable within Config.AcquireTimeout, and no
 //     queue builds up. While it is only busy, they wait for their turn; if too many wait, the code
 //     is busy.
-//   - When a context ends, its query also ends on the server.
+//   - When a context ends, its query also ends on the server. A commit is never cancelled, and succeeds
+//     only when the synchronous replicas have it.
+//   - Connections go to a server that takes writes, and leave one that has become read-only.
+//   - If row-level security does not apply, no transaction runs in a database with several workspaces.
 //   - A transaction is one span, named after its use case. Its statements are events of that span,
 //     or spans if they fail or are slow.
 //   - Spans and logs never contain the parameters of a statement.
 //
-// Imports gorm, pgx and the internal packages errs, config and telemetry. Knows no table.
+// Imports gorm, pgx and the internal packages errs, config, preflight and telemetry. Knows no table.
 package pg
 
 import (
@@ -21,12 +24,11 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"github.com/exaring/otelpgx"
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgconn/ctxwatch"
 	"github.com/jackc/pgx/v5/pgxpool"
 	"go.opentelemetry.io/otel/trace"
 	"gorm.io/driver/postgres"
@@ -49,7 +51,17 @@ type Config struct {
 	LockTimeout    time.Duration `env:"DATABASE_LOCK_TIMEOUT" envDefault:"250ms"`    // for a row that another transaction has locked
 	SlowQuery      time.Duration `env:"DATABASE_SLOW_QUERY" envDefault:"500ms"`      // slower statements are logged
 
-	Now func() time.Time // nil means time.Now
+	Schema Schema           `env:"-"`
+	Now    func() time.Time // nil means time.Now
+}
+
+// Schema is what the checks need to know about a service's tables.
+type Schema struct {
+	// Extensions are those that the migrations create.
+	Extensions []string
+	// CountWorkspaces is SQL whose last statement counts the workspaces that have data. It must work for
+	// the owner and on every released schema. Without it, the database counts as having several.
+	CountWorkspaces string
 }
 
 const (
@@ -117,6 +129,9 @@ type DB struct {
 	health *health
 	queue  *waitQueue
 	skew   skew
+
+	poolConfig   *pgxpool.Config // without what newPool adds
+	bypassLogged atomic.Bool
 }
 
 // Open creates the pool. It succeeds while the server is down; Ready reports that.
@@ -127,12 +142,13 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 	if err != nil {
 		return nil, err
 	}
-	pool, err := pgxpool.NewWithConfig(ctx, poolCfg)
-	if err != nil {
+	db := &DB{cfg: cfg, poolConfig: poolCfg, tracer: tel.Tracers.Tracer(scope), log: tel.Log}
+	if db.pool, err = db.newPool(ctx, poolCfg.Copy()); err != nil {
 		return nil, fmt.Errorf("database pool: %w", err)
 	}
-	db := &DB{cfg: cfg, pool: pool, sql: openSQL(pool), tracer: tel.Tracers.Tracer(scope), log: tel.Log, health: newHealth(cfg.Now)}
-	db.queue = &waitQueue{timeout: cfg.AcquireTimeout, max: cfg.MaxConns * waitersPerConn, probe: &probe{config: db.ConnConfig}}
+	db.sql = openSQL(db)
+	db.health = newHealth(cfg.Now)
+	db.queue = &waitQueue{timeout: cfg.AcquireTimeout, max: cfg.MaxConns * waitersPerConn, probe: newProbe(db)}
 	db.gorm, err = gorm.Open(postgres.New(postgres.Config{Conn: db.sql}), &gorm.Config{
 		SkipDefaultTransaction: true, // every statement already runs in a transaction
 		DisableAutomaticPing:   true,
@@ -145,55 +161,12 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 		return nil, fmt.Errorf("gorm: %w", err)
 	}
 	db.skew.measure(tel.Meters)
-	if err := otelpgx.RecordStats(pool, otelpgx.WithStatsMeterProvider(tel.Meters)); err != nil {
+	if err := otelpgx.RecordStats(db.pool, otelpgx.WithStatsMeterProvider(tel.Meters)); err != nil {
 		db.Close()
 		return nil, fmt.Errorf("database metrics: %w", err)
 	}
 	return db, nil
 }
-
-func poolConfig(cfg Config, tel *telemetry.Telemetry) (*pgxpool.Config, error) {
-	poolCfg, err := pgxpool.ParseConfig(cfg.URL.Reveal())
-	if err != nil {
-		return nil, errors.New("DATABASE_URL is not a PostgreSQL URL") // err would contain the URL
-	}
-	poolCfg.MaxConns = cfg.MaxConns
-	poolCfg.MaxConnLifetime = 30 * time.Minute
-	poolCfg.MaxConnLifetimeJitter = 5 * time.Minute
-	poolCfg.MaxConnIdleTime = 5 * time.Minute
-	poolCfg.PingTimeout = cfg.AcquireTimeout // of a connection that was idle for a second
-	poolCfg.BeforeConnect = cfg.renew(tel.Log)
-	poolCfg.AfterConnect = registerTypes
-	configureConn(poolCfg.ConnConfig, tel)
-	// A client that hangs or has vanished would otherwise hold row and lane locks until TCP notices,
-	// which takes hours.
-	const silence = 20 * time.Second
-	SetInSession(poolCfg.ConnConfig, map[string]string{
-		"lock_timeout":                        milliseconds(cfg.LockTimeout),
-		"idle_in_transaction_session_timeout": milliseconds(silence),
-		// As a second protection, the server checks the client's connection during a query.
-		"client_connection_check_interval": milliseconds(time.Second),
-		// The official image compiles statements. Ours are short: a search would take ten times as
-		// long, and each connection 14 MB more.
-		"jit": "off",
-	})
-	return poolCfg, nil
-}
-
-func configureConn(c *pgx.ConnConfig, tel *telemetry.Telemetry) {
-	const connectTimeout = 2 * time.Second // the attempt continues in the background; callers wait for AcquireTimeout
-	c.ConnectTimeout = connectTimeout
-	c.DialFunc = dial
-	c.Tracer = newTracer(tel)
-	c.BuildContextWatcherHandler = func(conn *pgconn.PgConn) ctxwatch.Handler {
-		// The query is cancelled on the server. If the server does not react, the connection is
-		// closed.
-		return &pgconn.CancelRequestContextWatcherHandler{Conn: conn, DeadlineDelay: time.Second}
-	}
-	c.RuntimeParams["timezone"] = "GMT" // "UTC" needs a file, which a small container may lack
-}
-
-func milliseconds(d time.Duration) string { return fmt.Sprintf("%dms", d.Milliseconds()) }
 
 // AcquireTimeout is how long the server may be silent before callers fail. Queues in front of the
 // pool use the same limit.
@@ -202,21 +175,6 @@ func (db *DB) AcquireTimeout() time.Duration { return db.cfg.AcquireTimeout }
 // Pool returns the pool itself, for sessions that outlive a transaction (advisory locks) and for
 // COPY. Its connections have no workspace set, so they see no tenant rows.
 func (db *DB) Pool() *pgxpool.Pool { return db.pool }
-
-// OpenPool returns another pool of up to n connections, whose sessions have these settings. Its
-// statements are not traced. The caller closes it.
-func (db *DB) OpenPool(ctx context.Context, n int32, settings map[string]string) (*pgxpool.Pool, error) {
-	cfg := db.pool.Config()
-	cfg.MaxConns, cfg.ConnConfig.Tracer = n, nil
-	SetInSession(cfg.ConnConfig, settings)
-	return pgxpool.NewWithConfig(ctx, cfg)
-}
-
-// ConnConfig returns the configuration of a connection outside the pool, with the current password.
-func (db *DB) ConnConfig(ctx context.Context) (*pgx.ConnConfig, error) {
-	pool := db.pool.Config()
-	return pool.ConnConfig, pool.BeforeConnect(ctx, pool.ConnConfig)
-}
 
 // Close waits for connections in use, then closes all. Do not use the DB after it.
 func (db *DB) Close() {

@@ -1,6 +1,7 @@
 package pg
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,17 +37,20 @@ func (f *First) In(workspaceID string) { f.Queue(setWorkspaceByIndex, workspaceI
 
 // Last holds the writes of an Exchange transaction. They are sent together with its commit.
 type Last struct {
-	batch pgx.Batch
-	hooks hooks
+	batch  pgx.Batch
+	hooks  hooks
+	writes bool
 }
 
-// Queue adds a statement. Callbacks on its result run before the commit is confirmed.
+// Queue adds a statement. Callbacks on its result run on another goroutine, before the commit is
+// confirmed.
 func (l *Last) Queue(statement string, args ...any) *pgx.QueuedQuery {
+	l.writes = true
 	return l.batch.Queue(statement, args...)
 }
 
 // In sets the workspace for the statements queued after it.
-func (l *Last) In(workspaceID string) { l.Queue(setWorkspace, workspaceID) }
+func (l *Last) In(workspaceID string) { l.batch.Queue(setWorkspace, workspaceID) }
 
 // AfterCommit runs fn after the commit, like the function AfterCommit.
 func (l *Last) AfterCommit(fn func()) { l.hooks.fns = append(l.hooks.fns, fn) }
@@ -64,21 +68,31 @@ func (db *DB) Exchange(ctx context.Context, ask func(*First), decide func(*Last)
 		if err != nil {
 			return nil, err
 		}
-		defer abandon(ctx, conn) // does nothing after the commit
+		committing := false
+		defer func() {
+			if !committing {
+				abandon(ctx, conn)
+			}
+		}()
 		last := &Last{}
-		if err := decide(last); err != nil {
+		if err := cmp.Or(decide(last), ctx.Err()); err != nil {
 			return nil, err
 		}
-		return &last.hooks, last.commit(ctx, conn)
+		committing = true
+		return &last.hooks, unlessDone(ctx, func() error { return db.send(ctx, conn, last) })
 	})
 }
 
-func (l *Last) commit(ctx context.Context, conn *pgxpool.Conn) error {
-	l.batch.Queue("commit") // does not run if an earlier statement fails
-	if err := conn.SendBatch(ctx, &l.batch).Close(); err != nil {
-		return fmt.Errorf("commit: %w", err)
+// send commits the writes of last, and returns the connection to the pool.
+func (db *DB) send(ctx context.Context, conn *pgxpool.Conn, last *Last) error {
+	defer abandon(ctx, conn)
+	if !last.writes && stateOf(conn.Conn()).mayAwaitReplica { // as with Confirming
+		last.batch.Queue(awaitReplica)
 	}
-	return nil
+	last.batch.Queue("commit") // does not run if an earlier statement fails
+	return db.commit(ctx, conn.Conn(), func(ctx context.Context) error {
+		return conn.SendBatch(ctx, &last.batch).Close()
+	})
 }
 
 // asked is a started transaction, or the reason why it did not start.

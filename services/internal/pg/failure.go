@@ -27,6 +27,8 @@ const (
 	codeUniqueViolation      = "23505"
 	codeSerializationFailure = "40001"
 	codeDeadlock             = "40P01"
+	codeUndefinedTable       = "42P01"
+	codeTooManyConnections   = "53300"
 	codeLockNotAvailable     = "55P03"
 	codeNotSupported         = "0A000"
 	codeReadOnly             = "25006" // a former primary
@@ -109,7 +111,11 @@ func unavailable(err error) bool {
 	var (
 		connecting *pgconn.ConnectError
 		network    net.Error
+		bypass     *Bypass
 	)
+	if errors.As(err, &bypass) || errors.Is(err, errNotReplicated) {
+		return true
+	}
 	if errors.As(err, &connecting) {
 		return true // for any reason, also because the password is being changed
 	}

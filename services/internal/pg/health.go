@@ -58,11 +58,15 @@ func (h *health) verdict() error {
 }
 
 // Ready returns nil while the database answers, and for 10 s after its last answer. Before the
-// first answer it returns an error.
+// first answer it returns an error. It returns a *Bypass at once.
 func (db *DB) Ready(ctx context.Context) error {
 	ping, cancel := context.WithTimeoutCause(ctx, db.cfg.AcquireTimeout, errNoConnection)
 	defer cancel()
+	db.queue.ping() // keeps the probe connected
 	err := db.pingClock(ping)
+	if bypass, is := errors.AsType[*Bypass](err); is {
+		return bypass
+	}
 	if err != nil && ctx.Err() == nil {
 		err = errors.Join(err, context.Cause(ping))
 	}

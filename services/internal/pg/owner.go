@@ -1,8 +1,10 @@
 package pg
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -21,7 +23,7 @@ func (c Config) OwnerAway(ctx context.Context) (reason error) {
 	switch {
 	case errors.Is(err, errNoSession):
 		return err
-	case err != nil && unavailable(err):
+	case err != nil && unavailable(err) && !errors.As(err, new(versionError)):
 		return absence(err)
 	}
 	return nil
@@ -42,7 +44,9 @@ func (c Config) Owner() (*pgx.ConnConfig, error) {
 		return nil, errors.New("MIGRATE_DATABASE_URL is not a PostgreSQL URL") // err would contain the URL
 	}
 	owner.RuntimeParams["timezone"] = "GMT"
-	owner.ConnectTimeout = tryTimeout
+	const connectTimeout = 5 * time.Second // for each host
+	owner.ConnectTimeout = cmp.Or(owner.ConnectTimeout, connectTimeout)
+	owner.ValidateConnect = requirePrimary
 	owner.DialFunc = dial
 	// If a migration is killed during a long statement, its lock is released after a second, not
 	// after the statement.
@@ -50,12 +54,31 @@ func (c Config) Owner() (*pgx.ConnConfig, error) {
 	return owner, nil
 }
 
-// Role returns the name of the service's role.
-func (c Config) Role() (string, error) {
-	url, _ := fresh(c.URLFile, c.URL) // the known one if the file is being replaced
-	app, err := pgx.ParseConfig(url.Reveal())
+// ErrNoRole means that the service's role has not been created yet.
+var ErrNoRole = errors.New("the service's role does not exist yet")
+
+// serving is Owner for the service's role.
+func (c Config) serving() (*pgx.ConnConfig, error) {
+	c.MigrateURL = ""
+	return c.Owner()
+}
+
+// role returns the name of the service's role. It asks the server, because the login of a pooler can be
+// another name. If the role cannot connect, it takes the login.
+func (c Config) role(ctx context.Context, owner *pgx.Conn) (role string, err error) {
+	cfg, err := c.serving()
 	if err != nil {
-		return "", errors.New("DATABASE_URL is not a PostgreSQL URL") // err would contain the URL
+		return "", err
 	}
-	return app.User, nil
+	conn, refused := pgx.ConnectConfig(ctx, cfg)
+	if refused == nil {
+		defer closeConn(conn)
+		err = conn.QueryRow(ctx, "select current_user", pgx.QueryExecModeExec).Scan(&role)
+		return role, err
+	}
+	err = owner.QueryRow(ctx, "select rolname from pg_roles where rolname = $1", cfg.User).Scan(&role)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return "", fmt.Errorf("%w: %s (%s)", ErrNoRole, cfg.User, absence(refused).Error())
+	}
+	return role, err
 }

@@ -36,8 +36,12 @@ func setStatement(params map[string]string) string {
 	return strings.Join(sets, "; ")
 }
 
-var errNoSession = errors.New("the database is behind a connection pooler that gives each transaction another session; " +
-	"it has to keep one for each client: in PgBouncer, set pool_mode = session")
+const (
+	sharedSessions = "the database is behind a connection pooler that gives each transaction another session"
+	sessionPooling = "it has to keep one for each client: in PgBouncer, set pool_mode = session"
+)
+
+var errNoSession = errors.New(sharedSessions + "; " + sessionPooling)
 
 // requireSessions returns errNoSession if two open connections share one session of the server.
 // Locks and settings of a session would then be lost, and two relays could publish at once.
@@ -50,7 +54,7 @@ func requireSessions(ctx context.Context, cfg *pgx.ConnConfig) error {
 		}
 		defer func() { _ = conn.Close(ctx) }() // it has no open statements
 		// In the simple protocol: a pooler may know no prepared statements.
-		if err := conn.QueryRow(ctx, "select pg_backend_pid()", pgx.QueryExecModeSimpleProtocol).Scan(&pids[i]); err != nil {
+		if err := scanLast(ctx, conn.PgConn(), "select pg_backend_pid()", &pids[i]); err != nil {
 			return err
 		}
 	}

@@ -18,7 +18,7 @@ import (
 func TestTheDatabaseMayBeBehindPgBouncer(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t)
-	cfg := w.PgBouncer(t, "session")
+	cfg := w.PgBouncer(t, "session") // its login is not the role's name
 	if err := migration.Apply(t.Context(), cfg, schema()); err != nil {
 		t.Fatal(err)
 	}
@@ -60,6 +60,9 @@ func TestAPoolerThatSharesSessionsIsRefusedWithWhatToDo(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t, schema())
 	cfg := w.PgBouncer(t, "transaction")
+	if got := problems(t, cfg); !strings.Contains(got, "pool_mode = session") {
+		t.Errorf("the check says: %s", got)
+	}
 	db := w.Open(t, cfg, telemetry.Discard())
 	defer db.Close()
 	for what, wait := range map[string]func(pg.ReportFunc) error{

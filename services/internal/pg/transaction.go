@@ -61,7 +61,10 @@ func (db *DB) run(ctx context.Context, attempt func(context.Context) (*hooks, er
 	}
 	ctx, endSpan := db.traceTransaction(ctx)
 	var done *hooks
-	again := retry.Policy{MaxAttempts: maxAttempts, FirstPause: firstBackoff, MaxPause: maxBackoff, Retryable: retryable}
+	again := retry.Policy{
+		MaxAttempts: maxAttempts, FirstPause: firstBackoff, MaxPause: maxBackoff,
+		Retryable: func(err error) bool { return retryable(err) || db.cannotGrow(err) },
+	}
 	err := again.Do(ctx, func() (err error) {
 		done, err = once(ctx, attempt)
 		return err
@@ -72,6 +75,16 @@ func (db *DB) run(ctx context.Context, attempt func(context.Context) (*hooks, er
 	}
 	done.run()
 	return nil
+}
+
+// cannotGrow reports whether the server has refused a further connection, while the pool has some that
+// the next attempt can use.
+func (db *DB) cannotGrow(err error) bool {
+	if !IsState(err, codeTooManyConnections) {
+		return false
+	}
+	pool := db.pool.Stat()
+	return pool.TotalConns() > pool.ConstructingConns()
 }
 
 // once makes one attempt. If it leaves a transaction open, also after a panic, the end of its
@@ -93,10 +106,7 @@ func (db *DB) attempt(ctx context.Context, begin string, fn func(tx *gorm.DB) er
 		tx.Rollback()
 		return nil, err
 	}
-	if err := tx.Commit().Error; err != nil {
-		return nil, fmt.Errorf("commit: %w", err)
-	}
-	return after, nil
+	return after, unlessDone(ctx, func() error { return tx.Commit().Error })
 }
 
 // begin waits for a connection and its first answer. The caller ends the context, which

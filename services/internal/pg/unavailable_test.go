@@ -174,6 +174,34 @@ func TestCallersAreToldAtOnceWhenTheServerHasNoConnectionLeft(t *testing.T) {
 	requireUnavailable(t, "no connection left", func() error { return db.InWorkspace(t.Context(), here, nothing) })
 }
 
+func TestACallerUsesThePoolsConnectionsWhenTheServerAllowsNoMore(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, schema())
+	release, all := occupy(t, w.DB, 1)
+	w.Exec(t, "alter database "+w.Superuser.Config().ConnConfig.Database+" connection limit 1")
+	done := start(func() error { return w.DB.InWorkspace(t.Context(), here, nothing) })
+	servicetest.Eventually(t, "another is tried", func() bool { return w.DB.Pool().Stat().NewConnsCount() > 1 })
+	release()
+	all.Wait()
+	if err := <-done; err != nil {
+		t.Error(err)
+	}
+}
+
+func TestANewConnectionMayTakeLongerThanTheServerMayBeSilent(t *testing.T) {
+	t.Parallel()
+	line := pgtest.New(t, schema()).Line(t)
+	if err := line.DB.Await(t.Context(), (&told{}).say, func(context.Context) error { return nil }); err != nil {
+		t.Fatal(err)
+	}
+	line.Handshake.Store(int64(2 * line.DB.AcquireTimeout()))
+	servicetest.Eventually(t, "a caller who needs a new connection is served", func() bool {
+		line.DB.Pool().Reset()
+		began := time.Now()
+		return line.DB.InWorkspace(t.Context(), here, nothing) == nil && time.Since(began) > 2*line.DB.AcquireTimeout()
+	})
+}
+
 func TestAPasswordThatIsBeingChangedIsUnavailable(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t, schema())

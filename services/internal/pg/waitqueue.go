@@ -3,12 +3,8 @@ package pg
 import (
 	"context"
 	"errors"
-	"net"
-	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/jackc/pgx/v5"
 
 	"noteworks.dev/services/internal/errs"
 )
@@ -84,21 +80,24 @@ func (q *waitQueue) left(began time.Time) (time.Duration, error) {
 	if silent >= q.timeout {
 		return 0, errNoConnection
 	}
-	if silent >= q.timeout/pings && q.pinging.CompareAndSwap(false, true) {
-		go q.ping()
+	if silent >= q.timeout/pings {
+		q.ping()
 	}
 	return min(q.timeout/pings, q.timeout-silent), nil
 }
 
-// ping finds out whether the server answers while all connections of the pool are taken by
-// statements that last. All callers wait for the result, so it does not end with one of them.
+// ping finds out in the background whether the server answers, while the pool's connections are taken or
+// still being opened.
 func (q *waitQueue) ping() {
-	defer q.pinging.Store(false)
-	ctx, cancel := context.WithTimeout(context.Background(), q.timeout)
-	defer cancel()
-	if q.probe.ping(ctx) == nil {
-		q.answered.Store(time.Now().UnixNano())
+	if q.pinging.Swap(true) {
+		return
 	}
+	go func() {
+		defer q.pinging.Store(false)
+		if q.probe.ping() == nil {
+			q.answered.Store(time.Now().UnixNano())
+		}
+	}()
 }
 
 // silent returns for how long the server has not answered.
@@ -123,42 +122,4 @@ func (db *DB) reached(ctx context.Context, err error) {
 		return
 	}
 	db.health.record(ctx, reaching(err))
-}
-
-// probe is a connection outside the pool, opened when it is first needed.
-type probe struct {
-	config func(context.Context) (*pgx.ConnConfig, error)
-
-	mu     sync.Mutex
-	conn   *pgx.Conn
-	closed bool
-}
-
-func (p *probe) ping(ctx context.Context) error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.closed {
-		return net.ErrClosed
-	}
-	if p.conn == nil || p.conn.IsClosed() {
-		cfg, err := p.config(ctx)
-		if err != nil {
-			return err
-		}
-		if p.conn, err = pgx.ConnectConfig(ctx, cfg); err != nil {
-			return err
-		}
-	}
-	return p.conn.Ping(ctx) // closes the connection if ctx ends
-}
-
-func (p *probe) close() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.closed = true
-	if p.conn != nil {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-		defer cancel()
-		_ = p.conn.Close(ctx) // it has no open statements
-	}
 }

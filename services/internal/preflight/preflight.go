@@ -1,13 +1,15 @@
 // Package preflight holds the results of checking the servers that a service depends on. The command
-// `check` prints them, and a starting service waits until none is a failure.
+// `check` prints them, and a starting service logs them or waits until none is a failure.
 //
 // Imports only the standard library.
 package preflight
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"strings"
 )
 
@@ -64,9 +66,19 @@ func (rs Results) Err() error {
 // Print writes one line for each result, and its cure below it.
 func (rs Results) Print(w io.Writer) {
 	for _, r := range rs {
-		fmt.Fprintf(w, "%-8s %s: %s\n", r.Status, r.Name, r.Found)
+		_, _ = fmt.Fprintf(w, "%-8s %s: %s\n", r.Status, r.Name, r.Found)
 		if r.Cure != "" {
-			fmt.Fprintf(w, "%-8s cure: %s\n", "", r.Cure)
+			_, _ = fmt.Fprintf(w, "%-8s cure: %s\n", "", r.Cure)
+		}
+	}
+}
+
+// Log writes a warning for each result that has not passed.
+func (rs Results) Log(ctx context.Context, log *slog.Logger) {
+	for _, r := range rs {
+		if r.Status != Passed {
+			log.WarnContext(ctx, "a check of the settings found a problem",
+				slog.String("check", r.Name), slog.String("found", r.Found), slog.String("cure", r.Cure))
 		}
 	}
 }

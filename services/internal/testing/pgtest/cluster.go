@@ -24,6 +24,7 @@ import (
 // cluster is a server for test databases.
 type cluster struct {
 	adminURL string
+	private  bool      // it ends with its test, so its databases need not be dropped
 	alive    io.Closer // see removeAfterExit
 
 	mu        sync.Mutex
@@ -54,6 +55,9 @@ func (c *cluster) clone(ctx context.Context, migrations []fs.FS) (string, error)
 }
 
 func (c *cluster) drop(name string) error {
+	if c.private {
+		return nil
+	}
 	ctx, cancel := background()
 	defer cancel()
 	conn, err := pgx.Connect(ctx, c.adminURL)

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/url"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -22,6 +23,9 @@ import (
 type Line struct {
 	// DB is connected over it as the service's role. Its acquire timeout is that of production.
 	DB *pg.DB
+
+	// Handshake delays each new connection, as TLS does with a distant server. It is a time.Duration.
+	Handshake atomic.Int64
 
 	mu    sync.Mutex
 	calls []*call
@@ -98,7 +102,7 @@ func (l *Line) answer(ln net.Listener, to *pgx.ConnConfig) {
 		l.mu.Lock()
 		l.calls = append(l.calls, c)
 		l.mu.Unlock()
-		go c.carry()
+		time.AfterFunc(time.Duration(l.Handshake.Load()), c.carry)
 	}
 }
 

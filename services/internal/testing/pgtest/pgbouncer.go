@@ -14,6 +14,9 @@ import (
 	"noteworks.dev/services/internal/testing/servicetest"
 )
 
+// appLogin differs from the role, as with Supabase's pooler.
+const appLogin = appRole + ".project"
+
 // PgBouncer starts a real PgBouncer in front of the world's server, and returns the configuration
 // of the database behind it. mode is "session" or "transaction".
 func (w *World) PgBouncer(t testing.TB, mode string) pg.Config {
@@ -31,9 +34,10 @@ func (w *World) PgBouncer(t testing.TB, mode string) pg.Config {
 		}
 		return path
 	}
-	users := write("users.txt", fmt.Sprintf("%q %q\n%q %q\n", appRole, rolePassword, ownerRole, rolePassword))
+	users := write("users.txt", fmt.Sprintf("%q %q\n%q %q\n", appLogin, rolePassword, ownerRole, rolePassword))
 	settings := write("pgbouncer.ini", fmt.Sprintf(`[databases]
 * = host=%s port=%d
+project = host=%[1]s port=%[2]d dbname=%s user=%s password=%s
 [pgbouncer]
 listen_addr = 127.0.0.1
 listen_port = %d
@@ -41,14 +45,14 @@ unix_socket_dir =
 auth_type = trust
 auth_file = %s
 pool_mode = %s
-`, server.Host, server.Port, port, users, mode))
+`, server.Host, server.Port, server.Database, appRole, rolePassword, port, users, mode))
 	args := []string{"--quiet", settings}
 	if os.Geteuid() == 0 {
 		args = append(args, "--user=nobody") // the account that may use the server's socket
 	}
 	servicetest.StartTool(t, "pgbouncer", port, args...)
 	cfg := w.Config
-	cfg.URL, cfg.MigrateURL = behind(port, server.Database, appRole), behind(port, server.Database, ownerRole)
+	cfg.URL, cfg.MigrateURL = behind(port, "project", appLogin), behind(port, server.Database, ownerRole)
 	return cfg
 }
 

@@ -18,6 +18,9 @@ import (
 // EnvURL is the variable with the superuser's URL of a running server that test processes share.
 const EnvURL = "NOTEWORKS_TEST_POSTGRES"
 
+// EnvBinDir is the variable with the folder of another PostgreSQL, as tools/postgres/fetch fills it.
+const EnvBinDir = "NOTEWORKS_TEST_POSTGRES_DIR"
+
 // shared is the package's only global variable, because there is one server for each process.
 //
 //nolint:gochecknoglobals // see above
@@ -69,11 +72,15 @@ func startTemporary(ctx context.Context) (*embeddedpg.Server, string, error) {
 	if err != nil {
 		return nil, "", err
 	}
-	server, err := embeddedpg.Start(ctx, embeddedpg.Config{DataDir: dir + "/data", Settings: embeddedpg.ForTests()})
+	server, err := embeddedpg.Start(ctx, serverConfig(dir))
 	if err != nil {
 		return nil, "", errors.Join(err, os.RemoveAll(dir))
 	}
 	return server, dir, nil
+}
+
+func serverConfig(dir string) embeddedpg.Config {
+	return embeddedpg.Config{DataDir: dir + "/data", BinDir: os.Getenv(EnvBinDir), Settings: embeddedpg.ForTests()}
 }
 
 // openTempDir creates a directory that PostgreSQL's account can enter.

@@ -63,7 +63,7 @@ func New(t testing.TB, migrations ...fs.FS) *World {
 func NewPrivate(t testing.TB, migrations ...fs.FS) *World {
 	t.Helper()
 	server := StartServer(t)
-	w := newWorld(t, &cluster{adminURL: server.AdminURL()}, migrations)
+	w := newWorld(t, &cluster{adminURL: server.AdminURL(), private: true}, migrations)
 	w.Server = server
 	return w
 }
