@@ -133,7 +133,7 @@ func (r *Reconciler) platformHealth(ctx context.Context, maxAge time.Duration) (
 	c := &r.Config
 	check := health.Check{
 		Live: r.Live, Registry: r.Registry, Namespace: c.PlatformNamespace, Release: c.PlatformRelease,
-		User: c.Platform,
+		User: c.Platform, Note: c.PlatformNotes,
 	}
 	return r.platform.Get(ctx, check, r.Now, maxAge)
 }

@@ -33,7 +33,8 @@ func (r *Reconciler) observeStack(ctx context.Context, o *observation) (err erro
 	}
 	if !ws.Spec.Suspended {
 		check := health.Check{
-			Live: r.Live, Registry: r.Registry, Namespace: ws.Namespace, Release: stack.Name(ws), User: o.site.User,
+			Live: r.Live, Registry: r.Registry, Namespace: ws.Namespace, Release: stack.Name(ws),
+			User: o.site.User, Note: o.site.Note,
 		}
 		if o.health, err = check.Run(ctx); err != nil {
 			return err

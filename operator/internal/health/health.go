@@ -17,6 +17,7 @@ import (
 
 	"noteworks.dev/operator/internal/outage"
 	"noteworks.dev/operator/internal/registry"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
 // Interval is the time between two checks of the platform.
@@ -68,7 +69,7 @@ type Check struct {
 	Live               client.Reader
 	Registry           *registry.Client
 	Namespace, Release string
-	User               registry.Stack
+	User, Note         registry.Stack
 }
 
 // Run returns the release's health now.
@@ -86,18 +87,30 @@ func (c Check) Run(ctx context.Context) (Health, error) {
 		return Health{}, fmt.Errorf("list the pods of %s: %w", c.Release, err)
 	}
 	s := outage.Stack{Namespace: c.Namespace, Release: c.Release, Pods: pods.Items}
-	// The Service has no address while no pod is ready, so the call goes to a pod: a ready one if possible.
-	if users := s.Of(outage.User); len(users) > 0 {
-		if ip := users[max(0, slices.IndexFunc(users, outage.IsReady))].Status.PodIP; ip != "" {
-			pod := registry.Stack{URL: "http://" + net.JoinHostPort(ip, "8082"), Audience: c.User.Audience}
-			s.Health, _ = c.Registry.Health(ctx, pod) // without a response, the pods decide
-		}
+	s.Health = c.ask(ctx, s.Of(outage.User), c.User.Audience)
+	if notes := s.Of(outage.Note); !slices.ContainsFunc(notes, outage.IsReady) {
+		s.NoteHealth = c.ask(ctx, notes, c.Note.Audience)
 	}
 	return Health{
 		Installed: true, Emptied: s.Health.GetTablesMissing(), outages: s.Find(),
 		Restart: fmt.Sprintf("kubectl rollout restart deployment --namespace %s %s-user %[2]s-note",
 			c.Namespace, c.Release),
 	}, nil
+}
+
+// ask returns what a service reports. Without a response it returns nil, and the pods decide. The Service has no
+// address while no pod is ready, so the call goes to a pod: a ready one if possible.
+func (c Check) ask(ctx context.Context, pods []corev1.Pod, audience string) *workspacev1.Health {
+	if len(pods) == 0 {
+		return nil
+	}
+	ip := pods[max(0, slices.IndexFunc(pods, outage.IsReady))].Status.PodIP
+	if ip == "" {
+		return nil
+	}
+	pod := registry.Stack{URL: "http://" + net.JoinHostPort(ip, "8082"), Audience: audience}
+	health, _ := c.Registry.Health(ctx, pod)
+	return health
 }
 
 // Cache has the last check of the platform, which all its workspaces share.

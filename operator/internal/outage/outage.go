@@ -40,8 +40,8 @@ type Stack struct {
 	Namespace, Release string
 	// Pods are those of the namespace; they may include other releases.
 	Pods []corev1.Pod
-	// Health is what the user service reports, or nil.
-	Health *workspacev1.Health
+	// Health is what the user service reports, and NoteHealth what the note service does. Both may be nil.
+	Health, NoteHealth *workspacev1.Health
 }
 
 // Find returns the parts that are down, NATS last. It leaves out services that only wait for a part before them.
@@ -58,7 +58,10 @@ func (s Stack) Find() (found []Outage) {
 		{Note, "the note service is down, so nobody can open or save notes"},
 		{Gateway, "the gateway is down, so nobody can open the app"},
 	} {
-		if part := service[0]; !s.serves(part) && (len(found) == 0 || part == Gateway || !s.waits(part)) {
+		part := service[0]
+		if bypass := s.bypass(part); bypass.GetRefusing() {
+			down(part, service[1], bypass.GetCause()+", and the database has several workspaces", bypass.GetCure())
+		} else if !s.serves(part) && (len(found) == 0 || part == Gateway || !s.waits(part)) {
 			cause, todo := s.ofPods(part, "deployment")
 			down(part, service[1], cause, todo)
 		}
@@ -70,6 +73,11 @@ func (s Stack) Find() (found []Outage) {
 	return found
 }
 
+// bypass returns why row-level security does not apply to a service, or nil.
+func (s Stack) bypass(part string) *workspacev1.RowSecurityBypass {
+	return map[string]*workspacev1.Health{User: s.Health, Note: s.NoteHealth}[part].GetBypass()
+}
+
 // databaseDown also concludes it from the services, because one that has never reached its database cannot
 // be asked.
 func (s Stack) databaseDown() bool {
@@ -77,7 +85,7 @@ func (s Stack) databaseDown() bool {
 	case s.owns(Postgres) && !s.serves(Postgres):
 		return true
 	case s.Health != nil:
-		return s.Health.GetDatabaseDown()
+		return s.Health.GetDatabaseDown() && !s.bypass(User).GetRefusing()
 	}
 	return !s.owns(Postgres) && s.waits(User) && s.waits(Note)
 }
@@ -94,6 +102,9 @@ func (s Stack) ofServer(part string) (cause, todo string) {
 	return s.ofPods(part, "statefulset")
 }
 
+// migrationRefused precedes the problem and its cure in the last line of the command migrate.
+const migrationRefused = "migrate: nothing was changed: "
+
 // ofPods explains why no pod of a part is ready.
 func (s Stack) ofPods(part, kind string) (cause, todo string) {
 	pods := s.Of(part)
@@ -102,6 +113,9 @@ func (s Stack) ofPods(part, kind string) (cause, todo string) {
 	}
 	for _, pod := range pods {
 		if c := crashing(&pod); c != nil {
+			if _, cure, refused := strings.Cut(lastEnd(c).Message, migrationRefused); refused {
+				return "its migration refuses the database", strings.TrimSpace(cure)
+			}
 			return fmt.Sprintf("its pod %s crashes (%s)", pod.Name, lastEnd(c).Reason),
 				fmt.Sprintf("kubectl logs --namespace %s %s --container %s --previous", s.Namespace, pod.Name, c.Name)
 		}

@@ -86,3 +86,24 @@ func TestThePartThatIsDownIsNamedAndThoseThatWaitForItAreNot(t *testing.T) {
 		})
 	}
 }
+
+func TestAServiceThatRefusesItsDatabaseIsNamedWithTheCure(t *testing.T) {
+	t.Parallel()
+	const cure = "run `alter role app nobypassrls`"
+	refusing := &workspacev1.Health{
+		DatabaseDown: true, Bypass: &workspacev1.RowSecurityBypass{Cause: "it bypasses", Cure: cure, Refusing: true},
+	}
+	running := stackOf(states{"user": "waits", "note": "waits", "gateway": "ready"})
+	running.Health, running.NoteHealth = refusing, refusing
+	starting := stackOf(states{"user": "crashes", "note": "crashes", "gateway": "ready"})
+	for _, pod := range starting.Pods {
+		if end := pod.Status.ContainerStatuses[0].LastTerminationState.Terminated; end != nil {
+			end.Message = "note: migrate: nothing was changed: " + cure + "\n"
+		}
+	}
+	for _, s := range []outage.Stack{running, starting} {
+		if found := s.Find(); len(found) != 2 || found[0].ToDo != cure || found[1].ToDo != cure {
+			t.Errorf("found %q", found)
+		}
+	}
+}

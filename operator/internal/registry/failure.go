@@ -32,8 +32,9 @@ const (
 
 // Codes of conflicts.
 const (
-	CodeSlugTaken = "slug-taken"
-	CodeHostTaken = "host-taken"
+	CodeSlugTaken           = "slug-taken"
+	CodeHostTaken           = "host-taken"
+	CodeRowSecurityBypassed = "row-security-bypassed"
 )
 
 // errorDomain is the domain of the services' error details.

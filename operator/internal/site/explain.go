@@ -28,6 +28,8 @@ func (s Site) Explain(err error, h health.Health, operator string) (metav1.Condi
 		return condition.Taken(s.ws, condition.ReasonSlugTaken), nil
 	case f.Code == registry.CodeHostTaken:
 		return condition.Taken(s.ws, condition.ReasonHostTaken), nil
+	case f.Code == registry.CodeRowSecurityBypassed:
+		return condition.False(condition.ReasonPlatformFailed, f.Detail), nil
 	case f.Kind == registry.Conflict:
 		return condition.False(condition.ReasonInvalidSpec, f.Detail), nil
 	case f.Kind == registry.Invalid:

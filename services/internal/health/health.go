@@ -1,4 +1,6 @@
-package rpc
+// Package health tells the operator what it cannot see in a service's pods: the state of its database and of
+// NATS. Imports the generated messages, and the internal packages dataid, event, pg and rpc.
+package health
 
 import (
 	"context"
@@ -17,10 +19,12 @@ import (
 // reconnectTime is how long NATS may be unreachable before it counts as down. pg has its own limit.
 const reconnectTime = 5 * time.Second
 
-// MountHealth lets the operator ask whether the database and NATS answer.
-func MountHealth(s *rpc.Server, db *pg.DB, bus *event.Bus) {
+// Mount adds HealthService to s, for these callers.
+func Mount(s *rpc.Server, db *pg.DB, bus *event.Bus, callers ...string) {
 	s.Mount(workspacev1connect.NewHealthServiceHandler(healthService{db, bus}, s.Options()...))
-	s.Allow(Operator, workspacev1connect.HealthServiceGetHealthProcedure)
+	for _, caller := range callers {
+		s.Allow(caller, workspacev1connect.HealthServiceGetHealthProcedure)
+	}
 }
 
 type healthService struct {
@@ -28,13 +32,19 @@ type healthService struct {
 	bus *event.Bus
 }
 
-func (s healthService) GetHealth(ctx context.Context, _ *connect.Request[workspacev1.GetHealthRequest]) (*connect.Response[workspacev1.Health], error) {
+func (s healthService) GetHealth(
+	ctx context.Context, _ *connect.Request[workspacev1.GetHealthRequest],
+) (*connect.Response[workspacev1.Health], error) {
 	const pingTime = time.Second // a database that hangs must not delay the answer
 	ctx, cancel := context.WithTimeout(ctx, pingTime)
 	defer cancel()
 	connected, since := s.bus.Connected()
-	return connect.NewResponse(&workspacev1.Health{
+	health := &workspacev1.Health{
 		DatabaseDown: s.db.Ready(ctx) != nil, NatsDown: !connected && time.Since(since) > reconnectTime,
 		TablesMissing: dataid.TablesMissing(ctx, s.db),
-	}), nil
+	}
+	if bypass, refusing := s.db.Bypass(ctx); bypass != nil {
+		health.Bypass = &workspacev1.RowSecurityBypass{Cause: bypass.Cause, Cure: bypass.Cure, Refusing: refusing}
+	}
+	return connect.NewResponse(health), nil
 }

@@ -111,8 +111,8 @@ func (p Program) usage(w io.Writer) {
 func say(w io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(w, format, args...) }
 
 // Migrate returns the command that updates a service's schema. It waits for the database until ctx
-// ends.
-func Migrate(name string, migrations ...fs.FS) Command {
+// ends. If a check of the database fails, it changes nothing and returns the cure.
+func Migrate(name string, schema pg.Schema, migrations ...fs.FS) Command {
 	return Command{
 		Name:    "migrate",
 		Summary: "bring the schema of the database up to date (MIGRATE_DATABASE_URL), and exit",
@@ -121,6 +121,7 @@ func Migrate(name string, migrations ...fs.FS) Command {
 			if err != nil {
 				return err
 			}
+			set.Database.Schema = schema
 			tel, err := telemetry.New(ctx, name, lookup, logs)
 			if err != nil {
 				return err

@@ -12,6 +12,7 @@ import (
 	"testing/fstest"
 
 	"noteworks.dev/services/internal/config"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/program"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
@@ -72,7 +73,7 @@ func TestMigrateWaitsForItsDatabaseSaysSoOnceAndIsDone(t *testing.T) {
 	}
 	settings := config.Map(map[string]string{"DATABASE_URL_FILE": filepath.Join(urls, "app"), "MIGRATE_DATABASE_URL_FILE": filepath.Join(urls, "owner")})
 	log, done := &servicetest.Log{}, make(chan error, 1)
-	go func() { done <- program.Migrate("note", schema).Run(t.Context(), settings, log) }()
+	go func() { done <- program.Migrate("note", pg.Schema{}, schema).Run(t.Context(), settings, log) }()
 	log.Await(t, "cannot be reached")
 	if err := w.Server.Restart(t.Context()); err != nil {
 		t.Fatal(err)
@@ -86,7 +87,7 @@ func TestMigrateWaitsForItsDatabaseSaysSoOnceAndIsDone(t *testing.T) {
 	if _, err := w.DB.Pool().Exec(t.Context(), "insert into things values (1)"); err != nil {
 		t.Error(err)
 	}
-	if err := program.Migrate("note", schema).Run(t.Context(), settings, io.Discard); err != nil {
+	if err := program.Migrate("note", pg.Schema{}, schema).Run(t.Context(), settings, io.Discard); err != nil {
 		t.Errorf("again: %v", err)
 	}
 }
@@ -94,7 +95,7 @@ func TestMigrateWaitsForItsDatabaseSaysSoOnceAndIsDone(t *testing.T) {
 func TestMigrateNeedsTheOwnersURL(t *testing.T) {
 	t.Parallel()
 	for _, set := range []map[string]string{{"DATABASE_URL": "postgres://a:hush@localhost/b"}, {}, {"DATABASE_URL": "postgres://a:hush@localhost/b", "MIGRATE_DATABASE_URL": ""}} {
-		err := program.Migrate("note").Run(t.Context(), config.Map(set), io.Discard)
+		err := program.Migrate("note", pg.Schema{}).Run(t.Context(), config.Map(set), io.Discard)
 		if err == nil || !strings.Contains(err.Error(), "MIGRATE_DATABASE_URL is ") || strings.Contains(err.Error(), "hush") {
 			t.Errorf("%v: %v", set, err)
 		}

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -90,7 +91,7 @@ func Closing(close func()) Part {
 func Database(db *pg.DB, cfg pg.Config, waiting *Waiting, migrations ...fs.FS) Part {
 	return part{func(ctx context.Context) error {
 		if cfg.MigrateURL != "" {
-			if err := migration.ApplyWhenReady(ctx, cfg, waiting.For, migrations...); err != nil {
+			if err := migrateWhenCured(ctx, cfg, waiting, migrations); err != nil {
 				return err
 			}
 		}
@@ -104,4 +105,17 @@ func Database(db *pg.DB, cfg pg.Config, waiting *Waiting, migrations ...fs.FS) P
 		}
 		return nil
 	}, db.Close}
+}
+
+// migrateWhenCured also waits while a check of the database fails, so that readiness shows the cure.
+func migrateWhenCured(ctx context.Context, cfg pg.Config, waiting *Waiting, migrations []fs.FS) error {
+	var result error
+	err := pg.TryUntil(ctx, waiting.For, func(ctx context.Context) error {
+		result = migration.ApplyWhenReady(ctx, cfg, waiting.For, migrations...)
+		if errors.Is(result, migration.ErrRefused) {
+			return result
+		}
+		return nil
+	})
+	return cmp.Or(err, result)
 }

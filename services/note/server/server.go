@@ -16,10 +16,12 @@ import (
 	"noteworks.dev/services/api/gen/user/v1/userv1connect"
 	"noteworks.dev/services/internal/admin"
 	"noteworks.dev/services/internal/auth"
+	"noteworks.dev/services/internal/background"
 	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/freeze"
+	"noteworks.dev/services/internal/health"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
@@ -95,6 +97,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		return nil, err
 	}
 	client, options := kitrpc.NewClient(cfg.User, tel)
+	cfg.Database.Schema = postgres.Schema()
 	s := &Server{cfg: cfg, tel: tel, client: client, outbound: cfg.Outbound.Client(webhook.Timeout), waiting: program.NewWaiting(tel.Log)}
 	if s.db, err = pg.Open(ctx, cfg.Database, tel); err != nil {
 		return nil, err
@@ -177,13 +180,15 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,
 		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Telemetry: s.tel,
 	}).Handler()
-	s.public = httpserver.New(name+" http", cfg.HTTPAddr, api.Handler(), s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
+	handler := program.ConfirmWrites(api.Handler())
+	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return strings.HasPrefix(r.URL.Path, rest.FilesPath) || r.URL.Path == rest.ExportPath
 		}))
 
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.MountUsage(inner, usage.Meter{DB: db}, api.Identities, cfg.Now)
+	health.Mount(inner, s.db, s.bus, "operator", "user")
 	rpc.MountData(inner, api.Identities)
 	rpc.MountLinks(inner, api.Notes, api.Trees, api.Threads, files)
 	rpc.MountGuests(inner, api.Notes)
@@ -206,7 +211,8 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 
 	s.Parts = program.NewParts("note service", s.waiting, cfg.ShutdownGrace,
 		s.ops, program.Database(s.db, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(s.client.CloseIdleConnections),
-		program.Closing(s.outbound.CloseIdleConnections), s.keys, s.outbox, s.jobs, s.people, s.groups, s.search, s.inner, s.public)
+		program.Closing(s.outbound.CloseIdleConnections), background.New(s.logFilesCheck),
+		s.keys, s.outbox, s.jobs, s.people, s.groups, s.search, s.inner, s.public)
 }
 
 // ready requires the user service and NATS only until both have been reached once. Later, events
@@ -239,7 +245,8 @@ func Program() program.Program {
 	return program.Program{
 		Name: name, Summary: "the service for notes, shares, revisions and search", Serve: Run,
 		Commands: []program.Command{
-			program.Migrate(name, Migrations()...),
+			program.Check(name, event.StreamNote, postgres.Schema(), checkFiles),
+			program.Migrate(name, postgres.Schema(), Migrations()...),
 		},
 	}
 }

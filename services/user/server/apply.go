@@ -95,6 +95,7 @@ func runApply(ctx context.Context, lookup config.LookupFunc, logs io.Writer) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, tel.Shutdown(context.WithoutCancel(ctx))) }()
+	set.Database.Schema = postgres.Schema()
 	db, err := pg.Open(ctx, set.Database, tel)
 	if err != nil {
 		return err

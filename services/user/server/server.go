@@ -22,6 +22,7 @@ import (
 	"noteworks.dev/services/internal/dataid"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/freeze"
+	"noteworks.dev/services/internal/health"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
@@ -100,6 +101,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if err != nil {
 		return nil, err
 	}
+	cfg.Database.Schema = postgres.Schema()
 	s := &Server{cfg: cfg, tel: tel, waiting: program.NewWaiting(tel.Log)}
 	s.db = &postgres.DB{Now: cfg.Now, Secrets: cfg.keySecrets()}
 	if cfg.AuditLog {
@@ -175,7 +177,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		SCIM:   &scim.Service{DB: s.db, Accounts: accounts, Groups: groups},
 		Tokens: auth.NewVerifier(accesstoken.Keys{Keyring: s.keys}, cfg.Now),
 	}
-	s.public = httpserver.New(name+" http", cfg.HTTPAddr, api.Handler(), s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
+	handler := program.ConfirmWrites(api.Handler())
+	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return slices.Contains([]string{rest.AuditDownloadPath, rest.ArchivePath}, r.URL.Path) || strings.HasPrefix(r.URL.Path, rest.LinkFilePath)
 		}))
@@ -185,7 +188,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	rpc.MountPeople(inner, workspaces, sessions, accounts, factors, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, s.limit("api token", cfg.AddressPerMinute, cfg.AddressBurst))
 	rpc.MountLinks(inner, links)
-	rpc.MountHealth(inner, s.db.DB, s.bus)
+	health.Mount(inner, s.db.DB, s.bus, rpc.Operator)
 	rpc.MountForwards(inner, forward.Service{DB: s.db.DB, Workspaces: workspaces})
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.db.Outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))
@@ -292,7 +295,8 @@ func Program() program.Program {
 	return program.Program{
 		Name: name, Summary: "the service for workspaces, people, credentials, sessions and tokens", Serve: Run,
 		Commands: []program.Command{
-			program.Migrate(name, Migrations()...),
+			program.Check(name, event.StreamUser, postgres.Schema()),
+			program.Migrate(name, postgres.Schema(), Migrations()...),
 			applyWorkspaces(),
 		},
 	}

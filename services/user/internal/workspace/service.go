@@ -31,6 +31,8 @@ type Usage struct {
 type Notes interface {
 	Usage(ctx context.Context, id tenant.ID) (Usage, error)
 	Identify(ctx context.Context, id tenant.ID, identity *workspacev1.DataIdentity) error
+	// Bypass returns why row-level security does not apply there; nil also if the service is down.
+	Bypass(ctx context.Context) *pg.Bypass
 }
 
 // Spec is the desired state of a workspace.
@@ -139,6 +141,11 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 	if err != nil {
 		return Workspace{}, err
 	}
+	release, err := w.requireIsolation(ctx, d)
+	if err != nil {
+		return Workspace{}, err
+	}
+	defer release()
 	owner, err := w.newOwner(ctx, spec, d)
 	if err != nil {
 		return Workspace{}, err

@@ -39,6 +39,7 @@ spec:
           image: {{ include "kit.image" . }}
           imagePullPolicy: {{ include "kit.imagePullPolicy" . }}
           args: [migrate]
+          terminationMessagePolicy: FallbackToLogsOnError
           env:
             {{- include "kit.env" (list . (include "user.migration" . | fromYaml)) | nindent 12 }}
           resources:

@@ -59,7 +59,7 @@ func (*GetHealthRequest) Descriptor() ([]byte, []int) {
 	return file_workspace_v1_health_proto_rawDescGZIP(), []int{0}
 }
 
-// A server counts as down when the user service has not reached it for some seconds, so that a failover
+// A server counts as down when the service has not reached it for some seconds, so that a failover
 // does not.
 type Health struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
@@ -67,6 +67,8 @@ type Health struct {
 	NatsDown     bool                   `protobuf:"varint,2,opt,name=nats_down,json=natsDown,proto3" json:"nats_down,omitempty"`
 	// The database responds, and has lost its tables since the service started.
 	TablesMissing bool `protobuf:"varint,3,opt,name=tables_missing,json=tablesMissing,proto3" json:"tables_missing,omitempty"`
+	// Set if row-level security does not apply to the service's role.
+	Bypass        *RowSecurityBypass `protobuf:"bytes,4,opt,name=bypass,proto3" json:"bypass,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -122,16 +124,89 @@ func (x *Health) GetTablesMissing() bool {
 	return false
 }
 
+func (x *Health) GetBypass() *RowSecurityBypass {
+	if x != nil {
+		return x.Bypass
+	}
+	return nil
+}
+
+type RowSecurityBypass struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Cause string                 `protobuf:"bytes,1,opt,name=cause,proto3" json:"cause,omitempty"`
+	Cure  string                 `protobuf:"bytes,2,opt,name=cure,proto3" json:"cure,omitempty"`
+	// The database has several workspaces, so the service refuses to use it.
+	Refusing      bool `protobuf:"varint,3,opt,name=refusing,proto3" json:"refusing,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RowSecurityBypass) Reset() {
+	*x = RowSecurityBypass{}
+	mi := &file_workspace_v1_health_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RowSecurityBypass) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RowSecurityBypass) ProtoMessage() {}
+
+func (x *RowSecurityBypass) ProtoReflect() protoreflect.Message {
+	mi := &file_workspace_v1_health_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RowSecurityBypass.ProtoReflect.Descriptor instead.
+func (*RowSecurityBypass) Descriptor() ([]byte, []int) {
+	return file_workspace_v1_health_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *RowSecurityBypass) GetCause() string {
+	if x != nil {
+		return x.Cause
+	}
+	return ""
+}
+
+func (x *RowSecurityBypass) GetCure() string {
+	if x != nil {
+		return x.Cure
+	}
+	return ""
+}
+
+func (x *RowSecurityBypass) GetRefusing() bool {
+	if x != nil {
+		return x.Refusing
+	}
+	return false
+}
+
 var File_workspace_v1_health_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_health_proto_rawDesc = "" +
 	"\n" +
 	"\x19workspace/v1/health.proto\x12\fworkspace.v1\"\x12\n" +
-	"\x10GetHealthRequest\"q\n" +
+	"\x10GetHealthRequest\"\xaa\x01\n" +
 	"\x06Health\x12#\n" +
 	"\rdatabase_down\x18\x01 \x01(\bR\fdatabaseDown\x12\x1b\n" +
 	"\tnats_down\x18\x02 \x01(\bR\bnatsDown\x12%\n" +
-	"\x0etables_missing\x18\x03 \x01(\bR\rtablesMissing2W\n" +
+	"\x0etables_missing\x18\x03 \x01(\bR\rtablesMissing\x127\n" +
+	"\x06bypass\x18\x04 \x01(\v2\x1f.workspace.v1.RowSecurityBypassR\x06bypass\"Y\n" +
+	"\x11RowSecurityBypass\x12\x14\n" +
+	"\x05cause\x18\x01 \x01(\tR\x05cause\x12\x12\n" +
+	"\x04cure\x18\x02 \x01(\tR\x04cure\x12\x1a\n" +
+	"\brefusing\x18\x03 \x01(\bR\brefusing2W\n" +
 	"\rHealthService\x12F\n" +
 	"\tGetHealth\x12\x1e.workspace.v1.GetHealthRequest\x1a\x14.workspace.v1.Health\"\x03\x90\x02\x01B9Z7noteworks.dev/services/api/gen/workspace/v1;workspacev1b\x06proto3"
 
@@ -147,19 +222,21 @@ func file_workspace_v1_health_proto_rawDescGZIP() []byte {
 	return file_workspace_v1_health_proto_rawDescData
 }
 
-var file_workspace_v1_health_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
+var file_workspace_v1_health_proto_msgTypes = make([]protoimpl.MessageInfo, 3)
 var file_workspace_v1_health_proto_goTypes = []any{
-	(*GetHealthRequest)(nil), // 0: workspace.v1.GetHealthRequest
-	(*Health)(nil),           // 1: workspace.v1.Health
+	(*GetHealthRequest)(nil),  // 0: workspace.v1.GetHealthRequest
+	(*Health)(nil),            // 1: workspace.v1.Health
+	(*RowSecurityBypass)(nil), // 2: workspace.v1.RowSecurityBypass
 }
 var file_workspace_v1_health_proto_depIdxs = []int32{
-	0, // 0: workspace.v1.HealthService.GetHealth:input_type -> workspace.v1.GetHealthRequest
-	1, // 1: workspace.v1.HealthService.GetHealth:output_type -> workspace.v1.Health
-	1, // [1:2] is the sub-list for method output_type
-	0, // [0:1] is the sub-list for method input_type
-	0, // [0:0] is the sub-list for extension type_name
-	0, // [0:0] is the sub-list for extension extendee
-	0, // [0:0] is the sub-list for field type_name
+	2, // 0: workspace.v1.Health.bypass:type_name -> workspace.v1.RowSecurityBypass
+	0, // 1: workspace.v1.HealthService.GetHealth:input_type -> workspace.v1.GetHealthRequest
+	1, // 2: workspace.v1.HealthService.GetHealth:output_type -> workspace.v1.Health
+	2, // [2:3] is the sub-list for method output_type
+	1, // [1:2] is the sub-list for method input_type
+	1, // [1:1] is the sub-list for extension type_name
+	1, // [1:1] is the sub-list for extension extendee
+	0, // [0:1] is the sub-list for field type_name
 }
 
 func init() { file_workspace_v1_health_proto_init() }
@@ -173,7 +250,7 @@ func file_workspace_v1_health_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_workspace_v1_health_proto_rawDesc), len(file_workspace_v1_health_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   2,
+			NumMessages:   3,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -40,7 +40,7 @@ const (
 
 // HealthServiceClient is a client for the workspace.v1.HealthService service.
 type HealthServiceClient interface {
-	// Answers also while the database is down. Only the operator may call it.
+	// Answers also while the database is down. Both services have it, for the operator and the user service.
 	GetHealth(context.Context, *connect.Request[v1.GetHealthRequest]) (*connect.Response[v1.Health], error)
 }
 
@@ -77,7 +77,7 @@ func (c *healthServiceClient) GetHealth(ctx context.Context, req *connect.Reques
 
 // HealthServiceHandler is an implementation of the workspace.v1.HealthService service.
 type HealthServiceHandler interface {
-	// Answers also while the database is down. Only the operator may call it.
+	// Answers also while the database is down. Both services have it, for the operator and the user service.
 	GetHealth(context.Context, *connect.Request[v1.GetHealthRequest]) (*connect.Response[v1.Health], error)
 }
 
