@@ -80,6 +80,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if s.bus, err = event.Connect(ctx, cfg.NATS, tel); err != nil {
 		return nil, errors.Join(err, s.site.Close())
 	}
+	s.bus.CheckInBackground()
 	s.workspaces = tenant.New(cfg.UserHTTPURL, user, cfg.Now)
 	s.forwarder = forward.New(ctx, s.workspaces, cfg.TrustedProxies)
 	s.listener = listen.New(s.bus, s.hub, s.quota, s.workspaces, tel)

@@ -52,7 +52,10 @@ func (b *Bus) ask(ctx context.Context, calls func(context.Context) error) error 
 	return err
 }
 
-// lookUp returns a stream, or ErrNoStream.
+// ErrForeignStream means that a stream names another installation. It is neither read nor changed.
+var ErrForeignStream = errors.New("belongs to another installation")
+
+// lookUp returns a stream, ErrNoStream or ErrForeignStream.
 func (b *Bus) lookUp(ctx context.Context, name string) (jetstream.Stream, error) {
 	stream, err := b.js.Stream(ctx, name)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
@@ -61,5 +64,20 @@ func (b *Bus) lookUp(ctx context.Context, name string) (jetstream.Stream, error)
 	if err != nil {
 		return nil, fmt.Errorf("look up stream %s: %w", name, err)
 	}
+	if err := b.cfg.requireOwn(stream.CachedInfo().Config); err != nil {
+		return nil, err
+	}
 	return stream, nil
+}
+
+// installationKey is the key of Config.Installation in a stream's metadata.
+const installationKey = "noteworks.installation"
+
+// requireOwn returns ErrForeignStream unless the stream names this installation or none.
+func (c *Config) requireOwn(stream jetstream.StreamConfig) error {
+	owner := stream.Metadata[installationKey]
+	if owner == "" || owner == c.Installation {
+		return nil
+	}
+	return fmt.Errorf("stream %s %w (%q, and this is %q)", stream.Name, ErrForeignStream, owner, c.Installation)
 }

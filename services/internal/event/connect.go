@@ -30,6 +30,16 @@ type Config struct {
 	// so that a rotated password needs no restart.
 	Password     config.Secret `env:"NATS_PASSWORD"`
 	PasswordFile string        `env:"NATS_PASSWORD_FILE"`
+	// CredsFile has a user's JWT and seed, for NATS in operator mode. CertFile and KeyFile are a
+	// client certificate, and CAFile replaces the system's authorities. All are read for each
+	// connection.
+	CredsFile string `env:"NATS_CREDS_FILE"`
+	CertFile  string `env:"NATS_TLS_CERT_FILE"`
+	KeyFile   string `env:"NATS_TLS_KEY_FILE"`
+	CAFile    string `env:"NATS_TLS_CA_FILE"`
+	// Installation names the owner of the streams, and is the same for all services of a stack. It
+	// is a setting because it must outlive the databases.
+	Installation string `env:"NATS_INSTALLATION"`
 	// StreamBytes limits the size of each stream on disk; 0 means 8 GiB.
 	StreamBytes int64 `env:"NATS_STREAM_MAX_BYTES"`
 	// StreamReplicas is the number of servers that store each stream; 0 leaves the number
@@ -57,6 +67,12 @@ func (c *Config) Validate() error {
 	case 0, 1, 3, 5:
 	default: // an even number tolerates no more failures than the odd number below it
 		all = append(all, &config.SettingError{Name: "NATS_STREAM_REPLICAS", Problem: "is another number", Should: "1, 3 or 5"})
+	}
+	if (c.CertFile == "") != (c.KeyFile == "") {
+		all = append(all, &config.SettingError{
+			Name: "NATS_TLS_KEY_FILE", Problem: "and NATS_TLS_CERT_FILE are not both set",
+			Should: "the path of the client certificate's key",
+		})
 	}
 	return errors.Join(all...)
 }
@@ -93,8 +109,11 @@ type Bus struct {
 	tel     *telemetry.Telemetry
 	log     *slog.Logger
 	metrics metric.Registration
-	pings   chan string // services whose relays to wake
+	pings   chan string     // services whose relays to wake
+	open    context.Context // ends with Close
 	end     context.CancelFunc
+
+	refusedUpdates sync.Map // by stream: the last logged reason
 
 	mu        sync.Mutex
 	connected bool
@@ -138,17 +157,13 @@ func Connect(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Bus, e
 		nc.Close()
 		return nil, err
 	}
-	open, end := context.WithCancel(context.Background()) // until Close
-	b.end = end
-	go b.sendPings(open)
+	b.open, b.end = context.WithCancel(context.Background())
+	go b.sendPings(b.open)
 	return b, nil
 }
 
 func (b *Bus) options() []nats.Option {
-	opts := []nats.Option{
-		nats.Name(b.cfg.Name),
-		nats.CustomInboxPrefix("_INBOX." + b.cfg.Name),
-		nats.Timeout(dialTimeout),
+	return append(b.cfg.options(b.log),
 		nats.RetryOnFailedConnect(true),
 		nats.MaxReconnects(-1),
 		nats.IgnoreAuthErrorAbort(), // by default, two equal authentication errors close the connection permanently
@@ -161,28 +176,42 @@ func (b *Bus) options() []nats.Option {
 		nats.DisconnectErrHandler(func(_ *nats.Conn, err error) { b.down(err) }),
 		nats.ReconnectErrHandler(func(_ *nats.Conn, err error) { b.logOutage(err) }),
 		nats.ErrorHandler(func(_ *nats.Conn, sub *nats.Subscription, err error) { b.asyncError(sub, err) }),
+	)
+}
+
+// options returns the options with which a client reaches NATS and signs in.
+func (c *Config) options(log *slog.Logger) []nats.Option {
+	opts := []nats.Option{nats.Name(c.Name), nats.CustomInboxPrefix("_INBOX." + c.Name), nats.Timeout(dialTimeout)}
+	if c.InProcess != nil {
+		opts = append(opts, nats.InProcessServer(c.InProcess))
 	}
-	if b.cfg.InProcess != nil {
-		opts = append(opts, nats.InProcessServer(b.cfg.InProcess))
+	if c.User != "" {
+		opts = append(opts, nats.UserInfoHandler(func() (string, string) { return c.User, c.password(log) }))
 	}
-	if b.cfg.User != "" {
-		opts = append(opts, nats.UserInfoHandler(b.credentials))
+	if c.CredsFile != "" {
+		opts = append(opts, nats.UserCredentials(c.CredsFile))
+	}
+	if c.CertFile != "" {
+		opts = append(opts, nats.ClientCert(c.CertFile, c.KeyFile))
+	}
+	if c.CAFile != "" {
+		opts = append(opts, nats.RootCAs(c.CAFile))
 	}
 	return opts
 }
 
-// credentials runs for each connection. If the password file is unreadable, it returns the password
+// password runs for each connection. If the password file is unreadable, it returns the password
 // from startup; NATS may reject it, and the client tries again.
-func (b *Bus) credentials() (user, password string) {
-	if b.cfg.PasswordFile == "" {
-		return b.cfg.User, b.cfg.Password.Reveal()
+func (c *Config) password(log *slog.Logger) string {
+	if c.PasswordFile == "" {
+		return c.Password.Reveal()
 	}
-	read, err := os.ReadFile(b.cfg.PasswordFile)
+	read, err := os.ReadFile(c.PasswordFile)
 	if err != nil {
-		b.log.Warn("password file unreadable", telemetry.Err(err))
-		return b.cfg.User, b.cfg.Password.Reveal()
+		log.Warn("password file unreadable", telemetry.Err(err))
+		return c.Password.Reveal()
 	}
-	return b.cfg.User, strings.TrimRight(string(read), "\r\n")
+	return strings.TrimRight(string(read), "\r\n")
 }
 
 // reconnectDelay doubles from 50 ms to 2 s, minus up to a quarter at random, so that clients do not
@@ -227,7 +256,7 @@ func (b *Bus) logOutage(err error) {
 	}
 	b.mu.Unlock()
 	if !again {
-		b.log.Warn("not connected, retrying", telemetry.Err(err))
+		b.log.Warn("not connected, retrying", telemetry.Err(err), slog.String("cure", connectionCure(err)))
 	}
 }
 
@@ -252,6 +281,9 @@ func (b *Bus) asyncError(sub *nats.Subscription, err error) {
 		return // the client retries every two seconds; one log line is enough
 	}
 	attrs := []any{telemetry.Err(err)}
+	if isRefusal(err) {
+		attrs = append(attrs, slog.String("cure", connectionCure(err)))
+	}
 	if sub != nil {
 		attrs = append(attrs, slog.String("subject", sub.Subject))
 	}

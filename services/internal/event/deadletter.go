@@ -68,14 +68,14 @@ func (b *Bus) Park(ctx context.Context, consumer string, d Delivery, reason stri
 func (b *Bus) publishDead(ctx context.Context, m *nats.Msg) error {
 	ctx, cancel := b.apiContext(ctx)
 	defer cancel()
-	_, err := b.js.PublishMsg(ctx, m, jetstream.WithExpectStream(StreamDead))
-	if errors.Is(err, jetstream.ErrNoStreamResponse) {
-		if err := b.EnsureStream(ctx, StreamDead); err != nil {
-			return err
-		}
-		_, err = b.js.PublishMsg(ctx, m, jetstream.WithExpectStream(StreamDead))
+	_, err := b.lookUp(ctx, StreamDead)
+	if errors.Is(err, ErrNoStream) {
+		err = b.EnsureStream(ctx, StreamDead)
 	}
 	if err != nil {
+		return err
+	}
+	if _, err := b.js.PublishMsg(ctx, m, jetstream.WithExpectStream(StreamDead)); err != nil {
 		return fmt.Errorf("publish to %s: %w", m.Subject, err)
 	}
 	return nil

@@ -7,6 +7,7 @@
 //   - Writer publishes a chain of events that either continues the stream without a gap or is
 //     rejected. A relay that another one replaced cannot duplicate, reorder or skip events (see
 //     Chain).
+//   - A stream that names another installation is neither read nor changed.
 //   - Reader and Tail detect that their stream was deleted, truncated or refilled, and start again,
 //     so that they do not miss the new messages.
 //

@@ -1,6 +1,12 @@
 package event
 
-import "time"
+import (
+	"time"
+
+	"noteworks.dev/services/internal/preflight"
+)
+
+func CheckVersion(version string) preflight.Result { return checkVersion(version) }
 
 // HasWaited makes the bus appear older by d.
 func (b *Bus) HasWaited(d time.Duration) {

@@ -21,7 +21,8 @@ type ReaderConfig struct {
 	// AckWait is how long a delivery may stay without a sign of life before the server delivers it
 	// again; 0 means 5 s.
 	AckWait time.Duration
-	// MaxPending limits the number of unacknowledged deliveries; 0 means 1024.
+	// MaxPending limits the number of unacknowledged deliveries; 0 means 1024. A lower limit of the
+	// account or the server takes precedence.
 	MaxPending int
 	// Linger is how long Batch waits for more messages after the first one. A full batch returns
 	// earlier.
@@ -127,9 +128,9 @@ func (r *Reader) passesOver(have jetstream.ConsumerConfig) bool {
 	return have.MaxDeliver > 0 || have.FilterSubject != r.cfg.Filter || len(have.FilterSubjects) > 0
 }
 
-// changed reports whether a consumer's configuration differs from the declared one.
-func (r *Reader) changed(have jetstream.ConsumerConfig) bool {
-	return r.passesOver(have) || have.AckWait != r.cfg.AckWait || have.MaxAckPending != r.cfg.MaxPending
+// changed reports whether a consumer's configuration differs from the one at the session's start.
+func (s *Session) changed(have jetstream.ConsumerConfig) bool {
+	return s.reader.passesOver(have) || have.AckWait != s.reader.cfg.AckWait || have.MaxAckPending != s.maxPending
 }
 
 // consumer creates or corrects the consumer.
@@ -180,11 +181,25 @@ func (r *Reader) anew(ctx context.Context, stream jetstream.Stream, cfg jetstrea
 // created tries twice: in NATS 2.15, late writes of a deleted consumer can remove the file of the
 // new consumer with the same name.
 func created(ctx context.Context, stream jetstream.Stream, cfg jetstream.ConsumerConfig) (jetstream.Consumer, error) {
-	consumer, err := stream.CreateOrUpdateConsumer(ctx, cfg)
+	consumer, err := putConsumer(ctx, stream, cfg)
 	if !notCreated(err) {
 		return consumer, err
 	}
-	return stream.CreateOrUpdateConsumer(ctx, cfg)
+	return putConsumer(ctx, stream, cfg)
+}
+
+// errCodeMaxAckPending is JSConsumerMaxPendingAckExcessErrF in the server's errors.json.
+const errCodeMaxAckPending jetstream.ErrorCode = 10121
+
+// putConsumer creates or updates a consumer. If MaxAckPending is over a limit, the server chooses it.
+func putConsumer(ctx context.Context, s jetstream.Stream, cfg jetstream.ConsumerConfig) (jetstream.Consumer, error) {
+	consumer, err := s.CreateOrUpdateConsumer(ctx, cfg)
+	refused, ok := errors.AsType[*jetstream.APIError](err)
+	if !ok || refused.ErrorCode != errCodeMaxAckPending {
+		return consumer, err
+	}
+	cfg.MaxAckPending = 0
+	return s.CreateOrUpdateConsumer(ctx, cfg)
 }
 
 // errCodeConsumerCreate is JSConsumerCreateErrF in the server's errors.json. The server returns it
@@ -199,7 +214,7 @@ func notCreated(err error) bool {
 // corrected replaces a consumer whose manual change cannot be undone. The new consumer starts from
 // the beginning.
 func (r *Reader) corrected(ctx context.Context, stream jetstream.Stream, cfg jetstream.ConsumerConfig) (jetstream.Consumer, error) {
-	consumer, err := stream.CreateOrUpdateConsumer(ctx, cfg)
+	consumer, err := putConsumer(ctx, stream, cfg)
 	if !notCreated(err) {
 		return consumer, err
 	}
@@ -278,6 +293,7 @@ type Session struct {
 	reader     *Reader
 	connection uint64
 	consumer   jetstream.Consumer
+	maxPending int // as granted by the server
 	consuming  jetstream.ConsumeContext
 	arrived    chan jetstream.Msg
 	stop       func()
@@ -289,7 +305,7 @@ type Session struct {
 
 func (r *Reader) begin(connection uint64, consumer jetstream.Consumer, roundTrip time.Duration) (*Session, error) {
 	s := &Session{
-		reader: r, connection: connection, consumer: consumer,
+		reader: r, connection: connection, consumer: consumer, maxPending: consumer.CachedInfo().Config.MaxAckPending,
 		arrived: make(chan jetstream.Msg, pullMessages), over: make(chan struct{}),
 	}
 	changed, unwatch := r.bus.watch()
@@ -415,7 +431,7 @@ func (s *Session) Pending(ctx context.Context) (waiting, unacknowledged uint64, 
 	if err != nil {
 		return 0, 0, fmt.Errorf("consumer %s: %w", s.reader.cfg.Consumer, err)
 	}
-	if s.reader.changed(info.Config) {
+	if s.changed(info.Config) {
 		if s.reader.passesOver(info.Config) {
 			s.reader.passedOver.Store(true)
 		}

@@ -22,10 +22,12 @@ func TestStreamsAreKeptOnAsManyServersAsTheSettingsSay(t *testing.T) {
 	t.Parallel()
 	servers := startCluster(t, 3)
 	for _, c := range []struct{ set, want int }{{1, 1}, {3, 3}, {0, 3}, {1, 1}} {
-		ensure(t, clusterBus(t, servers, c.set))
-		if got := replicas(t, servers); got != c.want {
-			t.Errorf("set to %d, the stream has %d replicas; want %d", c.set, got, c.want)
-		}
+		bus := clusterBus(t, servers, c.set)
+		// A cluster refuses an update while it lacks peers. The relay repeats it, too.
+		servicetest.Eventually(t, fmt.Sprintf("%d replicas with the setting %d", c.want, c.set), func() bool {
+			ensure(t, bus)
+			return replicas(t, servers) == c.want
+		})
 	}
 }
 

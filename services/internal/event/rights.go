@@ -11,6 +11,15 @@ type Rights struct {
 	Publish, Subscribe []string
 }
 
+const (
+	// Check reads the user's permissions and the account's limits from these subjects.
+	userInfoSubject    = "$SYS.REQ.USER.INFO"
+	accountInfoSubject = "$JS.API.INFO"
+	// ackPrefixV2 begins acknowledgements on a server with the feature js_ack_fc_v2. The wildcards
+	// are the domain and the account's hash.
+	ackPrefixV2 = "$JS.ACK.*.*."
+)
+
 // RightsOf returns the minimum rights of a service ("user", "note", "gateway"): its own events, the
 // API of the streams that it writes and reads, and its own inbox. The service's name is also the
 // name of the NATS user, and the Name in its Config.
@@ -24,7 +33,7 @@ func RightsOf(service string) (Rights, error) {
 		publish := []string{"ws.*.note.v1.>"}
 		return Rights{append(publish, writerRights(service, StreamNote)...), append(subscribe, PingSubject(service))}, nil
 	case "gateway":
-		publish := []string{BroadcastSubject(service)}
+		publish := []string{BroadcastSubject(service), userInfoSubject, accountInfoSubject}
 		return Rights{slices.Concat(publish, readRights(StreamUser), readRights(StreamNote)), append(subscribe, BroadcastSubject(service))}, nil
 	}
 	return Rights{}, fmt.Errorf("no rights are declared for %q", service)
@@ -39,9 +48,9 @@ func writerRights(service, stream string) []string {
 	}
 	for _, read := range []string{StreamUser, StreamNote, StreamDead} {
 		all = append(all, readRights(read)...)
-		all = append(all, "$JS.ACK."+read+".>")
+		all = append(all, "$JS.ACK."+read+".>", ackPrefixV2+read+".>")
 	}
-	return all
+	return append(all, userInfoSubject, accountInfoSubject)
 }
 
 func readRights(stream string) []string {

@@ -5,10 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
+
+	"noteworks.dev/services/internal/telemetry"
 )
 
 // The declared streams. USER and NOTE have one writer each: the outbox of the owning service.
@@ -35,6 +38,13 @@ const maxMessage = 1 << 20
 // defaultStreamBytes limits a stream's size on disk when no setting does.
 const defaultStreamBytes = 8 << 30
 
+func streamBytes(setting int64) int64 {
+	if setting <= 0 {
+		return defaultStreamBytes
+	}
+	return setting
+}
+
 // StreamConfig returns the declared configuration of a stream, limited to maxBytes on disk (0 means
 // 8 GiB). A full stream rejects new messages: they stay in the outbox, its metrics show them, and
 // the relay continues when there is space. The stream never drops messages that a slow consumer has
@@ -48,9 +58,6 @@ func StreamConfig(name string, maxBytes int64) (jetstream.StreamConfig, error) {
 	if !ok {
 		return jetstream.StreamConfig{}, fmt.Errorf("stream %q is not declared", name)
 	}
-	if maxBytes <= 0 {
-		maxBytes = defaultStreamBytes
-	}
 	return jetstream.StreamConfig{
 		Name:         name,
 		Subjects:     subjects,
@@ -58,7 +65,7 @@ func StreamConfig(name string, maxBytes int64) (jetstream.StreamConfig, error) {
 		Retention:    jetstream.LimitsPolicy,
 		Discard:      jetstream.DiscardNew,
 		MaxAge:       Retention,
-		MaxBytes:     maxBytes,
+		MaxBytes:     streamBytes(maxBytes),
 		MaxMsgSize:   maxMessage,
 		MaxMsgs:      -1,
 		MaxConsumers: -1,
@@ -67,13 +74,16 @@ func StreamConfig(name string, maxBytes int64) (jetstream.StreamConfig, error) {
 }
 
 // ErrNotCorrectable means that NATS cannot change a stream to its declared configuration, because
-// the stream is sealed or kept in memory.
+// the stream is sealed, kept in memory, or of another kind, such as a work queue.
 var ErrNotCorrectable = errors.New("only a new stream can be as declared")
 
 // RecreateStream deletes the stream, if it exists, and creates it as declared. The messages are
 // lost: only the owner of the stream's outbox may call it.
 func (b *Bus) RecreateStream(ctx context.Context, name string) error {
 	return b.ask(ctx, func(ctx context.Context) error {
+		if _, err := b.lookUp(ctx, name); err != nil && !errors.Is(err, ErrNoStream) {
+			return err
+		}
 		if err := b.js.DeleteStream(ctx, name); err != nil && !errors.Is(err, jetstream.ErrStreamNotFound) {
 			return fmt.Errorf("delete stream %s: %w", name, err)
 		}
@@ -81,15 +91,20 @@ func (b *Bus) RecreateStream(ctx context.Context, name string) error {
 	})
 }
 
-// EnsureStream creates the stream, or corrects its configuration. It logs each correction, and
-// returns ErrNotCorrectable if NATS rejects it. It leaves placement and metadata to the operator,
-// and also the number of replicas when no setting gives one.
+// EnsureStream creates the stream, or corrects its configuration, and adopts it if it names no
+// installation. It logs each correction. If NATS refuses one, such as a size over the account's
+// quota, the stream stays in use as it is; only ErrNotCorrectable means that it must be replaced.
+// EnsureStream leaves placement and other metadata to the operator, and also the number of replicas
+// when no setting gives one.
 func (b *Bus) EnsureStream(ctx context.Context, name string) error {
 	want, err := StreamConfig(name, b.cfg.StreamBytes)
 	if err != nil {
 		return err
 	}
 	want.Replicas = b.cfg.StreamReplicas
+	if b.cfg.Installation != "" {
+		want.Metadata = map[string]string{installationKey: b.cfg.Installation}
+	}
 	stream, err := b.lookUp(ctx, name)
 	if errors.Is(err, ErrNoStream) {
 		return b.createStream(ctx, want)
@@ -98,18 +113,55 @@ func (b *Bus) EnsureStream(ctx context.Context, name string) error {
 		return err
 	}
 	have := stream.CachedInfo().Config
+	err = b.updateStream(ctx, have, want)
+	if !isAPIError(err) {
+		return err
+	}
+	if needsReplacing(have) {
+		return fmt.Errorf("%w: %w", ErrNotCorrectable, err)
+	}
+	b.logRefusedUpdate(ctx, name, err)
+
+	// The other corrections need no resources, so NATS may accept them alone.
+	want.MaxBytes, want.Replicas = have.MaxBytes, have.Replicas
+	if err := b.updateStream(ctx, have, want); !isAPIError(err) {
+		return err
+	}
+	return nil
+}
+
+func isAPIError(err error) bool {
+	_, is := errors.AsType[*jetstream.APIError](err)
+	return is
+}
+
+// needsReplacing reports whether a stream has a wrong setting that NATS never changes.
+func needsReplacing(have jetstream.StreamConfig) bool {
+	return have.Sealed || have.Storage != jetstream.FileStorage || have.Retention == jetstream.WorkQueuePolicy ||
+		have.Mirror != nil || have.AllowMsgCounter
+}
+
+func (b *Bus) updateStream(ctx context.Context, have, want jetstream.StreamConfig) error {
 	differs := drift(have, want)
 	if len(differs) == 0 {
 		return nil
 	}
 	if _, err := b.js.UpdateStream(ctx, corrected(have, want)); err != nil {
-		if _, refused := errors.AsType[*jetstream.APIError](err); refused {
-			err = fmt.Errorf("%w: %w", ErrNotCorrectable, err)
-		}
-		return fmt.Errorf("correct stream %s (%v): %w", name, differs, err)
+		return fmt.Errorf("correct stream %s (%v): %w", want.Name, differs, err)
 	}
-	b.log.WarnContext(ctx, "stream configuration corrected", slog.String("stream", name), slog.Any("settings", differs))
+	b.log.WarnContext(ctx, "stream configuration corrected",
+		slog.String("stream", want.Name), slog.Any("settings", differs))
 	return nil
+}
+
+// logRefusedUpdate logs a reason once, because every EnsureStream tries the update again.
+func (b *Bus) logRefusedUpdate(ctx context.Context, stream string, err error) {
+	reason := errors.Unwrap(err).Error()
+	if before, _ := b.refusedUpdates.Swap(stream, reason); before == reason {
+		return
+	}
+	b.log.WarnContext(ctx, "NATS refused to change the stream, which stays in use", telemetry.Err(err),
+		slog.String("cure", "raise the limits in NATS, or lower NATS_STREAM_MAX_BYTES or NATS_STREAM_REPLICAS"))
 }
 
 func (b *Bus) createStream(ctx context.Context, want jetstream.StreamConfig) error {
@@ -149,6 +201,7 @@ func drift(have, want jetstream.StreamConfig) []string {
 	differ("republish", have.RePublish != nil)
 	differ("replicas", want.Replicas > 0 && have.Replicas != want.Replicas)
 	differ("sources", have.Mirror != nil || len(have.Sources) > 0)
+	differ("installation", have.Metadata[installationKey] != want.Metadata[installationKey])
 	return names
 }
 
@@ -156,11 +209,15 @@ func corrected(have, want jetstream.StreamConfig) jetstream.StreamConfig {
 	if want.Replicas == 0 {
 		want.Replicas = have.Replicas
 	}
-	want.Placement, want.Metadata = have.Placement, have.Metadata
+	metadata := map[string]string{}
+	maps.Copy(metadata, have.Metadata)
+	maps.Copy(metadata, want.Metadata)
+	want.Placement, want.Metadata = have.Placement, metadata
 	want.Description, want.Compression = have.Description, have.Compression
 	want.AllowDirect, want.DenyDelete, want.DenyPurge, want.AllowRollup = have.AllowDirect, have.DenyDelete, have.DenyPurge, have.AllowRollup
 	want.FirstSeq = have.FirstSeq
 	want.AllowMsgTTL = have.AllowMsgTTL
+	want.AllowMsgSchedules, want.PersistMode = have.AllowMsgSchedules, have.PersistMode
 	return want
 }
 

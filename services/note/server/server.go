@@ -107,6 +107,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		s.db.Close()
 		return nil, err
 	}
+	s.bus.CheckInBackground()
 	s.outbox = outbox.New(s.db, s.bus, outbox.Config{Stream: event.StreamNote, Source: name}, tel)
 	db := &postgres.DB{DB: s.db, Outbox: s.outbox, Clock: cfg.Now}
 	contents := &storage.Storage{DB: db, Home: cfg.FilesURL, Log: tel.Log}

@@ -115,6 +115,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		s.db.Close()
 		return nil, err
 	}
+	s.bus.CheckInBackground()
 	s.db.Outbox = outbox.New(s.db.DB, s.bus, outbox.Config{Stream: event.StreamUser, Source: name}, tel)
 	if cfg.NoteURL != "" {
 		s.notes = rpc.NewNotes(cfg.note(), tel)
