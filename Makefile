@@ -167,6 +167,7 @@ test-all: check ## ... and all that is slow and rarely fails: hours; needs root 
 	@tools/timed $(MAKE) test-images
 	@tools/timed $(MAKE) test-e2e STORIES=
 	@tools/timed $(MAKE) test-upgrade
+	@tools/timed $(MAKE) test-oldest-postgres
 	@tools/timed $(MAKE) test-proxies
 	@tools/timed $(MAKE) fuzz
 	@tools/timed $(MAKE) faults
@@ -208,14 +209,23 @@ test-race: need-cc ## ... with the race detector, where memory is shared: RACE=.
 	@$(say) 'Go tests, with the race detector'
 	@$(call go_test,race,-race $(GOTEST) $(RACE))
 
-.tools/postgres-17/version: tools/postgres/fetch
+.tools/postgres-%/version: tools/postgres/fetch
 	@$(say) 'fetching an earlier PostgreSQL, for tests'
-	@tools/postgres/fetch $(@D) 17
+	@tools/postgres/fetch $(@D) $*
 
 .PHONY: test-upgrade
 test-upgrade: $(POSTGRES) .tools/postgres-17/version ## Data of an earlier major version of PostgreSQL; needs micromamba
 	@$(say) 'PostgreSQL of an earlier version'
 	@$(call go_test,upgrade,-tags upgrade -count=1 -run Earlier\|AMoveThat $(GOTEST) ./services/internal/embeddedpg)
+
+# The two tests that are left out set up their case with a feature of version 15.
+.PHONY: test-oldest-postgres
+test-oldest-postgres: export NOTEWORKS_TEST_POSTGRES_DIR := $(CURDIR)/.tools/postgres-14
+test-oldest-postgres: .tools/postgres-14/version ## The database tests on the oldest PostgreSQL, and pg_dump; needs micromamba
+	@$(say) 'the oldest PostgreSQL'
+	@$(call go_test,dump,-tags upgrade -count=1 -run TooOld\|TheManuals ./services/internal/pg ./services/systemtest)
+	@$(call go_test,oldest,-short -count=1 -skip ASortOrder\|AClientThatLeaves \
+		$(addprefix ./services/,note/server user/server $(addprefix internal/,pg migration outbox inbox job pgcopy)))
 
 .PHONY: test-proxies
 test-proxies: $(POSTGRES) $(PROXIES) ## The configurations of docs/operate/proxies.md for Caddy, Traefik and Apache

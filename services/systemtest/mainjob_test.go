@@ -85,13 +85,19 @@ func TestTheTraceOfApplyWorkspaceReachesTheNoteServicesCopy(t *testing.T) {
 // apply makes the operator's call.
 func (w *world) apply(c click, req *workspacev1.ApplyWorkspaceRequest) *workspacev1.Workspace {
 	w.t.Helper()
+	got, err := w.tryApply(c, req)
+	w.must(err)
+	return got.Msg
+}
+
+func (w *world) tryApply(
+	c click, req *workspacev1.ApplyWorkspaceRequest,
+) (*connect.Response[workspacev1.Workspace], error) {
 	url, token := w.stack.UserRPC()
 	call := connect.NewRequest(req)
 	call.Header().Set("Authorization", "Bearer "+token)
 	call.Header().Set("Traceparent", c.header().Get("Traceparent"))
-	got, err := workspacev1connect.NewWorkspaceServiceClient(http.DefaultClient, url).ApplyWorkspace(w.ctx(), call)
-	w.must(err)
-	return got.Msg
+	return workspacev1connect.NewWorkspaceServiceClient(http.DefaultClient, url).ApplyWorkspace(w.ctx(), call)
 }
 
 func TestWithoutNATSWritesGoOnAndNothingIsLostOrDoubled(t *testing.T) {

@@ -61,7 +61,7 @@ func scenarios(jaeger string) []scenario {
 	var all []scenario
 	for _, some := range [][]scenario{
 		processes(), migrations(), natsFaults(), databaseFaults(), networkFaults(), backlogFaults(), eventFaults(), peopleFaults(), accessFaults(), diskFaults(), collectorFaults(), jaegerFaults(jaeger),
-		allinoneFaults(),
+		roleFaults(), allinoneFaults(),
 	} {
 		all = append(all, some...)
 	}

@@ -36,7 +36,7 @@ func TestAGoodDatabasePassesAllChecksAndStaysEmpty(t *testing.T) {
 func TestEachProblemOfADatabaseIsNamedWithItsCure(t *testing.T) {
 	t.Parallel()
 	const failed, warning = preflight.Failed, preflight.Warning
-	const create = "create database DB_2 owner noteworks_owner template template0 locale_provider libc locale 'C' "
+	const create = "create database DB_2 owner noteworks_owner template template0 locale 'C' "
 	for _, c := range []struct {
 		setUp, old, new string // old is replaced in both URLs
 		status          preflight.Status
@@ -51,13 +51,17 @@ func TestEachProblemOfADatabaseIsNamedWithItsCure(t *testing.T) {
 		{"alter database DB set synchronous_commit = off", "", "", warning, "synchronous_commit = on"},
 		{"alter database DB connection limit 0", "", "", failed, "raise the limit"},
 		{"alter database DB connection limit 25", "", "", warning, "DATABASE_MAX_CONNS=4"},
-		{"alter schema public owner to postgres", "", "", failed, "grant all on schema public"},
+		{"drop schema public; create schema public", "", "", failed, "grant all on schema public"},
 		{"revoke create on database DB from noteworks_owner", "", "", failed, "create extension pg_trgm"},
 		{"create schema x; create extension pg_trgm schema x", "", "", warning, "set schema public"},
 	} {
 		t.Run(c.cure, func(t *testing.T) {
 			t.Parallel()
 			w := pgtest.New(t)
+			version := w.Count(t, "select current_setting('server_version_num')::int")
+			if strings.HasPrefix(c.setUp, create) && version >= 150000 {
+				c.setUp += " locale_provider libc"
+			}
 			w.Exec(t, strings.ReplaceAll(c.setUp, "DB", w.Superuser.Config().ConnConfig.Database))
 			cfg := w.Config
 			cfg.Schema.Extensions = []string{"pg_trgm"}

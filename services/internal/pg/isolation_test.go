@@ -7,6 +7,9 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+
 	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/testing/pgtest"
@@ -78,5 +81,25 @@ func TestAMigrationStopsWithTheCureBeforeItChangesAnything(t *testing.T) {
 	}
 	if w.Count(t, "select count(to_regclass('newer'))") != 0 {
 		t.Error("it has run")
+	}
+}
+
+func TestOnlyTheOwnersDumpReadsAllWorkspaces(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, schema())
+	w.Exec(t, "insert into things (workspace_id, name) values ($1, 'a'), ($2, 'b')", here, there)
+	const likeDump = "begin read only; select set_config('search_path', '', true)"
+	count := func(pool *pgxpool.Pool, begin string) (n int) {
+		err := pgx.BeginTxFunc(t.Context(), pool, pgx.TxOptions{BeginQuery: begin}, func(tx pgx.Tx) error {
+			return tx.QueryRow(t.Context(), "select count(*) from public.things").Scan(&n)
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return n
+	}
+	dump, owner, service := count(w.Owner, likeDump), count(w.Owner, "begin"), count(w.DB.Pool(), likeDump)
+	if dump != 2 || owner != 0 || service != 0 {
+		t.Errorf("rows for the dump: %d, the owner otherwise: %d, the service: %d", dump, owner, service)
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // OldestVersion is the oldest major version of PostgreSQL that the services support.
-const OldestVersion = 15
+const OldestVersion = 14
 
 var errReadOnly = errors.New("the server is read-only")
 

@@ -24,8 +24,8 @@ type checkSettings struct {
 	NATS     event.Config
 }
 
-// Check returns the command that tries a service's settings. stream is the one that the service writes.
-func Check(name, stream string, schema pg.Schema, own ...OwnCheck) Command {
+// Check returns the command that tries a service's settings.
+func Check(name string, schema pg.Schema, own ...OwnCheck) Command {
 	return Command{
 		Name:    "check",
 		Summary: "try the settings on their servers without changing anything, and print each cure",
@@ -39,7 +39,7 @@ func Check(name, stream string, schema pg.Schema, own ...OwnCheck) Command {
 			limited, cancel := context.WithTimeout(ctx, checkTimeout)
 			defer cancel()
 			results := set.Database.Check(limited)
-			//NATS
+			results = append(results, event.Check(ctx, set.NATS)...)
 			for _, check := range own {
 				result, err := check(ctx, lookup)
 				if err != nil {

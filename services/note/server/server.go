@@ -246,7 +246,7 @@ func Program() program.Program {
 	return program.Program{
 		Name: name, Summary: "the service for notes, shares, revisions and search", Serve: Run,
 		Commands: []program.Command{
-			program.Check(name, event.StreamNote, postgres.Schema(), checkFiles),
+			program.Check(name, postgres.Schema(), checkFiles),
 			program.Migrate(name, postgres.Schema(), Migrations()...),
 		},
 	}

@@ -246,7 +246,7 @@ func TestAHundredSignUpsOfOneAddress(t *testing.T) {
 		for i := range racers {
 			b := w.browser("default")
 			b.addr = replicas[i%2].HTTPAddr()
-			all.Go(func() { answers[i] = b.register("Ann") })
+			all.Go(func() { answers[i] = untilServed(func() answer { return b.register("Ann") }) })
 		}
 		all.Wait()
 	})

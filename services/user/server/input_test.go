@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/testing/servicetest"
 )
 
@@ -252,12 +253,14 @@ func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {
 		done <- err
 	}()
 	running := func() int {
-		return w.db.Count(t, "select count(*) from pg_stat_activity where datname = current_database() and state = 'active' and query like '%people%' and pid <> pg_backend_pid()")
+		return w.db.Count(t,
+			"select count(*) from pg_stat_activity where datname = current_database() and wait_event = 'PgSleep'")
 	}
 	servicetest.Eventually(w.t, "the query to run", func() bool { return running() > 0 })
 	leave()
 	if err := <-done; err == nil {
 		t.Fatal("an answer came")
 	}
-	servicetest.Within(w.t, time.Second, "the query to be gone", func() bool { return running() == 0 })
+	// Before the request's own timeout could have ended it.
+	servicetest.Within(w.t, httpserver.RequestTimeout/2, "the query to be gone", func() bool { return running() == 0 })
 }

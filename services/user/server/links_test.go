@@ -439,8 +439,9 @@ func TestANoteHasAtMostFiftyLinks(t *testing.T) {
 	t.Parallel()
 	_, _, ann := startWithNote(t)
 	var all sync.WaitGroup
+	create := func() answer { return ann.post(linksPath, map[string]string{"role": "viewer"}) }
 	for range 60 {
-		all.Go(func() { ann.post(linksPath, map[string]string{"role": "viewer"}) })
+		all.Go(func() { untilServed(create) })
 	}
 	all.Wait()
 	if n := len(ann.links()); n != 50 {

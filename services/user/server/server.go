@@ -296,7 +296,7 @@ func Program() program.Program {
 	return program.Program{
 		Name: name, Summary: "the service for workspaces, people, credentials, sessions and tokens", Serve: Run,
 		Commands: []program.Command{
-			program.Check(name, event.StreamUser, postgres.Schema()),
+			program.Check(name, postgres.Schema()),
 			program.Migrate(name, postgres.Schema(), Migrations()...),
 			applyWorkspaces(),
 		},

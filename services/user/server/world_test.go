@@ -339,3 +339,13 @@ func codeOf(err error) connect.Code {
 func deletion(id string) *connect.Request[workspacev1.DeleteWorkspaceRequest] {
 	return connect.NewRequest(&workspacev1.DeleteWorkspaceRequest{WorkspaceId: id})
 }
+
+// untilServed repeats a request that a busy machine has refused or let time out, as clients do.
+func untilServed(send func() answer) (a answer) {
+	for range 5 {
+		if a = send(); a.Status != http.StatusServiceUnavailable && a.Status != http.StatusGatewayTimeout {
+			break
+		}
+	}
+	return a
+}

@@ -47,8 +47,12 @@ func (c *cluster) clone(ctx context.Context, migrations []fs.FS) (string, error)
 		return "", fmt.Errorf("template database: %w", err)
 	}
 	name := "test_" + strings.ToLower(rand.Text())
-	// Without fsync, copying the files is faster than writing each block to the WAL.
-	if _, err := conn.Exec(ctx, "create database "+name+" template "+template+" strategy file_copy"); err != nil {
+	create := "create database " + name + " template " + template
+	// Without fsync, copying the files is faster than writing each block to the WAL. Version 14 always does.
+	if !strings.HasPrefix(conn.PgConn().ParameterStatus("server_version"), "14.") {
+		create += " strategy file_copy"
+	}
+	if _, err := conn.Exec(ctx, create); err != nil {
 		return "", fmt.Errorf("clone the template database: %w", err)
 	}
 	return name, embeddedpg.Restrict(ctx, conn, name, ownerRole, appRole)
