@@ -72,9 +72,13 @@ func (s Switch) Settle(ctx context.Context, workspace string) error {
 // service, and for its own. It only tries the lock: waiting for it would hold up groups of edits with other workspaces.
 func (s Switch) settle(ctx context.Context, workspace string) error {
 	err := s.DB.InWorkspace(ctx, workspace, func(tx *gorm.DB) error {
+		frozen, err := Is(tx)
+		if err != nil || !frozen {
+			return err
+		}
 		var free bool
-		if err := tx.Raw(`select case when exists (select from freezes where frozen) then pg_try_advisory_xact_lock(freeze_lock(?)) else true end`,
-			workspace).Scan(&free).Error; err != nil || free {
+		err = tx.Raw(`select pg_try_advisory_xact_lock(freeze_lock(?))`, workspace).Scan(&free).Error
+		if err != nil || free {
 			return err
 		}
 		return errBusy
@@ -92,7 +96,7 @@ func (s Switch) settle(ctx context.Context, workspace string) error {
 
 // Is reports whether the workspace of tx is frozen.
 func Is(tx *gorm.DB) (frozen bool, err error) {
-	err = tx.Raw(`select exists (select from freezes where frozen)`).Scan(&frozen).Error
+	err = tx.Table("freezes").Select("count(*) > 0").Where("frozen").Scan(&frozen).Error
 	return frozen, err
 }
 

@@ -16,6 +16,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/servicetest"
@@ -45,7 +46,8 @@ func TestEventsOfTwoWorkspacesStayApart(t *testing.T) {
 	}
 	w.consume(t, config(), telemetry.Discard(), func(_ context.Context, tx inbox.Tx, _ string) error {
 		var foreign int64
-		err := tx.DB.Table("effects").Where("workspace_id <> ?", tx.Event.WorkspaceID).Count(&foreign).Error
+		err := pg.AcrossWorkspaces(tx.DB).Table("effects").
+			Where("workspace_id <> ?", tx.Event.WorkspaceID).Count(&foreign).Error
 		if foreign > 0 {
 			t.Errorf("an event of %s sees %d rows of another workspace", tx.Event.WorkspaceID, foreign)
 		}

@@ -305,7 +305,9 @@ func TestRowLevelSecurity(t *testing.T) {
 
 	t.Run("the service reads nothing", func(t *testing.T) {
 		var n int64
-		err := w.DB.InWorkspace(t.Context(), workspace, func(tx *gorm.DB) error { return tx.Table("outbox").Count(&n).Error })
+		err := w.DB.InWorkspace(t.Context(), workspace, func(tx *gorm.DB) error {
+			return pg.AcrossWorkspaces(tx).Table("outbox").Count(&n).Error
+		})
 		if err != nil || n != 0 {
 			t.Errorf("%d rows, %v", n, err)
 		}

@@ -154,6 +154,7 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 		DisableAutomaticPing:   true,
 		PrepareStmt:            false, // pgx caches statements; gorm's additional cache is slower
 		Logger:                 queryLog{log: tel.Log, slow: cfg.SlowQuery},
+		Plugins:                plugins(),
 		NowFunc:                func() time.Time { return cfg.Now().UTC() },
 	})
 	if err != nil {

@@ -1,10 +1,11 @@
 // Package pgcopy copies a workspace's rows out of a table and into it, for archives. Imports gorm, pgx,
-// errs and secret.
+// errs, pg and secret.
 package pgcopy
 
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/pg"
 )
 
 // Table says how to copy a tenant's rows out of a table and into it, as lines of JSON. The workspace's
@@ -25,6 +27,8 @@ type Table struct {
 	// Columns are those that are copied. Order names the ones by which the lines are sorted.
 	Columns []string
 	Order   string
+	// WorkspaceColumn has the workspace's id, if workspace_id does not.
+	WorkspaceColumn string
 	// Where selects the rows; empty for all.
 	Where string
 	// Out and In have expressions for columns that are stored in another way. Out reads from the table,
@@ -47,7 +51,7 @@ const (
 	loadBytes, loadRows = 1 << 20, 1_000
 )
 
-// Dump writes the rows that tx sees, one line each.
+// Dump writes the rows of the workspace of tx, one line each.
 func (t Table) Dump(tx *gorm.DB, to io.Writer) error {
 	rows, err := tx.Statement.ConnPool.QueryContext(tx.Statement.Context, t.selection())
 	if err != nil {
@@ -74,6 +78,8 @@ func (t Table) Dump(tx *gorm.DB, to io.Writer) error {
 	return nil
 }
 
+func (t Table) workspaceColumn() string { return cmp.Or(t.WorkspaceColumn, "workspace_id") }
+
 func (t Table) selection() string {
 	columns := make([]string, len(t.Columns))
 	for i, c := range t.Columns {
@@ -82,9 +88,9 @@ func (t Table) selection() string {
 			columns[i] = out + " as " + c
 		}
 	}
-	where := ""
+	where := " where " + t.workspaceColumn() + " = " + pg.CurrentWorkspace
 	if t.Where != "" {
-		where = " where " + t.Where
+		where += " and (" + t.Where + ")"
 	}
 	if t.whole {
 		return "select (to_jsonb(r) - 'workspace_id')::text from " + t.Name + " r" + where + " order by " + t.Order

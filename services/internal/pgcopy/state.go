@@ -19,11 +19,15 @@ func (t Table) Whole() Table {
 	return t
 }
 
-// Updating returns t for rows that are there already. match is the condition for the row t and the line r;
-// $1 is the workspace's id.
-func (t Table) Updating(match string) Table {
+// Updating returns t for rows that are there already. Within the workspace, a line updates the row
+// that has the same values in the key's columns.
+func (t Table) Updating(key ...string) Table {
+	match := ""
+	for _, column := range key {
+		match += " and t." + column + " = r." + column
+	}
 	t.Insert = `update ` + t.Name + ` t set (` + strings.Join(t.Columns, ", ") + `) = row(r.` + strings.Join(t.Columns, ", r.") + `)
-from json_populate_recordset(null::` + t.Name + `, $2::json) r where ` + match
+from json_populate_recordset(null::` + t.Name + `, $2::json) r where t.` + t.workspaceColumn() + ` = $1` + match
 	return t
 }
 

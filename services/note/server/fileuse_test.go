@@ -73,7 +73,7 @@ func TestTheAddressOfAFileGivesNoAccessToIt(t *testing.T) {
 	eve.do("GET", files+secret.Id, nil).Want(http.StatusNotFound)
 }
 
-// The migration and the restore of an earlier release's archive call this function.
+// The restore of an earlier release's archive calls this function, in a transaction of the workspace.
 func TestEarlierNotesGetTheFilesThatTheirAuthorsCouldRead(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
@@ -88,7 +88,7 @@ func TestEarlierNotesGetTheFilesThatTheirAuthorsCouldRead(t *testing.T) {
 	w.db.Exec(t, "delete from file_uses")
 	bob.do("GET", files+picture.Id, nil).Want(http.StatusNotFound)
 
-	w.db.Exec(t, "select find_file_uses()")
+	w.db.Exec(t, "select find_file_uses() from set_config('noteworks.workspace_id', $1, true)", w.workspace)
 	bob.do("GET", files+picture.Id, nil).Want(http.StatusOK)
 	eve.do("GET", files+picture.Id, nil).Want(http.StatusNotFound)
 }

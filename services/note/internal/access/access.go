@@ -28,17 +28,19 @@ func IsShared(id string) string { return holds(id, "held.role < 4") }
 // trash, that can only be the person who trashed it.
 func SeenByOthers(id string) string {
 	return `exists (select from notes seen, readers_of(seen.id) reader
-	where seen.id = ` + id + ` and reader.id <> seen.owner_id and (seen.trashed_at is null or reader.id = seen.trashed_by)
-		and (select who.active from people who where who.id = reader.id))`
+	where own(seen.workspace_id) and seen.id = ` + id + ` and reader.id <> seen.owner_id
+		and (seen.trashed_at is null or reader.id = seen.trashed_by)
+		and (select who.active from people who where own(who.workspace_id) and who.id = reader.id))`
 }
 
 // IsForGroup returns the condition that a group or everybody has a role in a note.
 func IsForGroup(id string) string { return holds(id, "held.is_group") }
 
 func holds(id, condition string) string {
-	return `coalesce((select true from scope_roles held where held.scope_id = ` + scopeOf(id) + ` and ` + condition + ` limit 1), false)`
+	return `coalesce((select true from scope_roles held
+		where own(held.workspace_id) and held.scope_id = ` + scopeOf(id) + ` and ` + condition + ` limit 1), false)`
 }
 
 func scopeOf(id string) string {
-	return `(select place.scope_id from places place where place.note_id = ` + id + `)`
+	return `(select place.scope_id from places place where own(place.workspace_id) and place.note_id = ` + id + `)`
 }

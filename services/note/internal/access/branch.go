@@ -44,7 +44,7 @@ func LockTrees(tx *gorm.DB, actor note.Actor, ids ...note.ID) ([]Path, error) {
 func lockTops(tx *gorm.DB, actor note.Actor, ids []note.ID) (tops []note.ID, err error) {
 	err = postgres.Waiting(tx, treeTimeout, func() (err error) {
 		tops, err = postgres.Rows(tx, postgres.Value[note.ID], `-- LOCK places
-select note_id from places where note_id = any((
+select note_id from places where own(workspace_id) and note_id = any((
 	select array_agg(above.note_id) from unnest($1::uuid[]) i (id), lateral (`+walk("i.id and "+Sees("i.id", "$2"), up)+`) above
 	where above.parent_id is null having count(*) = cardinality($1::uuid[])
 )::uuid[]) order by note_id for update`, postgres.IDs(ids), actor.Person)
@@ -81,7 +81,8 @@ func ReadBranch(tx *gorm.DB, actor note.Actor, path Path, now time.Time) (b *Bra
 // Lock locks the rows of the notes. So no edit in them is checked or addressed by roles that are about to change.
 func (b *Branch) Lock() (err error) {
 	b.Owner, _, err = postgres.Row(b.tx, postgres.Value[note.PersonID], `-- LOCK notes
-select min(n.owner_id::text) from unnest($1::uuid[]) i (id), lateral (select owner_id from notes where id = i.id for update) n`, b.IDs())
+select min(n.owner_id::text) from unnest($1::uuid[]) i (id),
+	lateral (select owner_id from notes where own(workspace_id) and id = i.id for update) n`, b.IDs())
 	if err != nil {
 		return fmt.Errorf("lock note %s: %w", b.First().ID, err)
 	}
@@ -149,24 +150,35 @@ func (b *Branch) Put(at Place, owner note.PersonID) error {
 			return err
 		}
 	}
-	_, err := postgres.Exec(b.tx, `update places set parent_id = $2, position = $3, restricted = $4 where note_id = $1`,
-		at.ID, postgres.NullID(at.Parent), at.Position, at.Restricted)
+	row := placeRow{
+		NoteID: at.ID, ParentID: postgres.NullID(at.Parent), Position: at.Position, Restricted: at.Restricted,
+	}
+	err := b.tx.Select("parent_id", "position", "restricted").Updates(&row).Error
 	if err == nil && owner != b.Owner {
 		b.granted = nil
 		_, err = postgres.Exec(b.tx, `
-with g as (delete from grants where principal_id = $2 and note_id = any($1::uuid[]))
-update notes set owner_id = $2, created_by = coalesce(created_by, owner_id) where id = any($1::uuid[])`, b.IDs(), owner)
+with g as (delete from grants where own(workspace_id) and principal_id = $2 and note_id = any($1::uuid[]))
+update notes set owner_id = $2, created_by = coalesce(created_by, owner_id)
+where own(workspace_id) and id = any($1::uuid[])`, b.IDs(), owner)
 	}
 	if err == nil && at.Parent != b.First().Parent {
-		if b.above, _, err = postgres.Row(b.tx, postgres.Value[note.ID], `select scope_id from places where note_id = $1`, postgres.NullID(at.Parent)); err == nil {
-			err = b.readRoles()
-		}
+		err = b.readAbove(at.Parent)
 	}
 	if err != nil {
 		return fmt.Errorf("place note %s: %w", at.ID, err)
 	}
 	*b.First(), b.Owner = at, owner
 	return b.derive()
+}
+
+// readAbove reads the scope and the roles of a new parent, which is empty at the top.
+func (b *Branch) readAbove(parent note.ID) error {
+	above, _, err := postgres.Take[placeRow](b.tx.Select("scope_id").Where("note_id = ?", postgres.NullID(parent)))
+	if err != nil {
+		return err
+	}
+	b.above = above.ScopeID
+	return b.readRoles()
 }
 
 // KeepOwner prepares Put with another owner. The present one gets an editor's grant in each note that will take no
@@ -188,8 +200,9 @@ select $1, id, $3, false, $4, $3, $5 from unnest($2::uuid[]) id`, b.actor.Worksp
 func (b *Branch) Delete() error {
 	clear(b.roles)
 	_, err := postgres.Exec(b.tx, `
-with g as (delete from grants where note_id = any($1::uuid[])), p as (delete from places where note_id = any($1::uuid[]))
-delete from scope_roles where scope_id = any($1::uuid[])`, b.IDs())
+with g as (delete from grants where own(workspace_id) and note_id = any($1::uuid[])),
+	p as (delete from places where own(workspace_id) and note_id = any($1::uuid[]))
+delete from scope_roles where own(workspace_id) and scope_id = any($1::uuid[])`, b.IDs())
 	return err
 }
 

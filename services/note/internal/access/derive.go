@@ -152,19 +152,22 @@ func (d *difference) add(scope note.ID, had, has Roles) error {
 // notice the change.
 func (b *Branch) write(d *difference) error {
 	for scope, ids := range d.entered {
-		if _, err := postgres.Exec(b.tx, `update places set scope_id = $1 where note_id = any($2::uuid[])`, scope, ids); err != nil {
+		entered := b.tx.Model(&placeRow{}).Where("note_id = any(?::uuid[])", postgres.Array(ids))
+		if err := entered.Update("scope_id", scope).Error; err != nil {
 			return err
 		}
 	}
 	_, err := postgres.Exec(b.tx, `
 with changed (scope_id, principal_id, is_group, role) as (select * from unnest($2::uuid[], $3::uuid[], $4::boolean[], $5::smallint[])),
 gone as (
-	delete from scope_roles where ctid = any(array(
-		select (select ctid from scope_roles where scope_id = c.scope_id and principal_id = c.principal_id) from changed c where c.role = 0))
+	delete from scope_roles where own(workspace_id) and ctid = any(array(
+		select (select ctid from scope_roles where own(workspace_id) and scope_id = c.scope_id
+			and principal_id = c.principal_id) from changed c where c.role = 0))
 ), dated as (
 	update places set roles_changed_at = interval '1 second' + date_trunc('second', greatest($7, roles_changed_at,
-		(select updated_at from notes where id = note_id), (select max(changed_at) from note_marks where note_id = places.note_id)))
-	where note_id = any($6::uuid[])
+		(select updated_at from notes where own(workspace_id) and id = note_id),
+		(select max(changed_at) from note_marks where own(workspace_id) and note_id = places.note_id)))
+	where own(workspace_id) and note_id = any($6::uuid[])
 )
 insert into scope_roles (workspace_id, scope_id, principal_id, is_group, role) select $1, * from changed where role > 0
 on conflict (workspace_id, scope_id, principal_id) do update set role = excluded.role`,

@@ -30,7 +30,8 @@ func Tables() []string { return []string{"grants", "places", "scope_roles", "mem
 // of their trees.
 func GivenTo(tx *gorm.DB, who note.PersonID, owned bool) ([]note.ID, error) {
 	return postgres.Rows(tx, postgres.Value[note.ID],
-		`select note_id from grants where principal_id = $1 union all select note_id from tops_of($1, true) top where $2 limit $3`, who, owned, postgres.Batch)
+		`select note_id from grants where own(workspace_id) and principal_id = $1
+			union all select note_id from tops_of($1, true) top where $2 limit $3`, who, owned, postgres.Batch)
 }
 
 // Created returns the statements that put a new note at its place. The author of a restricted one is its editor.
@@ -51,21 +52,28 @@ insert into scope_roles (workspace_id, scope_id, principal_id, is_group, role) v
 // begins as a scope of its own, which is all there is to do for those without parent and children.
 func Restored(tx *gorm.DB, in note.WorkspaceID, now time.Time) error {
 	_, err := postgres.Exec(tx, `
-with place as (insert into places (workspace_id, note_id, scope_id) select workspace_id, id, id from notes on conflict do nothing)
-insert into scope_roles select workspace_id, id, owner_id, false, 4 from notes union all select workspace_id, note_id, principal_id, is_group, role from grants`)
+with place as (
+	insert into places (workspace_id, note_id, scope_id) select workspace_id, id, id from notes where own(workspace_id)
+	on conflict do nothing
+)
+insert into scope_roles select workspace_id, id, owner_id, false, 4 from notes where own(workspace_id)
+union all select workspace_id, note_id, principal_id, is_group, role from grants where own(workspace_id)`)
 	if err != nil {
 		return err
 	}
-	tops, err := postgres.Rows(tx, postgres.Value[note.ID], `select parent_id from places except select note_id from places where parent_id is not null except select null`)
+	tops, err := postgres.Rows(tx, postgres.Value[note.ID], `select parent_id from places where own(workspace_id)
+except select note_id from places where own(workspace_id) and parent_id is not null except select null`)
 	if err != nil {
 		return err
 	}
-	nested, _, err := postgres.Row(tx, postgres.Value[int], `select count(*) from places where parent_id is not null or restricted`)
-	if err != nil {
+	var nested int64
+	if err := tx.Model(&placeRow{}).Where("parent_id is not null or restricted").Count(&nested).Error; err != nil {
 		return err
 	}
 	for _, top := range tops {
-		owners, _, err := postgres.Row(tx, postgres.Value[int], `select count(distinct (select owner_id from notes where id = note_id)) from (`+walk("$1", down)+`) p`, top)
+		owners, _, err := postgres.Row(tx, postgres.Value[int], `
+select count(distinct (select owner_id from notes where own(workspace_id) and id = note_id))
+from (`+walk("$1", down)+`) p`, top)
 		if err != nil || owners != 1 {
 			return cmp.Or(err, errNoTrees())
 		}
@@ -79,7 +87,7 @@ insert into scope_roles select workspace_id, id, owner_id, false, 4 from notes u
 		if err := b.derive(); err != nil {
 			return err
 		}
-		nested -= len(b.Places) - 1
+		nested -= int64(len(b.Places) - 1)
 	}
 	if nested != 0 {
 		return errNoTrees()
@@ -105,7 +113,7 @@ func (ForgetGroup) Queue() string { return postgres.SlowQueue }
 // ForgetGroup runs the job.
 func (n Notes) ForgetGroup(ctx context.Context, in note.WorkspaceID, j ForgetGroup) error {
 	for _, table := range []string{"grants", "scope_roles"} { // in this order, or the roles could be derived again
-		if err := n.DB.Repeat(ctx, in, `delete from `+table+` where ctid = any(array(select ctid from `+table+` where principal_id = $1 limit $2))`, j.Group); err != nil {
+		if err := n.DB.DeleteInBatches(ctx, in, table, "principal_id = ?", j.Group); err != nil {
 			return err
 		}
 	}

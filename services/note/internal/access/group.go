@@ -99,7 +99,8 @@ const maxDifference, maxAudience = 10_000, 1_000
 func (g *Group) save(tx *gorm.DB, u GroupUpdate, now time.Time) (events []event.Event, err error) {
 	if u.Complete {
 		u.Removed, err = postgres.Rows(tx, postgres.Value[note.PersonID],
-			`select person_id from memberships where group_id = $1 and member except select unnest($2::uuid[])`, g.ID, postgres.IDs(u.Added))
+			`select person_id from memberships where own(workspace_id) and group_id = $1 and member
+				except select unnest($2::uuid[])`, g.ID, postgres.IDs(u.Added))
 		if err != nil {
 			return nil, fmt.Errorf("read the members of group %s: %w", g.ID, err)
 		}
@@ -150,7 +151,7 @@ func (g *Group) changeMembers(tx *gorm.DB, people []note.PersonID, left int, ver
 	}, `
 insert into memberships as m (workspace_id, group_id, person_id, member, version, since, changed_at)
 select $1, $2, p.id, p.at > $4, $5, $6, $7 from unnest($3::uuid[]) with ordinality p (id, at)
-where p.id not in (select id from people where deleted)
+where p.id not in (select id from people where own(workspace_id) and deleted)
 on conflict (workspace_id, group_id, person_id) do update set member = excluded.member, version = $5,
 	since = case when m.member = excluded.member then m.since else $6 end,
 	changed_at = case when m.member = excluded.member then m.changed_at else $7 end
@@ -186,6 +187,7 @@ func (n Notes) Memberships(ctx context.Context, actor note.Actor) ([]audience.Me
 		return postgres.Rows(tx, func(s postgres.Scanner) (m audience.Membership, err error) {
 			return m, s.Scan(&m.Group, &m.Since, &m.Until)
 		},
-			`select group_id, since, (select revision from groups where id = group_id) from memberships where person_id = $1 and member`, actor.Person)
+			`select group_id, since, (select revision from groups where own(workspace_id) and id = group_id)
+				from memberships where own(workspace_id) and person_id = $1 and member`, actor.Person)
 	})
 }

@@ -32,8 +32,9 @@ func HoldersOf(id string) string { return holdersIn(scopeOf(id)) }
 
 func holdersIn(scope string) string {
 	return `select held.principal_id, held.is_group,
-		coalesce((select g.revision from groups g where held.is_group and g.id = held.principal_id), 0) as revision, held.role
-	from scope_roles held where held.scope_id = ` + scope
+		coalesce((select g.revision from groups g
+			where own(g.workspace_id) and held.is_group and g.id = held.principal_id), 0) as revision, held.role
+	from scope_roles held where own(held.workspace_id) and held.scope_id = ` + scope
 }
 
 // Fields returns where to scan a row of HoldersOf.
@@ -49,12 +50,13 @@ func ReadHolders(tx *gorm.DB, id note.ID) (Holders, error) {
 }
 
 // ReadGrants returns the principals with a grant in a note itself, without revisions.
-func ReadGrants(tx *gorm.DB, id note.ID) (Holders, error) {
-	return postgres.Rows(tx, scanHolder, grantsIn("$1"), id)
+func ReadGrants(tx *gorm.DB, id note.ID) (all Holders, err error) {
+	err = tx.Model(&Grant{}).Select("principal_id as id, is_group, role").Where("note_id = ?", id).Find(&all).Error
+	return all, err
 }
 
 func grantsIn(id string) string {
-	return `select principal_id, is_group, 0, role from grants where note_id = ` + id
+	return `select principal_id, is_group, 0, role from grants where own(workspace_id) and note_id = ` + id
 }
 
 // ReadPrincipals returns a person, their groups and everybody, if they are one of everybody.

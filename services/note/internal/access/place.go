@@ -21,13 +21,27 @@ type Place struct {
 	Steps int
 }
 
+// placeRow is a Place as it is stored.
+type placeRow struct {
+	WorkspaceID note.WorkspaceID `gorm:"primaryKey"`
+	NoteID      note.ID          `gorm:"primaryKey"`
+	ParentID    *note.ID
+	ScopeID     note.ID
+	Position    int64
+	Restricted  bool
+}
+
+// TableName implements gorm's interface.
+func (placeRow) TableName() string { return "places" }
+
 const placeColumns = `note_id, parent_id, scope_id, position, restricted`
 
 // walk returns a query for the place of a note, and for each place "next" that a step leads to from a place "walked".
 func walk(id, step string) string {
 	return `with recursive walked as (
-	select ` + placeColumns + `, 0 as steps from places where note_id = ` + id + `
-	union all select next.*, walked.steps + 1 from walked, lateral (select ` + placeColumns + ` from places next where ` + step + ` offset 0) next
+	select ` + placeColumns + `, 0 as steps from places where own(workspace_id) and note_id = ` + id + `
+	union all select next.*, walked.steps + 1 from walked, lateral (
+		select ` + placeColumns + ` from places next where own(next.workspace_id) and ` + step + ` offset 0) next
 	where walked.steps < ` + fmt.Sprint(note.MaxDepth) + `
 ) select * from walked`
 }
@@ -107,11 +121,13 @@ func Titles(tx *gorm.DB, person note.PersonID, ids ...string) (map[note.ID][]Tit
 		return err
 	}, `-- SELECT places
 select i.id, n.id, n.title from unnest($1::uuid[]) i (id), lateral (`+walk("i.id", up+` and `+Shown("next.note_id", "$2"))+`) above,
-	lateral (select id, title from notes where id = above.note_id offset 0) n
+	lateral (select id, title from notes where own(workspace_id) and id = above.note_id offset 0) n
 where above.steps > 0 order by above.steps desc`, ids, person)
 }
 
 // Shown is Sees with the trash, in which only the owner and who trashed a note see it.
 func Shown(id, person string) string {
-	return Sees(id, person) + ` and (select it.trashed_at is null or ` + person + `::uuid in (it.owner_id, it.trashed_by) from notes it where it.id = ` + id + `)`
+	return Sees(id, person) + ` and (
+		select it.trashed_at is null or ` + person + `::uuid in (it.owner_id, it.trashed_by)
+		from notes it where own(it.workspace_id) and it.id = ` + id + `)`
 }

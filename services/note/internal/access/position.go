@@ -24,7 +24,7 @@ type Siblings struct {
 // query returns a query for the siblings (note_id, position), and its parameter $1.
 func (s Siblings) query() (string, any) {
 	if s.Parent != "" {
-		return `select note_id, position from places where parent_id = $1`, s.Parent
+		return `select note_id, position from places where own(workspace_id) and parent_id = $1`, s.Parent
 	}
 	return `select * from tops_of($1)`, s.Person
 }
@@ -32,7 +32,8 @@ func (s Siblings) query() (string, any) {
 // Is reports whether a position would leave a sibling where it is.
 func (s Siblings) Is(id note.ID, at int64) (bool, error) {
 	all, of := s.query()
-	passed, err := s.position(`select count(*) from (`+all+`) s, (select position from places where note_id = $2) own
+	passed, err := s.position(`select count(*) from (`+all+`) s,
+		(select position from places where own(workspace_id) and note_id = $2) own
 where s.note_id <> $2 and ((s.position, s.note_id) < (own.position, $2)) <> ((s.position, s.note_id) < ($3::bigint, $2))`, of, id, at)
 	return passed == 0, err
 }
@@ -61,7 +62,9 @@ func (s Siblings) After(p Place) (int64, error) {
 	if s.Parent == "" {
 		later += ` and note_id in (select note_id from tops_of($1, true) own)`
 	}
-	if _, err := postgres.Exec(s.Tx, `update places set position = position + $4 where note_id = any(array(select note_id `+later+`))`, of, p.Position, p.ID, gap); err != nil {
+	_, err = postgres.Exec(s.Tx, `update places set position = position + $4
+		where own(workspace_id) and note_id = any(array(select note_id `+later+`))`, of, p.Position, p.ID, gap)
+	if err != nil {
 		return 0, fmt.Errorf("make room after note %s: %w", p.ID, err)
 	}
 	return p.Position + gap/2, nil

@@ -33,19 +33,23 @@ func NoteFields(n *note.Note) []any {
 // ViewColumns returns the columns that ViewFields reads: how a person sees the note n.
 func ViewColumns(person string) string {
 	mark := func(column string) string {
-		return `(select mark.` + column + ` from note_marks mark where mark.note_id = n.id and mark.person_id = ` + person + `)`
+		return `(select mark.` + column + ` from note_marks mark
+			where own(mark.workspace_id) and mark.note_id = n.id and mark.person_id = ` + person + `)`
 	}
 	place := func(column string) string {
-		return `(select ` + column + ` from places here where here.note_id = n.id)`
+		return `(select ` + column + ` from places here where own(here.workspace_id) and here.note_id = n.id)`
 	}
 	return person + `::uuid, ` + Role("n.id", person) + `, coalesce(` + mark("pinned") + `, false), coalesce(` + mark("archived") + `, false),
-	greatest(` + mark("changed_at") + `, (select place.roles_changed_at from places place where place.note_id = n.id),
-		(select max(ms.changed_at) from memberships ms where ms.person_id = ` + person + `)),
+	greatest(` + mark("changed_at") + `,
+		(select place.roles_changed_at from places place where own(place.workspace_id) and place.note_id = n.id),
+		(select max(ms.changed_at) from memberships ms where own(ms.workspace_id) and ms.person_id = ` + person + `)),
 	` + directory.Name("n.owner_id") + `, ` + directory.Name("n.updated_by") + `, ` + directory.Name(person) + `, ` + directory.Name(author) + `,
 	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `,
 	` + place(`case when here.parent_id is not null and `+Shown("here.parent_id", person)+` then here.parent_id end`) + `,
-	coalesce((select true from places child where child.parent_id = n.id and ` + Shown("child.note_id", person) + ` and (
-		select it.trashed_at is null or n.trashed_at is not null and it.trashed_with is not null from notes it where it.id = child.note_id) limit 1), false),
+	coalesce((select true from places child
+		where own(child.workspace_id) and child.parent_id = n.id and ` + Shown("child.note_id", person) + ` and (
+		select it.trashed_at is null or n.trashed_at is not null and it.trashed_with is not null from notes it
+		where own(it.workspace_id) and it.id = child.note_id) limit 1), false),
 	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false)`
 }
 
@@ -97,7 +101,8 @@ func Check(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act) error {
 
 func read(tx *gorm.DB, actor note.Actor, id note.ID, want note.Act, body string) (note.Access, error) {
 	a, found, err := postgres.Row(tx, func(s postgres.Scanner) (a note.Access, err error) { return a, Scan(s, &a) },
-		`select `+NoteColumns(body)+`, `+ViewColumns("$2")+` from notes n where n.id = $1 and `+Sees("$1", "$2"), id, actor.Person)
+		`select `+NoteColumns(body)+`, `+ViewColumns("$2")+` from notes n
+			where own(n.workspace_id) and n.id = $1 and `+Sees("$1", "$2"), id, actor.Person)
 	if err != nil {
 		return note.Access{}, fmt.Errorf("read note %s: %w", id, err)
 	}
@@ -144,7 +149,8 @@ func (n Notes) MayShare(ctx context.Context, workspace note.WorkspaceID, id note
 				may[a.Viewer] = a.May(note.ToShare) == nil
 			}
 			return err
-		}, `select p.id, `+Role("n.id", "p.id")+` from notes n, unnest($2::uuid[]) p (id) where n.id = $1 and n.trashed_at is null`, id, postgres.IDs(people))
+		}, `select p.id, `+Role("n.id", "p.id")+` from notes n, unnest($2::uuid[]) p (id)
+			where own(n.workspace_id) and n.id = $1 and n.trashed_at is null`, id, postgres.IDs(people))
 	})
 }
 
@@ -154,10 +160,10 @@ func (n Notes) Collaborators(ctx context.Context, in note.WorkspaceID, guest not
 	const most = 10_000
 	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) ([]string, error) {
 		return postgres.Rows(tx, postgres.Value[string], `
-select granted_by from grants where principal_id = $1
+select granted_by from grants where own(workspace_id) and principal_id = $1
 union select one.id from (
 	select distinct held.principal_id, held.is_group from scopes_of($1) mine,
-		lateral (select * from scope_roles where scope_id = mine.scope_id offset 0) held
+		lateral (select * from scope_roles where own(workspace_id) and scope_id = mine.scope_id offset 0) held
 	where held.principal_id <> held.workspace_id
 ) holder, people_of(holder.principal_id, holder.is_group) one limit $2`, guest, most)
 	})

@@ -22,8 +22,8 @@ func Query(to note.ID) string { return "n/" + string(to) }
 func Filter(ctx context.Context, db *postgres.DB, actor note.Actor, to note.ID, hits []search.Item) (linking []search.Item, _ error) {
 	for _, hit := range hits {
 		body, err := postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (string, error) {
-			body, _, err := postgres.Row(tx, postgres.Value[string], "-- SELECT notes\nselect body from notes where id = $1", hit.ID)
-			return body, err
+			n, _, err := postgres.Take[postgres.Note](tx.Select("body").Where("id = ?", hit.ID))
+			return n.Body, err
 		})
 		if err != nil {
 			return nil, fmt.Errorf("read note %s: %w", hit.ID, err)

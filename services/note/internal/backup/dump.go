@@ -24,6 +24,7 @@ import (
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/storage"
 	"noteworks.dev/services/note/internal/thread"
+	"noteworks.dev/services/note/internal/webhook"
 )
 
 // Archive implements transfer.Store.
@@ -54,8 +55,8 @@ func (a Archive) Describe(ctx context.Context, _, workspace string) (d transfer.
 		if d.Indexing, err = search.IsRestoring(tx); err != nil {
 			return err
 		}
-		return tx.Raw(`select exists (select from webhooks where workspace_id = ?)`, workspace).
-			Scan(&d.HasWebhooks).Error
+		d.HasWebhooks, err = webhook.Any(tx)
+		return err
 	})
 	return d, err
 }
@@ -139,23 +140,17 @@ type content struct {
 
 // nameContents names each content after the first file that has it.
 func nameContents(tx *gorm.DB, pages *export.Pages) (all []content, err error) {
-	err = postgres.Each(tx, func(s postgres.Scanner) error {
-		var (
-			id   file.ID
-			name string
-			c    content
-		)
-		if err := s.Scan(&id, &c.id, &name, &c.size, &c.created); err != nil {
-			return err
+	var files []file.File
+	err = tx.Select("id", "content_id", "name", "size", "created_at").
+		Where("received = size").Order("content_id, id").Find(&files).Error
+	for _, f := range files {
+		if last := len(all) - 1; last >= 0 && all[last].id == f.ContentID {
+			pages.Share(f.ID, all[last].path)
+			continue
 		}
-		if last := len(all) - 1; last >= 0 && all[last].id == c.id {
-			pages.Share(id, all[last].path)
-			return nil
-		}
-		c.path = pages.AddFile(id, filesFolder+c.id+"/", name)
-		all = append(all, c)
-		return nil
-	}, `select id, content_id, name, size, created_at from note_files where received = size order by content_id, id`)
+		path := pages.AddFile(f.ID, filesFolder+f.ContentID+"/", f.Name)
+		all = append(all, content{id: f.ContentID, path: path, size: f.Size, created: f.CreatedAt})
+	}
 	return all, err
 }
 
@@ -173,7 +168,7 @@ func (a Archive) dumpPages(ctx context.Context, workspace string, pages *export.
 select n.id, n.title, n.body, n.tags, n.owner_id, n.created_at, n.updated_at, (
 	select json_agg(json_build_object('Quote', t.quote, 'ResolvedAt', t.resolved_at, 'Comments', t.comments::json, 'Suggestion', t.suggestion::json) order by t.created_at, t.id)
 	from note_threads t where t.workspace_id = n.workspace_id and t.note_id = n.id)
-from notes n where n.id > $1 order by n.id limit $2`, last, atOnce)
+from notes n where own(n.workspace_id) and n.id > $1 order by n.id limit $2`, last, atOnce)
 			return err
 		}); err != nil || len(all) == 0 {
 			return err

@@ -34,7 +34,7 @@ func dumpJobs(tx *gorm.DB, to io.Writer) error {
 		return err
 	}, `
 select replace(json_build_object('kind', kind, 'args', args)::text, '"' || workspace_id || '"', 'null')
-from river_job where `+postgres.Own+`and finalized_at is null and kind = any($1::text[]) order by id`,
+from river_job where own(workspace_id) and finalized_at is null and kind = any($1::text[]) order by id`,
 		[]string{share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Pending{}.Kind(), notification.Cause{}.Kind(), access.ForgetGroup{}.Kind()})
 }
 

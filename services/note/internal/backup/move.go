@@ -18,7 +18,7 @@ func Moved() []pgcopy.Table {
 		pgcopy.Table{Name: "webhook_deliveries", Order: "webhook_id, id"}.Whole(),
 		pgcopy.Table{Name: "idempotency_keys", Order: `person_id, key collate "C"`}.Whole(),
 		pgcopy.Table{Name: "notifications", Columns: []string{"person_id", "id", "told"}, Where: "not told", Order: "person_id, id"}.
-			Updating("t.workspace_id = $1 and t.person_id = r.person_id and t.id = r.id"),
+			Updating("person_id", "id"),
 		pgcopy.Jobs(webhook.Send{}.Kind()),
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/search"
@@ -81,8 +82,10 @@ func derive(tx *gorm.DB, workspace note.WorkspaceID, hasUses bool) error {
 // from a restore that broke off between the commits of both services.
 func clearForgotten(tx *gorm.DB, target transfer.Target) error {
 	welcome := note.Welcome("", "", time.Time{})
-	used, _, err := postgres.Row(tx, postgres.Value[int64], `
-select count(*) from notes n, unnest($1::uuid[]) p (id) where `+access.Sees("n.id", "p.id")+` and (n.title, n.body) <> ($2, $3)`, append([]string{}, target.People...), welcome.Title, welcome.Body)
+	var used int64
+	err := tx.Model(&postgres.Note{}).
+		Joins("join unnest(?::uuid[]) p (id) on "+access.Sees("notes.id", "p.id"), postgres.Array(target.People)).
+		Where("(title, body) <> (?, ?)", welcome.Title, welcome.Body).Count(&used).Error
 	if err != nil {
 		return err
 	}
@@ -90,7 +93,7 @@ select count(*) from notes n, unnest($1::uuid[]) p (id) where `+access.Sees("n.i
 		return errs.Conflict("workspace-not-empty", "The workspace is not empty: it has %d notes. An archive can only fill a new workspace.", used)
 	}
 	for _, table := range cleanup.Tables() {
-		if _, err := postgres.Exec(tx, `delete from `+table); err != nil {
+		if err := postgres.AllRows(tx).Table(table).Delete(nil).Error; err != nil {
 			return fmt.Errorf("clear %s: %w", table, err)
 		}
 	}
@@ -130,11 +133,11 @@ func (a Archive) loadContent(tx *gorm.DB, workspace note.WorkspaceID, name strin
 
 // checkContents returns an error if a file lacks a part of its content.
 func checkContents(tx *gorm.DB) error {
-	name, lacks, err := postgres.Row(tx, postgres.Value[string], `
-select f.name from note_files f
-where f.size <> (select coalesce(sum(octet_length(p.data)), 0) from file_pieces p where p.workspace_id = f.workspace_id and p.content_id = f.content_id) limit 1`)
+	stored := tx.Table("file_pieces").Select("coalesce(sum(octet_length(data)), 0)").
+		Where("content_id = note_files.content_id")
+	f, lacks, err := postgres.Take[file.File](tx.Select("name").Where("size <> (?)", stored))
 	if err == nil && lacks {
-		err = errs.Invalid("invalid-archive", "The archive lacks the content of the file %q.", name)
+		err = errs.Invalid("invalid-archive", "The archive lacks the content of the file %q.", f.Name)
 	}
 	return err
 }

@@ -30,11 +30,12 @@ type UseCase func(tx *gorm.DB, n *note.Access) (Event, error)
 func Do(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, want note.Act, do UseCase) (note.Access, error) {
 	return postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (note.Access, error) {
 		// Who does not see the note neither locks it nor waits for it.
-		locked, err := postgres.Exec(tx, "-- LOCK notes\nselect from notes where id = $1 and "+access.Sees("$1", "$2")+" for update", id, actor.Person)
+		seen := tx.Model(&postgres.Note{}).Where("id = ?", id).Where(access.Sees("?", "?"), id, actor.Person)
+		locked, err := postgres.Lock(seen)
 		if err != nil {
 			return note.Access{}, fmt.Errorf("lock note %s: %w", id, err)
 		}
-		if locked == 0 {
+		if !locked {
 			return note.Access{}, note.ErrNotFound()
 		}
 		n, err := access.Read(tx, actor, id, want)

@@ -111,7 +111,7 @@ func (c Cleanup) DeleteWorkspace(ctx context.Context, in note.WorkspaceID, _ Del
 		return err
 	}
 	for _, table := range Tables() {
-		if err := c.DB.Repeat(ctx, in, `delete from `+table+` where ctid = any(array(select ctid from `+table+` limit $1))`); err != nil {
+		if err := c.DB.DeleteInBatches(ctx, in, table, "true"); err != nil {
 			return fmt.Errorf("clear %s: %w", table, err)
 		}
 	}

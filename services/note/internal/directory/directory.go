@@ -71,7 +71,7 @@ func Names(tx *gorm.DB, ids ...note.PersonID) (map[note.PersonID]string, error) 
 
 // Name returns SQL for the name of a person; empty if it is unknown.
 func Name(person string) string {
-	return `coalesce((select who.name from people who where who.id = ` + person + `), '')`
+	return `coalesce((select who.name from people who where own(who.workspace_id) and who.id = ` + person + `), '')`
 }
 
 // Save updates the name and whether the person is active, each if its version is newer. A deleted
@@ -89,7 +89,7 @@ where not p.deleted`, p.WorkspaceID, p.ID, p.Name, p.NameVersion, p.Active, p.Ac
 
 // ThisWorkspace returns the workspace of tx. One that is not known yet has no limits.
 func ThisWorkspace(tx *gorm.DB) (Workspace, error) {
-	w, _, err := postgres.Take[Workspace](tx.Where(postgres.Own))
+	w, _, err := postgres.Take[Workspace](tx)
 	return w, err
 }
 
@@ -101,7 +101,7 @@ func SaveWorkspace(tx *gorm.DB, w Workspace) error {
 
 // Workspaces returns the ids of all workspaces that are not deleted.
 func Workspaces(ctx context.Context, db *postgres.DB) ([]string, error) {
-	return db.Workspaces(ctx, `select workspace_id from workspaces where not deleted order by workspace_id`)
+	return db.WorkspacesWith(ctx, &Workspace{}, "not deleted")
 }
 
 // LockFirstOwner orders a restore and the transaction that gives the first owner the first note, which may

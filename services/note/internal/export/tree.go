@@ -26,7 +26,8 @@ func readEntries(tx *gorm.DB, folder, condition string, args ...any) ([]entry, e
 		return e, s.Scan(&e.id, &e.parent, &e.title, &e.position, &e.folder)
 	}, `
 select n.id, coalesce(p.parent_id::text, ''), n.title, p.position, `+folder+`
-from notes n, lateral (select parent_id, position from places where note_id = n.id offset 0) p where `+condition, args...)
+from notes n, lateral (select parent_id, position from places where own(workspace_id) and note_id = n.id offset 0) p
+where own(n.workspace_id) and `+condition, args...)
 }
 
 // layout says where notes and files are in an archive.

@@ -44,9 +44,10 @@ func (s Store) StartFile(ctx context.Context, actor note.Actor, f File) (File, e
 		_, err := postgres.Exec(tx, `
 insert into note_files (workspace_id, id, note_id, name, type, size, received, hash, content_id, created_at, created_by, used_at, keep_metadata)
 select $1, $2, $3, $4, $5, $6, 0, coalesce($7, ''::bytea), case when exists (
-	select from file_pieces where content_id = $2 union all select from note_files where content_id = $2 union all
-	select from file_objects where `+postgres.Own+`and state = 'used' and content_id = $2 union all
-	select from file_objects where `+postgres.Own+`and state = 'begun' and content_id = $2
+	select from file_pieces where own(workspace_id) and content_id = $2 union all
+	select from note_files where own(workspace_id) and content_id = $2 union all
+	select from file_objects where own(workspace_id) and state = 'used' and content_id = $2 union all
+	select from file_objects where own(workspace_id) and state = 'begun' and content_id = $2
 ) then gen_random_uuid() else $2 end, $8, $9, $8, $10 on conflict do nothing`,
 			actor.Workspace, f.ID, f.Note, f.Name, f.Type, f.Size, f.Hash, f.CreatedAt, f.CreatedBy, f.KeepMetadata)
 		if err != nil {
@@ -125,9 +126,9 @@ func (s Store) Of(ctx context.Context, actor note.Actor, id note.ID) ([]File, er
 func (s Store) ForgetUnused(ctx context.Context, in note.WorkspaceID) error {
 	now := s.DB.Now()
 	err := s.DB.Repeat(ctx, in, `
-update note_files f set used_at = $1 where id in (
+update note_files f set used_at = $1 where own(f.workspace_id) and id in (
 	select f.id from note_files f
-	where f.used_at < $2 and exists (select from (`+notesOf("f")+`) has where
+	where own(f.workspace_id) and f.used_at < $2 and exists (select from (`+notesOf("f")+`) has where
 		exists (select from notes n where n.workspace_id = f.workspace_id and n.id = has.note_id and strpos(n.body, f.id::text) > 0)
 		or exists (select from note_revisions r where r.workspace_id = f.workspace_id and r.note_id = has.note_id and strpos(r.body, f.id::text) > 0))
 	limit $3)`, now, now.Add(-usedInterval))
@@ -135,7 +136,8 @@ update note_files f set used_at = $1 where id in (
 		return err
 	}
 	return s.DB.Repeat(ctx, in, `
-with unused as materialized (select array(select id from note_files where used_at < $1 limit $2) as ids),
-	uses as (delete from file_uses where file_id = any((select ids from unused)::uuid[]))
-delete from note_files where id = any((select ids from unused)::uuid[])`, now.Add(-keepUnused))
+with unused as materialized (select array(select id from note_files
+	where own(workspace_id) and used_at < $1 limit $2) as ids),
+	uses as (delete from file_uses where own(workspace_id) and file_id = any((select ids from unused)::uuid[]))
+delete from note_files where own(workspace_id) and id = any((select ids from unused)::uuid[])`, now.Add(-keepUnused))
 }

@@ -30,14 +30,26 @@ func NewIn(text, before string) (ids []string) {
 	return ids
 }
 
+// use says that a note has a file that was added to another note.
+type use struct {
+	WorkspaceID note.WorkspaceID `gorm:"primaryKey"`
+	NoteID      note.ID          `gorm:"primaryKey"`
+	FileID      string           `gorm:"primaryKey"`
+}
+
+// TableName implements gorm's interface.
+func (use) TableName() string { return "file_uses" }
+
 // notesOf returns a query for the notes (note_id) that have the file in a row of note_files.
 func notesOf(f string) string {
-	return `select ` + f + `.note_id union all select note_id from file_uses where file_id = ` + f + `.id`
+	return `select ` + f + `.note_id
+		union all select note_id from file_uses where own(workspace_id) and file_id = ` + f + `.id`
 }
 
 // filesOf returns a query for the files of a note. It has the parameter twice.
 func filesOf(id string) string {
-	return `select id from note_files where note_id = ` + id + ` union all select file_id from file_uses where note_id = ` + id
+	return `select id from note_files where own(workspace_id) and note_id = ` + id + `
+		union all select file_id from file_uses where own(workspace_id) and note_id = ` + id
 }
 
 // mayRead returns the condition that a person sees one of the notes that have the file f. below is null, or the note
@@ -62,7 +74,8 @@ type Source struct {
 func Use(in note.WorkspaceID, id note.ID, from Source, files []string) postgres.Statement {
 	return postgres.NewStatement(`
 insert into file_uses (workspace_id, note_id, file_id)
-select $1, $2, f.id from unnest($4::uuid[]) i (id), lateral (select id, note_id from note_files where id = i.id offset 0) f
+select $1, $2, f.id from unnest($4::uuid[]) i (id),
+	lateral (select id, note_id from note_files where own(workspace_id) and id = i.id offset 0) f
 where f.note_id <> $2 and `+mayRead("f", "$3", "$5")+` and ($6::uuid is null or $6 in (`+notesOf("f")+`))
 on conflict do nothing`, in, id, from.Reader, files, postgres.NullID(from.Below), postgres.NullID(from.Note))
 }
@@ -79,8 +92,7 @@ func readable(tx *gorm.DB, actor note.Actor, id ID) (File, error) {
 // Has reports whether a note has a file.
 func (s Store) Has(ctx context.Context, in note.WorkspaceID, n note.ID, id ID) (bool, error) {
 	return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (bool, error) {
-		_, has, err := postgres.Row(tx, postgres.Value[bool], `select true from note_files f, lateral (`+notesOf("f")+`) has where f.id = $1 and has.note_id = $2 limit 1`, id, n)
-		return has, err
+		return postgres.Exists(tx.Model(&File{}).Where("id = ? and ? in ("+notesOf("note_files")+")", id, n))
 	})
 }
 
@@ -88,15 +100,17 @@ func (s Store) Has(ctx context.Context, in note.WorkspaceID, n note.ID, id ID) (
 // others to a note that has it. The clean-up deletes the contents.
 func NotesDeleted(tx *gorm.DB, ids []string) error {
 	files, err := postgres.Rows(tx, postgres.Value[string], `
-with used as (delete from file_uses where note_id = any($1::uuid[]) returning file_id)
-select file_id from used union select id from note_files where note_id = any($1::uuid[])`, ids)
+with used as (delete from file_uses where own(workspace_id) and note_id = any($1::uuid[]) returning file_id)
+select file_id from used union select id from note_files where own(workspace_id) and note_id = any($1::uuid[])`, ids)
 	if err == nil && len(files) > 0 {
-		_, err = postgres.Exec(tx, `delete from note_files f where id = any($1::uuid[])
-	and not exists (select from (`+notesOf("f")+`) has where (select true from notes where id = has.note_id))`, files)
+		alive := tx.Model(&postgres.Note{}).Select("true").Where("id = has.note_id")
+		err = tx.Where("id = any(?::uuid[])", postgres.Array(files)).
+			Where("not exists (select from ("+notesOf("note_files")+") has where (?))", alive).Delete(&File{}).Error
 	}
 	if err == nil && len(files) > 0 {
-		_, err = postgres.Exec(tx, `update note_files f
-set note_id = coalesce((select note_id from file_uses where file_id = f.id order by note_id limit 1), note_id) where note_id = any($1::uuid[])`, ids)
+		heir := tx.Model(&use{}).Select("note_id").Where("file_id = note_files.id").Order("note_id").Limit(1)
+		err = tx.Model(&File{}).Where("note_id = any(?::uuid[])", postgres.Array(ids)).
+			Update("note_id", gorm.Expr("coalesce((?), note_id)", heir)).Error
 	}
 	if err != nil {
 		return fmt.Errorf("delete the files of note %s: %w", ids[0], err)

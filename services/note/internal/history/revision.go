@@ -75,14 +75,16 @@ const revisionColumns = `
 select r.version, r.title, %s, r.tags, r.author_id, coalesce(p.name, ''), r.created_at, coalesce(replace(r.trace_id::text, '-', ''), ''), (
 	select coalesce(json_agg(json_build_object('id', a.id, 'name', coalesce(c.name, '')) order by c.name, a.id), '[]')
 	from unnest(r.co_authors) a (id) left join people c on c.workspace_id = r.workspace_id and c.id = a.id),
-	coalesce(r.credit, '{}'), coalesce((select name from people where id = (r.credit ->> 'suggestedBy')::uuid), '')
+	coalesce(r.credit, '{}'),
+	coalesce((select name from people where own(workspace_id) and id = (r.credit ->> 'suggestedBy')::uuid), '')
 from (
 	select workspace_id, id as note_id, version, title, body, tags, updated_by as author_id, updated_at as created_at, trace_id, ` + coAuthors + ` as co_authors,
 		` + credit + ` as credit
-	from notes n
+	from notes n where own(n.workspace_id)
 	union all
 	select r.workspace_id, r.note_id, r.version, r.title, r.body, r.tags, r.author_id, r.created_at, r.trace_id, r.co_authors, r.credit
 	from note_revisions r join notes n on n.workspace_id = r.workspace_id and n.id = r.note_id and n.version > r.version
+	where own(r.workspace_id)
 ) r left join people p on p.workspace_id = r.workspace_id and p.id = r.author_id
 where r.note_id = $1 and r.version `
 
@@ -156,14 +158,15 @@ const thinAfter, thinWithin = 24 * time.Hour, 8 * 24 * time.Hour
 // with several authors, or the last one with its title, which links may have as their words.
 func (s History) Thin(ctx context.Context, in note.WorkspaceID) error {
 	return s.DB.Repeat(ctx, in, `
-delete from note_revisions where (note_id, version) in (
+delete from note_revisions where own(workspace_id) and (note_id, version) in (
 	select r.note_id, r.version
 	from note_revisions r, lateral (
 		select next.author_id, next.created_at, next.title, next.credit from note_revisions next
 		where next.workspace_id = r.workspace_id and next.note_id = r.note_id and next.version > r.version
 		order by next.version limit 1
 	) next
-	where r.created_at >= $1 and r.created_at < $2 and r.version > 1 and next.author_id = r.author_id and r.co_authors is null and next.title = r.title
+	where own(r.workspace_id) and r.created_at >= $1 and r.created_at < $2 and r.version > 1
+		and next.author_id = r.author_id and r.co_authors is null and next.title = r.title
 		and next.credit - 'version' is not distinct from r.credit - 'version'
 		and date_bin('5 minutes', next.created_at, 'epoch') = date_bin('5 minutes', r.created_at, 'epoch')
 	limit $3)`, s.DB.Now().Add(-thinWithin), s.DB.Now().Add(-thinAfter))
@@ -177,7 +180,7 @@ func (s History) Expire(ctx context.Context, in note.WorkspaceID, before time.Ti
 			n, _, err := postgres.Row(tx, func(r postgres.Scanner) (n int, err error) { return n, r.Scan(&n, &since) }, `
 with old as materialized (
 	select r.note_id, r.version, r.created_at from note_revisions r
-	where r.created_at >= $1 and r.created_at < $2 and exists (
+	where own(r.workspace_id) and r.created_at >= $1 and r.created_at < $2 and exists (
 		select from note_revisions next
 		where next.workspace_id = r.workspace_id and next.note_id = r.note_id and next.version > r.version and next.created_at < $2
 		union all
@@ -185,7 +188,8 @@ with old as materialized (
 		where n.workspace_id = r.workspace_id and n.id = r.note_id and n.version > r.version and coalesce(n.typing_since, n.updated_at) < $2)
 	order by r.created_at limit $3
 ), gone as (
-	delete from note_revisions r using old where r.note_id = old.note_id and r.version = old.version
+	delete from note_revisions r using old
+		where own(r.workspace_id) and r.note_id = old.note_id and r.version = old.version
 )
 select count(*), coalesce(max(created_at), $1::timestamptz) from old`, since, before, postgres.Batch)
 			return n, err

@@ -29,10 +29,19 @@ func (s History) Text(ctx context.Context, actor note.Actor, id note.ID, version
 	return edit.PlainBreaks(text), err
 }
 
+// revisionText is the text of a stored revision.
+type revisionText struct {
+	Version int32
+	Body    string
+}
+
+// TableName implements gorm's interface.
+func (revisionText) TableName() string { return "note_revisions" }
+
 // rebuild applies the edits since the last revision before a version.
 func rebuild(tx *gorm.DB, id note.ID, version int32) (string, error) {
-	base, found, err := postgres.Row(tx, func(s postgres.Scanner) (r Revision, err error) { return r, s.Scan(&r.Version, &r.Body) },
-		`select version, body from note_revisions where note_id = $1 and version <= $2 order by version desc limit 1`, id, version)
+	earlier := tx.Where("note_id = ? and version <= ?", id, version).Order("version desc")
+	base, found, err := postgres.Take[revisionText](earlier.Select("version", "body"))
 	if err != nil {
 		return "", fmt.Errorf("read the revision before version %d: %w", version, err)
 	}

@@ -14,27 +14,22 @@ import (
 type Title struct {
 	Note    note.ID
 	Present string
-	Earlier []string
+	Earlier []string `gorm:"serializer:json"`
 }
 
 // Titles returns those of the notes that the actor sees outside of the trash.
 func (s History) Titles(ctx context.Context, actor note.Actor, ids []note.ID) ([]Title, error) {
-	args, seen := postgres.Args{postgres.IDs(ids), actor.Person}, access.Sees("n.id", "$2::uuid")
-	if top := actor.Restrictions.Below; top != "" {
-		seen += ` and ` + access.Within("n.id", args.Add(top))
-	}
-	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]Title, error) {
-		return postgres.Rows(tx, readTitle, `
-select n.id, n.title, to_jsonb(array(
-	select r.title from note_revisions r where r.workspace_id = n.workspace_id and r.note_id = n.id and r.title <> n.title
-	group by r.title order by max(r.version) desc limit 100))
-from notes n where n.id = any($1::uuid[]) and n.trashed_at is null and `+seen+` order by n.id`, args...)
+	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (all []Title, err error) {
+		seen := postgres.Notes(tx, postgres.IDs(ids)).Where("trashed_at is null").
+			Where(access.Sees("notes.id", "?::uuid"), actor.Person)
+		if top := actor.Restrictions.Below; top != "" {
+			seen = seen.Where(access.Within("notes.id", "?"), top)
+		}
+		earlier := tx.Table("note_revisions r").Select("r.title").
+			Where("r.note_id = notes.id and r.title <> notes.title").
+			Group("r.title").Order("max(r.version) desc").Limit(100)
+		err = seen.Select("id as note, title as present, to_jsonb(array(?)) as earlier", earlier).
+			Order("id").Find(&all).Error
+		return all, err
 	})
-}
-
-func readTitle(s postgres.Scanner) (t Title, err error) {
-	var earlier postgres.Texts
-	err = s.Scan(&t.Note, &t.Present, &earlier)
-	t.Earlier = earlier
-	return t, err
 }

@@ -62,7 +62,8 @@ const KeepEdits, KeepVersions = 24 * time.Hour, 1_000
 // reads its rows.
 const VersionsSince = `
 select i.at, e.version, e.edits from unnest($1::uuid[], $2::int[]) with ordinality as i (id, since, at), lateral (
-	select version, edits from note_edits where note_id = i.id and version > i.since order by version
+	select version, edits from note_edits
+	where own(workspace_id) and note_id = i.id and version > i.since order by version
 ) e
 order by i.at, e.version`
 
@@ -105,9 +106,9 @@ func (s History) Versions(ctx context.Context, actor note.Actor, id note.ID, sin
 // ForgetEdits deletes old edits, except those that the anchor of a thread still has to follow.
 func (s History) ForgetEdits(ctx context.Context, in note.WorkspaceID) error {
 	return s.DB.Repeat(ctx, in, `
-delete from note_edits where (note_id, version) in (
+delete from note_edits where own(workspace_id) and (note_id, version) in (
 	select e.note_id, e.version from note_edits e join notes n on n.workspace_id = e.workspace_id and n.id = e.note_id
-	where e.created_at < $1 and e.version <= n.version - $2 and not exists (
+	where own(e.workspace_id) and e.created_at < $1 and e.version <= n.version - $2 and not exists (
 		select from note_threads t where t.workspace_id = e.workspace_id and t.note_id = e.note_id and t.anchor_version < e.version)
 	limit $3)`, s.DB.Now().Add(-KeepEdits), KeepVersions)
 }

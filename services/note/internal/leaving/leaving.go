@@ -49,7 +49,8 @@ func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error 
 	shared := access.SeenByOthers("p.note_id")
 	// Only a note with roles of its own, or one that was trashed by itself, can differ from its parent.
 	const mayDiffer = `p.parent_id is not null and (p.scope_id = p.note_id
-		or (select trashed_at is not null and trashed_with is null from notes where id = p.note_id))`
+		or (select trashed_at is not null and trashed_with is null from notes
+			where own(workspace_id) and id = p.note_id))`
 	if err := l.each(ctx, who, `case when `+mayDiffer+` then `+shared+` <> `+access.SeenByOthers("p.parent_id")+` end`, cut); err != nil {
 		return err
 	}
@@ -77,8 +78,9 @@ func (l Leavers) Leave(ctx context.Context, in note.WorkspaceID, j Leave) error 
 func cut(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 	at := *b.First()
 	at.Parent, at.Restricted, n.Viewer = "", false, ""
-	_, err := postgres.Exec(tx, `update notes set trashed_with = nullif($1::uuid, id)
-where id = any($2::uuid[]) and trashed_with = (select trashed_with from notes where id = $1)`, at.ID, b.IDs())
+	trashedWith := tx.Model(&postgres.Note{}).Select("trashed_with").Where("id = ?", at.ID)
+	err := postgres.Notes(tx, b.IDs()).Where("trashed_with = (?)", trashedWith).
+		Update("trashed_with", gorm.Expr("nullif(?::uuid, id)", at.ID)).Error
 	if err != nil {
 		return nil, err
 	}
@@ -88,8 +90,10 @@ where id = any($2::uuid[]) and trashed_with = (select trashed_with from notes wh
 // each changes the person's notes whose place p meets a condition, also under the lock.
 func (l Leavers) each(ctx context.Context, who note.Actor, condition string, do change.BranchCase) error {
 	matching := func(places string) string {
-		return `select p.note_id from scope_roles own, lateral (select * from places where scope_id = own.scope_id and ` + places + ` offset 0) p
-where own.principal_id = $1 and own.role = 4 and not exists (select from people where id = $1 and active) and ` + condition
+		return `select p.note_id from scope_roles held, lateral (select * from places
+			where own(workspace_id) and scope_id = held.scope_id and ` + places + ` offset 0) p
+where own(held.workspace_id) and held.principal_id = $1 and held.role = 4
+	and not exists (select from people where own(workspace_id) and id = $1 and active) and ` + condition
 	}
 	return job.Repeat(ctx, func() (more bool, err error) {
 		ids, err := postgres.Get(ctx, l.DB, who.Workspace, func(tx *gorm.DB) ([]note.ID, error) {
@@ -97,7 +101,9 @@ where own.principal_id = $1 and own.role = 4 and not exists (select from people 
 		})
 		for _, id := range ids {
 			_, failed := change.DoBranch(ctx, l.DB, who, id, note.ToHandOver, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
-				if _, still, err := postgres.Row(tx, postgres.Value[note.ID], matching("note_id = $2")+` and own.scope_id = $3`, who.Person, id, b.First().Scope); err != nil || !still {
+				again := matching("note_id = $2") + ` and held.scope_id = $3`
+				_, still, err := postgres.Row(tx, postgres.Value[note.ID], again, who.Person, id, b.First().Scope)
+				if err != nil || !still {
 					return nil, err
 				}
 				e, err := do(tx, n, b)

@@ -152,7 +152,7 @@ func updateGroup(tx inbox.Tx, db *postgres.DB, u access.GroupUpdate) error {
 // forget deletes what a deleted person had for themselves, and leaves their notes to a job.
 func forget(tx *gorm.DB, j share.HandOver) error {
 	for _, table := range []string{"memberships", "note_marks", "access_requests", "notifications", "notification_levels", "webhooks"} {
-		if _, err := postgres.Exec(tx, `delete from `+table+` where person_id = $1`, j.Person); err != nil {
+		if err := tx.Table(table).Where("person_id = ?", j.Person).Delete(nil).Error; err != nil {
 			return err
 		}
 	}

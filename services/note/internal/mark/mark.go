@@ -55,6 +55,6 @@ func (m Marks) set(ctx context.Context, actor note.Actor, id note.ID, happened c
 
 // ForgetLost deletes the marks of people who do not see the notes of a branch any more.
 func ForgetLost(tx *gorm.DB, b *access.Branch) error {
-	_, err := postgres.Exec(tx, `delete from note_marks m where note_id = any($1::uuid[]) and not `+access.Sees("m.note_id", "m.person_id"), b.IDs())
-	return err
+	return tx.Where("note_id = any(?::uuid[])", postgres.Array(b.IDs())).
+		Where("not " + access.Sees("note_marks.note_id", "note_marks.person_id")).Delete(&row{}).Error
 }

@@ -44,6 +44,18 @@ type Notification struct {
 	ReadAt    *time.Time // nil if the person has not read it
 }
 
+// row has the columns of a stored notification that change. Notice.insert adds them, many at once.
+type row struct {
+	WorkspaceID note.WorkspaceID `gorm:"primaryKey"`
+	PersonID    note.PersonID    `gorm:"primaryKey"`
+	ID          string           `gorm:"primaryKey"`
+	ReadAt      *time.Time
+	Told        bool // a reminder has counted it
+}
+
+// TableName implements gorm's interface.
+func (row) TableName() string { return "notifications" }
+
 // Inbox is a page of a person's notifications, newest first, and how many they have not read.
 type Inbox struct {
 	note.Page[Notification]
@@ -53,14 +65,15 @@ type Inbox struct {
 // visible selects a person's notifications i about the notes n that they still see.
 func visible(tx *gorm.DB, who note.PersonID) *gorm.DB {
 	return tx.Table("notifications i").Joins("join notes n on n.workspace_id = i.workspace_id and n.id = i.note_id and n.trashed_at is null").
-		Where("i."+postgres.Own+"and i.person_id = ?", who).Where(access.Sees("i.note_id", "?"), who)
+		Where("i.person_id = ?", who).Where(access.Sees("i.note_id", "?"), who)
 }
 
 // columns selects a Notification.
 func columns(query *gorm.DB) *gorm.DB {
 	return query.Select(`i.id, i.kind, i.note_id as note, n.title as note_title, i.thread_id as thread, i.comment_id as comment, (
 		select left(c ->> 'body', ?) from note_threads t, jsonb_array_elements(t.comments::jsonb) c
-		where t.note_id = i.note_id and t.id = i.thread_id and c ->> 'id' = i.comment_id::text) as excerpt,
+		where own(t.workspace_id) and t.note_id = i.note_id and t.id = i.thread_id
+			and c ->> 'id' = i.comment_id::text) as excerpt,
 	i.actor_id as by, coalesce(nullif(i.actor_name, ''), `+directory.Name("i.actor_id")+`) as by_name, i.actor_name <> '' as guest,
 	i.created_at as at, i.read_at`, note.ExcerptLength)
 }
@@ -117,7 +130,7 @@ func (s Notifications) Read(ctx context.Context, actor note.Actor, ids []string,
 		return errs.Invalid("nothing-to-change", "Say which notifications are read, or until which one.").WithField("ids")
 	}
 	return s.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
-		read := tx.Table("notifications").Where(postgres.Own+"and person_id = ? and read_at is null", actor.Person).
+		read := tx.Model(&row{}).Where("person_id = ? and read_at is null", actor.Person).
 			Where("id in ? or id <= ?", ids, postgres.NullID(until)).Update("read_at", s.DB.Now())
 		if read.Error != nil || read.RowsAffected == 0 {
 			return read.Error
@@ -133,13 +146,11 @@ func (s Notifications) Read(ctx context.Context, actor note.Actor, ids []string,
 
 // ForgetComments deletes the notifications about the comments of a thread, except those that are left.
 func ForgetComments(tx *gorm.DB, id note.ID, thread string, left []string) error {
-	_, err := postgres.Exec(tx, `delete from notifications where note_id = $1 and thread_id = $2 and comment_id <> all($3::uuid[])`, id, thread, left)
-	return err
+	return tx.Where("note_id = ? and thread_id = ?", id, thread).
+		Where("comment_id <> all(?::uuid[])", postgres.Array(left)).Delete(&row{}).Error
 }
 
 // ForgetOld deletes old notifications.
 func (s Notifications) ForgetOld(ctx context.Context, in note.WorkspaceID) error {
-	return s.DB.Repeat(ctx, in, `
-delete from notifications i using (select person_id, id from notifications where created_at < $1 limit $2) old
-where i.person_id = old.person_id and i.id = old.id`, s.DB.Now().Add(-keepFor))
+	return s.DB.DeleteInBatches(ctx, in, row{}.TableName(), "created_at < ?", s.DB.Now().Add(-keepFor))
 }

@@ -40,7 +40,8 @@ func (choice) TableName() string { return "notification_levels" }
 // nearestChoices selects the choice of each person that holds in a note. With skip 1, it leaves out
 // those made in the note itself.
 func nearestChoices(tx *gorm.DB, id note.ID, skip int) *gorm.DB {
-	return tx.Table("("+access.Ancestors("?")+") above, lateral (select * from notification_levels where note_id = above.note_id offset 0) l", id).
+	chosen := tx.Model(&choice{}).Where("note_id = above.note_id")
+	return tx.Table("("+access.Ancestors("?")+") above, lateral (? offset 0) l", id, chosen).
 		Select("distinct on (l.person_id) l.*").Where("above.steps >= ?", skip).Order("l.person_id, above.steps")
 }
 

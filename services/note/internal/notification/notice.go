@@ -112,7 +112,7 @@ func (s Notifications) NotifyGroups(ctx context.Context, in note.WorkspaceID, c 
 	}
 	for some := range slices.Chunk(members, atOnce) {
 		err := s.DB.In(ctx, in, func(tx *gorm.DB) error {
-			if _, err := postgres.Exec(tx, "-- LOCK notes\nselect from notes where id = $1 for update", c.Note); err != nil {
+			if _, err := postgres.Lock(tx.Model(&postgres.Note{}).Where("id = ?", c.Note)); err != nil {
 				return fmt.Errorf("lock note %s: %w", c.Note, err)
 			}
 			events, err := Notice{Cause: c}.with(some).send(tx, in)
@@ -208,10 +208,11 @@ insert into notifications (workspace_id, note_id, thread_id, comment_id, actor_i
 select $1, $2::uuid, $3::uuid, $4::uuid, $5::uuid, $6, $7::timestamptz, t.person, t.id, t.kind
 from unnest($8::uuid[], $9::uuid[], $10::text[]) as t (person, id, kind)
 where `+concerned+` and t.person not in (
-	select i.person_id from notifications i where i.`+postgres.Own+`and i.note_id = $2 and i.actor_id = $5 and (
+	select i.person_id from notifications i where own(i.workspace_id) and i.note_id = $2 and i.actor_id = $5 and (
 		i.thread_id = $3 and i.comment_id = $4
 		or $3 is null and i.thread_id is null and i.kind = $11 and (i.created_at = $7 or i.kind = 'mention' and i.read_at is null)))
-and ($4 is null or exists (select from note_threads d where d.note_id = $2 and d.id = $3 and strpos(d.comments, $4::text) > 0))
+and ($4 is null or exists (select from note_threads d
+	where own(d.workspace_id) and d.note_id = $2 and d.id = $3 and strpos(d.comments, $4::text) > 0))
 returning person_id, id`, args...), added, nil
 }
 

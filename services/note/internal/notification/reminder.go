@@ -29,7 +29,8 @@ func (Remind) Queue() string { return job.Default }
 
 // ToRemind returns the workspaces that need the job.
 func (s Notifications) ToRemind(ctx context.Context) ([]string, error) {
-	return s.DB.Workspaces(ctx, `select distinct workspace_id from notifications where read_at is null and not told and created_at < $1`, s.DB.Now().Add(-unreadFor))
+	before := s.DB.Now().Add(-unreadFor)
+	return s.DB.WorkspacesWith(ctx, &row{}, "read_at is null and not told and created_at < ?", before)
 }
 
 // Remind runs the job.
@@ -47,12 +48,15 @@ func (s Notifications) remindSome(tx *gorm.DB, in note.WorkspaceID) (bool, error
 		return m, r.Scan(&m.PersonId, &m.Count)
 	}, `
 with late as (
-	select distinct person_id from notifications where read_at is null and not told and created_at < $1 limit $2
+	select distinct person_id from notifications
+	where own(workspace_id) and read_at is null and not told and created_at < $1 limit $2
 ), marked as (
-	update notifications i set told = true from late where i.person_id = late.person_id and i.read_at is null and not i.told
+	update notifications i set told = true from late
+	where own(i.workspace_id) and i.person_id = late.person_id and i.read_at is null and not i.told
 	returning i.person_id, i.note_id
 )
-select i.person_id, count(*) filter (where (select n.trashed_at is null from notes n where n.id = i.note_id) and `+access.Sees("i.note_id", "i.person_id")+`)
+select i.person_id, count(*) filter (where (select n.trashed_at is null from notes n
+	where own(n.workspace_id) and n.id = i.note_id) and `+access.Sees("i.note_id", "i.person_id")+`)
 from marked i group by i.person_id`, s.DB.Now().Add(-unreadFor), postgres.Batch)
 	if err != nil {
 		return false, err

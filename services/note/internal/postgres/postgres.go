@@ -1,5 +1,6 @@
 // Package postgres has the note service's schema, and what its packages need to run transactions. They
-// use gorm's models, and the functions here for SQL that says more than the builder can.
+// use gorm's models, and the functions here for SQL that says more than the builder can. gorm adds the
+// workspace to each statement. In SQL text, each table needs the condition own(workspace_id).
 //
 // To avoid deadlocks, a transaction locks in this order: trees, notes, a group, the workspace's limit, its
 // usage, and last the outbox, by appending events.
@@ -10,6 +11,7 @@ package postgres
 import (
 	"context"
 	"embed"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -73,19 +75,27 @@ func (db *DB) Repeat(ctx context.Context, workspace note.WorkspaceID, statement 
 	})
 }
 
-// Workspaces runs a query for the ids of workspaces. It sees the rows of all of them in the few tables
-// that have the policy sweep_finds.
-func (db *DB) Workspaces(ctx context.Context, query string, args ...any) (all []string, err error) {
+// DeleteInBatches deletes the workspace's rows of a table that meet a condition, Batch in each transaction.
+func (db *DB) DeleteInBatches(ctx context.Context, in note.WorkspaceID, table, condition string, args ...any) error {
+	return job.Repeat(ctx, func() (bool, error) {
+		return Get(ctx, db, in, func(tx *gorm.DB) (bool, error) {
+			batch := tx.Table(table).Select("ctid").Where(condition, args...).Limit(Batch)
+			deleted := tx.Table(table).Where("ctid = any(array(?))", batch).Delete(nil)
+			return deleted.RowsAffected == Batch, deleted.Error
+		})
+	})
+}
+
+// WorkspacesWith returns the ids of the workspaces in which a model has a row that meets a condition. The
+// model's table must have the policy sweep_finds.
+func (db *DB) WorkspacesWith(ctx context.Context, model any, condition string, args ...any) (all []string, err error) {
 	err = db.Tx(ctx, func(tx *gorm.DB) error {
 		if _, err := Exec(tx, `select set_config('noteworks.sweep', 'on', true)`); err != nil {
 			return err
 		}
-		all, err = Rows(tx, Value[string], query, args...)
-		return err
+		rows := pg.AcrossWorkspaces(tx).Model(model).Where(condition, args...)
+		return rows.Distinct().Pluck("workspace_id", &all).Error
 	})
+	slices.Sort(all)
 	return all, err
 }
-
-// Own is a condition for statements on tables with the policy sweep_finds. Row-level security has the
-// same, but as one of two alternatives, so PostgreSQL would use no index for it.
-const Own = `workspace_id = nullif(current_setting('noteworks.workspace_id', true), '')::uuid `

@@ -90,12 +90,6 @@ func Value[T any](s Scanner) (v T, err error) {
 	return v, err
 }
 
-// Take reads one model. It returns false if query selects none.
-func Take[T any](query *gorm.DB) (model T, found bool, err error) {
-	result := query.Limit(1).Find(&model)
-	return model, result.RowsAffected > 0, result.Error
-}
-
 // Texts reads a list of texts in a jsonb column.
 type Texts []string
 

@@ -56,7 +56,8 @@ func (l lister) nearest(typed []rune, terms string, mistakes int) (string, error
 		return "", err
 	}
 	words, err := postgres.Rows(l.tx, postgres.Value[string], `-- SELECT note_search
-select word from unnest($1::uuid[]) hit (id), lateral (select doc from note_search where note_id = hit.id offset 0) s, unnest(tsvector_to_array(s.doc)) word
+select word from unnest($1::uuid[]) hit (id), lateral (select doc from note_search
+	where own(workspace_id) and note_id = hit.id offset 0) s, unnest(tsvector_to_array(s.doc)) word
 where octet_length(word) between $2::int - 4 and $2::int + 4 and ascii(word) <> ascii('`+inner+`') and ascii(word) >= ascii('a')
 group by word order by count(*) desc, word`, ids, len(string(typed)))
 	words = slices.DeleteFunc(words, func(w string) bool { return strings.ContainsFunc(w, isSymbol) || distance(typed, []rune(w)) > mistakes })

@@ -60,7 +60,8 @@ func (l lister) promising(some sample) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	notes, _, err := postgres.Row(l.tx, postgres.Value[int], "-- SELECT note_usage\nselect coalesce(sum(notes), 0) from note_usage")
+	notes, _, err := postgres.Row(l.tx, postgres.Value[int], `-- SELECT note_usage
+select coalesce(sum(notes), 0) from note_usage where own(workspace_id)`)
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +160,8 @@ select s.note_id, s.at, s.title, length(s.doc), s.note_id in (`+marked(args.Add(
 	to_json(array(select ts_rank('{1, 1, 1, 1}', s.doc, probe) from unnest((select $2::text[]::tsquery[])) probe))
 from (
 	select s.* from (select distinct id from (`+from(&args)+`) c) c,
-		lateral (select note_id, at, title, doc || '' as doc from note_search where note_id = c.id offset 0) s
+		lateral (select note_id, at, title, doc || '' as doc from note_search
+			where own(workspace_id) and note_id = c.id offset 0) s
 	where s.doc @@ (select $1::text::tsquery) offset 0
 ) s where `+condition(&args), args...)
 }
@@ -168,7 +170,8 @@ from (
 // most notes it fails.
 func (l lister) wanted(args *postgres.Args) string {
 	return `case when ` + access.Sees("s.note_id", args.Add(l.person)) + `
-	then (select true from notes n where n.id = s.note_id and ` + l.listed(args) + ` and ` + l.filtered(args) + `) end`
+	then (select true from notes n
+		where own(n.workspace_id) and n.id = s.note_id and ` + l.listed(args) + ` and ` + l.filtered(args) + `) end`
 }
 
 func (l lister) ids(statement string, args postgres.Args) ([]string, error) {
@@ -187,7 +190,8 @@ func (l lister) withPhrases(hits []hit, wanted int) (kept []hit, err error) {
 			n, err := readIndexed(s)
 			has[n.id] = l.words.hasPhrases(slices.Concat([]string{n.title, n.body}, n.tags, n.comments)...)
 			return err
-		}, indexedColumns+` from unnest($1::uuid[]) hit (id), lateral (select * from notes where id = hit.id offset 0) n`, idsOf(some))
+		}, indexedColumns+` from unnest($1::uuid[]) hit (id),
+			lateral (select * from notes where own(workspace_id) and id = hit.id offset 0) n`, idsOf(some))
 		if err != nil {
 			return nil, err
 		}

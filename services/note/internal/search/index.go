@@ -33,14 +33,14 @@ select n.id, n.version, n.updated_at, n.title, n.body, n.tags, coalesce((
 ), '[]'), coalesce((select w.search_languages from workspaces w where w.workspace_id = n.workspace_id), '')`
 
 	outdatedDocuments = indexedColumns + `
-from notes n where n.id = any($1::uuid[])
+from notes n where own(n.workspace_id) and n.id = any($1::uuid[])
 	and ($2::int[])[array_position($1, n.id)] > coalesce((select s.version from note_search s where s.workspace_id = n.workspace_id and s.note_id = n.id), 0)`
 
 	upsertDocuments = `
 insert into note_search as s (workspace_id, note_id, version, at, title, doc)
 select $1, d.id, d.version, d.at, d.title, d.doc::tsvector
 from unnest($2::uuid[], $3::int[], $4::timestamptz[], $5::text[], $6::text[]) as d (id, version, at, title, doc)
-where (select true from notes n where n.id = d.id) -- it may have been deleted meanwhile
+where (select true from notes n where own(n.workspace_id) and n.id = d.id) -- it may have been deleted meanwhile
 on conflict (workspace_id, note_id) do update set version = excluded.version, at = excluded.at, title = excluded.title, doc = excluded.doc
 	where s.version < excluded.version or s.version = excluded.version and $7`
 )
@@ -96,10 +96,14 @@ func (i Index) Renew(ids []note.ID) error {
 	slices.Sort(ids)
 	for some := range slices.Chunk(slices.Compact(ids), putAtOnce) {
 		// Whoever has the lock reads the comments afterwards, so the last one has all of them.
-		if _, err := postgres.Exec(i.tx, `select from note_search where note_id = any($1::uuid[]) order by note_id for update`, postgres.IDs(some)); err != nil {
+		_, err := postgres.Exec(i.tx, `select from note_search where own(workspace_id) and note_id = any($1::uuid[])
+			order by note_id for update`, postgres.IDs(some))
+		if err != nil {
 			return err
 		}
-		found, err := postgres.Rows(i.tx, readIndexed, indexedColumns+` from note_search s join notes n on n.id = s.note_id where s.note_id = any($1::uuid[])`, postgres.IDs(some))
+		found, err := postgres.Rows(i.tx, readIndexed, indexedColumns+`
+			from note_search s join notes n on own(n.workspace_id) and n.id = s.note_id
+			where own(s.workspace_id) and s.note_id = any($1::uuid[])`, postgres.IDs(some))
 		if err != nil || len(found) == 0 {
 			return err
 		}
@@ -129,14 +133,12 @@ func (i Index) write(outdated []indexed, anew bool) error {
 
 // Remove deletes the note from the index.
 func (i Index) Remove(id note.ID) error {
-	_, err := postgres.Exec(i.tx, `delete from note_search where note_id = $1`, id)
-	return err
+	return i.tx.Table("note_search").Where("note_id = ?", id).Delete(nil).Error
 }
 
 // Clear deletes all notes of the workspace from the index.
 func (i Index) Clear() error {
-	_, err := postgres.Exec(i.tx, `delete from note_search`)
-	return err
+	return postgres.AllRows(i.tx).Table("note_search").Delete(nil).Error
 }
 
 // Reindex is the job that indexes many existing notes: those of a restored workspace, and all after an
@@ -159,7 +161,8 @@ func (Reindex) Queue() string { return postgres.SlowQueue }
 
 // Restored leaves the index of a restored workspace to a job: it takes longer than everything else.
 func Restored(tx *gorm.DB) error {
-	_, err := postgres.Exec(tx, `insert into note_search (workspace_id, note_id, version, at, title, doc) select workspace_id, id, 0, updated_at, '', '' from notes`)
+	_, err := postgres.Exec(tx, `insert into note_search (workspace_id, note_id, version, at, title, doc)
+		select workspace_id, id, 0, updated_at, '', '' from notes where own(workspace_id)`)
 	if err != nil {
 		return err
 	}
@@ -167,9 +170,8 @@ func Restored(tx *gorm.DB) error {
 }
 
 // IsRestoring reports whether restored notes still wait for that job.
-func IsRestoring(tx *gorm.DB) (waiting bool, err error) {
-	err = tx.Raw(`select exists (select from note_search where version = 0)`).Scan(&waiting).Error
-	return waiting, err
+func IsRestoring(tx *gorm.DB) (bool, error) {
+	return postgres.Exists(tx.Table("note_search").Where("version = 0"))
 }
 
 // Reindex runs the job for some seconds, and adds another one for the rest.
@@ -179,8 +181,9 @@ func (s Notes) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) erro
 	return job.Repeat(ctx, func() (more bool, err error) {
 		j, err = postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (Reindex, error) {
 			some, err := postgres.Rows(tx, readIndexed, indexedColumns+`
-from note_search s join notes n on n.id = s.note_id
-where s.note_id > $1 order by s.note_id limit $2`, cmp.Or(string(j.After), uuid.Nil.String()), putAtOnce)
+from note_search s join notes n on own(n.workspace_id) and n.id = s.note_id
+where own(s.workspace_id) and s.note_id > $1 order by s.note_id limit $2`,
+				cmp.Or(string(j.After), uuid.Nil.String()), putAtOnce)
 			if more = len(some) > 0; err != nil || !more {
 				return j, err
 			}

@@ -145,17 +145,17 @@ func (l lister) byTime() ([]note.Position, error) {
 	}
 	var args postgres.Args
 	return l.firstSelected(`select n.* from (select distinct id from (`+from(&args)+`) c) c,
-	lateral (`+listedColumns+` where n.id = c.id and `+l.listed(&args)+` offset 0) n`+newestFirst+` offset 0`, args)
+	lateral (`+listedNotes+` and n.id = c.id and `+l.listed(&args)+` offset 0) n`+newestFirst+` offset 0`, args)
 }
 
 const (
-	listedColumns = `select n.id, n.updated_at, n.owner_id, n.created_by from notes n`
-	newestFirst   = ` order by n.updated_at desc, n.id desc`
+	listedNotes = `select n.id, n.updated_at, n.owner_id, n.created_by from notes n where own(n.workspace_id)`
+	newestFirst = ` order by n.updated_at desc, n.id desc`
 )
 
 func (l lister) amongNewest(notes int) ([]note.Position, error) {
 	var args postgres.Args
-	return l.firstSelected(listedColumns+` where `+l.listed(&args)+newestFirst+` limit `+strconv.Itoa(notes), args)
+	return l.firstSelected(listedNotes+` and `+l.listed(&args)+newestFirst+` limit `+strconv.Itoa(notes), args)
 }
 
 // firstSelected checks sorted notes until it has a page and one more.
@@ -209,7 +209,8 @@ func (l lister) filtered(args *postgres.Args) string {
 		condition += " and coalesce(n.created_by, n.owner_id) = " + args.Add(l.Author)
 	}
 	if l.Tag != "" {
-		condition += " and (select true from note_tags t where t.note_id = n.id and t.tag_key = " + args.Add(note.TagKey(l.Tag)) + ")"
+		condition += ` and (select true from note_tags t
+			where own(t.workspace_id) and t.note_id = n.id and t.tag_key = ` + args.Add(note.TagKey(l.Tag)) + ")"
 	}
 	return condition + l.inTree(args)
 }
@@ -225,7 +226,7 @@ func (l lister) inTrash(person string) string {
 }
 
 func marked(person, as string) string {
-	return "select note_id as id from note_marks where person_id = " + person + " and " + as
+	return "select note_id as id from note_marks where own(workspace_id) and person_id = " + person + " and " + as
 }
 
 // source returns a query for notes (id) among which all selected ones are.
@@ -237,7 +238,8 @@ func (l lister) candidates(most int) (from source, count int, err error) {
 	sources := append(l.ofTree(), l.ofView)
 	if l.Tag != "" {
 		sources = append(sources, func(args *postgres.Args) string {
-			return "select note_id as id from note_tags where tag_key = " + args.Add(note.TagKey(l.Tag))
+			return `select note_id as id from note_tags
+				where own(workspace_id) and tag_key = ` + args.Add(note.TagKey(l.Tag))
 		})
 	}
 	for _, from = range sources {
@@ -258,7 +260,7 @@ func (l lister) ofView(args *postgres.Args) string {
 	case ViewArchived:
 		return marked(person, "archived")
 	case ViewTrash:
-		return "select id from notes n where " + l.inTrash(person)
+		return "select id from notes n where own(n.workspace_id) and " + l.inTrash(person)
 	case ViewAll, ViewMine, ViewShared:
 	}
 	return "select id from notes_of(" + person + ", " + l.owned() + ")"
@@ -288,6 +290,7 @@ func (l lister) read(ids []string, length int, excerpt func(*Item)) ([]Item, err
 		return i, nil
 	}, `-- SELECT notes
 select `+access.NoteColumns("left(n.body, $3)")+`, `+access.ViewColumns("$2")+`, `+access.IsShared("n.id")+`
-from unnest($1::uuid[]) with ordinality page (id, at), lateral (select * from notes where id = page.id offset 0) n order by page.at`, ids, l.person, length)
+from unnest($1::uuid[]) with ordinality page (id, at), lateral (select * from notes
+	where own(workspace_id) and id = page.id offset 0) n order by page.at`, ids, l.person, length)
 	return slices.DeleteFunc(items, func(i Item) bool { return i.May(note.ToReadTrashed) != nil }), err
 }

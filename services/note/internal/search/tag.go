@@ -21,22 +21,26 @@ const maxTagCounts = 1_000
 
 // tagsOfMany reads the workspace's tables once, which is faster than looking up each of many notes.
 const tagsOfMany = `-- SELECT note_tags
-select min(t.tag), count(*) from note_tags t join places p using (note_id)
-where p.scope_id in (select scope_id from scopes_of($1))
-	and not exists (select from note_marks where note_id = t.note_id and person_id = $1 and archived)
-	and not exists (select from notes where id = t.note_id and trashed_at is not null)
+select min(t.tag), count(*) from note_tags t join places p on p.workspace_id = t.workspace_id and p.note_id = t.note_id
+where own(t.workspace_id) and p.scope_id in (select scope_id from scopes_of($1))
+	and not exists (select from note_marks
+		where own(workspace_id) and note_id = t.note_id and person_id = $1 and archived)
+	and not exists (select from notes where own(workspace_id) and id = t.note_id and trashed_at is not null)
 group by t.tag_key order by t.tag_key limit $2`
 
 // uncountedTags steps through the index from one tag to the next, and stops at the first visible note of each.
 func uncountedTags() string {
 	return `-- SELECT note_tags
 with recursive keys as (
-	select min(tag_key) as key from note_tags
-	union all select (select min(tag_key) from note_tags where tag_key > key) from keys where key is not null
+	select min(tag_key) as key from note_tags where own(workspace_id)
+	union all select (select min(tag_key) from note_tags where own(workspace_id) and tag_key > key) from keys
+	where key is not null
 )
 select first.tag, 0 from keys, lateral (
-	select tag from (select tag, note_id from note_tags where tag_key = key order by note_id offset 0) t
-	where case when ` + access.Sees("t.note_id", "$1") + ` then (select trashed_at is null from notes where id = t.note_id) end
+	select tag from (select tag, note_id from note_tags
+		where own(workspace_id) and tag_key = key order by note_id offset 0) t
+	where case when ` + access.Sees("t.note_id", "$1") + ` then (select trashed_at is null from notes
+		where own(workspace_id) and id = t.note_id) end
 		and t.note_id not in (` + marked("$1", "archived") + `) limit 1
 ) first limit $2`
 }
@@ -63,8 +67,9 @@ func (s Notes) Tags(ctx context.Context, actor note.Actor, quick bool) ([]TagCou
 		}
 		return postgres.Rows(tx, read, `-- SELECT note_tags
 select min(t.tag), count(*)
-from (`+seen+` except `+marked("$1", "archived")+` except select id from notes where trashed_at is not null) n,
-	lateral (select tag, tag_key from note_tags where note_id = n.id offset 0) t
+from (`+seen+` except `+marked("$1", "archived")+`
+	except select id from notes where own(workspace_id) and trashed_at is not null) n,
+	lateral (select tag, tag_key from note_tags where own(workspace_id) and note_id = n.id offset 0) t
 group by t.tag_key order by t.tag_key limit $2`, args...)
 	})
 }

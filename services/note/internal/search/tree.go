@@ -31,10 +31,11 @@ func (l lister) ofSiblings() bool { return l.Top || l.Parent != "" }
 // siblings returns a query for the places (note_id, position) of the selected children, or notes at the top.
 func (l lister) siblings(args *postgres.Args) string {
 	if !l.Top {
-		return `select note_id, position from places where parent_id = ` + args.Add(l.Parent)
+		return `select note_id, position from places where own(workspace_id) and parent_id = ` + args.Add(l.Parent)
 	}
 	if l.restrictions.Below != "" {
-		return `select note_id, position from places where note_id = ` + args.Add(l.restrictions.Below)
+		return `select note_id, position from places
+			where own(workspace_id) and note_id = ` + args.Add(l.restrictions.Below)
 	}
 	return `select * from tops_of(` + args.Add(l.person) + `, ` + l.owned() + `)`
 }
@@ -54,7 +55,8 @@ func (l lister) byPlace() ([]note.Position, error) {
 		return p, err
 	}, `-- SELECT places
 select s.* from (select * from (`+l.siblings(&args)+`) s where `+after+` order by position, note_id offset 0) s
-where (select true from notes n where n.id = s.note_id and `+rest.listed(&args)+` and `+rest.selected(&args)+`)
+where (select true from notes n
+	where own(n.workspace_id) and n.id = s.note_id and `+rest.listed(&args)+` and `+rest.selected(&args)+`)
 order by position, note_id limit `+args.Add(l.Limit+1), args...)
 }
 

@@ -68,7 +68,7 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 		}
 		args := postgres.Args{id}
 		page := `select one.id, min(g.granted_at) as at from holding g, people_of(g.principal_id, g.is_group) one
-	where one.id <> (select owner_id from notes where id = $1)`
+	where one.id <> (select owner_id from notes where own(workspace_id) and id = $1)`
 		if q.Own {
 			page += ` and not g.is_group`
 		}
@@ -76,7 +76,8 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 			page += ` and g.principal_id <> g.workspace_id` // they do not learn who everybody is
 		}
 		if q.Name != "" {
-			page += ` and one.id in (select id from people where name ~ ` + args.Add(anyCase(q.Name)) + `)`
+			page += ` and one.id in (select id from people
+				where own(workspace_id) and name ~ ` + args.Add(anyCase(q.Name)) + `)`
 		}
 		page += ` group by one.id`
 		if q.After != nil {
@@ -100,7 +101,8 @@ func anyCase(text string) string {
 func holding() string {
 	return `-- SELECT grants
 with holding as materialized (
-	select g.*, source.steps from (` + access.Sources("$1") + `) source, lateral (select * from grants where note_id = source.note_id offset 0) g
+	select g.*, source.steps from (` + access.Sources("$1") + `) source,
+		lateral (select * from grants where own(workspace_id) and note_id = source.note_id offset 0) g
 )`
 }
 
@@ -151,7 +153,8 @@ func shares(tx *gorm.DB, actor note.Actor, id note.ID, page string, args ...any)
 		return s, err
 	}, holding()+`
 select page.id, `+directory.Name("page.id")+`, given.role, given.own, given.groups, given.by, `+directory.Name("given.by")+`, coalesce(page.at, given.at),
-	given.note_id, coalesce(nullif(given.principal_id, page.id)::text, ''), coalesce((select name from groups where id = given.principal_id), '')
+	given.note_id, coalesce(nullif(given.principal_id, page.id)::text, ''),
+	coalesce((select name from groups where own(workspace_id) and id = given.principal_id), '')
 from (`+page+`) page, lateral (
 	select max(g.role) as role, coalesce(max(g.role) filter (where not g.is_group and g.steps = 0), 0) as own, min(g.granted_at) as at,
 		coalesce(jsonb_agg(g.principal_id order by g.granted_at) filter (where g.is_group and g.nearest), '[]') as groups,
@@ -202,7 +205,7 @@ from (
 	select g.principal_id as id, max(g.role), coalesce(max(g.role) filter (where g.steps = 0), 0), min(g.granted_at) as at,
 		`+best("granted_by")+` as by, `+best("note_id")+`
 	from holding g where g.is_group and g.principal_id = coalesce($3, g.principal_id) group by g.principal_id
-) given left join groups on groups.id = given.id
+) given left join groups on own(groups.workspace_id) and groups.id = given.id
 where (given.id = $2 or not groups.deleted) and (not $4 or given.id = any((select ids from principals_of($5))::uuid[]))
 order by given.at, given.id`, id, note.Everybody(actor.Workspace), postgres.NullID(only), actor.Outsider, actor.Person)
 	if err != nil {

@@ -42,7 +42,8 @@ func (s Shares) Request(ctx context.Context, actor note.Actor, id note.ID) error
 		case errs.KindOf(err) != errs.KindNotFound:
 			return err
 		}
-		title, found, err := postgres.Row(tx, postgres.Value[string], `select title from notes where id = $1 and trashed_at is null`, id)
+		wanted, found, err := postgres.Take[postgres.Note](
+			tx.Select("title").Where("id = ? and trashed_at is null", id))
 		if err != nil || !found {
 			return err
 		}
@@ -50,7 +51,7 @@ func (s Shares) Request(ctx context.Context, actor note.Actor, id note.ID) error
 		if saved := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&asked); saved.Error != nil || saved.RowsAffected == 0 {
 			return saved.Error // they have asked before
 		}
-		n := &note.Access{Note: note.Note{ID: id, Title: title}, Viewer: actor.Person}
+		n := &note.Access{Note: note.Note{ID: id, Title: wanted.Title}, Viewer: actor.Person}
 		return change.Publish(tx, s.DB, actor, n, change.AccessRequested{At: asked.RequestedAt})
 	})
 }
@@ -64,7 +65,8 @@ func (s Shares) Requests(ctx context.Context, actor note.Actor, id note.ID) ([]R
 			return nil, err
 		}
 		return all, tx.Table("access_requests r").Select("r.person_id as by, p.name as by_name, r.requested_at as at").
-			Joins("join people p on p.id = r.person_id and p.active").Where("r.note_id = ?", id).Where(access.Role("r.note_id", "r.person_id") + " = 0").
+			Joins("join people p on own(p.workspace_id) and p.id = r.person_id and p.active").
+			Where("r.note_id = ?", id).Where(access.Role("r.note_id", "r.person_id") + " = 0").
 			Order("r.requested_at, r.person_id").Limit(most).Find(&all).Error
 	})
 }

@@ -47,12 +47,13 @@ func (s *Storage) Move(ctx context.Context, in note.WorkspaceID, j Move) error {
 	if s.Home == "" {
 		return nil // the setting has changed
 	}
-	return s.move(ctx, object{workspace: in, content: j.Content})
+	return s.move(ctx, object{WorkspaceID: in, ContentID: j.Content})
 }
 
 // write copies a content to an object that was begun.
 func (s *Storage) write(ctx context.Context, o object) error {
-	if err := s.places.Write(ctx, o.place, o.key(), o.size, s.Content(ctx, o.workspace, o.content, o.size)); err != nil {
+	content := s.Content(ctx, o.WorkspaceID, o.ContentID, o.Size)
+	if err := s.places.Write(ctx, o.Place, o.key(), o.Size, content); err != nil {
 		return err
 	}
 	return s.use(ctx, o, s.DB.Now())
@@ -89,16 +90,17 @@ func (s *Storage) moveAllIn(ctx context.Context, w note.WorkspaceID, p *Progress
 			return false, err
 		}
 		for _, o := range found {
-			after = o.content
+			after = o.ContentID
 			err := s.move(ctx, o)
 			switch {
 			case err == nil:
-				p.Moved.Files, p.Moved.Bytes = p.Moved.Files+1, p.Moved.Bytes+o.size
+				p.Moved.Files, p.Moved.Bytes = p.Moved.Files+1, p.Moved.Bytes+o.Size
 			case ctx.Err() != nil || errs.KindOf(err) == errs.KindUnavailable && !bucket.Lacks(err):
 				return false, err
 			default:
 				p.Failed++
-				s.Log.ErrorContext(ctx, "file not moved", telemetry.Component("mover"), telemetry.WorkspaceID(w), slog.String("content", o.content), telemetry.Err(err))
+				s.Log.ErrorContext(ctx, "file not moved", telemetry.Component("mover"), telemetry.WorkspaceID(w),
+					slog.String("content", o.ContentID), telemetry.Err(err))
 			}
 			if err := report(*p); err != nil {
 				return false, err
@@ -113,12 +115,12 @@ func (s *Storage) move(ctx context.Context, o object) error {
 	if s.Home == "" {
 		return s.takeIn(ctx, o, s.DB.Now())
 	}
-	if o.place != "" { // the same bucket may have a new address, or somebody has copied it
+	if o.Place != "" { // the same bucket may have a new address, or somebody has copied it
 		size, err := s.places.Size(ctx, s.Home, o.key())
 		if err != nil {
 			return err
 		}
-		if size == o.size {
+		if size == o.Size {
 			return s.adopt(ctx, o)
 		}
 	}
@@ -140,7 +142,7 @@ func (DeleteObjects) Queue() string { return queue }
 
 // WithUnused returns the workspaces that may need the job, also deleted ones.
 func (s *Storage) WithUnused(ctx context.Context) ([]string, error) {
-	return s.DB.Workspaces(ctx, `select distinct workspace_id from file_objects where state <> 'used'`)
+	return s.DB.WorkspacesWith(ctx, &object{}, "state <> 'used'")
 }
 
 // DeleteObjects runs the job.
@@ -151,7 +153,7 @@ func (s *Storage) DeleteObjects(ctx context.Context, in note.WorkspaceID, _ Dele
 			return false, err
 		}
 		for _, o := range unused {
-			failed := s.places.Delete(ctx, o.place, o.key())
+			failed := s.places.Delete(ctx, o.Place, o.key())
 			if err := errors.Join(failed, s.forgetObject(ctx, o, failed == nil, s.DB.Now())); err != nil {
 				return false, err
 			}
@@ -163,9 +165,10 @@ func (s *Storage) DeleteObjects(ctx context.Context, in note.WorkspaceID, _ Dele
 // DropObjects has all objects of a workspace deleted, and a day later those that somebody may be writing at
 // this moment.
 func DropObjects(tx *gorm.DB) error {
-	dropped, err := postgres.Exec(tx, `update file_objects set state = 'unused', since = case state when 'used' then 'epoch' else now() end where `+postgres.Own)
-	if err != nil || dropped == 0 {
-		return err
+	since := gorm.Expr("case state when 'used' then 'epoch' else now() end")
+	dropped := postgres.AllRows(tx).Model(&object{}).Updates(map[string]any{"state": "unused", "since": since})
+	if dropped.Error != nil || dropped.RowsAffected == 0 {
+		return dropped.Error
 	}
 	return job.Add(tx, DeleteObjects{})
 }

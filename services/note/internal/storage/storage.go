@@ -127,15 +127,16 @@ func (s *Storage) Complete(p Pieces, file string, hash []byte) (int64, error) {
 	if err := lockContents(p.Tx, p.Workspace); err != nil {
 		return 0, err
 	}
-	shared, err := postgres.Exec(p.Tx, `
-update note_files f set content_id = same.content_id
-from (select content_id from note_files where hash = $2 and received = size and content_id <> $3 limit 1) same
-where f.id = $1`, file, hash, p.Content)
+	equal := p.Tx.Table("note_files").Where("hash = ? and received = size and content_id <> ?", hash, p.Content)
+	same, found, err := postgres.Take[string](equal.Select("content_id"))
 	if err != nil {
 		return 0, err
 	}
-	if shared == 0 {
+	if !found {
 		return 0, s.MoveLater(p.Tx, p.Content)
+	}
+	if err := p.Tx.Table("note_files").Where("id = ?", file).Update("content_id", same).Error; err != nil {
+		return 0, err
 	}
 	return deletePieces(p.Tx, p.Content)
 }
@@ -143,7 +144,8 @@ where f.id = $1`, file, hash, p.Content)
 // deletePieces deletes contents in the database, and returns their size.
 func deletePieces(tx *gorm.DB, contents ...string) (int64, error) {
 	bytes, _, err := postgres.Row(tx, postgres.Value[int64], `
-with gone as (delete from file_pieces where content_id = any($1::uuid[]) returning octet_length(data) as bytes)
+with gone as (delete from file_pieces
+	where own(workspace_id) and content_id = any($1::uuid[]) returning octet_length(data) as bytes)
 select coalesce(sum(bytes), 0)::bigint from gone`, contents)
 	return bytes, err
 }
@@ -176,17 +178,18 @@ func forgetSome(tx *gorm.DB, in note.WorkspaceID) (more bool, err error) {
 	}
 	objects, _, err := postgres.Row(tx, postgres.Value[int64], `
 with lost as (
-	select id, case state when 'used' then size else 0 end as bytes from file_objects o where `+postgres.Own+`and state <> 'unused' and not exists (
+	select id, case state when 'used' then size else 0 end as bytes from file_objects o
+	where own(o.workspace_id) and state <> 'unused' and not exists (
 		select from note_files f where f.workspace_id = o.workspace_id and f.content_id = o.content_id)
-), unused as (update file_objects set state = 'unused', since = now() where `+postgres.Own+`and id in (select id from lost))
+), unused as (update file_objects set state = 'unused', since = now()
+	where own(workspace_id) and id in (select id from lost))
 select coalesce(sum(bytes), 0)::bigint from lost`)
 	if err != nil {
 		return false, err
 	}
-	lost, err := postgres.Rows(tx, postgres.Value[string], `
-select p.content_id from file_pieces p where p.number = 0 and not exists (
-	select from note_files f where f.workspace_id = p.workspace_id and f.content_id = p.content_id)
-limit $1`, contents)
+	files := tx.Table("note_files").Where("content_id = file_pieces.content_id")
+	withoutFile := tx.Model(&piece{}).Where("number = 0 and not exists (?)", files)
+	lost, err := postgres.Pluck[string](withoutFile.Limit(contents), "content_id")
 	if err != nil || len(lost) == 0 && objects == 0 {
 		return false, err
 	}

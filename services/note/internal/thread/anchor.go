@@ -21,7 +21,7 @@ update note_threads t set anchor_version = i.version, anchor_from = i.at, anchor
 	anchor_vacant = i.vacant, anchor_words = i.words
 from unnest($2::uuid[], $3::int[], $4::int[], $5::int[], $6::int[], $7::boolean[], $8::boolean[], $9::text[])
 	as i (id, had, version, at, until, gone, vacant, words)
-where t.note_id = $1 and t.id = i.id and t.anchor_version = i.had`
+where own(t.workspace_id) and t.note_id = $1 and t.id = i.id and t.anchor_version = i.had`
 
 // followed reads the threads of a note, or one of them, and moves their anchors to the present text.
 // It stores those that have moved by at least so many versions, and those whose words are gone or
@@ -121,7 +121,8 @@ select distinct t.note_id
 from note_threads t
 	join notes n on n.workspace_id = t.workspace_id and n.id = t.note_id
 	join note_edits e on e.workspace_id = t.workspace_id and e.note_id = t.note_id and e.version = t.anchor_version + 1
-where e.created_at < $1 and e.version <= n.version - $2 limit $3`, s.DB.Now().Add(-history.KeepEdits), history.KeepVersions, postgres.Batch)
+where own(t.workspace_id) and e.created_at < $1 and e.version <= n.version - $2 limit $3`,
+				s.DB.Now().Add(-history.KeepEdits), history.KeepVersions, postgres.Batch)
 			for i := 0; err == nil && i < len(ids); i++ {
 				_, err = followed(tx, ids[i], nil, "", 1)
 			}

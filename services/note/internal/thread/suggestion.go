@@ -14,7 +14,6 @@ import (
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
-	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/typing"
 )
 
@@ -212,9 +211,10 @@ func (t *Thread) accepted(tx *gorm.DB, n *note.Access, r edit.Replacement) error
 	t.Revision++
 	t.Suggestion.Accepted, t.ResolvedBy, t.Names[n.Viewer] = true, n.Viewer, n.ViewerName
 	t.Anchor = &Anchor{Version: n.Version + 1, From: r.From, To: r.From + edit.Length(r.Text)}
-	_, err := postgres.Exec(tx, `update note_threads set anchor_version = $3, anchor_from = $4, anchor_to = $5, anchor_gone = false where note_id = $1 and id = $2`,
-		n.ID, t.ID, t.Anchor.Version, t.Anchor.From, t.Anchor.To)
-	return err
+	return tx.Model(&row{NoteID: n.ID, ID: t.ID}).Updates(map[string]any{
+		"anchor_version": t.Anchor.Version, "anchor_from": t.Anchor.From, "anchor_to": t.Anchor.To,
+		"anchor_gone": false,
+	}).Error
 }
 
 func (a *Anchor) passage(words string) edit.Passage {

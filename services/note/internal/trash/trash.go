@@ -37,12 +37,12 @@ func (t Trash) Put(ctx context.Context, actor note.Actor, id note.ID, base note.
 		}
 		n.Touch(t.DB.Now())
 		n.TrashedAt, n.TrashedBy = n.UpdatedAt, actor.Person
-		below, err := postgres.Exec(tx, `update notes set trashed_at = $2, trashed_by = $3, trashed_with = $4 where id = any($1::uuid[]) and trashed_at is null`,
-			b.IDs()[1:], n.TrashedAt, n.TrashedBy, id)
-		if err != nil {
+		below := postgres.Notes(tx, b.IDs()[1:]).Where("trashed_at is null").
+			Updates(postgres.Note{TrashedAt: &n.TrashedAt, TrashedBy: &n.TrashedBy, TrashedWith: &id})
+		if err := below.Error; err != nil {
 			return nil, fmt.Errorf("trash the notes below %s: %w", id, err)
 		}
-		return change.Trashed{}, save(tx, actor, n, -1-below)
+		return change.Trashed{}, save(tx, actor, n, -1-below.RowsAffected)
 	})
 	return err
 }
@@ -56,7 +56,9 @@ func (t Trash) Restore(ctx context.Context, actor note.Actor, id note.ID, base n
 		if err := base.Check(n); err != nil {
 			return nil, err
 		}
-		switch blocked, _, err := postgres.Row(tx, postgres.Value[bool], `select trashed_at is not null from notes where id = $1`, postgres.NullID(b.First().Parent)); {
+		parent := tx.Model(&postgres.Note{}).Where("id = ?", postgres.NullID(b.First().Parent))
+		blocked, err := postgres.Exists(parent.Where("trashed_at is not null"))
+		switch {
 		case err != nil:
 			return nil, fmt.Errorf("read the parent of note %s: %w", id, err)
 		case blocked:
@@ -64,11 +66,12 @@ func (t Trash) Restore(ctx context.Context, actor note.Actor, id note.ID, base n
 		}
 		n.Touch(t.DB.Now())
 		n.TrashedAt, n.TrashedBy = time.Time{}, ""
-		below, err := postgres.Exec(tx, `update notes set trashed_at = null, trashed_by = null, trashed_with = null where id = any($1::uuid[]) and trashed_with = $2`, b.IDs()[1:], id)
-		if err != nil {
+		below := postgres.Notes(tx, b.IDs()[1:]).Where("trashed_with = ?", id).
+			Updates(map[string]any{"trashed_at": nil, "trashed_by": nil, "trashed_with": nil})
+		if err := below.Error; err != nil {
 			return nil, fmt.Errorf("restore the notes below %s: %w", id, err)
 		}
-		return change.Restored{}, save(tx, actor, n, 1+below)
+		return change.Restored{}, save(tx, actor, n, 1+below.RowsAffected)
 	})
 }
 
@@ -82,13 +85,14 @@ func save(tx *gorm.DB, actor note.Actor, n *note.Access, notes int64) error {
 	}
 	_, err := postgres.Exec(tx, `
 with r as (`+history.KeepRevision+`
-	from notes n where n.id = $1
+	from notes n where own(n.workspace_id) and n.id = $1
 	on conflict do nothing
 ), e as (
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
-	select n.workspace_id, n.id, $3, '[]', $4 from notes n where n.id = $1
+	select n.workspace_id, n.id, $3, '[]', $4 from notes n where own(n.workspace_id) and n.id = $1
 )
-update notes set trashed_at = $2, trashed_by = $7, version = $3, updated_at = $4, updated_by = $5, typing_since = null, trace_id = nullif($6, '')::uuid where id = $1`,
+update notes set trashed_at = $2, trashed_by = $7, version = $3, updated_at = $4, updated_by = $5, typing_since = null,
+	trace_id = nullif($6, '')::uuid where own(workspace_id) and id = $1`,
 		n.ID, postgres.NullTime(n.TrashedAt), n.Version, n.UpdatedAt, n.UpdatedBy, telemetry.RecordedTraceID(tx.Statement.Context), postgres.NullID(n.TrashedBy))
 	if err != nil {
 		return fmt.Errorf("move note %s: %w", n.ID, err)
@@ -109,13 +113,11 @@ func (t Trash) Destroy(ctx context.Context, actor note.Actor, id note.ID, base n
 
 // Empty permanently deletes the notes that were moved to the trash before the given time.
 func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time) error {
-	type old struct {
-		ID      note.ID
-		OwnerID note.PersonID
-	}
 	return job.Repeat(ctx, func() (bool, error) {
-		some, err := postgres.Get(ctx, t.DB, in, func(tx *gorm.DB) (some []old, err error) {
-			return some, tx.Table("notes").Select("id", "owner_id").Where("trashed_at < ? and trashed_with is null", before).Limit(postgres.Batch).Find(&some).Error
+		some, err := postgres.Get(ctx, t.DB, in, func(tx *gorm.DB) (some []postgres.Note, err error) {
+			err = tx.Select("id", "owner_id").Where("trashed_at < ? and trashed_with is null", before).
+				Limit(postgres.Batch).Find(&some).Error
+			return some, err
 		})
 		for _, one := range some {
 			_, failed := change.DoBranch(ctx, t.DB, note.Actor{Workspace: in, Person: one.OwnerID}, one.ID, note.ToReadTrashed, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
@@ -140,10 +142,16 @@ func Erase(tx *gorm.DB, b *access.Branch) error {
 	if err := b.Delete(); err != nil {
 		return fmt.Errorf("delete the grants of note %s: %w", id, err)
 	}
-	statement := "-- DELETE notes\nwith n as (delete from notes where id = any($1::uuid[]) returning workspace_id, id, owner_id, created_by, octet_length(body) as bytes, trashed_at)" +
-		", retired as (insert into deleted_notes select workspace_id, id, coalesce(created_by, owner_id) from n on conflict do nothing)"
+	statement := `-- DELETE notes
+with n as (
+	delete from notes where own(workspace_id) and id = any($1::uuid[])
+	returning workspace_id, id, owner_id, created_by, octet_length(body) as bytes, trashed_at
+), retired as (
+	insert into deleted_notes select workspace_id, id, coalesce(created_by, owner_id) from n on conflict do nothing
+)`
 	for _, table := range OfNotes() {
-		statement += `, ` + table + `_gone as (delete from ` + table + ` where note_id = any($1::uuid[]))`
+		statement += `, ` + table + `_gone as (
+	delete from ` + table + ` where own(workspace_id) and note_id = any($1::uuid[]))`
 	}
 	_, err := postgres.Exec(tx, statement+`
 insert into note_usage as c (workspace_id, shard, notes, bytes)

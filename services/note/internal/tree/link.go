@@ -95,7 +95,9 @@ func (t Trees) Ways(ctx context.Context, actor note.Actor, top note.ID, from *no
 		if at := slices.IndexFunc(above[id], func(t access.Title) bool { return t.ID == top }); at >= 0 {
 			p.Above = above[id][at:]
 		}
-		if p.Children, err = titles(tx, `select note_id as id from places where parent_id = $1 and not restricted order by position, note_id`, id); err != nil {
+		p.Children, err = titles(tx, `select note_id as id from places
+			where own(workspace_id) and parent_id = $1 and not restricted order by position, note_id`, id)
+		if err != nil {
 			return p, err
 		}
 		p.Linked, err = titles(tx, `select distinct i.id from unnest($1::uuid[]) i (id) where exists (select from (`+access.Sources("i.id")+`) s where s.note_id = $2)`, linked, top)
@@ -106,5 +108,7 @@ func (t Trees) Ways(ctx context.Context, actor note.Actor, top note.ID, from *no
 // titles returns the notes (id) of a query that are not in the trash.
 func titles(tx *gorm.DB, query string, args ...any) ([]access.Title, error) {
 	return postgres.Rows(tx, func(s postgres.Scanner) (t access.Title, err error) { return t, s.Scan(&t.ID, &t.Title) },
-		`select n.* from (`+query+` offset 0) i, lateral (select id, title from notes where id = i.id and trashed_at is null offset 0) n limit `+strconv.Itoa(maxTitles), args...)
+		`select n.* from (`+query+` offset 0) i,
+			lateral (select id, title from notes where own(workspace_id) and id = i.id
+				and trashed_at is null offset 0) n limit `+strconv.Itoa(maxTitles), args...)
 }

@@ -43,9 +43,11 @@ func (t Trees) Preview(ctx context.Context, actor note.Actor, id note.ID, to Tar
 			entered = access.IDs(slices.DeleteFunc(slices.Clone(b.Paths[1].Open()), func(above access.Place) bool { return b.Paths[0].Open().Has(above.ID) }))
 		}
 		p.Owner = owner
-		if p.OwnerName, _, err = postgres.Row(tx, postgres.Value[string], `select `+directory.Name("$1::uuid"), owner); err != nil {
+		names, err := directory.Names(tx, owner)
+		if err != nil {
 			return nil, err
 		}
+		p.OwnerName = names[owner]
 		p.Roles, err = newRoles(tx, actor, b.Holders.Roles(), at, owner)
 		return nil, err
 	}, to.parents()...)
@@ -87,7 +89,8 @@ func newRoles(tx *gorm.DB, actor note.Actor, had access.Roles, at access.Place, 
 			all = append(all, one)
 		}
 		return err
-	}, `select i.id, coalesce((select name from groups where id = i.id), `+directory.Name("i.id")+`), (select to_jsonb(ids) from principals_of(i.id))
+	}, `select i.id, coalesce((select name from groups where own(workspace_id) and id = i.id),
+		`+directory.Name("i.id")+`), (select to_jsonb(ids) from principals_of(i.id))
 from unnest($1::uuid[]) i (id)`, ids)
 	slices.SortFunc(all, func(a, b NewRole) int {
 		if a.IsGroup != b.IsGroup {

@@ -69,7 +69,7 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 // credit adds who had a part in the version that was just added.
 func (p *plan) credit(got *locked, c history.Credit) {
 	c.Version = got.Version
-	p.exec(`update notes set credit = $2::text::jsonb where id = $1`, got.ID, postgres.JSON(c))
+	p.exec(`update notes set credit = $2::text::jsonb where own(workspace_id) and id = $1`, got.ID, postgres.JSON(c))
 }
 
 // amend changes the text.

@@ -53,7 +53,7 @@ func (l *locked) edited(happened change.Changed, trace string) edited {
 const (
 	updateContents = `
 with r as (` + history.KeepRevision + `
-	from notes n where n.id = any($9::uuid[])
+	from notes n where own(n.workspace_id) and n.id = any($9::uuid[])
 	on conflict do nothing
 ), e as (
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
@@ -64,18 +64,20 @@ update notes n set (title, body, tags, version, updated_at, updated_by, typing_s
 		$5[i], $6[i], ($7::uuid[])[i], ($10::timestamptz[])[i], nullif(($12::text[])[i], '')::uuid,
 		(select array_agg(distinct a) from unnest(($13::text[])[i]::uuid[] || case
 			when n.id = any($9) then null
-			when $10[i] <> n.typing_since and exists (select from note_revisions r where r.note_id = n.id and r.version = n.version) then null
+			when $10[i] <> n.typing_since and exists (select from note_revisions r
+				where own(r.workspace_id) and r.note_id = n.id and r.version = n.version) then null
 			else n.co_authors || n.updated_by
 		end) a where a <> $7[i])
 	from array_position($1, n.id) i
-) where n.id = any($1)`
+) where own(n.workspace_id) and n.id = any($1)`
 
 	// keepTimed keeps one revision an hour if the last eight are the same author's, from the last twelve
 	// hours. A working day then leaves fewer than 20 copies of a note, however often the author pauses.
 	keepTimed = history.KeepRevision + `
-	from notes n where n.id = $1 and (
+	from notes n where own(n.workspace_id) and n.id = $1 and (
 		select count(*) < 8 or max(r.created_at) <= n.updated_at - interval '1 hour'
-		from (select author_id, created_at from note_revisions where note_id = n.id order by version desc limit 8) r
+		from (select author_id, created_at from note_revisions
+			where own(workspace_id) and note_id = n.id order by version desc limit 8) r
 		where r.author_id = n.updated_by and r.created_at > n.updated_at - interval '12 hours')
 	on conflict do nothing`
 )

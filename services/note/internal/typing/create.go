@@ -28,13 +28,17 @@ const keepKeys = 24 * time.Hour
 const (
 	// beforeNote reads what decides about a new note. The workspace may be deleted: tokens outlive it.
 	beforeNote = `
-select exists (select from notes where id = $1 union all select from deleted_notes where id = $1),
-	coalesce((select deleted from workspaces), false),
-	coalesce((select name from people where id = $2), ''), k.request_hash, coalesce(k.note_id::text, '')
-from (select) one left join idempotency_keys k on k.person_id = $2 and k.key = $3 and k.created_at >= $4`
+select exists (select from notes where own(workspace_id) and id = $1
+	union all select from deleted_notes where own(workspace_id) and id = $1),
+	coalesce((select deleted from workspaces where own(workspace_id)), false),
+	coalesce((select name from people where own(workspace_id) and id = $2), ''),
+	k.request_hash, coalesce(k.note_id::text, '')
+from (select) one left join idempotency_keys k
+	on own(k.workspace_id) and k.person_id = $2 and k.key = $3 and k.created_at >= $4`
 
-	forgetKey = `delete from idempotency_keys where person_id = $1 and key = $2 and created_at < $3`
-	claimKey  = `insert into idempotency_keys (workspace_id, person_id, key, request_hash, note_id, created_at) values ($1, $2, $3, $4, $5, $6)`
+	forgetKey = `delete from idempotency_keys
+		where own(workspace_id) and person_id = $1 and key = $2 and created_at < $3`
+	claimKey = `insert into idempotency_keys (workspace_id, person_id, key, request_hash, note_id, created_at) values ($1, $2, $3, $4, $5, $6)`
 )
 
 // creation is a new note, and what the workspace had before.
@@ -219,7 +223,9 @@ func (q *Queue) replay(ctx context.Context, c *creation) (note.Access, error) {
 // because people would need the space.
 func Welcome(tx *gorm.DB, owner note.Actor, now time.Time) ([]event.Event, error) {
 	unwanted, _, err := postgres.Row(tx, postgres.Value[bool], `
-select exists (select from notes) or exists (select from workspaces where limit_notes between 1 and 99 or limit_bytes between 1 and 1048576)`)
+select exists (select from notes where own(workspace_id)) or exists (
+	select from workspaces
+	where own(workspace_id) and (limit_notes between 1 and 99 or limit_bytes between 1 and 1048576))`)
 	if err != nil || unwanted {
 		return nil, err
 	}
@@ -240,5 +246,5 @@ select exists (select from notes) or exists (select from workspaces where limit_
 
 // ForgetKeys deletes expired idempotency keys.
 func ForgetKeys(ctx context.Context, db *postgres.DB, in note.WorkspaceID) error {
-	return db.Repeat(ctx, in, `delete from idempotency_keys where ctid in (select ctid from idempotency_keys where created_at < $1 limit $2)`, db.Now().Add(-keepKeys))
+	return db.DeleteInBatches(ctx, in, "idempotency_keys", "created_at < ?", db.Now().Add(-keepKeys))
 }

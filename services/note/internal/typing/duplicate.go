@@ -115,7 +115,8 @@ func readOriginals(tx *gorm.DB, actor note.Actor, id note.ID, below bool) ([]ori
 		return nil
 	}, `select p.note_id, coalesce(p.parent_id::text, ''), p.position, p.restricted, n.*
 from (`+access.Below("$1", "$2")+` limit case when not $3 then 1 end) p,
-	lateral (select title, body, tags from notes where id = p.note_id and trashed_at is null offset 0) n
+	lateral (select title, body, tags from notes
+		where own(workspace_id) and id = p.note_id and trashed_at is null offset 0) n
 order by p.steps, p.position, p.note_id limit $4`, id, actor.Person, below, maxCopies+1)
 	return all, err
 }

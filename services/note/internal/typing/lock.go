@@ -74,7 +74,8 @@ var (
 	readHolders = `-- SELECT scope_roles
 select i.at, h.* from unnest($1::uuid[]) with ordinality as i (id, at), lateral (` + access.HoldersOf("i.id") + ` offset 0) h`
 	readRoles = `select i.at, i.person, ` + access.Role("i.id", "i.person") + ` from ` + pairs
-	readViews = `select i.at, n.* from ` + pairs + `, lateral (select ` + access.ViewColumns("i.person") + ` from notes n where n.id = i.id offset 0) n`
+	readViews = `select i.at, n.* from ` + pairs + `, lateral (select ` + access.ViewColumns("i.person") + `
+		from notes n where own(n.workspace_id) and n.id = i.id offset 0) n`
 )
 
 const pairs = `unnest($1::uuid[], $2::uuid[]) with ordinality as i (id, person, at)`
@@ -82,7 +83,8 @@ const pairs = `unnest($1::uuid[], $2::uuid[]) with ordinality as i (id, person, 
 func lockNotes(condition, skip string) string {
 	return `-- LOCK notes
 select i.at, ` + usage.RemainingBytes + `, l.* from ` + pairs + `, lateral (
-	select n.typing_since, ` + access.NoteColumns("n.body") + ` from notes n where n.id = i.id and ` + condition + ` for update of n ` + skip + `
+	select n.typing_since, ` + access.NoteColumns("n.body") + ` from notes n
+	where own(n.workspace_id) and n.id = i.id and ` + condition + ` for update of n ` + skip + `
 ) l`
 }
 

@@ -69,7 +69,7 @@ func (p *plan) keep(got *locked, happened change.Event) {
 	if f, changed := happened.(change.Changed); changed {
 		p.changes = append(p.changes, got.edited(f, traceID))
 		if f.Tags != nil {
-			p.exec(`delete from note_tags where note_id = $1`, n.ID)
+			p.exec(`delete from note_tags where own(workspace_id) and note_id = $1`, n.ID)
 			p.keepTags(n.ID, *f.Tags)
 		}
 		if f.Body != nil {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/note/internal/note"
@@ -21,6 +22,17 @@ const limitLockClass = 0x6e77_03 // "nw"
 
 // FilesShard is where the bytes of files are counted, so that no note waits for them.
 const FilesShard = event.Lanes
+
+// row is the count in one shard.
+type row struct {
+	WorkspaceID note.WorkspaceID
+	Shard       int16
+	Notes       int32
+	Bytes       int64
+}
+
+// TableName implements gorm's interface.
+func (row) TableName() string { return "note_usage" }
 
 // ShardOf returns the shard in which a note is counted. A transaction counts all its notes in the shard
 // of one of them. The shard has the number of the note's lane in the outbox: the transaction locks
@@ -36,8 +48,9 @@ func LockRemaining() postgres.Statement {
 // RemainingBytes is SQL for how many bytes the limit still allows; null without one. It does not include
 // the changes of other open transactions, so concurrent changes can exceed the limit by their own size.
 // Preventing that would cost every change another lock.
-const RemainingBytes = `(select w.limit_bytes - (select coalesce(sum(bytes), 0)::bigint from note_usage)
-	from workspaces w where w.` + postgres.Own + `and w.limit_bytes > 0)`
+const RemainingBytes = `(
+	select w.limit_bytes - (select coalesce(sum(bytes), 0)::bigint from note_usage where own(workspace_id))
+	from workspaces w where own(w.workspace_id) and w.limit_bytes > 0)`
 
 // Check returns an error if the workspace's limits do not allow more.
 func Check(tx *gorm.DB, more note.Usage) error {
@@ -71,12 +84,11 @@ type Meter struct{ DB *postgres.DB }
 
 // Usage returns the workspace's counted usage.
 func (s Meter) Usage(ctx context.Context, workspace note.WorkspaceID) (note.Usage, error) {
-	var u note.Usage
-	err := s.DB.In(ctx, workspace, func(tx *gorm.DB) (err error) {
-		u, _, err = postgres.Row(tx, readUsage, `select coalesce(sum(notes), 0), coalesce(sum(bytes), 0)::bigint from note_usage`)
-		return err
+	return postgres.Get(ctx, s.DB, workspace, func(tx *gorm.DB) (u note.Usage, err error) {
+		const sums = "coalesce(sum(notes), 0) as notes, coalesce(sum(bytes), 0)::bigint as bytes"
+		err = tx.Model(&row{}).Select(sums).Scan(&u).Error
+		return u, err
 	})
-	return u, err
 }
 
 func readUsage(s postgres.Scanner) (u note.Usage, err error) {
@@ -90,9 +102,13 @@ func readUsage(s postgres.Scanner) (u note.Usage, err error) {
 const difference = `
 select held.notes - counted.notes, held.bytes - counted.bytes from
 	(select count(*) filter (where trashed_at is null) as notes,
-		(coalesce(sum(octet_length(body)), 0) + (select coalesce(sum(octet_length(data)), 0) from file_pieces)
-			+ (select coalesce(sum(size), 0) from file_objects where ` + postgres.Own + `and state = 'used'))::bigint as bytes from notes) held,
-	(select coalesce(sum(notes), 0) as notes, coalesce(sum(bytes), 0)::bigint as bytes from note_usage) counted`
+		(coalesce(sum(octet_length(body)), 0)
+			+ (select coalesce(sum(octet_length(data)), 0) from file_pieces where own(workspace_id))
+			+ (select coalesce(sum(size), 0) from file_objects where own(workspace_id) and state = 'used')
+		)::bigint as bytes
+	from notes where own(workspace_id)) held,
+	(select coalesce(sum(notes), 0) as notes, coalesce(sum(bytes), 0)::bigint as bytes
+	from note_usage where own(workspace_id)) counted`
 
 // Recount corrects the workspace's count, and returns what it added. The count can be wrong after
 // an update, because instances of a version that does not count may have run at the same time.
@@ -111,18 +127,19 @@ func (s Meter) Recount(ctx context.Context, workspace note.WorkspaceID) (note.Us
 
 // Correct adds the difference under a lock, so that two replicas do not both add it.
 func Correct(tx *gorm.DB, workspace note.WorkspaceID) (note.Usage, error) {
-	if _, err := postgres.Exec(tx, `
-insert into note_usage (workspace_id, shard, notes, bytes) select $1, s, 0, 0 from generate_series(0, $2::int) s
-on conflict do nothing`, workspace, FilesShard); err != nil {
+	var shards []row
+	for shard := range int16(FilesShard + 1) {
+		shards = append(shards, row{WorkspaceID: workspace, Shard: shard})
+	}
+	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(shards).Error; err != nil {
 		return note.Usage{}, err
 	}
-	if _, err := postgres.Exec(tx, `select from note_usage where shard = 0 for update`); err != nil {
+	if _, err := postgres.Lock(tx.Model(&row{}).Where("shard = 0")); err != nil {
 		return note.Usage{}, err
 	}
 	off, _, err := postgres.Row(tx, readUsage, difference)
 	if err != nil {
 		return note.Usage{}, err
 	}
-	_, err = postgres.Exec(tx, `update note_usage set notes = notes + $1, bytes = bytes + $2 where shard = 0`, off.Notes, off.Bytes)
-	return off, err
+	return off, Add(tx, workspace, 0, off)
 }

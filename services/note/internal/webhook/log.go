@@ -35,15 +35,16 @@ type Delivery struct {
 // Log returns the latest deliveries of one of the actor's webhooks, the newest first.
 func (w Webhooks) Log(ctx context.Context, actor note.Actor, hook string) ([]Delivery, error) {
 	return postgres.Get(ctx, w.DB, actor.Workspace, func(tx *gorm.DB) ([]Delivery, error) {
-		if err := own(tx, actor, hook, ""); err != nil {
+		if err := requireOwn(tx, actor, hook); err != nil {
 			return nil, err
 		}
-		return postgres.Rows(tx, func(s postgres.Scanner) (d Delivery, err error) {
-			return d, s.Scan(&d.ID, &d.Event, &d.Note, &d.Title, &d.At, &d.Attempts, &d.DueAt, &d.Status, &d.Failure)
-		}, `-- SELECT webhook_deliveries
-select d.id, d.event, d.note_id, `+titleFor("d.note_id")+`, d.at, d.attempts,
-	case when d.due_at < h.paused_until then h.paused_until else d.due_at end, d.status, d.failure
-from (select * from webhook_deliveries where webhook_id = $1 order by at desc limit $2) d join webhooks h on h.id = d.webhook_id order by d.at desc`, hook, shownLog)
+		var all []Delivery
+		err := tx.Table("(?) d", deliveries(tx, hook).Order("at desc").Limit(shownLog)).
+			Select(`d.id, d.event, d.note_id as note, d.at, d.attempts, d.status, d.failure,
+				case when d.due_at < h.paused_until then h.paused_until else d.due_at end as due_at,
+				` + titleFor("d.note_id") + ` as title`).
+			Joins("join webhooks h on own(h.workspace_id) and h.id = d.webhook_id").Order("d.at desc").Find(&all).Error
+		return all, err
 	})
 }
 
@@ -53,24 +54,24 @@ func (w Webhooks) SendAgain(ctx context.Context, actor note.Actor, hook, deliver
 		return errDisabled()
 	}
 	return w.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
-		if err := own(tx, actor, hook, " for no key update"); err != nil {
+		if err := requireOwn(locking(tx), actor, hook); err != nil {
 			return err
 		}
 		now := w.DB.Now()
-		found, err := postgres.Exec(tx, `update webhook_deliveries set due_at = $3 where webhook_id = $1 and id = $2`, hook, delivery, now)
-		if err != nil || found == 0 {
-			return cmp.Or(err, ErrNotFound())
+		found := deliveries(tx, hook).Where("id = ?", delivery).Update("due_at", now)
+		if found.Error != nil || found.RowsAffected == 0 {
+			return cmp.Or(found.Error, ErrNotFound())
 		}
-		if _, err := postgres.Exec(tx, `update webhooks set switched_off = false where id = $1`, hook); err != nil {
+		if err := tx.Model(&hookRow{ID: hook}).Update("switched_off", false).Error; err != nil {
 			return err
 		}
 		return w.wake(tx, hook, now)
 	})
 }
 
-func own(tx *gorm.DB, actor note.Actor, hook, lock string) error {
-	found, err := postgres.Exec(tx, "-- SELECT webhooks\nselect from webhooks where id = $1 and person_id = $2"+lock, hook, actor.Person)
-	if err == nil && found == 0 {
+func requireOwn(tx *gorm.DB, actor note.Actor, hook string) error {
+	found, err := postgres.Exists(tx.Model(&hookRow{}).Where("id = ? and person_id = ?", hook, actor.Person))
+	if err == nil && !found {
 		return ErrNotFound()
 	}
 	return err
@@ -78,5 +79,5 @@ func own(tx *gorm.DB, actor note.Actor, hook, lock string) error {
 
 // ForgetOld deletes the deliveries of more than a week ago.
 func (w Webhooks) ForgetOld(ctx context.Context, in note.WorkspaceID) error {
-	return w.DB.Repeat(ctx, in, `delete from webhook_deliveries where ctid = any(array(select ctid from webhook_deliveries where at < $1 limit $2))`, w.DB.Now().Add(-keepLog))
+	return w.DB.DeleteInBatches(ctx, in, deliveryRow{}.TableName(), "at < ?", w.DB.Now().Add(-keepLog))
 }

@@ -2,12 +2,15 @@ package webhook
 
 import (
 	"context"
+	"crypto/md5"
 	"fmt"
 	"time"
 
+	"github.com/google/uuid"
 	"go.opentelemetry.io/otel/propagation"
 	"go.opentelemetry.io/otel/trace"
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/access"
@@ -38,7 +41,7 @@ func (w Webhooks) Add(tx *gorm.DB, all []Event) error {
 	if w.Disabled {
 		return nil
 	}
-	if _, some, err := postgres.Row(tx, postgres.Value[bool], "-- SELECT webhooks\nselect true from webhooks limit 1"); err != nil || !some {
+	if some, err := Any(tx); err != nil || !some {
 		return err
 	}
 	for _, h := range all {
@@ -58,41 +61,45 @@ func (w Webhooks) Add(tx *gorm.DB, all []Event) error {
 	return nil
 }
 
-type subscriber struct{ id, format string }
-
-func lockWanting(tx *gorm.DB, h Event) ([]subscriber, error) {
+func lockWanting(tx *gorm.DB, h Event) (all []hookRow, err error) {
 	path, err := access.ReadPath(tx, h.Note)
 	if err != nil {
 		return nil, err
 	}
-	return postgres.Rows(tx, func(row postgres.Scanner) (s subscriber, err error) { return s, row.Scan(&s.id, &s.format) }, `-- LOCK webhooks
-select h.id, h.format from webhooks h
-where not h.switched_off and h.events @> to_jsonb($2::text) and h.created_at <= $3
-	and (h.note_id is null or h.note_id = any($4::uuid[]) and `+access.Sees("h.note_id", "h.person_id")+`) and `+access.Sees("$1", "h.person_id")+`
-order by h.id for no key update of h`, h.Note, h.Type, h.At, access.IDs(path))
+	seesTop := access.Sees("h.note_id", "h.person_id")
+	err = locking(tx).Table("webhooks h").Select("workspace_id", "id", "format").
+		Where("not h.switched_off and h.events @> to_jsonb(?::text) and h.created_at <= ?", h.Type, h.At).
+		Where("h.note_id is null or h.note_id = any(?::uuid[]) and "+seesTop, postgres.Array(access.IDs(path))).
+		Where(access.Sees("?", "h.person_id"), h.Note).Order("h.id").Find(&all).Error
+	return all, err
 }
 
 // add adds a delivery to a locked webhook. A change replaces an earlier one that still waits for the pause.
-func (w Webhooks) add(tx *gorm.DB, to subscriber, h Event) error {
-	hook, due := to.id, w.DB.Now()
+func (w Webhooks) add(tx *gorm.DB, to hookRow, h Event) error {
+	hook, due := to.ID, w.DB.Now()
 	if h.Type == Changed {
-		const changes = `webhook_deliveries where webhook_id = $1 and note_id = $2 and event = '` + Changed + `'`
-		if _, known, err := postgres.Row(tx, postgres.Value[bool], `select true from `+changes+` and version >= $3 limit 1`, hook, h.Note, h.Version); err != nil || known {
+		const changes = `note_id = ? and event = '` + Changed + `'`
+		known, err := postgres.Exists(deliveries(tx, hook).Where(changes, h.Note).Where("version >= ?", h.Version))
+		if err != nil || known {
 			return err
 		}
-		if _, err := postgres.Exec(tx, `delete from `+changes+` and attempted_at is null and due_at > $3`, hook, h.Note, due); err != nil {
+		replaced := deliveries(tx, hook).Where(changes, h.Note).Where("attempted_at is null and due_at > ?", due)
+		if err := replaced.Delete(nil).Error; err != nil {
 			return err
 		}
 		due = due.Add(pause)
-	} else if isChat(to.format) {
+	} else if isChat(to.Format) {
 		due = due.Add(chatDelay)
 	}
 	cause := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(trace.ContextWithSpanContext(context.Background(), h.Span), cause)
-	_, err := postgres.Exec(tx, `
-insert into webhook_deliveries (workspace_id, webhook_id, id, event, note_id, version, thread_id, comment_id, actor_id, at, traceparent, due_at)
-select workspace_id, id, md5(id || $2::text)::uuid, $3, $4, $5, $6, $7, $8, $9, $10, $11 from webhooks where id = $1 on conflict do nothing`,
-		hook, h.ID, h.Type, h.Note, h.Version, postgres.NullID(h.Thread), postgres.NullID(h.Comment), postgres.NullID(h.Actor), h.At, cause["traceparent"], due)
+	id := uuid.UUID(md5.Sum([]byte(hook + h.ID))) // the same event gets the same id, in every release
+	err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&deliveryRow{
+		WorkspaceID: to.WorkspaceID, WebhookID: hook, ID: id.String(),
+		Event: h.Type, NoteID: h.Note, Version: h.Version,
+		ThreadID: postgres.NullID(h.Thread), CommentID: postgres.NullID(h.Comment), ActorID: postgres.NullID(h.Actor),
+		At: h.At, Traceparent: cause["traceparent"], DueAt: &due,
+	}).Error
 	if err != nil {
 		return err
 	}
@@ -101,10 +108,11 @@ select workspace_id, id, md5(id || $2::text)::uuid, $3, $4, $5, $6, $7, $8, $9, 
 
 // wake makes sure that a locked webhook's job runs at a time or before. An earlier job replaces a later one.
 func (w Webhooks) wake(tx *gorm.DB, hook string, at time.Time) error {
-	run, replaced, err := postgres.Row(tx, postgres.Value[string],
-		`update webhooks set run = gen_random_uuid(), wake_at = $2 where id = $1 and (wake_at is null or wake_at > $2) returning run`, hook, at)
-	if err != nil || !replaced {
-		return err
+	run := uuid.NewString()
+	replaced := tx.Model(&hookRow{}).Where("id = ? and (wake_at is null or wake_at > ?)", hook, at).
+		Updates(map[string]any{"run": run, "wake_at": at})
+	if replaced.Error != nil || replaced.RowsAffected == 0 {
+		return replaced.Error
 	}
 	// The job serves many changes. Each delivery has the trace of its own.
 	untraced := tx.WithContext(trace.ContextWithSpanContext(tx.Statement.Context, trace.SpanContext{}))

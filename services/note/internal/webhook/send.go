@@ -5,7 +5,6 @@ import (
 	"database/sql"
 	"log/slog"
 	"net/http"
-	"strconv"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -95,15 +94,18 @@ func (s Sender) Send(ctx context.Context, in note.WorkspaceID, j Send) error {
 // next returns the deliveries of the next request, if any. more is false if nothing is due; the rest is then
 // left to a later job.
 func (s Sender) next(tx *gorm.DB, j Send) (all []due, more bool, _ error) {
-	if own, err := postgres.Exec(tx, `update webhooks set wake_at = '-infinity' where id = $1 and run = $2`, j.Webhook, j.Run); err != nil || own == 0 {
-		return nil, false, err
+	claimed := tx.Model(&hookRow{}).Where("id = ? and run = ?", j.Webhook, j.Run).
+		Update("wake_at", gorm.Expr("'-infinity'"))
+	if claimed.Error != nil || claimed.RowsAffected == 0 {
+		return nil, false, claimed.Error
 	}
-	all, err := waiting(tx, `webhook_id = $1 and due_at is not null`, 1, j.Webhook)
+	all, err := waiting(tx, deliveries(tx, j.Webhook).Where("due_at is not null").Limit(1))
 	if err != nil {
 		return nil, false, err
 	}
 	if len(all) == 0 || all[0].at.After(s.DB.Now()) {
-		if _, err := postgres.Exec(tx, `update webhooks set run = null, wake_at = null where id = $1`, j.Webhook); err != nil || len(all) == 0 {
+		err := tx.Model(&hookRow{ID: j.Webhook}).Updates(map[string]any{"run": nil, "wake_at": nil}).Error
+		if err != nil || len(all) == 0 {
 			return nil, false, err
 		}
 		return nil, false, s.wake(tx, j.Webhook, all[0].at)
@@ -113,29 +115,43 @@ func (s Sender) next(tx *gorm.DB, j Send) (all []due, more bool, _ error) {
 			return nil, false, err
 		}
 	}
-	all, err = s.dropForbidden(tx, j.Webhook, all)
+	all, err = s.dropForbidden(tx, all)
 	return all, true, err
 }
 
-// waiting returns the deliveries that a condition selects, the one that is due first at the beginning.
-func waiting(tx *gorm.DB, condition string, limit int, args ...any) ([]due, error) {
-	return postgres.Rows(tx, func(row postgres.Scanner) (d due, err error) {
+// waiting returns the deliveries that a query selects, the one that is due first at the beginning.
+func waiting(tx, query *gorm.DB) (all []due, _ error) {
+	rows, err := tx.Table("(?) d", query.Order("due_at, at")).Select(`
+	greatest(d.due_at, h.paused_until), d.id, d.event, d.at, d.traceparent, d.attempts, h.id, h.format, h.origin,
+	` + storedTarget + `, d.note_id, coalesce(n.title, ''), d.version, coalesce(d.thread_id::text, ''),
+	coalesce(d.comment_id::text, ''), coalesce(d.actor_id::text, ''), ` + directory.Name("d.actor_id") + `,
+	n.id is not null and exists (select from people p where own(p.workspace_id) and p.id = h.person_id and p.active)
+		and ` + access.Sees("d.note_id", "h.person_id") + `
+		and (d.event = '` + Trashed + `' or ` + access.Shown("d.note_id", "h.person_id") + `)
+		and (h.note_id is null
+			or ` + access.Within("d.note_id", "h.note_id") + ` and ` + access.Sees("h.note_id", "h.person_id") + `)`).
+		Joins("join webhooks h on own(h.workspace_id) and h.id = d.webhook_id").
+		Joins("left join notes n on own(n.workspace_id) and n.id = d.note_id").Order("d.due_at, d.at").Rows()
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = rows.Close() }() // Err returns the errors of reading
+	for rows.Next() {
+		var d due
 		about := &d.Data
-		return d, row.Scan(&d.at, &d.id, &d.Type, &d.Timestamp, &d.traceparent, &d.attempts, &d.hook, &d.format, &d.origin, &d.target,
-			&about.NoteID, &about.Title, &about.Version, &about.ThreadID, &about.CommentID, &about.ActorID, &about.ActorName, &d.allowed)
-	}, `-- SELECT webhook_deliveries
-select greatest(d.due_at, h.paused_until), d.id, d.event, d.at, d.traceparent, d.attempts, h.id, h.format, h.origin, `+storedTarget+`,
-	d.note_id, coalesce(n.title, ''), d.version, coalesce(d.thread_id::text, ''), coalesce(d.comment_id::text, ''), coalesce(d.actor_id::text, ''), `+directory.Name("d.actor_id")+`,
-	n.id is not null and exists (select from people p where p.id = h.person_id and p.active) and `+access.Sees("d.note_id", "h.person_id")+`
-		and (d.event = '`+Trashed+`' or `+access.Shown("d.note_id", "h.person_id")+`)
-		and (h.note_id is null or `+access.Within("d.note_id", "h.note_id")+` and `+access.Sees("h.note_id", "h.person_id")+`)
-from (select * from webhook_deliveries where `+condition+` order by due_at, at limit `+strconv.Itoa(limit)+`) d
-	join webhooks h on h.id = d.webhook_id left join notes n on n.id = d.note_id
-order by d.due_at, d.at`, args...)
+		err := rows.Scan(&d.at, &d.id, &d.Type, &d.Timestamp, &d.traceparent, &d.attempts, &d.hook, &d.format,
+			&d.origin, &d.target, &about.NoteID, &about.Title, &about.Version, &about.ThreadID, &about.CommentID,
+			&about.ActorID, &about.ActorName, &d.allowed)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, d)
+	}
+	return all, rows.Err()
 }
 
 // dropForbidden deletes the deliveries that must not be sent, and returns the others.
-func (s Sender) dropForbidden(tx *gorm.DB, hook string, all []due) (allowed []due, err error) {
+func (s Sender) dropForbidden(tx *gorm.DB, all []due) (allowed []due, err error) {
 	var forbidden []due
 	for _, d := range all {
 		if d.allowed && !s.Disabled {
@@ -145,17 +161,9 @@ func (s Sender) dropForbidden(tx *gorm.DB, hook string, all []due) (allowed []du
 		}
 	}
 	if len(forbidden) > 0 {
-		_, err = postgres.Exec(tx, `delete from webhook_deliveries where webhook_id = $1 and id = any($2::uuid[])`, hook, idsOf(forbidden))
+		err = rowsOf(tx, forbidden).Delete(nil).Error
 	}
 	return allowed, err
-}
-
-func idsOf(all []due) []string {
-	ids := make([]string, len(all))
-	for i, d := range all {
-		ids[i] = d.id
-	}
-	return ids
 }
 
 // record saves how a request ended, and when the next one is. A busy receiver pauses the whole webhook; its
@@ -173,26 +181,26 @@ func (s Sender) record(tx *gorm.DB, all []due, got outcome) error {
 	case busy:
 		rest = min(max(waited, minPause), maxPause) // each pause doubles the time waited
 	}
-	if _, err := postgres.Exec(tx, `update webhooks set paused_until = $2, switched_off = $3 where id = $1`, d.hook, now.Add(rest), gone); err != nil {
+	paused := map[string]any{"paused_until": now.Add(rest), "switched_off": gone}
+	if err := tx.Model(&hookRow{ID: d.hook}).Updates(paused).Error; err != nil {
 		return err
 	}
+	attempt := map[string]any{"attempted_at": now, "status": got.status, "failure": got.failure}
 	if busy && waited < tryFor {
-		_, err := postgres.Exec(tx, `update webhook_deliveries set attempted_at = $3, status = $4, failure = $5 where webhook_id = $1 and id = any($2::uuid[])`,
-			d.hook, idsOf(all), now, got.status, got.failure)
-		return err
+		return rowsOf(tx, all).Updates(attempt).Error
 	}
 	var again sql.NullTime
 	if pauses := retries(); got.failure != "" && !busy && d.attempts < len(pauses) {
 		again = postgres.NullTime(now.Add(pauses[d.attempts]))
 	}
-	_, err := postgres.Exec(tx, `
-update webhook_deliveries set attempts = attempts + 1, attempted_at = $3, due_at = $4, status = $5, failure = $6 where webhook_id = $1 and id = any($2::uuid[])`,
-		d.hook, idsOf(all), now, again, got.status, got.failure)
+	attempt["attempts"] = gorm.Expr("attempts + 1")
+	attempt["due_at"] = again
+	err := rowsOf(tx, all).Updates(attempt).Error
 	if err != nil || !gone {
 		return err
 	}
-	_, err = postgres.Exec(tx, `
-with unsent as (delete from webhook_deliveries where webhook_id = $1 and attempts = 0)
-update webhook_deliveries set due_at = null where webhook_id = $1 and attempts > 0 and due_at is not null`, d.hook)
-	return err
+	if err := deliveries(tx, d.hook).Where("attempts = 0").Delete(nil).Error; err != nil {
+		return err
+	}
+	return deliveries(tx, d.hook).Where("due_at is not null").Update("due_at", nil).Error
 }

@@ -25,8 +25,11 @@ const (
 	maxSummary = 20_000
 )
 
-// byActor selects the waiting deliveries of the webhook $1 that the person $2 has caused.
-const byActor = `webhook_id = $1 and due_at is not null and actor_id is not distinct from $2`
+// bySameActor selects the waiting deliveries with the webhook and the actor of d.
+func bySameActor(tx *gorm.DB, d due) *gorm.DB {
+	actor := postgres.NullID(d.Data.ActorID)
+	return deliveries(tx, d.hook).Where("due_at is not null and actor_id is not distinct from ?", actor)
+}
 
 // gather returns the deliveries that go to a chat as one message with first. While a burst goes on, it
 // postpones them and returns none.
@@ -35,18 +38,17 @@ func (s Sender) gather(tx *gorm.DB, first due) ([]due, error) {
 		count                     int
 		earliest, latest, lastDue time.Time
 	)
-	actor := postgres.NullID(first.Data.ActorID)
-	_, _, err := postgres.Row(tx, func(row postgres.Scanner) (bool, error) { return true, row.Scan(&count, &earliest, &latest, &lastDue) }, `-- SELECT webhook_deliveries
-select count(*), min(at), max(at), coalesce(max(due_at) filter (where attempted_at is null), min(due_at)) from webhook_deliveries where `+byActor, first.hook, actor)
+	err := bySameActor(tx, first).
+		Select("count(*), min(at), max(at), coalesce(max(due_at) filter (where attempted_at is null), min(due_at))").
+		Row().Scan(&count, &earliest, &latest, &lastDue)
 	if err != nil || count < minBurst {
 		return []due{first}, err
 	}
 	end := slices.MaxFunc([]time.Time{latest.Add(pause), lastDue}, time.Time.Compare)
 	if end = slices.MinFunc([]time.Time{end, earliest.Add(maxBurstWait)}, time.Time.Compare); end.After(s.DB.Now()) {
-		_, err := postgres.Exec(tx, `update webhook_deliveries set due_at = $3 where due_at < $3 and `+byActor, first.hook, actor, end)
-		return nil, err
+		return nil, bySameActor(tx, first).Where("due_at < ?", end).Update("due_at", end).Error
 	}
-	return waiting(tx, byActor, maxSummary, first.hook, actor)
+	return waiting(tx, bySameActor(tx, first).Limit(maxSummary))
 }
 
 // summaryOf says what somebody did in several deliveries: "created 60 notes and moved 1 note". Changes of a

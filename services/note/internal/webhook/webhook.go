@@ -22,6 +22,7 @@ import (
 
 	"github.com/google/uuid"
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
@@ -54,7 +55,7 @@ const (
 type CreateParams struct {
 	URL    string
 	Format string
-	Events []string
+	Events []string `gorm:"serializer:json"`
 	// Note is the top of a subtree; empty for all notes.
 	Note note.ID
 }
@@ -107,18 +108,13 @@ func (w Webhooks) Create(ctx context.Context, actor note.Actor, d CreateParams, 
 			}
 			made.Title = &top.Title
 		}
-		if _, err := postgres.Exec(tx, `select pg_advisory_xact_lock(hashtextextended('webhooks:' || $1, 0))`, string(actor.Person)); err != nil {
-			return err
-		}
-		saved, err := postgres.Exec(tx, `
-insert into webhooks (workspace_id, id, person_id, receiver, format, events, note_id, encrypted, origin, created_at)
-select $1, $2, $3, $4, $5, $6::text::jsonb, $7, $8, $9, $10 where (select count(*) from webhooks where person_id = $3) < $11`,
-			actor.Workspace, made.ID, actor.Person, receiver, d.Format, postgres.JSON(d.Events), postgres.NullID(d.Note), stored, origin, made.CreatedAt, maxWebhooks)
+		err := insert(tx, &hookRow{
+			WorkspaceID: actor.Workspace, ID: made.ID, PersonID: actor.Person, Receiver: receiver, Encrypted: stored,
+			Format: d.Format, Events: d.Events, NoteID: postgres.NullID(d.Note), Origin: origin,
+			CreatedAt: made.CreatedAt,
+		})
 		if err != nil {
 			return err
-		}
-		if saved == 0 {
-			return errs.Conflict("too-many-webhooks", "You can have %d webhooks. Delete one first.", maxWebhooks)
 		}
 		entry, err := change.WebhookEntry(actor, "webhook.created", host)
 		if err != nil {
@@ -127,6 +123,22 @@ select $1, $2, $3, $4, $5, $6::text::jsonb, $7, $8, $9, $10 where (select count(
 		return w.DB.Outbox.Append(tx, entry)
 	})
 	return made, "whsec_" + base64.StdEncoding.EncodeToString(key), err
+}
+
+// insert saves a webhook, unless its person has too many.
+func insert(tx *gorm.DB, h *hookRow) error {
+	const lock = `select pg_advisory_xact_lock(hashtextextended('webhooks:' || $1, 0))`
+	if _, err := postgres.Exec(tx, lock, string(h.PersonID)); err != nil {
+		return err
+	}
+	var others int64
+	if err := tx.Model(&hookRow{}).Where("person_id = ?", h.PersonID).Count(&others).Error; err != nil {
+		return err
+	}
+	if others >= maxWebhooks {
+		return errs.Conflict("too-many-webhooks", "You can have %d webhooks. Delete one first.", maxWebhooks)
+	}
+	return tx.Create(h).Error
 }
 
 // check returns the host of valid parameters. A name is not looked up: only the connection shows where it leads.
@@ -152,32 +164,40 @@ func (w Webhooks) check(d CreateParams) (host string, _ error) {
 // List returns the actor's webhooks, the oldest first. One that no key decrypts is failing, and its address
 // has no path.
 func (w Webhooks) List(ctx context.Context, actor note.Actor) ([]Webhook, error) {
-	return postgres.Get(ctx, w.DB, actor.Workspace, func(tx *gorm.DB) ([]Webhook, error) {
-		return postgres.Rows(tx, func(s postgres.Scanner) (h Webhook, err error) {
-			var stored []byte
-			err = s.Scan(&h.ID, &h.URL, &stored, &h.Format, (*postgres.Texts)(&h.Events), &h.Note, &h.Title, &h.CreatedAt, &h.SwitchedOff, &h.Failing)
-			if t, _, unreadable := w.decrypt(h.ID, stored); unreadable == nil {
-				h.URL = t.url
-			} else {
-				h.Failing = true
-			}
-			return h, err
-		}, `-- SELECT webhooks
-select h.id, coalesce(h.receiver, ''), `+storedTarget+`, h.format, h.events, coalesce(h.note_id::text, ''), `+titleFor("h.note_id")+`, h.created_at, h.switched_off,
-	coalesce((select d.failure <> '' from webhook_deliveries d where d.webhook_id = h.id and d.attempted_at is not null order by d.at desc limit 1), false)
-from webhooks h where h.person_id = $1 order by h.id`, actor.Person)
+	var rows []struct {
+		Webhook
+		Stored []byte
+	}
+	err := w.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
+		failing := tx.Model(&deliveryRow{}).Select("failure <> ''").
+			Where("webhook_id = h.id and attempted_at is not null").Order("at desc").Limit(1)
+		return tx.Table("webhooks h").
+			Select(`id, receiver as url, format, events, note_id as note, created_at, switched_off, (?) as failing,
+				`+storedTarget+` as stored, `+titleFor("h.note_id")+` as title`, failing).
+			Where("person_id = ?", actor.Person).Order("id").Find(&rows).Error
 	})
+	var all []Webhook
+	for _, h := range rows {
+		if t, _, unreadable := w.decrypt(h.ID, h.Stored); unreadable == nil {
+			h.URL = t.url
+		} else {
+			h.Failing = true
+		}
+		all = append(all, h.Webhook)
+	}
+	return all, err
 }
 
 // titleFor returns SQL for the title of a note, which is null unless the person of the webhook h sees it.
 func titleFor(id string) string {
-	return `(select titled.title from notes titled where titled.id = ` + id + ` and ` + access.Shown(id, "h.person_id") + `)`
+	return `(select titled.title from notes titled
+		where own(titled.workspace_id) and titled.id = ` + id + ` and ` + access.Shown(id, "h.person_id") + `)`
 }
 
 // Delete deletes one of the actor's webhooks with its log, and with what waits.
 func (w Webhooks) Delete(ctx context.Context, actor note.Actor, id string) error {
 	return w.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
-		entries, err := remove(tx, actor, `id = $2`, id)
+		entries, err := remove(tx.Where("id = ?", id), actor)
 		if err != nil || len(entries) == 0 {
 			return cmp.Or(err, ErrNotFound())
 		}
@@ -187,18 +207,28 @@ func (w Webhooks) Delete(ctx context.Context, actor note.Actor, id string) error
 
 // Revoke deletes the webhooks that a person created before a time. The caller appends the returned events.
 func Revoke(tx *gorm.DB, of note.Actor, before time.Time) ([]event.Event, error) {
-	return remove(tx, of, `created_at <= $2`, before)
+	return remove(tx.Where("created_at <= ?", before), of)
 }
 
-func remove(tx *gorm.DB, actor note.Actor, condition string, value any) ([]event.Event, error) {
-	return postgres.Rows(tx, func(s postgres.Scanner) (event.Event, error) {
-		address, err := postgres.Value[string](s)
-		u, invalid := url.Parse(address)
-		if err := cmp.Or(err, invalid); err != nil {
-			return event.Event{}, err
+// remove deletes the actor's webhooks that a query selects, and returns their entries for the audit log.
+func remove(query *gorm.DB, actor note.Actor) (entries []event.Event, _ error) {
+	var deleted []hookRow
+	err := query.Clauses(clause.Returning{}).Where("person_id = ?", actor.Person).Delete(&deleted).Error
+	if err != nil {
+		return nil, err
+	}
+	for _, h := range deleted {
+		u, err := url.Parse(cmp.Or(h.Receiver, h.URL))
+		if err != nil {
+			return nil, err
 		}
-		return change.WebhookEntry(actor, "webhook.deleted", u.Host)
-	}, `delete from webhooks where person_id = $1 and `+condition+` returning coalesce(receiver, url)`, actor.Person, value)
+		entry, err := change.WebhookEntry(actor, "webhook.deleted", u.Host)
+		if err != nil {
+			return nil, err
+		}
+		entries = append(entries, entry)
+	}
+	return entries, nil
 }
 
 // ErrNotFound means that the person has no such webhook or delivery.

@@ -79,7 +79,7 @@ func (q Query) matching(tx *gorm.DB) *gorm.DB {
 		tx = tx.Where("id in ?", q.IDs)
 	}
 	if q.Group != "" {
-		tx = tx.Where("id in (select person_id from group_members where group_id = ?)", q.Group)
+		tx = tx.Where("id in (select person_id from group_members where own(workspace_id) and group_id = ?)", q.Group)
 	}
 	if q.After.ID != "" {
 		tx = tx.Where("(sort_name, id) > (?, ?)", q.After.SortKey, q.After.ID)

@@ -92,7 +92,8 @@ func (s Apps) Allowed(ctx context.Context, in tenant.ID) error {
 }
 
 func requireApps(tx *gorm.DB) error {
-	row, err := postgres.Take[struct{ AppsForbidden bool }](tx.Table("workspaces").Select("apps_forbidden"), workspace.ErrNotFound)
+	query := postgres.ThisWorkspace(tx).Select("apps_forbidden")
+	row, err := postgres.Take[struct{ AppsForbidden bool }](query, workspace.ErrNotFound)
 	if row.AppsForbidden {
 		return ErrAppsForbidden
 	}
@@ -105,7 +106,7 @@ func (s Apps) Forbid(ctx context.Context, by person.Actor, forbidden bool) error
 		return err
 	}
 	return change.Do(ctx, s.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
-		done := tx.Table("workspaces").Where("apps_forbidden <> ?", forbidden).Update("apps_forbidden", forbidden)
+		done := postgres.ThisWorkspace(tx).Where("apps_forbidden <> ?", forbidden).Update("apps_forbidden", forbidden)
 		if done.RowsAffected == 0 {
 			return nil, done.Error
 		}

@@ -8,17 +8,23 @@ import (
 // Moved returns what a move copies besides the archive, in the order in which it is loaded. Push subscriptions
 // belong to the stack's key: the app subscribes again.
 func Moved() []pgcopy.Table {
-	const sameID = "t.workspace_id = $1 and t.id = r.id"
 	return []pgcopy.Table{
 		pgcopy.Table{
 			Name: "workspaces", Columns: []string{"created_at", "own_admission", "scim_hash", "scim_since", "second_factor", "apps_forbidden"}, Order: "created_at",
-		}.Updating("t.id = $1"),
+			WorkspaceColumn: "id",
+		}.Updating(),
 		pgcopy.Table{
 			Name: "people", Columns: []string{"id", "reset_hash", "reset_until", "next_email", "next_email_hash", "next_email_until", "sealed_until"}, Order: "id",
-		}.Updating(sameID),
-		pgcopy.Table{Name: "factors", Columns: []string{"id", "secret"}, Where: "secret is not null", Order: "id", Encrypted: "secret"}.Updating(sameID),
+		}.Updating("id"),
+		pgcopy.Table{
+			Name: "factors", Columns: []string{"id", "secret"}, Where: "secret is not null", Order: "id",
+			Encrypted: "secret",
+		}.Updating("id"),
 		pgcopy.Table{Name: "sessions", Order: "id", Encrypted: "provider_token"}.Whole(),
-		pgcopy.Table{Name: "api_tokens", Where: "id in (select token_id from connected_apps)", Order: "id"}.Whole(),
+		pgcopy.Table{
+			Name: "api_tokens", Where: "id in (select token_id from connected_apps where own(workspace_id))",
+			Order: "id",
+		}.Whole(),
 		pgcopy.Table{Name: "connected_apps", Order: "token_id"}.Whole(),
 		pgcopy.Table{Name: "app_secrets", Order: "hash"}.Whole(),
 		pgcopy.Table{Name: "audit_entries", Order: "at, id"}.Whole(),

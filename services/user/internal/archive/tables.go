@@ -50,8 +50,9 @@ func Tables() []pgcopy.Table {
 		{
 			Name: "invitations", Columns: []string{"id", "email", "code_hash", "created_at", "expires_at", "guest", "created_by"}, Order: "id",
 			// Earlier archives do not say who has invited.
-			In: map[string]string{"created_by": `coalesce(r.created_by, (select id from people where id::text = r.guest -> 'shares' -> 0 ->> 'by'),
-				(select id from people where role = 'owner'))`},
+			In: map[string]string{"created_by": `coalesce(r.created_by,
+				(select id from people where own(workspace_id) and id::text = r.guest -> 'shares' -> 0 ->> 'by'),
+				(select id from people where own(workspace_id) and role = 'owner'))`},
 		},
 		{
 			Name:    "links",
@@ -59,7 +60,8 @@ func Tables() []pgcopy.Table {
 			In: map[string]string{"below": "coalesce(r.below, false)"},
 		},
 		{
-			Name: "api_tokens", Where: "id not in (select token_id from connected_apps)", Order: "id",
+			Name: "api_tokens", Order: "id",
+			Where:   "id not in (select token_id from connected_apps where own(workspace_id))",
 			Columns: []string{"id", "person_id", "name", "scope", "hash", "created_at", "expires_at", "used_at", "address", "below", "only_suggest", "no_sharing"},
 			In:      map[string]string{"below": "coalesce(r.below, '')", "only_suggest": "coalesce(r.only_suggest, false)", "no_sharing": "coalesce(r.no_sharing, false)"},
 		},
@@ -156,8 +158,11 @@ func (a Part) load(tx *gorm.DB, id string, from transfer.Reader) error {
 // removeFirstOwner deletes the owner of a new workspace, with their sessions.
 func removeFirstOwner(tx *gorm.DB) (first person.Person, err error) {
 	var used bool
-	err = tx.Raw(`select (select count(*) from people) > 1 or exists (select from groups) or exists (select from links) or exists (select from invitations)
-		or exists (select from api_tokens)`).Scan(&used).Error
+	err = tx.Raw(`select (select count(*) from people where own(workspace_id)) > 1
+		or exists (select from groups where own(workspace_id))
+		or exists (select from links where own(workspace_id))
+		or exists (select from invitations where own(workspace_id))
+		or exists (select from api_tokens where own(workspace_id))`).Scan(&used).Error
 	if err != nil || used {
 		return first, cmp.Or[error](err, ErrNotEmpty)
 	}

@@ -21,18 +21,26 @@ import (
 // the inner subqueries: under row-level security, it uses no index for a comparison with such expressions.
 const insert = `
 insert into audit_entries (workspace_id, id, at, action, actor_id, actor_name, session_id, object_kind, object_id, object_name, details, address, agent, trace_id)
-select w.id, e.id, e.at, e.action, e."actorId", coalesce((select name from people where id = e."actorId"), ''),
+select w.id, e.id, e.at, e.action, e."actorId",
+	coalesce((select name from people where own(workspace_id) and id = e."actorId"), ''),
 	e."sessionId", e."objectKind", e."objectId",
-	coalesce(e."objectName", (select name from people where id = e."objectId"), (select name from groups where id = e."objectId"), ''),
+	coalesce(e."objectName", (select name from people where own(workspace_id) and id = e."objectId"),
+		(select name from groups where own(workspace_id) and id = e."objectId"), ''),
 	e.details || jsonb_strip_nulls(jsonb_build_object('name', coalesce(
-		(select name from people where id = (select (e.details ->> 'person')::uuid)),
-		(select name from groups where id = (select nullif(e.details ->> 'group', 'everybody')::uuid))))),
-	coalesce(nullif(e.address, ''), (select address from sessions where id = e."sessionId" and person_id = e."actorId"),
-		(select address from api_tokens where id = e."sessionId" and person_id = e."actorId"), ''),
-	coalesce(nullif(e.agent, ''), (select agent from sessions where id = e."sessionId" and person_id = e."actorId"), ''), e."traceId"
+		(select name from people where own(workspace_id) and id = (select (e.details ->> 'person')::uuid)),
+		(select name from groups
+			where own(workspace_id) and id = (select nullif(e.details ->> 'group', 'everybody')::uuid))))),
+	coalesce(nullif(e.address, ''),
+		(select address from sessions where own(workspace_id) and id = e."sessionId" and person_id = e."actorId"),
+		(select address from api_tokens where own(workspace_id) and id = e."sessionId" and person_id = e."actorId"),
+			''),
+	coalesce(nullif(e.agent, ''),
+		(select agent from sessions where own(workspace_id) and id = e."sessionId" and person_id = e."actorId"), ''),
+	e."traceId"
 from workspaces w
 	cross join jsonb_to_recordset(?::jsonb) as e (id uuid, at timestamptz, action text, "actorId" uuid, "sessionId" uuid,
 		"objectKind" text, "objectId" uuid, "objectName" text, details jsonb, address text, agent text, "traceId" text)
+where own(w.id)
 returning *`
 
 // Add saves entries in tx. An entry needs its action and its object. Unless it has them, it gets

@@ -27,7 +27,7 @@ func Do(ctx context.Context, db *postgres.DB, in tenant.ID, do UseCase) error {
 	return db.In(ctx, in, func(tx *gorm.DB) error {
 		// An audit entry locks the workspace against deletion. Do takes that lock first, as the deletion
 		// does, which avoids deadlocks.
-		if err := tx.Exec("select from workspaces for key share").Error; err != nil {
+		if err := tx.Exec("select from workspaces where own(id) for key share").Error; err != nil {
 			return fmt.Errorf("lock the workspace: %w", err)
 		}
 		events, err := do(tx)

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/user/internal/person"
+	"noteworks.dev/services/user/internal/postgres"
 )
 
 // revocation says which credentials to revoke. The zero revocation revokes none.
@@ -125,7 +126,8 @@ func RevokeInvitations(where *gorm.DB, by person.ID) ([]Event, error) {
 
 // RevokeSCIMToken deletes the workspace's token for SCIM, and returns an event if there was one.
 func RevokeSCIMToken(tx *gorm.DB, by person.ID) ([]Event, error) {
-	done := tx.Table("workspaces").Where("scim_since is not null").Updates(map[string]any{"scim_hash": nil, "scim_since": nil})
+	done := postgres.ThisWorkspace(tx).Where("scim_since is not null").
+		Updates(map[string]any{"scim_hash": nil, "scim_since": nil})
 	if done.RowsAffected == 0 {
 		return nil, done.Error
 	}

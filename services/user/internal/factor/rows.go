@@ -61,7 +61,8 @@ func (f Factors) update(ctx context.Context, p person.Person, do func(*Set) ([]c
 }
 
 func readRule(tx *gorm.DB) (Rule, error) {
-	query := tx.Table("workspaces").Select("second_factor as chosen, coalesce((sign_in ->> 'secondFactorRequired')::boolean, false) as fixed")
+	query := postgres.ThisWorkspace(tx).
+		Select("second_factor as chosen, coalesce((sign_in ->> 'secondFactorRequired')::boolean, false) as fixed")
 	return postgres.Take[Rule](query, workspace.ErrNotFound)
 }
 

@@ -139,7 +139,7 @@ func (f Factors) Choose(ctx context.Context, by person.Actor, required bool) err
 		if rule, err := readRule(tx); err != nil || rule.Fixed {
 			return nil, cmp.Or[error](err, errFixed)
 		}
-		done := tx.Table("workspaces").Where("second_factor <> ?", required).Update("second_factor", required)
+		done := postgres.ThisWorkspace(tx).Where("second_factor <> ?", required).Update("second_factor", required)
 		if done.RowsAffected == 0 {
 			return nil, done.Error
 		}

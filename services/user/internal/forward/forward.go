@@ -24,6 +24,9 @@ type forward struct {
 	Target string
 }
 
+// WorkspaceColumn implements pg.WorkspaceColumner: the workspace is in another stack.
+func (forward) WorkspaceColumn() string { return "" }
+
 // Service contains the use cases for forwarded hosts.
 type Service struct {
 	DB         *pg.DB

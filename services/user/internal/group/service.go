@@ -26,8 +26,10 @@ func (s Groups) List(ctx context.Context, by person.Actor, viewer person.ID) ([]
 		return nil, nil
 	}
 	all, err := postgres.List[Summary](ctx, s.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
-		return tx.Table("groups").Select(`*, (select count(*) from group_members where group_id = groups.id) as members,
-			id in (select group_id from group_members where person_id = ?) as member`, viewer).Order("sort_name")
+		return tx.Table("groups").Select(`*,
+			(select count(*) from group_members where own(workspace_id) and group_id = groups.id) as members,
+			id in (select group_id from group_members where own(workspace_id) and person_id = ?) as member`,
+			viewer).Order("sort_name")
 	})
 	for _, one := range all {
 		maps.DeleteFunc(one.SelfJoined, func(_ person.ID, at time.Time) bool { return !one.Member || s.DB.Now().Sub(at) > selfJoinShown })

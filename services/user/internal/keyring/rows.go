@@ -21,6 +21,9 @@ type keyRow struct {
 // TableName implements gorm's interface.
 func (keyRow) TableName() string { return "signing_keys" }
 
+// WorkspaceColumn implements pg.WorkspaceColumner: all workspaces share the key.
+func (keyRow) WorkspaceColumn() string { return "" }
+
 // read returns all keys in the order in which they begin to sign. Keys that are not encrypted with
 // the first secret are encrypted again. Keys that no secret decrypts are left out; if none remains,
 // the keyring creates a new one, and sessions continue.

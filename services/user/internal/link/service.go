@@ -127,7 +127,8 @@ func (l Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link, 
 		return nil, nil
 	}
 	all, err := postgres.List[Link](ctx, l.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
-		return tx.Select("*, (select name from people where id = links.person_id) as by_name").Where("note_id = ?", note).Order("id desc")
+		return tx.Select("*, (select name from people where own(workspace_id) and id = links.person_id) as by_name").
+			Where("note_id = ?", note).Order("id desc")
 	})
 	if err != nil {
 		return nil, err

@@ -59,7 +59,8 @@ func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int) er
 		Email person.Email
 		Post
 	}
-	err := tx.Table("people p").Select("p.email, s.origin, s.language").Joins("join sessions s on s.person_id = p.id").
+	err := tx.Table("people p").Select("p.email, s.origin, s.language").
+		Joins("join sessions s on own(s.workspace_id) and s.person_id = p.id").
 		Where("p.id = ? and p.active and not p.mail_muted and s.origin <> '' and s.expires_at > ?", who, db.Now()).
 		Order("s.created_at desc").Limit(1).Find(&to).Error
 	if err != nil || len(to) == 0 {

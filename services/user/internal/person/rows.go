@@ -34,7 +34,9 @@ func LockActor(tx *gorm.DB, by Actor) (_ Actor, err error) {
 		return by, err
 	}
 	var alive bool
-	err = tx.Raw("select exists (select from sessions where id = ?) or exists (select from api_tokens where id = ?)", by.Session, by.Session).Scan(&alive).Error
+	session := tx.Table("sessions").Where("id = ?", by.Session)
+	token := tx.Table("api_tokens").Where("id = ?", by.Session)
+	err = tx.Raw("select exists (?) or exists (?)", session, token).Scan(&alive).Error
 	if err == nil && (!by.Active || !alive) {
 		err = ErrSessionEnded
 	}

@@ -1,6 +1,6 @@
 // Package postgres has the user service's schema, and what its packages need to run transactions.
-// Each package keeps its own rows with gorm. Row-level security, not a condition in the queries,
-// hides the rows of other workspaces.
+// Each package keeps its own rows with gorm, which adds the workspace to each statement. In SQL text,
+// each table needs the condition own(workspace_id). Row-level security is a second, independent filter.
 //
 // To avoid deadlocks, a transaction locks in this order: the workspace, people by id, what they have
 // issued, and last the outbox, by appending events.
@@ -85,9 +85,23 @@ func ForUpdate(tx *gorm.DB) *gorm.DB {
 	return tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate})
 }
 
+// WorkspaceRow is embedded in the models of the table workspaces, of which several packages have columns.
+type WorkspaceRow struct{}
+
+// TableName implements gorm's interface.
+func (WorkspaceRow) TableName() string { return "workspaces" }
+
+// WorkspaceColumn implements pg.WorkspaceColumner.
+func (WorkspaceRow) WorkspaceColumn() string { return "id" }
+
+// ThisWorkspace starts a statement on the row of the transaction's workspace.
+func ThisWorkspace(tx *gorm.DB) *gorm.DB { return tx.Model(&WorkspaceRow{}) }
+
 // Workspaces returns the ids of all workspaces, for periodic jobs.
 func (db *DB) Workspaces(ctx context.Context) (all []string, err error) {
-	err = db.Tx(ctx, func(tx *gorm.DB) error { return tx.Table("slugs").Pluck("workspace_id", &all).Error })
+	err = db.Tx(ctx, func(tx *gorm.DB) error {
+		return pg.AcrossWorkspaces(tx).Table("slugs").Pluck("workspace_id", &all).Error
+	})
 	return all, err
 }
 

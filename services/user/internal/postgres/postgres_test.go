@@ -195,7 +195,8 @@ func TestQueriesWithoutAWorkspaceReturnNothing(t *testing.T) {
 func (w *world) count(t *testing.T, in func(func(*gorm.DB) error) error, table string) int64 {
 	t.Helper()
 	var n int64
-	if err := in(func(tx *gorm.DB) error { return tx.Table(table).Count(&n).Error }); err != nil {
+	err := in(func(tx *gorm.DB) error { return pg.AcrossWorkspaces(tx).Table(table).Count(&n).Error })
+	if err != nil {
 		t.Fatal(err)
 	}
 	return n

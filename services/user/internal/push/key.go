@@ -23,6 +23,9 @@ type keyRow struct {
 // TableName implements gorm's interface.
 func (keyRow) TableName() string { return "push_key" }
 
+// WorkspaceColumn implements pg.WorkspaceColumner: all workspaces share the key.
+func (keyRow) WorkspaceColumn() string { return "" }
+
 // Key returns the key with which this installation signs what it sends. It is created at its first
 // use. If the stored key cannot be decrypted, a new one replaces it, and browsers have to subscribe
 // again.

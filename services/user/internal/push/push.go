@@ -143,7 +143,9 @@ func (d Devices) Of(ctx context.Context, in tenant.ID, who person.ID) ([]Device,
 }
 
 func (d Devices) of(tx *gorm.DB, who person.ID) *gorm.DB {
-	return tx.Table("push_subscriptions").Joins("join sessions on sessions.id = session_id").Where("person_id = ? and expires_at > ?", who, d.DB.Now())
+	return tx.Table("push_subscriptions").
+		Joins("join sessions on own(sessions.workspace_id) and sessions.id = session_id").
+		Where("person_id = ? and expires_at > ?", who, d.DB.Now())
 }
 
 // Notify adds the job that tells a person's browsers of a new notification, if there are any.

@@ -36,12 +36,10 @@ type Service struct {
 
 // token is the workspace's token as it is stored; zero if there is none.
 type token struct {
+	postgres.WorkspaceRow
 	Hash  []byte    `gorm:"column:scim_hash"`
 	Since time.Time `gorm:"column:scim_since"`
 }
-
-// TableName implements gorm's interface.
-func (token) TableName() string { return "workspaces" }
 
 func (s *Service) token(ctx context.Context, in tenant.ID) (token, error) {
 	return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (token, error) {

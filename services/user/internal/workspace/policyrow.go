@@ -48,7 +48,7 @@ func LockPolicy(tx *gorm.DB) (Policy, error) {
 
 // ReadPolicy returns the policy of the transaction's workspace.
 func ReadPolicy(tx *gorm.DB) (Policy, error) {
-	row, err := postgres.Take[struct{ Policy policyColumn }](tx.Table("workspaces").Select("policy"), ErrNotFound)
+	row, err := postgres.Take[struct{ Policy policyColumn }](postgres.ThisWorkspace(tx).Select("policy"), ErrNotFound)
 	return Policy(row.Policy), err
 }
 

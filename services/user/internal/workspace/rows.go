@@ -20,6 +20,7 @@ import (
 
 // row has the columns that the administrator sets. Other packages keep their settings beside them.
 type row struct {
+	postgres.WorkspaceRow
 	ID             tenant.ID
 	Title          string
 	Version        int32
@@ -30,9 +31,6 @@ type row struct {
 	CreatedAt      time.Time
 	ReleasedAt     sql.NullTime
 }
-
-// TableName implements gorm's interface.
-func (row) TableName() string { return "workspaces" }
 
 // address leads to a workspace. It is the one row that can be read from outside the workspace.
 type address struct {
@@ -48,7 +46,7 @@ func (address) TableName() string { return "slugs" }
 // resolve returns the workspace whose address meets a condition, or ErrNotFound.
 func (w *Workspaces) resolve(ctx context.Context, condition string, value any) (id tenant.ID, err error) {
 	err = w.DB.Tx(ctx, func(tx *gorm.DB) error {
-		found, err := postgres.Take[address](tx.Where(condition, value), ErrNotFound)
+		found, err := postgres.Take[address](pg.AcrossWorkspaces(tx).Where(condition, value), ErrNotFound)
 		id = found.WorkspaceID
 		return err
 	})
@@ -76,7 +74,8 @@ func (w *Workspaces) home(ctx context.Context, claim tenant.ID, slug Slug, newID
 // one, else claim itself, which is then the id of an existing or a new workspace.
 func homeOf(tx *gorm.DB, claim tenant.ID, slug Slug, newID tenant.ID) (tenant.ID, error) {
 	claimedFirst := clause.OrderBy{Expression: gorm.Expr("coalesce(claim, workspace_id) <> ?", claim)}
-	found, err := postgres.Take[address](tx.Where("coalesce(claim, workspace_id) = ? or slug = ?", claim, slug).Order(claimedFirst), nil)
+	candidates := pg.AcrossWorkspaces(tx).Where("coalesce(claim, workspace_id) = ? or slug = ?", claim, slug)
+	found, err := postgres.Take[address](candidates.Order(claimedFirst), nil)
 	return cmp.Or(found.WorkspaceID, newID, claim), err
 }
 
@@ -142,8 +141,10 @@ func (w *Workspaces) read(tx *gorm.DB, id tenant.ID) (Workspace, error) {
 		Address address `gorm:"embedded"`
 		OwnerID person.ID
 		Members int32
-	}](tx.Table("workspaces").Joins("join slugs on slugs.workspace_id = workspaces.id").Select(`workspaces.*, slugs.*,
-		(select id from people where role = 'owner') as owner_id, (select count(*) from people where active) as members`), ErrNotFound)
+	}](postgres.ThisWorkspace(tx).Joins("join slugs on slugs.workspace_id = workspaces.id").Select(`
+		workspaces.*, slugs.*,
+		(select id from people where own(workspace_id) and role = 'owner') as owner_id,
+		(select count(*) from people where own(workspace_id) and active) as members`), ErrNotFound)
 	if err != nil {
 		return Workspace{}, err
 	}

@@ -42,7 +42,7 @@ type signInRow struct {
 // service. If it cannot be decrypted, it is empty: the provider refuses it until the workspace is
 // applied again.
 func ReadSignIn(tx *gorm.DB, db *postgres.DB, in tenant.ID) (identity.Settings, error) {
-	row, err := postgres.Take[signInRow](tx.Table("workspaces").Select("sign_in, client_secret"), ErrNotFound)
+	row, err := postgres.Take[signInRow](postgres.ThisWorkspace(tx).Select("sign_in, client_secret"), ErrNotFound)
 	if err != nil {
 		return identity.Settings{}, err
 	}
@@ -70,5 +70,6 @@ func putSignIn(tx *gorm.DB, db *postgres.DB, in tenant.ID, own identity.Settings
 			return err
 		}
 	}
-	return tx.Table("workspaces").Where("id = ?", in).Updates(map[string]any{"sign_in": signInColumn(own), "client_secret": sealed}).Error
+	return postgres.ThisWorkspace(tx).Where("id = ?", in).
+		Updates(map[string]any{"sign_in": signInColumn(own), "client_secret": sealed}).Error
 }
