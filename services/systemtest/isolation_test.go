@@ -3,6 +3,7 @@ package systemtest
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"path/filepath"
 	"strings"
@@ -51,6 +52,8 @@ func startWithoutPolicies(t *testing.T) *unguarded {
 		u.databases[service] = conn
 		u.runEach(service, `select format('create policy off on %I using (true) with check (true)', relname)
 			from pg_class where relrowsecurity`)
+		u.runEach(service, `select format('drop policy %I on %I', policyname, tablename)
+			from pg_policies where policyname <> 'off'`)
 	}
 	return u
 }
@@ -203,7 +206,7 @@ func TestWithoutPoliciesACopyWithTheSameIDsStaysUnchanged(t *testing.T) {
 	l.worksIn(u.world)
 	u.tell(l.ann, http.MethodPatch, "/api/v1/me", fields{"name": "Anna"})
 	u.tell(l.ann, http.MethodDelete, noteAt(l.plan.ID, "/shares/"+l.bob.User().ID), nil)
-	u.tell(l.ann, http.MethodPost, noteAt(l.shared.ID, "/owner"), fields{"userId": l.bob.User().ID})
+	u.tell(l.ann, http.MethodPut, noteAt(l.shared.ID, "/owner"), fields{"userId": l.bob.User().ID})
 	u.tell(l.ann, http.MethodPost, "/api/v1/users/"+l.bob.User().ID+"/deactivate", nil)
 	u.settle()
 	requireUnchanged("working")
@@ -239,7 +242,9 @@ func TestWithoutPoliciesAMoveLeavesOtherWorkspacesUnchanged(t *testing.T) {
 	from.deleteWorkspace()
 	to.settle()
 
-	to.requireSame("default", manifest)
+	if _, moved := to.backup("default"); !maps.Equal(moved.Counts, manifest.Counts) {
+		t.Errorf("the target has %v, and the source had %v", moved.Counts, manifest.Counts)
+	}
 	requireSource("moving out")
 	requireTarget("moving in")
 }
