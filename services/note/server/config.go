@@ -34,6 +34,10 @@ type Config struct {
 	// FilesURL is the folder or bucket for the contents of files; see package bucket. Empty is the
 	// database.
 	FilesURL string `env:"FILES_URL"`
+	// FilesPreviousURL is an earlier FilesURL in which the service may still delete.
+	FilesPreviousURL string `env:"FILES_PREVIOUS_URL"`
+	// FilesRetention is how far back the database can be recovered and still find its files.
+	FilesRetention time.Duration `env:"FILES_RETENTION" envDefault:"720h"`
 	// UploadRate and BackupRate limit all uploads and all backups of this replica, in MB a second. 0 is
 	// no limit.
 	UploadRate int `env:"UPLOAD_MB_PER_SECOND" envDefault:"20"`
@@ -57,6 +61,7 @@ type Config struct {
 func (c *Config) Validate() error {
 	check := c.Check(c.ShutdownGrace)
 	check.FailIf(c.TrashRetention <= 0, "TRASH_RETENTION", "is not positive", "a duration above 0, such as 720h")
+	check.FailIf(c.FilesRetention < 0, "FILES_RETENTION", "is negative", "a duration such as 720h")
 	check.FailIf(c.UploadRate < 0, "UPLOAD_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")
 	check.FailIf(c.BackupRate < 0, "BACKUP_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")
 	check.FailIf(c.User.URL != "" && c.User.Validate() != nil, "USER_RPC_URL", "is not a URL", "one such as http://user:8082")
@@ -66,6 +71,10 @@ func (c *Config) Validate() error {
 	if c.FilesURL != "" {
 		_, err := bucket.Open(context.Background(), c.FilesURL)
 		check.FailIf(err != nil, "FILES_URL", fmt.Sprintf("cannot be used (%v)", err), "s3://BUCKET?region=REGION, or file:// and the path of a folder")
+	}
+	if c.FilesPreviousURL != "" {
+		_, err := bucket.Open(context.Background(), c.FilesPreviousURL)
+		check.FailIf(err != nil, "FILES_PREVIOUS_URL", fmt.Sprintf("cannot be used (%v)", err), "an earlier FILES_URL")
 	}
 	return check.Err()
 }

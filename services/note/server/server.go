@@ -110,7 +110,9 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	s.bus.CheckInBackground()
 	s.outbox = outbox.New(s.db, s.bus, outbox.Config{Stream: event.StreamNote, Source: name}, tel)
 	db := &postgres.DB{DB: s.db, Outbox: s.outbox, Clock: cfg.Now}
-	contents := &storage.Storage{DB: db, Home: cfg.FilesURL, Log: tel.Log}
+	contents := &storage.Storage{
+		DB: db, Home: cfg.FilesURL, Previous: cfg.FilesPreviousURL, Retention: cfg.FilesRetention, Log: tel.Log,
+	}
 	s.listen(db)
 	s.work(db, contents)
 	s.serve(db, contents, rpc.NewDirectory(userv1connect.NewDirectoryServiceClient(client, cfg.User.URL, options...)), callers)

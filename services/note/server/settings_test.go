@@ -30,6 +30,8 @@ func TestSettings(t *testing.T) {
 		{"retention of the wrong type", "TRASH_RETENTION", "hush", "TRASH_RETENTION has a value that cannot be used"},
 		{"retention of nothing", "TRASH_RETENTION", "0s", "TRASH_RETENTION is not positive"},
 		{"files nowhere", "FILES_URL", "hush://files", "FILES_URL cannot be used (the URL begins neither with s3:// nor with file:///)"},
+		{"earlier files nowhere", "FILES_PREVIOUS_URL", "hush://files", "FILES_PREVIOUS_URL cannot be used"},
+		{"files kept backwards", "FILES_RETENTION", "-1h", "FILES_RETENTION is negative"},
 		{"a short secret", "WEBHOOKS_SECRET", "hush", "WEBHOOKS_SECRET is too short"},
 		{"uploads backwards", "UPLOAD_MB_PER_SECOND", "-1", "UPLOAD_MB_PER_SECOND is negative"},
 		{"backups backwards", "BACKUP_MB_PER_SECOND", "-1", "BACKUP_MB_PER_SECOND is negative"},

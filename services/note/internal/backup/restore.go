@@ -34,7 +34,7 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 		if err := directory.LockFirstOwner(tx, workspace); err != nil {
 			return err
 		}
-		if err := clearForgotten(tx, target); err != nil {
+		if err := a.clearForgotten(tx, target); err != nil {
 			return err
 		}
 		hasUses, err := a.load(tx, workspace, from)
@@ -80,7 +80,7 @@ func derive(tx *gorm.DB, workspace note.WorkspaceID, hasUses bool) error {
 
 // clearForgotten makes an empty workspace really empty. Notes that none of its people see are left
 // from a restore that broke off between the commits of both services.
-func clearForgotten(tx *gorm.DB, target transfer.Target) error {
+func (a Archive) clearForgotten(tx *gorm.DB, target transfer.Target) error {
 	welcome := note.Welcome("", "", time.Time{})
 	var used int64
 	err := tx.Model(&postgres.Note{}).
@@ -97,7 +97,7 @@ func clearForgotten(tx *gorm.DB, target transfer.Target) error {
 			return fmt.Errorf("clear %s: %w", table, err)
 		}
 	}
-	return storage.DropObjects(tx)
+	return a.Storage.DropObjects(tx)
 }
 
 // load loads all entries. Archives of earlier releases do not say which notes use the files of others.

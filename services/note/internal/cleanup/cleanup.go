@@ -120,7 +120,7 @@ func (c Cleanup) DeleteWorkspace(ctx context.Context, in note.WorkspaceID, _ Del
 		return err
 	}
 	return c.DB.In(ctx, in, func(tx *gorm.DB) error {
-		if err := storage.DropObjects(tx); err != nil {
+		if err := c.Storage.DropObjects(tx); err != nil {
 			return err
 		}
 		return c.DB.Outbox.Forget(tx, last)

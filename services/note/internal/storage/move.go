@@ -131,7 +131,7 @@ func (s *Storage) move(ctx context.Context, o object) error {
 	return s.write(ctx, to)
 }
 
-// DeleteObjects is the job that deletes the objects that nothing has used for KeepObjects.
+// DeleteObjects is the job that deletes the objects that nothing has used for KeepObjects plus the retention.
 type DeleteObjects struct{}
 
 // Kind implements job.Job.
@@ -142,7 +142,7 @@ func (DeleteObjects) Queue() string { return queue }
 
 // WithUnused returns the workspaces that may need the job, also deleted ones.
 func (s *Storage) WithUnused(ctx context.Context) ([]string, error) {
-	return s.DB.WorkspacesWith(ctx, &object{}, "state <> 'used'")
+	return s.DB.WorkspacesWith(ctx, &object{}, "state <> 'used' and place in (?, ?)", s.Home, s.Previous)
 }
 
 // DeleteObjects runs the job.
@@ -162,10 +162,11 @@ func (s *Storage) DeleteObjects(ctx context.Context, in note.WorkspaceID, _ Dele
 	})
 }
 
-// DropObjects has all objects of a workspace deleted, and a day later those that somebody may be writing at
-// this moment.
-func DropObjects(tx *gorm.DB) error {
-	since := gorm.Expr("case state when 'used' then 'epoch' else now() end")
+// DropObjects has all objects of a workspace deleted after the retention, and a day later those that
+// somebody may be writing at this moment.
+func (s *Storage) DropObjects(tx *gorm.DB) error {
+	now := s.DB.Now()
+	since := gorm.Expr("case state when 'used' then ?::timestamptz else ? end", now.Add(-KeepObjects), now)
 	dropped := postgres.AllRows(tx).Model(&object{}).Updates(map[string]any{"state": "unused", "since": since})
 	if dropped.Error != nil || dropped.RowsAffected == 0 {
 		return dropped.Error

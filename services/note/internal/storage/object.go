@@ -168,17 +168,18 @@ func (s *Storage) unused(ctx context.Context, workspace note.WorkspaceID, now ti
 		if err := retire(abandoned, now); err != nil {
 			return err
 		}
-		return tx.Where("state = 'unused' and since < ?", now.Add(-KeepObjects)).Limit(postgres.Batch).Find(&all).Error
+		return tx.Where("state = 'unused' and since <= ?", now.Add(-KeepObjects).Add(-s.Retention)).
+			Where("place in (?, ?)", s.Home, s.Previous).Limit(postgres.Batch).Find(&all).Error
 	})
 	return all, err
 }
 
-// forgetObject deletes the record of an object that was deleted, or has it deleted later.
+// forgetObject deletes the record of an object that was deleted, or has it deleted a day later.
 func (s *Storage) forgetObject(ctx context.Context, o object, deleted bool, now time.Time) error {
 	return s.DB.In(ctx, o.WorkspaceID, func(tx *gorm.DB) error {
 		if deleted {
 			return tx.Delete(&o).Error
 		}
-		return tx.Model(&o).Update("since", now).Error
+		return tx.Model(&o).Update("since", now.Add(-s.Retention)).Error
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -31,7 +32,12 @@ type Storage struct {
 	DB *postgres.DB
 	// Home is the URL of the folder or bucket where contents belong; empty for the database.
 	Home string
-	Log  *slog.Logger
+	// Previous is an earlier Home, or empty. Objects are deleted only in these two. Rows can name other
+	// places, but those may be another installation's, whose database was copied.
+	Previous string
+	// Retention delays the deletion of each object, so that a recovered database finds its files.
+	Retention time.Duration
+	Log       *slog.Logger
 
 	places bucket.Places
 }
