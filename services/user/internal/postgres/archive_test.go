@@ -12,6 +12,7 @@ import (
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/outbox"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/archive"
@@ -141,6 +142,8 @@ type notes struct {
 	workspace.Notes
 	count int32
 }
+
+func (notes) Bypass(context.Context) *pg.Bypass { return nil }
 
 func (n notes) Usage(context.Context, tenant.ID) (workspace.Usage, error) {
 	return workspace.Usage{Notes: n.count}, nil
