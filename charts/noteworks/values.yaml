@@ -38,9 +38,12 @@ global:
     # owners get "Show trace" in the app. jaeger.route leads it to this release's Jaeger.
     jaegerUrl: ""
   nats:
-    # Your own NATS with JetStream, such as nats://nats.infra:4222 (docs/operate/kubernetes.md). Default:
+    # Your own NATS with JetStream, such as nats://nats.infra:4222 (docs/operate/nats.md). Default:
     # this release's.
     url: ""
+    # Marks the streams as this stack's, so that others leave them alone. Do not change it later.
+    # Default: <namespace>/<release> on your own NATS, else <release>.
+    installation: ""
     # Number of NATS servers, and of copies of each stream: 1, 3 or 5.
     replicas: 1
     # Maximum size of each of the three streams on each server. nats.persistence.size must be more

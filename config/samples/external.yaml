@@ -32,7 +32,7 @@ stringData:
   note-url: postgres://umbrella_notes_app:change-me@postgres.infra:5432/umbrella_notes
   note-migrate-url: postgres://umbrella_notes_owner:change-me@postgres.infra:5432/umbrella_notes
 ---
-# The passwords of the NATS users user, note and gateway, with the permissions in charts/noteworks/charts/nats/files/rights.yaml.
+# The passwords of three users in a NATS account that no other stack uses. See docs/operate/nats.md.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -41,3 +41,7 @@ stringData:
   user: change-me
   note: change-me
   gateway: change-me
+  # Optional. A NATS server accepts each name only once, even in different accounts.
+  user-username: umbrella-user
+  note-username: umbrella-note
+  gateway-username: umbrella-gateway

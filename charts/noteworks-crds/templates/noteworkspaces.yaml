@@ -152,8 +152,8 @@ spec:
                       stack.
                     properties:
                       secretRef:
-                        description: 'With the keys user, note and gateway: the passwords
-                          of these NATS users.'
+                        description: 'With passwords in the keys user, note and gateway,
+                          or other credentials: see docs/operate/nats.md.'
                         properties:
                           name:
                             description: A Secret in this namespace.
@@ -1064,8 +1064,8 @@ spec:
                       stack.
                     properties:
                       secretRef:
-                        description: 'With the keys user, note and gateway: the passwords
-                          of these NATS users.'
+                        description: 'With passwords in the keys user, note and gateway,
+                          or other credentials: see docs/operate/nats.md.'
                         properties:
                           name:
                             description: A Secret in this namespace.

@@ -15,7 +15,8 @@
 {{- end }}
 {{- if not .Values.nats.enabled }}
 {{- range $service := list "user" "note" "gateway" }}
-{{- if not (get $.Values $service).nats.existingSecret }}
+{{- $nats := (get $.Values $service).nats }}
+{{- if and (include "kit.natsLogin" $nats) (not $nats.existingSecret) }}
 {{- fail (printf "nats.enabled is false, so the release creates no passwords for NATS: set %s.nats.existingSecret to a Secret with the key password" $service) }}
 {{- end }}
 {{- end }}

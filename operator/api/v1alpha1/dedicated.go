@@ -110,7 +110,7 @@ type ExternalNATS struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(nats|tls)://[^/@[:space:]]+$')",message="must be a URL such as nats://nats.infra:4222, without a password"
 	URL string `json:"url"`
-	// With the keys user, note and gateway: the passwords of these NATS users.
+	// With passwords in the keys user, note and gateway, or other credentials: see docs/operate/nats.md.
 	SecretRef SecretReference `json:"secretRef"`
 }
 

@@ -257,11 +257,50 @@ func externalNATS(n *v1alpha1.ExternalNATS, external map[string]*corev1.Secret) 
 	found := values{"nats": values{"enabled": false}, "global": values{"nats": values{"url": n.URL}}}
 	for _, service := range []string{"user", "note", "gateway"} {
 		found[service] = values{
-			"nats":           values{"existingSecret": n.SecretRef.Name, "passwordKey": service},
+			"nats":           natsLogin(service, n.SecretRef, external),
 			"podAnnotations": values{"checksum/nats": digest(valueOf(external, n.SecretRef, service))},
 		}
 	}
 	return found
+}
+
+// natsLogin returns the values with which a service signs in. They follow from the Secret's keys.
+func natsLogin(service string, ref v1alpha1.SecretReference, external map[string]*corev1.Secret) values {
+	has := func(key string) bool { return len(valueOf(external, ref, key)) > 0 }
+	login := values{"existingSecret": ref.Name, "passwordKey": service}
+	if has(service + "-username") {
+		login["user"] = strings.TrimSpace(string(valueOf(external, ref, service+"-username")))
+	}
+	if has(service + "-creds") {
+		login["credsKey"] = service + "-creds"
+	}
+	if has(service + "-cert") {
+		login["tls"] = values{"existingSecret": ref.Name, "certKey": service + "-cert", "keyKey": service + "-key"}
+		if !has(service) && !has(service+"-creds") {
+			login["existingSecret"] = ""
+		}
+	}
+	return login
+}
+
+// natsKeys returns the keys that a Secret for NATS needs: for each service a certificate's key, a
+// creds file or a password. secret may be nil.
+func natsKeys(secret *corev1.Secret) []string {
+	has := func(key string) bool { return secret != nil && len(secret.Data[key]) > 0 }
+	var keys []string
+	for _, service := range []string{"user", "note", "gateway"} {
+		switch {
+		case has(service + "-cert"):
+			keys = append(keys, service+"-key")
+		case !has(service + "-creds"):
+			keys = append(keys, service)
+		}
+	}
+	return keys
+}
+
+func postgresKeys(*corev1.Secret) []string {
+	return []string{"user-url", "user-migrate-url", "note-url", "note-migrate-url"}
 }
 
 func valueOf(external map[string]*corev1.Secret, ref v1alpha1.SecretReference, key string) []byte {
@@ -274,18 +313,17 @@ func valueOf(external map[string]*corev1.Secret, ref v1alpha1.SecretReference, k
 // A need is a Secret that the spec names, with its required keys.
 type need struct {
 	field, secret string
-	keys          []string
+	keys          func(*corev1.Secret) []string
 }
 
 func needs(ws *v1alpha1.NoteWorkspace) []need {
 	var found []need
 	spec := dedicated(ws)
 	if p := spec.Postgres; p != nil {
-		keys := []string{"user-url", "user-migrate-url", "note-url", "note-migrate-url"}
-		found = append(found, need{"spec.dedicated.postgres.secretRef", p.SecretRef.Name, keys})
+		found = append(found, need{"spec.dedicated.postgres.secretRef", p.SecretRef.Name, postgresKeys})
 	}
 	if n := spec.NATS; n != nil {
-		found = append(found, need{"spec.dedicated.nats.secretRef", n.SecretRef.Name, []string{"user", "note", "gateway"}})
+		found = append(found, need{"spec.dedicated.nats.secretRef", n.SecretRef.Name, natsKeys})
 	}
 	return found
 }
@@ -294,10 +332,10 @@ func needs(ws *v1alpha1.NoteWorkspace) []need {
 func (n need) missing(secret *corev1.Secret, namespace string) string {
 	if secret == nil {
 		return fmt.Sprintf("%s: there is no Secret %s in namespace %s: create it with the keys %s",
-			n.field, n.secret, namespace, strings.Join(n.keys, ", "))
+			n.field, n.secret, namespace, strings.Join(n.keys(nil), ", "))
 	}
 	var lacks []string
-	for _, key := range n.keys {
+	for _, key := range n.keys(secret) {
 		if len(secret.Data[key]) == 0 {
 			lacks = append(lacks, key)
 		}

@@ -197,7 +197,8 @@ func TestWhatTheChartsRefuseIsToldInTheirWords(t *testing.T) {
 
 func TestASecretThatIsMissingIsNamed(t *testing.T) {
 	t.Parallel()
-	n := need{"spec.dedicated.nats.secretRef", "nats", []string{"user", "note"}}
+	keys := func(*corev1.Secret) []string { return []string{"user", "note"} }
+	n := need{"spec.dedicated.nats.secretRef", "nats", keys}
 	half := &corev1.Secret{Data: map[string][]byte{"user": []byte("x"), "note": {}}}
 	for want, secret := range map[string]*corev1.Secret{
 		"spec.dedicated.nats.secretRef: there is no Secret nats in namespace team: create it with the keys user, note": nil,
@@ -228,5 +229,38 @@ func TestARevisionIsOfAllThatThePlatformSays(t *testing.T) {
 	}
 	if versionOf(one) != "1.2.0-rc.1" || versionOf("") != "" {
 		t.Errorf("the version of %s is %s", one, versionOf(one))
+	}
+}
+
+func TestTheKeysOfTheSecretSayHowEachServiceSignsInToNATS(t *testing.T) {
+	t.Parallel()
+	secret := &corev1.Secret{Data: map[string][]byte{
+		"user": []byte("u"), "user-username": []byte("acme-user\n"),
+		"note-creds": []byte("n"), "gateway-cert": []byte("c"),
+	}}
+	secret.Name, secret.Namespace = "logins", "team"
+	ws := acme(func(d *v1alpha1.Dedicated) {
+		d.NATS = &v1alpha1.ExternalNATS{URL: "tls://nats.infra", SecretRef: v1alpha1.SecretReference{Name: "logins"}}
+	})
+	if got := needs(ws)[0].missing(secret, "team"); !strings.Contains(got, "lacks the keys gateway-key:") {
+		t.Errorf("without the certificate's key: %q", got)
+	}
+	secret.Data["gateway-key"] = []byte("k")
+
+	objects := mustRender(t, ws, Config{}, secret)
+	for service, wanted := range map[string][]string{
+		"user":    {`"NATS_USER","value":"acme-user"`, `"key":"user"`},
+		"note":    {"NATS_CREDS_FILE", `"key":"note-creds"`},
+		"gateway": {"NATS_TLS_CERT_FILE", `"key":"gateway-cert"`, `"key":"gateway-key"`},
+	} {
+		object := the(t, "Deployment acme-nw-"+service, objects)
+		for _, want := range append(wanted, `"NATS_INSTALLATION","value":"team/acme-nw"`) {
+			if !strings.Contains(object, want) {
+				t.Errorf("%s lacks %s", service, want)
+			}
+		}
+		if has := strings.Contains(object, "NATS_PASSWORD_FILE"); has != (service == "user") {
+			t.Errorf("%s has a password: %t", service, has)
+		}
 	}
 }

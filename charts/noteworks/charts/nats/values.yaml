@@ -13,6 +13,7 @@ global:
     sampleRatio: 1
   nats:
     url: ""
+    installation: ""
     # Number of servers, and of copies of each stream: 1, 3 or 5.
     replicas: 1
     # Maximum size of each of the three streams on each server.
@@ -45,8 +46,8 @@ image:
 imagePullSecrets: []
 
 # Secrets with the services' passwords, in the key password. Default: <release>-nats-<service>,
-# which the chart creates and keeps. A password should begin with a letter and contain only letters
-# and digits. A changed one takes effect with the next helm upgrade.
+# which the chart creates and keeps. A password must not contain a single quote.
+# A changed one takes effect with the next helm upgrade.
 users:
   user: {existingSecret: ""}
   note: {existingSecret: ""}

@@ -14,6 +14,7 @@ global:
     sampleRatio: 1
   nats:
     url: ""
+    installation: ""
     replicas: 1
     streamSize: 1Gi
   monitoring:
@@ -60,6 +61,13 @@ nats:
   # creates.
   existingSecret: ""
   passwordKey: password
+  # Key of a creds file in that Secret, for NATS in operator mode. It replaces user and password.
+  credsKey: ""
+  # Secret with a client certificate. Without nats.existingSecret, the certificate alone signs in.
+  tls:
+    existingSecret: ""
+    certKey: tls.crt
+    keyKey: tls.key
 
 # Where the contents of files are stored. Default: the database. While files move, the service needs
 # access to both places.

@@ -13,6 +13,7 @@ global:
     sampleRatio: 1
   nats:
     url: ""
+    installation: ""
     replicas: 1
     streamSize: 1Gi
   monitoring:

@@ -15,6 +15,7 @@ global:
     jaegerUrl: ""
   nats:
     url: ""
+    installation: ""
     replicas: 1
     streamSize: 1Gi
   monitoring:
@@ -147,6 +148,13 @@ nats:
   # creates.
   existingSecret: ""
   passwordKey: password
+  # Key of a creds file in that Secret, for NATS in operator mode. It replaces user and password.
+  credsKey: ""
+  # Secret with a client certificate. Without nats.existingSecret, the certificate alone signs in.
+  tls:
+    existingSecret: ""
+    certKey: tls.crt
+    keyKey: tls.key
 
 # The internal port accepts only tokens that Kubernetes issued for this audience and one of these
 # service accounts.

@@ -10,9 +10,7 @@ USER_HTTP_URL: {{ .Values.upstreams.user | default (printf "http://%s:8081" (inc
 USER_RPC_URL: {{ .Values.upstreams.userRpc | default (printf "http://%s:8082" (include "kit.peer" (list . "user"))) | quote }}
 NOTE_HTTP_URL: {{ .Values.upstreams.note | default (printf "http://%s:8081" (include "kit.peer" (list . "note"))) | quote }}
 TRUSTED_PROXIES: {{ include "kit.trustedProxies" . | quote }}
-NATS_URL: {{ include "kit.natsURL" . | quote }}
-NATS_USER: {{ .Values.nats.user | quote }}
-NATS_PASSWORD_FILE: /var/run/noteworks/nats/password
+{{ include "kit.natsEnvironment" . }}
 SHUTDOWN_GRACE: {{ printf "%ds" (int .Values.drain.graceSeconds) }}
 {{- end -}}
 

@@ -53,7 +53,7 @@ spec:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
             {{- include "kit.trustedCAsMount" . | nindent 12 }}
-            - {name: nats, mountPath: /var/run/noteworks/nats, readOnly: true}
+            {{- include "kit.natsMounts" . | trim | nindent 12 }}
       volumes:
         {{- include "kit.trustedCAsVolume" . | nindent 8 }}
-        {{- include "kit.natsVolume" (list (include "gateway.natsSecret" .) .Values.nats) | nindent 8 }}
+        {{- include "kit.natsVolumes" (list (include "gateway.natsSecret" .) .Values.nats) | trim | nindent 8 }}

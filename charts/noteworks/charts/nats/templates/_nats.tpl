@@ -44,7 +44,7 @@ authorization {
     {{- range $user, $rights := .Files.Get "files/rights.yaml" | fromYaml }}
     {
       user: {{ $user }}
-      password: ${{ $user | upper }}_PASSWORD
+      password: ${{ $user | upper }}_PASSWORD_QUOTED
       permissions: {
         publish: {allow: {{ $rights.publish | toRawJson }}}
         subscribe: {allow: {{ $rights.subscribe | toRawJson }}}
@@ -55,6 +55,16 @@ authorization {
 }
 {{- end -}}
 
+{{/*
+nats.quoted "USER_PASSWORD": a value that Kubernetes expands to that variable in quotes. NATS parses a
+variable as the configuration "pk=<value>", so digits would be a number and ";" would end the value.
+The comment is for a Secret that ends with a line break, which the services drop: the line break ends
+the comment, and the assignment after it sets the password without the line break.
+*/}}
+{{- define "nats.quoted" -}}
+'$({{ . }})' #$({{ . }}) pk=$({{ . }})
+{{- end -}}
+
 {{- define "nats.clusterPassword" -}}
 {{- $secret := .Values.cluster.existingSecret | default (printf "%s-cluster" (include "kit.fullname" .)) -}}
 {{- include "kit.requiredPassword" (list . .Values.cluster $secret "password") -}}
@@ -63,13 +73,15 @@ authorization {
 {{- define "nats.cluster" -}}
 {{- $name := include "kit.fullname" . -}}
 {{- $password := include "nats.clusterPassword" . -}}
+{{- $inURL := $password -}}
+{{- if include "kit.hasCluster" . }}{{ $inURL = urlquery $password | replace "+" "%20" }}{{ end -}}
 cluster {
   name: {{ $name }}
   port: 6222
-  authorization {user: server, password: {{ $password }}, timeout: 5}
+  authorization {user: server, password: '{{ $password }}', timeout: 5}
   routes: [
     {{- range $i := until (include "kit.streamReplicas" . | int) }}
-    nats://server:{{ $password }}@{{ $name }}-{{ $i }}.{{ include "nats.headless" $ }}:6222
+    'nats://server:{{ $inURL }}@{{ $name }}-{{ $i }}.{{ include "nats.headless" $ }}:6222'
     {{- end }}
   ]
   connect_retries: 600

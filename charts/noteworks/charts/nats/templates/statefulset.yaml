@@ -58,14 +58,21 @@ spec:
                 secretKeyRef:
                   name: {{ include "nats.userSecret" (list $ $user) }}
                   key: password
+            - name: {{ upper $user }}_PASSWORD_QUOTED
+              value: {{ include "nats.quoted" (printf "%s_PASSWORD" (upper $user)) | quote }}
             {{- end }}
-          # Liveness: the server responds. Readiness: JetStream works. At the start, the server may
-          # have to find the others first.
+          # Liveness: the server responds. Readiness: JetStream works. A server of a cluster has
+          # started when its streams have caught up, so that a rollout stops the next one only then.
+          # A single server has no peer to catch up with, and may have streams of an earlier cluster.
           startupProbe:
+            {{- if include "nats.clustered" . }}
+            httpGet: {path: /healthz, port: monitor}
+            {{- else }}
             httpGet: {path: "/healthz?js-server-only=true", port: monitor}
+            {{- end }}
             periodSeconds: 1
             timeoutSeconds: 2
-            failureThreshold: 120
+            failureThreshold: 900
           readinessProbe:
             httpGet: {path: "/healthz?js-server-only=true", port: monitor}
             periodSeconds: 5

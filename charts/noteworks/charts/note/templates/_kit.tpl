@@ -526,13 +526,69 @@ separately the owner's URL for migrations. */}}
       - {key: {{ $database.migrateUrlKey }}, path: url}
 {{- end -}}
 
-{{- define "kit.natsVolume" -}}
+{{/*
+The name with which a stack marks its streams. The stack's own NATS gets a name without the namespace,
+so that its volume can be restored in another. Charts that are installed one by one share no name.
+*/}}
+{{- define "kit.natsInstallation" -}}
+{{- $nats := .Values.global.nats -}}
+{{- if $nats.installation -}}
+{{- $nats.installation -}}
+{{- else if not .Chart.IsRoot -}}
+{{- if $nats.url }}{{ .Release.Namespace }}/{{ end }}{{ .Release.Name -}}
+{{- end -}}
+{{- end -}}
+
+{{/* kit.natsLogin .Values.nats: "creds", "password", or "" if a client certificate alone signs in. */}}
+{{- define "kit.natsLogin" -}}
+{{- if .credsKey }}creds{{ else if or .existingSecret (not .tls.existingSecret) }}password{{ end -}}
+{{- end -}}
+
+{{- define "kit.natsEnvironment" -}}
+{{- $login := include "kit.natsLogin" .Values.nats -}}
+NATS_URL: {{ include "kit.natsURL" . | quote }}
+NATS_INSTALLATION: {{ include "kit.natsInstallation" . | quote }}
+{{- if eq $login "creds" }}
+NATS_CREDS_FILE: /var/run/noteworks/nats/creds
+{{- else if eq $login "password" }}
+NATS_USER: {{ .Values.nats.user | quote }}
+NATS_PASSWORD_FILE: /var/run/noteworks/nats/password
+{{- end }}
+{{- if .Values.nats.tls.existingSecret }}
+NATS_TLS_CERT_FILE: /var/run/noteworks/nats-tls/tls.crt
+NATS_TLS_KEY_FILE: /var/run/noteworks/nats-tls/tls.key
+{{- end }}
+{{- end -}}
+
+{{- define "kit.natsMounts" -}}
+{{- if include "kit.natsLogin" .Values.nats }}
+- {name: nats, mountPath: /var/run/noteworks/nats, readOnly: true}
+{{- end }}
+{{- if .Values.nats.tls.existingSecret }}
+- {name: nats-tls, mountPath: /var/run/noteworks/nats-tls, readOnly: true}
+{{- end }}
+{{- end -}}
+
+{{/* kit.natsVolumes (list "noteworks-nats-user" .Values.nats) */}}
+{{- define "kit.natsVolumes" -}}
+{{- $nats := index . 1 -}}
+{{- with include "kit.natsLogin" $nats }}
 - name: nats
   secret:
-    secretName: {{ index . 0 }}
+    secretName: {{ index $ 0 }}
     defaultMode: 0440
     items:
-      - {key: {{ (index . 1).passwordKey }}, path: password}
+      - {key: {{ $nats.credsKey | default $nats.passwordKey }}, path: {{ . }}}
+{{- end }}
+{{- with $nats.tls.existingSecret }}
+- name: nats-tls
+  secret:
+    secretName: {{ . }}
+    defaultMode: 0440
+    items:
+      - {key: {{ $nats.tls.certKey }}, path: tls.crt}
+      - {key: {{ $nats.tls.keyKey }}, path: tls.key}
+{{- end }}
 {{- end -}}
 
 {{/* The release's own database (one server or a CloudNativePG cluster), or any address if you use your

@@ -4,9 +4,7 @@ HTTP_ADDR: ":8081"
 RPC_ADDR: ":8082"
 OPS_ADDR: ":8083"
 DATABASE_URL_FILE: /var/run/noteworks/database/url
-NATS_URL: {{ include "kit.natsURL" . | quote }}
-NATS_USER: {{ .Values.nats.user | quote }}
-NATS_PASSWORD_FILE: /var/run/noteworks/nats/password
+{{ include "kit.natsEnvironment" . }}
 NATS_STREAM_REPLICAS: {{ include "kit.streamReplicas" . | quote }}
 NATS_STREAM_MAX_BYTES: {{ include "kit.streamBytes" . | quote }}
 RPC_SERVICE_ACCOUNTS: {{ include "note.callers" . | quote }}

@@ -77,7 +77,7 @@ spec:
           volumeMounts:
             {{- include "kit.trustedCAsMount" . | nindent 12 }}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
-            - {name: nats, mountPath: /var/run/noteworks/nats, readOnly: true}
+            {{- include "kit.natsMounts" . | trim | nindent 12 }}
             - {name: rpc-token, mountPath: /var/run/noteworks/rpc, readOnly: true}
             # The default folder of RPC_CLUSTER_TOKEN_FILE and RPC_CLUSTER_CA_FILE.
             - {name: cluster, mountPath: /var/run/noteworks/cluster, readOnly: true}
@@ -90,7 +90,7 @@ spec:
       volumes:
         {{- include "kit.trustedCAsVolume" . | nindent 8 }}
         {{- include "kit.databaseVolumes" (list (include "note.databaseSecret" .) .Values.database) | nindent 8 }}
-        {{- include "kit.natsVolume" (list (include "note.natsSecret" .) .Values.nats) | nindent 8 }}
+        {{- include "kit.natsVolumes" (list (include "note.natsSecret" .) .Values.nats) | trim | nindent 8 }}
         {{- include "kit.tokenVolume" (list .Values.user.audience) | nindent 8 }}
         {{- include "kit.clusterVolume" . | nindent 8 }}
         {{- with include "note.webhooksSecret" . }}

@@ -6,9 +6,7 @@ OPS_ADDR: ":8083"
 BASE_DOMAIN: {{ include "kit.baseDomain" . | quote }}
 TRUSTED_PROXIES: {{ include "kit.trustedProxies" . | quote }}
 DATABASE_URL_FILE: /var/run/noteworks/database/url
-NATS_URL: {{ include "kit.natsURL" . | quote }}
-NATS_USER: {{ .Values.nats.user | quote }}
-NATS_PASSWORD_FILE: /var/run/noteworks/nats/password
+{{ include "kit.natsEnvironment" . }}
 NATS_STREAM_REPLICAS: {{ include "kit.streamReplicas" . | quote }}
 NATS_STREAM_MAX_BYTES: {{ include "kit.streamBytes" . | quote }}
 RPC_SERVICE_ACCOUNTS: {{ include "user.callers" . | quote }}

@@ -88,7 +88,7 @@ spec:
           volumeMounts:
             {{- include "kit.trustedCAsMount" . | nindent 12 }}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
-            - {name: nats, mountPath: /var/run/noteworks/nats, readOnly: true}
+            {{- include "kit.natsMounts" . | trim | nindent 12 }}
             - {name: rpc-token, mountPath: /var/run/noteworks/rpc, readOnly: true}
             {{- if include "user.signingKeysSecret" . }}
             - {name: signing-keys, mountPath: /var/run/noteworks/signing-keys, readOnly: true}
@@ -104,7 +104,7 @@ spec:
       volumes:
         {{- include "kit.trustedCAsVolume" . | nindent 8 }}
         {{- include "kit.databaseVolumes" (list (include "user.databaseSecret" .) .Values.database) | nindent 8 }}
-        {{- include "kit.natsVolume" (list (include "user.natsSecret" .) .Values.nats) | nindent 8 }}
+        {{- include "kit.natsVolumes" (list (include "user.natsSecret" .) .Values.nats) | trim | nindent 8 }}
         {{- include "kit.tokenVolume" (list .Values.note.audience) | nindent 8 }}
         {{- include "kit.clusterVolume" . | nindent 8 }}
         {{- with include "user.signingKeysSecret" . }}
