@@ -34,12 +34,22 @@ export default async function setup(project: TestProject) {
 }
 
 /** Starts the whole program with these settings, on a free port and fresh data. */
-export async function startStack(settings: Record<string, string> = {}, { port = 0 } = {}): Promise<{ stack: Stack; data: string; stop: () => Promise<void> }> {
+export async function startStack(settings: Record<string, string> = {}, { port = 0 } = {}) {
   const data = await mkdtemp(join(tmpdir(), 'noteworks-e2e-'))
   const [command, ...args] = existsSync(join(root, 'bin/noteworks')) ? ['bin/noteworks'] : ['go', 'run', './services/noteworks']
-  const program = spawn(command!, [...args, '--port', String(port), '--data', data], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, PUSH_SERVICES: '127.0.0.1', ...settings } })
+  const env = { ...process.env, PUSH_SERVICES: '127.0.0.1', ...settings }
+  const start = (at: string) =>
+    spawn(command!, [...args, '--port', at, '--data', data], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env })
+  let program = start(String(port))
   try {
-    return { stack: await welcome(program), data, stop: () => stop(program, data) }
+    const stack = await welcome(program)
+    const restart = async (meanwhile: () => void) => {
+      await interrupt(program)
+      meanwhile()
+      program = start(new URL(stack.url).port)
+      await welcome(program)
+    }
+    return { stack, data, restart, stop: () => stop(program, data) }
   } catch (err) {
     await stop(program, data)
     throw err
@@ -64,11 +74,15 @@ function welcome(program: ChildProcess): Promise<Stack> {
   })
 }
 
-async function stop(program: ChildProcess, data: string): Promise<void> {
+async function interrupt(program: ChildProcess): Promise<void> {
   if (program.exitCode === null) {
     const gone = new Promise((done) => program.once('exit', done))
     program.kill('SIGINT')
     await gone
   }
+}
+
+async function stop(program: ChildProcess, data: string): Promise<void> {
+  await interrupt(program)
   await rm(data, { recursive: true, force: true })
 }

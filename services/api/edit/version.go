@@ -22,6 +22,8 @@ type Edit struct {
 	Change  Change `json:"change"`
 	// Assistant means that the author's assistant made it.
 	Assistant bool `json:"assistant,omitempty"`
+	// BaseChecksum is the Checksum of the text before. Only the first edit of a version has it.
+	BaseChecksum string `json:"baseChecksum,omitempty"`
 }
 
 // Request asks the service to make a change. The change is for the text at Version; the service

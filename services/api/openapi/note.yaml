@@ -425,6 +425,11 @@ paths:
         - name: since
           in: query
           schema: { type: integer, format: int32, minimum: 1, default: 1 }
+        - $ref: "#/components/parameters/TextChecksum"
+        - name: Prefer
+          in: header
+          description: "`return=minimal` leaves the versions out, for clients that only verify their text."
+          schema: { type: string }
       responses:
         "200":
           description: All versions after it. They are kept for a day and for 1,000 versions; before that, the answer is 410.
@@ -441,6 +446,7 @@ paths:
           in: header
           description: "`return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket."
           schema: { type: string }
+        - $ref: "#/components/parameters/TextChecksum"
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NewEdit" } } }
@@ -799,6 +805,13 @@ components:
   securitySchemes:
     accessToken: { type: http, scheme: bearer, bearerFormat: JWT }
   parameters:
+    TextChecksum:
+      name: Text-Checksum
+      in: header
+      description: >-
+        The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had
+        another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
+      schema: { type: string, pattern: "^[0-9a-f]{8}$" }
     NoteId:
       name: id
       in: path
@@ -1280,6 +1293,9 @@ components:
               actorId: { type: string }
               assistant: { type: boolean, description: "Present and true if the person's assistant made it." }
               change: { $ref: "#/components/schemas/TextChange" }
+              baseChecksum:
+                type: string
+                description: In a version's first edit, the `Text-Checksum` of the text before. Old edits have none.
       x-go-type: edit.Version
       x-go-type-import: { path: noteworks.dev/services/api/edit }
     Thread:

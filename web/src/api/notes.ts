@@ -57,10 +57,23 @@ export function notesApi(send: Send) {
     change: (id: string, version: number, change: NoteChange, trace?: Trace) =>
       send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version), trace }),
     /** Changes the text. Answers with every version after the edit's, the one with the edit last. */
-    type: (id: string, edit: NewEdit) => send<Changes>(`${at(id)}/changes`, { method: 'POST', body: edit, outlivesPage: true }),
+    type: (id: string, edit: NewEdit, checksum: string) =>
+      send<Changes>(`${at(id)}/changes`, {
+        method: 'POST',
+        body: edit,
+        headers: { 'Text-Checksum': checksum },
+        outlivesPage: true,
+      }),
     /** Saves edits that were made without seeing those of others. */
     merge: (id: string, late: LateChange) => send<MergedNote>(`${at(id)}/changes/merge`, { method: 'POST', body: late }),
-    changes: (id: string, since: number) => send<Changes>(`${at(id)}/changes`, { query: { since } }),
+    changes: (id: string, since: number, checksum: string) =>
+      send<Changes>(`${at(id)}/changes`, { query: { since }, headers: { 'Text-Checksum': checksum } }),
+    /** Rejects with `text-differs` unless this version had a text with this checksum. */
+    verify: (id: string, since: number, checksum: string) =>
+      send<Changes>(`${at(id)}/changes`, {
+        query: { since },
+        headers: { 'Text-Checksum': checksum, Prefer: 'return=minimal' },
+      }),
     trash: (id: string) => send<void>(at(id), { method: 'DELETE' }),
     deleteForGood: (id: string) => send<void>(at(id), { method: 'DELETE', query: { permanently: true } }),
     restore: (id: string) => send<Note>(`${at(id)}/restore`, { method: 'POST' }),

@@ -269,6 +269,12 @@ const de: typeof en = {
     keptAsNew: 'Als neue Notiz behalten',
     copyOf: '{title} (meine Fassung)',
   },
+  recovered: {
+    title: 'Der Server wurde auf einen früheren Stand zurückgesetzt',
+    body: 'Dein Text ist nur auf diesem Gerät. Seine Wörter sind hier unterstrichen, die des Servers durchgestrichen.',
+    discard: 'Text des Servers nehmen',
+    discarded: 'Dein Text wurde durch den des Servers ersetzt.',
+  },
   conflict: {
     met: '{n} deiner Änderungen steht im Konflikt mit einer von {name}. Sie bleibt als Vorschlag. | {n} deiner Änderungen stehen im Konflikt mit denen von {name}. Sie bleiben als Vorschläge.',
     metOthers: '{n} deiner Änderungen steht im Konflikt mit einer anderen. Sie bleibt als Vorschlag. | {n} deiner Änderungen stehen im Konflikt mit anderen. Sie bleiben als Vorschläge.',

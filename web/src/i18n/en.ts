@@ -267,6 +267,12 @@ export default {
     keptAsNew: 'Kept as a new note',
     copyOf: '{title} (my version)',
   },
+  recovered: {
+    title: 'The server was restored to an earlier time',
+    body: 'Your text is only on this device. Its words are underlined here, and the server’s are struck out.',
+    discard: 'Use the server’s text',
+    discarded: 'Your text was replaced by the server’s.',
+  },
   conflict: {
     met: '{n} of your changes conflicts with {name}’s. It is kept as a suggestion. | {n} of your changes conflict with {name}’s. They are kept as suggestions.',
     metOthers: '{n} of your changes conflicts with another one. It is kept as a suggestion. | {n} of your changes conflict with others. They are kept as suggestions.',

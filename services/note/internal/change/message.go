@@ -70,7 +70,9 @@ func editsForEvent(edits []edit.Edit) ([]*notev1.TextEdit, error) {
 		if err != nil {
 			return nil, fmt.Errorf("edit %s: %w", e.Key, err)
 		}
-		all[i] = &notev1.TextEdit{Key: e.Key, ActorId: e.ActorID, Change: change, Assistant: e.Assistant}
+		all[i] = &notev1.TextEdit{
+			Key: e.Key, ActorId: e.ActorID, Change: change, Assistant: e.Assistant, BaseChecksum: e.BaseChecksum,
+		}
 	}
 	return all, nil
 }

@@ -89,17 +89,17 @@ func Kept(tx *gorm.DB, id note.ID, since int32) (Versions, error) {
 }
 
 // Versions returns the versions after the given one, with their edits.
-func (s History) Versions(ctx context.Context, actor note.Actor, id note.ID, since int32) (Versions, error) {
+func (s History) Versions(ctx context.Context, actor note.Actor, id note.ID, since Base) (Versions, error) {
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Versions, error) {
 		n, err := access.Read(tx, actor, id, note.ToRead)
 		if err != nil {
 			return nil, err
 		}
-		kept, err := Kept(tx, id, since)
+		kept, err := Kept(tx, id, since.Version)
 		if err != nil {
 			return nil, err
 		}
-		return kept.Until(n.Version).Since(since, n.Version)
+		return kept.Until(n.Version).After(since, n.Version, n.Body)
 	})
 }
 

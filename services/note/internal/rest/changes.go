@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/gen/rest/noterest"
@@ -30,14 +31,18 @@ func (a *API) ListChanges(ctx context.Context, r noterest.ListChangesRequestObje
 			return nil, errs.Invalid("invalid-since", "A version is a whole number from 1.").WithField("since")
 		}
 	}
-	versions, err := a.History.Versions(ctx, actor, id, since)
+	base, err := baseOf(since, r.Params.TextChecksum)
+	if err != nil {
+		return nil, err
+	}
+	versions, err := a.History.Versions(ctx, actor, id, base)
 	if errs.CodeOf(err) == "change-invalid" {
 		err = errs.Invalid("invalid-since", "The note has no version %d.", since).WithField("since")
 	}
 	if err != nil {
 		return nil, err
 	}
-	return changes{version: since, versions: versions}, nil
+	return changes{version: since, versions: versions, minimal: prefersMinimal(r.Params.Prefer)}, nil
 }
 
 // ChangeText is POST /api/v1/notes/{id}/changes.
@@ -55,11 +60,27 @@ func (a *API) ChangeText(ctx context.Context, r noterest.ChangeTextRequestObject
 	case !param.IsKey(r.Body.Key, maxEditKey):
 		return nil, errInvalidKey().WithField("key")
 	}
-	versions, err := a.Typing.Type(ctx, actor, id, r.Body.Version, r.Body.Change, r.Body.Key)
+	base, err := baseOf(r.Body.Version, r.Params.TextChecksum)
 	if err != nil {
 		return nil, err
 	}
-	return changes{version: r.Body.Version, versions: versions, minimal: r.Params.Prefer != nil && *r.Params.Prefer == "return=minimal"}, nil
+	versions, err := a.Typing.Type(ctx, actor, id, base, r.Body.Change, r.Body.Key)
+	if err != nil {
+		return nil, err
+	}
+	return changes{version: r.Body.Version, versions: versions, minimal: prefersMinimal(r.Params.Prefer)}, nil
+}
+
+func prefersMinimal(prefer *string) bool { return prefer != nil && *prefer == "return=minimal" }
+
+func baseOf(version int32, checksum *string) (history.Base, error) {
+	if checksum == nil {
+		return history.Base{Version: version}, nil
+	}
+	if len(*checksum) != 8 || strings.Trim(*checksum, "0123456789abcdef") != "" {
+		return history.Base{}, errs.Invalid("invalid-checksum", "Text-Checksum has 8 lowercase hexadecimal digits.")
+	}
+	return history.Base{Version: version, Checksum: *checksum}, nil
 }
 
 // MergeText is POST /api/v1/notes/{id}/changes/merge.

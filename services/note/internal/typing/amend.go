@@ -89,6 +89,7 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 		nothing := edit.Edit{Key: a.Includes, ActorID: string(actor.Person), Change: edit.Replace(a.Change.Len(), 0, 0, "")}
 		happened.Edits = slices.Insert(happened.Edits, 0, nothing)
 	}
+	happened.Edits[0].BaseChecksum = edit.Checksum(l.before.body)
 	for _, person := range notification.Candidates(a.Change.Inserted()) {
 		if _, known := happened.Roles[person]; known {
 			continue

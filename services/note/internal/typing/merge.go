@@ -16,11 +16,12 @@ import (
 
 // typed is a person's edit of a note's text, made to an earlier version.
 type typed struct {
-	By      note.PersonID
-	At      time.Time
-	Version int32
-	Change  edit.Change
-	Key     string
+	history.Base
+
+	By     note.PersonID
+	At     time.Time
+	Change edit.Change
+	Key    string
 }
 
 // merger makes one version of a note's text from the edits that arrive together.
@@ -34,8 +35,8 @@ type merger struct {
 	// Remaining is what the workspace's limits allow.
 	Remaining note.Remaining
 
-	first   int32 // the note's version before the edits
-	bytes   int64 // of the text before the edits
+	first   int32  // the note's version before the edits
+	body    string // the text before the edits
 	edits   []edit.Edit
 	deleted int // units
 	length  int // of the text before the edits, in units
@@ -53,13 +54,13 @@ type merged struct {
 // Add merges t with the edits before it. If t cannot be merged, the note stays as it was.
 func (m *merger) Add(t typed) error {
 	if m.first == 0 {
-		m.first, m.bytes = m.Note.Version, int64(len(m.Note.Body))
+		m.first, m.body = m.Note.Version, m.Note.Body
 	}
 	viewer := note.Access{Note: m.Note.Note, Viewer: t.By, Role: m.Roles[t.By]}
 	if err := viewer.May(note.ToEdit); err != nil {
 		return err
 	}
-	missed, err := m.Versions.Since(t.Version, m.first)
+	missed, err := m.Versions.After(t.Base, m.first, m.body)
 	if err != nil {
 		return err
 	}
@@ -70,7 +71,7 @@ func (m *merger) Add(t typed) error {
 	if err != nil {
 		return err
 	}
-	if err := m.Remaining.Check(note.Usage{Bytes: int64(len(body)) - m.bytes}); err != nil {
+	if err := m.Remaining.Check(note.Usage{Bytes: int64(len(body) - len(m.body))}); err != nil {
 		return err
 	}
 	if len(m.edits) == 0 {
@@ -144,6 +145,7 @@ func (m *merger) Finish() (merged, error) {
 	if len(m.edits) == 0 {
 		return merged{first: m.first, versions: m.Versions}, nil
 	}
+	m.edits[0].BaseChecksum = edit.Checksum(m.body)
 	made, err := edit.NewVersion(int(m.first)+1, m.edits)
 	if err != nil {
 		return merged{}, err

@@ -37,11 +37,13 @@ func NewQueue(db *postgres.DB) *Queue { return &Queue{db: db, writes: newWrites(
 
 // Type merges an edit of an earlier version's text with everybody's later ones. It returns the versions
 // after that one, up to the one with the edit. A second call with the same key changes nothing.
-func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, version int32, c edit.Change, key string) (history.Versions, error) {
+func (q *Queue) Type(
+	ctx context.Context, actor note.Actor, id note.ID, base history.Base, c edit.Change, key string,
+) (history.Versions, error) {
 	if err := (access.Notes{DB: q.db}).CheckRestrictions(ctx, actor, id, note.ToEdit); err != nil {
 		return nil, err
 	}
-	one := &write{actor: actor, id: id, typing: typed{By: actor.Person, At: q.db.Now(), Version: version, Change: c, Key: key}}
+	one := &write{actor: actor, id: id, typing: typed{By: actor.Person, At: q.db.Now(), Base: base, Change: c, Key: key}}
 	one.mentioned = notification.Candidates(c.Inserted())
 	if err := q.writes.do(ctx, one); err != nil {
 		return nil, fmt.Errorf("type into note %s: %w", id, err)
@@ -91,7 +93,7 @@ func (a *locked) apply(e note.Edit, now time.Time) change.Event {
 	}
 	if e.Body != nil && *e.Body != a.Body {
 		if between := edit.Between(a.Body, *e.Body); !between.Empty() {
-			c.Edits = []edit.Edit{{ActorID: string(a.Viewer), Change: between}}
+			c.Edits = []edit.Edit{{ActorID: string(a.Viewer), Change: between, BaseChecksum: edit.Checksum(a.Body)}}
 		}
 		a.Body, c.Body = *e.Body, e.Body
 	}

@@ -1,6 +1,6 @@
 import type { ChangeSet } from '@codemirror/state'
 import type { Note, TextVersion } from '@/api/gen/note'
-import { TextClient } from '@/lib/merging/client'
+import { TextClient, type UnsentEdit } from '@/lib/merging/client'
 import type { Content } from '@/lib/merging/merge'
 import { changeBetween, stringOf, textOf } from '@/lib/merging/text'
 import type { FieldEdits } from './fields'
@@ -14,6 +14,17 @@ export class Copy {
   latest = 0
   /** The server does not keep the edits since this copy's version, or they do not fit. */
   outdated = false
+  /** There is reason to ask whether the server had this copy's text at its version. */
+  unverified = false
+  /** A later version, which replaces the text once that is verified. */
+  newer: Note | undefined
+  /**
+   * The server does not have this copy's version: its data was recovered to an earlier time. No edit
+   * is sent or taken, because both would be applied to another text.
+   */
+  diverged = false
+  /** What the server has in place of a diverged copy. */
+  serverNote: Note | undefined
   /** The server has rejected the edit under way. */
   rejected = false
   /** Since when others' edits may not have arrived; undefined while they do. */
@@ -40,7 +51,7 @@ export class Copy {
   }
 
   get unsent(): boolean {
-    return !this.text.isSaved || !this.fields.isSaved
+    return this.diverged || !this.text.isSaved || !this.fields.isSaved
   }
 
   heard(version: number): void {
@@ -49,6 +60,8 @@ export class Copy {
 
   take(version: TextVersion): void {
     this.heard(version.version)
+    this.compare(version)
+    if (this.diverged) return
     if (this.outdated || (this.text.isLate && !this.text.isOwn(version))) return // the whole note comes from the server
     // A version of typed edits leaves title and tags as they are.
     if (version.edits.length && version.edits.every(({ key }) => key)) this.fields.learn({ version: version.version })
@@ -58,6 +71,30 @@ export class Copy {
       if (!(err instanceof RangeError)) throw err
       this.outdated = true // the server's text is another one, perhaps restored from a backup
     }
+  }
+
+  /** Notices a version that does not belong to this copy's history. */
+  private compare(version: TextVersion): void {
+    const { text } = this
+    const checksum = version.edits[0]?.baseChecksum
+    if (!checksum || this.outdated) return
+    if (version.version === text.version + 1 && checksum !== text.checksum) this.diverged = true
+    if (version.version <= text.version && !text.hasTaken(version)) this.unverified = true
+  }
+
+  /** Whether a note has the text that this copy's unsent edits start from. */
+  isBasedOn({ body }: Note): boolean {
+    return body === stringOf(this.text.saved) || textOf(body).eq(this.text.saved)
+  }
+
+  /** Ends a divergence: continues from the server's note, with these edits of its text. */
+  rewind(note: Note, edits: UnsentEdit[] = []): void {
+    this.diverged = this.outdated = false
+    this.serverNote = this.newer = undefined
+    this.latest = note.version
+    this.unverified = true // the response says whether versions were missed meanwhile
+    this.fields.rewind(note)
+    this.replace(new TextClient(note.version, textOf(note.body), edits), note.updatedBy.id)
   }
 
   /** Makes the note the person's text. */

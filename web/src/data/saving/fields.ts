@@ -74,6 +74,12 @@ export class FieldEdits {
     this.version = news.version
   }
 
+  /** Takes the values of a note, even if its version is not newer. */
+  rewind(note: Note): void {
+    this.version = 0
+    this.learn(note)
+  }
+
   /** The values that differ from the server's, to be sent now. `answered` or `failed` must follow. */
   request(values = this.mine): NoteChange {
     const { saved } = this

@@ -15,11 +15,13 @@ export interface Backend {
   /** Changes title and tags. */
   change(id: string, version: number, change: NoteChange): Promise<Note>
   /** Changes the text. */
-  type(id: string, edit: NewEdit): Promise<Changes>
+  type(id: string, edit: NewEdit, checksum: string): Promise<Changes>
   /** Merges late edits by words. */
   merge(id: string, late: LateChange): Promise<MergedNote>
   /** The versions after this one. */
-  changes(id: string, since: number): Promise<Changes>
+  changes(id: string, since: number, checksum: string): Promise<Changes>
+  /** The present version. Like `type` and `changes`, it rejects if the given one had another text. */
+  verify(id: string, version: number, checksum: string): Promise<Pick<Changes, 'version'>>
 }
 
 interface Hooks {
@@ -29,6 +31,8 @@ interface Hooks {
   confirmed(note: Note): void
   /** Parts of a late change have become suggestions. */
   conflicted(merged: MergedNote): void
+  /** The server has this note in place of the copy's version. */
+  rewound(note: Note): void
 }
 
 /** Knows which request a copy needs next, and what its answer means. */
@@ -59,14 +63,22 @@ export class Sender {
     const { unsent, outdated, latest, text } = this.copy
     const mayWrite = !this.refusal && unsent
     if (!this.id) return mayWrite ? { kind: 'fields', run: () => this.create() } : undefined
+    if (this.copy.diverged) {
+      return this.copy.serverNote || this.refusal ? undefined : { kind: 'news', run: () => this.compare() }
+    }
     if (outdated && text.isSaved) return { kind: 'news', run: () => this.reload() }
     if (outdated || text.isLate) return mayWrite ? { kind: 'text', run: () => this.sendLate() } : undefined
     if (mayWrite && !text.isSaved) return { kind: 'text', run: () => this.sendText() }
+    if (this.copy.unverified) return { kind: 'news', run: () => this.verify() }
     if (latest > text.version) return { kind: 'news', run: () => this.catchUp() }
     return mayWrite ? { kind: 'fields', run: () => this.sendFields() } : undefined
   }
 
   rejected(err: ApiError): void {
+    if (err.code === 'text-differs') {
+      this.copy.diverged = true
+      return
+    }
     if (!this.copy.outdated && (['changes-gone', 'invalid-since'].includes(err.code) || (err.code === 'change-invalid' && !this.reloaded))) {
       this.copy.outdated = true
       return
@@ -113,13 +125,14 @@ export class Sender {
     const { backend } = this
     if (this.copy.rejected) {
       // The server may have stored the edit before it rejected its repetition.
-      this.learn(await backend.changes(this.id!, this.copy.text.version))
+      this.learn(await this.changes())
       this.copy.text.regroup()
       this.copy.rejected = false
     }
     const edit = this.copy.text.request()
-    if (!edit) return
-    this.learn(await backend.type(this.id!, edit))
+    if (!edit || this.copy.diverged) return
+    this.copy.unverified = false // this request verifies the text
+    this.learn(await backend.type(this.id!, edit, this.copy.text.checksum))
     this.reloaded = false
   }
 
@@ -127,8 +140,8 @@ export class Sender {
   private async sendLate(): Promise<void> {
     const { copy } = this
     const { text } = copy
-    const versions = copy.outdated ? [] : this.learn(await this.backend.changes(this.id!, text.version))
-    if (copy.text !== text || text.isSaved) return
+    const versions = copy.outdated ? [] : this.learn(await this.changes())
+    if (copy.text !== text || text.isSaved || copy.diverged) return
     if (!copy.outdated && copy.latest <= text.version) {
       text.setLate(false)
       return this.sendText()
@@ -157,7 +170,47 @@ export class Sender {
   }
 
   private async catchUp(): Promise<void> {
-    this.learn(await this.backend.changes(this.id!, this.copy.text.version))
+    const { latest } = this.copy
+    const changes = await this.changes()
+    this.learn(changes)
+    if (changes.version < latest) this.copy.diverged = true // the server has lost a version that it had announced
+  }
+
+  private changes(): Promise<Changes> {
+    const { version, checksum } = this.copy.text
+    return this.backend.changes(this.id!, version, checksum)
+  }
+
+  private async verify(): Promise<void> {
+    const { copy } = this
+    const present = await this.presentVersion()
+    const { newer, text } = copy
+    copy.unverified = false
+    copy.newer = undefined
+    copy.heard(present)
+    if (!newer || copy.diverged || !text.isSaved) return
+    if (newer.version > text.version && newer.version <= present) copy.restart(newer)
+  }
+
+  /** Rejects if the copy's text is not the server's. If the server cannot tell, the text counts as verified. */
+  private async presentVersion(): Promise<number> {
+    const { version, checksum } = this.copy.text
+    try {
+      return (await this.backend.verify(this.id!, version, checksum)).version
+    } catch (err) {
+      if (!(err instanceof ApiError) || err.temporary || err.status === 401 || err.code === 'text-differs') throw err
+      return this.copy.latest
+    }
+  }
+
+  /** Loads the note of a diverged copy. The person must decide only if the texts differ. */
+  private async compare(): Promise<void> {
+    const { copy } = this
+    const note = await this.backend.read(this.id!)
+    if (copy.isBasedOn(note)) copy.rewind(note, copy.text.unsent)
+    else if (textOf(note.body).eq(copy.text.text)) copy.rewind(note)
+    else copy.serverNote = note
+    this.hooks.rewound(note)
   }
 
   private async sendFields(): Promise<void> {

@@ -3,6 +3,7 @@ import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange, TextVersion } from '@/api/gen/note'
 import { ApiError, unreachable } from '@/api/problem'
+import { checksumOf } from '@/lib/merging/checksum'
 import { changeBetween, textOf } from '@/lib/merging/text'
 import type { Content } from '@/lib/merging/merge'
 import { indexedDrafts, type Draft, type DraftStore } from '../offline/drafts'
@@ -67,8 +68,9 @@ class Server implements Backend {
     return this.answer(this.note)
   }
 
-  async type(_: string, { version, key, change: json }: NewEdit): Promise<Changes> {
+  async type(_: string, { version, key, change: json }: NewEdit, checksum?: string): Promise<Changes> {
     await this.begin('type')
+    this.check(version, checksum)
     const missed = this.since(version).flatMap((v) => v.edits)
     if (ChangeSet.fromJSON(json).length !== this.length(version)) throw error(422, 'change-invalid')
     if (!missed.some((edit) => edit.key === key)) {
@@ -93,9 +95,26 @@ class Server implements Backend {
     return this.answer({ note: this.note, conflicts, other: bob })
   }
 
-  async changes(_: string, since: number): Promise<Changes> {
+  async changes(_: string, since: number, checksum: string): Promise<Changes> {
     await this.begin('changes')
+    this.check(since, checksum)
     return this.answer({ version: this.note.version, versions: this.since(since) })
+  }
+
+  async verify(_: string, version: number, checksum: string): Promise<{ version: number }> {
+    await this.begin('verify')
+    this.check(version, checksum)
+    return this.answer({ version: this.note.version })
+  }
+
+  /** A server of version 0.4 ignores checksums. */
+  knowsChecksums = true
+
+  private check(version: number, checksum?: string): void {
+    if (!checksum || !this.knowsChecksums) return
+    if (version > this.note.version) throw error(409, 'text-differs')
+    const [next] = this.since(version).flatMap(({ edits }) => edits)
+    if (checksum !== (next?.baseChecksum ?? checksumOf(textOf(this.note.body)))) throw error(409, 'text-differs')
   }
 
   /** Somebody else changes the text. */
@@ -106,6 +125,7 @@ class Server implements Backend {
 
   commit(edits: TextVersion['edits'], change: NoteChange = {}): TextVersion {
     const text = edits.reduce((t, edit) => ChangeSet.fromJSON(edit.change).apply(t), textOf(this.note.body))
+    if (edits[0] && this.knowsChecksums) edits[0].baseChecksum = checksumOf(textOf(this.note.body))
     const made = { version: this.note.version + 1, edits }
     this.note = { ...this.note, ...change, body: text.toString(), version: made.version }
     this.log.push(made)
@@ -536,13 +556,113 @@ describe('a late change', () => {
     expect(server.requests).toEqual(['changes', 'merge'])
   })
 
-  it('is merged when the server has another text than this page', async () => {
+  it('is merged when a server without checksums has another text than this page', async () => {
+    server.knowsChecksums = false
     const session = open()
     server.note = noteOf(1, { body: 'restored\none\ntwo\nthree' }, bob)
     server.merging = (text) => ({ body: `restored\n${text}` })
     type(session, '!')
     await settle()
     expect([session.mine.body, session.state]).toEqual(['restored\none\ntwo\nthree!', 'saved'])
+  })
+})
+
+describe('after a recovery of the database', () => {
+  const setRent = (insert: string) => server.byBob({ from: 6, to: 9, insert })
+
+  /** A page at version 4, and a server that went back to version 1 and has reached this one. */
+  async function recovered(version: number): Promise<EditSession> {
+    server.note = noteOf(3, { body: 'Rent: 90' })
+    const session = open()
+    type(session, '0')
+    await settle()
+    server.note = noteOf(1, { body: 'Rent: 800' })
+    server.log = []
+    while (server.note.version < version) setRent('953')
+    return session
+  }
+
+  const occasions: Record<string, (session: EditSession) => unknown> = {
+    'it reads the note': (session) => session.remote(server.note),
+    'an event arrives': (session) => session.hear(server.log.at(-1)!),
+    'the person types': (session) => type(session, '!'),
+    'its socket is back': (session) => {
+      session.setConnected(false)
+      session.setConnected(true)
+    },
+    'it sends late edits': async (session) => {
+      server.failing = unreachable('t')
+      type(session, '!')
+      await wait(15_000)
+      server.failing = undefined
+      session.retry()
+    },
+  }
+
+  describe.each([2, 4, 5, 7])('to version %i', (version) => {
+    it.each(Object.keys(occasions))('a page keeps its text and changes nothing when %s', async (occasion) => {
+      const session = await recovered(version)
+      await occasions[occasion]!(session)
+      await settle()
+      expect([session.state, session.serverNote?.body]).toEqual(['refused', 'Rent: 953'])
+      expect(session.mine.body).toMatch(/^Rent: 900!?$/)
+      expect(server.note.version).toBe(version)
+    })
+
+    it('a draft is not sent', async () => {
+      const before = await recovered(version)
+      type(before, '!')
+      before.close()
+      await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('Rent: 900!'))
+      const session = EditSession.adopt((await stored())!, options())
+      await settle()
+      expect([session.state, session.mine.body, server.note.version]).toEqual(['refused', 'Rent: 900!', version])
+    })
+
+    it('the text stays on the device until the person goes on with that of the server', async () => {
+      const before = await recovered(version)
+      before.verify()
+      await settle()
+      before.close()
+      await vi.waitFor(async () => expect((await stored())?.diverged).toBe(true))
+      const session = EditSession.adopt((await stored())!, options())
+      await settle()
+      session.hear(setRent('960'))
+      expect([session.state, session.mine.body]).toEqual(['refused', 'Rent: 900'])
+
+      await session.discard()
+      await settle()
+      expect(session.mine.body).toBe('Rent: 960')
+      type(session, '!')
+      session.edit({ title: 'Flat' })
+      await settle()
+      expect([session.state, server.note.title, server.note.body]).toEqual(['saved', 'Flat', 'Rent: 960!'])
+      await vi.waitFor(async () => expect(await stored()).toBeUndefined())
+    })
+  })
+
+  it('a page goes on by itself if only the version differs', async () => {
+    const session = await recovered(1)
+    setRent('900')
+    type(session, '!')
+    await settle()
+    expect([session.state, session.version, server.note.body]).toEqual(['saved', 3, 'Rent: 900!'])
+  })
+
+  it('a page stops asking for a version that the server has lost', async () => {
+    const session = open()
+    session.hear({ version: 9 })
+    await settle()
+    expect([session.state, ...server.requests]).toEqual(['saved', 'changes', 'read', 'verify'])
+  })
+
+  it.each(['kept', 'gone'])('a page that has lost nothing takes the newer note, whose edits are %s', async (edits) => {
+    const session = open()
+    server.byBob({ from: 0, to: 3, insert: '1' })
+    if (edits === 'gone') server.log = []
+    session.remote(server.note)
+    await settle()
+    expect([session.state, session.mine.body, ...server.requests]).toEqual(['saved', '1\ntwo\nthree', 'verify'])
   })
 })
 

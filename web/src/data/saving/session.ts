@@ -27,6 +27,8 @@ export interface SessionListener {
   confirmed?(note: Note): void
   /** Parts of a late change have become suggestions. */
   conflicted?(merged: MergedNote): void
+  /** The server's data was recovered to an earlier time. This note replaces even a higher version. */
+  rewound?(note: Note): void
 }
 
 export interface SessionOptions {
@@ -68,7 +70,9 @@ export class EditSession {
       keep: () => this.keeper.write(),
       confirmed: (note: Note) => this.emit((l) => l.confirmed?.(note)),
       conflicted: (merged: MergedNote) => this.emit((l) => l.conflicted?.(merged)),
+      rewound: (note: Note) => this.emit((l) => l.rewound?.(note)),
     }
+    copy.diverged = draft?.diverged ?? false
     this.sender = new Sender(copy, options.backend, hooks, draft)
     this.keeper = new DraftKeeper(options.drafts, key, () => (this.unsent ? this.draft() : undefined), () => this.tell(), draft !== undefined)
     this.pace = new Pace(options.now, options.random)
@@ -122,6 +126,11 @@ export class EditSession {
     return this.sender.refusal
   }
 
+  /** The server's note if the person's text is based on a version that it has lost. `discard` continues with it. */
+  get serverNote(): Note | undefined {
+    return this.copy.serverNote
+  }
+
   /** The person's title, tags and text. */
   get mine(): Content {
     return this.copy.mine
@@ -129,6 +138,7 @@ export class EditSession {
 
   /** The note as the server has it in `version`; undefined while its title or tags are unknown. */
   get saved(): Content | undefined {
+    if (this.copy.diverged) return undefined
     return this.copy.fields.version === this.version ? { ...this.copy.fields.base, body: stringOf(this.copy.text.saved) } : undefined
   }
 
@@ -168,7 +178,7 @@ export class EditSession {
   }
 
   get state(): SaveState {
-    if (this.refusal || (this.lost && this.unsent)) return 'refused'
+    if (this.refusal || this.serverNote || (this.lost && this.unsent)) return 'refused'
     if (!this.unsent) return 'saved'
     return this.requests.failure || this.requests.ended ? 'local' : 'saving'
   }
@@ -207,7 +217,15 @@ export class EditSession {
 
   /** Whether live events arrive. */
   setConnected(connected: boolean): void {
+    if (connected && this.copy.disconnectedAt !== undefined) this.verify()
     this.copy.disconnectedAt = connected ? undefined : (this.copy.disconnectedAt ?? Date.now())
+  }
+
+  /** Asks the server whether it still has the version that the text is based on. */
+  verify(): void {
+    if (!this.id) return
+    this.copy.unverified = true
+    this.requests.later()
   }
 
   /** Whether somebody else has the note open. Then each letter is sent at once. */
@@ -221,17 +239,23 @@ export class EditSession {
    * to this one; if not, it asks the server.
    */
   hear({ version, title, tags, edits }: News): boolean {
-    this.copy.fields.learn({ version, title, tags })
+    if (!this.copy.diverged) this.copy.fields.learn({ version, title, tags })
     if (edits) this.copy.take({ version, edits })
     this.heard(version)
     return this.version >= version
   }
 
-  /** Takes a version of the note that came from the server. Ignores older versions. */
+  /** Takes a version of the note that came from the server. A text is verified before it is replaced. */
   remote(note: Note): void {
-    if (!this.id || note.version <= Math.min(this.version, this.copy.fields.version)) return
-    this.copy.fields.learn(note)
-    if (note.version > this.version && this.copy.text.isSaved && !this.requests.isRunning) this.copy.restart(note)
+    const { copy } = this
+    if (!this.id || copy.diverged) return
+    if (note.version < copy.text.oldest || (note.version === this.version && !copy.isBasedOn(note))) this.verify()
+    if (note.version <= Math.min(this.version, copy.fields.version)) return
+    copy.fields.learn(note)
+    if (note.version > this.version && copy.text.isSaved) {
+      copy.newer = note
+      copy.unverified = true
+    }
     this.heard(note.version)
   }
 
@@ -294,7 +318,9 @@ export class EditSession {
   async discard(): Promise<void> {
     this.sender.refusal = this.requests.failure = undefined
     this.copy.fields.discard()
-    this.copy.replace(new TextClient(this.copy.text.version, this.copy.text.saved), this.options.userId)
+    this.copy.diverged = false
+    if (this.serverNote) this.copy.rewind(this.serverNote)
+    else this.copy.replace(new TextClient(this.copy.text.version, this.copy.text.saved), this.options.userId)
     this.requests.later()
     this.tell()
     await this.keeper.write()
@@ -310,7 +336,8 @@ export class EditSession {
   private draft(): Draft {
     const { id, first, createKey } = this.sender
     const { userId, tab, now = Date.now } = this.options
-    return { ...draftOf(this.copy, id), key: this.key, userId, first, createKey, tab, savedAt: now() }
+    const { diverged } = this.copy
+    return { ...draftOf(this.copy, id), key: this.key, userId, first, createKey, diverged, tab, savedAt: now() }
   }
 
   private tell(): void {

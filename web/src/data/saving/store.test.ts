@@ -58,9 +58,10 @@ async function open(drafts: Draft[] | Promise<Draft[]>, read = () => Promise.res
   const type = vi.fn((_id: string, { key, change }: NewEdit) =>
     Promise.resolve({ version: 2, versions: [{ version: 2, edits: [{ key, actorId: 'ann', change }] }] }),
   )
+  const verify = () => Promise.resolve({ version: 1 })
   const runtime = {
     tab: 'this',
-    notes: { type, read, changes: () => Promise.resolve({ version: 1, versions: [] }) },
+    notes: { type, read, verify, changes: () => Promise.resolve({ version: 1, versions: [] }) },
     people: { all: () => Promise.resolve([]) },
     keeper: { subscribe: () => undefined },
     drafts: { all: () => Promise.resolve(drafts), put: () => Promise.resolve(), remove: () => Promise.resolve() },

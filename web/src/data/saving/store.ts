@@ -55,6 +55,7 @@ export const useEditing = defineStore('editing', () => {
       type: notes.type,
       merge: notes.merge,
       changes: notes.changes,
+      verify: notes.verify,
     },
   })
 
@@ -70,6 +71,10 @@ export const useEditing = defineStore('editing', () => {
         else cache.add(note)
       },
       conflicted,
+      rewound: (note) => {
+        client.setQueryData(keys.note(note.id), note)
+        for (const key of [keys.lists, keys.threads(note.id), keys.revisions(note.id)]) refresh.stale(key)
+      },
     })
     return session
   }
@@ -167,7 +172,10 @@ export const useEditing = defineStore('editing', () => {
   }
 
   function learnt(note: Note): void {
-    for (const session of findAll(note.id)) session.remote(note)
+    for (const session of findAll(note.id)) {
+      if (note.version < session.version) session.verify()
+      session.remote(note)
+    }
   }
 
   /** Takes a live event about a note that may be open, before the cached data takes it. */
@@ -178,7 +186,7 @@ export const useEditing = defineStore('editing', () => {
       version,
       title,
       tags: tags && (tags.values ?? []),
-      edits: textStays ? [] : edits?.map(({ key = '', actorId = '', change = [], assistant }) => ({ key, actorId, change, assistant })),
+      edits: textStays ? [] : edits?.map((edit) => ({ key: '', actorId: '', change: [], ...edit })),
     }
     for (const session of findAll(noteId)) if (session.hear(news)) cacheText(session, data)
   }

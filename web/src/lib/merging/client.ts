@@ -1,6 +1,7 @@
 import { ChangeSet, type Text } from '@codemirror/state'
 import type { LateChange, NewEdit, TextVersion } from '@/api/gen/note'
 import { randomHex } from '@/api/random'
+import { checksumOf } from './checksum'
 import { wholeCharacters } from './whole'
 import { type Anchor, followed, maxWords } from './words'
 
@@ -47,6 +48,8 @@ export class TextClient {
   private pending: Pending[] = []
   /** What the last versions have changed in the server's text, one change for each. */
   private readonly passed: ChangeSet[] = []
+  /** The key of the first edit of each of these versions. */
+  private readonly passedKeys: (string | undefined)[] = []
 
   constructor(
     /** The last version this client has. */
@@ -66,6 +69,21 @@ export class TextClient {
   /** The edits that the server has not confirmed; each starts from the text after the one before. */
   get unsent(): UnsentEdit[] {
     return this.pending.map(({ key, change }) => ({ key, change: change.toJSON() as unknown[] }))
+  }
+
+  /** Identifies `saved` together with `version`. */
+  get checksum(): string {
+    return checksumOf(this.saved)
+  }
+
+  /** The oldest version whose later edits this client remembers. */
+  get oldest(): number {
+    return this.version - this.passed.length
+  }
+
+  /** Whether this client remembers that it has taken this very version. */
+  hasTaken({ version, edits }: TextVersion): boolean {
+    return this.passedKeys[version - this.oldest - 1] === edits[0]?.key
   }
 
   get isSaved(): boolean {
@@ -146,7 +164,11 @@ export class TextClient {
     for (const { change } of news) this.text = change.apply(this.text)
     this.version = version
     this.passed.push(changes.reduce((all, next) => all.compose(next), ChangeSet.empty(length)))
-    if (this.passed.length > maxPassed) this.passed.shift()
+    this.passedKeys.push(edits[0]?.key)
+    if (this.passed.length > maxPassed) {
+      this.passed.shift()
+      this.passedKeys.shift()
+    }
     return news
   }
 

@@ -15,7 +15,7 @@ import { useEditorFocus } from '@/features/layout/focus'
 import { useModes } from '@/features/layout/modes'
 import { useLatePart } from './latePart'
 import NoteHeader from './NoteHeader.vue'
-import { CommentedView, ConflictNotice, MarkdownEditor, RightRail } from './parts'
+import { CommentedView, ConflictNotice, MarkdownEditor, RecoveryNotice, RightRail } from './parts'
 import { usePassage } from './passage'
 import RefusalNotice from './RefusalNotice.vue'
 import TagField from './TagField.vue'
@@ -104,6 +104,12 @@ function reveal(heading: { line: number; index: number }) {
       <div class="scroll min-w-0 flex-1" data-test="note-scroll">
         <div class="mx-auto max-w-[44rem] px-5 pt-6 pb-[30vh] md:px-8 md:pt-10">
           <ConflictNotice v-if="note && conflict" :note-id="note.id" :session="session" v-bind="conflict" class="sticky top-2 z-10 mb-6" />
+          <RecoveryNotice
+            v-if="view.serverNote"
+            :session="session"
+            :server-note="view.serverNote"
+            class="top-2 z-10 mb-6 md:sticky"
+          />
           <RefusalNotice v-if="view.refusal" :session="session" :refusal="view.refusal" class="mb-6" />
           <p v-if="view.deviceFails" role="alert" class="mb-6 rounded-lg bg-warn-soft px-3 py-2.5">{{ $t('save.tabOnly') }}</p>
           <NotePath v-if="note" :note="note" />

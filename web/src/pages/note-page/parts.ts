@@ -4,4 +4,5 @@ export const MarkdownEditor = latePart(() => import('@/features/editor/MarkdownE
 export const MarkdownView = latePart(() => import('@/features/reader/MarkdownView.vue'))
 export const CommentedView = latePart(() => import('@/features/comments/CommentedView.vue'))
 export const ConflictNotice = latePart(() => import('./ConflictNotice.vue'))
+export const RecoveryNotice = latePart(() => import('./RecoveryNotice.vue'))
 export const RightRail = latePart(() => import('./RightRail.vue'))

@@ -275,7 +275,9 @@ type TextEdit struct {
 	// As in the REST API.
 	Change *structpb.ListValue `protobuf:"bytes,3,opt,name=change,proto3" json:"change,omitempty"`
 	// The person's assistant made it.
-	Assistant     bool `protobuf:"varint,4,opt,name=assistant,proto3" json:"assistant,omitempty"`
+	Assistant bool `protobuf:"varint,4,opt,name=assistant,proto3" json:"assistant,omitempty"`
+	// In a version's first edit, the checksum of the text before, as in the REST API.
+	BaseChecksum  string `protobuf:"bytes,5,opt,name=base_checksum,json=baseChecksum,proto3" json:"base_checksum,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -336,6 +338,13 @@ func (x *TextEdit) GetAssistant() bool {
 		return x.Assistant
 	}
 	return false
+}
+
+func (x *TextEdit) GetBaseChecksum() string {
+	if x != nil {
+		return x.BaseChecksum
+	}
+	return ""
 }
 
 type Tags struct {
@@ -2297,12 +2306,13 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\x05edits\x18\n" +
 	" \x03(\v2\x11.note.v1.TextEditR\x05editsB\b\n" +
 	"\x06_titleB\a\n" +
-	"\x05_body\"\x89\x01\n" +
+	"\x05_body\"\xae\x01\n" +
 	"\bTextEdit\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x122\n" +
 	"\x06change\x18\x03 \x01(\v2\x1a.google.protobuf.ListValueR\x06change\x12\x1c\n" +
-	"\tassistant\x18\x04 \x01(\bR\tassistant\"\x1e\n" +
+	"\tassistant\x18\x04 \x01(\bR\tassistant\x12#\n" +
+	"\rbase_checksum\x18\x05 \x01(\tR\fbaseChecksum\"\x1e\n" +
 	"\x04Tags\x12\x16\n" +
 	"\x06values\x18\x01 \x03(\tR\x06values\"\x89\x03\n" +
 	"\x05Entry\x12\x14\n" +

@@ -901,6 +901,9 @@ type IfMatch = string
 // NoteId defines model for NoteId.
 type NoteId = string
 
+// TextChecksum defines model for TextChecksum.
+type TextChecksum = string
+
 // ThreadId defines model for ThreadId.
 type ThreadId = string
 
@@ -997,12 +1000,21 @@ type UpdateNoteParams struct {
 // ListChangesParams defines parameters for ListChanges.
 type ListChangesParams struct {
 	Since *int32 `form:"since,omitempty" json:"since,omitempty"`
+
+	// TextChecksum The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
+	TextChecksum *TextChecksum `json:"Text-Checksum,omitempty"`
+
+	// Prefer `return=minimal` leaves the versions out, for clients that only verify their text.
+	Prefer *string `json:"Prefer,omitempty"`
 }
 
 // ChangeTextParams defines parameters for ChangeText.
 type ChangeTextParams struct {
 	// Prefer `return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket.
 	Prefer *string `json:"Prefer,omitempty"`
+
+	// TextChecksum The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
+	TextChecksum *TextChecksum `json:"Text-Checksum,omitempty"`
 }
 
 // CreateFileParams defines parameters for CreateFile.
@@ -2016,6 +2028,46 @@ func (siw *ServerInterfaceWrapper) ListChanges(c *gin.Context) {
 		return
 	}
 
+	headers := c.Request.Header
+
+	// ------------- Optional header parameter "Text-Checksum" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Text-Checksum")]; found {
+		var TextChecksum TextChecksum
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Text-Checksum, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Text-Checksum", valueList[0], &TextChecksum, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Text-Checksum: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.TextChecksum = &TextChecksum
+
+	}
+
+	// ------------- Optional header parameter "Prefer" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Prefer")]; found {
+		var Prefer string
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Prefer, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Prefer", valueList[0], &Prefer, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Prefer: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.Prefer = &Prefer
+
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -2062,6 +2114,25 @@ func (siw *ServerInterfaceWrapper) ChangeText(c *gin.Context) {
 		}
 
 		params.Prefer = &Prefer
+
+	}
+
+	// ------------- Optional header parameter "Text-Checksum" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Text-Checksum")]; found {
+		var TextChecksum TextChecksum
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Text-Checksum, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Text-Checksum", valueList[0], &TextChecksum, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Text-Checksum: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.TextChecksum = &TextChecksum
 
 	}
 

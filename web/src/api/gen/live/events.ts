@@ -3,7 +3,7 @@
 /** The data of each event, by the event's type. */
 export interface LiveData {
   'note.v1.NoteCreated': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: string[]; updatedAt?: string; excerpt?: string; parentId?: string }
-  'note.v1.NoteChanged': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: { values?: string[] }; updatedAt?: string; excerpt?: string; edits?: { key?: string; actorId?: string; change?: unknown[]; assistant?: boolean }[] }
+  'note.v1.NoteChanged': { noteId: string; version?: number; actorId?: string; title?: string; body?: string; bodyOmitted?: boolean; tags?: { values?: string[] }; updatedAt?: string; excerpt?: string; edits?: { key?: string; actorId?: string; change?: unknown[]; assistant?: boolean; baseChecksum?: string }[] }
   'note.v1.NoteTrashed': { noteId: string; version?: number; actorId?: string }
   'note.v1.NoteRestored': { noteId: string; version?: number; actorId?: string; entry?: { title?: string; excerpt?: string; tags?: string[]; ownerId?: string; ownerName?: string; createdAt?: string; updatedAt?: string; updatedBy?: string; updatedByName?: string; createdBy?: string; createdByName?: string } }
   'note.v1.NoteDeleted': { noteId: string; version?: number; actorId?: string }

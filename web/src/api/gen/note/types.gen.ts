@@ -607,6 +607,10 @@ export type TextVersion = {
          */
         assistant?: boolean;
         change: TextChange;
+        /**
+         * In a version's first edit, the `Text-Checksum` of the text before. Old edits have none.
+         */
+        baseChecksum?: string;
     }>;
 };
 
@@ -802,6 +806,11 @@ export type Who = {
      */
     assistant?: boolean;
 };
+
+/**
+ * The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
+ */
+export type TextChecksum = string;
 
 export type NoteId = string;
 
@@ -1773,6 +1782,16 @@ export type RestoreRevisionResponse = RestoreRevisionResponses[keyof RestoreRevi
 
 export type ListChangesData = {
     body?: never;
+    headers?: {
+        /**
+         * The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
+         */
+        'Text-Checksum'?: string;
+        /**
+         * `return=minimal` leaves the versions out, for clients that only verify their text.
+         */
+        Prefer?: string;
+    };
     path: {
         id: string;
     };
@@ -1807,6 +1826,10 @@ export type ChangeTextData = {
          * `return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket.
          */
         Prefer?: string;
+        /**
+         * The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
+         */
+        'Text-Checksum'?: string;
     };
     path: {
         id: string;
