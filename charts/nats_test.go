@@ -71,9 +71,11 @@ func TestTheNATSServersReadTheirSharedPasswordUnchanged(t *testing.T) {
 	}
 }
 
-func TestANATSClusterIsPlainTCPAndWaitsForItsStreams(t *testing.T) {
+func TestANATSClusterIsPlainTCPAndCanWaitForItsStreams(t *testing.T) {
 	t.Parallel()
-	r := rendered(t, install{values: profiles(t)["ha"], valid: true})
+	values := copied(profiles(t)["ha"])
+	set(values, []string{"nats", "waitForStreams"}, true)
+	r := rendered(t, install{values: values, valid: true})
 	for _, service := range all[*corev1.Service](r) {
 		for _, port := range service.Spec.Ports {
 			if port.Name == "nats" && *port.AppProtocol != "tcp" {

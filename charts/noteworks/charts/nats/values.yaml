@@ -75,6 +75,11 @@ resources:
   requests: {cpu: 50m, memory: 64Mi, ephemeral-storage: 16Mi}
   limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 64Mi}
 
+# true: a server of a cluster has started only when its streams have caught up, so a rollout never
+# pauses events. It must be false in an upgrade from one server to several: a new cluster needs all
+# its servers, and Kubernetes restarts the old one only after the new ones have started.
+waitForStreams: false
+
 # How long a server may take to stop. In a cluster it first moves its clients to the other servers,
 # which takes 30 seconds.
 terminationGracePeriodSeconds: 60

@@ -61,11 +61,10 @@ spec:
             - name: {{ upper $user }}_PASSWORD_QUOTED
               value: {{ include "nats.quoted" (printf "%s_PASSWORD" (upper $user)) | quote }}
             {{- end }}
-          # Liveness: the server responds. Readiness: JetStream works. A server of a cluster has
-          # started when its streams have caught up, so that a rollout stops the next one only then.
-          # A single server has no peer to catch up with, and may have streams of an earlier cluster.
+          # Liveness: the server responds. Readiness: JetStream works. Plain /healthz also waits for
+          # the streams. A single server never passes it with the streams of an earlier cluster.
           startupProbe:
-            {{- if include "nats.clustered" . }}
+            {{- if and (include "nats.clustered" .) .Values.waitForStreams }}
             httpGet: {path: /healthz, port: monitor}
             {{- else }}
             httpGet: {path: "/healthz?js-server-only=true", port: monitor}
