@@ -40,5 +40,5 @@ func (v Versions) checksumBefore(body string) string {
 }
 
 func errTextDiffers(version int32) error {
-	return errs.Conflict("text-differs", "Your text is not version %d of the note. Keep it, and load the note.", version)
+	return errs.Conflict("text-differs", "Your text is not version %d of the note. Keep it and load the note.", version)
 }

@@ -43,7 +43,8 @@ func (q *Queue) Type(
 	if err := (access.Notes{DB: q.db}).CheckRestrictions(ctx, actor, id, note.ToEdit); err != nil {
 		return nil, err
 	}
-	one := &write{actor: actor, id: id, typing: typed{By: actor.Person, At: q.db.Now(), Base: base, Change: c, Key: key}}
+	one := &write{actor: actor, id: id}
+	one.typing = typed{By: actor.Person, At: q.db.Now(), Base: base, Change: c, Key: key}
 	one.mentioned = notification.Candidates(c.Inserted())
 	if err := q.writes.do(ctx, one); err != nil {
 		return nil, fmt.Errorf("type into note %s: %w", id, err)

@@ -25,6 +25,8 @@ export class Copy {
   diverged = false
   /** What the server has in place of a diverged copy. */
   serverNote: Note | undefined
+  /** The highest version that a recovery has lost. Its events, and those before, may still arrive. */
+  lostUpTo = 0
   /** The server has rejected the edit under way. */
   rejected = false
   /** Since when others' edits may not have arrived; undefined while they do. */
@@ -91,6 +93,7 @@ export class Copy {
   rewind(note: Note, edits: UnsentEdit[] = []): void {
     this.diverged = this.outdated = false
     this.serverNote = this.newer = undefined
+    this.lostUpTo = Math.max(this.lostUpTo, this.latest, this.text.version)
     this.latest = note.version
     this.unverified = true // the response says whether versions were missed meanwhile
     this.fields.rewind(note)

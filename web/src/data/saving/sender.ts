@@ -69,8 +69,9 @@ export class Sender {
     if (outdated && text.isSaved) return { kind: 'news', run: () => this.reload() }
     if (outdated || text.isLate) return mayWrite ? { kind: 'text', run: () => this.sendLate() } : undefined
     if (mayWrite && !text.isSaved) return { kind: 'text', run: () => this.sendText() }
-    if (this.copy.unverified) return { kind: 'news', run: () => this.verify() }
+    if (this.copy.newer) return { kind: 'news', run: () => this.verify() }
     if (latest > text.version) return { kind: 'news', run: () => this.catchUp() }
+    if (this.copy.unverified) return { kind: 'news', run: () => this.verify() }
     return mayWrite ? { kind: 'fields', run: () => this.sendFields() } : undefined
   }
 
@@ -183,9 +184,12 @@ export class Sender {
 
   private async verify(): Promise<void> {
     const { copy } = this
-    const present = await this.presentVersion()
+    copy.unverified = false // a new reason may arise during the request
+    const present = await this.presentVersion().catch((err: unknown) => {
+      copy.unverified = true
+      throw err
+    })
     const { newer, text } = copy
-    copy.unverified = false
     copy.newer = undefined
     copy.heard(present)
     if (!newer || copy.diverged || !text.isSaved) return

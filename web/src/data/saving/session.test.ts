@@ -649,6 +649,23 @@ describe('after a recovery of the database', () => {
     expect([session.state, session.version, server.note.body]).toEqual(['saved', 3, 'Rent: 900!'])
   })
 
+  it('the event of a lost version does not bring it back', async () => {
+    const before = (server.note = noteOf(1, { body: 'Rent: 800' }))
+    const lost = setRent('900')
+    const session = open()
+    server.note = before
+    server.log = []
+    session.verify()
+    await settle()
+    await session.discard()
+    session.hear(lost)
+    await settle()
+    expect([session.state, session.mine.body]).toEqual(['saved', 'Rent: 800'])
+    session.hear(setRent('953'))
+    await settle()
+    expect([session.state, session.mine.body]).toEqual(['saved', 'Rent: 953'])
+  })
+
   it('a page stops asking for a version that the server has lost', async () => {
     const session = open()
     session.hear({ version: 9 })

@@ -239,6 +239,10 @@ export class EditSession {
    * to this one; if not, it asks the server.
    */
   hear({ version, title, tags, edits }: News): boolean {
+    if (version <= this.copy.lostUpTo) {
+      if (version > this.version) this.verify()
+      return this.version >= version
+    }
     if (!this.copy.diverged) this.copy.fields.learn({ version, title, tags })
     if (edits) this.copy.take({ version, edits })
     this.heard(version)
@@ -252,10 +256,7 @@ export class EditSession {
     if (note.version < copy.text.oldest || (note.version === this.version && !copy.isBasedOn(note))) this.verify()
     if (note.version <= Math.min(this.version, copy.fields.version)) return
     copy.fields.learn(note)
-    if (note.version > this.version && copy.text.isSaved) {
-      copy.newer = note
-      copy.unverified = true
-    }
+    if (note.version > this.version && copy.text.isSaved) copy.newer = note
     this.heard(note.version)
   }
 
