@@ -92,6 +92,12 @@ it('shows a live event in the open note and in the cached one', async () => {
   expect(client.getQueryData(keys.note('n1'))).toMatchObject({ body: 'one!', version: 2, updatedBy: { id: 'ben' } })
 })
 
+it('reads the title of an event that the open note could not take', async () => {
+  const { editing } = await open([], () => Promise.resolve({ ...note, version: 3, title: 'Flat' }))
+  editing.hear({ noteId: 'n1', version: 3, title: 'Flat' })
+  await vi.waitFor(() => expect(editing.find('n1')?.mine.title).toBe('Flat'))
+})
+
 it('reads a note again whose old text arrives after a draft was sent', async () => {
   let answer: (old: Note) => void
   const { editing, client, type, release } = await open([{ ...draft, tab: 'closed' }], () => new Promise((resolve) => (answer = resolve)))

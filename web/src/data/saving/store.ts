@@ -188,7 +188,10 @@ export const useEditing = defineStore('editing', () => {
       tags: tags && (tags.values ?? []),
       edits: textStays ? [] : edits?.map((edit) => ({ key: '', actorId: '', change: [], ...edit })),
     }
-    for (const session of findAll(noteId)) if (session.hear(news)) cacheText(session, data)
+    for (const session of findAll(noteId)) {
+      if (session.hear(news)) cacheText(session, data)
+      else if (title !== undefined || tags) outdated(noteId) // the versions that it asks for have only the text
+    }
   }
 
   /** Stores an open note's text in the cache if it is newer there. */
