@@ -86,6 +86,13 @@ func (e *Event) valid() bool {
 	return int(e.Stream) < streams && e.Lane >= 0 && e.Lane < Lanes && e.Position > 0
 }
 
+// prior returns the outbox's position before the event.
+func (e *Event) prior() Position {
+	prior := e.Outbox
+	prior[e.Lane] = min(prior[e.Lane], e.Position-1)
+	return prior
+}
+
 // suspensionCode returns the code with which a suspension closes sockets.
 func (e Event) suspensionCode() string {
 	switch {

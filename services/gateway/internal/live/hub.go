@@ -58,6 +58,8 @@ type Hub struct {
 	ring  ring
 	rooms map[string]*room
 	open  map[noteKey]*viewers // viewers of each open note
+	// newest is the latest time of an event, and at least that of the hub's start.
+	newest [streams]time.Time
 	// absent has since when people have had no socket.
 	absent map[*member]time.Time
 	round  uint64 // counts the calls of eachRecipient
@@ -87,6 +89,7 @@ func NewHub(limits Limits, now func() time.Time) *Hub {
 	return &Hub{
 		limits:        l,
 		now:           now,
+		newest:        [streams]time.Time{now(), now()},
 		revocations:   NewRevocations(now),
 		ring:          ring{maxCount: l.RingCount, maxBytes: l.RingBytes, maxAge: l.RingAge},
 		rooms:         make(map[string]*room),
@@ -203,8 +206,14 @@ func (h *Hub) Publish(e *Event) (sockets int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.met[e.Stream] && e.Position <= h.at[e.Stream][e.Lane] {
-		h.stats.repeated.Add(1)
-		return 0
+		if !e.Time.After(h.newest[e.Stream]) {
+			h.stats.repeated.Add(1)
+			return 0
+		}
+		h.rewind(e)
+	}
+	if e.Time.After(h.newest[e.Stream]) {
+		h.newest[e.Stream] = e.Time
 	}
 	if e.Overtaken {
 		h.overtake(e.Stream, true)
@@ -243,12 +252,27 @@ func (h *Hub) Locate(s Stream, outbox Position) {
 	}
 }
 
+// rewind moves the hub's position back to just before e. A new event at a known position means that
+// the database was recovered to an earlier time. The ring has events that are lost now, and all
+// clients must resync.
+func (h *Hub) rewind(e *Event) {
+	for h.ring.len() > 0 {
+		h.ring.drop(h.evicted)
+	}
+	h.at[e.Stream], h.floor[e.Stream] = e.prior(), e.prior()
+	h.eachClient(func(c *Client) {
+		h.arrived(c)
+		c.seen = Cursor{} // below the floor, so that the end of a hold sends resync
+	})
+	h.reloadGroups()
+	h.resyncAll()
+}
+
 // advance moves the hub's position past e. If the outbox's position shows that events of other
 // lanes are missing, which happens when a stream has lost messages, all clients must resync.
 func (h *Hub) advance(e *Event) {
 	at := &h.at[e.Stream]
-	prior := e.Outbox
-	prior[e.Lane] = min(prior[e.Lane], e.Position-1)
+	prior := e.prior()
 	switch {
 	case !h.met[e.Stream]:
 		h.met[e.Stream] = true

@@ -262,3 +262,34 @@ func TestAnIdleOutboxIsLocatedWithoutAnEvent(t *testing.T) {
 	old[live.NoteStream][1]--
 	w.browserAs(w.who("ann", here), old.String()).mustRead("ready", "resync", "cursor")
 }
+
+func TestEventsOfARecoveredDatabaseAreNotTakenForRepetitions(t *testing.T) {
+	t.Parallel()
+	for _, holding := range []bool{false, true} {
+		w := startWorld(t, live.Limits{})
+		ann := w.browser("ann")
+		kept := w.event("kept", "n1", "ann")
+		w.hub.Publish(kept)
+		backup := w.next
+		w.happen("lost1", "n1", "ann")
+		w.happen("lost2", "n1", "ann")
+		ann.mustRead("ready", "kept", "lost1", "lost2")
+
+		w.pass(time.Second)
+		w.next = backup
+		w.hub.Publish(kept) // the stream is refilled
+		ann.mustRead()
+		if holding {
+			w.hub.Hold()
+			w.happen("new1", "n1", "ann")
+			w.hub.Release()
+			ann.mustRead("resync", "cursor")
+		} else {
+			w.happen("new1", "n1", "ann")
+			ann.mustRead("resync", "cursor", "new1")
+		}
+		w.happen("new2", "n1", "ann")
+		ann.mustRead("new2")
+		w.browserAs(w.who("ann", here), backup.String()).mustRead("ready", "new1", "new2")
+	}
+}
