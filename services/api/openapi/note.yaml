@@ -461,7 +461,7 @@ paths:
       operationId: mergeText
       summary: Save edits that were made without seeing those of others (editor)
       description: >-
-        Merges by whole words. Where others have changed the same words differently, theirs stay, and the late ones become a suggestion. If that
+        Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one becomes a suggestion. If that
         cannot be made, nothing is saved. Edits whose keys are in a version after `version` are not made again.
       requestBody:
         required: true

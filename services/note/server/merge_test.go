@@ -54,16 +54,16 @@ func (p *person) assists(tool string, n noterest.Note, pairs ...[2]string) (refu
 	return ""
 }
 
-func TestALateChangeOfTheSameWordBecomesASuggestionOnce(t *testing.T) {
+func TestALateChangeOfTheSameSentenceBecomesASuggestionOnce(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)
 	ann, ben := w.person("Ann"), w.person("Ben")
-	n := ann.writes("Offer", "Price: 100 EUR\r\nValid in May")
+	n := ann.writes("Offer", "Price: 100 EUR.\r\nValid in May")
 	ann.shares(n.Id, ben, "editor")
 	ben.retypes(n.Id, "100", "120")
-	late := lateChange(n, "Price: 1 EUR\nValid in May", "Price: 150 EUR\nValid in June")
+	late := lateChange(n, "Price: 1 EUR.\nValid in May", "Price: 150 EUR.\nValid in June")
 	got, again := ann.merges(n.Id, late), ann.merges(n.Id, late)
-	if got.Note.Body != "Price: 120 EUR\r\nValid in June" || len(got.Conflicts) != 1 || got.Other.Name != "Ben" {
+	if got.Note.Body != "Price: 120 EUR.\r\nValid in June" || len(got.Conflicts) != 1 || got.Other.Name != "Ben" {
 		t.Fatalf("merged to %+v", got)
 	}
 	if c := got.Conflicts[0]; c.Saved != "120" || c.Late != "150" || again.Note.Version != got.Note.Version || fmt.Sprint(again.Conflicts) != fmt.Sprint(got.Conflicts) {
@@ -74,7 +74,7 @@ func TestALateChangeOfTheSameWordBecomesASuggestionOnce(t *testing.T) {
 		t.Errorf("the threads are %+v", all)
 	}
 	ann.do("POST", threads(n.Id)+"/"+got.Conflicts[0].ThreadId+"/accept", nil).Want(http.StatusOK)
-	if text := ben.reads(n.Id).Body; text != "Price: 150 EUR\r\nValid in June" {
+	if text := ben.reads(n.Id).Body; text != "Price: 150 EUR.\r\nValid in June" {
 		t.Errorf("after accepting, the text is %q", text)
 	}
 }
@@ -82,12 +82,12 @@ func TestALateChangeOfTheSameWordBecomesASuggestionOnce(t *testing.T) {
 func TestALateChangeGoesOnFromEditsWhoseResponseWasLost(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
-	n := ann.writes("Offer", "Price: 100 EUR")
-	late := lateChange(n, "Price: 1 EUR", "Price: 15 EUR", "Price: 150 EUR", "Price: 1500 EUR")
+	n := ann.writes("Offer", "In EUR. Price: 100")
+	late := lateChange(n, "In EUR. Price: 1", "In EUR. Price: 15", "In EUR. Price: 150", "In EUR. Price: 1500")
 	ann.types(n, n.Version, late.Edits[0].Change, late.Edits[0].Key).Want(http.StatusOK)
 	ann.retypes(n.Id, "EUR", "USD")
 	ann.merges(n.Id, noterest.LateChange{Version: late.Version, Base: late.Base, Edits: late.Edits[:3]})
-	if got := ann.merges(n.Id, late); got.Note.Body != "Price: 1500 USD" || len(got.Conflicts) > 0 {
+	if got := ann.merges(n.Id, late); got.Note.Body != "In USD. Price: 1500" || len(got.Conflicts) > 0 {
 		t.Errorf("merged to %+v", got)
 	}
 }
@@ -170,6 +170,20 @@ func TestAssistantsAndSuggestionsFollowAMovedParagraph(t *testing.T) {
 	}
 }
 
+func TestTwoCorrectionsInOneSentenceAreBothAcceptedAlsoAfterAMove(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	const more = "The hedge is cut.\n\nThe roof is new."
+	n := ann.writes("House", "Our rnet is dew on Monday.\n\n"+more)
+	first, second := ann.suggests(n, "rnet", "rent"), ann.suggests(n, "dew", "due")
+	ann.changes(n, map[string]any{"body": more + "\n\nOur rnet is dew on Monday."})
+	ann.do("POST", first+"/accept", nil).Want(http.StatusOK)
+	ann.do("POST", second+"/accept", nil).Want(http.StatusOK)
+	if text := ann.reads(n.Id).Body; text != more+"\n\nOur rent is due on Monday." {
+		t.Errorf("the text is %q", text)
+	}
+}
+
 func TestWordsThatEndInsideACharacterAreRefused(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
@@ -248,7 +262,6 @@ func asAssistant(p *person, c *mergetest.Case, n noterest.Note) func() []string 
 }
 
 func asSuggestions(p *person, c *mergetest.Case, n noterest.Note) func() []string {
-	c.Unrelated = c.Unrelated && !c.Reordered // a suggestion does not follow a line that is both moved and changed
 	var paths []string
 	for _, pair := range c.Pairs {
 		paths = append(paths, p.suggests(n, pair[0], pair[1]))

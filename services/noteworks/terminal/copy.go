@@ -11,7 +11,7 @@ import (
 )
 
 // copyOfNote is a text in an editor that never learns of other people's edits. It sends what differs between two saves
-// as a late change, which the server merges by whole words.
+// as a late change, which the server merges by sentences.
 type copyOfNote struct {
 	api *api
 	id  string

@@ -10,13 +10,15 @@ import (
 // maxContext is how many bytes of a line a Context has on each side.
 const maxContext = 500
 
-// Context is the rest of the lines around some words. It is the base of a change that is made much later, when the
-// text that its author saw is no longer kept. The JSON is how it is stored.
+// Context is the rest of the lines around some words. It shows later whether they are still whole, when the
+// text that their author saw is no longer kept. The JSON is how it is stored.
 type Context struct {
 	Before string `json:"before"`
 	After  string `json:"after"`
 	// Unique means that the text had the words with this context only once, so they can be found after a move.
 	Unique bool `json:"unique,omitempty"`
+	// Only means the same for the words alone, so they can be found in a line that is both moved and changed.
+	Only bool `json:"only,omitempty"`
 }
 
 // ContextOf returns the context of a passage that stands in a text with plain line breaks. ok is false if the passage
@@ -24,7 +26,9 @@ type Context struct {
 func ContextOf(text string, p edit.Passage) (c Context, ok bool) {
 	c, from := around(text, p)
 	_, times := edit.Find(text, c.Before+p.Words+c.After)
-	c.Unique = times == 1 && hasWords(c.Before+c.After)
+	c.Unique = times == 1 && hasWords(c.Before+p.Words+c.After)
+	_, times = edit.Find(text, p.Words)
+	c.Only = times == 1
 	return c, !CutsCharacter(text, from) && !CutsCharacter(text, from+len(p.Words))
 }
 
@@ -45,34 +49,68 @@ func around(text string, p edit.Passage) (c Context, from int) {
 	return c, from
 }
 
-// Find returns the place of words whose line has been moved.
-func (c Context) Find(text, words string) (p edit.Passage, found bool) {
-	if !c.Unique {
-		return p, false
+// Locate returns where a replacement that was made in this context applies in a text with plain line breaks. Its
+// passage has followed the changes since. ok is false unless the old words, or the neighbours of an insertion, are
+// there whole and unchanged: in their place, or in a line that has been moved.
+func (c Context) Locate(text string, r edit.Replacement) (_ edit.Passage, ok bool) {
+	if r.Stands(text) && c.holds(text, r) {
+		return r.Passage, true
 	}
-	at, times := edit.Find(text, c.Before+words+c.After)
-	at += edit.Length(c.Before)
-	return edit.Passage{From: at, To: at + edit.Length(words), Words: words}, times == 1
+	moved, found := c.find(text, r.Passage)
+	if !found || !c.holds(text, edit.Replacement{Passage: moved, Text: r.Text}) {
+		return r.Passage, false
+	}
+	return moved, true
 }
 
-// Merge merges a replacement that was made in this context. Its passage stands in text, which has plain line breaks.
-// It returns the replacement to make now, and false if the words have changed or the text has it already.
-func (c Context) Merge(text string, r edit.Replacement) (edit.Replacement, bool) {
+// holds reports whether words that stand in a text are as whole as they were, and are not replaced already.
+func (c Context) holds(text string, r edit.Replacement) bool {
 	now, _ := around(text, r.Passage)
-	saved := now.Before + r.Words + now.After
-	merged := Merge(c.Before+r.Words+c.After, c.Before+r.Text+c.After, saved)
-	switch {
-	case len(merged.Conflicts) > 0 || merged.Text == saved:
-		return r, false
-	case merged.Text == now.Before+r.Text+now.After:
-		return r, true
+	before, after, extends := strings.Cut(r.Text, r.Words)
+	hasIt := func(c Context) bool { return strings.HasSuffix(c.Before, before) && strings.HasPrefix(c.After, after) }
+	if extends && hasIt(now) && !hasIt(c) {
+		return false
 	}
-	// Somebody has written at the same place, and the replacement comes after that.
-	part := edit.Between(saved, merged.Text).Parts()
-	from, to := part[0].From, part[len(part)-1].To
-	r.Words, _ = edit.Slice(saved, from, to) // the change was made of these texts
-	r.Text, _ = edit.Slice(merged.Text, from, to+edit.Length(merged.Text)-edit.Length(saved))
-	r.From += from - edit.Length(now.Before)
-	r.To = r.From + to - from
-	return r, true
+	return now.nearest(r.Words) == c.nearest(r.Words)
+}
+
+// nearest returns the rest of the words that a passage cuts. For an insertion, it returns a word on each side.
+func (c Context) nearest(words string) Context {
+	line := c.Before + words + c.After
+	from, to := len(c.Before), len(c.Before)+len(words)
+	start, end, at := 0, len(line), 0
+	for _, token := range split(line) {
+		next := at + len(token)
+		if words != "" && at <= from || hasWords(token) && at < from {
+			start = at
+		}
+		if words != "" && next >= to || hasWords(token) && next > to {
+			end = next
+			break
+		}
+		at = next
+	}
+	return Context{Before: line[start:from], After: line[to:end]}
+}
+
+// find returns the place of words whose line has left the passage's place. The line may be changed, too.
+func (c Context) find(text string, p edit.Passage) (_ edit.Passage, found bool) {
+	at, times := edit.Find(text, c.Before+p.Words+c.After)
+	at += edit.Length(c.Before)
+	found = c.Unique && times == 1
+	if !found && c.Only && p.Gone {
+		at, times = edit.Find(text, p.Words)
+		here, _ := around(text, edit.Passage{From: p.From})
+		if times == 1 {
+			there, _ := around(text, edit.Passage{From: at, Words: p.Words})
+			found = c.similarity(there) >= keptWhenMoved && c.similarity(there) > c.similarity(here)
+		}
+	}
+	return edit.Passage{From: at, To: at + edit.Length(p.Words), Words: p.Words}, found
+}
+
+// similarity returns the share of the context's words that another one has.
+func (c Context) similarity(other Context) float64 {
+	own, others := wordsOf(c.Before+" "+c.After), wordsOf(other.Before+" "+other.After)
+	return similarity(own, others) * float64(max(len(own), len(others))) / float64(max(len(own), 1))
 }

@@ -54,8 +54,15 @@ func hasWords(text string) bool {
 	})
 }
 
-// isWord is hasWords for a token. A task's box says nothing about which line it is in.
-func isWord(token string) bool { return hasWords(token) && token != "[x]" && token != "[X]" }
+// wordsOf returns the words of a text, to judge its similarity. A task's box says nothing about which item it is in.
+func wordsOf(text string) (all []string) {
+	for segments := words.FromString(strings.TrimPrefix(text, "[x]")); segments.Next(); {
+		if hasWords(segments.Value()) {
+			all = append(all, segments.Value())
+		}
+	}
+	return all
+}
 
 func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 

@@ -45,7 +45,7 @@ type Conflict struct {
 	Saved, Late string
 }
 
-// Merge merges a late change. Where others have changed the same words, theirs stay, and the late ones become a
+// Merge merges a late change. Where others have changed the same sentence, theirs stays, and the late one becomes a
 // suggestion of the actor. If that cannot be made, nothing is saved.
 func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Late) (m Merged, err error) {
 	text, err := late.check()

@@ -78,23 +78,27 @@ func order(all []edit.Replacement) int {
 	return -1
 }
 
-// wordsChanged returns the error that shows what has become of the words that were found in an earlier text.
-func wordsChanged(text string, found []edit.Replacement, n *note.Access) error {
+// relocate moves replacements from an earlier text to the note's. If somebody has changed the words of any, the
+// error shows what has become of them.
+func relocate(text string, found []edit.Replacement, n *note.Access) (all []edit.Replacement, _ error) {
 	var changed []string
 	present := edit.PlainBreaks(n.Body)
 	since := merge.Between(text, present)
 	for _, r := range found {
 		seen, _ := merge.ContextOf(text, r.Passage)
 		r.Passage = r.Follow(since)
-		fits := r.Stands(present)
-		if fits {
-			_, fits = seen.Merge(present, r)
-		}
-		if !fits && len(changed) < maxShown {
-			changed = append(changed, fmt.Sprintf("Where it had %q, it has: %q.", note.Beginning(r.Words, shown), around(present, r.Passage)))
+		if now, applies := seen.Locate(present, r); applies {
+			all = append(all, edit.Replacement{Passage: now, Text: r.Text})
+		} else if len(changed) < maxShown {
+			had, has := note.Beginning(r.Words, shown), around(present, r.Passage)
+			changed = append(changed, fmt.Sprintf("Where it had %q, it has: %q.", had, has))
 		}
 	}
-	return errs.Conflict("words-changed", "Somebody has changed these words, so nothing was done. The note is at version %d. %s", n.Version, strings.Join(changed, " "))
+	if len(changed) > 0 || order(all) >= 0 {
+		const message = "Somebody has changed these words, so nothing was done. The note is at version %d. %s"
+		return nil, errs.Conflict("words-changed", message, n.Version, strings.Join(changed, " "))
+	}
+	return all, nil
 }
 
 // An error shows up to maxShown passages, and this many characters on each side of them.

@@ -4,10 +4,11 @@
 // It guarantees:
 //   - All pairs of an assistant's call apply or none. The same call or late change again changes nothing.
 //   - What others have typed since the caller's version stays. If it changed the same words, an assistant's call is
-//     refused, and that part of a late change becomes a suggestion.
+//     refused. If it changed the same sentence, that part of a late change becomes a suggestion.
 package rewrite
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -18,7 +19,6 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/history"
-	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/thread"
@@ -46,10 +46,6 @@ func (s Notes) Edit(ctx context.Context, actor note.Actor, c Call) (version int3
 	if err != nil {
 		return 0, err
 	}
-	late, err := edit.Replacing(edit.Length(text), found...).Apply(text)
-	if err != nil {
-		return 0, err
-	}
 	key := c.id(actor, 0)
 	_, err = typing.Amend(ctx, s.DB, actor, c.Note, func(tx *gorm.DB, n *note.Access) (*typing.Amendment, error) {
 		missed, err := since(tx, n, c.Version)
@@ -60,12 +56,12 @@ func (s Notes) Edit(ctx context.Context, actor note.Actor, c Call) (version int3
 			version = c.Version + int32(len(upTo)) //nolint:gosec // at most the note's version
 			return nil, nil
 		}
-		merged := merge.Merge(text, late, n.Body)
-		if len(merged.Conflicts) > 0 {
-			return nil, wordsChanged(text, found, n)
+		now, err := relocate(text, found, n)
+		if err != nil {
+			return nil, err
 		}
 		version = n.Version + 1
-		return &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key}, nil
+		return &typing.Amendment{Change: edit.Replacing(edit.Length(n.Body), now...), Key: key}, nil
 	})
 	return version, err
 }
@@ -89,7 +85,8 @@ func (s Notes) Suggest(ctx context.Context, actor note.Actor, c Call, comment st
 	if err != nil {
 		return nil, err
 	}
-	return nil, wordsChanged(text, found, &n)
+	_, err = relocate(text, found, &n) // its error shows the words
+	return nil, cmp.Or(err, thread.ErrWordsChanged())
 }
 
 // Append adds text to the end, and returns the version that has it.

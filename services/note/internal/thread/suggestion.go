@@ -132,7 +132,7 @@ func (s Threads) newSuggestions(actor note.Actor, text string, version int32, pr
 
 func (t *Thread) startSuggestion(a *note.Access, missed history.Versions) error {
 	t.Follow(missed, nil)
-	if _, fits := t.merged(a.Body); !fits {
+	if _, fits := t.replacement(a.Body); !fits {
 		return ErrWordsChanged()
 	}
 	return nil
@@ -145,32 +145,23 @@ func (t *Thread) compare(n *note.Note) {
 	case t.Anchor.Version != n.Version:
 		s.Outdated = t.Anchor.Gone
 	default:
-		_, fits := t.merged(n.Body)
+		_, fits := t.replacement(n.Body)
 		s.Outdated = !fits
 	}
 }
 
-// merged returns the replacement that accepting makes in the text of the anchor's version, and false if the words
+// replacement returns the one that accepting makes in the text of the anchor's version, and false if the words
 // have changed. If their line has been moved, it moves the anchor there.
-func (t *Thread) merged(text string) (edit.Replacement, bool) {
+func (t *Thread) replacement(text string) (edit.Replacement, bool) {
 	s, text := t.Suggestion, edit.PlainBreaks(text)
 	r := edit.Replacement{Passage: t.Anchor.passage(s.Words), Text: s.Replacement}
-	stands := r.Stands(text)
 	if s.Context == nil {
-		return r, stands
+		return r, r.Stands(text)
 	}
-	if stands {
-		if now, fits := s.Context.Merge(text, r); fits {
-			return now, true
-		}
-	}
-	moved, found := s.Context.Find(text, s.Words)
-	if !found {
-		return r, false
-	}
-	r.Passage = moved
-	t.Anchor.at(moved)
-	return s.Context.Merge(text, r)
+	var applies bool
+	r.Passage, applies = s.Context.Locate(text, r)
+	t.Anchor.at(r.Passage)
+	return r, applies
 }
 
 // Accept makes the edit that a thread suggests, and resolves the thread. A second call changes nothing.
@@ -190,7 +181,7 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 			return nil, ErrWordsChanged()
 		}
 		first := t.Comments[0]
-		r, _ := t.merged(n.Body) // it is not outdated
+		r, _ := t.replacement(n.Body) // it is not outdated
 		a := &typing.Amendment{
 			Change: edit.Replacing(edit.Length(n.Body), r),
 			Key:    "accept-" + string(t.ID), Credit: history.Credit{SuggestedBy: first.Author, SuggestedByAssistant: first.Assistant},

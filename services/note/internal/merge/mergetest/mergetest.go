@@ -4,9 +4,7 @@ package mergetest
 
 import (
 	"fmt"
-	"maps"
 	"math/rand/v2"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -14,11 +12,9 @@ import (
 // Case is a text, and what two people have made of it without seeing each other.
 type Case struct {
 	Base, Late, Saved string
-	// Unrelated means that no word was changed by both, and no line was deleted by one and changed by the other.
+	// Unrelated means that no sentence was changed by both, and that neither wrote in what the other deleted.
 	Unrelated bool
-	// Reordered means that the saved side has moved lines.
-	Reordered bool
-	// Untouched are words that occur once, in lines that nobody has deleted, and that nobody has changed.
+	// Untouched are words that occur once, and that nobody has changed or deleted.
 	Untouched []string
 	// Pairs are the words that the late side has replaced, each with the new text. Together they are its whole change
 	// in a case of NewInPlace.
@@ -28,49 +24,79 @@ type Case struct {
 	made   int
 }
 
-// line has slots for words between its fixed parts. The first slot never changes, so it names the line.
-type line struct {
-	format string
-	slots  []string
+type kind int
+
+const (
+	document kind = iota
+	section
+	paragraph
+	sentence
+	tasks
+	steps
+	item
+	table
+	row
+	code
+	statement
+)
+
+// preface has the words of all formats. If only one part had them, nobody could tell a new part from that one.
+const preface = "About the list, as Dr Lee says: take EUR to go in for and of, if load ctx err nil return is " +
+	"about The https example.org a b 月曜日に発表して送りますはを\n\n"
+
+// part has slots for words in its format. The first slot never changes, so it names the part. The slots of a
+// table are its headers, and those of a row its cells.
+type part struct {
+	kind     kind
+	format   string
+	slots    []string
+	children []*part
 }
 
-// version is what one side has: the lines of each block, and which slots it has changed.
+// version records what one side has done to the parts of the base.
 type version struct {
-	blocks  [][]*line
-	changed map[string]bool // by the word in the base
-	moved   bool
-	touched map[string]int // by the line's name: edited or deleted
+	restructures             bool
+	edited, deleted, wroteIn map[*part]bool
 }
 
-const edited, deleted = 1, 2
-
-// New returns the case of a seed, with so many paragraphs, lists, tables and blocks of code.
+// New returns the case of a seed, with about so many paragraphs, lists, tables and blocks of code.
 func New(seed uint64, blocks int) *Case { return generate(seed, blocks, true) }
 
 // NewInPlace is New for a late side that only replaces and adds words.
 func NewInPlace(seed uint64, blocks int) *Case { return generate(seed, blocks, false) }
 
-func generate(seed uint64, blocks int, lateMoves bool) *Case {
+func generate(seed uint64, blocks int, lateRestructures bool) *Case {
 	c := &Case{random: rand.New(rand.NewPCG(seed, 59)), Unrelated: true}
-	var base [][]*line
-	for range blocks {
-		base = append(base, c.block())
-	}
-	saved := c.edit(base, true)
-	c.Pairs, c.Reordered = nil, saved.moved
-	late := c.edit(base, lateMoves)
-	c.Base, c.Late, c.Saved = render(base), render(late.blocks), render(saved.blocks)
-	for _, l := range slices.Concat(base...) {
-		a, b := late.touched[l.slots[0]], saved.touched[l.slots[0]]
-		c.Unrelated = c.Unrelated && a+b != edited+deleted
-		for _, word := range l.slots {
-			c.Unrelated = c.Unrelated && (!late.changed[word] || !saved.changed[word])
-			if a != deleted && b != deleted && !late.changed[word] && !saved.changed[word] {
+	base := c.fill(&part{kind: document}, blocks/3)
+	saved, late := newVersion(true), newVersion(lateRestructures)
+	c.Base, c.Saved = preface+base.render(), preface+c.edit(saved, base).render()
+	c.Pairs = nil
+	c.Late = preface + c.edit(late, base).render()
+
+	inLate, inSaved := wordsOf(c.Late), wordsOf(c.Saved)
+	base.walk(func(p *part) {
+		orphans := late.deleted[p] && saved.wroteIn[p] || saved.deleted[p] && late.wroteIn[p]
+		if orphans || late.edited[p] && saved.edited[p] {
+			c.Unrelated = false
+		}
+		for _, word := range p.slots {
+			if inLate[word] == 1 && inSaved[word] == 1 {
 				c.Untouched = append(c.Untouched, word)
 			}
 		}
-	}
+	})
 	return c
+}
+
+func newVersion(restructures bool) *version {
+	return &version{restructures, map[*part]bool{}, map[*part]bool{}, map[*part]bool{}}
+}
+
+func (p *part) walk(visit func(*part)) {
+	visit(p)
+	for _, child := range p.children {
+		child.walk(visit)
+	}
 }
 
 // word returns a word that no other one includes. Words of one kind differ in few letters, as real figures do.
@@ -88,139 +114,142 @@ func (c *Case) word(like string) string {
 	return "w" + strings.Map(func(r rune) rune { return []rune("aébcdöfghi")[r-'0'] }, fmt.Sprint(n))
 }
 
-func (c *Case) line(format string, kinds ...string) *line {
-	l := &line{format: format}
-	for _, kind := range kinds {
-		l.slots = append(l.slots, c.word(kind))
+func (c *Case) part(k kind, format string, likes ...string) *part {
+	p := &part{kind: k, format: format}
+	for _, like := range likes {
+		p.slots = append(p.slots, c.word(like))
 	}
-	return l
+	return p
 }
 
-func (c *Case) block() (lines []*line) {
-	switch c.random.IntN(6) {
-	case 0:
-		for range 3 {
-			lines = append(lines, c.line("- [ ] %s for the %s and %s", "w", "w", "w"))
+func (c *Case) fill(p *part, children int) *part {
+	for range children {
+		p.children = append(p.children, c.childOf(p))
+	}
+	return p
+}
+
+func (c *Case) oneIn(n int) bool { return c.random.IntN(n) == 0 }
+
+// childOf returns a new part that fits below another.
+func (c *Case) childOf(parent *part) *part {
+	switch parent.kind {
+	case document:
+		s := c.part(section, "## About %s and the %s", "w", "w")
+		for _, n := range c.random.Perm(5)[:3] {
+			block := &part{kind: []kind{paragraph, tasks, steps, table, code}[n]}
+			if block.kind == table {
+				block = c.part(table, "", "w", "w", "w", "w")
+			}
+			s.children = append(s.children, c.fill(block, 3))
 		}
-	case 1:
-		for range 3 {
-			lines = append(lines, c.line("| %s | in stock at home | %s | %s |", "w", "1", "1"))
+		return s
+	case section:
+		return c.fill(&part{kind: paragraph}, 1)
+	case paragraph:
+		if c.oneIn(4) {
+			return c.part(sentence, "%sは月曜日に%sを発表して、%sを送ります。", "カ", "カ", "カ")
 		}
-	case 2:
-		lines = append(lines, c.line("```go\nif %s := load(ctx, %s); err != nil { return %s }\n```", "w", "w", "w"))
-	case 3:
-		lines = append(lines, c.line("%sは月曜日に%sを発表して、%sを送ります。", "カ", "カ", "カ"))
+		const format = "The %s of the **%s** is %s EUR,\nas Dr. Lee says in [the list](%s) about the %s."
+		return c.part(sentence, format, "w", "w", "1", "https", "w")
+	case tasks:
+		return c.fill(c.part(item, "[ ] %s for the %s and %s", "w", "w", "w"), c.random.IntN(2))
+	case table:
+		return c.part(row, "", append([]string{"w"}, slices.Repeat([]string{"1"}, len(parent.slots)-1)...)...)
+	case code:
+		return c.part(statement, "if %s := load(ctx, %s); err != nil { return %s }", "w", "w", "w")
 	default:
-		lines = append(lines, c.line("The %s of the **%s** is %s EUR, as [the list](%s) says about the %s.", "w", "w", "1", "https", "w"))
+		return c.part(item, "take %s to the %s", "w", "w")
 	}
-	return lines
 }
 
-func (c *Case) edit(base [][]*line, moves bool) *version {
-	v := &version{changed: map[string]bool{}, touched: map[string]int{}}
-	for _, block := range base {
-		var lines []*line
-		for _, l := range block {
-			if moves && c.random.IntN(25) == 0 {
-				v.touched[l.slots[0]] = deleted
-				continue
-			}
-			lines = append(lines, c.editLine(v, l))
-		}
-		if moves && len(lines) > 1 && c.random.IntN(6) == 0 {
-			lines, v.moved = append(lines[1:], lines[0]), true
-		}
-		if len(lines) > 0 {
-			v.blocks = append(v.blocks, lines)
-		}
-		if moves && c.random.IntN(20) == 0 {
-			v.blocks = append(v.blocks, []*line{c.line("## A new heading: %s", "w")})
-		}
+// edit returns a side's copy of a part.
+func (c *Case) edit(v *version, old *part) *part {
+	p := &part{kind: old.kind, format: old.format, slots: slices.Clone(old.slots)}
+	if len(p.slots) > 1 && p.kind != table && c.oneIn(8) {
+		v.edited[old], v.wroteIn[old] = true, true
+		c.editWords(p)
 	}
-	if moves && len(v.blocks) > 1 && c.random.IntN(2) == 0 {
-		from := c.random.IntN(len(v.blocks))
-		block := v.blocks[from]
-		v.moved = true
-		v.blocks = slices.Delete(v.blocks, from, from+1)
-		v.blocks = slices.Insert(v.blocks, c.random.IntN(len(v.blocks)+1), block)
+	for _, child := range old.children {
+		if v.restructures && len(p.children) > 0 && c.oneIn(25) {
+			v.deleted[child] = true
+			continue
+		}
+		p.children = append(p.children, c.edit(v, child))
+		v.wroteIn[old] = v.wroteIn[old] || v.wroteIn[child]
 	}
-	return v
+	if v.restructures && p.kind != sentence && p.kind != row && p.kind != statement {
+		c.restructure(v, old, p)
+	}
+	return p
 }
 
-// editLine now and then replaces a word, adds one after it, or ticks a task.
-func (c *Case) editLine(v *version, old *line) *line {
-	l := &line{old.format, slices.Clone(old.slots)}
-	if c.random.IntN(4) > 0 {
-		return l
+// restructure now and then adds or moves a child, and adds or deletes a column.
+func (c *Case) restructure(v *version, old, p *part) {
+	insert := func(child *part) { p.children = slices.Insert(p.children, c.random.IntN(len(p.children)+1), child) }
+	hasDeleted := len(p.children) < len(old.children)
+	switch {
+	case c.oneIn(8):
+		insert(c.childOf(p))
+		v.wroteIn[old] = true
+		c.Unrelated = c.Unrelated && !hasDeleted // it may have taken the place of the deleted one
+	case len(p.children) > 1 && c.oneIn(6):
+		first := p.children[0]
+		p.children = p.children[1:]
+		insert(first)
+	case p.kind == table && c.oneIn(6):
+		p.walk(func(p *part) { p.slots = slices.Delete(p.slots, 2, 3) })
+		v.deleted[old] = true
+	case p.kind == table && c.oneIn(6):
+		p.walk(func(p *part) { p.slots = slices.Insert(p.slots, 1, c.word(p.slots[1])) })
 	}
-	v.touched[l.slots[0]] = edited
-	if strings.HasPrefix(l.format, "- [ ]") && c.random.IntN(2) == 0 {
-		l.format = strings.Replace(l.format, "[ ]", "[x]", 1)
-		c.Pairs = append(c.Pairs, [2]string{"[ ] " + l.slots[0], "[x] " + l.slots[0]})
-		return l
+	if len(p.slots) != len(old.slots) {
+		old.walk(func(p *part) { v.wroteIn[p] = true })
 	}
-	at := 1 + c.random.IntN(len(l.slots)-1)
-	word := l.slots[at]
-	if l.slots[at], v.changed[word] = c.word(word), true; word[0] == 'w' && c.random.IntN(3) == 0 {
-		l.slots[at] += " " + c.word("w")
+	if (p.kind == paragraph || p.kind == code) && p.render() != old.render() {
+		v.wroteIn[old] = true // one side has changed the block that the other may delete
 	}
-	c.Pairs = append(c.Pairs, [2]string{word, l.slots[at]})
-	return l
 }
 
-func render(blocks [][]*line) string {
-	var text strings.Builder
-	for _, block := range blocks {
-		for _, l := range block {
-			args := make([]any, len(l.slots))
-			for i, word := range l.slots {
-				args[i] = word
-			}
-			fmt.Fprintf(&text, l.format+"\n", args...)
-		}
-		text.WriteString("\n")
+// editWords replaces a word, adds one after it, or ticks a task.
+func (c *Case) editWords(p *part) {
+	if strings.HasPrefix(p.format, "[ ]") && c.oneIn(2) {
+		p.format = strings.Replace(p.format, "[ ]", "[x]", 1)
+		c.Pairs = append(c.Pairs, [2]string{"[ ] " + p.slots[0], "[x] " + p.slots[0]})
+		return
 	}
-	return strings.TrimSuffix(text.String(), "\n\n")
+	at := 1 + c.random.IntN(len(p.slots)-1)
+	word := p.slots[at]
+	p.slots[at] = c.word(word)
+	if word[0] == 'w' && c.oneIn(3) {
+		p.slots[at] += " " + c.word("w")
+	}
+	c.Pairs = append(c.Pairs, [2]string{word, p.slots[at]})
 }
 
-var word = regexp.MustCompile(`https://[^)\s]*|\[[ x]*\]|\d[\d,.]*\d|\p{Katakana}+|\p{Latin}+`)
-
-func wordsOf(texts ...string) map[string]int {
-	all := map[string]int{}
-	for _, w := range word.FindAllString(strings.Join(texts, "\n"), -1) {
-		all[w]++
+func (p *part) render() string {
+	own := p.format
+	for _, word := range p.slots {
+		own = strings.Replace(own, "%s", word, 1)
 	}
-	return all
-}
-
-// Check returns an error if a merged text, with the texts of its suggestions, breaks a rule.
-func (c *Case) Check(merged string, suggested []string) error {
-	if problem := c.problem(merged, suggested); problem != "" {
-		return fmt.Errorf("%s\nbase:\n%s\nlate:\n%s\nsaved:\n%s", problem, c.Base, c.Late, c.Saved)
+	var below []string
+	for i, child := range p.children {
+		marker := map[kind]string{tasks: "- ", item: "- ", steps: fmt.Sprint(i+1, ". ")}[p.kind]
+		below = append(below, marker+strings.ReplaceAll(child.render(), "\n", "\n"+strings.Repeat(" ", len(marker))))
 	}
-	return nil
-}
-
-func (c *Case) problem(merged string, suggested []string) string {
-	base, late, saved := wordsOf(c.Base), wordsOf(c.Late), wordsOf(c.Saved)
-	got, offered := wordsOf(merged), wordsOf(suggested...)
-	for _, w := range slices.Sorted(maps.Keys(wordsOf(merged, c.Late, c.Saved))) {
-		switch {
-		case late[w]+saved[w] == 0:
-			return fmt.Sprintf("nobody has %q", w)
-		case base[w] == 0 && saved[w] > 0 && got[w] == 0:
-			return fmt.Sprintf("the saved %q is lost", w)
-		case base[w] == 0 && got[w]+offered[w] == 0:
-			return fmt.Sprintf("the late %q is neither in the text nor suggested", w)
-		}
+	cells := "| " + strings.Join(p.slots, " | ") + " |"
+	switch p.kind {
+	case document, section:
+		return strings.TrimSpace(own + "\n\n" + strings.Join(below, "\n\n"))
+	case paragraph:
+		return strings.Join(below, " ")
+	case table:
+		return cells + "\n|" + strings.Repeat(" --- |", len(p.slots)) + "\n" + strings.Join(below, "\n")
+	case row:
+		return cells
+	case code:
+		return "```go\n" + strings.Join(below, "\n") + "\n```"
+	default:
+		return strings.TrimSpace(own + "\n" + strings.Join(below, "\n"))
 	}
-	for _, w := range c.Untouched {
-		if got[w] != 1 {
-			return fmt.Sprintf("the untouched %q is there %d times", w, got[w])
-		}
-	}
-	if c.Unrelated && len(suggested) > 0 {
-		return fmt.Sprintf("unrelated changes conflict: %q", suggested)
-	}
-	return ""
 }

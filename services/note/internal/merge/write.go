@@ -1,0 +1,135 @@
+package merge
+
+import "strings"
+
+// writer turns the result's tree into pieces. It writes two texts at once: the result, and what that becomes if
+// all suggestions are accepted.
+type writer struct {
+	root   *unit
+	depth  int // of quotes
+	pieces []piece
+	length int // of the result so far
+	// last and lastAccepted are the units that were written last to each of the texts.
+	last, lastAccepted *unit
+	// placed are the units of the result.
+	placed []placement
+}
+
+// placement has the offsets of a unit and of its owner in the result.
+type placement struct {
+	unit              *unit
+	start, ownerStart int
+}
+
+// inherited is what a unit gets from those above it.
+type inherited struct {
+	presence   presence
+	ownerStart int
+	padding    string // more indentation, below an item whose number has become longer
+}
+
+func write(root *unit, depth int) *writer {
+	w := &writer{root: root, depth: depth}
+	w.writeChildren(root, inherited{presence: present, ownerStart: -1})
+	end, _ := root.each(func(n *node) string { return n.gap }).agree()
+	w.add(agreed(end))
+	return w
+}
+
+func (w *writer) add(all ...piece) {
+	for _, p := range all {
+		w.pieces = append(w.pieces, p)
+		w.length += len(p.text)
+	}
+}
+
+func (w *writer) writeChildren(parent *unit, from inherited) {
+	markers := markersOf(parent)
+	for i, u := range parent.children {
+		own := from
+		if own.presence == present || u.presence == suggested {
+			own.presence = u.presence
+		}
+		if u.shape().kind.hasText() {
+			own.ownerStart = w.writeUnit(u, from.padding+markers[i], own)
+			own.padding += paddingBelow(u, markers[i])
+		}
+		w.writeChildren(u, own)
+	}
+}
+
+// writeUnit returns the unit's offset in the result.
+func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
+	if as.presence == suggested {
+		w.add(piece{late: w.gap(w.lastAccepted, u) + marker + u.shape().text})
+		w.lastAccepted = u
+		return w.length
+	}
+	gap := w.gap(w.last, u)
+	start = w.length + len(gap)
+	w.placed = append(w.placed, placement{u, start, as.ownerStart})
+	w.last = u
+	if as.presence == contested && u.in[late] == nil {
+		w.add(piece{text: gap + marker + u.shape().text})
+		return start
+	}
+	w.add(piece{text: gap, late: w.gap(w.lastAccepted, u)}, agreed(marker))
+	w.add(mergeUnit(u, w.depth)...)
+	w.lastAccepted = u
+	return start
+}
+
+// gap returns the white space between two units: that of a side in which they are neighbours, or else what one of
+// them has towards a neighbour of the same kind.
+func (w *writer) gap(before, u *unit) string {
+	if before == nil {
+		gap, _ := w.root.each(leadingGap).agree()
+		return gap
+	}
+	follows := func(s side) bool { return u.in[s] != nil && u.in[s].prev != nil && u.in[s].prev.unit == before }
+	n, prev := u.shape(), before.shape()
+	switch {
+	case follows(late) && (!follows(saved) || follows(base) && u.in[saved].gap == u.in[base].gap):
+		return u.in[late].gap
+	case follows(saved):
+		return u.in[saved].gap
+	case n.prev != nil && n.prev.kind == prev.kind:
+		return n.gap
+	case prev.next != nil && prev.next.kind == n.kind:
+		return prev.next.gap
+	case n.kind == kindSentence:
+		return " "
+	case n.kind == kindRow || n.kind == prev.kind && (n.kind == kindItem || n.kind == kindLine):
+		return "\n"
+	}
+	return "\n\n"
+}
+
+func leadingGap(n *node) string {
+	for !n.kind.hasText() {
+		if len(n.children) == 0 {
+			return ""
+		}
+		n = n.children[0]
+	}
+	return n.gap
+}
+
+// misplaced parses the result. It returns the units that have run together with another, or have another owner
+// than they should.
+func (w *writer) misplaced(parse parser) (all []*unit) {
+	var text strings.Builder
+	for _, p := range w.pieces {
+		text.WriteString(p.text)
+	}
+	owners := make(map[int]int, len(w.placed))
+	for _, n := range parse(text.String()).all() {
+		owners[n.start] = n.owner().start
+	}
+	for _, p := range w.placed {
+		if owner, found := owners[p.start]; !found || owner != p.ownerStart {
+			all = append(all, p.unit)
+		}
+	}
+	return all
+}
