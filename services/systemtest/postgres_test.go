@@ -141,6 +141,10 @@ func TestARoleThatBypassesRowSecurityServesOnlyASingleWorkspace(t *testing.T) {
 		servicetest.Eventually(t, path+" is served", func() bool { return status(path) == 0 })
 	}
 
+	var me struct{ Workspace struct{ ID string } }
+	_, err = ann.Do(w.ctx(), http.MethodGet, "/api/v1/me", nil, nil, &me)
+	w.must(err)
+	onlyID := me.Workspace.ID
 	admin := func(database string) string { return strings.Replace(server.AdminURL(), "/postgres?", database+"?", 1) }
 	execSQL(t, admin("/users"), "delete from slugs where slug <> 'default'")
 	execSQL(t, admin("/notes"), "delete from workspaces where slug <> 'default'")
@@ -154,6 +158,7 @@ func TestARoleThatBypassesRowSecurityServesOnlyASingleWorkspace(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), cure) {
 			t.Errorf("a second workspace, while %s bypasses: %v", p.Name, err)
 		}
+		w.apply(newClick(), &workspacev1.ApplyWorkspaceRequest{WorkspaceId: onlyID, Slug: "default", Title: p.Name})
 		if got := status(path); got != 0 {
 			t.Errorf("%s of the only workspace: %d", path, got)
 		}

@@ -34,7 +34,8 @@ func crossing() map[string][]string {
 		"note/internal/postgres/schema.go": {"from workspaces"},
 		"user/internal/postgres/schema.go": {"from slugs"},
 		// A host, a slug or a claim leads to its workspace.
-		"user/internal/workspace/rows.go": {"AcrossWorkspaces", "AcrossWorkspaces"},
+		"user/internal/workspace/rows.go":      {"AcrossWorkspaces", "AcrossWorkspaces"},
+		"user/internal/workspace/isolation.go": {"AcrossWorkspaces"},
 	}
 }
 

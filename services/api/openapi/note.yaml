@@ -461,8 +461,9 @@ paths:
       operationId: mergeText
       summary: Save edits that were made without seeing those of others (editor)
       description: >-
-        Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one becomes a suggestion. If that
-        cannot be made, nothing is saved. Edits whose keys are in a version after `version` are not made again.
+        Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one
+        becomes a suggestion. If that cannot be made, nothing is saved. Edits whose keys are in a version after
+        `version` are not made again.
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/LateChange" } } }

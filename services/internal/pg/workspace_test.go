@@ -53,7 +53,7 @@ func names(t *testing.T, in func(context.Context, func(*gorm.DB) error) error) [
 	t.Helper()
 	var found []string
 	err := in(t.Context(), func(tx *gorm.DB) error {
-		return tx.Model(&thing{}).Order("name").Pluck("name", &found).Error
+		return pg.AcrossWorkspaces(tx).Model(&thing{}).Order("name").Pluck("name", &found).Error
 	})
 	if err != nil {
 		t.Fatal(err)

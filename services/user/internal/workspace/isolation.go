@@ -14,7 +14,8 @@ import (
 func (w *Workspaces) requireIsolation(ctx context.Context, d desired) (release func(), err error) {
 	var known int64
 	err = w.DB.Tx(ctx, func(tx *gorm.DB) error {
-		same := tx.Table("slugs").Where("coalesce(claim, workspace_id) = ? or slug = ?", d.claim, d.slug)
+		same := pg.AcrossWorkspaces(tx).Model(&address{}).
+			Where("coalesce(claim, workspace_id) = ? or slug = ?", d.claim, d.slug)
 		return same.Count(&known).Error
 	})
 	if err != nil || known > 0 {
