@@ -9,7 +9,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/testing/servicetest"
