@@ -141,12 +141,9 @@ func TestARoleThatBypassesRowSecurityServesOnlyASingleWorkspace(t *testing.T) {
 		servicetest.Eventually(t, path+" is served", func() bool { return status(path) == 0 })
 	}
 
-	var me struct{ Workspace struct{ ID string } }
-	_, err = ann.Do(w.ctx(), http.MethodGet, "/api/v1/me", nil, nil, &me)
-	w.must(err)
-	onlyID := me.Workspace.ID
+	onlyID := uuid.NewString()
 	admin := func(database string) string { return strings.Replace(server.AdminURL(), "/postgres?", database+"?", 1) }
-	execSQL(t, admin("/users"), "delete from slugs where slug <> 'default'")
+	execSQL(t, admin("/users"), "delete from slugs where slug <> 'default'", "update slugs set claim = '"+onlyID+"'")
 	execSQL(t, admin("/notes"), "delete from workspaces where slug <> 'default'")
 	for path, p := range services {
 		cure := "alter role " + p.Name + "_app nobypassrls"
