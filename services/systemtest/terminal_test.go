@@ -136,13 +136,15 @@ func TestEachSaveInTheEditorMergesWithWhatOthersType(t *testing.T) {
 	file := w.fileText(dir, "name")
 
 	w.retype(ann, n.ID, "Monday", "Friday")
-	w.must(os.WriteFile(file, []byte("They launch on Monday at ten.\n"), 0o600))
-	servicetest.Eventually(t, "the first save to arrive", func() bool { return w.note(ann, n.ID).Body == "They launch on Friday at ten." })
+	w.must(os.WriteFile(file, []byte("We launch on Monday. They meet at ten.\n"), 0o600))
+	servicetest.Eventually(t, "the first save to arrive", func() bool {
+		return w.note(ann, n.ID).Body == "We launch on Friday. They meet at ten."
+	})
 	w.retype(ann, n.ID, "launch", "start 🚀")
-	w.must(os.WriteFile(file, []byte("They launch on Monday at ten.\nBring cake.\n"), 0o600))
+	w.must(os.WriteFile(file, []byte("We launch on Monday. They meet at ten.\nBring cake.\n"), 0o600))
 	w.must(os.WriteFile(dir+"/quit", nil, 0o600))
 	requireSaid(w, <-ended, "merged")
-	if got := w.note(ann, n.ID).Body; got != "They start 🚀 on Friday at ten.\nBring cake." {
+	if got := w.note(ann, n.ID).Body; got != "We start 🚀 on Friday. They meet at ten.\nBring cake." {
 		t.Errorf("the note is %q", got)
 	}
 
@@ -205,7 +207,7 @@ func TestTheEditorInventsNoWordAndReportsConflicts(t *testing.T) {
 	}
 	const more = "The hedge is cut.\n\nThe roof is new."
 	for _, c := range []struct{ text, words, saved, late, want, conflict string }{
-		{"Price: 100 EUR", "100", "120", "Cost: 150 EUR", "Cost: 120 EUR", "150"},
+		{"Hello. Pay 100 EUR", "100", "120", "Please. Pay 150 EUR", "Please. Pay 120 EUR", "150"},
 		{"on Monday", "Monday", "Friday", "on Tuesday", "on Friday", "Tuesday"},
 		{"- [ ] milk", "[ ]", "[x]", "- [x] milk", "- [x] milk", ""},
 		{"Rent is 900\n\n" + more, "900", "950", more + "\n\nRent is 900", more + "\n\nRent is 950", ""},

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
@@ -130,6 +131,9 @@ func TestWritesAreBackFiveSecondsAfterAPromotion(t *testing.T) {
 			db := open(t, w.World, impatient(w.World))
 			defer w.Server.Thaw()
 			write := func() bool { return db.InWorkspace(t.Context(), here, add(here, rand.Text())) == nil }
+			if err := migration.Await(t.Context(), db, (&told{}).say); err != nil { // as a service starts
+				t.Fatal(err)
+			}
 			fill(t, db)
 			servicetest.Eventually(t, "a write to the primary", write)
 
