@@ -119,7 +119,7 @@ func TestEachSaveInTheEditorMergesWithWhatOthersType(t *testing.T) {
 	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	s := w.shell(ann)
-	n, err := ann.Create(w.ctx(), "Plan", "We launch on Monday at nine.")
+	n, err := ann.Create(w.ctx(), "Plan", "We launch on Monday. We meet at nine.")
 	w.must(err)
 	// The editor says which file it has, and stays open until the test writes into a pipe.
 	dir := t.TempDir()
