@@ -72,8 +72,8 @@ const draftsOf = ({ page }: Person) =>
   )
 
 describe('no text is lost', () => {
-  it('when two people edit different lines while one is offline: both edits count, nobody is asked', async () => {
-    const { ann, ben } = await sharedNote('one\ntwo\nthree')
+  it('when two people edit different sentences while one is offline: both edits count, nobody is asked', async () => {
+    const { ann, ben } = await sharedNote('Step one. Step two.\nStep three.')
     await offline(ben, true)
     await ben.page.locator('[data-test=network-banner]').waitFor()
     await ben.cursorAfter('three')
@@ -84,7 +84,7 @@ describe('no text is lost', () => {
     await ann.sees('Saved')
     await offline(ben, false)
     await ben.sees('Saved')
-    const both = 'one, by Ann\ntwo\nthree, by Ben'
+    const both = 'Step one, by Ann. Step two.\nStep three, by Ben.'
     await eventually(async () => expect(await ben.text()).toBe(both))
     await eventually(async () => expect(await ann.text()).toBe(both))
     expect(await ben.page.locator('[data-test=conflict]').count()).toBe(0)
@@ -133,7 +133,7 @@ describe('no text is lost', () => {
   })
 
   it('when a draft comes after the server has dropped the edits since then: it is merged all the same', async () => {
-    const { ann, ben } = await sharedNote('one\ntwo\nthree')
+    const { ann, ben } = await sharedNote('Step one.\nStep two.\nStep three.')
     await leaves(ben)
     await ben.cursorAfter('two')
     await ben.types(' as Ben has it')
@@ -142,7 +142,8 @@ describe('no text is lost', () => {
     await ann.types(' as Ann has it')
     await ann.sees('Saved')
     await returnsTooLate(ben)
-    for (const person of [ann, ben]) await eventually(async () => expect(await person.text()).toBe('one as Ann has it\ntwo as Ben has it\nthree'))
+    const both = 'Step one as Ann has it.\nStep two as Ben has it.\nStep three.'
+    for (const person of [ann, ben]) await eventually(async () => expect(await person.text()).toBe(both))
   })
 
   it('when both write into one sentence at once: every letter stays, in order, and each sees the other', async () => {
@@ -203,7 +204,7 @@ describe('no text is lost', () => {
   })
 
   it('when the answer to a save is late: the stale edit is merged', async () => {
-    const { ann, ben } = await sharedNote('one\ntwo')
+    const { ann, ben } = await sharedNote('Step one.\nStep two.')
     let late: (() => void) | undefined
     const held = new Promise<void>((go) => (late = go))
     const hold = async (route: Route) => {
@@ -218,8 +219,8 @@ describe('no text is lost', () => {
     await ann.types(' by Ann')
     await ann.sees('Saved')
     late!()
-    await eventually(async () => expect(await ben.text()).toBe('one by Ann\ntwo by Ben'))
-    await eventually(async () => expect(await ann.text()).toBe('one by Ann\ntwo by Ben'))
+    await eventually(async () => expect(await ben.text()).toBe('Step one by Ann.\nStep two by Ben.'))
+    await eventually(async () => expect(await ann.text()).toBe('Step one by Ann.\nStep two by Ben.'))
     await ben.page.unroute(changes, hold)
   })
 

@@ -16,7 +16,7 @@ export interface Backend {
   change(id: string, version: number, change: NoteChange): Promise<Note>
   /** Changes the text. */
   type(id: string, edit: NewEdit, checksum: string): Promise<Changes>
-  /** Merges late edits by words. */
+  /** Merges late edits by sentences. */
   merge(id: string, late: LateChange): Promise<MergedNote>
   /** The versions after this one. */
   changes(id: string, since: number, checksum: string): Promise<Changes>

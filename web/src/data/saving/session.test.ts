@@ -343,19 +343,20 @@ describe('offline', () => {
   })
 
   it('resends the draft of a tab that is gone, between what others have typed since', async () => {
+    server.note = noteOf(1, { body: 'We met.' })
     server.failing = unreachable('t')
     const session = open()
-    type(session, ' mine', 1)
+    type(session, ' Ann came.')
     await session.flush()
     session.close()
     server.failing = undefined
-    server.byBob({ from: 3, insert: ' theirs' })
-    server.byBob({ from: 0, insert: 'zero ' })
-    server.merging = (late) => ({ body: late.replace('one', 'zero one theirs') })
+    server.byBob({ from: 7, insert: ' Bob left.' })
+    server.byBob({ from: 0, insert: 'It rained. ' })
+    server.merging = (late) => ({ body: late.replace('We met.', 'It rained. We met. Bob left.') })
     const again = EditSession.adopt((await stored())!, options())
-    expect(again.mine.body).toBe('one mine\ntwo\nthree')
+    expect(again.mine.body).toBe('We met. Ann came.')
     await settle()
-    expect(server.note.body).toBe('zero one theirs mine\ntwo\nthree')
+    expect(server.note.body).toBe('It rained. We met. Bob left. Ann came.')
     expect(again.mine.body).toBe(server.note.body)
     expect(again.state).toBe('saved')
     await vi.waitFor(async () => expect(await stored()).toBeUndefined())
@@ -518,7 +519,7 @@ describe('a late change', () => {
     const { session } = await late()
     const { merging } = server
     server.merging = (text) => {
-      if (server.late.length === 1) type(session, ' net')
+      if (server.late.length === 1) type(session, '\n\nNet')
       server.deaf = server.late.length === 2
       setTimeout(() => (server.deaf = false))
       return merging(text)
@@ -526,7 +527,8 @@ describe('a late change', () => {
     session.retry()
     await settle()
     expect(server.late.map(({ edits }) => edits.length)).toEqual([2, 2, 2])
-    expect([session.mine.body, server.note.body, session.state]).toEqual(['Price: 120 EUR net', 'Price: 120 EUR net', 'saved'])
+    const merged = 'Price: 120 EUR\n\nNet'
+    expect([session.mine.body, server.note.body, session.state]).toEqual([merged, merged, 'saved'])
   })
 
   it('is merged, too, when the server no longer keeps the edits since then', async () => {
@@ -559,11 +561,11 @@ describe('a late change', () => {
   it('is merged when a server without checksums has another text than this page', async () => {
     server.knowsChecksums = false
     const session = open()
-    server.note = noteOf(1, { body: 'restored\none\ntwo\nthree' }, bob)
-    server.merging = (text) => ({ body: `restored\n${text}` })
+    server.note = noteOf(1, { body: 'restored\n\none\ntwo\nthree' }, bob)
+    server.merging = (text) => ({ body: `restored\n\n${text}` })
     type(session, '!')
     await settle()
-    expect([session.mine.body, session.state]).toEqual(['restored\none\ntwo\nthree!', 'saved'])
+    expect([session.mine.body, session.state]).toEqual(['restored\n\none\ntwo\nthree!', 'saved'])
   })
 })
 

@@ -49,7 +49,7 @@ export interface News extends FieldNews {
 /**
  * One person's edits to one note. Stores them on the device until the server confirms them, sends
  * them, and takes up other people's edits. No text is dropped: the server merges late edits by
- * words, and makes suggestions of those that meet others; if it rejects text, that stays as a draft.
+ * sentences, and makes suggestions of those that meet others; if it rejects text, that stays as a draft.
  */
 export class EditSession {
   private lost = false

@@ -92,7 +92,7 @@ export class TextClient {
 
   /**
    * Whether the unsent edits were made without seeing those of others. Merging them by characters could
-   * make words that nobody wrote, so the server merges them by words.
+   * make words that nobody wrote, so the server merges them by sentences.
    */
   get isLate(): boolean {
     return this.pending.some(({ since }) => Date.now() - since > lateAfter)
