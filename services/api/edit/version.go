@@ -4,12 +4,15 @@ import (
 	"encoding/json"
 	"fmt"
 	"strconv"
+	"time"
 )
 
 // Version is what one commit did to a text: its edits, in order. The number counts up by one.
 type Version struct {
 	Version int    `json:"version"`
 	Edits   []Edit `json:"edits"`
+	// TypedAt is when its oldest edit was typed. Only the note service knows it.
+	TypedAt time.Time `json:"-"`
 
 	encoded []byte
 }

@@ -447,6 +447,14 @@ paths:
           description: "`return=minimal` leaves the versions out of the answer, for clients that receive them by the live socket."
           schema: { type: string }
         - $ref: "#/components/parameters/TextChecksum"
+        - name: Seen-Version
+          in: header
+          description: >-
+            The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late
+            edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version,
+            and that change or the edit is more than 3 seconds old.
+          schema: { type: integer, format: int32, minimum: 1 }
+        - $ref: "#/components/parameters/TypedAt"
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NewEdit" } } }
@@ -464,6 +472,7 @@ paths:
         Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one
         becomes a suggestion. If that cannot be made, nothing is saved. Edits whose keys are in a version after
         `version` are not made again.
+      parameters: [{ $ref: "#/components/parameters/TypedAt" }]
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/LateChange" } } }
@@ -813,6 +822,13 @@ components:
         The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had
         another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
       schema: { type: string, pattern: "^[0-9a-f]{8}$" }
+    TypedAt:
+      name: Typed-At
+      in: header
+      description: >-
+        When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses
+        have that clock in the header `Server-Time`. The default is the request's arrival.
+      schema: { type: integer, format: int64, minimum: 0 }
     NoteId:
       name: id
       in: path

@@ -61,8 +61,9 @@ const KeepEdits, KeepVersions = 24 * time.Hour, 1_000
 // VersionsSince selects the kept versions of several notes, each after one of its versions. ScanVersion
 // reads its rows.
 const VersionsSince = `
-select i.at, e.version, e.edits from unnest($1::uuid[], $2::int[]) with ordinality as i (id, since, at), lateral (
-	select version, edits from note_edits
+select i.at, e.version, e.edits, e.created_at
+from unnest($1::uuid[], $2::int[]) with ordinality as i (id, since, at), lateral (
+	select version, edits, created_at from note_edits
 	where own(workspace_id) and note_id = i.id and version > i.since order by version
 ) e
 order by i.at, e.version`
@@ -72,11 +73,13 @@ func ScanVersion(s postgres.Scanner) (at int, v edit.Version, err error) {
 	var (
 		version int
 		edits   []byte
+		typedAt time.Time
 	)
-	if err = s.Scan(&at, &version, &edits); err != nil {
+	if err = s.Scan(&at, &version, &edits, &typedAt); err != nil {
 		return at, v, err
 	}
 	v, err = edit.StoredVersion(version, edits)
+	v.TypedAt = typedAt
 	return at, v, err
 }
 

@@ -10,6 +10,8 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"strconv"
+	"time"
 
 	"github.com/gin-gonic/gin"
 
@@ -58,6 +60,7 @@ type API struct {
 	Tokens        *auth.Verifier
 	Identities    *dataid.Store
 	Telemetry     *telemetry.Telemetry
+	Now           func() time.Time
 }
 
 var _ noterest.StrictServerInterface = (*API)(nil)
@@ -77,6 +80,11 @@ func (a *API) authenticate(c *gin.Context) {
 	if err := a.Identities.Verify(c.Request, who.WorkspaceID); err != nil {
 		fail(c, err)
 	}
+}
+
+// serverTime tells clients the clock that Typed-At refers to. Date has only seconds, and proxies replace it.
+func (a *API) serverTime(c *gin.Context) {
+	c.Header("Server-Time", strconv.FormatInt(a.Now().UnixMilli(), 10))
 }
 
 // incoming returns gin's context, the request's own context and the actor. Handlers use the

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"time"
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/api/gen/rest/noterest"
@@ -13,6 +14,7 @@ import (
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/param"
 	"noteworks.dev/services/note/internal/rewrite"
+	"noteworks.dev/services/note/internal/typing"
 )
 
 // maxEditKey is the length of the longest key of an edit, in characters.
@@ -60,15 +62,40 @@ func (a *API) ChangeText(ctx context.Context, r noterest.ChangeTextRequestObject
 	case !param.IsKey(r.Body.Key, maxEditKey):
 		return nil, errInvalidKey().WithField("key")
 	}
-	base, err := baseOf(r.Body.Version, r.Params.TextChecksum)
+	typed, err := editOf(r)
 	if err != nil {
 		return nil, err
 	}
-	versions, err := a.Typing.Type(ctx, actor, id, base, r.Body.Change, r.Body.Key)
+	versions, err := a.Typing.Type(ctx, actor, id, typed)
 	if err != nil {
 		return nil, err
 	}
 	return changes{version: r.Body.Version, versions: versions, minimal: prefersMinimal(r.Params.Prefer)}, nil
+}
+
+func editOf(r noterest.ChangeTextRequestObject) (e typing.Edit, err error) {
+	e = typing.Edit{Change: r.Body.Change, Key: r.Body.Key}
+	if seen := r.Params.SeenVersion; seen != nil {
+		if *seen < 1 || *seen > r.Body.Version {
+			return e, errs.Invalid("invalid-seen-version", "Seen-Version is a number from 1 to the edit's version.")
+		}
+		e.Seen = *seen
+	}
+	if e.TypedAt, err = typedAtOf(r.Params.TypedAt); err != nil {
+		return e, err
+	}
+	e.Base, err = baseOf(r.Body.Version, r.Params.TextChecksum)
+	return e, err
+}
+
+func typedAtOf(milliseconds *int64) (time.Time, error) {
+	if milliseconds == nil {
+		return time.Time{}, nil
+	}
+	if *milliseconds < 0 {
+		return time.Time{}, errs.Invalid("invalid-typed-at", "Typed-At is a number of milliseconds since 1970.")
+	}
+	return time.UnixMilli(*milliseconds), nil
 }
 
 func prefersMinimal(prefer *string) bool { return prefer != nil && *prefer == "return=minimal" }
@@ -94,6 +121,9 @@ func (a *API) MergeText(ctx context.Context, r noterest.MergeTextRequestObject) 
 		return nil, errInvalidVersion()
 	}
 	late := rewrite.Late{Base: r.Body.Base, Version: r.Body.Version}
+	if late.TypedAt, err = typedAtOf(r.Params.TypedAt); err != nil {
+		return nil, err
+	}
 	for _, e := range r.Body.Edits {
 		if !param.IsKey(e.Key, maxEditKey) {
 			return nil, errInvalidKey().WithField("edits")

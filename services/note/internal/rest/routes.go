@@ -51,7 +51,7 @@ func (a *API) Handler() http.Handler {
 	}
 	engine.NoRoute(gin.WrapF(httpserver.NotFound))
 	engine.NoMethod(gin.WrapF(httpserver.MethodNotAllowed))
-	engine.Use(route, a.authenticate, refuseOddRequests)
+	engine.Use(route, a.authenticate, a.serverTime, refuseOddRequests)
 	engine.GET(audience.MembershipsPath, a.memberships)
 	engine.POST("/mcp", gin.WrapH(a.MCP))
 

@@ -3,6 +3,7 @@ package rewrite
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/google/uuid"
 	"gorm.io/gorm"
@@ -28,6 +29,8 @@ type Late struct {
 	Version int32
 	// Edits each start from the text after the one before. Earlier requests may have saved the first ones.
 	Edits []edit.Edit
+	// TypedAt is when the author began the edits, by the service's clock. Zero means now.
+	TypedAt time.Time
 }
 
 // Merged is the note after a late change.
@@ -63,7 +66,7 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		}
 		base, _ := late.textAfter(done) // check has applied them
 		merged, key := merge.Merge(base, text, n.Body), late.Edits[len(late.Edits)-1].Key
-		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key}
+		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key, TypedAt: late.TypedAt}
 		if first := late.Edits[done].Key; first != key {
 			a.Includes = first
 		}

@@ -3,6 +3,7 @@ package typing
 import (
 	"context"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -24,6 +25,8 @@ type Amendment struct {
 	// Includes is the key of an earlier edit that is part of this one, if any. It is recorded with an empty change, so
 	// that a request with it that is still under way does nothing.
 	Includes string
+	// TypedAt is when the author began a late change, by the service's clock. Zero means now.
+	TypedAt time.Time
 	// Credit needs only whose suggestion it is.
 	Credit history.Credit
 	// SuggestedBelow is the subtree to which the suggester's token was restricted, if any.
@@ -49,6 +52,7 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 			return nil, err
 		}
 		got.Touch(db.Now())
+		got.typedAt = clampTypedAt(a.TypedAt, db.Now())
 		if err := p.add(actor, got, happened); err != nil {
 			return nil, err
 		}

@@ -1,6 +1,7 @@
 package typing
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -17,6 +18,8 @@ type edited struct {
 	access   *note.Access
 	happened change.Changed
 	trace    string
+	// typedAt is the time of the version's row in note_edits.
+	typedAt time.Time
 	// step means that the text before is a revision, and timed that it is one unless its author has many.
 	step, timed bool
 	// typingSince is null if this version is a revision of its own.
@@ -32,7 +35,7 @@ const (
 // edited returns the note after a change, and decides whether the text before becomes a revision: always
 // if one of the two versions was not typed, and otherwise at steps that a person would recognise.
 func (l *locked) edited(happened change.Changed, trace string) edited {
-	e := edited{access: &l.Access, happened: happened, trace: trace}
+	e := edited{access: &l.Access, happened: happened, trace: trace, typedAt: cmp.Or(l.typedAt, l.UpdatedAt)}
 	if !happened.Typed {
 		e.step = true
 		return e
@@ -57,11 +60,12 @@ with r as (` + history.KeepRevision + `
 	on conflict do nothing
 ), e as (
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
-	select $11, unnest($1::uuid[]), unnest($5::int[]), unnest($8::text[]), unnest($6::timestamptz[])
+	select $11, unnest($1::uuid[]), unnest($5::int[]), unnest($8::text[]), unnest($14::timestamptz[])
 )
 update notes n set (title, body, tags, version, updated_at, updated_by, typing_since, trace_id, co_authors) = (
 	select coalesce(($2::text[])[i], n.title), coalesce(($3::text[])[i], n.body), coalesce(($4::text[])[i]::jsonb, n.tags),
-		$5[i], $6[i], ($7::uuid[])[i], ($10::timestamptz[])[i], nullif(($12::text[])[i], '')::uuid,
+		$5[i], ($6::timestamptz[])[i], ($7::uuid[])[i], ($10::timestamptz[])[i],
+		nullif(($12::text[])[i], '')::uuid,
 		(select array_agg(distinct a) from unnest(($13::text[])[i]::uuid[] || case
 			when n.id = any($9) then null
 			when $10[i] <> n.typing_since and exists (select from note_revisions r
@@ -92,7 +96,7 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 		authors                []string // of each, an array
 		titles, bodies, tags   pg.Texts
 		versions               []int32
-		at                     []time.Time
+		at, typedAt            []time.Time
 		steps                  []string // notes whose text before is a revision
 		typing                 []*time.Time
 	)
@@ -103,6 +107,7 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 		versions, at, by = append(versions, c.access.Version), append(at, c.access.UpdatedAt), append(by, string(c.access.UpdatedBy))
 		edits, typing = append(edits, editsText(c.happened.Edits)), append(typing, c.typingSince)
 		authors = append(authors, authorsText(c.happened.Edits))
+		typedAt = append(typedAt, c.typedAt)
 		if c.step {
 			steps = append(steps, string(c.access.ID))
 		}
@@ -110,7 +115,9 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 			all = append(all, postgres.Statement{SQL: keepTimed, Args: []any{c.access.ID}})
 		}
 	}
-	return append(all, postgres.Statement{SQL: updateContents, Args: []any{ids, titles, bodies, tags, versions, at, by, edits, steps, typing, workspace, traces, authors}})
+	return append(all, postgres.Statement{SQL: updateContents, Args: []any{
+		ids, titles, bodies, tags, versions, at, by, edits, steps, typing, workspace, traces, authors, typedAt,
+	}})
 }
 
 func editsText(edits []edit.Edit) string {

@@ -1,6 +1,7 @@
 package typing
 
 import (
+	"cmp"
 	"database/sql"
 	"fmt"
 	"slices"
@@ -39,6 +40,8 @@ type locked struct {
 	place access.Place
 	// typingSince is when people began to type the present text; zero if they do not.
 	typingSince time.Time
+	// typedAt is when the oldest edit of the change was typed; zero if it is as old as its version.
+	typedAt time.Time
 }
 
 // origin says where a text comes from, which decides about the files that it brings along.
@@ -206,7 +209,7 @@ func (p *part) askMissed(first *pg.First) {
 		}
 		oldest := n.typing.Version
 		for _, one := range n.writes {
-			oldest = min(oldest, one.Value.typing.Version)
+			oldest = min(oldest, cmp.Or(one.Value.typing.Seen, one.Value.typing.Version))
 		}
 		n.versions = nil
 		ids, since, into = append(ids, string(n.id)), append(since, oldest), append(into, &n.versions)

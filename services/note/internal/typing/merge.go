@@ -14,14 +14,12 @@ import (
 	"noteworks.dev/services/note/internal/note"
 )
 
-// typed is a person's edit of a note's text, made to an earlier version.
+// typed is an edit with its author and the time of its arrival.
 type typed struct {
-	history.Base
+	Edit
 
-	By     note.PersonID
-	At     time.Time
-	Change edit.Change
-	Key    string
+	By note.PersonID
+	At time.Time
 }
 
 // merger makes one version of a note's text from the edits that arrive together.
@@ -34,12 +32,15 @@ type merger struct {
 	Versions history.Versions
 	// Remaining is what the workspace's limits allow.
 	Remaining note.Remaining
+	// Now is the time after the waits for the queue and the lock.
+	Now time.Time
 
 	first   int32  // the note's version before the edits
 	body    string // the text before the edits
 	edits   []edit.Edit
-	deleted int // units
-	length  int // of the text before the edits, in units
+	typedAt time.Time // of the oldest edit
+	deleted int       // units
+	length  int       // of the text before the edits, in units
 }
 
 // merged is the result of merger.
@@ -67,6 +68,9 @@ func (m *merger) Add(t typed) error {
 	if _, done := append(missed[:len(missed):len(missed)], m.made()).With(t.Key); done {
 		return nil
 	}
+	if err := m.refuseLate(t); err != nil {
+		return err
+	}
 	change, body, err := m.merge(t.Change, missed)
 	if err != nil {
 		return err
@@ -76,6 +80,9 @@ func (m *merger) Add(t typed) error {
 	}
 	if len(m.edits) == 0 {
 		m.length = change.Len()
+	}
+	if len(m.edits) == 0 || t.TypedAt.Before(m.typedAt) {
+		m.typedAt = t.TypedAt
 	}
 	m.Note.Body = body
 	m.deleted += change.Deleted()
@@ -138,7 +145,9 @@ func invalidChange(err error) error {
 }
 
 // made returns the version so far.
-func (m *merger) made() edit.Version { return edit.Version{Version: int(m.first) + 1, Edits: m.edits} }
+func (m *merger) made() edit.Version {
+	return edit.Version{Version: int(m.first) + 1, Edits: m.edits, TypedAt: m.typedAt}
+}
 
 // Finish ends the version.
 func (m *merger) Finish() (merged, error) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -30,6 +31,8 @@ type plan struct {
 	more  note.Usage
 	shard int16
 	bytes int // of the bodies
+	// now is when the queue had locked the notes.
+	now time.Time
 	// cause has the trace of the write that is being added.
 	cause context.Context //nolint:containedctx // it changes with each write
 }

@@ -103,7 +103,7 @@ func (w *writes) write(last *pg.Last, parts []*part, alone bool) error {
 		bytes  int
 	)
 	for _, p := range parts {
-		plan := &plan{workspace: p.workspace}
+		plan := &plan{workspace: p.workspace, now: w.db.Now()}
 		for _, n := range p.notes {
 			before := *plan
 			ctx, err := n.take(plan, p.remaining, alone, bytes+plan.bytes > maxWriteBytes)
@@ -168,7 +168,7 @@ func (n *noteWrites) take(p *plan, remaining note.Remaining, alone, full bool) (
 
 // merge makes one version of all typed edits.
 func (n *noteWrites) merge(got *locked, p *plan) (ctx context.Context, err error) {
-	m := merger{Note: &got.Access, Roles: got.roles, Versions: n.versions, Remaining: got.remaining}
+	m := merger{Note: &got.Access, Roles: got.roles, Versions: n.versions, Remaining: got.remaining, Now: p.now}
 	for _, one := range n.writes {
 		v := one.Value
 		if v.err = one.Context.Err(); v.err != nil {
@@ -191,5 +191,6 @@ func (n *noteWrites) merge(got *locked, p *plan) (ctx context.Context, err error
 	if ctx != nil {
 		p.cause = ctx
 	}
+	got.typedAt = m.typedAt
 	return ctx, p.add(n.actor, got, result.Event)
 }

@@ -35,17 +35,28 @@ type Queue struct {
 // NewQueue returns an empty queue.
 func NewQueue(db *postgres.DB) *Queue { return &Queue{db: db, writes: newWrites(db)} }
 
+// Edit is a person's edit of a note's text, made to an earlier version.
+type Edit struct {
+	history.Base
+
+	Change edit.Change
+	Key    string
+	// Seen is the version that was on the author's screen, at most that of Base. If it is set, a late edit is refused.
+	Seen int32
+	// TypedAt is when the author began the edit, by the service's clock. Zero means now.
+	TypedAt time.Time
+}
+
 // Type merges an edit of an earlier version's text with everybody's later ones. It returns the versions
 // after that one, up to the one with the edit. A second call with the same key changes nothing.
-func (q *Queue) Type(
-	ctx context.Context, actor note.Actor, id note.ID, base history.Base, c edit.Change, key string,
-) (history.Versions, error) {
+func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, e Edit) (history.Versions, error) {
+	e.TypedAt = clampTypedAt(e.TypedAt, q.db.Now())
 	if err := (access.Notes{DB: q.db}).CheckRestrictions(ctx, actor, id, note.ToEdit); err != nil {
 		return nil, err
 	}
 	one := &write{actor: actor, id: id}
-	one.typing = typed{By: actor.Person, At: q.db.Now(), Base: base, Change: c, Key: key}
-	one.mentioned = notification.Candidates(c.Inserted())
+	one.typing = typed{Edit: e, By: actor.Person, At: q.db.Now()}
+	one.mentioned = notification.Candidates(e.Change.Inserted())
 	if err := q.writes.do(ctx, one); err != nil {
 		return nil, fmt.Errorf("type into note %s: %w", id, err)
 	}

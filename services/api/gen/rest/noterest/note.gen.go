@@ -907,6 +907,9 @@ type TextChecksum = string
 // ThreadId defines model for ThreadId.
 type ThreadId = string
 
+// TypedAt defines model for TypedAt.
+type TypedAt = int64
+
 // Version defines model for Version.
 type Version = int32
 
@@ -1015,6 +1018,18 @@ type ChangeTextParams struct {
 
 	// TextChecksum The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
 	TextChecksum *TextChecksum `json:"Text-Checksum,omitempty"`
+
+	// SeenVersion The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version, and that change or the edit is more than 3 seconds old.
+	SeenVersion *int32 `json:"Seen-Version,omitempty"`
+
+	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+	TypedAt *TypedAt `json:"Typed-At,omitempty"`
+}
+
+// MergeTextParams defines parameters for MergeText.
+type MergeTextParams struct {
+	// TypedAt When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+	TypedAt *TypedAt `json:"Typed-At,omitempty"`
 }
 
 // CreateFileParams defines parameters for CreateFile.
@@ -1271,7 +1286,7 @@ type ServerInterface interface {
 	ChangeText(c *gin.Context, id NoteId, params ChangeTextParams)
 	// MergeText Save edits that were made without seeing those of others (editor)
 	// (POST /api/v1/notes/{id}/changes/merge)
-	MergeText(c *gin.Context, id NoteId)
+	MergeText(c *gin.Context, id NoteId, params MergeTextParams)
 	// DuplicateNote Copy a note with its files, without shares, comments and history
 	// (POST /api/v1/notes/{id}/duplicate)
 	DuplicateNote(c *gin.Context, id NoteId)
@@ -2136,6 +2151,44 @@ func (siw *ServerInterfaceWrapper) ChangeText(c *gin.Context) {
 
 	}
 
+	// ------------- Optional header parameter "Seen-Version" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Seen-Version")]; found {
+		var SeenVersion int32
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Seen-Version, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Seen-Version", valueList[0], &SeenVersion, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "integer", Format: "int32"})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Seen-Version: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.SeenVersion = &SeenVersion
+
+	}
+
+	// ------------- Optional header parameter "Typed-At" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Typed-At")]; found {
+		var TypedAt TypedAt
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Typed-At, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Typed-At", valueList[0], &TypedAt, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "integer", Format: "int64"})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Typed-At: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.TypedAt = &TypedAt
+
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -2161,6 +2214,30 @@ func (siw *ServerInterfaceWrapper) MergeText(c *gin.Context) {
 		return
 	}
 
+	// Parameter object where we will unmarshal all parameters from the context
+	var params MergeTextParams
+
+	headers := c.Request.Header
+
+	// ------------- Optional header parameter "Typed-At" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Typed-At")]; found {
+		var TypedAt TypedAt
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Typed-At, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Typed-At", valueList[0], &TypedAt, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "integer", Format: "int64"})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Typed-At: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.TypedAt = &TypedAt
+
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -2168,7 +2245,7 @@ func (siw *ServerInterfaceWrapper) MergeText(c *gin.Context) {
 		}
 	}
 
-	siw.Handler.MergeText(c, id)
+	siw.Handler.MergeText(c, id, params)
 }
 
 // DuplicateNote operation middleware
@@ -4328,8 +4405,9 @@ func (response ChangeTextdefaultApplicationProblemPlusJSONResponse) VisitChangeT
 }
 
 type MergeTextRequestObject struct {
-	Id   NoteId `json:"id"`
-	Body *MergeTextJSONRequestBody
+	Id     NoteId `json:"id"`
+	Params MergeTextParams
+	Body   *MergeTextJSONRequestBody
 }
 
 type MergeTextResponseObject interface {
@@ -6819,10 +6897,11 @@ func (sh *strictHandler) ChangeText(ctx *gin.Context, id NoteId, params ChangeTe
 }
 
 // MergeText operation middleware
-func (sh *strictHandler) MergeText(ctx *gin.Context, id NoteId) {
+func (sh *strictHandler) MergeText(ctx *gin.Context, id NoteId, params MergeTextParams) {
 	var request MergeTextRequestObject
 
 	request.Id = id
+	request.Params = params
 
 	var body MergeTextJSONRequestBody
 	var err error

@@ -812,6 +812,11 @@ export type Who = {
  */
 export type TextChecksum = string;
 
+/**
+ * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+ */
+export type TypedAt = number;
+
 export type NoteId = string;
 
 export type ThreadId = string;
@@ -1830,6 +1835,14 @@ export type ChangeTextData = {
          * The CRC-32 of the client's text at the request's version, in UTF-8 with LF as line breaks. If the note had another text or no such version, as after a recovery of the database, the response is 409 `text-differs`.
          */
         'Text-Checksum'?: string;
+        /**
+         * The version that was on the screen when the edit was typed; at most the edit's `version`. With it, a late edit gets 409 `edit-late` and is not saved. An edit is late if the text has changed since this version, and that change or the edit is more than 3 seconds old.
+         */
+        'Seen-Version'?: number;
+        /**
+         * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+         */
+        'Typed-At'?: number;
     };
     path: {
         id: string;
@@ -1858,6 +1871,12 @@ export type ChangeTextResponse = ChangeTextResponses[keyof ChangeTextResponses];
 
 export type MergeTextData = {
     body: LateChange;
+    headers?: {
+        /**
+         * When the first keystroke of the request was typed, in milliseconds since 1970 by the server's clock. Responses have that clock in the header `Server-Time`. The default is the request's arrival.
+         */
+        'Typed-At'?: number;
+    };
     path: {
         id: string;
     };
