@@ -269,12 +269,6 @@ const de: typeof en = {
     keptAsNew: 'Als neue Notiz behalten',
     copyOf: '{title} (meine Fassung)',
   },
-  recovered: {
-    title: 'Der Server wurde auf einen früheren Stand zurückgesetzt',
-    body: 'Dein Text ist nur auf diesem Gerät. Seine Wörter sind hier unterstrichen, die des Servers durchgestrichen.',
-    discard: 'Text des Servers nehmen',
-    discarded: 'Dein Text wurde durch den des Servers ersetzt.',
-  },
   conflict: {
     met: '{n} deiner Änderungen steht im Konflikt mit einer von {name}. Sie bleibt als Vorschlag. | {n} deiner Änderungen stehen im Konflikt mit denen von {name}. Sie bleiben als Vorschläge.',
     metOthers: '{n} deiner Änderungen steht im Konflikt mit einer anderen. Sie bleibt als Vorschlag. | {n} deiner Änderungen stehen im Konflikt mit anderen. Sie bleiben als Vorschläge.',
@@ -387,18 +381,6 @@ const de: typeof en = {
     rejectAll: 'Alle ablehnen',
   },
   outline: { empty: 'Diese Notiz hat keine Überschriften. Beginne eine Zeile mit „# “, um eine anzulegen.', linkedFrom: 'Verlinkt in' },
-  history: {
-    current: 'Aktuell',
-    version: 'Fassung {n}',
-    restore: 'Diese Fassung wiederherstellen',
-    restored: 'Fassung {n} wiederhergestellt',
-    back: 'Alle Fassungen',
-    compare: 'Vergleichen mit',
-    alone: 'Keiner anderen Fassung',
-    empty: 'Keine früheren Fassungen.',
-    tags: 'Schlagwörter: {tags}',
-    unsentFirst: 'Du hast nicht gesendete Änderungen. Sende sie zuerst, und stelle dann eine Fassung wieder her.',
-  },
   search: {
     title: 'Suche und Befehle',
     placeholder: 'Notizen suchen oder einen Befehl eingeben',

@@ -267,12 +267,6 @@ export default {
     keptAsNew: 'Kept as a new note',
     copyOf: '{title} (my version)',
   },
-  recovered: {
-    title: 'The server was restored to an earlier time',
-    body: 'Your text is only on this device. Its words are underlined here, and the server’s are struck out.',
-    discard: 'Use the server’s text',
-    discarded: 'Your text was replaced by the server’s.',
-  },
   conflict: {
     met: '{n} of your changes conflicts with {name}’s. It is kept as a suggestion. | {n} of your changes conflict with {name}’s. They are kept as suggestions.',
     metOthers: '{n} of your changes conflicts with another one. It is kept as a suggestion. | {n} of your changes conflict with others. They are kept as suggestions.',
@@ -378,18 +372,6 @@ export default {
     rejectAll: 'Reject all',
   },
   outline: { empty: 'This note has no headings. To add one, begin a line with “# ”.', linkedFrom: 'Linked from' },
-  history: {
-    current: 'Current',
-    version: 'Version {n}',
-    restore: 'Restore this version',
-    restored: 'Version {n} restored',
-    back: 'All versions',
-    compare: 'Compare with',
-    alone: 'No other version',
-    empty: 'No earlier versions.',
-    tags: 'Tags: {tags}',
-    unsentFirst: 'You have unsent changes. Send them first, then restore a version.',
-  },
   search: {
     title: 'Search and commands',
     placeholder: 'Search notes, or type a command',

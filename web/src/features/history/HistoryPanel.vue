@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import '@/i18n/pages'
 import { ArrowLeft } from '@lucide/vue'
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, type Ref } from 'vue'

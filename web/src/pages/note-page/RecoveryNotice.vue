@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import '@/i18n/pages'
 import { History } from '@lucide/vue'
 import { computed } from 'vue'
 import type { Note } from '@/api/gen/note'
