@@ -2,8 +2,8 @@
 import { once } from 'node:events'
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'
 
-/** `deaf`: requests arrive, answers do not. */
-export type Condition = 'good' | 'slow' | 'deaf' | 'down'
+/** `deaf`: requests arrive, answers do not. `stalled`: everything arrives when the condition ends. */
+export type Condition = 'good' | 'slow' | 'stalled' | 'deaf' | 'down'
 
 export interface BadNetwork {
   url: string
@@ -15,12 +15,14 @@ export async function badNetwork(to: string): Promise<BadNetwork> {
   const target = new URL(to)
   const open = new Set<Socket>()
   let now: Condition = 'good'
+  const stalled: (() => void)[] = []
   const cut = () => open.forEach((socket) => socket.destroy())
 
   function carry(from: Socket, into: Socket, answers: boolean): void {
     open.add(from)
     from.on('data', (data) => {
       if (now === 'deaf' && answers) return
+      if (now === 'stalled') return void stalled.push(() => into.write(data))
       if (now !== 'slow') return void into.write(data)
       from.pause()
       setTimeout(() => into.write(data, () => from.resume()), 300)
@@ -28,7 +30,8 @@ export async function badNetwork(to: string): Promise<BadNetwork> {
     from.on('error', () => from.destroy())
     from.on('close', () => {
       open.delete(from)
-      into.end()
+      if (now === 'stalled') stalled.push(() => into.end())
+      else into.end()
     })
   }
 
@@ -44,6 +47,7 @@ export async function badNetwork(to: string): Promise<BadNetwork> {
     becomes(condition) {
       if (now === 'deaf' || condition === 'down') cut() // a connection that has lost bytes cannot go on
       now = condition
+      if (now !== 'stalled') stalled.splice(0).forEach((deliver) => deliver())
     },
     close() {
       cut()

@@ -43,9 +43,9 @@ export async function startStack(settings: Record<string, string> = {}, { port =
   let program = start(String(port))
   try {
     const stack = await welcome(program)
-    const restart = async (meanwhile: () => void) => {
+    const restart = async (meanwhile: () => unknown) => {
       await interrupt(program)
-      meanwhile()
+      await meanwhile()
       program = start(new URL(stack.url).port)
       await welcome(program)
     }

@@ -45,7 +45,10 @@ export function newAccount(name: string): Account {
 export class Person {
   /** Errors and warnings of this browser. */
   readonly complaints: string[] = []
-  private readonly expected = [/Service Worker registration blocked by Playwright/]
+  private readonly expected = [
+    /Service Worker registration blocked by Playwright/,
+    /status of 409 .*\/changes$/, // on a busy machine, any edit can be late
+  ]
 
   private constructor(
     readonly page: Page,

@@ -1,4 +1,5 @@
 import { base } from './base'
+import { serverClock } from './clock'
 import { ApiError, problemOf, unreachable } from './problem'
 import { newTrace, type Trace } from './trace'
 
@@ -33,7 +34,10 @@ const maxOutliving = 16_000
 export function sender(fetcher: typeof fetch = (...args) => fetch(...args)): Send {
   return async function send<T>(path: string, request: Request = {}): Promise<T> {
     const trace = request.trace ?? newTrace()
+    const sent = Date.now()
     const answer = await attempt(fetcher, path, request, trace)
+    const serverTime = Number(answer.headers.get('Server-Time'))
+    if (serverTime && !request.file) serverClock.observe(serverTime, sent, Date.now()) // a file may come from a cache
     if (!answer.ok) throw await problemOf(answer, trace.id, request.body)
     if (answer.status === 202 || answer.status === 204) return undefined as T
     try {

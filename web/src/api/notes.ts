@@ -1,3 +1,4 @@
+import { serverClock } from './clock'
 import type { Send } from './http'
 import { randomHex } from './random'
 import type { Trace } from './trace'
@@ -39,6 +40,21 @@ export type View = NonNullable<NonNullable<ListNotesData['query']>['view']>
 const at = (id: string) => `/api/v1/notes/${encodeURIComponent(id)}`
 const ifMatch = (version: number) => ({ 'If-Match': `"${version}"` })
 
+/** What an edit was made from, and when. */
+export interface Origin {
+  /** Of the text at the edit's version. */
+  checksum: string
+  /** The version that was on the screen. */
+  seen: number
+  /** The first keystroke, by this device's clock. */
+  typedAt: number
+}
+
+function typedAtHeader(typedAt: number): Record<string, string> {
+  const time = serverClock.at(typedAt)
+  return time === undefined ? {} : { 'Typed-At': String(time) }
+}
+
 export type NotesApi = ReturnType<typeof notesApi>
 
 /** The REST API for notes. Nothing is cached here. */
@@ -57,15 +73,16 @@ export function notesApi(send: Send) {
     change: (id: string, version: number, change: NoteChange, trace?: Trace) =>
       send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version), trace }),
     /** Changes the text. Answers with every version after the edit's, the one with the edit last. */
-    type: (id: string, edit: NewEdit, checksum: string) =>
+    type: (id: string, edit: NewEdit, { checksum, seen, typedAt }: Origin) =>
       send<Changes>(`${at(id)}/changes`, {
         method: 'POST',
         body: edit,
-        headers: { 'Text-Checksum': checksum },
+        headers: { 'Text-Checksum': checksum, 'Seen-Version': String(seen), ...typedAtHeader(typedAt) },
         outlivesPage: true,
       }),
     /** Saves edits that were made without seeing those of others. */
-    merge: (id: string, late: LateChange) => send<MergedNote>(`${at(id)}/changes/merge`, { method: 'POST', body: late }),
+    merge: (id: string, late: LateChange, typedAt: number) =>
+      send<MergedNote>(`${at(id)}/changes/merge`, { method: 'POST', body: late, headers: typedAtHeader(typedAt) }),
     changes: (id: string, since: number, checksum: string) =>
       send<Changes>(`${at(id)}/changes`, { query: { since }, headers: { 'Text-Checksum': checksum } }),
     /** Rejects with `text-differs` unless this version had a text with this checksum. */

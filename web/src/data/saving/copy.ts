@@ -5,9 +5,13 @@ import type { Content } from '@/lib/merging/merge'
 import { changeBetween, stringOf, textOf } from '@/lib/merging/text'
 import type { FieldEdits } from './fields'
 
+/** How many versions wait in memory. Later ones are fetched. */
+const maxHeld = 100
+
 /**
  * One person's copy of a note: the text, the title and the tags, with what they have changed. It takes up the
- * server's versions. While its own edits are late, those of others wait until the server has merged them.
+ * server's versions. While it has unsent edits, those of others wait for the server's response, because only the
+ * server can tell whether the two may be merged by characters.
  */
 export class Copy {
   /** The newest version of the note that was heard of. */
@@ -33,6 +37,8 @@ export class Copy {
   disconnectedAt: number | undefined
   /** The text has changed other than by typing. `by` is the id of the person who did it. */
   edited: (change: ChangeSet, by: string) => void = () => undefined
+  /** The versions that wait for that response. */
+  private held: TextVersion[] = []
 
   constructor(
     public text: TextClient,
@@ -60,11 +66,30 @@ export class Copy {
     this.latest = Math.max(this.latest, version)
   }
 
-  take(version: TextVersion): void {
+  /** Takes the response to an edit that the server has saved. */
+  confirm(versions: TextVersion[]): void {
+    const mayMap = !this.text.isLate
+    for (const version of versions) this.take(version, mayMap)
+    for (const version of this.held.splice(0)) {
+      if (version.version > this.text.version) this.take(version)
+    }
+  }
+
+  /** Whether the unsent edits have missed nothing, as far as this copy has heard. */
+  get isCurrent(): boolean {
+    return !this.outdated && this.latest <= this.text.version && !this.text.hasMissed
+  }
+
+  /** `mayMap`: unsent edits may be mapped over those of others. */
+  take(version: TextVersion, mayMap = false): void {
     this.heard(version.version)
     this.compare(version)
     if (this.diverged) return
-    if (this.outdated || (this.text.isLate && !this.text.isOwn(version))) return // the whole note comes from the server
+    if (this.outdated) return // the whole note comes from the server
+    if (!mayMap && !this.text.isSaved && !this.text.isOwn(version)) {
+      if (this.held.length < maxHeld) this.held.push(version)
+      return
+    }
     // A version of typed edits leaves title and tags as they are.
     if (version.edits.length && version.edits.every(({ key }) => key)) this.fields.learn({ version: version.version })
     try {
@@ -109,6 +134,7 @@ export class Copy {
   replace(text: TextClient, by: string): void {
     const before = this.text.text
     this.text = text
+    this.held = []
     this.rejected = false
     if (!before.eq(text.text)) this.edited(changeBetween(before, text.text), by)
   }

@@ -1,4 +1,5 @@
 import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange } from '@/api/gen/note'
+import type { Origin } from '@/api/notes'
 import { ApiError } from '@/api/problem'
 import { randomHex } from '@/api/random'
 import type { Content } from '@/lib/merging/merge'
@@ -14,10 +15,10 @@ export interface Backend {
   read(id: string): Promise<Note>
   /** Changes title and tags. */
   change(id: string, version: number, change: NoteChange): Promise<Note>
-  /** Changes the text. */
-  type(id: string, edit: NewEdit, checksum: string): Promise<Changes>
+  /** Changes the text. Rejects with `edit-late` if the edit must be merged by sentences. */
+  type(id: string, edit: NewEdit, origin: Origin): Promise<Changes>
   /** Merges late edits by sentences. */
-  merge(id: string, late: LateChange): Promise<MergedNote>
+  merge(id: string, late: LateChange, typedAt: number): Promise<MergedNote>
   /** The versions after this one. */
   changes(id: string, since: number, checksum: string): Promise<Changes>
   /** The present version. Like `type` and `changes`, it rejects if the given one had another text. */
@@ -67,7 +68,9 @@ export class Sender {
       return this.copy.serverNote || this.refusal ? undefined : { kind: 'news', run: () => this.compare() }
     }
     if (outdated && text.isSaved) return { kind: 'news', run: () => this.reload() }
-    if (outdated || text.isLate) return mayWrite ? { kind: 'text', run: () => this.sendLate() } : undefined
+    if (outdated || text.isLate || (this.copy.rejected && !text.isSaved)) {
+      return mayWrite ? { kind: 'text', run: () => this.sendLate() } : undefined
+    }
     if (mayWrite && !text.isSaved) return { kind: 'text', run: () => this.sendText() }
     if (this.copy.newer) return { kind: 'news', run: () => this.verify() }
     if (latest > text.version) return { kind: 'news', run: () => this.catchUp() }
@@ -123,48 +126,51 @@ export class Sender {
   }
 
   private async sendText(): Promise<void> {
-    const { backend } = this
-    if (this.copy.rejected) {
-      // The server may have stored the edit before it rejected its repetition.
-      this.learn(await this.changes())
-      this.copy.text.regroup()
-      this.copy.rejected = false
+    const { copy } = this
+    const { text } = copy
+    const edit = text.request()!
+    copy.unverified = false // this request verifies the text
+    try {
+      const { versions } = await this.backend.type(this.id!, edit, text.origin)
+      copy.confirm(versions)
+    } catch (err) {
+      if (!(err instanceof ApiError) || err.code !== 'edit-late') throw err
+      if (copy.text === text && !text.isSaved && !copy.diverged) await this.merge()
+      return
     }
-    const edit = this.copy.text.request()
-    if (!edit || this.copy.diverged) return
-    this.copy.unverified = false // this request verifies the text
-    this.learn(await backend.type(this.id!, edit, this.copy.text.checksum))
+    if (copy.isCurrent) text.setLate(false)
+    copy.disconnectedAt &&= Date.now()
     this.reloaded = false
   }
 
-  /** If nobody else has edited the text meanwhile, late edits are sent like any others. */
+  /** Sends old or rejected edits. If nobody else has edited the text meanwhile, they are sent like any others. */
   private async sendLate(): Promise<void> {
     const { copy } = this
     const { text } = copy
     const versions = copy.outdated ? [] : this.learn(await this.changes())
-    if (copy.text !== text || text.isSaved || copy.diverged) return
-    if (!copy.outdated && copy.latest <= text.version) {
-      text.setLate(false)
-      return this.sendText()
-    }
+    if (copy.text !== text || copy.diverged) return
+    // The server may have stored an edit before it rejected its repetition.
     const keys = new Set(text.unsent.map(({ key }) => key))
     if (copy.rejected && !versions.some(({ edits }) => edits.some(({ key }) => keys.has(key)))) text.regroup()
     copy.rejected = false
-    text.setLate(true)
-    await this.merge()
+    if (text.isSaved) return
+    if (!copy.isCurrent) return this.merge()
+    text.setLate(false)
+    await this.sendText()
   }
 
   private async merge(): Promise<void> {
     const { copy } = this
     const { text } = copy
     const late = text.lateChange()
-    const merged = await this.backend.merge(this.id!, late)
+    const merged = await this.backend.merge(this.id!, late, text.origin.typedAt)
     const { note } = merged
     this.reloaded = true
     copy.fields.learn(note)
     copy.heard(note.version)
     // What was typed meanwhile is late, too.
-    if (text.unsent.length > late.edits.length) text.join(late.edits.length)
+    const { key } = late.edits.at(-1)!
+    if (text.continuesAfter(key)) text.join(key)
     else if (copy.text === text) copy.restart(note, merged.other?.id)
     this.hooks.confirmed(note)
     if (merged.conflicts.length) this.hooks.conflicted(merged)

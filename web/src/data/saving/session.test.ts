@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange, TextVersion } from '@/api/gen/note'
 import { ApiError, unreachable } from '@/api/problem'
 import { checksumOf } from '@/lib/merging/checksum'
+import type { Origin } from '@/api/notes'
 import { changeBetween, textOf } from '@/lib/merging/text'
 import type { Content } from '@/lib/merging/merge'
 import { indexedDrafts, type Draft, type DraftStore } from '../offline/drafts'
@@ -68,16 +69,31 @@ class Server implements Backend {
     return this.answer(this.note)
   }
 
-  async type(_: string, { version, key, change: json }: NewEdit, checksum?: string): Promise<Changes> {
+  async type(_: string, { version, key, change: json }: NewEdit, origin: Origin): Promise<Changes> {
     await this.begin('type')
-    this.check(version, checksum)
+    this.check(version, origin.checksum)
     const missed = this.since(version).flatMap((v) => v.edits)
     if (ChangeSet.fromJSON(json).length !== this.length(version)) throw error(422, 'change-invalid')
     if (!missed.some((edit) => edit.key === key)) {
+      if (this.isLate(origin)) throw error(409, 'edit-late')
       const change = missed.reduce((c, edit) => c.map(ChangeSet.fromJSON(edit.change)), ChangeSet.fromJSON(json))
       this.commit([{ key, actorId: 'ann', change: change.toJSON() as unknown[] }])
     }
     return this.answer({ version: this.note.version, versions: this.since(version) })
+  }
+
+  private savedAt = new Map<number, number>()
+
+  private isLate({ seen, typedAt }: Origin): boolean {
+    const unseen = this.since(seen).filter(({ edits }) => edits.length)
+    return unseen.some(({ version }) => Date.now() - Math.min(typedAt, this.savedAt.get(version)!) > 3_000)
+  }
+
+  /** Holds the following requests on their way here, until the result is called. */
+  stall(): () => void {
+    let release = () => {}
+    this.hold = new Promise((resolve) => (release = resolve))
+    return release
   }
 
   /** What the next merge makes of the late text. The rule itself is tested in the note service. */
@@ -129,6 +145,7 @@ class Server implements Backend {
     const made = { version: this.note.version + 1, edits }
     this.note = { ...this.note, ...change, body: text.toString(), version: made.version }
     this.log.push(made)
+    this.savedAt.set(made.version, Date.now())
     return made
   }
 
@@ -566,6 +583,92 @@ describe('a late change', () => {
     type(session, '!')
     await settle()
     expect([session.mine.body, session.state]).toEqual(['restored\n\none\ntwo\nthree!', 'saved'])
+  })
+})
+
+describe('on a connection that stalls', () => {
+  const body = 'Price: 100 EUR\n\nAsk'
+  const figure = (insert: string) => ({ from: 7, to: 10, insert })
+  const bases = () => server.late.map(({ base }) => base)
+  let session: EditSession
+  /** The texts that the server was asked to merge. */
+  let merged: string[]
+
+  beforeEach(() => {
+    server.note = noteOf(1, { body })
+    merged = []
+    server.merging = (text) => {
+      merged.push(text)
+      return { body: text.replace(/\d+/, '120') }
+    }
+    session = open()
+    session.setCompany(true)
+  })
+
+  describe.each([4_000, 15_000, 45_000])('for %i ms', (time) => {
+    it.each(['arrives', 'hangs'])('an edit is merged as it was typed, while the other’s event %s', async (event) => {
+      const release = server.stall()
+      session.type(ChangeSet.of(figure('150'), body.length))
+      await wait(100)
+      const bobs = server.byBob(figure('120'))
+      if (event === 'arrives') session.hear(bobs)
+      await wait(time)
+      expect(session.mine.body).toBe('Price: 150 EUR\n\nAsk')
+      release()
+      await settle()
+      expect([bases(), merged]).toEqual([[body], ['Price: 150 EUR\n\nAsk']])
+      expect([session.mine.body, session.state]).toEqual(['Price: 120 EUR\n\nAsk', 'saved'])
+    })
+  })
+
+  /** The figure is typed during a request whose response has Bob's. The next request stalls. */
+  async function stallsAfterMapping(): Promise<() => void> {
+    const releaseFirst = server.stall()
+    type(session, ' Ann')
+    await wait(100)
+    session.type(ChangeSet.of(figure('150'), session.doc.length))
+    server.byBob(figure('120'))
+    const release = server.stall()
+    releaseFirst()
+    await wait(4_000)
+    return release
+  }
+
+  it('each edit is merged with the text that it was typed into', async () => {
+    const release = await stallsAfterMapping()
+    const screen = session.mine.body
+    type(session, '!')
+    release()
+    await settle()
+    expect(bases()[0]).toBe('Price: 100 EUR\n\nAsk Ann')
+    expect(merged).toEqual(['Price: 150 EUR\n\nAsk Ann', `${screen}!`])
+    expect(server.late[1]!.edits[0]!.key).toBe(server.late[0]!.edits[0]!.key)
+    expect([session.mine.body, session.state]).toEqual(['Price: 120 EUR\n\nAsk Ann!', 'saved'])
+  })
+
+  it('the draft has the edit as it was typed', async () => {
+    await stallsAfterMapping()
+    session.close()
+    await vi.waitFor(async () => expect((await stored())?.base?.version).toBe(3))
+    server.hold = undefined
+    const again = EditSession.adopt((await stored())!, options())
+    await settle()
+    expect([bases(), merged]).toEqual([['Price: 100 EUR\n\nAsk Ann'], ['Price: 150 EUR\n\nAsk Ann']])
+    expect([again.mine.body, again.state]).toEqual(['Price: 120 EUR\n\nAsk Ann', 'saved'])
+  })
+
+  it('events that overtake a response cost no further request', async () => {
+    const respond = server.type.bind(server)
+    server.type = async (...request) => {
+      const response = await respond(...request)
+      server.byBob({ from: 0, insert: '# ' })
+      for (const version of server.log) session.hear(version)
+      return response
+    }
+    type(session, '!')
+    server.byBob(figure('120'))
+    await settle()
+    expect([session.mine.body, ...server.requests]).toEqual(['# Price: 120 EUR\n\nAsk!', 'type'])
   })
 })
 

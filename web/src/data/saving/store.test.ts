@@ -1,4 +1,5 @@
 // @vitest-environment jsdom
+import { ChangeSet } from '@codemirror/state'
 import { QueryClient, VueQueryPlugin } from '@tanstack/vue-query'
 import { createPinia } from 'pinia'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
@@ -90,6 +91,21 @@ it('shows a live event in the open note and in the cached one', async () => {
   editing.hear({ noteId: 'n1', version: 2, actorId: 'ben', bodyOmitted: true, edits: [{ key: 'k', actorId: 'ben', change: [3, [0, '!']] }] })
   expect(editing.find('n1')?.mine.body).toBe('one!')
   expect(client.getQueryData(keys.note('n1'))).toMatchObject({ body: 'one!', version: 2, updatedBy: { id: 'ben' } })
+})
+
+it('caches the text of an event that had to wait for a response', async () => {
+  const { editing, client, type } = await open([])
+  type.mockImplementation((_, { key }) => {
+    const versions = [
+      { version: 2, edits: [{ key: 'k', actorId: 'ben', change: [3, [0, '!']] }] },
+      { version: 3, edits: [{ key, actorId: 'ann', change: [[0, '¡'], 4] }] },
+    ]
+    for (const version of versions) editing.hear({ noteId: 'n1', ...version })
+    return Promise.resolve({ version: 3, versions })
+  })
+  editing.find('n1')!.type(ChangeSet.of({ from: 0, insert: '¡' }, 3))
+  await editing.flushAll()
+  expect(client.getQueryData(keys.note('n1'))).toMatchObject({ body: '¡one!', version: 3 })
 })
 
 it('reads the title of an event that the open note could not take', async () => {

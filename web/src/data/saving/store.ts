@@ -37,6 +37,8 @@ export const useEditing = defineStore('editing', () => {
   /** Increases when any session changes. */
   const pulse = shallowRef(0)
   const watched = new Map<string, number>()
+  /** The last event that a session could not take at once. The cache gets its text when the session has it. */
+  const deferred = new WeakMap<EditSession, LiveData['note.v1.NoteChanged']>()
   /** Drafts from earlier visits have been opened. A note opened after this has no draft waiting. */
   const adopted = ref(false)
   /** The code for editing notes could not be loaded; `open` tries again. */
@@ -64,6 +66,7 @@ export const useEditing = defineStore('editing', () => {
     session.listen({
       changed: () => {
         triggerRef(pulse)
+        cacheDeferred(session)
         settle(session)
       },
       confirmed: (note) => {
@@ -189,9 +192,21 @@ export const useEditing = defineStore('editing', () => {
       edits: textStays ? [] : edits?.map((edit) => ({ key: '', actorId: '', change: [], ...edit })),
     }
     for (const session of findAll(noteId)) {
-      if (session.hear(news)) cacheText(session, data)
-      else if (title !== undefined || tags) outdated(noteId) // the versions that it asks for have only the text
+      deferred.delete(session)
+      if (session.hear(news)) {
+        cacheText(session, data)
+        continue
+      }
+      deferred.set(session, data)
+      if (title !== undefined || tags) outdated(noteId) // the versions that it asks for have only the text
     }
+  }
+
+  function cacheDeferred(session: EditSession): void {
+    const data = deferred.get(session)
+    if (data?.version !== session.version) return
+    deferred.delete(session)
+    cacheText(session, data)
   }
 
   /** Stores an open note's text in the cache if it is newer there. */

@@ -1,7 +1,9 @@
 import { ChangeSet, type Text } from '@codemirror/state'
 import type { LateChange, NewEdit, TextVersion } from '@/api/gen/note'
+import type { Origin } from '@/api/notes'
 import { randomHex } from '@/api/random'
 import { checksumOf } from './checksum'
+import { stringOf, textOf } from './text'
 import { wholeCharacters } from './whole'
 import { type Anchor, followed, maxWords } from './words'
 
@@ -9,21 +11,54 @@ import { type Anchor, followed, maxWords } from './words'
 export interface UnsentEdit {
   key: string
   change: unknown[]
+  unmapped?: { version: number; base: string; change: unknown[] }
 }
 
 /** For how many versions positions can be located. */
 const maxPassed = 100
 
-/** After so many milliseconds without an exchange with the server, an edit is late. */
-const lateAfter = 10_000
+/** After so many milliseconds, an edit that has missed another is late. The note service has the same limit. */
+const lateAfter = 3_000
+
+/** An edit as it was typed, with the version and the text that were on the screen. */
+interface Unmapped {
+  version: number
+  base: Text
+  change: ChangeSet
+}
 
 interface Pending {
   /** The time since which its author may not have seen what others did. */
   since: number
+  /** The time of its first keystroke. */
+  typedAt: number
   key: string
   change: ChangeSet
-  /** It may have been sent, so its key must not be used for more text. */
+  /** It was mapped or may have been sent, so its key must not be used for more text. */
   sealed: boolean
+  /** Set once `change` is mapped over somebody else's edit. */
+  unmapped?: Unmapped
+  /** It was sent as a late change. Only the response to that says what became of it. */
+  merging?: boolean
+}
+
+const jsonOf = (change: ChangeSet) => change.toJSON() as unknown[]
+
+function unsentOf({ key, change, unmapped }: Pending): UnsentEdit {
+  const edit: UnsentEdit = { key, change: jsonOf(change) }
+  if (unmapped) edit.unmapped = { ...unmapped, base: stringOf(unmapped.base), change: jsonOf(unmapped.change) }
+  return edit
+}
+
+/** The age of a stored edit is unknown, so it counts as old. */
+function pendingOf({ key, change, unmapped }: UnsentEdit, version: number): Pending {
+  const edit: Pending = { key, change: ChangeSet.fromJSON(change), sealed: true, since: -Infinity, typedAt: -Infinity }
+  edit.unmapped = unmapped && {
+    version: Math.min(unmapped.version, version), // a recovery may have lost it
+    base: textOf(unmapped.base),
+    change: ChangeSet.fromJSON(unmapped.change),
+  }
+  return edit
 }
 
 /** Follows a person's id where their assistant is meant. */
@@ -60,15 +95,21 @@ export class TextClient {
     private readonly newKey: () => string = () => randomHex(12),
   ) {
     this.text = saved
-    for (const { key, change } of edits) {
-      this.pending.push({ key, change: ChangeSet.fromJSON(change), sealed: true, since: -Infinity })
+    for (const edit of edits) {
+      this.pending.push(pendingOf(edit, version))
       this.text = this.pending.at(-1)!.change.apply(this.text)
     }
   }
 
   /** The edits that the server has not confirmed; each starts from the text after the one before. */
   get unsent(): UnsentEdit[] {
-    return this.pending.map(({ key, change }) => ({ key, change: change.toJSON() as unknown[] }))
+    return this.pending.map(unsentOf)
+  }
+
+  /** That of the first unsent edit. */
+  get origin(): Origin {
+    const { unmapped, typedAt } = this.pending[0]!
+    return { checksum: this.checksum, seen: unmapped?.version ?? this.version, typedAt }
   }
 
   /** Identifies `saved` together with `version`. */
@@ -91,11 +132,16 @@ export class TextClient {
   }
 
   /**
-   * Whether the unsent edits were made without seeing those of others. Merging them by characters could
+   * Whether the unsent edits are late if they have missed those of others. Merging them by characters could
    * make words that nobody wrote, so the server merges them by sentences.
    */
   get isLate(): boolean {
-    return this.pending.some(({ since }) => Date.now() - since > lateAfter)
+    return this.pending.some(({ since, merging }) => merging || Date.now() - since > lateAfter)
+  }
+
+  /** Whether an unsent edit is known to have missed another. */
+  get hasMissed(): boolean {
+    return this.pending.some(({ unmapped, merging }) => unmapped || merging)
   }
 
   setLate(late: boolean): void {
@@ -104,7 +150,9 @@ export class TextClient {
 
   /** Whether a version has no edit but the one that was sent last. */
   isOwn({ edits }: TextVersion): boolean {
-    return edits.every(({ key }) => key === this.pending[0]?.key)
+    const [first] = this.pending
+    if (first?.merging) return false
+    return edits.every(({ key, change }) => key === first?.key || this.isSameClick(change))
   }
 
   /** The person changed the text. `since` is when they last saw what others did. */
@@ -112,7 +160,8 @@ export class TextClient {
     const change = wholeCharacters(typed, this.text)
     this.text = change.apply(this.text)
     const last = this.pending.at(-1)
-    if (!last || last.sealed) this.pending.push({ key: this.newKey(), change, sealed: false, since })
+    const typedAt = Date.now()
+    if (!last || last.sealed) this.pending.push({ key: this.newKey(), change, sealed: false, since, typedAt })
     else last.change = last.change.compose(change)
     if (this.pending.at(-1)!.change.empty) this.pending.pop()
   }
@@ -125,15 +174,32 @@ export class TextClient {
     return { version: this.version, key: first.key, change: first.change.toJSON() as unknown[] }
   }
 
-  /** All unsent edits, for the server to merge. It skips those that it has. */
+  /**
+   * The oldest unsent edits that were typed into the same version, unmapped, for the server to merge. It skips
+   * those that it has.
+   */
   lateChange(): LateChange {
-    for (const edit of this.pending) edit.sealed = true
-    return { version: this.version, base: this.saved.toString(), edits: this.unsent }
+    const oldest = this.pending.find(({ unmapped }) => unmapped)?.unmapped
+    const edits = this.pending.filter(({ unmapped }) => unmapped?.version === oldest?.version)
+    for (const edit of edits) edit.sealed = edit.merging = true
+    return {
+      version: oldest?.version ?? this.version,
+      base: stringOf(oldest?.base ?? this.saved),
+      edits: edits.map(({ key, change, unmapped }) => ({ key, change: jsonOf(unmapped?.change ?? change) })),
+    }
   }
 
-  /** Makes the first edits, which the server has merged, one. It knows them by the last one's key. */
-  join(count: number): void {
-    this.pending.splice(0, count, this.pending.slice(0, count).reduce((all, next) => ({ ...next, since: all.since, change: all.change.compose(next.change) })))
+  /** Whether more was typed after the edit with this key. */
+  continuesAfter(key: string): boolean {
+    return this.pending.at(-1)?.key !== key
+  }
+
+  /** Makes one edit of those up to this key, which the server has merged. They lead to the base of the next one. */
+  join(key: string): void {
+    const merged = this.pending.splice(0, this.pending.findIndex((edit) => edit.key === key) + 1)
+    const change = merged.map((edit) => edit.change).reduce((all, next) => all.compose(next))
+    const { since, typedAt } = this.pending[0]!
+    this.pending.unshift({ key, change, since, typedAt, sealed: true, merging: true })
   }
 
   /**
@@ -151,9 +217,10 @@ export class TextClient {
     const { length } = this.saved
     const news: Theirs[] = []
     for (const [i, change] of changes.entries()) {
-      const { key, actorId, assistant } = edits[i]!
-      const mine = this.pending[0]?.key === key || this.isSameClick(change) ? this.pending.shift()! : undefined
+      const { key, actorId, assistant, change: json } = edits[i]!
+      const mine = this.pending[0]?.key === key || this.isSameClick(json) ? this.pending.shift()! : undefined
       const after = change.apply(this.saved)
+      if (!mine && !change.empty) this.keepUnmapped()
       if (!mine) news.push({ change: this.mapped(change), by: assistant ? actorId + assistantMark : actorId })
       else if (!mine.change.apply(this.saved).eq(after)) {
         // Sent again after a crash, with less text than the first time.
@@ -213,16 +280,28 @@ export class TextClient {
     const [first, ...rest] = this.pending
     if (!first) return
     const change = rest.reduce((all, next) => all.compose(next.change), first.change)
-    this.pending = change.empty ? [] : [{ key: this.newKey(), change, sealed: false, since: first.since }]
+    const { since, typedAt } = first
+    const unmapped = rest.length ? undefined : first.unmapped // the person has revised the mapped text
+    this.pending = change.empty ? [] : [{ key: this.newKey(), change, sealed: !!unmapped, since, typedAt, unmapped }]
   }
 
   /** Whether a change of the saved text flips the box of a task as the first unsent edit does. That counts once. */
-  private isSameClick(theirs: ChangeSet): boolean {
+  private isSameClick(theirs: unknown[]): boolean {
     const mine = this.pending[0]?.change
     if (!mine || mine.length !== mine.newLength || JSON.stringify(mine) !== JSON.stringify(theirs)) return false
     let isBox = true
     mine.iterChangedRanges((from, to) => (isBox &&= /^\[[ xX]\]$/.test(this.saved.sliceString(from - 1, to + 1))))
     return isBox
+  }
+
+  /** Remembers the unsent edits as they were typed, because the server may find them late. */
+  private keepUnmapped(): void {
+    let base = this.saved
+    for (const edit of this.pending) {
+      edit.unmapped ??= { version: this.version, base, change: edit.change }
+      edit.sealed = true
+      base = edit.change.apply(base)
+    }
   }
 
   /** Maps a change of the saved text over the unsent edits, and these over the change. */
