@@ -21,6 +21,8 @@ export interface Draft {
   edits?: UnsentEdit[]
   /** The version that title and tags of `base` belong to; missing if it is that of the text. */
   fieldsVersion?: number
+  /** The titles that were sent without a response. */
+  sentTitles?: string[]
   /** `base` is not a version that the server has, so the edits must not be sent. */
   diverged?: boolean
   /** The person's unfinished merge of a conflict, in drafts of earlier versions of this app. */

@@ -11,7 +11,8 @@ export const empty: Content = { title: '', body: '', tags: [] }
 export const plain = ({ title, body, tags }: Content): Content => ({ title, body, tags: [...tags] })
 
 /** The copy of a note that a draft has. */
-export function copyIn({ base = { ...empty, version: 0 }, mine, edits, first, fieldsVersion, wanted }: Draft): Copy {
+export function copyIn(draft: Draft): Copy {
+  const { base = { ...empty, version: 0 }, mine, edits, first, fieldsVersion, sentTitles, wanted } = draft
   const text = new TextClient(base.version, textOf(base.body), edits)
   if (!edits) {
     // Written by a version of this app that sent whole texts.
@@ -21,15 +22,18 @@ export function copyIn({ base = { ...empty, version: 0 }, mine, edits, first, fi
   }
   if (wanted) text.type(changeBetween(text.text, textOf(wanted.body)))
   text.setLate(true)
-  return new Copy(text, new FieldEdits(base, fieldsVersion ?? base.version, wanted ?? mine))
+  return new Copy(text, new FieldEdits(base, fieldsVersion ?? base.version, wanted ?? mine, new Set(sentTitles)))
 }
 
+type DraftContent = Pick<Draft, 'noteId' | 'base' | 'fieldsVersion' | 'sentTitles' | 'mine' | 'edits'>
+
 /** What a draft keeps of a copy. A note without an id has no base. */
-export function draftOf({ text, fields, mine }: Copy, noteId: string | undefined): Pick<Draft, 'noteId' | 'base' | 'fieldsVersion' | 'mine' | 'edits'> {
+export function draftOf({ text, fields, mine }: Copy, noteId: string | undefined): DraftContent {
   return {
     noteId,
     base: noteId ? { ...plain({ ...fields.base, body: stringOf(text.saved) }), version: text.version } : undefined,
     fieldsVersion: fields.version,
+    sentTitles: [...fields.sentTitles],
     mine: plain(mine),
     edits: text.unsent,
   }

@@ -33,6 +33,8 @@ export class FieldEdits {
     /** The last version of the note whose title and tags are known. */
     public version: number,
     mine = saved,
+    /** The titles that were sent without a response. If the server has one of them, it is not somebody else's. */
+    readonly sentTitles = new Set<string>(),
   ) {
     this.saved = { title: saved.title, tags: saved.tags }
     this.mine = { title: mine.title, tags: mine.tags }
@@ -64,10 +66,10 @@ export class FieldEdits {
     if (this.underWay) return void this.held.push(news)
     const isWhole = news.title !== undefined && news.tags !== undefined
     if (isWhole ? news.version <= this.version : news.version !== this.version + 1) return
-    const { saved, sent, mine } = this
+    const { saved, mine } = this
     const { title = saved.title, tags = saved.tags } = news
     this.mine = {
-      title: mergeTitle(title === sent?.title ? title : saved.title, mine.title, title),
+      title: mergeTitle(this.sentTitles.has(title.trim()) ? title : saved.title, mine.title, title),
       tags: mergeTags(saved.tags, mine.tags, tags),
     }
     this.saved = { title, tags }
@@ -84,6 +86,7 @@ export class FieldEdits {
   request(values = this.mine): NoteChange {
     const { saved } = this
     this.sent = values
+    this.sentTitles.add(values.title.trim())
     this.underWay = true
     return {
       ...(values.title === saved.title ? {} : { title: values.title }),
@@ -101,6 +104,7 @@ export class FieldEdits {
     this.saved = { title, tags }
     this.version = version
     this.sent = undefined
+    this.sentTitles.clear()
     this.release()
   }
 

@@ -313,6 +313,24 @@ describe('title and tags', () => {
     expect(server.note).toMatchObject({ title: 'Plan of Bob / Plan of Ann', tags: ['b', 'a'] })
   })
 
+  it.each(['this tab', 'the next tab'])('do not meet themselves in %s after a lost response', async (tab) => {
+    const session = open()
+    server.deaf = true
+    session.edit({ title: 'Plan B' })
+    await session.flush()
+    server.deaf = false
+    server.failing = unreachable('t')
+    session.edit({ title: 'Plan Be' })
+    await session.flush()
+    server.failing = undefined
+    if (tab === 'the next tab') {
+      session.close()
+      EditSession.adopt((await stored())!, options())
+    }
+    await settle()
+    expect(server.note.title).toBe('Plan Be')
+  })
+
   it('do not meet themselves when a live event is faster than the answer', async () => {
     const session = open()
     let release = () => {}

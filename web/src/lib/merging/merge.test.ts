@@ -71,9 +71,13 @@ describe('changes', () => {
 
 describe('two changes of a title', () => {
   it.each([
-    ['Plan for May', 'Budget for May', 'Plan for June', 'Budget for June'],
+    ['Plan for May', 'Budget for May', 'Plan for June', 'Plan for June / Budget for May'],
     ['Plan', 'Plan B', 'Plan B', 'Plan B'],
-    ['Plan', 'Plan B', 'Plan Be', 'Plan Be'],
+    ['Plan', 'Plan B ', 'Plan B', 'Plan B'],
+    ['Offer', 'Offer 20', 'Offer 200', 'Offer 200 / Offer 20'],
+    ['Offer', 'Offer 200', 'Offer 20', 'Offer 20 / Offer 200'],
+    ['Plan', '', 'Theirs', 'Theirs'],
+    ['Plan', 'Mine', '', 'Mine'],
     ['Plan', 'Mine', 'Theirs', 'Theirs / Mine'],
   ])('of %j, %j and %j, make %j', (base, mine, theirs, want) => {
     expect(mergeTitle(base, mine, theirs)).toBe(want)
