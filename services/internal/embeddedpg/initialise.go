@@ -88,7 +88,7 @@ func (h home) runInitdb(ctx context.Context, bin binaries, dir, ctype string) ([
 		"--wal-segsize=2", // MB: a new database creates its segments, filled with zeros, while commits wait; the default of 16 MB takes noticeably longer
 		"--encoding=UTF8", "--locale=C", "--lc-ctype="+ctype,
 		"--no-sync", // the server's first checkpoint syncs everything
-		"--no-instructions")
+	)
 	if major >= 17 { // only tests use older ones
 		cmd.Args = append(cmd.Args, "--locale-provider=builtin", "--builtin-locale=C.UTF-8")
 	}

@@ -67,7 +67,9 @@ func (c *counted) grows(by int) {
 func (c *counted) types() {
 	c.t.Helper()
 	end := int(c.version) - 1
-	if _, err := c.queue.Type(c.t.Context(), c.ann, c.note, c.version, edit.Replace(end, end, end, "!"), string('a'+c.version)); err != nil {
+	typed := typing.Edit{Change: edit.Replace(end, end, end, "!"), Key: string('a' + c.version)}
+	typed.Version = c.version
+	if _, err := c.queue.Type(c.t.Context(), c.ann, c.note, typed); err != nil {
 		c.t.Fatal(err)
 	}
 	c.version++
