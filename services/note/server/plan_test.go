@@ -38,7 +38,8 @@ func TestReadingANoteDoesNotReadAllPeople(t *testing.T) {
 	w := startWorld(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
-	w.db.Exec(t, `insert into people (workspace_id, id, name, name_version, active, active_version) select $1, uuidv7(), i, 1, true, 1 from generate_series(1, 2000) i`, w.workspace)
+	w.db.Exec(t, `insert into people (workspace_id, id, name, name_version, active, active_version)
+		select $1, gen_random_uuid(), i, 1, true, 1 from generate_series(1, 2000) i`, w.workspace)
 	w.db.Exec(t, `analyze people`)
 
 	rows := w.rowsRead("people", func(tx *gorm.DB) error {

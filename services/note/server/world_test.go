@@ -453,10 +453,11 @@ func (w *world) personOf(workspace, name string) *person {
 	return p
 }
 
-// in returns the same person, reporting to t.
+// in returns the same person, reporting to t. A parallel subtest may begin minutes later, so the token is new.
 func (p *person) in(t testing.TB) *person {
 	q := *p
 	q.t = t
+	q.renews()
 	return &q
 }
 

@@ -155,8 +155,9 @@ func TestNobodyHasMoreThanFiftyTokens(t *testing.T) {
 	w := startWorld(t)
 	ann := w.signUp("Ann")
 	var all sync.WaitGroup
+	create := func() answer { return ann.post("/api/v1/me/tokens", tokenDraft("x", "read", 1)) }
 	for range 60 {
-		all.Go(func() { ann.post("/api/v1/me/tokens", tokenDraft("x", "read", 1)) })
+		all.Go(func() { untilServed(create) })
 	}
 	all.Wait()
 	if n := len(ann.tokens()); n != 50 {
