@@ -77,16 +77,6 @@ const de: typeof en = {
       failed: 'Die Anmeldung hat nicht geklappt. Bitte frag die Administration dieses Arbeitsbereichs.',
     },
   },
-  reset: {
-    title: 'Neues Passwort wählen',
-    submit: 'Speichern und anmelden',
-    useless: 'Dieser Link wurde benutzt oder ersetzt, oder er ist abgelaufen. Bitte die Leitung des Arbeitsbereichs um einen neuen.',
-    takeBack: 'Auch meine API-Tokens, Webhooks und öffentlichen Links widerrufen',
-    takeBackHint: 'Tu das, wenn jemand anderes dein Konto benutzt haben könnte.',
-    made: 'Neues Passwort für {name}',
-    link: 'Link für ein neues Passwort',
-    handOver: 'Schick diesen Link selbst an {name}. Mit ihm lässt sich einmal ein neues Passwort wählen. Alle Geräte von {name} werden dann abgemeldet.',
-  },
   suspended: {
     title: 'Dieser Arbeitsbereich ist gesperrt',
     body: 'Zurzeit kann ihn niemand benutzen. Die Notizen sind sicher, und nicht gesendeter Text bleibt auf diesem Gerät. Frag die Verwaltung nach Grund und Dauer. Diese Seite macht von selbst weiter, sobald der Arbeitsbereich wieder da ist.',

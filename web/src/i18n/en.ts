@@ -75,16 +75,6 @@ export default {
       failed: 'Signing in did not work. Ask the administrator of this workspace.',
     },
   },
-  reset: {
-    title: 'Choose a new password',
-    submit: 'Save and sign in',
-    useless: 'This link was used or replaced, or it has expired. Ask the workspace owner for a new one.',
-    takeBack: 'Also revoke my API tokens, webhooks and public links',
-    takeBackHint: 'Do this if somebody else may have used your account.',
-    made: 'New password for {name}',
-    link: 'Link for a new password',
-    handOver: 'Send this link to {name} yourself. Anybody with the link can choose a new password once. All devices of {name} are then signed out.',
-  },
   suspended: {
     title: 'This workspace is suspended',
     body: 'Nobody can use it at the moment. The notes are safe, and unsent text stays on this device. Ask your administrator why it is suspended and for how long. This page continues as soon as the workspace is back.',

@@ -45,6 +45,20 @@ const de: typeof en = {
     tags: 'Schlagwörter: {tags}',
     unsentFirst: 'Du hast nicht gesendete Änderungen. Sende sie zuerst, und stelle dann eine Fassung wieder her.',
   },
+  reset: {
+    title: 'Neues Passwort wählen',
+    submit: 'Speichern und anmelden',
+    useless:
+      'Dieser Link wurde benutzt oder ersetzt, oder er ist abgelaufen. ' +
+      'Bitte die Leitung des Arbeitsbereichs um einen neuen.',
+    takeBack: 'Auch meine API-Tokens, Webhooks und öffentlichen Links widerrufen',
+    takeBackHint: 'Tu das, wenn jemand anderes dein Konto benutzt haben könnte.',
+    made: 'Neues Passwort für {name}',
+    link: 'Link für ein neues Passwort',
+    handOver:
+      'Schick diesen Link selbst an {name}. Mit ihm lässt sich einmal ein neues Passwort wählen. ' +
+      'Alle Geräte von {name} werden dann abgemeldet.',
+  },
   shortcuts: {
     title: 'Tastenkürzel',
     search: 'Suche und Befehle',

@@ -44,6 +44,18 @@ export default {
     tags: 'Tags: {tags}',
     unsentFirst: 'You have unsent changes. Send them first, then restore a version.',
   },
+  reset: {
+    title: 'Choose a new password',
+    submit: 'Save and sign in',
+    useless: 'This link was used or replaced, or it has expired. Ask the workspace owner for a new one.',
+    takeBack: 'Also revoke my API tokens, webhooks and public links',
+    takeBackHint: 'Do this if somebody else may have used your account.',
+    made: 'New password for {name}',
+    link: 'Link for a new password',
+    handOver:
+      'Send this link to {name} yourself. Anybody with the link can choose a new password once. ' +
+      'All devices of {name} are then signed out.',
+  },
   shortcuts: {
     title: 'Keyboard shortcuts',
     search: 'Search and commands',
