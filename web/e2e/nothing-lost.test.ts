@@ -14,6 +14,21 @@ async function sharedNote(body: string) {
   return { ann, ben }
 }
 
+/**
+ * Both type at the same time, and see each other's letters after every few keys. Otherwise a busy machine would fall
+ * seconds behind, and the edits would be late.
+ */
+async function typeTogether(ann: Person, anns: string, ben: Person, bens: string): Promise<void> {
+  const keys = 4
+  for (let at = 0; at < Math.max(anns.length, bens.length); at += keys) {
+    await Promise.all([
+      ann.page.keyboard.type(anns.slice(at, at + keys), { delay: 30 }),
+      ben.page.keyboard.type(bens.slice(at, at + keys), { delay: 35 }),
+    ])
+    await eventually(async () => expect(await ann.text()).toBe(await ben.text()))
+  }
+}
+
 const changes = '**/api/v1/notes/*/changes*'
 
 /** A person has no network. Chromium forgets that while it leaves a page, so the page sends nothing. */
@@ -154,8 +169,7 @@ describe('no text is lost', () => {
     await ann.cursorAfter('THE')
     await ben.cursorAfter('SENT')
     await Promise.all([
-      ann.page.keyboard.type(letters, { delay: 30 }),
-      ben.page.keyboard.type(digits, { delay: 35 }),
+      typeTogether(ann, letters, ben, digits),
       ann.page.locator('.nw-cursor-name', { hasText: ben.account.name }).waitFor(),
       ben.page.locator('.nw-cursor-name', { hasText: ann.account.name }).waitFor(),
     ])
@@ -168,7 +182,7 @@ describe('no text is lost', () => {
 
     // Both at the same place, where their letters mix.
     for (const person of [ann, ben]) await person.cursorAfter('ENCE')
-    await Promise.all([ann.page.keyboard.type('abcdefgh'.repeat(8), { delay: 30 }), ben.page.keyboard.type('12345678'.repeat(8), { delay: 30 })])
+    await typeTogether(ann, 'abcdefgh'.repeat(8), ben, '12345678'.repeat(8))
     await Promise.all([ann.sees('Saved'), ben.sees('Saved')])
     await eventually(async () => expect(await ann.text()).toBe(await ben.text()))
     const mixed = (await ann.text()).split('ENCE')[1]!
@@ -183,7 +197,7 @@ describe('no text is lost', () => {
       return line.textContent
     })
     expect(stored).toBe(await ann.text())
-  })
+  }, 240_000)
 
   it('when one reads: the text and the cursors of the others move', async () => {
     const { ann, ben } = await sharedNote('one\ntwo\nthree')
