@@ -37,7 +37,7 @@ export class Copy {
   disconnectedAt: number | undefined
   /** The text has changed other than by typing. `by` is the id of the person who did it. */
   edited: (change: ChangeSet, by: string) => void = () => undefined
-  /** The versions that wait for that response. */
+  /** The versions that wait for the response to an edit. */
   private held: TextVersion[] = []
 
   constructor(

@@ -4,12 +4,12 @@ import { backoff } from '@/api/live/backoff'
 const gap = 50
 /** Milliseconds from the first unsent letter to its request while nobody else has the note open. */
 const alone = 1_000
-/** For titles, tags and new notes: milliseconds from the last key, and at most from the first. */
+/** For titles, tags, new notes and further merges: milliseconds from the last key, and at most from the first. */
 const pause = 600
 const maxPause = 2_500
 
-/** What a request is for: to send text, to send title, tags or a new note, or to ask for news. */
-export type Kind = 'text' | 'fields' | 'news'
+/** What a request is for: to send text, to merge more of it, to send title, tags or a new note, or to ask for news. */
+export type Kind = 'text' | 'merge' | 'fields' | 'news'
 
 /** Decides when a session sends its next request. */
 export class Pace {
@@ -56,7 +56,7 @@ export class Pace {
   }
 
   private due(kind: Kind): number {
-    if (kind === 'fields') return Math.min(this.last + pause, this.first + maxPause)
+    if (kind === 'fields' || kind === 'merge') return Math.min(this.last + pause, this.first + maxPause)
     return kind === 'news' || this.company ? 0 : this.first + alone
   }
 }

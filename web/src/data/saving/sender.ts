@@ -69,7 +69,7 @@ export class Sender {
     }
     if (outdated && text.isSaved) return { kind: 'news', run: () => this.reload() }
     if (outdated || text.isLate || (this.copy.rejected && !text.isSaved)) {
-      return mayWrite ? { kind: 'text', run: () => this.sendLate() } : undefined
+      return mayWrite ? { kind: text.isMerging ? 'merge' : 'text', run: () => this.sendLate() } : undefined
     }
     if (mayWrite && !text.isSaved) return { kind: 'text', run: () => this.sendText() }
     if (this.copy.newer) return { kind: 'news', run: () => this.verify() }

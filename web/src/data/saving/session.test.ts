@@ -664,6 +664,19 @@ describe('on a connection that stalls', () => {
     expect([session.mine.body, session.state]).toEqual(['Price: 120 EUR\n\nAsk Ann!', 'saved'])
   })
 
+  it('what is typed during a merge waits for a pause, because each merge may add a suggestion', async () => {
+    const merge = server.merge.bind(server)
+    server.merge = (...request) => new Promise((resolve) => setTimeout(() => resolve(merge(...request)), 200))
+    server.byBob(figure('120'))
+    await wait(4_000)
+    for (const letter of ' on any day') {
+      type(session, letter)
+      await wait(100)
+    }
+    await settle()
+    expect([merged.length, server.note.body]).toEqual([2, 'Price: 120 EUR\n\nAsk on any day'])
+  })
+
   it('the draft has the edit as it was typed', async () => {
     await stallsAfterMapping()
     session.close()

@@ -136,12 +136,17 @@ export class TextClient {
    * make words that nobody wrote, so the server merges them by sentences.
    */
   get isLate(): boolean {
-    return this.pending.some(({ since, merging }) => merging || Date.now() - since > lateAfter)
+    return this.isMerging || this.pending.some(({ since }) => Date.now() - since > lateAfter)
+  }
+
+  /** Whether an unsent edit was sent as a late change. Those after it must go the same way. */
+  get isMerging(): boolean {
+    return this.pending.some(({ merging }) => merging)
   }
 
   /** Whether an unsent edit is known to have missed another. */
   get hasMissed(): boolean {
-    return this.pending.some(({ unmapped, merging }) => unmapped || merging)
+    return this.isMerging || this.pending.some(({ unmapped }) => unmapped)
   }
 
   setLate(late: boolean): void {
@@ -150,9 +155,8 @@ export class TextClient {
 
   /** Whether a version has no edit but the one that was sent last. */
   isOwn({ edits }: TextVersion): boolean {
-    const [first] = this.pending
-    if (first?.merging) return false
-    return edits.every(({ key, change }) => key === first?.key || this.isSameClick(change))
+    if (this.isMerging) return false
+    return edits.every(({ key, change }) => key === this.pending[0]?.key || this.isSameClick(change))
   }
 
   /** The person changed the text. `since` is when they last saw what others did. */
