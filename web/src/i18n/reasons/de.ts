@@ -63,6 +63,7 @@ export default {
   'comment-not-found': 'Dieser Kommentar wurde gelöscht.',
   'too-many-threads': 'Diese Notiz hat 1.000 Diskussionen. Lösche alte.',
   'too-many-comments': 'Hier sind zu viele Kommentare. Lösche alte.',
+  'edit-late': 'Jemand anderes hat den Text inzwischen geändert.',
   'text-differs': 'Der Server wurde auf einen früheren Stand zurückgesetzt und hat einen anderen Text.',
   'words-changed': 'Jemand hat diese Wörter inzwischen geändert, daher passt der Vorschlag nicht mehr.',
   'not-a-suggestion': 'Diese Diskussion schlägt keine Änderung vor.',

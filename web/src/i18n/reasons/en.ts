@@ -62,6 +62,7 @@ export default {
   'comment-not-found': 'This comment was deleted.',
   'too-many-threads': 'This note has 1,000 threads. Delete old ones.',
   'too-many-comments': 'There are too many comments here. Delete old ones.',
+  'edit-late': 'Somebody else has changed the text meanwhile.',
   'text-differs': 'The server was restored to an earlier time, and has another text.',
   'words-changed': 'Somebody has changed these words meanwhile, so the suggestion no longer fits.',
   'not-a-suggestion': 'This thread suggests no change.',
