@@ -51,11 +51,8 @@ func (b *Bus) CheckInBackground() {
 		if b.Await(b.open, nil) != nil {
 			return
 		}
-		for _, r := range Check(b.open, b.cfg) {
-			if r.Status != preflight.Passed && b.open.Err() == nil {
-				b.log.WarnContext(b.open, "check did not pass", slog.String("check", r.Name),
-					slog.String("status", string(r.Status)), slog.String("found", r.Found), slog.String("cure", r.Cure))
-			}
+		if results := Check(b.open, b.cfg); b.open.Err() == nil {
+			results.Log(b.open, b.log)
 		}
 	}()
 }

@@ -113,14 +113,19 @@ func (db *DB) watchCommit(socket net.Conn, ended <-chan struct{}) {
 	}
 }
 
-// unlessDone returns the result of commit, or the error of ctx if that ends first. commit then continues.
+// unlessDone returns the result of commit, or the error of ctx shortly after that has ended. commit then
+// continues. The delay lets an ordinary commit finish, so that its AfterCommit functions run.
 func unlessDone(ctx context.Context, commit func() error) (err error) {
 	result := make(chan error, 1)
 	go func() { result <- commit() }()
 	select {
 	case err = <-result:
 	case <-ctx.Done():
-		err = ctx.Err()
+		select {
+		case err = <-result:
+		case <-time.After(cancelTimeout):
+			err = ctx.Err()
+		}
 	}
 	if err != nil {
 		return fmt.Errorf("commit: %w", err)

@@ -288,9 +288,7 @@ func TestReadyTurnsFalseAfterTenSecondsWithoutTheDatabase(t *testing.T) {
 	db := w.Open(t, cfg, telemetry.Discard())
 	defer db.Close()
 	ready := func() error { return db.Ready(t.Context()) }
-	if err := ready(); err != nil {
-		t.Fatalf("with the database there: %v", err)
-	}
+	servicetest.Eventually(t, "ready with the database there", func() bool { return ready() == nil })
 	clock.Move(time.Hour) // an hour without requests is not an hour of downtime
 
 	w.Server.Kill()

@@ -77,8 +77,8 @@ func (rs Results) Print(w io.Writer) {
 func (rs Results) Log(ctx context.Context, log *slog.Logger) {
 	for _, r := range rs {
 		if r.Status != Passed {
-			log.WarnContext(ctx, "a check of the settings found a problem",
-				slog.String("check", r.Name), slog.String("found", r.Found), slog.String("cure", r.Cure))
+			log.WarnContext(ctx, "check did not pass", slog.String("check", r.Name),
+				slog.String("status", string(r.Status)), slog.String("found", r.Found), slog.String("cure", r.Cure))
 		}
 	}
 }
