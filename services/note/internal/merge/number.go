@@ -31,7 +31,7 @@ func markersOf(parent *unit) []string {
 	renumber := parent.shape().kind == kindList && needsNumbers(parent)
 	var next int
 	if renumber {
-		next = numberOf(parent.shape().children[0].marker)
+		next = firstNumber(parent)
 	}
 	markers := make([]string, len(parent.children))
 	for i, u := range parent.children {
@@ -47,6 +47,14 @@ func markersOf(parent *unit) []string {
 		}
 	}
 	return markers
+}
+
+func firstNumber(list *unit) int {
+	if !list.isInAll() {
+		return numberOf(list.shape().children[0].marker)
+	}
+	marker, _ := list.each(func(n *node) string { return n.children[0].marker }).agree()
+	return numberOf(marker)
 }
 
 func needsNumbers(list *unit) bool {

@@ -291,6 +291,7 @@ func TestNumbersAndLabelsKeepTheirMeaning(t *testing.T) {
 			"1. wash\n2. dry\n3. fold", "1. sort\n2. wash\n3. dry\n4. fold", "1. wash\n2. dry\n3. iron\n4. fold",
 			"1. sort\n2. wash\n3. dry\n4. iron\n5. fold",
 		},
+		{"another first number", "1. a", "5. a", "1. a\n2. b", "5. a\n6. b"},
 		{"two new last steps", "1. a", "1. a\n2. b", "1. a\n2. c", "1. a\n2. b\n3. c"},
 		{"equal numbers", "1. a\n1. b", "1. a\n1. b\n1. c", "1. a\n1. b\n1. d", "1. a\n1. b\n1. c\n1. d"},
 		{"a longer number", "8. a", "8. a\n9. b", "8. a\n9. c\n   - d", "8. a\n9. b\n10. c\n    - d"},
