@@ -71,7 +71,8 @@ function run(seed: number): void {
   const step = (typing: boolean) => {
     const person = people[upTo(people.length)]!
     const { client, inbox, name } = person
-    const what = upTo(typing ? 7 : 4)
+    // With a backlog, a person only reads. Each repeated request would add more duplicates than a step takes.
+    const what = inbox.length > 100 ? 1 : upTo(typing ? 7 : 4)
     if (what === 0) {
       const edit = client.request()
       if (edit) service.post(edit, name, (versions) => upTo(5) && inbox.push(...versions))
