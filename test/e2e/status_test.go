@@ -96,6 +96,32 @@ func TestTheStatusNamesAnExternalServerThatDoesNotAnswer(t *testing.T) {
 	}
 }
 
+func TestTheStatusHasTheCureForARoleThatBypassesRowSecurity(t *testing.T) {
+	m := thePlatform(t).team(t)
+	term := m.terminal(t)
+	var w *v1alpha1.NoteWorkspace
+	for _, name := range []string{"first", "second"} {
+		w = sample(t, m.root, "shared.yaml", newSlug(name))
+		w.Name = name
+		m.apply(t, w)
+		m.ready(t, w, time.Minute)
+	}
+	const psql = "kubectl exec noteworks-postgres-0 -- psql --username postgres --command "
+	const down, cure = "the note service is down, so nobody can open or save notes: ", "alter role note_app nobypassrls"
+	status := "kubectl noteworks status --namespace " + m.ns + " " + w.Name
+
+	back := m.until(t, psql+"'alter role note_app bypassrls'", psql+"'"+cure+"'")
+	m.says(t, w, statusTarget, metav1.ConditionFalse, down+"the role note_app bypasses")
+	term.expect(status, 1, cure)
+
+	term.expect("kubectl delete pod --selector app.kubernetes.io/component=note --namespace "+m.namespace, 0)
+	m.says(t, w, statusTarget, metav1.ConditionFalse, down+"its migration refuses")
+	term.expect(status, 1, cure)
+
+	back()
+	m.says(t, w, 2*statusTarget, metav1.ConditionTrue, "")
+}
+
 // until runs the commands begin, and returns a function that runs end once.
 func (s *stack) until(t *testing.T, begin, end string) (back func()) {
 	t.Helper()
