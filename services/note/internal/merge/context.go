@@ -98,6 +98,10 @@ func (c Context) find(text string, p edit.Passage) (_ edit.Passage, found bool) 
 	at, times := edit.Find(text, c.Before+p.Words+c.After)
 	at += edit.Length(c.Before)
 	found = c.Unique && times == 1
+	if found && !hasWords(c.Before+c.After) { // the words were a whole line, and must still be one
+		there, _ := around(text, edit.Passage{From: at, Words: p.Words})
+		found = !hasWords(there.Before + there.After)
+	}
 	if !found && c.Only && p.Gone {
 		at, times = edit.Find(text, p.Words)
 		here, _ := around(text, edit.Passage{From: p.From})
