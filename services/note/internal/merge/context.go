@@ -116,5 +116,5 @@ func (c Context) find(text string, p edit.Passage) (_ edit.Passage, found bool) 
 // similarity returns the share of the context's words that another one has.
 func (c Context) similarity(other Context) float64 {
 	own, others := wordsOf(c.Before+" "+c.After), wordsOf(other.Before+" "+other.After)
-	return similarity(own, others) * float64(max(len(own), len(others))) / float64(max(len(own), 1))
+	return float64(commonWords(own, others)) / float64(max(len(own), 1))
 }

@@ -233,6 +233,10 @@ func mostFrequent(votes []*node) (best *node) {
 
 // similarity returns the share of the longer list's words that both have.
 func similarity(a, b []string) float64 {
+	return float64(commonWords(a, b)) / float64(max(len(a), len(b), 1))
+}
+
+func commonWords(a, b []string) int {
 	left, common := map[string]int{}, 0
 	for _, word := range a {
 		left[word]++
@@ -243,5 +247,5 @@ func similarity(a, b []string) float64 {
 			common++
 		}
 	}
-	return float64(common) / float64(max(len(a), len(b), 1))
+	return common
 }

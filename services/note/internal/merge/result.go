@@ -6,8 +6,9 @@ import (
 	"noteworks.dev/services/api/edit"
 )
 
-// maxConflict is the size in bytes from which a conflict is divided, so that each part can be a suggestion.
-const maxConflict = 8000
+// A conflict is divided, so that each part can be a suggestion: at a line break after longConflict bytes, or at
+// any word after maxConflict.
+const longConflict, maxConflict = 8000, 9000
 
 // Result is a merged text. Its line breaks are "\n".
 type Result struct {
@@ -74,7 +75,7 @@ func (r *Result) addConflict(at int, savedText, lateText string) {
 // cutTokens returns as many tokens as one conflict takes, and the others. It prefers to cut before a line break.
 func cutTokens(tokens []string) (first string, rest []string) {
 	n := 0
-	for size := 0; n < len(tokens) && size < maxConflict+maxUnit && (size < maxConflict || tokens[n] != "\n"); n++ {
+	for size := 0; n < len(tokens) && size < maxConflict && (size < longConflict || tokens[n] != "\n"); n++ {
 		size += len(tokens[n])
 	}
 	return strings.Join(tokens[:n], ""), tokens[n:]
