@@ -107,6 +107,20 @@ func TestADeletedWorkspaceIsGone(t *testing.T) {
 	}
 }
 
+func TestALoadBalancersHealthCheckGets200(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	for target, want := range map[string]int{
+		"192.0.2.7/": 200, "192.0.2.7:8080/": 200, "[2001:db8::7]:8080/": 200,
+		"192.0.2.7/app.js": 404, "nowhere.localhost/": 404,
+	} {
+		host, path, _ := strings.Cut(target, "/")
+		if a := w.call(http.MethodGet, "/"+path, http.Header{"Host": {host}}, nil); a.status != want {
+			t.Errorf("%s: %d %s", target, a.status, a.body)
+		}
+	}
+}
+
 func TestAHostWithoutAWorkspaceHasAPageThatSaysSo(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

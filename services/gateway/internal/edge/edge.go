@@ -139,9 +139,18 @@ func (d *Handler) page(w http.ResponseWriter, r *http.Request) {
 		d.Site.ServeHTTP(w, r)
 	case web.IsNavigation(r):
 		web.NoWorkspace(w, r)
+	case isHealthCheck(r):
+		w.WriteHeader(http.StatusOK)
 	default:
 		problem.Write(w, r, err)
 	}
+}
+
+// isHealthCheck reports whether r asks for / at an IP address, as load balancers do by default.
+func isHealthCheck(r *http.Request) bool {
+	host := url.URL{Host: r.Host}
+	_, err := netip.ParseAddr(host.Hostname())
+	return err == nil && r.URL.Path == "/" && (r.Method == http.MethodGet || r.Method == http.MethodHead)
 }
 
 // AuthorizeSocket returns where r may open a socket: in the workspace that its host names. It counts
