@@ -1,6 +1,6 @@
 // Command operator reconciles NoteWorkspaces. Environment variables configure it; package server
 // lists them. In the pods of backups, it runs the commands of package cli; in the charts' hooks,
-// may-uninstall and create-secrets.
+// may-uninstall, create-secrets and smoke-test.
 package main
 
 import (
@@ -13,6 +13,7 @@ import (
 	"slices"
 	"syscall"
 
+	"noteworks.dev/operator/internal/smoke"
 	"noteworks.dev/operator/internal/transfer"
 	"noteworks.dev/operator/server"
 	"noteworks.dev/services/noteworks/cli"
@@ -22,6 +23,7 @@ import (
 const (
 	mayUninstall  = "may-uninstall"
 	createSecrets = "create-secrets"
+	smokeTest     = "smoke-test"
 )
 
 func main() {
@@ -40,6 +42,9 @@ func main() {
 	}
 	if len(os.Args) == 2 && os.Args[1] == createSecrets {
 		run = func() error { return server.CreateSecrets(ctx, os.Getenv, os.Stdout) }
+	}
+	if len(os.Args) == 2 && os.Args[1] == smokeTest {
+		run = func() error { return smoke.Run(ctx, os.Getenv, os.Stdout) }
 	}
 	if err := run(); err != nil {
 		fmt.Fprintln(os.Stderr, "operator:", err)
