@@ -22,57 +22,35 @@ cluster = context[len('kind-'):]
 
 APP = 'http://localhost:8080'  # kind-config.yaml maps this port to the node port
 WEB = 'http://localhost:5173'
-JAEGER = 'http://localhost:16686'
 SERVICES = ['user', 'note', 'gateway']
 PROGRAMS = SERVICES + ['operator']
-DEDICATED_PODS = {'namespaceSelector': {}, 'podSelector': {'matchLabels': {'app.kubernetes.io/part-of': 'noteworks'}}}
 SAMPLES = {'shared': 'acme', 'limits': 'initech'}  # samples and the names of their objects
 
-# Installs the charts as users do. They are rendered with access to the cluster, because existing
+# Installs the chart as users do. It is rendered with access to the cluster, because existing
 # Secrets keep their values. Objects that Helm keeps after an uninstall stay after `tilt down`, too:
 # the volumes remember the passwords.
 watch_file('charts')
+watch_file('tools/dev/values.yaml')
 local('make --silent helm', quiet = True)
-def render(release, chart, *args):
-    objects = str(local([
-        '.tools/bin/helm', 'template', release, 'charts/' + chart,
-        '--kube-context', context,
-        '--namespace', k8s_namespace(),
-        '--dry-run=server',
-        '--no-hooks',
-        '--take-ownership',  # without it, Helm refuses objects that Tilt has created
-    ] + list(args), quiet = True, echo_off = True))
-    return blob(objects.replace('helm.sh/resource-policy: keep', 'tilt.dev/down-policy: keep'))
+rendered = str(local([
+    '.tools/bin/helm', 'template', 'noteworks', 'charts/noteworks-platform',
+    '--kube-context', context,
+    '--namespace', k8s_namespace(),
+    '--values', 'charts/noteworks-platform/values-dev.yaml',
+    '--values', 'charts/noteworks-platform/values-kind.yaml',
+    '--values', 'tools/dev/values.yaml',
+    '--dry-run=server',
+    '--no-hooks',
+    '--take-ownership',  # without it, Helm refuses objects that Tilt has created
+], quiet = True, echo_off = True)).replace('helm.sh/resource-policy: keep', 'tilt.dev/down-policy: keep')
 
-stack = render(
-    'noteworks', 'noteworks',
-    '--values', 'charts/noteworks/values-dev.yaml',
-    '--set', 'gateway.service.type=NodePort,gateway.service.nodePort=30080',
-    '--set', 'global.tracing.jaegerUrl=' + JAEGER,
-    '--set-json', 'jaeger.networkPolicy.spansFrom=' + encode_json([DEDICATED_PODS]),
-    '--set', 'user.rpc.callers.operator=%s/noteworks-operator' % k8s_namespace(),
-    '--set', 'note.rpc.callers.operator=%s/noteworks-operator' % k8s_namespace(),
-    # Pods stop at once, because there is only one of each.
-    '--set', 'user.drain.delaySeconds=1,note.drain.delaySeconds=1,gateway.drain.delaySeconds=1,gateway.drain.graceSeconds=5',
-    '--set', 'user.settings.LOG_LEVEL=DEBUG,user.settings.SHUTDOWN_LINGER=0s',
-    '--set', 'note.settings.LOG_LEVEL=DEBUG,note.settings.SHUTDOWN_LINGER=0s',
-    '--set', 'gateway.settings.LOG_LEVEL=DEBUG,gateway.settings.SHUTDOWN_LINGER=0s',
-)
-operator = render(
-    'noteworks-operator', 'noteworks-operator',
-    '--values', 'charts/noteworks-operator/values-dev.yaml',
-    # Dedicated stacks run the images that Tilt has built last, and send their spans to this Jaeger.
-    '--set', 'stacks.values.global.imageTag=tilt',
-    '--set', 'stacks.values.global.tracing.endpoint=http://noteworks-jaeger.%s:4318' % k8s_namespace(),
-    '--set', 'stacks.values.global.tracing.jaegerUrl=' + JAEGER,
-)
-definition = render('noteworks-crds', 'noteworks-crds')
-for rendered in [stack, operator, definition]:
-    k8s_yaml(rendered)
+# Tilt waits for no volume, so it needs no Job that binds the one for backups.
+objects = [object for object in decode_yaml_stream(rendered) if '-bind' not in object['metadata']['name']]
+k8s_yaml(encode_yaml_stream(objects))
 
 # Groups other objects with the part they belong to. Tilt groups Services itself.
 belongings = {}
-for object in decode_yaml_stream(stack) + decode_yaml_stream(operator):
+for object in objects:
     if object['kind'] in ['Deployment', 'StatefulSet', 'CronJob', 'Service']:
         continue
     part = object['metadata']['labels']['app.kubernetes.io/component'].removeprefix('noteworks-')
@@ -129,8 +107,7 @@ k8s_resource(workload = 'noteworks-operator-backup', new_name = 'backup', pod_re
 
 # The custom resources and the samples. `tilt down` keeps them, because only a running operator can
 # delete workspaces.
-DEFINITIONS = ['noteworkspaces', 'noteworkspacebackups']
-k8s_resource(new_name = 'definition', objects = [d + '.noteworks.dev:CustomResourceDefinition' for d in DEFINITIONS], labels = ['app'])
+k8s_resource(new_name = 'definition', objects = belongings['crds'], labels = ['app'])
 for sample in SAMPLES:
     workspace = read_yaml('config/samples/%s.yaml' % sample)
     workspace['metadata']['annotations'] = {'tilt.dev/down-policy': 'keep'}

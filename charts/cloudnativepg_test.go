@@ -23,6 +23,8 @@ type cnpgCluster struct {
 type cnpgClusterSpec struct {
 	Description               string                            `json:"description,omitempty"`
 	Instances                 int                               `json:"instances"`
+	MinSyncReplicas           int                               `json:"minSyncReplicas,omitempty"`
+	MaxSyncReplicas           int                               `json:"maxSyncReplicas,omitempty"`
 	ImageName                 string                            `json:"imageName,omitempty"`
 	ImagePullPolicy           corev1.PullPolicy                 `json:"imagePullPolicy,omitempty"`
 	ImagePullSecrets          []cnpgReference                   `json:"imagePullSecrets,omitempty"`
@@ -138,6 +140,7 @@ type cnpgPostgreSQL struct {
 type cnpgSynchronous struct {
 	Method                     string `json:"method"`
 	Number                     int    `json:"number"`
+	FailoverQuorum             bool   `json:"failoverQuorum,omitempty"`
 	DataDurability             string `json:"dataDurability,omitempty"`
 	MaxStandbyNamesFromCluster *int   `json:"maxStandbyNamesFromCluster,omitempty"`
 }

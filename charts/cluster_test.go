@@ -118,3 +118,56 @@ func TestARouteToJaegerTellsTheAppItsAddress(t *testing.T) {
 		t.Errorf("JAEGER_URL is %q", got)
 	}
 }
+
+func TestMonitorsAndRulesGetTheLabelThatPrometheusSelects(t *testing.T) {
+	t.Parallel()
+	monitoring := parsed(t, "serviceMonitor=true,prometheusRules=true,labels.release=prometheus")
+	labelled := map[string]int{}
+	for _, r := range withGlobal(t, "monitoring", monitoring) {
+		for _, o := range r.objects {
+			if o.meta().GetLabels()["release"] == "prometheus" {
+				labelled[o.kind()]++
+			}
+		}
+	}
+	if labelled["PodMonitor"] != 5 || labelled["PrometheusRule"] != 2 {
+		t.Errorf("the label is on %v", labelled)
+	}
+}
+
+func TestASidecarAVolumeAndASettingFromASecretAlsoServeTheMigration(t *testing.T) {
+	t.Parallel()
+	values := parsed(t, "sidecars[0].name=proxy,extraVolumes[0].name=client,extraVolumeMounts[0].name=client,"+
+		"extraVolumes[0].secret.secretName=client,"+
+		"extraEnv[0].name=DATABASE_URL,extraEnv[0].valueFrom.secretKeyRef.name=own")
+	r := rendered(t, install{chart: Umbrella + "/charts/note", values: values})
+	if faults := slices.Concat(repeatedEnvironment(r), looseVolumes(r), unrestrictedPods(r)); len(faults) > 0 {
+		t.Error(faults)
+	}
+	containers := one(t, r, "note").containers()
+	if first := containers[0]; first.Name != "proxy" || *first.RestartPolicy != corev1.ContainerRestartPolicyAlways {
+		t.Errorf("the first container is %+v", first)
+	}
+	for _, c := range containers[1:] {
+		hasSetting := slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == "DATABASE_URL" })
+		if !hasSetting || c.VolumeMounts[0].Name != "client" {
+			t.Errorf("%s has %v and %v", c.Name, c.Env, c.VolumeMounts)
+		}
+	}
+}
+
+func TestThePolicyOpensThePortsOfURLsWithIPv6Addresses(t *testing.T) {
+	t.Parallel()
+	values := parsed(t, `global.nats.url=nats://[2001:db8::1]\,nats://[2001:db8::2]:4223,`+
+		"files.url=s3://files?endpoint=http%3A%2F%2F%5B2001:db8::3%5D%3A9000")
+	policy := policies(rendered(t, install{chart: Umbrella + "/charts/note", values: values}))[0]
+	var ports []int
+	for _, o := range openings(policy, networkingv1.PolicyTypeEgress) {
+		ports = append(ports, o.ports[0].Port.IntValue())
+	}
+	for _, want := range []int{4222, 4223, 9000} {
+		if !slices.Contains(ports, want) {
+			t.Errorf("%d is not among %v", want, ports)
+		}
+	}
+}

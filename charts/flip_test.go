@@ -104,12 +104,18 @@ func flips(t *testing.T, chart string) []flip {
 func alongside() map[string]map[string]any {
 	return map[string]map[string]any{
 		"resources.requests.ephemeral-storage": {"resources.limits.ephemeral-storage": "1Gi"},
-		"nats.credsKey":                        {"nats.existingSecret": "example"},
-		"nats.tls.certKey":                     {"nats.tls.existingSecret": "example"},
-		"nats.tls.keyKey":                      {"nats.tls.existingSecret": "example"},
-		"resources.requests.memory":            {"resources.limits.memory": "1Gi"},
-		"resources.limits.memory":              {"resources.requests.memory": "64Mi"},
-		"resources.limits.ephemeral-storage":   {"resources.requests.ephemeral-storage": "16Mi"},
+		"extraVolumes": {"extraVolumeMounts": []any{
+			map[string]any{"name": "client", "mountPath": "/etc/client"},
+		}},
+		"extraVolumeMounts": {"extraVolumes": []any{
+			map[string]any{"name": "client", "emptyDir": map[string]any{"sizeLimit": "1Mi"}},
+		}},
+		"nats.credsKey":                      {"nats.existingSecret": "example"},
+		"nats.tls.certKey":                   {"nats.tls.existingSecret": "example"},
+		"nats.tls.keyKey":                    {"nats.tls.existingSecret": "example"},
+		"resources.requests.memory":          {"resources.limits.memory": "1Gi"},
+		"resources.limits.memory":            {"resources.requests.memory": "64Mi"},
+		"resources.limits.ephemeral-storage": {"resources.requests.ephemeral-storage": "16Mi"},
 		"noteworks-operator: backup.resources.requests.ephemeral-storage": {"backup.resources.limits.ephemeral-storage": "1Gi"},
 		"noteworks: jaeger.enabled is false":                              {"global.tracing.endpoint": "http://collector.example.org:4318"},
 		"noteworks: nats.enabled is false": {

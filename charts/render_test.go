@@ -16,6 +16,7 @@ import (
 	monitoringv1 "github.com/prometheus-operator/prometheus-operator/pkg/apis/monitoring/v1"
 	"helm.sh/helm/v4/pkg/chart/common"
 	"helm.sh/helm/v4/pkg/chart/common/util"
+	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
 	"helm.sh/helm/v4/pkg/engine"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -73,7 +74,7 @@ func (o object) String() string { return o.kind() + " " + o.meta().GetName() }
 
 // alone reports whether the chart is installed without the others, whose objects it then expects to
 // exist.
-func (r *release) alone() bool { return r.chart != Umbrella }
+func (r *release) alone() bool { return r.chart != Umbrella && r.chart != platform }
 
 // all returns the release's objects of one type.
 func all[T runtime.Object](r *release) []T {
@@ -123,7 +124,11 @@ func render(in install) (*release, error) {
 	if in.release == "" {
 		in.release = "noteworks"
 	}
-	loaded, err := Load(in.chart)
+	load := Load
+	if in.chart == platform { // its charts are links, which cannot be embedded
+		load = loader.LoadDir
+	}
+	loaded, err := load(in.chart)
 	if err != nil {
 		return nil, err
 	}

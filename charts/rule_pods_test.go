@@ -201,7 +201,7 @@ func hastyRollouts(r *release) []string {
 	for _, d := range all[*appsv1.Deployment](r) {
 		rolling := d.Spec.Strategy.RollingUpdate
 		switch {
-		case d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && claimsVolume(d.Spec.Template.Spec):
+		case d.Spec.Replicas != nil && *d.Spec.Replicas <= 1 && claimsVolume(d.Spec.Template.Spec):
 			// Two pods cannot use a volume with a single writer.
 		case rolling == nil || rolling.MaxUnavailable == nil || rolling.MaxUnavailable.String() != "0":
 			faults = append(faults, "Deployment "+d.Name+": a rollout may stop a pod before the next one is ready")

@@ -81,6 +81,7 @@ func listens(r *release, name, port string) bool {
 func unknownSettings(r *release) []string {
 	// Variables of Go and of the S3 client, and those used in others.
 	runtimes := []string{"POD_NAME", "GOMEMLIMIT", "GOMAXPROCS", "SSL_CERT_DIR", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"}
+	runtimes = append(runtimes, "OTEL_EXPORTER_OTLP_HEADERS") // OpenTelemetry's exporter reads it
 	return faultsOf(r, func(w workload, fault func(string, ...any)) {
 		program := component(w)
 		read, ours := settings()[program]

@@ -24,7 +24,7 @@ func environment(t *testing.T, r *release, deployment string) map[string]string 
 	return values
 }
 
-// Installs both charts as docs/operate/kubernetes.md explains, and checks that their settings match.
+// Installs both charts as releases of their own, and checks that their settings match.
 func TestTheOperatorFindsThePlatformAndIsLetIn(t *testing.T) {
 	t.Parallel()
 	platform := rendered(t, install{values: map[string]any{

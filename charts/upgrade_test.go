@@ -79,7 +79,11 @@ func TestSecretsOutliveAnUpgradeToAnotherProfile(t *testing.T) {
 	for name, values := range profiles(t) {
 		t.Run("from dev to "+name, func(t *testing.T) {
 			t.Parallel()
-			second := rendered(t, install{values: values, upgrade: true, cluster: allowing("cloudnativepg", first)})
+			// The manual deletes the StatefulSets, so that their volumes can grow.
+			cluster := slices.DeleteFunc(slices.Clone(allowing("cloudnativepg", first)), func(o object) bool {
+				return o.kind() == "StatefulSet"
+			})
+			second := rendered(t, install{values: values, upgrade: true, cluster: cluster})
 			after := secretData(second)
 			for _, s := range all[*corev1.Secret](second) {
 				if was, there := kind[s.Name]; there && was != s.Type {

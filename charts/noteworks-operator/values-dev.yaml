@@ -1,5 +1,4 @@
 # For development on one node, together with values-dev.yaml of the chart noteworks.
-#   helm install noteworks-operator charts/noteworks-operator -f charts/noteworks-operator/values-dev.yaml
 public:
   scheme: http
   port: "8080"

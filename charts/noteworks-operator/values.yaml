@@ -1,6 +1,8 @@
 # The same values as in the chart noteworks. Dedicated stacks use these images.
 global:
   imageRegistry: ""
+  loadedImages: false
+  oneRelease: false
   imageTag: ""
   imagePullPolicy: IfNotPresent
   # The namespace of a dedicated stack gets a copy of each, unless it has a Secret with that name.
@@ -20,6 +22,7 @@ global:
   monitoring:
     serviceMonitor: false
     prometheusRules: false
+    labels: {}
 
 # Replaces <release>-noteworks-operator in the names of all objects; nameOverride replaces only the
 # last part.
@@ -43,7 +46,8 @@ imagePullSecrets: []
 replicas: 1
 
 # The stack for shared workspaces: a release of the chart noteworks in which user.rpc.callers.operator
-# and note.rpc.callers.operator are <namespace>/<service account> of this one.
+# and note.rpc.callers.operator are <namespace>/<service account> of this one. With global.oneRelease,
+# it is this release.
 platform:
   # Name of the release.
   release: noteworks
@@ -56,6 +60,7 @@ platform:
 
 # Public URLs of workspaces: <scheme>://<slug>.<global.baseDomain>.
 public:
+  # http or https. If it is empty: https, but http and port 8080 for the domain localhost.
   scheme: https
   # For example 8443. Default: the scheme's own port.
   port: ""
@@ -117,7 +122,7 @@ backup:
   # Memory: 2 kB for each note.
   resources:
     requests: {cpu: 50m, memory: 64Mi, ephemeral-storage: 16Mi}
-    limits: {cpu: "1", memory: 1Gi, ephemeral-storage: 64Mi}
+    limits: {cpu: "1", memory: 1Gi, ephemeral-storage: 512Mi}
 
 # How often status.usage is updated.
 usageInterval: 1m
@@ -128,11 +133,18 @@ workers: 8
 
 # Other settings of the operator by their names, such as LOG_LEVEL: DEBUG.
 settings: {}
+# Settings from Secrets, as EnvVars. They override all others.
+extraEnv: []
+# More Volumes of the pods, and VolumeMounts of Noteworks' containers.
+extraVolumes: []
+extraVolumeMounts: []
+# More Containers, such as a proxy. They start first and stop last.
+sidecars: []
 
 # Memory: 40 kB for each workspace. The Go runtime's memory limit is 90 % of the container's.
 resources:
   requests: {cpu: 20m, memory: 64Mi, ephemeral-storage: 16Mi}
-  limits: {cpu: "1", memory: 256Mi, ephemeral-storage: 64Mi}
+  limits: {cpu: "1", memory: 256Mi, ephemeral-storage: 512Mi}
 
 podDisruptionBudget:
   enabled: true

@@ -1,6 +1,5 @@
 # For development on one node: one pod of each component, all traces, high sign-in limits, fast
 # stops.
-#   helm install noteworks charts/noteworks -f charts/noteworks/values-dev.yaml
 global:
   nats:
     streamSize: 256Mi

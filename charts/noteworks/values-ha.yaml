@@ -1,7 +1,6 @@
 # High availability: several of each component. Requires three nodes, a metrics server, and the
 # CloudNativePG operator (or set postgres.enabled to false and use your own database:
-# docs/operate/kubernetes.md).
-#   helm install noteworks charts/noteworks -f charts/noteworks/values-ha.yaml --set global.baseDomain=notes.example.org
+# docs/operate/high-availability.md).
 global:
   tracing:
     enabled: true

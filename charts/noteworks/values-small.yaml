@@ -1,6 +1,5 @@
 # For a team: two pods of each service, so that one node can fail, and one NATS server and one
 # PostgreSQL, each with a volume. When one of these two restarts, there is a short pause.
-#   helm install noteworks charts/noteworks -f charts/noteworks/values-small.yaml --set global.baseDomain=notes.example.org
 global:
   tracing:
     # Set endpoint to send spans to your own collector.

@@ -1,13 +1,17 @@
-# A complete stack. All values have defaults: `helm install noteworks charts/noteworks` is enough.
+# A complete stack. In the chart noteworks-platform, all values except global are below noteworks.
 # The values below user, note, gateway, nats, postgres and jaeger belong to the charts with these
 # names; charts/<name>/values.yaml describes them. Profiles: values-dev.yaml, values-small.yaml,
 # values-ha.yaml.
 
 # Shared by all charts.
 global:
-  # Registry and path of Noteworks' own images, such as registry.example.org/team. Default: the
-  # container runtime's default.
+  # Registry and path of Noteworks' own images, such as registry.example.org/team. A published
+  # chart has its own registry here. From a checkout, set this or loadedImages.
   imageRegistry: ""
+  # true: Noteworks' own images are loaded into the nodes (make images-load), and are never pulled.
+  loadedImages: false
+  # The chart noteworks-platform sets this: the operator is in the same release, as <release>-operator.
+  oneRelease: false
   # Tag of Noteworks' own images. Default: each chart's appVersion.
   imageTag: ""
   # Always, IfNotPresent or Never, for all images.
@@ -58,6 +62,8 @@ global:
     prometheusRules: false
     # A ConfigMap with the dashboard.
     grafanaDashboard: false
+    # Labels of the monitors and alerts. kube-prometheus-stack needs {release: <its release>}.
+    labels: {}
 
 # Workspaces, people, sessions: charts/user/values.yaml
 user: {}

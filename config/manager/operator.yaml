@@ -42,7 +42,7 @@ spec:
             resources:
               limits:
                 cpu: "1"
-                ephemeral-storage: 64Mi
+                ephemeral-storage: 512Mi
                 memory: 1Gi
               requests:
                 cpu: 50m
@@ -160,6 +160,16 @@ spec:
         app.kubernetes.io/name: noteworks-operator
         app.kubernetes.io/part-of: noteworks
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: noteworks-operator
+                  app.kubernetes.io/name: noteworks-operator
+              topologyKey: topology.kubernetes.io/zone
+            weight: 1
       automountServiceAccountToken: false
       containers:
       - env:
@@ -240,7 +250,7 @@ spec:
         resources:
           limits:
             cpu: "1"
-            ephemeral-storage: 64Mi
+            ephemeral-storage: 512Mi
             memory: 256Mi
           requests:
             cpu: 20m
@@ -283,15 +293,7 @@ spec:
         matchLabelKeys:
         - pod-template-hash
         maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: noteworks-operator
-            app.kubernetes.io/name: noteworks-operator
-        matchLabelKeys:
-        - pod-template-hash
-        maxSkew: 1
+        nodeTaintsPolicy: Honor
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
       volumes:

@@ -11,7 +11,7 @@ spec:
     name: Gil Owner
   access:
     signUp: Invite
-  # Cannot be changed later.
+  # A later change moves the workspace.
   isolation: Dedicated
   # Retain keeps the volumes for the next NoteWorkspace with this slug in this namespace. Delete
   # removes them with this object.

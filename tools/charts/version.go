@@ -13,7 +13,10 @@ import (
 func versions() error {
 	const chart, app = `(?m)^( *version: )\S+()$`, `(?m)^(appVersion: ")\S+(")$`
 	patterns := map[string][]string{"config/serve/compose.yaml": {`(noteworks/noteworks:)\S+()`, `(images/noteworks-)\S+(\.tar)`}}
-	for _, name := range []string{"noteworks", "noteworks-crds", "noteworks-operator", "user", "note", "gateway"} {
+	own := []string{
+		"noteworks", "noteworks-crds", "noteworks-operator", "noteworks-platform", "user", "note", "gateway",
+	}
+	for _, name := range own {
 		patterns[filepath.Join(folder(name), "Chart.yaml")] = []string{chart, app}
 	}
 	for _, name := range []string{"postgres", "nats", "jaeger"} {

@@ -10,6 +10,8 @@ limited; the release's part is truncated.
 {{- define "kit.fullname" -}}
 {{- if .Values.fullnameOverride -}}
 {{- .Values.fullnameOverride | trunc 52 | trimSuffix "-" -}}
+{{- else if and (get .Values.global "oneRelease") (eq .Chart.Name "noteworks-operator") -}}
+{{- include "kit.peer" (list . "operator") -}}
 {{- else -}}
 {{- include "kit.peer" (list . (include "kit.name" .)) -}}
 {{- end -}}
@@ -39,6 +41,15 @@ overridden there. */}}
 {{- end -}}
 {{- end -}}
 
+{{/* The account that may administer workspaces in a service, as namespace/name, or "". */}}
+{{- define "kit.operatorAccount" -}}
+{{- if .Values.rpc.callers.operator -}}
+{{- .Values.rpc.callers.operator -}}
+{{- else if get .Values.global "oneRelease" -}}
+{{- .Release.Namespace }}/{{ include "kit.peer" (list . "operator") -}}
+{{- end -}}
+{{- end -}}
+
 {{/*
 Labels. Selector labels must never change for an existing object.
 */}}
@@ -54,6 +65,10 @@ app.kubernetes.io/part-of: noteworks
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") }}
+{{- end -}}
+
+{{- define "kit.monitoringLabels" -}}
+{{- merge (include "kit.labels" . | fromYaml) (dig "monitoring" "labels" dict .Values.global) | toYaml -}}
 {{- end -}}
 
 {{/* Labels of pods. They omit the version, so that an upgrade without changes restarts no pods. */}}
@@ -98,7 +113,17 @@ kit.foreignImage is for all others.
 
 {{- define "kit.imagePullPolicy" -}}
 {{- $global := .Values.global | default dict -}}
-{{- .Values.image.pullPolicy | default $global.imagePullPolicy | default "IfNotPresent" -}}
+{{- $loaded := and (get $global "loadedImages") (hasPrefix "noteworks/" .Values.image.repository) -}}
+{{- .Values.image.pullPolicy | default (and $loaded "Never") | default $global.imagePullPolicy | default "IfNotPresent" -}}
+{{- end -}}
+
+{{/* A warning if a node would look for this chart's image at its default registry, otherwise "". */}}
+{{- define "kit.registryWarning" -}}
+{{- if and (hasPrefix "noteworks/" (include "kit.image" .)) (ne (include "kit.imagePullPolicy" .) "Never") -}}
+The image {{ include "kit.image" . }} names no registry, and docker.io/noteworks does not belong to this project.
+Set global.imageRegistry to where you have pushed the images (make images PUSH=…), or set
+global.loadedImages=true if you have loaded them into the nodes (make images-load).
+{{- end -}}
 {{- end -}}
 
 {{- define "kit.imagePullSecrets" -}}
@@ -134,8 +159,16 @@ capabilities:
   drop: [ALL]
 {{- end -}}
 
-{{/* Scheduling, with replicas spread over nodes and zones: (list $ "pod-template-hash") names the label
-that differs between revisions. */}}
+{{/*
+Scheduling, with replicas spread over nodes and zones: (list $ "pod-template-hash") names the label
+that differs between revisions.
+
+The scheduler ignores all soft constraints on a node that lacks the label of one. Many nodes have no
+zone, so beside a soft constraint for nodes, an anti-affinity prefers different zones.
+
+A Deployment does not count tainted nodes, such as the control plane: they stay empty, and would limit
+each other node to one pod. A StatefulSet does, so that a drain does not put a quorum on one node.
+*/}}
 {{- define "kit.scheduling" -}}
 {{- $revision := index . 1 -}}
 {{- with index . 0 -}}
@@ -150,25 +183,31 @@ nodeSelector:
 tolerations:
 {{ toYaml . | indent 2 }}
 {{- end }}
-{{- with .Values.affinity }}
+{{- $selector := dict "matchLabels" (include "kit.selectorLabels" . | fromYaml) }}
+{{- $zone := "topology.kubernetes.io/zone" }}
+{{- $spread := dict $zone .Values.topologySpread.zones "kubernetes.io/hostname" .Values.topologySpread.nodes }}
+{{- $affinity := deepCopy .Values.affinity }}
+{{- if not (has "DoNotSchedule" (values $spread)) }}
+{{- $spread = omit $spread $zone }}
+{{- $term := dict "weight" 1 "podAffinityTerm" (dict "topologyKey" $zone "labelSelector" $selector) }}
+{{- $preferred := "preferredDuringSchedulingIgnoredDuringExecution" }}
+{{- $terms := append (dig "podAntiAffinity" $preferred list $affinity) $term }}
+{{- $affinity = mergeOverwrite $affinity (dict "podAntiAffinity" (dict $preferred $terms)) }}
+{{- end }}
+{{- with $affinity }}
 affinity:
 {{ toYaml . | indent 2 }}
 {{- end }}
 topologySpreadConstraints:
-  - topologyKey: topology.kubernetes.io/zone
+{{- range $key, $whenUnsatisfiable := $spread }}
+  - topologyKey: {{ $key }}
     maxSkew: 1
-    whenUnsatisfiable: {{ .Values.topologySpread.zones }}
+    whenUnsatisfiable: {{ $whenUnsatisfiable }}
+    nodeTaintsPolicy: {{ ternary "Honor" "Ignore" (eq $revision "pod-template-hash") }}
     matchLabelKeys: [{{ $revision }}]
     labelSelector:
-      matchLabels:
-{{ include "kit.selectorLabels" . | indent 8 }}
-  - topologyKey: kubernetes.io/hostname
-    maxSkew: 1
-    whenUnsatisfiable: {{ .Values.topologySpread.nodes }}
-    matchLabelKeys: [{{ $revision }}]
-    labelSelector:
-      matchLabels:
-{{ include "kit.selectorLabels" . | indent 8 }}
+{{ toYaml $selector | indent 6 }}
+{{- end }}
 {{- end -}}
 {{- end -}}
 
@@ -178,6 +217,7 @@ topologySpreadConstraints:
 {{- $number := regexFind "^[0-9]+" $quantity | int64 -}}
 {{- $unit := regexFind "[A-Za-z]*$" $quantity -}}
 {{- $factors := dict "" 1 "k" 1000 "K" 1000 "Ki" 1024 "M" 1000000 "Mi" 1048576 "G" 1000000000 "Gi" 1073741824 -}}
+{{- $factors = merge $factors (dict "T" 1000000000000 "Ti" 1099511627776) -}}
 {{- if or (not (hasKey $factors $unit)) (not (regexMatch "^[0-9]+[A-Za-z]*$" $quantity)) -}}
 {{- fail (printf "%s is not a whole number of bytes, Ki, Mi or Gi" $quantity) -}}
 {{- end -}}
@@ -192,17 +232,21 @@ the container is killed. */}}
 
 {{/*
 Environment variables of a service: (list $ $own), where $own are those the chart sets.
-.Values.settings overrides them. A dict prevents duplicate names.
+.Values.settings overrides them, and .Values.extraEnv both. A dict prevents duplicate names.
 */}}
 {{- define "kit.env" -}}
 {{- $ := index . 0 -}}
 {{- $env := merge (dict) $.Values.settings (index . 1) (include "kit.telemetry" $ | fromYaml) -}}
 {{- if $.Values.global.trustedCAs }}{{ $env = merge $env (dict "SSL_CERT_DIR" (include "kit.trustedCAsFolder" $)) }}{{ end -}}
 {{- with include "kit.goMemoryLimit" $ }}{{ $env = merge $env (dict "GOMEMLIMIT" .) }}{{ end -}}
+{{- range $.Values.extraEnv }}{{ $env = omit $env .name (printf "%s_FILE" .name) }}{{ end -}}
 - name: POD_NAME
   valueFrom:
     fieldRef:
       fieldPath: metadata.name
+{{- with $.Values.extraEnv }}
+{{ toYaml . }}
+{{- end }}
 {{- range $name, $value := $env }}
 {{- if kindIs "float64" $value }}{{ if eq $value (floor $value) }}{{ $value = int64 $value }}{{ end }}{{ end }}
 {{- if ne (toString $value) "" }}
@@ -320,6 +364,29 @@ ones. */}}
 {{- end -}}
 {{- end -}}
 
+{{/* The mounts and volumes that values add to the pods of a program. */}}
+{{- define "kit.extraMounts" -}}
+{{- include "kit.trustedCAsMount" . }}
+{{- with .Values.extraVolumeMounts }}
+{{ toYaml . }}
+{{- end }}
+{{- end -}}
+
+{{- define "kit.extraVolumes" -}}
+{{- include "kit.trustedCAsVolume" . }}
+{{- with .Values.extraVolumes }}
+{{ toYaml . }}
+{{- end }}
+{{- end -}}
+
+{{/* Sidecars, as the first init containers: they start before the migration, and stop last. */}}
+{{- define "kit.sidecars" -}}
+{{- $defaults := dict "restartPolicy" "Always" "securityContext" (include "kit.containerSecurity" . | fromYaml) -}}
+{{- range .Values.sidecars }}
+- {{ mergeOverwrite (deepCopy $defaults) . | toJson }}
+{{- end }}
+{{- end -}}
+
 {{/* A token for the API server and its CA certificate, to read the keys that verify callers' tokens. */}}
 {{- define "kit.clusterVolume" -}}
 - name: cluster
@@ -377,8 +444,9 @@ in any namespace. Policies see the port of its pods, which is 5353 on OpenShift.
 {{/* kit.toURL "http://other.example.org:8082": any address, at this port. */}}
 {{- define "kit.toURL" -}}
 {{- $url := urlParse . -}}
+{{- $port := regexFind ":[0-9]+$" $url.host | trimPrefix ":" -}}
 - ports:
-    - {port: {{ (split ":" $url.host)._1 | default (get (dict "http" 80 "https" 443 "nats" 4222 "tls" 4222) $url.scheme) }}, protocol: TCP}
+    - {port: {{ $port | default (get (dict "http" 80 "https" 443 "nats" 4222 "tls" 4222) $url.scheme) }}, protocol: TCP}
 {{- end -}}
 
 {{/* kit.toService (list $ .Values.note.rpcUrl "note" 8082): the pods of another chart of this release,
@@ -396,7 +464,9 @@ server is set. */}}
 {{- $global := .Values.global | default dict -}}
 {{- $nats := $global.nats | default dict -}}
 {{- if $nats.url }}
-{{ include "kit.toURL" (first (splitList "," $nats.url)) }}
+{{- range splitList "," $nats.url }}
+{{ include "kit.toURL" . }}
+{{- end }}
 {{- else }}
 {{ include "kit.toPeer" (list . "nats" 4222) }}
 {{- end }}
@@ -632,7 +702,7 @@ metadata:
   name: {{ include "kit.fullname" . }}
   namespace: {{ .Release.Namespace }}
   labels:
-{{ include "kit.labels" . | indent 4 }}
+{{ include "kit.monitoringLabels" . | indent 4 }}
 spec:
   jobLabel: app.kubernetes.io/component
   selector:

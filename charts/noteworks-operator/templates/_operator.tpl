@@ -1,3 +1,7 @@
+{{- define "operator.platformRelease" -}}
+{{- if .Values.global.oneRelease }}{{ .Release.Name }}{{ else }}{{ .Values.platform.release }}{{ end -}}
+{{- end -}}
+
 {{- define "operator.platformNamespace" -}}
 {{- .Values.platform.namespace | default .Release.Namespace -}}
 {{- end -}}
@@ -8,13 +12,18 @@
 {{- $tracing := $global.tracing | default dict -}}
 OPERATOR_NAMESPACE: {{ .Release.Namespace }}
 OPERATOR_SERVICE_ACCOUNT: {{ include "kit.serviceAccountName" . }}
-PLATFORM_RELEASE: {{ .Values.platform.release }}
+PLATFORM_RELEASE: {{ include "operator.platformRelease" . }}
 PLATFORM_NAMESPACE: {{ include "operator.platformNamespace" . }}
 PLATFORM_RPC_AUDIENCE: {{ .Values.platform.audience | quote }}
 PLATFORM_NOTE_RPC_AUDIENCE: {{ .Values.platform.noteAudience | quote }}
 BASE_DOMAIN: {{ include "kit.baseDomain" . }}
-PUBLIC_SCHEME: {{ .Values.public.scheme }}
+{{- if and (not .Values.public.scheme) (eq (include "kit.baseDomain" .) "localhost") }}
+PUBLIC_SCHEME: http
+PUBLIC_PORT: {{ .Values.public.port | default "8080" | quote }}
+{{- else }}
+PUBLIC_SCHEME: {{ .Values.public.scheme | default "https" }}
 PUBLIC_PORT: {{ .Values.public.port | quote }}
+{{- end }}
 ROUTE_KIND: {{ .Values.route.kind }}
 ROUTE_PARENT_REFS: {{ ternary "" (toJson .Values.route.parentRefs) (empty .Values.route.parentRefs) | quote }}
 ROUTE_TIMEOUTS: {{ .Values.route.timeouts | quote }}
@@ -49,8 +58,12 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{/* stacks.values, and what holds for all pods of this cluster. */}}
 {{- define "operator.stackValues" -}}
 {{- $values := deepCopy .Values.stacks.values -}}
-{{- range $name, $value := pick .Values.global "trustedCAs" "assignedIDs" "trustedProxies" -}}
+{{- range $name, $value := pick .Values.global "trustedCAs" "assignedIDs" "trustedProxies" "loadedImages" -}}
 {{- if $value }}{{ $values = mergeOverwrite (dict "global" (dict $name $value)) $values }}{{ end -}}
+{{- end -}}
+{{- if and .Values.global.oneRelease .Values.global.tracing.enabled -}}
+{{- $tracing := set (deepCopy .Values.global.tracing) "endpoint" (include "operator.tracingEndpoint" .) -}}
+{{- $values = mergeOverwrite (dict "global" (dict "tracing" $tracing)) $values -}}
 {{- end -}}
 {{- with $values }}{{ toYaml . }}{{ end -}}
 {{- end -}}
@@ -64,7 +77,8 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 
 {{- define "operator.tracingEndpoint" -}}
 {{- $tracing := (.Values.global | default dict).tracing | default dict -}}
-{{- $tracing.endpoint | default (printf "http://%s-jaeger.%s:4318" .Values.platform.release (include "operator.platformNamespace" .)) -}}
+{{- $release := include "operator.platformRelease" . -}}
+{{- $tracing.endpoint | default (printf "http://%s-jaeger.%s:4318" $release (include "operator.platformNamespace" .)) -}}
 {{- end -}}
 
 {{/* Subjects of the role bindings. */}}

@@ -4,7 +4,7 @@ arguments and credentials. */ -}}
 {{- $volume := .Values.backup.volume }}
 {{- $claim := $volume.existingClaim | default (ternary (printf "%s-backups" (include "kit.fullname" .)) "" (ne $volume.size "")) }}
 {{- if and $claim .Values.backup.bucket.url }}
-{{- fail "backup.volume and backup.bucket are both set: choose one place" }}
+{{- fail "backup.volume and backup.bucket are both set: choose one place. For the bucket, set backup.volume.size to \"\"" }}
 {{- end }}
 apiVersion: batch/v1
 kind: CronJob
@@ -88,26 +88,6 @@ spec:
             - name: backups
               persistentVolumeClaim: {claimName: {{ $claim }}}
             {{- end }}
-{{- if and $volume.size (not $volume.existingClaim) }}
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: {{ $claim }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "kit.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
-spec:
-  accessModes: {{ $volume.accessModes | toJson }}
-  {{- with $volume.storageClass }}
-  storageClassName: {{ . }}
-  {{- end }}
-  resources:
-    requests:
-      storage: {{ $volume.size }}
-{{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

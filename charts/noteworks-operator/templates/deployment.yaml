@@ -34,6 +34,10 @@ spec:
       securityContext:
         {{- include "kit.podSecurity" (list . 65532) | nindent 8 }}
       {{- include "kit.scheduling" (list . "pod-template-hash") | nindent 6 }}
+      {{- if .Values.sidecars }}
+      initContainers:
+        {{- include "kit.sidecars" . | trim | nindent 8 }}
+      {{- end }}
       containers:
         - name: operator
           image: {{ include "kit.image" . }}
@@ -48,8 +52,8 @@ spec:
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            {{- include "kit.trustedCAsMount" . | nindent 12 }}
+            {{- include "kit.extraMounts" . | nindent 12 }}
             - {name: cluster, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       volumes:
-        {{- include "kit.trustedCAsVolume" . | nindent 8 }}
+        {{- include "kit.extraVolumes" . | nindent 8 }}
         {{- include "kit.clusterVolume" . | nindent 8 }}

@@ -8,7 +8,7 @@ metadata:
   name: {{ include "kit.fullname" . }}-alerts
   namespace: {{ .Release.Namespace }}
   labels:
-{{ include "kit.labels" . | indent 4 }}
+{{ include "kit.monitoringLabels" . | indent 4 }}
 spec:
   groups:
     - name: {{ include "kit.fullname" . }}

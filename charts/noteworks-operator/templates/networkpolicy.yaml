@@ -40,7 +40,7 @@ spec:
           podSelector:
             matchLabels:
               app.kubernetes.io/name: jaeger
-              app.kubernetes.io/instance: {{ .Values.platform.release }}
+              app.kubernetes.io/instance: {{ include "operator.platformRelease" . }}
       ports:
         - {port: 4318, protocol: TCP}
     {{- end }}

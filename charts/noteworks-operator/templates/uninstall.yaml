@@ -15,41 +15,8 @@ spec:
   backoffLimit: 0
   activeDeadlineSeconds: 120
   template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: {{ $own }}
-        app.kubernetes.io/instance: {{ .Release.Name }}
-        app.kubernetes.io/component: {{ .Chart.Name }}
-        app.kubernetes.io/part-of: noteworks
-    spec:
-      restartPolicy: Never
-      serviceAccountName: {{ include "kit.serviceAccountName" . }}
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      {{- include "kit.imagePullSecrets" . | nindent 6 }}
-      securityContext:
-        {{- include "kit.podSecurity" (list . 65532) | nindent 8 }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      containers:
-        - name: uninstall
-          image: {{ include "kit.image" . }}
-          imagePullPolicy: {{ include "kit.imagePullPolicy" . }}
-          args: [may-uninstall]
-          resources:
-            {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            {{- include "kit.containerSecurity" . | nindent 12 }}
-          volumeMounts:
-            - {name: cluster, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
-      volumes:
-        {{- include "kit.clusterVolume" . | nindent 8 }}
+    {{- $task := dict "name" "uninstall" "argument" "may-uninstall" "account" (include "kit.serviceAccountName" .) }}
+    {{- include "operator.taskPod" (list . $task) | nindent 4 }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

@@ -113,6 +113,9 @@ func (p *plugin) named(ctx context.Context, namespace, release string) (*stack, 
 func (c *cluster) stacks(ctx context.Context, namespace string) (all []*stack, err error) {
 	pods, err := c.pods(ctx, namespace)
 	for _, pod := range pods {
+		if pod.Labels[labelPart] == operatorPart { // it may be in the stack's release
+			continue
+		}
 		release := cmp.Or(strings.TrimSuffix(pod.Labels["cnpg.io/cluster"], "-postgres"), pod.Labels[labelRelease])
 		i := slices.IndexFunc(all, func(s *stack) bool { return s.namespace == pod.Namespace && s.release == release })
 		if i < 0 {

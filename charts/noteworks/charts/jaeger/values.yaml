@@ -90,7 +90,7 @@ route:
 # above 90 % of the limit.
 resources:
   requests: {cpu: 20m, memory: 96Mi, ephemeral-storage: 16Mi}
-  limits: {cpu: "1", memory: 320Mi, ephemeral-storage: 64Mi}
+  limits: {cpu: "1", memory: 320Mi, ephemeral-storage: 512Mi}
 
 # If replicas cannot be spread over nodes and zones: ScheduleAnyway or DoNotSchedule.
 topologySpread:

@@ -73,7 +73,7 @@ persistence:
 
 resources:
   requests: {cpu: 50m, memory: 64Mi, ephemeral-storage: 16Mi}
-  limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 64Mi}
+  limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 512Mi}
 
 # true: a server of a cluster has started only when its streams have caught up, so a rollout never
 # pauses events. It must be false in an upgrade from one server to several: a new cluster needs all

@@ -115,11 +115,18 @@ user:
 # Other settings by their names in docs/reference/settings.md, such as LOG_LEVEL: DEBUG or TRASH_RETENTION:
 # 240h.
 settings: {}
+# Settings from Secrets, as EnvVars. They override all others.
+extraEnv: []
+# More Volumes of the pods, and VolumeMounts of Noteworks' containers.
+extraVolumes: []
+extraVolumeMounts: []
+# More Containers, such as a proxy. They start first and stop last.
+sidecars: []
 
 # The Go runtime's memory limit is 90 % of the container's.
 resources:
   requests: {cpu: 50m, memory: 64Mi, ephemeral-storage: 16Mi}
-  limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 64Mi}
+  limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 512Mi}
 
 # How a pod stops. Raise delaySeconds if DNS answers are cached for longer (kubeadm's CoreDNS: 30
 # seconds).

@@ -80,19 +80,19 @@ persistence:
 
 resources:
   requests: {cpu: 100m, memory: 128Mi, ephemeral-storage: 32Mi}
-  limits: {cpu: "2", memory: 512Mi, ephemeral-storage: 128Mi}
+  limits: {cpu: "2", memory: 512Mi, ephemeral-storage: 512Mi}
 
 # How long a stop may take. The server closes all connections at once and writes its memory to the
 # disk.
 terminationGracePeriodSeconds: 60
 
 cloudnativepg:
-  # Number of servers: one primary, and replicas.
+  # Number of servers: one primary, and replicas. From 3, a commit waits for a replica.
   instances: 3
   # Default: the operator's image.
   imageName: ""
-  # Additional fields of the Cluster's spec, such as backup or synchronous replication. They
-  # override the chart's own.
+  # Additional fields of the Cluster's spec, such as backups. They override the chart's own. With
+  # postgresql.synchronous, minSyncReplicas or maxSyncReplicas, the chart adds no synchronous settings.
   spec: {}
 
 podDisruptionBudget:

@@ -163,7 +163,8 @@ rpc:
   callers:
     # The note service's account, as namespace/name. Default: that of this release.
     note: ""
-    # The operator's account, as namespace/name. Default: nobody may administer workspaces.
+    # The operator's account, as namespace/name. Default: with global.oneRelease that of this release;
+    # otherwise nobody may administer workspaces.
     operator: ""
     # An account for on-call commands and backups, as namespace/name. Default: only those of
     # `kubectl noteworks` (docs/operate/plugin.md).
@@ -183,12 +184,19 @@ trustedProxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, "fc00
 # Other settings by their names in docs/reference/settings.md, such as LOG_LEVEL: DEBUG or
 # RATE_LIMIT_ADDRESS_PER_MINUTE: 600.
 settings: {}
+# Settings from Secrets, as EnvVars. They override all others.
+extraEnv: []
+# More Volumes of the pods, and VolumeMounts of Noteworks' containers.
+extraVolumes: []
+extraVolumeMounts: []
+# More Containers, such as a proxy. They start first and stop last.
+sidecars: []
 
 # Memory: 19 MiB for each password that is being hashed, at most one for each processor. The Go
 # runtime's memory limit is 90 % of the container's.
 resources:
   requests: {cpu: 50m, memory: 64Mi, ephemeral-storage: 16Mi}
-  limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 64Mi}
+  limits: {cpu: "2", memory: 256Mi, ephemeral-storage: 512Mi}
 
 # How a pod stops. Raise delaySeconds if DNS answers are cached for longer (kubeadm's CoreDNS: 30
 # seconds).

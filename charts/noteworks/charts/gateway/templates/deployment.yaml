@@ -32,6 +32,10 @@ spec:
       securityContext:
         {{- include "kit.podSecurity" (list . 65532) | nindent 8 }}
       {{- include "kit.scheduling" (list . "pod-template-hash") | nindent 6 }}
+      {{- if .Values.sidecars }}
+      initContainers:
+        {{- include "kit.sidecars" . | trim | nindent 8 }}
+      {{- end }}
       containers:
         - name: gateway
           image: {{ include "kit.image" . }}
@@ -52,8 +56,8 @@ spec:
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            {{- include "kit.trustedCAsMount" . | nindent 12 }}
+            {{- include "kit.extraMounts" . | nindent 12 }}
             {{- include "kit.natsMounts" . | trim | nindent 12 }}
       volumes:
-        {{- include "kit.trustedCAsVolume" . | nindent 8 }}
+        {{- include "kit.extraVolumes" . | nindent 8 }}
         {{- include "kit.natsVolumes" (list (include "gateway.natsSecret" .) .Values.nats) | trim | nindent 8 }}

@@ -89,7 +89,7 @@ spec:
                 command: [/nats-server, --signal, ldm=/var/run/nats/nats.pid]
           {{- end }}
           resources:
-            {{- toYaml .Values.resources | nindent 12 }}
+            {{- include "kit.resourcesWithData" . | nindent 12 }}
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
@@ -118,6 +118,7 @@ spec:
           emptyDir: {sizeLimit: {{ .Values.persistence.size }}}
         {{- end }}
   {{- if .Values.persistence.enabled }}
+  {{- include "kit.checkVolumeSize" . }}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -25,12 +25,14 @@ FILES_URL: {{ .Values.files.url | default (ternary "" "file:///var/lib/noteworks
 
 {{/* The address of the S3 server. */}}
 {{- define "note.filesEndpoint" -}}
-{{- regexFind "[?&]endpoint=[^&]+" .Values.files.url | regexFind "http.+" | replace "%3A" ":" | replace "%2F" "/" | default "https://s3.amazonaws.com" -}}
+{{- $encoded := regexFind "[?&]endpoint=[^&]+" .Values.files.url | regexFind "http.+" -}}
+{{- /* urlParse decodes a path. */ -}}
+{{- (urlParse (print "/" $encoded)).path | trimPrefix "/" | default "https://s3.amazonaws.com" -}}
 {{- end -}}
 
 {{- define "note.callers" -}}
 user={{ .Values.rpc.callers.user | default (printf "%s/%s" .Release.Namespace (include "kit.peer" (list . "user"))) }}
-{{- with .Values.rpc.callers.operator }},operator={{ . }}{{ end }}
+{{- with include "kit.operatorAccount" . }},operator={{ . }}{{ end }}
 {{- with .Values.rpc.callers.admin }},admin={{ . }}{{ end }}
 {{- range list "oncall" "backup" }},{{ . }}={{ $.Release.Namespace }}/{{ $.Release.Name }}-kubectl-{{ . }}{{ end }}
 {{- end -}}

@@ -192,7 +192,7 @@ spec:
             {{- toPrettyJson (index . 3) | nindent 12 }}
       resources:
         requests: {cpu: 10m, memory: 32Mi, ephemeral-storage: 16Mi}
-        limits: {cpu: "1", memory: 128Mi, ephemeral-storage: 64Mi}
+        limits: {cpu: "1", memory: 128Mi, ephemeral-storage: 512Mi}
       securityContext:
         {{- include "kit.containerSecurity" $ | nindent 8 }}
       volumeMounts:

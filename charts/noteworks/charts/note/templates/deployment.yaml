@@ -11,7 +11,13 @@ spec:
   {{- end }}
   revisionHistoryLimit: 5
   strategy:
+    {{- if and .Values.files.existingClaim (not .Values.autoscaling.enabled) (le (int .Values.replicas) 1) }}
+    # A new pod on another node gets a ReadWriteOnce volume only after the old pod has stopped.
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
+    {{- else }}
     {{- include "kit.rollout" . | nindent 4 }}
+    {{- end }}
   selector:
     matchLabels:
       {{- include "kit.selectorLabels" . | nindent 6 }}
@@ -34,6 +40,7 @@ spec:
         {{- include "kit.podSecurity" (list . 65532) | nindent 8 }}
       {{- include "kit.scheduling" (list . "pod-template-hash") | nindent 6 }}
       initContainers:
+        {{- include "kit.sidecars" . | trim | nindent 8 }}
         # Migrates the schema as its owner. Pods of the previous version keep serving meanwhile.
         - name: migrate
           image: {{ include "kit.image" . }}
@@ -47,7 +54,7 @@ spec:
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            {{- include "kit.trustedCAsMount" . | nindent 12 }}
+            {{- include "kit.extraMounts" . | nindent 12 }}
             - {name: database-owner, mountPath: /var/run/noteworks/database-owner, readOnly: true}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
       containers:
@@ -75,7 +82,7 @@ spec:
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            {{- include "kit.trustedCAsMount" . | nindent 12 }}
+            {{- include "kit.extraMounts" . | nindent 12 }}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
             {{- include "kit.natsMounts" . | trim | nindent 12 }}
             - {name: rpc-token, mountPath: /var/run/noteworks/rpc, readOnly: true}
@@ -88,7 +95,7 @@ spec:
             - {name: files, mountPath: /var/lib/noteworks/files}
             {{- end }}
       volumes:
-        {{- include "kit.trustedCAsVolume" . | nindent 8 }}
+        {{- include "kit.extraVolumes" . | nindent 8 }}
         {{- include "kit.databaseVolumes" (list (include "note.databaseSecret" .) .Values.database) | nindent 8 }}
         {{- include "kit.natsVolumes" (list (include "note.natsSecret" .) .Values.nats) | trim | nindent 8 }}
         {{- include "kit.tokenVolume" (list .Values.user.audience) | nindent 8 }}

@@ -25,6 +25,20 @@
 {{- include "kit.password" (list $ $of $secret "password") }} {{ include "kit.password" (list $ $of $secret "owner-password") }} {{ end -}}
 {{- end -}}
 
+{{/* A setting's value as text. toString alone would write 1000000 as 1e+06. */}}
+{{- define "postgres.value" -}}
+{{- ternary . (toJson .) (kindIs "string" .) -}}
+{{- end -}}
+
+{{/* The single server's configuration. It is a file, so that a correction reaches a pod that cannot
+start: a StatefulSet replaces only pods that are ready. */}}
+{{- define "postgres.settings" -}}
+include '/var/lib/postgresql/18/docker/postgresql.conf'
+{{- range $name, $value := .Values.settings }}
+{{ $name }} = '{{ include "postgres.value" $value | replace "\\" "\\\\" | replace "'" "''" | replace "\n" "\\n" }}'
+{{- end }}
+{{- end -}}
+
 {{/* The Cluster's spec. cloudnativepg.spec can override it. */}}
 {{- define "postgres.cluster" -}}
 {{- $roles := list -}}
@@ -36,7 +50,9 @@
 {{- $storage := dict "size" .Values.persistence.size -}}
 {{- with .Values.persistence.storageClass }}{{ $_ := set $storage "storageClass" . }}{{ end -}}
 {{- $settings := dict -}}
-{{- range $name, $value := .Values.settings }}{{ $_ := set $settings $name (toString $value) }}{{ end -}}
+{{- range $name, $value := .Values.settings }}
+{{- $_ := set $settings $name (include "postgres.value" $value) -}}
+{{- end -}}
 {{- $spec := dict
   "instances" .Values.cloudnativepg.instances
   "storage" $storage
@@ -56,6 +72,16 @@
 {{- with .Values.cloudnativepg.imageName }}{{ $_ := set $spec "imageName" . }}{{ end -}}
 {{- with .Values.priorityClassName }}{{ $_ := set $spec "priorityClassName" . }}{{ end -}}
 {{- with .Values.imagePullSecrets | default (dig "imagePullSecrets" list (.Values.global | default dict)) }}{{ $_ := set $spec "imagePullSecrets" . }}{{ end -}}
+{{- $own := .Values.cloudnativepg.spec -}}
+{{- $instances := get $own "instances" | default .Values.cloudnativepg.instances | int -}}
+{{- if ge $instances 2 }}{{ $_ := set $spec "primaryUpdateMethod" "switchover" }}{{ end -}}
+{{- /* With two instances, each restart of the replica would stop all writes. CloudNativePG refuses these
+settings beside its older ones. */ -}}
+{{- $chosen := or (pick $own "minSyncReplicas" "maxSyncReplicas") (dig "postgresql" "synchronous" nil $own) -}}
+{{- if and (ge $instances 3) (not $chosen) -}}
+{{- $synchronous := dict "method" "any" "number" (div (sub $instances 1) 2) "dataDurability" "required" -}}
+{{- $_ := set $spec.postgresql "synchronous" (set $synchronous "failoverQuorum" true) -}}
+{{- end -}}
 {{- /* A Cluster has one way to begin. */ -}}
 {{- with get .Values.cloudnativepg.spec "bootstrap" }}{{ if not (kindIs "map" (get . "initdb")) }}{{ $_ := unset $spec "bootstrap" }}{{ end }}{{ end -}}
 {{- merge (dict) .Values.cloudnativepg.spec $spec | toYaml -}}

@@ -7,5 +7,7 @@ metadata:
   labels:
     {{- include "kit.labels" . | nindent 4 }}
 data:
+  postgresql.conf: |
+    {{- include "postgres.settings" . | nindent 4 }}
   {{- (.Files.Glob "files/*").AsConfig | nindent 2 }}
 {{- end }}

@@ -21,6 +21,7 @@ spec:
         kubectl.kubernetes.io/default-container: postgres
         # The server creates and updates roles at its start.
         checksum/scripts: {{ (.Files.Glob "files/*").AsConfig | sha256sum }}
+        checksum/settings: {{ include "postgres.settings" . | sha256sum }}
         checksum/passwords: {{ include "postgres.passwords" . | sha256sum }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
@@ -39,10 +40,11 @@ spec:
           image: {{ include "kit.foreignImage" . }}
           imagePullPolicy: {{ include "kit.imagePullPolicy" . }}
           command: [sh, /etc/noteworks/correct.sh]
+          terminationMessagePolicy: FallbackToLogsOnError
           env:
             - {name: PGDATA, value: /var/lib/postgresql/18/docker}
           resources:
-            {{- toYaml .Values.resources | nindent 12 }}
+            {{- include "kit.resourcesWithData" . | nindent 12 }}
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts: &mounts
@@ -52,6 +54,7 @@ spec:
             - {name: scripts, mountPath: /docker-entrypoint-initdb.d/roles.sh, subPath: roles.sh, readOnly: true}
             - {name: scripts, mountPath: /etc/noteworks/correct.sh, subPath: correct.sh, readOnly: true}
             - {name: scripts, mountPath: /etc/noteworks/pg_hba.conf, subPath: pg_hba.conf, readOnly: true}
+            - {name: scripts, mountPath: /etc/noteworks/settings, readOnly: true} # a subPath would get no updates
             - {name: user, mountPath: /etc/noteworks/user, readOnly: true}
             - {name: note, mountPath: /etc/noteworks/note, readOnly: true}
             - {name: superuser, mountPath: /etc/noteworks/superuser, readOnly: true}
@@ -63,10 +66,9 @@ spec:
             - postgres
             - -c
             - hba_file=/etc/noteworks/pg_hba.conf
-            {{- range $name, $value := .Values.settings }}
             - -c
-            - {{ printf "%s=%v" $name $value | quote }}
-            {{- end }}
+            - config_file=/etc/noteworks/settings/postgresql.conf
+          terminationMessagePolicy: FallbackToLogsOnError
           ports:
             - {name: postgres, containerPort: 5432}
           env:
@@ -99,7 +101,7 @@ spec:
               exec:
                 command: [pg_ctl, --pgdata, /var/lib/postgresql/18/docker, --mode, fast, --wait, stop]
           resources:
-            {{- toYaml .Values.resources | nindent 12 }}
+            {{- include "kit.resourcesWithData" . | nindent 12 }}
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts: *mounts
@@ -130,6 +132,7 @@ spec:
           emptyDir: {sizeLimit: {{ .Values.persistence.size }}}
         {{- end }}
   {{- if .Values.persistence.enabled }}
+  {{- include "kit.checkVolumeSize" . }}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -62,7 +62,7 @@ OIDC_ASK_CONSENT: {{ $oidc.askConsent | default false | quote }}
 
 {{- define "user.callers" -}}
 note={{ .Values.rpc.callers.note | default (printf "%s/%s" .Release.Namespace (include "kit.peer" (list . "note"))) }}
-{{- with .Values.rpc.callers.operator }},operator={{ . }}{{ end }}
+{{- with include "kit.operatorAccount" . }},operator={{ . }}{{ end }}
 {{- with .Values.rpc.callers.admin }},admin={{ . }}{{ end }}
 {{- range list "oncall" "backup" }},{{ . }}={{ $.Release.Namespace }}/{{ $.Release.Name }}-kubectl-{{ . }}{{ end }}
 {{- end -}}

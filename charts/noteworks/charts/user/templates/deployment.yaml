@@ -34,6 +34,7 @@ spec:
         {{- include "kit.podSecurity" (list . 65532) | nindent 8 }}
       {{- include "kit.scheduling" (list . "pod-template-hash") | nindent 6 }}
       initContainers:
+        {{- include "kit.sidecars" . | trim | nindent 8 }}
         # Migrates the schema as its owner. Pods of the previous version keep serving meanwhile.
         - name: migrate
           image: {{ include "kit.image" . }}
@@ -47,7 +48,7 @@ spec:
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            {{- include "kit.trustedCAsMount" . | nindent 12 }}
+            {{- include "kit.extraMounts" . | nindent 12 }}
             - {name: database-owner, mountPath: /var/run/noteworks/database-owner, readOnly: true}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
         {{- if .Values.workspaces }}
@@ -64,7 +65,7 @@ spec:
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            {{- include "kit.trustedCAsMount" . | nindent 12 }}
+            {{- include "kit.extraMounts" . | nindent 12 }}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
             - {name: owners, mountPath: /var/run/noteworks/owners, readOnly: true}
         {{- end }}
@@ -86,7 +87,7 @@ spec:
           securityContext:
             {{- include "kit.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            {{- include "kit.trustedCAsMount" . | nindent 12 }}
+            {{- include "kit.extraMounts" . | nindent 12 }}
             - {name: database, mountPath: /var/run/noteworks/database, readOnly: true}
             {{- include "kit.natsMounts" . | trim | nindent 12 }}
             - {name: rpc-token, mountPath: /var/run/noteworks/rpc, readOnly: true}
@@ -102,7 +103,7 @@ spec:
             # The default folder of RPC_CLUSTER_TOKEN_FILE and RPC_CLUSTER_CA_FILE.
             - {name: cluster, mountPath: /var/run/noteworks/cluster, readOnly: true}
       volumes:
-        {{- include "kit.trustedCAsVolume" . | nindent 8 }}
+        {{- include "kit.extraVolumes" . | nindent 8 }}
         {{- include "kit.databaseVolumes" (list (include "user.databaseSecret" .) .Values.database) | nindent 8 }}
         {{- include "kit.natsVolumes" (list (include "user.natsSecret" .) .Values.nats) | trim | nindent 8 }}
         {{- include "kit.tokenVolume" (list .Values.note.audience) | nindent 8 }}
