@@ -9,6 +9,8 @@ PORT ?= 8080
 DATA ?= data
 # More for the program itself: make up ARGS='--workspace team=Team'
 ARGS ?=
+# make up JAEGER=1 also starts Jaeger
+JAEGER ?=
 # Flags for `make faults`, for example FAULTS='-only NATS'
 FAULTS ?=
 # The folder in which `make faults-alerts` records metrics. The alerts are checked against all recordings in it.
@@ -20,6 +22,11 @@ TAG ?=
 IMAGES ?=
 ARCH ?=
 PUSH ?=
+# The systems for which `make release` builds the plugin
+PLUGINS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+# For `make deploy`: the namespace, and files with values
+NAMESPACE ?= noteworks
+VALUES ?=
 # How `make images-load` hands an archive to the cluster. kind calls the context of a cluster kind-NAME.
 IMAGE_LOAD ?= kind load image-archive --name "$$(kubectl config current-context | sed 's/^kind-//')"
 # How long `make fuzz` looks at each parser
@@ -62,8 +69,8 @@ check_alerts = $(say) 'alerts'; cd tools/monitoring && go test -count=1 -v -run 
 ##@ Use
 
 .PHONY: up
-up: ready ## Build and start everything: http://localhost:PORT, data in DATA; Ctrl-C stops it
-	@exec bin/noteworks --port $(PORT) --data '$(DATA)' $(ARGS)
+up: ready ## Build and start everything: http://localhost:PORT, data in DATA, traces with JAEGER=1; Ctrl-C stops it
+	@exec $(if $(filter-out 0,$(JAEGER)),tools/jaeger/with) bin/noteworks --port $(PORT) --data '$(DATA)' $(ARGS)
 
 .PHONY: build
 build: ready ## Build all programs into bin/, and the web app
@@ -97,7 +104,7 @@ API_SERVER := $(TOOLS)/kube-apiserver $(TOOLS)/etcd
 
 # Servers that tests put in front of ours
 FRONTS := .tools/pgbouncer/pgbouncer .tools/nginx/nginx
-$(FRONTS): tools/debian/fetch
+$(FRONTS) .tools/docker-registry/docker-registry: tools/debian/fetch
 	@$(say) 'fetching $(@F), for tests'
 	@tools/debian/fetch $(@F) $(@D)
 
@@ -309,6 +316,7 @@ lint-web: $(WEB_MODULES)
 lint-charts: $(TOOLS)/helm
 	@$(say) 'lint: charts'
 	@helm lint --quiet --strict charts/noteworks charts/noteworks/charts/* charts/noteworks-operator charts/noteworks-crds
+	@helm lint --quiet --strict charts/noteworks-platform --set global.loadedImages=true
 
 .PHONY: fuzz
 fuzz: need-go ## Fuzz every parser of untrusted input, each for FUZZTIME=60s
@@ -343,16 +351,17 @@ package-image: package ## The same as one container image, without Docker: dist/
 	@tools/package-image '$(VERSION)'
 
 .PHONY: release
-release: package package-image helm-package images plugin ## Everything of a release in dist/release, with checksums
-	@rm -rf dist/release && mkdir -p dist/release
-	@cp dist/noteworks_$(VERSION)_*.tar.gz dist/charts/*-$(VERSION).tgz dist/images/*-$(VERSION).tar dist/release
-	@cp bin/kubectl-noteworks "dist/release/kubectl-noteworks_$(VERSION)_$$(go env GOOS)_$$(go env GOARCH)"
-	@cd dist/release && shasum -a 256 -- * | tee ../SHA256SUMS && mv ../SHA256SUMS .
+release: package package-image images $(TOOLS)/helm ## A release in dist/release; PUSH=… publishes images and charts
+	@tools/release '$(VERSION)' '$(PUSH)' $(PLUGINS)
+
+.PHONY: deploy
+deploy: $(TOOLS)/helm ## Build, push, and install or upgrade in kubectl's cluster: PUSH=registry/team VALUES=values.yaml
+	@MAKE='$(MAKE)' tools/deploy '$(VERSION)' '$(PUSH)' '$(NAMESPACE)' $(VALUES)
 
 .PHONY: helm-package
 helm-package: $(TOOLS)/helm ## The charts as archives into dist/charts
 	@mkdir -p dist/charts
-	@helm package --destination dist/charts charts/noteworks charts/noteworks-operator charts/noteworks-crds
+	@helm package --destination dist/charts charts/noteworks*
 
 .PHONY: images
 images: need-go need-npm web/dist/index.html ## Container images, without Docker, into dist/images: TAG=x IMAGES='user note' ARCH=arm64 PUSH=registry/team
@@ -478,7 +487,9 @@ need-npm:
 need-browsers: .tools/geckodriver/geckodriver
 	@command -v firefox >/dev/null && command -v WebKitWebDriver >/dev/null && command -v xvfb-run >/dev/null || { \
 		$(say) 'installing Firefox and WebKit'; \
-		apt-get update -qq && apt-get install -y -qq --no-install-recommends firefox-esr webkit2gtk-driver xvfb xauth >/dev/null; \
+		firefox=$$(command -v firefox >/dev/null || echo firefox-esr); \
+		apt-get update -qq && \
+		apt-get install -y -qq --no-install-recommends $$firefox webkit2gtk-driver xvfb xauth >/dev/null; \
 	} || { echo 'Firefox, WebKitWebDriver or xvfb-run is missing: install firefox-esr, webkit2gtk-driver and xvfb' >&2; exit 1; }
 
 .PHONY: need-cc

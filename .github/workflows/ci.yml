@@ -15,8 +15,10 @@ jobs:
           fetch-depth: 0 # tests build earlier releases
           persist-credentials: false
       - uses: ./.github/actions/setup
-      # The cluster needs root, and brings a container runtime of its own.
-      - run: sudo --preserve-env env "PATH=$PATH" .ci/run
+      # The steps of .ci/run, with kind and the official images as the cluster.
+      - run: make check
+      - run: kind create cluster --config kind-config.yaml --wait 2m
+      - run: KUBECONFIG="$HOME/.kube/config" make e2e-short
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -15,7 +15,11 @@ jobs:
           fetch-depth: 0 # tests build earlier releases
           persist-credentials: false
       - uses: ./.github/actions/setup
-      # The cluster needs root, and brings a container runtime of its own.
+      # Some drills must reach pods from this machine, so they need our own cluster, and root.
+      - name: Stop Docker, whose firewall drops the traffic between pods
+        run: |
+          sudo systemctl stop docker.socket docker containerd
+          sudo iptables --policy FORWARD ACCEPT
       - run: sudo --preserve-env env "PATH=$PATH" make test-all
       - uses: actions/upload-artifact@v4
         if: failure()

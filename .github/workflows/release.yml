@@ -2,12 +2,14 @@ name: Release
 on:
   push:
     tags: ["v*"]
-permissions:
-  contents: write
+permissions: {}
 jobs:
   release:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
+    permissions: {contents: write, packages: write, id-token: write, attestations: write}
+    outputs:
+      pushed: ${{ steps.release.outputs.pushed }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -15,10 +17,38 @@ jobs:
       - name: The tag is the version
         run: test "$GITHUB_REF_NAME" = "v$(cat VERSION)"
       - uses: ./.github/actions/setup
-      - run: make release
+      - uses: docker/login-action@v3 # Helm reads these credentials, too
+        with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      - name: Publish the images and charts in this repository's registry
+        id: release
+        shell: bash # with pipefail
+        run: |
+          make release PUSH="ghcr.io/${GITHUB_REPOSITORY,,}" | tee "$RUNNER_TEMP/log"
+          pushed=$(jq -Rnc '[inputs | capture("^pushed (?<name>.+):[^:]+@(?<digest>.+)$")]' "$RUNNER_TEMP/log")
+          echo "pushed=$pushed" >>"$GITHUB_OUTPUT"
+      - uses: actions/attest-build-provenance@v3
+        with:
+          subject-checksums: dist/release/SHA256SUMS
       - name: Draft the release, with its section of the changelog
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          awk -v version="$(cat VERSION)" '/^## / { inside = $2 == version; next } inside' CHANGELOG.md >dist/notes.md
+          echo "The chart is \`oci://ghcr.io/${GITHUB_REPOSITORY,,}/charts/noteworks-platform:$(cat VERSION)\`." >dist/notes.md
+          awk -v version="$(cat VERSION)" '/^## / { inside = $2 == version; next } inside' CHANGELOG.md >>dist/notes.md
           gh release create "$GITHUB_REF_NAME" --draft --notes-file dist/notes.md dist/release/*
+  provenance:
+    needs: release
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions: {id-token: write, attestations: write}
+    strategy:
+      matrix:
+        include: ${{ fromJSON(needs.release.outputs.pushed) }}
+    steps:
+      - uses: actions/attest-build-provenance@v3
+        with:
+          subject-name: ${{ matrix.name }}
+          subject-digest: ${{ matrix.digest }}
