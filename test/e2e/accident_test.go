@@ -83,6 +83,7 @@ func TestAccidentOfALostVolume(t *testing.T) {
 	a.change(t, a.w, `{"spec":{"backup":{"schedule":"@monthly","keep":2}}}`)
 	archive, saved := a.backedUp(t, a.w), a.note
 
+	a.podWatch.expect(a.ns, "postgres")
 	term.expect("kubectl delete pvc,pod --selector app.kubernetes.io/name=postgres --namespace "+a.ns, 0)
 	term.expect(a.advises(t, "kubectl rollout restart"), 0)
 	recovery := a.advises(t, "kubectl noteworks recover")

@@ -43,7 +43,7 @@ kubectl wait --namespace cnpg-system --for condition=Available deploy --all --ti
 
 // Every five minutes, PostgreSQL does this by itself.
 const archiveTheLastChanges = `
-ask() { kubectl exec noteworks-postgres-1 --container postgres -- psql --tuples-only --no-align --command "$1"; }
+ask() { kubectl exec svc/noteworks-postgres-rw --container postgres -- psql --tuples-only --no-align --command "$1"; }
 last=$(ask 'select pg_walfile_name(pg_switch_wal())')
 for _ in {1..60}; do
   [[ $(ask "select last_archived_wal >= '$last' from pg_stat_archiver") == t ]] && exit
@@ -53,8 +53,11 @@ exit 1
 `
 
 // withCloudNativePG installs it until the test ends.
-func (s *stack) withCloudNativePG(t *testing.T) {
+func withCloudNativePG(t *testing.T) {
 	t.Helper()
+	c, err := theCluster()
+	must(t, err)
+	s := &stack{cluster: c, namespace: "cnpg-system"}
 	folder := t.TempDir()
 	operator := openLogbook(t.Context(), s.kube, "cnpg-system")
 	t.Cleanup(func() {
@@ -71,49 +74,33 @@ func (s *stack) withCloudNativePG(t *testing.T) {
 }
 
 func TestAnUpgradeToCloudNativePGIsRefusedAndItsRecipeKeepsTheNotes(t *testing.T) {
-	s, err := newStack()
-	must(t, err)
-	s.withCloudNativePG(t)
-	t.Cleanup(func() {
-		s.report(t)
-		must(t, s.remove())
-	})
-	must(t, s.install("--wait", "--set", "postgres.cloudnativepg.instances=1"))
+	withCloudNativePG(t)
+	s := ownPlatform(t).stack
+	s.shell(t, t.TempDir(), "helm install noteworks $CHART --wait --set noteworks.postgres.cloudnativepg.instances=1")
 	both := s.pair(t)
 	const recipe = "Change the kind of database"
-	if err := s.upgrade("--set", "postgres.mode=cloudnativepg"); err == nil || !strings.Contains(err.Error(), recipe) {
-		t.Fatalf("the upgrade ends with %v", err)
-	}
+	s.refuses(t, "helm upgrade noteworks $CHART --set noteworks.postgres.mode=cloudnativepg", recipe)
 	s.shell(t, t.TempDir(), documented(t, s.root, "docs/operate/backup.md", recipe))
 	both.continues(t, s)
 }
 
+// The backup begins on three running instances, whose pods all get the plugin.
 func loseAClusterWithCloudNativePG(t *testing.T) {
-	lost, err := newStack()
-	must(t, err)
+	withCloudNativePG(t)
+	lost := ownPlatform(t)
 	way, folder := guide(t, lost.root, "CloudNativePG"), t.TempDir()
-	const mode = "--set postgres.mode=cloudnativepg --set postgres.cloudnativepg.instances=1 "
 	here := strings.NewReplacer(
 		"https://s3.eu-central-1.amazonaws.com", "http://bucket.cnpg-system:6443",
 		"=id=…", "=id=test", "=secret=…", "=secret=test-secret",
-		"helm install ", "helm install "+mode, "helm upgrade ", "helm upgrade --wait "+mode,
+		"$CHART", "$CHART --set noteworks.postgres.mode=cloudnativepg",
 	)
-	lost.withCloudNativePG(t)
-	there := true
-	t.Cleanup(func() {
-		lost.report(t)
-		if there {
-			must(t, lost.remove())
-		}
-	})
-
-	lost.shell(t, folder, here.Replace(way.save)+"kubectl wait --for jsonpath='{.status.phase}'=completed backup --all --timeout 2m")
+	lost.shell(t, folder, here.Replace("helm install noteworks $CHART --wait"))
+	lost.shell(t, folder, here.Replace(way.save))
 	both := lost.pair(t)
 	lost.shell(t, folder, way.keys+archiveTheLastChanges)
-	there = false
 	must(t, lost.remove())
 
-	s := ownStack(t)
+	s := ownPlatform(t).stack
 	s.shell(t, folder, here.Replace(way.restore))
 	both.continues(t, s)
 }

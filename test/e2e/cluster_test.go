@@ -22,13 +22,16 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // cluster is the cluster that KUBECONFIG selects.
 type cluster struct {
-	config *rest.Config
-	kube   kubernetes.Interface
-	root   string // of the repository
+	config   *rest.Config
+	kube     kubernetes.Interface
+	api      ctrl.Client
+	podWatch *podWatch
+	root     string // of the repository
 }
 
 var theCluster = sync.OnceValues(func() (*cluster, error) { //nolint:gochecknoglobals // the once of the run
@@ -46,8 +49,16 @@ var theCluster = sync.OnceValues(func() (*cluster, error) { //nolint:gochecknogl
 	if err != nil {
 		return nil, err
 	}
+	api, err := apiClient(config)
+	if err != nil {
+		return nil, err
+	}
+	watch, err := watchPods(kube, api)
+	if err != nil {
+		return nil, err
+	}
 	root, err := filepath.Abs("../..")
-	return &cluster{config: config, kube: kube, root: root}, err
+	return &cluster{config: config, kube: kube, api: api, podWatch: watch, root: root}, err
 })
 
 // eventually repeats ask until it returns nil, and returns how long that took. After the limit, the
@@ -176,6 +187,7 @@ func (s *stack) kill(ctx context.Context, chart string) ([]string, error) {
 	var names []string
 	for _, p := range pods {
 		names = append(names, p.Name)
+		s.podWatch.expect(s.namespace, p.Name)
 		if err := s.kube.CoreV1().Pods(s.namespace).Delete(ctx, p.Name, metav1.DeleteOptions{GracePeriodSeconds: ptr.To[int64](0), Preconditions: &metav1.Preconditions{UID: &p.UID}}); err != nil {
 			return names, err
 		}

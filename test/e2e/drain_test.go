@@ -71,6 +71,7 @@ func (s *stack) drain(t *testing.T, chart string) (refused int) {
 	eventually(t, 3*time.Minute, "the pods of "+chart+" are drained", func(ctx context.Context) error {
 		var left []error
 		for _, p := range pods {
+			s.podWatch.expect(p.Namespace, p.Name)
 			eviction := &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Name: p.Name, Namespace: p.Namespace}, DeleteOptions: &metav1.DeleteOptions{Preconditions: &metav1.Preconditions{UID: &p.UID}}}
 			err := s.kube.PolicyV1().Evictions(s.namespace).Evict(ctx, eviction)
 			if apierrors.IsNotFound(err) || apierrors.IsConflict(err) {

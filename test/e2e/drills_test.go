@@ -7,10 +7,13 @@ import "testing"
 // Tests that mostly wait for pods run last and side by side, each on another installation.
 func TestNothingIsLostWhenEverythingIsDeleted(t *testing.T) {
 	t.Parallel()
-	t.Run("the cluster", loseACluster)
-	t.Run("the cluster with CloudNativePG", loseAClusterWithCloudNativePG)
 	t.Run("the machine before Kubernetes", moveFromOneMachine)
 	t.Run("the release", uninstall)
+}
+
+func TestTheManualRecoversALostCluster(t *testing.T) {
+	t.Run("with a single server", loseACluster)
+	t.Run("with CloudNativePG", loseAClusterWithCloudNativePG)
 }
 
 func TestServicesWaitAtTheStart(t *testing.T) {

@@ -116,7 +116,7 @@ func (b *logbook) expectOperatorUninstall() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, sheet := range b.pages {
-		sheet.uninstalled = strings.HasPrefix(sheet.pod, operatorRelease)
+		sheet.uninstalled = sheet.container == "operator"
 	}
 }
 

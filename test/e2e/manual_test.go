@@ -46,6 +46,16 @@ func (s *stack) shell(t *testing.T, folder, script string) {
 	}
 }
 
+// refuses requires that commands fail with these words, and returns their output.
+func (s *stack) refuses(t *testing.T, script, words string) string {
+	t.Helper()
+	out, err := s.command(t.Context(), t, t.TempDir(), script).CombinedOutput()
+	if err == nil || !strings.Contains(string(out), words) {
+		t.Fatalf("it should fail with %q: %v\n%s", words, err, out)
+	}
+	return string(out)
+}
+
 // command is shell for a caller that judges the result.
 func (s *stack) command(ctx context.Context, t *testing.T, folder, script string) *exec.Cmd {
 	t.Helper()
@@ -63,5 +73,8 @@ func (s *stack) command(ctx context.Context, t *testing.T, folder, script string
 	cmd.Dir = folder
 	tools := filepath.Join(s.root, ".tools/bin") + ":" + filepath.Join(s.root, ".tools/kubernetes/bin")
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+file, "PATH="+tools+":"+os.Getenv("PATH"))
+	// The manual's commands get the profile dev, and the workspace in which the tests' people sign up.
+	const workspace = ` --set-json noteworks.user.workspaces=[{"slug":"default","owner":{"email":"a@example.com"}}]`
+	cmd.Env = append(cmd.Env, "CHART="+platformChart("dev")+workspace)
 	return cmd
 }

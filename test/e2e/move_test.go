@@ -34,6 +34,8 @@ type moving struct {
 	url   string
 	owner *client.Client
 	note  client.Note
+	// interval is the time between two words of one person.
+	interval time.Duration
 
 	mu      sync.Mutex
 	typed   []string      // the words that were acknowledged
@@ -47,7 +49,14 @@ func (m *team) moving(t *testing.T, port string) *moving {
 	w.Spec.Limits, w.Spec.Access, w.Spec.DeletionPolicy = v1alpha1.Limits{}, v1alpha1.Access{}, v1alpha1.DeletionDelete
 	m.apply(t, w)
 	m.ready(t, w, 2*time.Minute)
-	v := &moving{team: m, w: w, url: "http://" + w.SlugOrName() + ".localhost:" + port}
+	return m.occupy(t, w, port)
+}
+
+// occupy signs in to a ready workspace, and shares a note with everybody.
+func (m *team) occupy(t *testing.T, w *v1alpha1.NoteWorkspace, port string) *moving {
+	t.Helper()
+	v := &moving{team: m, w: w, interval: time.Second / 2}
+	v.url = "http://" + w.SlugOrName() + ".localhost:" + port
 	v.owner = client.New(v.url, nil)
 	email, secret := v.credentials(t)
 	eventually(t, time.Minute, "the owner signs in", func(ctx context.Context) error { return v.owner.Login(ctx, email, secret) })
@@ -99,7 +108,7 @@ func (v *moving) send(t *testing.T, c *client.Client, method, path string, body,
 	}
 }
 
-// typing lets people add a word to the note twice a second each. end requires that each word is there once.
+// typing lets people add words to the note. end requires that each word is there once.
 func (v *moving) typing(t *testing.T, people int) (end func()) {
 	t.Helper()
 	var all sync.WaitGroup
@@ -110,7 +119,7 @@ func (v *moving) typing(t *testing.T, people int) (end func()) {
 		c := colleague(t, v.owner)
 		eventually(t, 20*time.Second, "a colleague sees the note", func(ctx context.Context) error { _, err := c.Note(ctx, v.note.ID); return err })
 		all.Go(func() {
-			for tick := time.Tick(time.Second / 2); ctx.Err() == nil && !t.Failed(); <-tick {
+			for tick := time.Tick(v.interval); ctx.Err() == nil && !t.Failed(); <-tick {
 				var n client.Note
 				word, began := rand.Text()[:8], time.Now()
 				v.send(t, c, http.MethodGet, path, nil, &n)
@@ -273,6 +282,7 @@ func TestAMoveEndsWholeWhenItsPartsAreKilled(t *testing.T) {
 	v := m.moving(t, m.platformPort(t))
 	people := v.typing(t, 3)
 	kill := func(namespace, name string) {
+		v.podWatch.expect(namespace, name)
 		eventually(t, time.Minute, "a pod of "+name+" is killed", func(ctx context.Context) error {
 			var pods corev1.PodList
 			if err := v.api.List(ctx, &pods, ctrl.InNamespace(namespace), ctrl.MatchingLabels{"app.kubernetes.io/name": name}); err != nil {

@@ -68,6 +68,7 @@ func (s *stack) starve(t *testing.T, chart string) {
 	pods, err := s.pods(t.Context(), chart)
 	must(t, err)
 	pod := pods[0]
+	s.podWatch.expect(pod.Namespace, pod.Name)
 	end := s.squeeze(t, pod)
 	eventually(t, 2*time.Minute, pod.Name+" is killed for its memory", func(ctx context.Context) error {
 		now, err := s.kube.CoreV1().Pods(s.namespace).Get(ctx, pod.Name, metav1.GetOptions{})

@@ -37,29 +37,97 @@ import (
 const operatorRelease = "noteworks-operator"
 
 // platform is an installed stack with the operator.
-type platform struct {
-	*stack
-	api ctrl.Client
+type platform struct{ *stack }
+
+// operated is the platform of three releases that the tests of the operator share, or nil.
+var operated struct { //nolint:gochecknoglobals // the once of the run
+	sync.Mutex
+	platform *platform
+	err      error
 }
 
-// operated is the platform that all tests of the operator share.
-var operated = sync.OnceValues(func() (*platform, error) { //nolint:gochecknoglobals // the once of the run
+func installSharedPlatform() (*platform, error) {
 	s, err := newStack()
 	if err != nil {
 		return nil, err
 	}
-	keep.Lock()
-	keep.stacks = append(keep.stacks, s)
-	keep.Unlock()
-	p := &platform{stack: s}
-	if p.api, err = apiClient(s.config); err != nil {
-		return p, err
-	}
-	if _, err := p.helm("install", "noteworks-crds", packed("noteworks-crds"), "--take-ownership"); err != nil { // an earlier run leaves them
+	p := &platform{s}
+	if _, err := p.helm("install", "noteworks-crds", packed("noteworks-crds"), "--take-ownership"); err != nil {
 		return p, err
 	}
 	return p, p.installOperator()
-})
+}
+
+// removeSharedPlatform makes room for another operator. The next call of thePlatform installs it again.
+func removeSharedPlatform() error {
+	operated.Lock()
+	defer operated.Unlock()
+	p := operated.platform
+	operated.platform, operated.err = nil, nil
+	if p == nil {
+		return nil
+	}
+	return p.remove()
+}
+
+// remove also deletes the platform's objects outside its namespace. It can be called twice.
+func (p *platform) remove() error {
+	if p.ctx.Err() != nil {
+		return nil
+	}
+	err := p.stack.remove()
+	if os.Getenv("E2E_KEEP") != "" {
+		return err
+	}
+	ours := ctrl.MatchingLabels{"app.kubernetes.io/part-of": "noteworks"}
+	for _, kind := range []metav1.TypeMeta{
+		{APIVersion: "rbac.authorization.k8s.io/v1", Kind: "ClusterRoleBinding"},
+		{APIVersion: "rbac.authorization.k8s.io/v1", Kind: "ClusterRole"},
+		{APIVersion: "apiextensions.k8s.io/v1", Kind: "CustomResourceDefinition"},
+	} {
+		list := &metav1.PartialObjectMetadataList{TypeMeta: kind}
+		err = errors.Join(err, p.api.List(context.Background(), list, ours))
+		for _, o := range list.Items {
+			// The cluster may have a developer's workspaces, whose definition the shared platform takes over.
+			if o.Annotations["meta.helm.sh/release-namespace"] == p.namespace && !p.hasWorkspaces() {
+				o.TypeMeta = kind
+				err = errors.Join(err, p.api.Delete(context.Background(), &o))
+			}
+		}
+	}
+	return err
+}
+
+func (p *platform) hasWorkspaces() bool {
+	var all v1alpha1.NoteWorkspaceList
+	return p.api.List(context.Background(), &all) == nil && len(all.Items) > 0
+}
+
+// ownPlatform returns an empty namespace for the chart noteworks-platform, in a cluster without an operator.
+func ownPlatform(t *testing.T) *platform {
+	t.Helper()
+	must(t, removeSharedPlatform())
+	s, err := newStack()
+	must(t, err)
+	p := &platform{s}
+	t.Cleanup(func() {
+		p.report(t)
+		must(t, p.remove())
+	})
+	return p
+}
+
+// platformChart returns the arguments of helm for the chart noteworks-platform with some of its values files.
+func platformChart(profiles ...string) string {
+	args := packed("noteworks-platform") + " --timeout 10m"
+	for _, name := range profiles {
+		args += " --values charts/noteworks-platform/values-" + name + ".yaml"
+	}
+	if files := os.Getenv("E2E_VALUES"); files != "" {
+		return args + " --values " + files
+	}
+	return args + " --set global.loadedImages=true"
+}
 
 func apiClient(config *rest.Config) (ctrl.Client, error) {
 	log.SetLogger(logr.Discard()) // without a logger, the library prints a warning
@@ -70,7 +138,7 @@ func apiClient(config *rest.Config) (ctrl.Client, error) {
 	return ctrl.New(config, ctrl.Options{Scheme: scheme})
 }
 
-// installOperator installs the operator as docs/operate/workspaces.md describes.
+// installOperator installs the operator and the stack as releases of their own.
 func (p *platform) installOperator() error {
 	if err := p.install("--wait", "--set-json", "user.workspaces=[]",
 		"--set", "user.rpc.callers.operator="+p.namespace+"/"+operatorRelease,
@@ -121,7 +189,12 @@ func (p *platform) operatorArgs(verb string, more ...string) []string {
 
 func thePlatform(t *testing.T) *platform {
 	t.Helper()
-	p, err := operated()
+	operated.Lock()
+	defer operated.Unlock()
+	if operated.platform == nil {
+		operated.platform, operated.err = installSharedPlatform()
+	}
+	p, err := operated.platform, operated.err
 	if p != nil {
 		t.Cleanup(func() { p.report(t) })
 	}

@@ -18,16 +18,14 @@ import (
 )
 
 func loseACluster(t *testing.T) {
-	lost, err := newStack()
-	must(t, err)
-	t.Cleanup(func() { lost.end() })
-	must(t, lost.install("--wait"))
+	lost := ownPlatform(t)
+	lost.shell(t, t.TempDir(), "helm install noteworks $CHART --wait")
 	way, folder := guide(t, lost.root, "A single PostgreSQL server"), t.TempDir()
 	both := lost.pair(t)
 	lost.shell(t, folder, way.keys+way.save)
 	must(t, lost.remove())
 
-	s := ownStack(t)
+	s := ownPlatform(t).stack
 	s.shell(t, folder, way.restore)
 	both.continues(t, s)
 }
@@ -105,7 +103,7 @@ func (p *pair) continues(t *testing.T, s *stack) {
 // before the loss, and those for the new cluster.
 type recovery struct{ keys, save, restore string }
 
-// guide returns one of the guide's ways to recover. Its commands install the chart as the tests do.
+// guide returns one of the guide's ways to recover.
 func guide(t *testing.T, root, way string) recovery {
 	t.Helper()
 	guide, err := os.ReadFile(filepath.Join(root, "docs/operate/backup.md"))
@@ -115,7 +113,6 @@ func guide(t *testing.T, root, way string) recovery {
 	general, _, _ := strings.Cut(section, "\n### ")
 	_, section, _ = strings.Cut(section, "\n### "+way+"\n")
 	section, _, _ = strings.Cut(section, "\n### ")
-	section = strings.ReplaceAll(section, "charts/noteworks ", packed("noteworks")+" "+strings.Join(values(), " ")+" ")
 	before, after, found := strings.Cut(section, "n the new cluster, ")
 	if !found {
 		t.Fatalf("the guide has no commands for the new cluster of %q", way)

@@ -20,9 +20,6 @@ import (
 // It installs an operator, so it needs a cluster without another one: see e2e-upgrade in tools/make/cluster.mk.
 func TestTheLastReleaseIsUpgradedByTheManualWhilePeopleType(t *testing.T) {
 	p := &platform{stack: ownStack(t)}
-	var err error
-	p.api, err = apiClient(p.config)
-	must(t, err)
 	charts := p.loadLastRelease(t)
 	operator := p.namespace + "/" + operatorRelease
 	p.shell(t, t.TempDir(), fmt.Sprintf(`helm install noteworks-crds %[1]s/noteworks-crds
@@ -38,7 +35,7 @@ helm install noteworks-operator %[1]s/noteworks-operator --wait --values %[1]s/n
 	gil, _, _ := m.mainJob(t, dedicated)
 	typing := p.shifts(t, 3)
 
-	p.shell(t, t.TempDir(), documented(t, p.root, "docs/operate/upgrade.md", "On Kubernetes"))
+	p.shell(t, t.TempDir(), documented(t, p.root, "docs/operate/upgrade.md", "Three releases"))
 
 	p.requireRolledOut(t, "user", "note", "gateway", "operator")
 	for _, chart := range []string{"user", "note", "gateway", operatorRelease} {

@@ -14,9 +14,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// report logs the state of the stack if the test failed: its pods, warning events, last log lines
-// and broken connections.
+// report ends every test. It fails the test if a pod was replaced or restarted without a cause. If the test
+// failed, it logs the state of the stack: its pods, warning events, last log lines and broken connections.
 func (s *stack) report(t *testing.T) {
+	s.podWatch.check(t)
 	if !t.Failed() {
 		return
 	}

@@ -68,11 +68,13 @@ var keep struct { //nolint:gochecknoglobals // the once of the run
 
 func TestMain(m *testing.M) {
 	code := m.Run()
+	err := removeSharedPlatform()
 	for _, s := range keep.stacks {
-		if err := s.remove(); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			code = max(code, 1)
-		}
+		err = errors.Join(err, s.remove())
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		code = max(code, 1)
 	}
 	os.Exit(code)
 }

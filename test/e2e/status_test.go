@@ -32,6 +32,7 @@ func TestTheStatusNamesThePartThatIsDown(t *testing.T) {
 	scaled := m.away
 	// The operator would scale a dedicated stack up again, so its pod is kept from starting.
 	unscheduled := func(t *testing.T, part string) func() {
+		m.podWatch.expect(m.ns, part)
 		return m.until(t, "kubectl cordon --selector kubernetes.io/os; kubectl delete pod --namespace "+m.ns+" --selector app.kubernetes.io/component="+part,
 			"kubectl uncordon --selector kubernetes.io/os")
 	}
@@ -114,6 +115,7 @@ func TestTheStatusHasTheCureForARoleThatBypassesRowSecurity(t *testing.T) {
 	m.says(t, w, statusTarget, metav1.ConditionFalse, down+"the role note_app bypasses")
 	term.expect(status, 1, cure)
 
+	m.podWatch.expect(m.namespace, "note")
 	term.expect("kubectl delete pod --selector app.kubernetes.io/component=note --namespace "+m.namespace, 0)
 	m.says(t, w, statusTarget, metav1.ConditionFalse, down+"its migration refuses")
 	term.expect(status, 1, cure)

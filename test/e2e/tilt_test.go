@@ -128,9 +128,6 @@ func newDeveloper(t *testing.T) *developer {
 	d := &developer{platform: &platform{stack: ownStack(t)}, clone: filepath.Join(t.TempDir(), "link")}
 	folder := filepath.Join(t.TempDir(), "my projects")
 	must(t, errors.Join(os.Mkdir(folder, 0o750), os.Symlink(folder, d.clone)))
-	var err error
-	d.api, err = apiClient(d.config)
-	must(t, err)
 	// The files keep their times, so that make does not fetch the tools again.
 	d.shell(t, t.TempDir(), fmt.Sprintf(`cd %q
 git ls-files -z --cached --others --exclude-standard | tar --create --null --files-from - --ignore-failed-read | tar --extract --directory %q
@@ -200,5 +197,3 @@ func (d *developer) down(t *testing.T) {
 	d.logbook.expectOperatorUninstall()
 	d.run(t, "down")
 }
-
-func tail(text string) string { return text[max(0, len(text)-20_000):] }
