@@ -87,11 +87,15 @@ func TestThePlatformRefusesValuesThatWouldNotWork(t *testing.T) {
 
 func TestAReleaseIsUpgradedOnlyByItsOwnChart(t *testing.T) {
 	t.Parallel()
-	values := parsed(t, withRegistry)
+	const size = "postgres.persistence.size=1Gi" // the other chart must not advise to grow it
+	values := map[string]map[string]any{
+		Umbrella: parsed(t, withRegistry+size),
+		platform: parsed(t, withRegistry+"noteworks."+size),
+	}
 	for own, other := range map[string]string{Umbrella: platform, platform: Umbrella} {
-		cluster := rendered(t, install{chart: own, values: values}).objects
-		rendered(t, install{chart: own, values: values, cluster: cluster, upgrade: true})
-		refused(t, install{chart: other, values: values, cluster: cluster, upgrade: true},
+		cluster := rendered(t, install{chart: own, values: values[own]}).objects
+		rendered(t, install{chart: own, values: values[own], cluster: cluster, upgrade: true})
+		refused(t, install{chart: other, values: parsed(t, withRegistry), cluster: cluster, upgrade: true},
 			"this is a release of the chart "+own+",")
 	}
 }

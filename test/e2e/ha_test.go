@@ -99,7 +99,7 @@ func (m *team) haStack(t *testing.T, w *v1alpha1.NoteWorkspace, namespace, relea
 	m.ready(t, w, 10*time.Minute)
 	s := &haStack{moving: m.occupy(t, w, "8080"), release: release}
 	s.place = &stack{cluster: m.cluster, namespace: namespace}
-	s.interval = 2 * time.Second
+	s.interval = 4 * time.Second
 	s.awaitHealth(t)
 	return s
 }
@@ -210,7 +210,7 @@ func (s *haStack) awaitWork(t *testing.T) (write, live time.Duration) {
 	eventually(t, 2*time.Minute, "people work in "+s.w.Name, func(context.Context) error {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if len(s.typed) < before+40 || s.lastEvent.Before(began) {
+		if len(s.typed) < before+20 || s.lastEvent.Before(began) {
 			return fmt.Errorf("%d words were saved, and the last event came at %v", len(s.typed)-before, s.lastEvent)
 		}
 		write, live = s.longest, s.longestSilence

@@ -13,8 +13,8 @@ func TestASinglePostgreSQLKeepsTheNotes(t *testing.T) {
 	both := s.pair(t)
 	upgrade := "helm upgrade noteworks " + packed("noteworks") + " --reset-then-reuse-values "
 
+	s.podWatch.expect(s.namespace, "postgres")
 	t.Run("in a folder that the group can write", func(t *testing.T) {
-		s.podWatch.expect(s.namespace, "postgres")
 		s.shell(t, folder, `kubectl exec noteworks-postgres-0 -- chmod 2770 /var/lib/postgresql/18/docker
 kubectl delete pod noteworks-postgres-0
 kubectl rollout status statefulset/noteworks-postgres --timeout 2m`)
@@ -22,9 +22,10 @@ kubectl rollout status statefulset/noteworks-postgres --timeout 2m`)
 	t.Run("over the rollback of a wrong setting", func(t *testing.T) {
 		s.shell(t, folder, upgrade+`--set postgres.settings.work_men=8MB
 timeout 2m sh -c 'until kubectl get pod noteworks-postgres-0 --output yaml | grep work_men; do sleep 1; done'
-helm rollback noteworks --wait --timeout 5m`)
-		s.podWatch.check(t)
+helm rollback noteworks
+kubectl rollout status statefulset/noteworks-postgres --timeout 5m`)
 	})
+	s.podWatch.check(t)
 	t.Run("when its volume grows by the commands that Helm prints", func(t *testing.T) {
 		grow := upgrade + "--wait --set postgres.persistence.size=16Gi"
 		_, advice, _ := strings.Cut(s.refuses(t, grow, "cannot grow"), "cannot grow")

@@ -2,13 +2,6 @@
 {{- $operator := get .Subcharts "noteworks-operator" }}
 {{- $marker := printf "%s-platform-chart" .Release.Name }}
 
-{{- if and .Release.IsUpgrade (not (lookup "v1" "ConfigMap" .Release.Namespace $marker)) }}
-{{- if lookup "v1" "Service" .Release.Namespace (include "kit.peer" (list . "gateway")) }}
-{{- fail (print "this is a release of the chart noteworks, whose values would be ignored here: "
-  "upgrade it with that chart (docs/operate/upgrade.md#three-releases)") }}
-{{- end }}
-{{- end }}
-
 {{- range $key, $_ := omit .Values "global" "noteworks" "noteworks-operator" "noteworks-crds" }}
 {{- range $name, $chart := $.Subcharts }}
 {{- if hasKey $chart.Values $key }}

@@ -43,8 +43,3 @@
 {{- end }}
 {{- end }}
 {{- end }}
-{{- if and .Chart.IsRoot .Release.IsUpgrade }}
-{{- if lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-platform-chart" .Release.Name) }}
-{{- fail "this is a release of the chart noteworks-platform, and would lose its operator: upgrade it with that chart" }}
-{{- end }}
-{{- end }}

@@ -49,7 +49,8 @@ include '/var/lib/postgresql/18/docker/postgresql.conf'
 {{- end -}}
 {{- $storage := dict "size" .Values.persistence.size -}}
 {{- with .Values.persistence.storageClass }}{{ $_ := set $storage "storageClass" . }}{{ end -}}
-{{- $settings := dict -}}
+{{- /* A new replica waits for a checkpoint. By default that takes up to 270 s, and helm --wait ends after 300. */ -}}
+{{- $settings := dict "checkpoint_completion_target" "0.1" -}}
 {{- range $name, $value := .Values.settings }}
 {{- $_ := set $settings $name (include "postgres.value" $value) -}}
 {{- end -}}
