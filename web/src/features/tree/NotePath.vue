@@ -19,7 +19,11 @@ watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ i
 </script>
 
 <template>
-  <nav v-if="note.parentId || note.restricted" class="mb-2 flex min-h-6 flex-wrap items-center gap-x-3 text-s text-muted" :aria-label="$t('tree.path')">
+  <nav
+    v-if="note.parentId || note.restricted"
+    class="relative mb-2 flex min-h-6 flex-wrap items-center gap-x-3 text-s text-muted"
+    :aria-label="$t('tree.path')"
+  >
     <ol v-if="path.length" class="flex min-w-0 flex-wrap items-center gap-x-1.5">
       <li v-if="path.length > (phone ? 2 : 4)" class="flex items-center gap-1.5">
         <button type="button" class="touch-square min-h-6 min-w-6 rounded-md hover:bg-hover hover:text-text" :aria-label="$t('tree.wholePath')" :aria-expanded="whole" @click="whole = !whole">…</button>

@@ -66,7 +66,9 @@ defineExpose({ focus: () => field.value?.focus() })
 .title {
   grid-area: 1 / 1;
   min-width: 0;
-  padding: 0;
+  /* A textarea clips at its edge. Tails and stacked accents reach beyond the line. */
+  padding: 0.35em 0.15em;
+  margin: -0.35em -0.15em;
   font: inherit;
   letter-spacing: inherit;
   white-space: pre-wrap;
