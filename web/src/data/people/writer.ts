@@ -1,5 +1,5 @@
 import { useI18n } from 'vue-i18n'
-import { assistantMark } from '@/lib/merging/client'
+import { assistantMark } from '@/lib/merging/author'
 import { usePeople } from './store'
 
 interface Writer {

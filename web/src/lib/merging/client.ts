@@ -2,6 +2,7 @@ import { ChangeSet, type Text } from '@codemirror/state'
 import type { LateChange, NewEdit, TextVersion } from '@/api/gen/note'
 import type { Origin } from '@/api/notes'
 import { randomHex } from '@/api/random'
+import { assistantMark } from './author'
 import { checksumOf } from './checksum'
 import { stringOf, textOf } from './text'
 import { wholeCharacters } from './whole'
@@ -60,9 +61,6 @@ function pendingOf({ key, change, unmapped }: UnsentEdit, version: number): Pend
   }
   return edit
 }
-
-/** Follows a person's id where their assistant is meant. */
-export const assistantMark = '/assistant'
 
 /** What somebody else did to the text. The change starts from this client's text. */
 export interface Theirs {

@@ -1,0 +1,2 @@
+/** Follows a person's id where their assistant is meant. */
+export const assistantMark = '/assistant'
