@@ -12,7 +12,7 @@ import { usePrint } from '../reader/print'
 import { Alignment } from './alignment'
 import { useAnchors } from './anchors'
 import { useNewThread } from './begin'
-import { pageText, rangeOf, wordsIn } from './page'
+import { boxOf, pageText, rangeOf, wordBelow, wordsIn } from './page'
 import { useThreads } from './queries'
 import SelectionButton from './SelectionButton.vue'
 import { useComments } from './store'
@@ -155,7 +155,19 @@ function showPassage(line: number) {
   reveal(range?.startContainer.parentElement, 'center')
 }
 
-defineExpose({ reveal: (index: number) => view.value?.reveal(index), showPassage })
+function positionAt(height: number): number | undefined {
+  if (page.value!.getBoundingClientRect().top >= height) return undefined
+  const aligned = align()
+  return aligned.words.inSource({ from: wordBelow(aligned, height), to: aligned.text.length })?.from
+}
+
+function heightOf(position: number): number | undefined {
+  const aligned = align()
+  const words = aligned.words.inRendered({ from: position, to: aligned.source.length })
+  return words && boxOf(aligned, words.from)?.top
+}
+
+defineExpose({ reveal: (index: number) => view.value?.reveal(index), showPassage, positionAt, heightOf })
 </script>
 
 <template>

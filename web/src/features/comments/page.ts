@@ -44,3 +44,23 @@ export function wordsIn({ nodes }: PageText, range: Range): Words | undefined {
     to: last.at + (last.node === range.endContainer ? range.endOffset : last.node.length),
   }
 }
+
+/** The box of a character in the window. In a closed fold, it is the box of the fold. */
+export function boxOf(page: PageText, at: number): DOMRect | undefined {
+  const range = rangeOf(page, { from: at, to: at + 1 })
+  const fold = range?.startContainer.parentElement?.closest('details:not([open])')
+  return (fold ?? range)?.getBoundingClientRect()
+}
+
+/** The start of the first word below a height in the window, or else of the last word. */
+export function wordBelow(page: PageText, height: number): number {
+  // Some scripts have no spaces, so long runs count as several words.
+  const starts = Array.from(page.text.matchAll(/\S{1,40}/g), ({ index }) => index)
+  let [low, high] = [0, starts.length - 1]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((boxOf(page, starts[middle]!)?.top ?? 0) < height) low = middle + 1
+    else high = middle
+  }
+  return starts[low] ?? 0
+}

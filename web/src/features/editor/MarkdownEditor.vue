@@ -25,6 +25,7 @@ import { mountFiles, unmountFiles } from '../files/mount'
 import { forgetNames, showNames } from '../reader/names'
 import { usePrint } from '../reader/print'
 import { useSettings } from '../layout/settings'
+import { usePlaces } from '../place/store'
 import { createBars } from './bars/bars'
 import EditorBars from './bars/EditorBars.vue'
 import { blockCompletion } from './blocks'
@@ -36,6 +37,8 @@ import { CursorExchange } from './exchange'
 import { showHeading, usePage } from './page'
 import { showPassage } from './passage'
 import { SharedText } from './shared'
+import { resume, snapshotOf } from './snapshot'
+import { drawAt, focusOnScreen, heightOf, positionAt } from './viewport'
 import { readerWords, showing, words } from './words'
 
 const props = defineProps<{ session: EditSession; noteId?: string }>()
@@ -45,6 +48,7 @@ const account = useSession()
 const nameOf = useWriterName()
 const live = useLive()
 const { notes } = useRuntime()
+const { editors } = usePlaces().saved
 const host = useTemplateRef('host')
 const attach = useTemplateRef('attach')
 const own = editorWords[locale.value as Language]
@@ -99,8 +103,10 @@ function showWords(editor: EditorView) {
 
 onMounted(() => {
   const { session } = props
+  const snapshot = editors.get(session.id ?? '') ?? editors.get(session.key)
   const editor = createEditor(host.value!, {
     text: session.doc,
+    resumed: snapshot ? resume(snapshot, session.doc) : undefined,
     label: t('note.body'),
     describedBy: 'editor-hint',
     placeholder: own.placeholder,
@@ -129,6 +135,8 @@ onMounted(() => {
     watch(() => discussion.shown, () => shared.whenShown(() => showWords(editor)), { flush: 'post' }),
   ]
   close = () => {
+    const last = snapshotOf(editor.state)
+    editors.set(session.id ?? session.key, last, last.length)
     stop()
     stopWatching.forEach((stopOne) => stopOne())
     exchange.destroy()
@@ -139,7 +147,10 @@ onMounted(() => {
 onBeforeUnmount(() => close())
 
 defineExpose({
-  focus: () => view?.focus(),
+  focus: () => view && focusOnScreen(view),
+  positionAt: (height: number) => view && positionAt(view, height),
+  heightOf: (position: number) => view && heightOf(view, position),
+  drawAt: (position: number) => view && drawAt(view, position),
   revealLine: (line: number) => view && revealLine(view, line),
   showPassage: (line: number) => view && showPassage(view, line),
 })

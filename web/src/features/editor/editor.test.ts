@@ -38,6 +38,14 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
+it('shows no raw Markdown at first, also on a busy machine', () => {
+  let now = 0
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => (now += 25))
+  const view = wholeEditor('# One\n\ntwo\n\nthree\n\nfour\n\n**five**')
+  clock.mockRestore()
+  expect(view.contentDOM.textContent).toBe('Onetwothreefourfive')
+})
+
 it('gives the keyboard back by Esc, once nothing is selected', () => {
   const view = wholeEditor('a word')
   view.focus()

@@ -1,5 +1,5 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
-import { indentUnit } from '@codemirror/language'
+import { ensureSyntaxTree, indentUnit } from '@codemirror/language'
 import { type ChangeSet, EditorState, type Extension, type Text, Transaction } from '@codemirror/state'
 import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
 import { noteLanguage } from '@/lib/markdown/syntax'
@@ -12,12 +12,16 @@ import { keepCounting } from './lists/keep'
 import { listKeys } from './lists/keys'
 import { passage } from './passage'
 import { pasteAddress, pasteRichText } from './paste'
+import { inheritHistory } from './snapshot'
 import { styling } from './styling'
 import { tabFocus } from './tabFocus'
 import { typeOver } from './typeOver'
+import { parseAt, parseTimeout, screenLength } from './viewport'
 
 export interface EditorOptions {
   text: string | Text
+  /** A state with the same text, whose selection and undo history the editor continues. */
+  resumed?: EditorState
   label: string
   describedBy: string
   placeholder: string
@@ -45,48 +49,63 @@ const leave: KeyBinding = {
 
 /** A Markdown editor that grows with its text. */
 export function createEditor(parent: HTMLElement, options: EditorOptions): EditorView {
-  return new EditorView({
-    parent,
-    state: EditorState.create({
-      doc: options.text,
-      extensions: [
-        EditorView.cspNonce.of(options.nonce),
-        EditorView.lineWrapping,
-        EditorView.perLineTextDirection.of(true),
-        EditorView.contentAttributes.of({
-          'aria-label': options.label,
-          'aria-describedby': options.describedBy,
-          spellcheck: 'true',
-          autocorrect: 'on',
-          autocapitalize: 'sentences',
-        }),
-        placeholder(options.placeholder),
-        // Control characters, and those that reverse text. Joiners and marks of direction belong to their scripts.
-        highlightSpecialChars({ specialChars: /(?!\t)[\p{Cc}\u202d\u202e]/gu }),
-        history(),
-        indentUnit.of('   '),
-        listKeys,
-        keepCounting,
-        options.more ?? [],
-        // The browser and the app use these keys.
-        keymap.of([...formatKeys, ...defaultKeymap.filter(({ key }) => key !== 'Mod-Alt-\\'), ...historyKeymap, indentWithTab, leave]),
-        tabFocus,
-        noteLanguage,
-        pasteAddress,
-        pasteRichText,
-        copyFormatted,
-        typeOver,
-        typingInFormats,
-        otherCursors,
-        passage,
-        styling,
-        drawn.of(options.markdown ? [] : drawing),
-        EditorView.updateListener.of((update) => {
-          for (const tr of update.transactions) if (tr.docChanged && !tr.annotation(Transaction.remote)) options.typed(tr.changes)
-          if (update.selectionSet || update.focusChanged) options.moved()
-        }),
-      ],
-    }),
+  const state = createState(options)
+  // By itself, CodeMirror parses for 20 ms, and shows the rest as raw Markdown until the browser is idle.
+  ensureSyntaxTree(state, Math.min(state.doc.length, screenLength), parseTimeout)
+  return new EditorView({ parent, state: state.update().state }) // the next state has that tree
+}
+
+function createState(options: EditorOptions): EditorState {
+  const { resumed } = options
+  return EditorState.create({
+    doc: options.text,
+    selection: resumed?.selection,
+    extensions: [
+      EditorView.cspNonce.of(options.nonce),
+      EditorView.lineWrapping,
+      EditorView.perLineTextDirection.of(true),
+      EditorView.contentAttributes.of({
+        'aria-label': options.label,
+        'aria-describedby': options.describedBy,
+        spellcheck: 'true',
+        autocorrect: 'on',
+        autocapitalize: 'sentences',
+      }),
+      placeholder(options.placeholder),
+      // Control characters, and those that reverse text. Joiners and marks of direction belong to their scripts.
+      highlightSpecialChars({ specialChars: /(?!\t)[\p{Cc}\u202d\u202e]/gu }),
+      history(),
+      resumed ? inheritHistory(resumed) : [],
+      indentUnit.of('   '),
+      listKeys,
+      keepCounting,
+      options.more ?? [],
+      // The browser and the app use these keys.
+      keymap.of([
+        ...formatKeys,
+        ...defaultKeymap.filter(({ key }) => key !== 'Mod-Alt-\\'),
+        ...historyKeymap,
+        indentWithTab,
+        leave,
+      ]),
+      tabFocus,
+      noteLanguage,
+      pasteAddress,
+      pasteRichText,
+      copyFormatted,
+      typeOver,
+      typingInFormats,
+      otherCursors,
+      passage,
+      styling,
+      drawn.of(options.markdown ? [] : drawing),
+      EditorView.updateListener.of((update) => {
+        for (const tr of update.transactions) {
+          if (tr.docChanged && !tr.annotation(Transaction.remote)) options.typed(tr.changes)
+        }
+        if (update.selectionSet || update.focusChanged) options.moved()
+      }),
+    ],
   })
 }
 
@@ -98,6 +117,7 @@ export function showMarkdown(view: EditorView, on: boolean): void {
 /** Scrolls a line, counted from 0, to the upper part of the screen. */
 export function showLine(view: EditorView, line: number): void {
   const at = view.state.doc.line(Math.min(line + 1, view.state.doc.lines)).from
+  parseAt(view, at)
   view.dispatch({ effects: EditorView.scrollIntoView(at, { y: 'start', yMargin: 80 }) })
 }
 

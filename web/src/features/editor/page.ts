@@ -1,5 +1,5 @@
 import { openSearchPanel } from '@codemirror/search'
-import type { EditorView } from '@codemirror/view'
+import { type EditorView, runScopeHandlers } from '@codemirror/view'
 import { onBeforeUnmount, onMounted } from 'vue'
 import { hasCommand } from '@/ui/platform'
 import { isNewAddress, nameIn } from '@/lib/markdown/anchors'
@@ -17,15 +17,23 @@ export function showHeading(view: EditorView): void {
 
 /**
  * Answers what happens elsewhere on the page: Ctrl/⌘ F finds text in the note, because the browser's
- * own search misses what is not drawn, and links to headings lead to them.
+ * own search misses what is not drawn, the keys for undo and redo work, and links to headings lead to them.
  */
 export function usePage(editor: () => EditorView | undefined): void {
   function press(event: KeyboardEvent) {
     const view = editor()
-    const isFind = event.key.toLowerCase() === 'f' && hasCommand(event) && !event.shiftKey && !event.altKey
-    if (!view || !isFind || event.defaultPrevented || document.querySelector('[role=dialog]')) return
-    event.preventDefault()
-    openSearchPanel(view)
+    if (!view || !hasCommand(event) || event.altKey || event.defaultPrevented) return
+    if (document.querySelector('[role=dialog]')) return
+    const key = event.key.toLowerCase()
+    if (key === 'f' && !event.shiftKey) {
+      event.preventDefault()
+      openSearchPanel(view)
+    } else if ((key === 'z' || key === 'y') && !document.activeElement?.matches('input, textarea')) {
+      const handled = runScopeHandlers(view, event, 'editor')
+      if (!handled) return
+      event.preventDefault()
+      view.focus()
+    }
   }
   function move() {
     const view = editor()

@@ -1,5 +1,6 @@
 import { StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import { parseAt } from './viewport'
 
 const mark = StateEffect.define<number>()
 
@@ -17,5 +18,6 @@ export const passage = StateField.define<DecorationSet>({
 /** Scrolls to a line, counted from 0, and marks it. */
 export function showPassage(view: EditorView, line: number): void {
   const at = view.state.doc.line(Math.min(line + 1, view.state.doc.lines)).from
+  parseAt(view, at)
   view.dispatch({ effects: [mark.of(at), EditorView.scrollIntoView(at, { y: 'center' })] })
 }

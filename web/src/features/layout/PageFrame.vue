@@ -1,18 +1,20 @@
 <script setup lang="ts">
 import { Menu } from '@lucide/vue'
-import { watchEffect } from 'vue'
+import { useTemplateRef, watchEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
 import IconButton from '@/ui/IconButton.vue'
+import { usePagePlace } from '../place/page'
 import { useShell } from './panels'
 
 const props = defineProps<{ title: string }>()
 const shell = useShell()
 const { t } = useI18n()
+usePagePlace(useTemplateRef<HTMLElement>('pane'))
 watchEffect(() => (document.title = `${props.title} · ${t('app.name')}`))
 </script>
 
 <template>
-  <main id="note" tabindex="-1" class="scroll min-w-0 flex-1 outline-none">
+  <main id="note" ref="pane" tabindex="-1" class="scroll min-w-0 flex-1 outline-none">
     <div class="mx-auto max-w-[44rem] px-5 pt-3 pb-24 md:px-8 md:pt-10">
       <div class="mb-8 flex items-center gap-1">
         <IconButton v-if="!shell.railVisible" :label="$t('rail.open')" class="-ms-2" @click="shell.toggleRail"><Menu class="size-5" aria-hidden="true" /></IconButton>

@@ -13,6 +13,7 @@ import NoteChildren from '@/features/tree/NoteChildren.vue'
 import NotePath from '@/features/tree/NotePath.vue'
 import { useEditorFocus } from '@/features/layout/focus'
 import { useModes } from '@/features/layout/modes'
+import { useNotePlace } from '@/features/place/note'
 import { useLatePart } from './latePart'
 import NoteHeader from './NoteHeader.vue'
 import { CommentedView, ConflictNotice, MarkdownEditor, RecoveryNotice, RightRail } from './parts'
@@ -34,6 +35,7 @@ const view = useSessionView(computed(() => props.session))
 
 const editor = useLatePart<InstanceType<typeof import('@/features/editor/MarkdownEditor.vue').default>>('editor')
 const reader = useLatePart<InstanceType<typeof import('@/features/comments/CommentedView.vue').default>>('reader')
+const pane = useTemplateRef<HTMLElement>('pane')
 const titleField = useTemplateRef('titleField')
 const role = computed(() => props.note?.role ?? 'owner')
 const canEdit = computed(() => role.value === 'owner' || role.value === 'editor')
@@ -72,6 +74,9 @@ const editedBy = computed(() => {
   return by.id === account.user?.id && !by.assistant ? 'you' : nameOf(by)
 })
 
+// Before the editor gets the focus, because the cursor depends on the lines on the screen.
+useNotePlace({ session: props.session, pane, view: () => editor.value ?? reader.value, writing })
+
 /** The editor gets the focus as soon as it has loaded. */
 let awaited = false
 function focusEditor() {
@@ -91,7 +96,8 @@ watch(titleField, (field) => isNew && field?.focus(), { once: true })
 
 usePassage(() => (writing.value ? editor.value : reader.value))
 
-function reveal(heading: { line: number; index: number }) {
+async function reveal(heading: { line: number; index: number }) {
+  await new Promise(requestAnimationFrame) // the address changes first, which saves the place for Back
   if (writing.value) editor.value?.revealLine(heading.line)
   else reader.value?.reveal(heading.index)
 }
@@ -101,7 +107,7 @@ function reveal(heading: { line: number; index: number }) {
   <div v-if="view" class="flex min-w-0 flex-1 flex-col">
     <NoteHeader :session="session" :note="note" :can-edit="canEdit" />
     <div class="relative flex min-h-0 flex-1">
-      <div class="scroll min-w-0 flex-1" data-test="note-scroll">
+      <div ref="pane" class="scroll min-w-0 flex-1" data-test="note-scroll">
         <div class="mx-auto max-w-[44rem] px-5 pt-6 pb-[30vh] md:px-8 md:pt-10">
           <ConflictNotice v-if="note && conflict" :note-id="note.id" :session="session" v-bind="conflict" class="sticky top-2 z-10 mb-6" />
           <RecoveryNotice
