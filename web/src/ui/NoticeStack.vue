@@ -16,6 +16,7 @@ async function dismiss(id: number, action?: () => unknown) {
   <TransitionGroup
     name="slide"
     tag="ul"
+    data-notices
     class="pointer-events-none fixed inset-x-4 bottom-14 z-60 flex flex-col items-center gap-2"
     @pointerenter="notices.pause"
     @pointerleave="notices.resume"

@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import type { Note, Thread } from '@/api/gen/note'
 import { randomUUID } from '@/api/random'
 import AppButton from '@/ui/AppButton.vue'
+import { isFocusLost } from '@/ui/focus'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { oneLine } from '@/lib/markdown/plain'
@@ -73,7 +74,7 @@ async function resolve(accept = false) {
     return api.acceptSuggestion(id, props.thread.id)
   })
   await nextTick()
-  if (document.activeElement === document.body && next instanceof HTMLElement) next.focus()
+  if (isFocusLost() && next instanceof HTMLElement) next.focus()
 }
 
 /** Keys for the focused thread; the list moves between threads. */
@@ -92,7 +93,7 @@ const card = useTemplateRef('card')
 function show() {
   if (comments.active !== props.thread.id) return
   card.value?.scrollIntoView({ block: 'nearest' })
-  if (document.activeElement === document.body) card.value?.focus({ preventScroll: true })
+  if (isFocusLost()) card.value?.focus({ preventScroll: true })
 }
 onMounted(show)
 watch(() => comments.active, show, { flush: 'post' })

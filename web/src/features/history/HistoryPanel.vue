@@ -2,13 +2,14 @@
 import '@/i18n/pages'
 import { ArrowLeft } from '@lucide/vue'
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/vue-query'
-import { computed, ref, type Ref } from 'vue'
+import { computed, ref, type Ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Note, Revision, RevisionItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
+import { isFocusLost } from '@/ui/focus'
 import { useNotices } from '@/ui/notices'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
@@ -72,6 +73,17 @@ async function choose(version: number) {
   other.value = before()
 }
 
+// The focus goes into an opened version, and from there back to its row.
+const root = useTemplateRef<HTMLElement>('root')
+watch(
+  chosen,
+  (_, closed) => {
+    const row = root.value?.querySelector<HTMLElement>(`[data-version="${closed}"] button`)
+    if (isFocusLost()) (row ?? root.value?.querySelector('button'))?.focus()
+  },
+  { flush: 'post' },
+)
+
 function authorsOf({ author, coAuthors }: RevisionItem): string {
   return new Intl.ListFormat(locale.value).format([...coAuthors, author].map(nameOf))
 }
@@ -99,7 +111,7 @@ async function restore(version: number) {
 </script>
 
 <template>
-  <div v-if="chosen !== undefined" class="flex flex-col gap-3 p-4">
+  <div v-if="chosen !== undefined" ref="root" class="flex flex-col gap-3 p-4">
     <button type="button" class="row -ms-2 w-fit text-s text-muted" @click="chosen = undefined">
       <ArrowLeft class="size-4 rtl:-scale-x-100" aria-hidden="true" />{{ $t('history.back') }}
     </button>
@@ -134,12 +146,12 @@ async function restore(version: number) {
     </template>
     <SkeletonLines v-else-if="!detailError" :rows="2" />
   </div>
-  <div v-else class="p-3">
+  <div v-else ref="root" class="p-3">
     <ErrorNote v-if="listError" :error="listError" :title="$t('error.title.load')" :retry="list.refetch" />
     <SkeletonLines v-else-if="list.isPending.value" :rows="4" />
     <p v-else-if="!revisions.length" class="px-2 py-3 text-s text-muted">{{ $t('history.empty') }}</p>
     <ol v-else class="flex flex-col gap-px">
-      <li v-for="revision in revisions" :key="revision.version">
+      <li v-for="revision in revisions" :key="revision.version" :data-version="revision.version">
         <button type="button" class="row w-full items-start py-2" @click="choose(revision.version)">
           <span class="min-w-0 flex-1">
             <span class="flex items-baseline gap-2">

@@ -11,6 +11,7 @@ import { useNotices } from '@/ui/notices'
 import type { EditSession } from '@/data/saving/session'
 import { useCurrentList } from '@/data/cache/currentList'
 import RequestCount from '@/features/sharing/RequestCount.vue'
+import { useEditorFocus } from '@/features/layout/focus'
 import { useModes } from '@/features/layout/modes'
 import NoteMenu from './NoteMenu.vue'
 import SaveState from './SaveState.vue'
@@ -24,6 +25,7 @@ const props = defineProps<{ session: EditSession; note?: Note; canEdit: boolean 
 const router = useRouter()
 const currentList = useCurrentList()
 const modes = useModes()
+const editorFocus = useEditorFocus()
 const phone = usePhone()
 const view = useSessionView(shallowRef(props.session))
 const notices = useNotices()
@@ -53,9 +55,10 @@ function toggleRail() {
 const header = useTemplateRef('header')
 watch(
   () => modes.rightRail,
-  (open) => {
+  (open, closed) => {
     if (open || document.activeElement !== document.body) return
-    header.value?.querySelector<HTMLElement>(phone.value ? '[aria-haspopup=menu]' : '[data-details]')?.focus()
+    const details = phone.value ? '[aria-haspopup=menu]' : '[data-details]'
+    header.value?.querySelector<HTMLElement>(closed === 'comments' ? '[data-comments]' : details)?.focus()
   },
   { flush: 'post' },
 )
@@ -84,7 +87,7 @@ watch(
         type="button"
         class="inline-flex h-7 items-center gap-1.5 rounded-sm px-2.5 text-s text-muted aria-pressed:bg-surface aria-pressed:font-medium aria-pressed:text-text"
         :aria-pressed="modes.mode === mode"
-        @click="modes.mode = mode"
+        @click="mode === 'write' ? editorFocus.request() : (modes.mode = mode)"
       >
         <component :is="icon" class="size-4" aria-hidden="true" />
         <span class="max-lg:sr-only">{{ $t(`note.${mode}`) }}</span>
@@ -95,7 +98,7 @@ watch(
       <span class="max-md:sr-only">{{ $t('note.share') }}</span>
       <RequestCount v-if="note && canEdit" :note="note" />
     </AppButton>
-    <span v-if="note" class="touch-square size-8 shrink-0"><CommentsButton :note="note" /></span>
+    <span v-if="note" class="touch-square size-8 shrink-0"><CommentsButton :note="note" data-comments /></span>
     <IconButton v-if="!phone" :label="$t('note.details')" :pressed="showsDetails" data-details @click="toggleRail">
       <PanelRight class="size-4.5 rtl:-scale-x-100" aria-hidden="true" />
     </IconButton>

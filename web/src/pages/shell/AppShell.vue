@@ -2,6 +2,7 @@
 import { defineAsyncComponent, onScopeDispose, ref, watchEffect } from 'vue'
 import { RouterView, useRouter } from 'vue-router'
 import { base } from '@/api/base'
+import { keepFocus } from '@/ui/focus'
 import { useCommentOutbox } from '@/features/comments/outbox'
 import { useOpenedNotification } from '@/features/inbox/push'
 import { useUnfinishedBulk } from '@/features/actions/bulk'
@@ -40,6 +41,7 @@ useDevice()
 useOpenedNotification()
 useStartNote()
 useUnfinishedBulk()
+onScopeDispose(keepFocus())
 
 useShortcuts(() => settings.saved.singleKeys && !shell.palette && !shell.shortcuts, {
   search: () => (shell.palette = !shell.palette),
