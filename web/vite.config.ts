@@ -3,6 +3,7 @@ import tailwindcss from '@tailwindcss/vite'
 import vue from '@vitejs/plugin-vue'
 import { VitePWA } from 'vite-plugin-pwa'
 import { defineConfig } from 'vitest/config'
+import { groups, markdownWithoutHtml } from './vite.chunks.ts'
 
 const backend = process.env.BASE_URL ?? 'http://localhost:8080'
 
@@ -16,6 +17,7 @@ export default defineConfig({
   base: './',
   plugins: [
     vue(),
+    markdownWithoutHtml,
     tailwindcss(),
     VitePWA({
       strategies: 'injectManifest',
@@ -41,6 +43,7 @@ export default defineConfig({
     rolldownOptions: {
       input: ['index.html', 'link.html'],
       output: {
+        codeSplitting: { groups },
         // The service worker fetches the files in assets ahead, but not those in folders below it.
         chunkFileNames: ({ facadeModuleId }) => (/@codemirror\/(?:lang-|legacy-modes)|drawFormulas/.test(facadeModuleId ?? '') ? 'assets/code/[name]-[hash].js' : 'assets/[name]-[hash].js'),
       },
@@ -56,6 +59,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
+    plugins: () => [markdownWithoutHtml],
     rolldownOptions: { output: { entryFileNames: 'assets/code/[name]-[hash].js', chunkFileNames: 'assets/code/[name]-[hash].js' } },
   },
   define: {

@@ -166,6 +166,22 @@ it('a panel that could not be fetched ahead comes when it is opened, and looks a
   expect(await page.locator('.right-rail').evaluate((rail) => getComputedStyle(rail).width)).toBe('368px')
 })
 
+it('shows the tails and the stacked accents of a title', async () => {
+  const person = await signedUp('Ann')
+  const title = 'jolly Ệ Ễ Ẳ gypsy'
+  await person.writes(title, 'text')
+  const room = await person.title.evaluate((field, text) => {
+    const style = getComputedStyle(field)
+    const context = document.createElement('canvas').getContext('2d')!
+    context.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
+    const ink = context.measureText(text)
+    const baseline = (field.clientHeight + ink.fontBoundingBoxAscent - ink.fontBoundingBoxDescent) / 2
+    return [baseline - ink.actualBoundingBoxAscent, field.clientHeight - baseline - ink.actualBoundingBoxDescent]
+  }, title)
+  await person.screenshot('title')
+  expect(Math.min(...room)).toBeGreaterThan(1)
+})
+
 describe('by keyboard alone', () => {
   it('opens and closes the panel beside a note, which leaves the header free', async () => {
     const person = await at(newAccount('Ann'), { viewport: { width: 1000, height: 700 } })
@@ -308,6 +324,8 @@ describe('first load', () => {
     person.page.on('response', (response) => void loaded.push(new URL(response.url()).pathname))
     await person.signsUp()
     await person.page.getByText('No notes yet.').waitFor()
-    expect(loaded.filter((path) => /Markdown/.test(path))).toEqual([])
+    expect(loaded.filter((path) => /markdown|codemirror|editor/i.test(path))).toEqual([])
+    await person.writes('Plan', 'text')
+    expect(loaded.filter((path) => path.includes('/assets/')).length).toBeLessThan(35)
   })
 })

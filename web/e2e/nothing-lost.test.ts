@@ -107,7 +107,10 @@ describe('no text is lost', () => {
 
   it('when the first note is begun without a network: the editor is there already', async () => {
     const ann = await signedUp('Ann')
-    await ann.page.waitForFunction(() => ['MarkdownEditor', 'session'].every((part) => performance.getEntriesByType('resource').some(({ name }) => name.includes(`/${part}-`))))
+    await ann.page.waitForFunction(() => {
+      const loaded = performance.getEntriesByType('resource').map(({ name }) => name)
+      return ['editor', 'codemirror', 'markdown', 'media'].every((chunk) => loaded.join().includes(`/${chunk}-`))
+    })
     await offline(ann, true)
     await ann.page.keyboard.press('n')
     await ann.body.click()

@@ -29,6 +29,17 @@ function check(what, budget, entries) {
   return files
 }
 
-const first = check('first load', 220_000, ['index.html', 'src/pages/shell/AppShell.vue', 'src/pages/note-list/NotesPage.vue'])
-if ([...first].some((file) => /codemirror|markdown-it/i.test(file))) throw new Error('the editor is in the first load')
+// These have no entry of their own while vite.chunks.ts puts them into a chunk that index.html loads.
+const pages = ['src/pages/shell/AppShell.vue', 'src/pages/note-list/NotesPage.vue'].filter((name) => manifest[name])
+const first = check('first load', 220_000, ['index.html', ...pages])
+if ([...first].some((file) => /codemirror|markdown|editor/i.test(file))) {
+  throw new Error('the editor is in the first load')
+}
 check('public link', 70_000, ['link.html'])
+
+const ofLinks = new Set(['link.html'])
+for (const key of ofLinks) {
+  const { name, imports = [], dynamicImports = [] } = manifest[key]
+  if (name === 'app') throw new Error('a part of the page for public links loads the app: see vite.chunks.ts')
+  for (const imported of [...imports, ...dynamicImports]) ofLinks.add(imported)
+}

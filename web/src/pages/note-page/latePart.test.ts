@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest'
 import { type ComputedRef, createApp, h } from 'vue'
 import { i18n } from '@/i18n'
-import { latePart, useLatePart } from './latePart'
+import { latePart, loadPartsAhead, useLatePart } from './latePart'
 
 it('a part that could not be fetched can be tried again', async () => {
   let online = false
@@ -21,6 +21,7 @@ it('a part that could not be fetched ahead is fetched when the network is back',
   vi.useFakeTimers()
   const loader = vi.fn(() => Promise.reject<() => string>(new Error('no network')))
   latePart(loader)
+  loadPartsAhead()
   await vi.runAllTimersAsync()
   expect(loader).toHaveBeenCalledTimes(1)
   dispatchEvent(new Event('online'))

@@ -2,13 +2,18 @@ import { type AsyncComponentLoader, type Component, computed, type ComputedRef, 
 import { loadAhead } from '@/ui/loadAhead'
 import PartMissing from './PartMissing.vue'
 
+const loaders: AsyncComponentLoader[] = []
+
+/** Call it when the first page shows. */
+export const loadPartsAhead = (): void => loaders.forEach(loadAhead)
+
 /**
  * A component that loads when it is needed, or soon after the first page, so that notes open
  * offline, too. If loading fails, the person sees an error and can try again.
  */
 export function latePart<T extends Component>(loader: AsyncComponentLoader<T>): T {
   const retry = shallowRef<() => void>()
-  loadAhead(loader)
+  loaders.push(loader)
   return defineAsyncComponent({
     loader,
     loadingComponent: () => retry.value && h(PartMissing, { onRetry: retry.value }),

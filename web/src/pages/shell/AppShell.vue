@@ -15,6 +15,7 @@ import { useEditorFocus } from '@/features/layout/focus'
 import MoveDialogs from '@/features/tree/MoveDialogs.vue'
 import { useShell } from '@/features/layout/panels'
 import { useStartNote } from '../note-list/start'
+import { loadPartsAhead } from '../note-page/latePart'
 import { useDevice } from './device'
 import WorkspaceMissing from '../sign-in/WorkspaceMissing.vue'
 import { useShortcuts } from './keyboard'
@@ -35,6 +36,7 @@ const newNote = useNewNote()
 const editorFocus = useEditorFocus()
 const session = useSession()
 const workspace = useWorkspace()
+loadPartsAhead()
 useLive()
 useCommentOutbox()
 useDevice()

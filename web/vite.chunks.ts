@@ -1,0 +1,56 @@
+// Decides which code loads together. By itself, the bundler makes a file for each set of modules
+// that two lazy parts share, and a note then needs about a hundred.
+import type { Plugin } from 'vite'
+
+/**
+ * Each chunk has these modules and their imports, except those of the chunks above it.
+ * The page for public links uses the first four, so they must not import the app.
+ */
+const chunks: Record<string, string[]> = {
+  base: ['api/http.ts', 'i18n/language.ts', 'i18n/reader/en.ts', 'ui/clipboard.ts', 'lib/markdown/named.ts'],
+  markdown: ['lib/markdown/render.ts', 'lib/markdown/anchors.ts', 'lib/markdown/late.ts'],
+  media: [
+    'features/files/address.ts',
+    'features/files/link.ts',
+    'features/files/player.ts',
+    'lib/markdown/copy.ts',
+    'lib/markdown/diagrams.ts',
+    'ui/file.ts',
+  ],
+  codemirror: ['lib/markdown/code.ts', '@codemirror/autocomplete/dist/index.js'],
+  app: ['App.vue', 'router.ts', 'pages/shell/AppShell.vue', 'pages/note-list/NotesPage.vue'],
+  // Loads right after the first page.
+  shell: [
+    'data/offline/kept.ts',
+    'features/comments/CommentsButton.vue',
+    'pages/members/OpenDoorBanner.vue',
+    'pages/members/SelfJoinBanner.vue',
+    'pages/note-list/FirstSteps.vue',
+    'pages/search/SearchPalette.vue',
+  ],
+  editor: ['data/saving/session.ts', 'features/comments/CommentedView.vue', 'features/editor/MarkdownEditor.vue'],
+}
+
+export const groups = Object.entries(chunks).map(([name, modules]) => ({
+  name,
+  test: (id: string) => id.includes('vite/preload-helper') || modules.some((module) => id.endsWith(`/${module}`)),
+}))
+
+const noHtml = '\0no-html'
+
+/**
+ * CodeMirror's Markdown imports the parsers of HTML, CSS and JavaScript for tags, which notes treat
+ * as text. Blocks of code still load these parsers when they need them.
+ */
+export const markdownWithoutHtml: Plugin = {
+  name: 'markdown-without-html',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /^@codemirror\/lang-html$/ },
+    handler: (_, importer) => (importer?.includes('@codemirror/lang-markdown') ? noHtml : null),
+  },
+  load: {
+    filter: { id: new RegExp(`^${noHtml}$`) },
+    handler: () => 'export const html = () => ({ support: [], language: {} }), htmlCompletionSource = () => null',
+  },
+}
