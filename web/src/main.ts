@@ -6,7 +6,9 @@ import { base } from './api/base'
 import { ApiError } from './api/problem'
 import App from './App.vue'
 import { createRuntime, runtimeKey } from './data/runtime'
+import { keys } from './data/runtime/keys'
 import { i18n } from './i18n'
+import { preloadFirstNote } from './pages/note-page/preload'
 import { createAppRouter } from './router'
 
 // The live socket keeps the data fresh, so age alone is no reason to fetch again.
@@ -23,6 +25,8 @@ const client = new QueryClient({
     mutations: { networkMode: 'always' },
   },
 })
+// Back finds all pages of search results again, also after a long read.
+client.setQueryDefaults(keys.results, { gcTime: 3_600_000 })
 
 /**
  * Whether to repeat a request. When the server is unreachable or the workspace is suspended, other
@@ -38,7 +42,9 @@ app.provide(runtimeKey, createRuntime())
 app.use(createPinia())
 app.use(VueQueryPlugin, { queryClient: client })
 app.use(i18n)
-app.use(createAppRouter(app))
+const router = createAppRouter(app)
+preloadFirstNote(router, client)
+app.use(router)
 app.mount('#app')
 
 // Optional: without a service worker, the app only cannot start offline.

@@ -1,6 +1,7 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/vue-query'
 import { computed, type Ref } from 'vue'
 import type { Note, NoteItem } from '@/api/gen/note'
+import type { NotesApi } from '@/api/notes'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 import { keys, type NoteFilter } from '../runtime/keys'
@@ -34,18 +35,24 @@ export function unique(items: NoteItem[]): NoteItem[] {
   return items.filter((item) => !seen.has(item.id) && seen.add(item.id))
 }
 
-export function useNote(id: Ref<string>, options: { trashed: Ref<boolean>; enabled: Ref<boolean> }) {
+/** Reads a note from the server, and remembers the names in it. */
+export function useNoteReader(): NotesApi['read'] {
   const { notes } = useRuntime()
   const people = usePeople()
+  return async (id, options) => {
+    const note = await notes.read(id, options)
+    people.remember(note.owner.id, note.owner.name)
+    people.remember(note.updatedBy.id, note.updatedBy.name)
+    return note
+  }
+}
+
+export function useNote(id: Ref<string>, options: { trashed: Ref<boolean>; enabled: Ref<boolean> }) {
+  const read = useNoteReader()
   return useQuery<Note>({
     queryKey: computed(() => keys.note(id.value)),
     enabled: options.enabled,
-    queryFn: async ({ signal }) => {
-      const note = await notes.read(id.value, { trashed: options.trashed.value, signal })
-      people.remember(note.owner.id, note.owner.name)
-      people.remember(note.updatedBy.id, note.updatedBy.name)
-      return note
-    },
+    queryFn: ({ signal }) => read(id.value, { trashed: options.trashed.value, signal }),
   })
 }
 

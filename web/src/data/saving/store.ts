@@ -7,6 +7,7 @@ import type { MergedNote, Note } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import { i18n } from '@/i18n'
 import { loadAhead } from '@/ui/loadAhead'
+import { loadOnce } from '@/ui/loadOnce'
 import { useNotices } from '@/ui/notices'
 import type { Content } from '@/lib/merging/merge'
 import { settled, useRefresh } from '../cache/refresh'
@@ -19,7 +20,7 @@ import type { Draft } from '../offline/drafts'
 import type { EditSession, SessionOptions } from './session'
 
 /** Sessions use CodeMirror's texts, which are too large for the first page. */
-const sessionCode = () => import('./session')
+export const loadSession = loadOnce(() => import('./session'))
 
 /** The notes that are open in this tab, and the drafts that wait to be sent. */
 export const useEditing = defineStore('editing', () => {
@@ -104,7 +105,7 @@ export const useEditing = defineStore('editing', () => {
   async function open(note: Note): Promise<void> {
     missing.value = false
     try {
-      const { EditSession } = await sessionCode()
+      const { EditSession } = await loadSession()
       const known = find(note.id)
       if (known) known.remote(note)
       else if (account.user) add(EditSession.of(note, options()))
@@ -117,7 +118,7 @@ export const useEditing = defineStore('editing', () => {
    * A new note. Its key serves as its id until the server assigns one. Rejects if the code for
    * editing cannot be loaded.
    */
-  const compose = async (content?: Content) => add((await sessionCode()).EditSession.fresh(options(), content))
+  const compose = async (content?: Content) => add((await loadSession()).EditSession.fresh(options(), content))
 
   /**
    * Keeps a session while a page shows it. Call the result to release it; a session without unsent
@@ -152,7 +153,7 @@ export const useEditing = defineStore('editing', () => {
 
   async function take(userId: string, found: Draft[]): Promise<void> {
     const busy = await otherTabs()
-    const code = found.length ? await sessionCode().catch(() => undefined) : undefined // retryAll tries again
+    const code = found.length ? await loadSession().catch(() => undefined) : undefined // retryAll tries again
     if (account.user?.id !== userId) return
     for (const draft of found) {
       if (draft.tab !== tab && busy.has(draft.tab)) adoptAfter(draft.tab)
@@ -267,7 +268,7 @@ export const useEditing = defineStore('editing', () => {
   // Without Web Locks a browser cannot tell which tabs are open. Then every draft is opened; the
   // server applies each edit once.
   if ('locks' in navigator) void navigator.locks.request(lockOf(tab), () => new Promise(() => undefined))
-  loadAhead(sessionCode)
+  loadAhead(loadSession)
   const keepAll = () => sessions.forEach((session) => session.keep())
   addEventListener('pagehide', keepAll)
   document.addEventListener('visibilitychange', () => {

@@ -62,7 +62,7 @@ const retry = () => (query.isFetchNextPageError.value ? query.fetchNextPage() : 
 // Restores the scroll position: on a phone, opening a note removes the list.
 const scroller = useTemplateRef('scroller')
 const findPlace = () => scroller.value && (scroller.value.scrollTop = currentList.place())
-onMounted(findPlace)
+onMounted(() => currentList.place() && findPlace()) // setting it forces a layout
 watch(() => currentList.filter, findPlace, { flush: 'post' })
 
 function onScroll(event: Event) {

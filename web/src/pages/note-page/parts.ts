@@ -1,6 +1,8 @@
+import { loadOnce } from '@/ui/loadOnce'
 import { latePart } from './latePart'
 
-export const MarkdownEditor = latePart(() => import('@/features/editor/MarkdownEditor.vue'))
+export const loadEditor = loadOnce(() => import('@/features/editor/MarkdownEditor.vue'))
+export const MarkdownEditor = latePart(loadEditor)
 export const MarkdownView = latePart(() => import('@/features/reader/MarkdownView.vue'))
 export const CommentedView = latePart(() => import('@/features/comments/CommentedView.vue'))
 export const ConflictNotice = latePart(() => import('./ConflictNotice.vue'))
