@@ -34,12 +34,13 @@ export default async function setup(project: TestProject) {
 }
 
 /** Starts the whole program with these settings, on a free port and fresh data. */
-export async function startStack(settings: Record<string, string> = {}, { port = 0 } = {}) {
+export async function startStack(settings: Record<string, string> = {}, { port = 0, web = '' } = {}) {
   const data = await mkdtemp(join(tmpdir(), 'noteworks-e2e-'))
   const [command, ...args] = existsSync(join(root, 'bin/noteworks')) ? ['bin/noteworks'] : ['go', 'run', './services/noteworks']
+  const flags = web ? ['--data', data, '--web', web] : ['--data', data]
   const env = { ...process.env, PUSH_SERVICES: '127.0.0.1', ...settings }
   const start = (at: string) =>
-    spawn(command!, [...args, '--port', at, '--data', data], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env })
+    spawn(command!, [...args, '--port', at, ...flags], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env })
   let program = start(String(port))
   try {
     const stack = await welcome(program)
