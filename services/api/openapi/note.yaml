@@ -38,6 +38,18 @@ paths:
         - name: tag
           in: query
           schema: { type: string, maxLength: 64 }
+        - name: includeSubtags
+          in: query
+          description: With `tag=work`, also notes with a tag below it, such as `work/plans`.
+          schema: { type: boolean, default: false }
+        - name: includeArchived
+          in: query
+          description: Also the notes that one has archived, in the views all, mine and shared.
+          schema: { type: boolean, default: false }
+        - name: hasChildren
+          in: query
+          description: Only notes with children that one sees; with false, only the others.
+          schema: { type: boolean }
         - name: view
           in: query
           description: "all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees; with `q`, `parent` or `below` also the notes that went with them."

@@ -127,6 +127,7 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, 
 	}
 	q.View = view
 	l := List{Name: "notes", Actor: actor, Of: []string{name, note.TagKey(q.Tag), q.Words}}
+	includes(&q, &l, p)
 	err := inTree(&q, &l, p)
 	if err == nil {
 		err = filters(&q, &l, p)
@@ -135,6 +136,18 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, 
 		q.Window, err = Window(p.Cursor, p.Limit, l)
 	}
 	return q, l, err
+}
+
+// includes reads the parameters that add notes to a list.
+func includes(q *search.Selection, l *List, p noterest.ListNotesParams) {
+	if p.IncludeSubtags != nil && *p.IncludeSubtags {
+		q.IncludeSubtags = true
+		l.Of = append(l.Of, "subtags")
+	}
+	if p.IncludeArchived != nil && *p.IncludeArchived {
+		q.IncludeArchived = true
+		l.Of = append(l.Of, "archived")
+	}
 }
 
 // inTree reads the parameters that select a part of a tree.
@@ -147,6 +160,10 @@ func inTree(q *search.Selection, l *List, p noterest.ListNotesParams) (err error
 	if p.Below != nil && err == nil {
 		l.Of = append(l.Of, "below", *p.Below)
 		q.Below, err = NoteID(*p.Below)
+	}
+	if p.HasChildren != nil {
+		q.HasChildren = p.HasChildren
+		l.Of = append(l.Of, "children", strconv.FormatBool(*p.HasChildren))
 	}
 	if q.ForGroup = p.ForGroup; p.ForGroup != nil {
 		l.Of = append(l.Of, strconv.FormatBool(*p.ForGroup))

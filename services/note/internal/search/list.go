@@ -21,7 +21,8 @@ type Notes struct{ DB *postgres.DB }
 // View selects a list of notes.
 type View uint8
 
-// Archived notes appear only in ViewArchived, in ViewPinned if they are pinned, and with Selection.Best.
+// Archived notes appear only in ViewArchived, in ViewPinned if they are pinned, and with Selection.Best
+// or Selection.IncludeArchived.
 const (
 	ViewAll      View = iota // all visible notes
 	ViewMine                 // the actor's own notes
@@ -38,6 +39,12 @@ type Selection struct {
 	Words string // full-text search; "" lists by time, and siblings in their order
 	// Best is for people: see Languages.ParseBest. It corrects typing mistakes, and finds archived notes too.
 	Best bool
+	// IncludeSubtags lets the Tag "work" select "work/plans", too.
+	IncludeSubtags bool
+	// IncludeArchived adds the notes that the actor has archived.
+	IncludeArchived bool
+	// HasChildren selects the notes with children that the actor sees, or the others.
+	HasChildren *bool
 	// Author has created the notes.
 	Author note.PersonID
 	// The last change was at Since or later, and before Before. Each may be zero.
@@ -116,6 +123,8 @@ type lister struct {
 	restrictions note.Restrictions
 	Selection
 	words Query
+	// phraseMatches caches, by id, whether a note's text meets the phrases of words.
+	phraseMatches map[string]bool
 	// wholeTrash includes the notes that went to the trash with one above them.
 	wholeTrash bool
 }
@@ -149,7 +158,8 @@ func (l lister) byTime() ([]note.Position, error) {
 }
 
 const (
-	listedNotes = `select n.id, n.updated_at, n.owner_id, n.created_by from notes n where own(n.workspace_id)`
+	listedNotes = `select n.id, n.updated_at, n.owner_id, n.created_by, n.trashed_at
+	from notes n where own(n.workspace_id)`
 	newestFirst = ` order by n.updated_at desc, n.id desc`
 )
 
@@ -202,7 +212,7 @@ func (l lister) filtered(args *postgres.Args) string {
 		condition = "n.owner_id <> " + args.Add(l.person)
 	case ViewAll, ViewTrash:
 	}
-	if !l.words.best && (l.View == ViewAll || l.View == ViewMine || l.View == ViewShared) {
+	if !l.words.best && !l.IncludeArchived && (l.View == ViewAll || l.View == ViewMine || l.View == ViewShared) {
 		condition += " and n.id not in (" + marked(args.Add(l.person), "archived") + ")"
 	}
 	if l.Author != "" {
@@ -210,9 +220,18 @@ func (l lister) filtered(args *postgres.Args) string {
 	}
 	if l.Tag != "" {
 		condition += ` and (select true from note_tags t
-			where own(t.workspace_id) and t.note_id = n.id and t.tag_key = ` + args.Add(note.TagKey(l.Tag)) + ")"
+			where own(t.workspace_id) and t.note_id = n.id and ` + l.tagged(args) + " limit 1)"
 	}
 	return condition + l.inTree(args)
+}
+
+// tagged returns the condition on a row of note_tags. A space may stand before the slash of a subtag.
+func (l lister) tagged(args *postgres.Args) string {
+	key := note.TagKey(l.Tag)
+	if !l.IncludeSubtags {
+		return "tag_key = " + args.Add(key)
+	}
+	return "tag_key || '/' ^@ any(" + args.Add([]string{key + "/", key + " /"}) + "::text[])"
 }
 
 // inTrash returns the condition on a note n of ViewTrash. The plain list has one entry for a note
@@ -239,7 +258,7 @@ func (l lister) candidates(most int) (from source, count int, err error) {
 	if l.Tag != "" {
 		sources = append(sources, func(args *postgres.Args) string {
 			return `select note_id as id from note_tags
-				where own(workspace_id) and tag_key = ` + args.Add(note.TagKey(l.Tag))
+				where own(workspace_id) and ` + l.tagged(args)
 		})
 	}
 	for _, from = range sources {

@@ -78,6 +78,9 @@ func (l lister) inTree(args *postgres.Args) (condition string) {
 	for _, from := range l.ofTree() {
 		condition += ` and (n.id in (` + from(args) + `)) is true`
 	}
+	if l.HasChildren != nil {
+		condition += ` and ` + access.HasChildren(args.Add(l.person)) + ` = ` + args.Add(*l.HasChildren)
+	}
 	if l.ForGroup != nil {
 		condition += ` and ` + access.IsForGroup("n.id") + ` = ` + args.Add(*l.ForGroup)
 	}

@@ -943,6 +943,15 @@ type ListNotesParams struct {
 	ChangedBefore *time.Time `form:"changedBefore,omitempty" json:"changedBefore,omitempty"`
 	Tag           *string    `form:"tag,omitempty" json:"tag,omitempty"`
 
+	// IncludeSubtags With `tag=work`, also notes with a tag below it, such as `work/plans`.
+	IncludeSubtags *bool `form:"includeSubtags,omitempty" json:"includeSubtags,omitempty"`
+
+	// IncludeArchived Also the notes that one has archived, in the views all, mine and shared.
+	IncludeArchived *bool `form:"includeArchived,omitempty" json:"includeArchived,omitempty"`
+
+	// HasChildren Only notes with children that one sees; with false, only the others.
+	HasChildren *bool `form:"hasChildren,omitempty" json:"hasChildren,omitempty"`
+
 	// View all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees; with `q`, `parent` or `below` also the notes that went with them.
 	View *ListNotesParamsView `form:"view,omitempty" json:"view,omitempty"`
 
@@ -1592,6 +1601,30 @@ func (siw *ServerInterfaceWrapper) ListNotes(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "tag", c.Request.URL.Query(), &params.Tag, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter tag: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "includeSubtags" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "includeSubtags", c.Request.URL.Query(), &params.IncludeSubtags, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter includeSubtags: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "includeArchived" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "includeArchived", c.Request.URL.Query(), &params.IncludeArchived, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter includeArchived: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "hasChildren" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "hasChildren", c.Request.URL.Query(), &params.HasChildren, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter hasChildren: %w", err), http.StatusBadRequest)
 		return
 	}
 

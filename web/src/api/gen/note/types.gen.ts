@@ -876,6 +876,18 @@ export type ListNotesData = {
         changedBefore?: string;
         tag?: string;
         /**
+         * With `tag=work`, also notes with a tag below it, such as `work/plans`.
+         */
+        includeSubtags?: boolean;
+        /**
+         * Also the notes that one has archived, in the views all, mine and shared.
+         */
+        includeArchived?: boolean;
+        /**
+         * Only notes with children that one sees; with false, only the others.
+         */
+        hasChildren?: boolean;
+        /**
          * all: everything one may see but what one archived; trash: what was moved there itself, by oneself or in one's own trees; with `q`, `parent` or `below` also the notes that went with them.
          */
         view?: 'all' | 'mine' | 'shared' | 'pinned' | 'archived' | 'trash';
