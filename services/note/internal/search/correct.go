@@ -71,7 +71,7 @@ group by word order by count(*) desc, word`, ids, len(string(typed)))
 func anyVariant(word []rune, suffix string) string {
 	var all []string
 	add := func(parts ...[]rune) { all = append(all, quoted(string(slices.Concat(parts...)))+suffix) }
-	alphabet := append([]rune("abcdefghijklmnopqrstuvwxyz"), word...)
+	alphabet := alphabetOf(word)
 	for i := range len(word) + 1 {
 		before, after := word[:i], word[i:]
 		if len(after) > 0 {
@@ -89,6 +89,23 @@ func anyVariant(word []rune, suffix string) string {
 	}
 	slices.Sort(all)
 	return balanced(slices.Compact(all))
+}
+
+// alphabetOf returns the letters of a word, and the folded letters of the alphabets that it uses.
+func alphabetOf(word []rune) []rune {
+	letters := slices.Clone(word)
+	for _, alphabet := range []string{
+		"abcdefghijklmnopqrstuvwxyz",
+		"абвгдежзиклмнопрстуфхцчшщъыьэюяєіґђјљњћџѕ",
+		"αβγδεζηθικλμνξοπρστυφχψω",
+		"אבגדהוזחטיךכלםמןנסעףפץצקרשת",
+		"ءابةتثجحخدذرزسشصضطظعغفقكلمنهويپچژگ",
+	} {
+		if strings.ContainsAny(string(word), alphabet) {
+			letters = append(letters, []rune(alphabet)...)
+		}
+	}
+	return letters
 }
 
 // balanced joins terms by "or" as a flat tree, because PostgreSQL evaluates it by recursion.
