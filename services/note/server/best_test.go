@@ -34,6 +34,7 @@ func TestTheBestMatchesComeFirst(t *testing.T) {
 		{"Both", "walrus seal"}, {"Rare", "walrus walrus walrus"}, {"Usual", "seal"}, {"Usual, too", "a seal and some more words"},
 		{"Headed", "text\n## Otters\ntext"}, {"Mentioned", "text\nOtters\ntext"},
 		{"Shell", "rm -rf --force"}, {"计划", "我们讨论了明年的预算"}, {"Help", "Ask IT for help"}, {"Other help", "help help"},
+		{"Russian", "отпуск"}, {"Greek", "διακοπές"},
 		{"Farm", "The corn is in the barn, and we have a lot of it to sell"},
 	} {
 		w.indexed(ann.writes(n[0], n[1]))
@@ -51,6 +52,9 @@ func TestTheBestMatchesComeFirst(t *testing.T) {
 		{"no German form of an English word", `"corner"`, nil},
 		{"two letters swapped", "kuberentes", []string{"Cluster"}},
 		{"a wrong first letter", "cubernetes", []string{"Cluster"}},
+		{"a missing Russian letter", "отпск", []string{"Russian"}},
+		{"a wrong Russian letter", "отпкск", []string{"Russian"}},
+		{"a missing Greek letter", "διακπές", []string{"Greek"}},
 		{"two mistakes", "kubernitis", []string{"Cluster"}},
 		{"two mistakes in a short word", "wolros", nil},
 		{"a phrase, whatever stands between its words", `"green lantern"`, []string{"Hero"}},
@@ -60,6 +64,7 @@ func TestTheBestMatchesComeFirst(t *testing.T) {
 		{"a heading before the text", "otters", []string{"Headed", "Mentioned"}},
 		{"a question", "what does it run on?", []string{"Cluster"}},
 		{"an abbreviation that looks like a stop word", "IT help", []string{"Help", "Other help", "Cluster", "Farm"}},
+		{"an option in quotes", `rm "-rf"`, []string{"Shell"}},
 		{"an option", "--force", []string{"Shell"}},
 		{"nothing but an exclusion", "-rf", []string{"Shell"}},
 		{"a part of a Chinese question", "明年预算", []string{"计划"}},
@@ -127,6 +132,35 @@ func TestAnOldNoteIsRankedAmongManyNewerHits(t *testing.T) {
 		if got := titles(ann.lists("?limit=100&match=best&q=" + q)); !slices.Contains(got, want) {
 			t.Errorf("among a million, %s finds %q", q, got)
 		}
+	}
+}
+
+func TestPhrasesExclusionsAndFiltersApplyBeforeTheHitsAreCut(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	w.seeds(ann, 1_500)
+	w.db.Exec(t, `update notes set body = 'A draft plan for the project.'`)
+	w.db.Exec(t, `update note_search set doc = to_tsvector('simple', 'A draft plan for the project.')`)
+	old := map[string]any{
+		"title": "Old", "createdAt": "2020-01-01T00:00:00Z",
+		"body": "Many other words make this note longer than those that rank above it. It has the project plan.",
+	}
+	w.indexed(read[noterest.Note](ann.do("POST", notes, old).Want(http.StatusCreated)))
+	for _, size := range []int{1_501, 1_000_000} {
+		w.db.Exec(t, `update note_usage set notes = $1`, size)
+		for _, q := range []string{`"project plan"`, `project -"draft plan"`, `project -draft`} {
+			if got := titles(ann.asks(q)); !slices.Equal(got, []string{"Old"}) {
+				t.Errorf("among %d notes, %s finds %q", size, q, got)
+			}
+		}
+		got := titles(ann.lists("?match=best&q=project&changedBefore=2021-01-01T00:00:00Z"))
+		if !slices.Equal(got, []string{"Old"}) {
+			t.Errorf("among %d notes, a filter finds %q", size, got)
+		}
+	}
+	if got := ann.pagesThrough("?match=best&limit=100&q=%22draft+plan%22"); len(got) != 500 {
+		t.Errorf("a frequent phrase has %d hits, want 500", len(got))
 	}
 }
 

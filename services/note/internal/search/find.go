@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"noteworks.dev/services/note/internal/access"
-	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
 
@@ -71,7 +70,7 @@ select coalesce(sum(notes), 0) from note_usage where own(workspace_id)`)
 		some.questions(l.words, l.words.inText, func(h hit, word int) bool { return h.has(l.words, word) }),
 	} {
 		asked := rarest(all, maxMatches*some.size/max(notes, 1))
-		more, err := l.heaviest(asked, maxFound)
+		more, err := l.heaviestAllowed(asked)
 		if err != nil {
 			return nil, err
 		}
@@ -79,6 +78,10 @@ select coalesce(sum(notes), 0) from note_usage where own(workspace_id)`)
 	}
 	if complete {
 		return ids, nil
+	}
+	if l.words.needsTexts() { // a phrase of frequent words can be rare
+		more, err := l.heaviestAllowed([]question{{terms: joined(l.words.words, "|", l.words.inText)}})
+		return append(ids, more...), err
 	}
 	l.Limit = firstLook
 	newest, err := l.amongNewest(firstLook)
@@ -137,10 +140,7 @@ func (l lister) heaviest(questions []question, most int) ([]string, error) {
 // compressed, and each function would expand it again: appending nothing does it once.
 func (l lister) measure(from source, condition func(*postgres.Args) string) ([]hit, error) {
 	q := l.words
-	terms := joined(q.words, "|", q.inText)
-	if len(q.excluded) > 0 {
-		terms = "(" + terms + ") & !(" + joined(q.excluded, "|", func(w word) string { return w.orForms(quoted(w.text), "") }) + ")"
-	}
+	terms := q.withoutExcluded(joined(q.words, "|", q.inText))
 	args := postgres.Args{terms, probesOf(q)}
 	return postgres.Rows(l.tx, func(s postgres.Scanner) (h hit, err error) {
 		var (
@@ -176,33 +176,4 @@ func (l lister) wanted(args *postgres.Args) string {
 
 func (l lister) ids(statement string, args postgres.Args) ([]string, error) {
 	return postgres.Rows(l.tx, postgres.Value[string], "-- SELECT note_search\n"+statement, args...)
-}
-
-// withPhrases returns the first hits whose texts have the phrases of the query, at least so many if there
-// are. The index cannot tell: it has only the first positions of a word.
-func (l lister) withPhrases(hits []hit, wanted int) (kept []hit, err error) {
-	if len(l.words.phrases)+len(l.words.excludedPhrases) == 0 {
-		return hits, nil
-	}
-	for some := range slices.Chunk(hits, putAtOnce) {
-		has := map[note.ID]bool{}
-		err := postgres.Each(l.tx, func(s postgres.Scanner) error {
-			n, err := readIndexed(s)
-			has[n.id] = l.words.hasPhrases(slices.Concat([]string{n.title, n.body}, n.tags, n.comments)...)
-			return err
-		}, indexedColumns+` from unnest($1::uuid[]) hit (id),
-			lateral (select * from notes where own(workspace_id) and id = hit.id offset 0) n`, idsOf(some))
-		if err != nil {
-			return nil, err
-		}
-		for _, h := range some {
-			if has[note.ID(h.id)] {
-				kept = append(kept, h)
-			}
-		}
-		if len(kept) >= wanted {
-			break
-		}
-	}
-	return kept, nil
 }

@@ -20,6 +20,7 @@ func (l lister) search() (page Page, err error) {
 	if l.words = parse(l.Words); l.words.Empty() {
 		return page, nil // spaces only
 	}
+	l.phraseMatches = map[string]bool{}
 	hits, some, err := l.find()
 	if err == nil && l.words.best {
 		if l.words, page.Corrections, err = l.correct(hits); err == nil && len(page.Corrections) > 0 {
@@ -32,7 +33,10 @@ func (l lister) search() (page Page, err error) {
 	rarities := some.rarities(l.words)
 	all := ranked(hits, l.words, rarities)
 	if some.size == sampled { // behind these, the hits of the sample are not the next best
-		all = all[:min(len(all), maxFound)]
+		all, err = l.withPhrases(all, maxFound)
+	}
+	if err != nil {
+		return page, err
 	}
 	if hits, err = l.withPhrases(behind(all, l.After), l.Limit+1); err != nil {
 		return page, err
