@@ -31,11 +31,13 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	write(filepath.Join(folder, "Work", "Plan.md"), "See [[Budget]] and [it](../budget.bin).")
 	write(filepath.Join(folder, "Budget.md"), "![](gone.png)")
 	write(filepath.Join(folder, "budget.bin"), strings.Repeat("noteworks", 200_000))
+	variables := map[string]string{}
 	run := func(want int, said string, args ...string) {
 		t.Helper()
 		var out bytes.Buffer
 		args = append([]string{"import", "--web", web}, args...)
-		if status := root.Run(w.ctx(), args, terminal.Env{Out: &out, Err: &out}); status != want || !strings.Contains(out.String(), said) {
+		env := terminal.Env{Out: &out, Err: &out, Getenv: func(name string) string { return variables[name] }}
+		if status := root.Run(w.ctx(), args, env); status != want || !strings.Contains(out.String(), said) {
 			t.Errorf("%v: status %d, want %d and %q:\n%s", args, status, want, said, out.String())
 		}
 	}
@@ -73,6 +75,10 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	elsewhere := httptest.NewServer(http.RedirectHandler("https://team.example.org/api/v1/me", http.StatusMovedPermanently))
 	defer elsewhere.Close()
 	run(1, "--url should name: https://team.example.org", "--url", elsewhere.URL, "--token-file", token, folder)
+	variables["NOTEWORKS_URL"] = w.stack.URL()
+	variables["NOTEWORKS_TOKEN"] = w.apiToken(ann, "write").Token
+	run(0, "Already here, and left as they are: 2.", folder)
+	run(2, "Another --url needs --token-file", "--url", elsewhere.URL, folder)
 	write(token, "nwt_wrong")
 	run(1, "The API token is incomplete or mistyped.", append(to, folder)...)
 }

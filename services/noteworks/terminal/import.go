@@ -35,7 +35,7 @@ func (s *session) importNotes() *cobra.Command {
 		RunE: func(c *cobra.Command, paths []string) error { return s.runImport(c.Context(), o, paths) },
 	}
 	f := c.Flags()
-	f.StringVar(&o.url, "url", "", "address of the workspace, such as https://team.example.org")
+	f.StringVar(&o.url, "url", "", "address of the workspace (default: the one that you are signed in to)")
 	f.StringVar(&o.tokenFile, "token-file", "", "file with an API token of the person who imports")
 	f.StringVar(&o.below, "below", "", "id or address of the parent note (default: the top level)")
 	f.BoolVar(&o.flat, "flat", false, "turn folders into tags instead of a tree")
@@ -55,27 +55,20 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 	if len(paths) == 0 {
 		return command.Misused("name the files or folders to import")
 	}
-	u, err := url.Parse(o.url)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-		return command.Misused("--url %q: it should be the address of the workspace, such as https://team.example.org", o.url)
-	}
-	if o.tokenFile == "" {
-		return command.Misused("--token-file should name one file, with an API token of the person who imports")
-	}
 	below := idInText.FindString(o.below)
 	if below == "" && o.below != "" {
 		return command.Misused("--below %q: it should be the id or the address of a note", o.below)
 	}
-	token, err := os.ReadFile(o.tokenFile)
+	to, err := s.importAccount(o)
 	if err != nil {
-		return fmt.Errorf("read the token: %w", err)
+		return err
 	}
 	node := importer.FindNode(ctx, o.node)
 	if node == "" && o.node != "" {
 		s.tell("Node.js 20.16 or later was not found. Without it, web pages take up to twenty times longer.")
 	}
 	result, err := importer.Run(ctx, filepath.Join(o.web, "import.js"), paths, importer.Target{
-		URL: strings.TrimSuffix(o.url, "/"), Token: strings.TrimSpace(string(token)), Preview: o.preview, Progress: command.ProgressOn(s.Err).Share,
+		URL: to.URL, Token: to.Token, Preview: o.preview, Progress: command.ProgressOn(s.Err).Share,
 		Below: below, Flat: o.flat, Node: node,
 	})
 	if err != nil {
@@ -91,6 +84,36 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 		return errors.New("not everything could be imported")
 	}
 	return nil
+}
+
+// importAccount returns the account that the flags name, or else that of the other commands.
+func (s *session) importAccount(o importOptions) (account, error) {
+	address := strings.TrimSuffix(o.url, "/")
+	if o.tokenFile == "" {
+		return s.accountAt(address)
+	}
+	u, err := url.Parse(address)
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
+		return account{}, command.Misused(
+			"--url %q: it should be the address of the workspace, such as https://team.example.org", o.url)
+	}
+	token, err := os.ReadFile(o.tokenFile)
+	if err != nil {
+		return account{}, fmt.Errorf("read the token: %w", err)
+	}
+	return account{URL: address, Token: strings.TrimSpace(string(token))}, nil
+}
+
+// accountAt returns the account that is signed in, unless address names another workspace.
+func (s *session) accountAt(address string) (account, error) {
+	a, err := s.connect()
+	if err != nil {
+		return account{}, command.Misused("%v. Or give --url and --token-file", err)
+	}
+	if address != "" && address != a.account.URL {
+		return account{}, command.Misused("you are signed in to %s. Another --url needs --token-file", a.account.URL)
+	}
+	return a.account, nil
 }
 
 func importReport(r importer.Result, preview bool) string {
