@@ -82,6 +82,7 @@ export class Draft {
     const { address, part, byName, text } = link
     const { isExact } = this.found
     if ((isExact && byName) || (!byName && address.startsWith('#'))) return undefined
+    if (!byName && /[%}]\}/.test(part)) return undefined // inside an unknown tag, which the report names
     const block = part.startsWith('^') ? this.plan.blocks.get(part) : undefined
     const path = address.startsWith('attachment:') ? address : (block?.path ?? this.plan.finder.find(link, from) ?? '')
     const [file, note] = [this.files.get(path), this.plan.notes.get(path)]

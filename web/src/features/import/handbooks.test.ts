@@ -105,6 +105,34 @@ it.each<[keyof typeof signs, string, string, string?]>([
   expect(made.report).toEqual(problem ? [`H/Page.md: ${problem}`] : [])
 })
 
+it.each([
+  ['![Map][m]{ width="400" }', '<img src="file:map.png" width="400" alt="Map">'],
+  ['![M][]{ width="400" }', '<img src="file:map.png" width="400" alt="M">'],
+  ['[Map][m]{ target=_blank } a[i]{b=1}', '[Map][m] a[i]{b=1}'],
+  ['<!-- markdownlint-disable line-length -->\n<!-- vale off -->\nText', 'Text'],
+])('a handbook shows no marks of its site: %j', async (text, body) => {
+  const made = await imported({ 'mkdocs.yml': '', 'Page.md': `${text}\n\n[m]: map.png`, 'map.png': 'png' })
+  expect(made.body('Page')!.replace(/\n\n\[m\]: .*/, '')).toBe(body)
+  expect(made.report).toEqual([])
+})
+
+describe('in a plain folder', () => {
+  it.each([
+    '{% page "/leave/#sick-days" %}',
+    '{{ site.baseurl }}{% link leave.md %}#sick-days',
+    '{{< relref "leave.md#sick-days" >}}',
+    "{{ '/leave/#sick-days' | url }}",
+  ])('a link to %s reaches its heading', async (address) => {
+    const made = await imported({ 'Page.md': `[this](${address})`, 'leave.md': '# Leave\n\n## Sick days' })
+    expect([made.body('Page'), made.report]).toEqual(['[this](note:Leave#sick-days)', []])
+  })
+
+  it.each(['{% image "map.png" "A map" %}', '{{< youtube abc >}}'])('the report names %s', async (tag) => {
+    const made = await imported({ 'Page.md': tag, 'Code.md': `\`${tag}\`` })
+    expect([made.body('Page'), made.report]).toEqual([tag, [`H/Page.md: partly marks ${tag}`]])
+  })
+})
+
 it('pages of Wiki.js link to each other, whatever editor wrote them', async () => {
   const fields = (title: string) => `title: ${title}\ndescription: In short\npublished: true\ndate: 2022-05-04T10:00:00.000Z\ntags: \neditor: any\ndateCreated: 2020-01-02T09:00:00.000Z`
   const made = await imported({ 'a.md': `---\n${fields('A: one')}\n---\n\n> [b](/en/x/b)\n> Now\n{.is-info}`, 'x/b.html': `<!--\n${fields('B')}\n-->\n<blockquote class="is-danger"><a href="/a">a</a></blockquote>` })

@@ -11,6 +11,20 @@ const anyList = String.raw`\{:? *(?:${named}|${pair})(?:[ ,]+(?:${named}|${pair}
 const lists = new RegExp(String.raw`(?<=\))${anyList}|[ \t]?(?=\{(?::| *[.#]))${anyList}(?=[ \t]*$)|(?<=[\]*\ufdd3])(?=\{(?::| *\.))${anyList}`, 'gm')
 const sized = new RegExp(String.raw`!\[([^[\]\n]*)\]\(<?((?:[^()<>"\n]|\([^()\n]*\))+?)>?(?: +"[^"\n]*")?(?: +=(\d*%?)(?:x\d*%?)?\)(?:${anyList})?|\)(${anyList}))`, 'g')
 
+const referenceWithList = new RegExp(String.raw`(!?)\[([^[\]\n]*)\](?:\[([^[\]\n]*)\])?(${anyList})`, 'g')
+const definition = /^ {0,3}\[(?!\^)([^[\]\n]+)\]: +(<[^<>\n]+>|\S+)/gm
+
+/** `![Map][m]{width=300}` gets the address of its label, so that its list is read. A link only loses its list. */
+export function withoutReferenceLists(text: Masked): void {
+  const definitions = [...text.text.matchAll(definition)].reverse()
+  const addresses = new Map(definitions.map(([, label, address]) => [label!.toLowerCase(), address!]))
+  text.replace(referenceWithList, (all, isPicture, words, label, list) => {
+    const address = addresses.get((label || words).toLowerCase())
+    if (!address) return all
+    return isPicture ? `![${words}](${address})${list}` : all.slice(0, -list.length)
+  })
+}
+
 /** `![](map.png =300x)` and `![](map.png){width=300}` become tags, which keep the width. */
 export function withPictureTags(text: Masked): void {
   text.replace(sized, (all, alt, address, size, list) => {

@@ -4,8 +4,9 @@ import { type Attachment, type Loss, paragraphs, type Seen } from '../found'
 import { linksIn } from '../links'
 import { someOf } from '../problem'
 import { structureOf } from '../structure'
-import { anchorFor, anchorsOf, takeAttributes, withPictureTags } from './attributes'
+import { anchorFor, anchorsOf, takeAttributes, withoutReferenceLists, withPictureTags } from './attributes'
 import { container, titleIn, withoutContainers, withoutGitBookTags, withoutIndentedBoxes, withoutQuoteClasses } from './boxes'
+import { isSwitch, templateTagsIn, withoutAddressTags } from './generators'
 import { type Handbook, withJoinedLines } from './handbook'
 import { attached } from './html'
 import { jsxAttributes } from './mdx'
@@ -35,12 +36,15 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
   text.replace(dataAddress, (address) => attached(address, undefined, attachments) ?? address)
   const comments: string[] = []
   text.replace(hidden, (_, obsidian?: string, html?: string) => {
-    comments.push((obsidian ?? html!).trim())
+    const comment = (obsidian ?? html!).trim()
+    if (obsidian || !isSwitch(comment)) comments.push(comment)
     return ''
   })
   const footnotes: string[] = []
   text.replace(inlineNote, (_, note) => `[^note-${footnotes.push(note)}]`)
   withoutQuoteClasses(text)
+  withoutAddressTags(text)
+  withoutReferenceLists(text)
   withPictureTags(text)
   const ids = takeAttributes(text)
   const before = text.text
@@ -81,13 +85,18 @@ function structureIn(source: string, tables: string[][][]): Seen['structure'] {
 }
 
 const component = new RegExp(`(?<!\\\\)<[A-Z]\\w*${jsxAttributes}/>|</[A-Z]\\w*>`, 'g')
-const handbookMark = /\{%[^{}\n]*%\}|^[ \t>]*(?::::+ ?[a-z]+|!!! \w+|\/\/\/ \w+)/gm
+const handbookMark = /^[ \t>]*(?::::+ ?[a-z]+|!!! \w+|\/\/\/ \w+)/gm
 
 /** Names what the other program did not show, and a note does. */
 function leftMarks(body: string, handbook?: Handbook): Loss[] {
-  if (!/<\/|\/>|\{%|:::|!!!|\/\/\//.test(body)) return []
+  if (!/<\/|\/>|\{%|\{\{<|:::|!!!|\/\/\//.test(body)) return []
   const { text } = new Masked(body)
-  const marks = [...leftTags(text), ...((handbook && text.match(handbookMark)) || []), ...((handbook === 'Docusaurus' && text.match(component)) || [])]
+  const marks = [
+    ...leftTags(text),
+    ...templateTagsIn(text),
+    ...((handbook && text.match(handbookMark)) || []),
+    ...((handbook === 'Docusaurus' && text.match(component)) || []),
+  ]
   return marks.length ? [{ why: 'partly', cause: 'marks', detail: someOf(marks.map((mark) => mark.replace(/[\s\ufdd2\ufdd3]+/g, ' ').trim())) }] : []
 }
 
