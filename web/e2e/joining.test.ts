@@ -76,11 +76,13 @@ it('the owner invites many at once, opens the door, is warned, and closes it by 
   owner.mayComplain(/status of 40[09]/)
   await page.goto('/people')
   await page.getByRole('button', { name: 'Invite people' }).click()
-  await page.getByLabel('E-mail addresses').fill('"Roe, Cem" <cem@example.org>; dana@example.org\nann@example.org eve@')
+  const pasted = '"Roe, Cem" <cem@example.org>; dana@example.org\nann@example.org eve@\nben.example.org'
+  await page.getByLabel('E-mail addresses').fill(pasted)
   await page.getByRole('button', { name: 'Invite 4 people' }).click()
   const links = await page.getByRole('textbox', { name: 'Invitation links' }).inputValue()
   expect(links).toMatch(/^cem@example\.org\thttps:\/\/notes\.example\.org\/sign-up#\S+\ndana@example\.org\thttps:\S+$/)
   await page.getByRole('alert').getByText('ann@example.org: This person is already in the workspace.').waitFor()
+  await page.getByRole('alert').getByText('ben.example.org: No e-mail address was found here.').waitFor()
   await page.getByRole('alert').getByText('eve@: Enter a valid e-mail address.').waitFor()
   await owner.expectAccessibleInLightAndDark('many invitations')
 

@@ -255,6 +255,7 @@ const de: typeof en = {
     takeBackOf: 'Einladung für {email} widerrufen',
     takenBack: 'Die Einladung für {email} ist widerrufen',
     addresses: 'E-Mail-Adressen',
+    noAddress: 'Hier wurde keine E-Mail-Adresse gefunden.',
     make: 'Einladen | {n} Personen einladen',
     hint: 'Tippe oder füge eine oder viele ein. Noteworks verschickt keine E-Mail: Du bekommst für jede Adresse einen Link und gibst ihn selbst weiter.',
     count: '1 Person ist eingeladen | {n} Personen sind eingeladen',

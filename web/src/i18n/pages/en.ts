@@ -252,6 +252,7 @@ export default {
     takeBackOf: 'Revoke the invitation for {email}',
     takenBack: 'The invitation for {email} is revoked',
     addresses: 'E-mail addresses',
+    noAddress: 'No e-mail address was found here.',
     make: 'Invite | Invite {n} people',
     hint: 'Type or paste one or many. Noteworks sends no e-mail: you get a link for each address and pass it on yourself.',
     count: '1 person is invited | {n} people are invited',

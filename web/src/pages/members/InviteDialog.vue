@@ -16,7 +16,7 @@ import GuestDays from '@/features/sharing/GuestDays.vue'
 import { useAdmission } from '@/data/session/admission'
 import HandOver from '@/ui/HandOver.vue'
 import { useSubmit } from '@/ui/submit'
-import { addressesIn } from './addresses'
+import { addressesIn, skippedIn } from './addresses'
 
 const emit = defineEmits<{ invited: [] }>()
 const open = defineModel<boolean>('open', { required: true })
@@ -52,12 +52,13 @@ watch(open, (now) => {
 const submit = () =>
   run(async () => {
     const left = [...addresses.value]
-    refused.value = left.length ? [] : [{ email: text.value.trim(), why: t('error.field.email') }]
+    const skipped = left.length ? skippedIn(text.value) : [text.value.trim()]
+    refused.value = skipped.map((email) => ({ email, why: t('invitations.noAddress') }))
     try {
       for (; left.length && open.value; left.shift()) await invite(left[0]!)
       finished.value = made.value.length > 0
     } catch (err) {
-      text.value = left.join('\n')
+      text.value = [...left, ...skipped].join('\n')
       throw err
     } finally {
       emit('invited')
