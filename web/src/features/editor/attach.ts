@@ -2,11 +2,14 @@ import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { computed, type Ref, ref, shallowRef } from 'vue'
 import { useFileWords } from '@/i18n/files'
+import { pasteWords } from '@/i18n/paste'
+import { countLostMedia } from '@/lib/paste/media'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '@/data/saving/session'
 import { useLive } from '@/data/live/store'
 import { hasCameraData } from '../files/metadata'
 import { useFiles } from '../files/store'
+import { ownCopy } from './copy'
 
 interface Attachments {
   extension: Extension
@@ -76,7 +79,7 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
     stripped,
     keepMetadata,
     unsent: computed(() => linked.value.filter(({ id }) => files.progress.has(id))),
-    extension: takeFiles(take),
+    extension: [takeFiles(take), reportLostMedia(notices.fail)],
   }
 }
 
@@ -96,6 +99,19 @@ function takeFiles(take: (files: File[]) => void): Extension {
       view.dispatch({ selection: { anchor: view.posAtCoords({ x: event.clientX, y: event.clientY }, false) } })
       take(files)
       return true
+    },
+  })
+}
+
+/** Reports the pictures and players that a pasted text arrives without. Other handlers insert the text. */
+function reportLostMedia(report: (text: string) => void): Extension {
+  return EditorView.domEventHandlers({
+    paste({ clipboardData }, view) {
+      const html = clipboardData?.getData('text/html')
+      if (!html || html.includes(ownCopy) || view.state.readOnly) return false
+      const count = countLostMedia(html)
+      if (count) report(pasteWords().media(count))
+      return false
     },
   })
 }

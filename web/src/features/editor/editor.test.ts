@@ -231,3 +231,11 @@ describe('the bar of formats', () => {
     expect(view.state.doc.toString()).toBe(after)
   })
 })
+
+it('paragraphs that are pasted into a cell keep their links', () => {
+  const head = '| a | b |\n| - | - |\n| '
+  const html = '<p>One|two</p><p><a href="https://example.org">three</a></p>'
+  const clipboard = { 'text/html': html, 'text/plain': 'One|two\nthree' }
+  const text = pasted(`${head}x | y |`, head.length, head.length + 1, clipboard)
+  expect(text).toBe(`${head}One\\|two<br>[three](https://example.org) | y |`)
+})

@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view'
 import { linkTo } from '@/lib/markdown/links'
 import { noteAt } from '@/lib/markdown/named'
 import { fenced } from '@/lib/paste/code'
-import { markdownOf, markdownOfText } from '@/lib/paste/convert'
+import { markdownOf, markdownOfCell, markdownOfText } from '@/lib/paste/convert'
 import { destination } from '@/lib/paste/links'
 import { type Insertion, placed } from '@/lib/paste/place'
 import { linkAt } from './bars/places'
@@ -63,6 +63,9 @@ function convert(clipboard: DataTransfer, state: EditorState): Insertion | undef
   // A cell has room for words, not for blocks.
   if (!insertion?.insert.includes('\n') || !tableNode(state, state.selection.main.from)) return insertion
   const { from, to } = state.selection.main
+  const hasLinks = insertion.insert.includes('](') // the plain text lacks their addresses
+  const html = clipboard.getData('text/html')
+  if (html && hasLinks) return { from, to, insert: markdownOfCell(html) }
   return { from, to, insert: markdownOfText(clipboard.getData('text/plain').trim().replace(/\t/g, ' ')) }
 }
 

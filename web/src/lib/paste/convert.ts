@@ -2,7 +2,7 @@ import TurndownService from 'turndown'
 import { addBlocks, normalizeDetails, normalizeFormulas } from './blocks'
 import { normalizeBreaks, normalizeLines } from './breaks'
 import { addCode, joinCode, normalizeCode } from './code'
-import { keepStyles, limitDepth } from './dom'
+import { keepStyles, limitDepth, moveChildren } from './dom'
 import { normalizeFormats } from './formats'
 import { addLinks, normalizeLinks } from './links'
 import { addLists, normalizeLists } from './lists'
@@ -20,7 +20,7 @@ function createConverter(): TurndownService {
 }
 
 /** Elements whose text no reader of the page sees. */
-const unseen = [
+export const unseen = [
   'script, style, title, meta, noscript, template, svg, annotation, .katex-mathml, .sr-only, .visually-hidden, [hidden]',
   '[style*="display:none"], [style*="display: none"], [style*="mso-hide:all"]',
 ].join()
@@ -36,6 +36,19 @@ export function markdownIn(page: Document): string {
   for (const element of root.querySelectorAll(unseen)) element.remove()
   for (const normalize of [limitDepth, normalizeCode, normalizeDetails, normalizeLines, normalizeLists, normalizeTables, normalizeLinks, normalizeFormats, joinCode, normalizeBreaks]) normalize(root)
   return escapeMarks(converter.turndown(root).trim())
+}
+
+/** Converts HTML to one line, for a cell of a table. */
+export function markdownOfCell(html: string): string {
+  const page = new DOMParser().parseFromString(html, 'text/html')
+  const table = page.createElement('table')
+  table.setAttribute('role', 'table')
+  table.insertRow()
+  const row = table.insertRow()
+  moveChildren(page.body, row.insertCell())
+  row.insertCell() // a table of one column would count as layout
+  page.body.append(table)
+  return markdownIn(page).split('\n').at(-1)!.slice('|'.length, -'| |'.length).trim()
 }
 
 /** Converts text that is not Markdown to Markdown that reads the same. */

@@ -44,6 +44,7 @@ useOpenedNotification()
 useStartNote()
 useUnfinishedBulk()
 onScopeDispose(keepFocus())
+void import('./longPaste').then(({ reportLongPaste }) => document.addEventListener('paste', reportLongPaste))
 
 useShortcuts(() => settings.saved.singleKeys && !shell.palette && !shell.shortcuts, {
   search: () => (shell.palette = !shell.palette),

@@ -1,0 +1,22 @@
+import type { Locator } from 'playwright-core'
+import { expect, it } from 'vitest'
+import { sharedBrowser } from './world'
+
+const { signedUp } = sharedBrowser({ worker: false })
+
+const paste = (field: Locator, content: Record<string, string>) =>
+  field.evaluate((target, content) => {
+    const clipboardData = new DataTransfer()
+    for (const [type, text] of Object.entries(content)) clipboardData.setData(type, text)
+    target.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
+  }, content)
+
+it('the app says what a paste has lost', async () => {
+  const ann = await signedUp('Ann')
+  await ann.writes('Report', 'See: ')
+  await paste(ann.body, { 'text/html': '<b>Sales</b><img src="cid:chart">', 'text/plain': 'Sales' })
+  await ann.page.getByText('1 picture or embedded item could not be pasted.').first().waitFor()
+  expect(await ann.text()).toContain('Sales')
+  await paste(ann.title, { 'text/plain': 'a'.repeat(301) })
+  await ann.page.getByText('This field takes 300 characters.').first().waitFor()
+})
