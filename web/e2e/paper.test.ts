@@ -99,7 +99,7 @@ it('a note is printed complete, by the menu and by the keyboard', async () => {
   }
 })
 
-/** Opens a handbook whose notes link to each other, and to a note outside. */
+/** Opens a handbook whose notes link to each other, and to a note outside. One branch is archived. */
 async function handbook(): Promise<{ ann: Person; outside: string }> {
   const ann = await signedUp('Ann')
   const { email, password } = ann.account
@@ -113,6 +113,7 @@ async function handbook(): Promise<{ ann: Person; outside: string }> {
     { id: meals, parentId: top, title: 'Meals', body: 'It costs $a^2$. ![far](https://example.org/far.png)\n\n```go\nfunc main() {}\n```' },
   ]
   await api(accessToken, 'POST', 'import', { items })
+  await api(accessToken, 'PUT', `notes/${travel}/archive`)
   await ann.page.goto(`${stack().url}/n/${top}`)
   await ann.page.getByText('Welcome.').first().waitFor()
   return { ann, outside: outside! }
@@ -159,4 +160,86 @@ it('a tree is printed as one PDF whose links lead to its pages', async () => {
   const found = (pattern: RegExp) => [...new Set([...pdf.matchAll(pattern)].map(([, one]) => decodeURIComponent(one!.replace(/#(\w\w)/g, '%$1'))))]
   expect(found(/\/Dest \/(\S+?)(?:>>|\s)/g)).toEqual(expect.arrayContaining(['note-1', 'note-1.1', 'note-2', 'note-1.1:prices', 'note-1.1:fn-1']))
   expect(found(/\/URI \((.*?)\)/g)).toEqual([`${stack().url}/n/${outside}`, 'https://example.org/far.png'])
+})
+
+const row = (cells: string[]) => `| ${cells.join(' | ')} |`
+const table = (head: string[], ...rows: string[][]) => [head, head.map(() => '---'), ...rows].map(row).join('\n')
+const series = (length: number, item: (n: number) => string) => Array.from({ length }, (_, at) => item(at + 1))
+const figures = (columns: number) =>
+  table(['Item', ...series(columns, (n) => `Week${n}`)], ['Rent', ...series(columns, () => '12,500.00')])
+const sum = (terms: number) => series(terms, (n) => `a_{${n}} x^{${n}}`).join(' + ')
+const hash = '0123456789abcdef'.repeat(12)
+const wide = [
+  table(['Item', 'Amount', 'Remark'], ['Rent', '12,500.00', 'It is due on the first day. '.repeat(9)]),
+  table(['Item', 'Amount', 'Link'], ['Rent', '12,500.00', `https://example.org/${hash}`]),
+  figures(10),
+  figures(30),
+  `[!note] A box\n\n${figures(9)}`.replace(/^/gm, '> '),
+  `$$${sum(13)}$$`,
+  `$$${sum(40)}$$`,
+  `1. In a line: $${sum(30)}$\n   - [x] \`${hash}\``,
+  `$$\\frac{${sum(20)}}{2}$$`,
+  `$$\\begin{pmatrix}${series(24, (n) => `a_{${n}}`).join(' & ')}\\end{pmatrix}$$`,
+  `## ${hash}`,
+  `\`\`\`sh\necho ${hash}\n\`\`\``,
+  `\`\`\`mermaid\nflowchart LR\n${series(12, (n) => `Step${n}`).join(' --> ')}\n\`\`\``,
+  `<details><summary>Folded</summary>\n\n${hash}\n\n</details>`,
+  '---',
+  table(['Day', 'Remark'], ...series(40, String).map((day) => [day, 'Closed'])),
+  everything,
+].join('\n\n')
+
+/** Requires that nothing reaches beyond the text of an A4 page, and that no word of a table is torn or missing. */
+async function expectFitsOnPaper(page: Page, within: string, name: string): Promise<void> {
+  await page.setViewportSize({ width: 642, height: 970 })
+  await page.emulateMedia({ media: 'print' })
+  const printed = await page.locator(within).evaluate((text) => {
+    const linesOf = (cell: Element) => {
+      const range = new Range()
+      range.selectNodeContents(cell)
+      return range.getClientRects().length
+    }
+    const edge = text.getBoundingClientRect().right + 1
+    const cut = [...text.querySelectorAll('*')].filter((one) => one.getBoundingClientRect().right > edge)
+    const cells = [...text.querySelectorAll('th, td')].filter((cell) => cell.checkVisibility())
+    const torn = cells.filter((cell) => /^[\w,.]+$/.test(cell.textContent) && linesOf(cell) > 1)
+    return {
+      cut: cut.map(({ localName }) => localName),
+      torn: torn.map(({ textContent }) => textContent),
+      figures: cells.filter(({ textContent }) => textContent === '12,500.00').length,
+    }
+  })
+  await page.pdf({ path: `screenshots/${name}.pdf`, format: 'A4' })
+  expect.soft(printed, name).toEqual({ cut: [], torn: [], figures: 51 })
+}
+
+it('wide blocks fit on paper, from the app, a saved file and a public link', async () => {
+  const ann = await signedUp('Ann')
+  const { page } = ann
+  const { email, password } = ann.account
+  const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', { email, password })
+  const { id } = await api<{ id: string }>(accessToken, 'POST', 'notes', { title: 'Wide', body: wide })
+  await page.goto(`${stack().url}/n/${id}`)
+  const saved = page.waitForEvent('download')
+  await chooses(ann, 'Download as HTML')
+  const body = await readFile(await (await saved).path())
+  await page.evaluate(() => (window.print = () => undefined))
+  await chooses(ann, 'Print or save as PDF')
+  await expectFitsOnPaper(page, '.on-paper article', 'wide')
+
+  const file = await page.context().newPage()
+  await file.route('**', (route) => route.fulfill({ body, contentType: 'text/html' }))
+  await file.goto('http://elsewhere.test/wide.html')
+  expect(await file.getByRole('table').count()).toBe(6)
+  await expectFitsOnPaper(file, 'article', 'wide-file')
+
+  const { url } = await api<{ url: string }>(accessToken, 'POST', `notes/${id}/links`, { role: 'viewer' })
+  const linked = await page.context().newPage()
+  await linked.goto(url)
+  await linked.locator('math').first().waitFor()
+  await eventually(async () => {
+    await linked.evaluate(() => dispatchEvent(new Event('beforeprint')))
+    expect(await linked.locator('.paper-part').count()).toBeGreaterThan(0)
+  })
+  await expectFitsOnPaper(linked, 'article', 'wide-link')
 })

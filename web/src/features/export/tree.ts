@@ -12,7 +12,8 @@ const atOnce = 6
  */
 export async function chaptersOf(notes: NotesApi, { id }: Note, content: Pick<Chapter, 'title' | 'body'>): Promise<Chapter> {
   async function below(parent: string): Promise<Chapter[]> {
-    const items = await everyPage((cursor) => notes.list({ parent, cursor, limit: 100 })).catch(unlessGone)
+    const filter = { parent, includeArchived: true, limit: 100 }
+    const items = await everyPage((cursor) => notes.list({ ...filter, cursor })).catch(unlessGone)
     const chapters: Chapter[] = []
     for (let from = 0; from < items.length; from += atOnce) {
       const some = await Promise.all(items.slice(from, from + atOnce).map(({ id }) => notes.read(id).catch(unlessGone)))

@@ -8,6 +8,7 @@ import { furnish } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { type Chapter, sectionsOf } from './document'
 import './document.css'
+import { fitToPaper } from './fit'
 import { forgetNames, showNames } from './names'
 import { nameFiles, unfold } from './still'
 
@@ -56,6 +57,7 @@ export function usePrint(note: () => Chapter): void {
     }
     drawer.draw?.([...text.querySelectorAll<HTMLElement>('.formula')])
     for (const block of text.querySelectorAll<HTMLElement>('.language-mermaid')) showDiagram(block)
+    fitToPaper(text)
     const section = Object.assign(document.createElement('section'), { className: 'chapter' })
     section.append(Object.assign(document.createElement('h1'), { dir: 'auto', textContent: title }), text)
     page = onPaper([section])

@@ -6,6 +6,7 @@ import { renderMarkdown } from '@/lib/markdown/render'
 import { fileAt } from '../files/link'
 import { dataAddressOf } from '../files/address'
 import { useFiles } from '../files/store'
+import { fitToPaper } from './fit'
 import { forgetNames, showNames } from './names'
 
 /**
@@ -24,6 +25,7 @@ export async function stillOf(body: string, t: Words, wanted = new Set<string>()
   forgetNames(text)
   for (const button of text.querySelectorAll('button')) button.remove()
   for (const element of text.querySelectorAll('[tabindex]')) element.removeAttribute('tabindex')
+  fitToPaper(text)
   return text
 }
 

@@ -39,7 +39,13 @@ function showNote(note: LinkedNote): void {
   followAnchors(body)
   void drawLate(body, t)
   if (note.body.includes('/files/')) void import('./files').then(({ showFiles }) => showFiles(body, secret))
+  if (body.querySelector('table, .formula')) void preparePrint(body)
   if (note.threads) void addComments(note.threads)
+}
+
+async function preparePrint(body: HTMLElement): Promise<void> {
+  const { fitToPaper } = await import('@/features/reader/fit')
+  addEventListener('beforeprint', () => fitToPaper(body))
 }
 
 /** Most links do not allow to comment, so that part of the page loads only for those that do. */
