@@ -62,6 +62,7 @@ it('each view contains what it contains on the server', () => {
   expect(viewsOf({ role: 'editor', trashedAt: 'now' })).toBe('trash')
   expect(holds({ view: 'all', tag: 'plan' }, item('n', '10', { tags: ['x', 'Plan'] }))).toBe(true)
   expect(holds({ view: 'all', tag: 'plan' }, item('n', '10', { tags: ['planet'] }))).toBe(false)
+  expect(holds({ view: 'all', tag: 'plan' }, item('n', '10', { tags: ['Plan/old'] }))).toBe(true)
 })
 
 it('a list is read again when events have made it much longer or shorter than the server’s pages', () => {

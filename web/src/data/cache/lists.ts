@@ -1,7 +1,7 @@
 import type { InfiniteData } from '@tanstack/vue-query'
 import type { NoteItem, NoteList } from '@/api/gen/note'
 import type { NoteFilter } from '../runtime/keys'
-import { tagKey } from './tags'
+import { isWithin } from './tags'
 
 /** Notes on a page from the server. */
 export const pageSize = 50
@@ -20,7 +20,7 @@ export type Pages = InfiniteData<ListPage, string | undefined>
 
 /** Whether a list contains a note. The server has the same rules. */
 export function holds({ view, tag }: NoteFilter, item: NoteItem): boolean {
-  if (tag && !item.tags.some((other) => tagKey(other) === tagKey(tag))) return false
+  if (tag && !item.tags.some((other) => isWithin(other, tag))) return false
   if (view === 'trash') return item.trashedAt !== null
   if (item.trashedAt !== null) return false
   if (view === 'pinned') return item.pinned

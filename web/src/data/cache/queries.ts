@@ -15,7 +15,8 @@ export function useNoteList(filter: Ref<NoteFilter>) {
   const query = useInfiniteQuery({
     queryKey: computed(() => keys.list(filter.value)),
     queryFn: async ({ pageParam, signal }): Promise<ListPage> => {
-      const page = await notes.list({ ...filter.value, cursor: pageParam, limit: pageSize }, signal)
+      const includeSubtags = filter.value.tag ? true : undefined
+      const page = await notes.list({ ...filter.value, includeSubtags, cursor: pageParam, limit: pageSize }, signal)
       for (const { owner, updatedBy } of page.items) {
         people.remember(owner.id, owner.name)
         people.remember(updatedBy.id, updatedBy.name)

@@ -8,6 +8,10 @@ export const uncounted = -1
 /** The same key for tags that differ only in case. */
 export const tagKey = (tag: string): string => tag.trim().toLowerCase()
 
+/** Whether a tag is `top` or below it, as "work/plans" is below "work". */
+export const isWithin = (tag: string, top: string): boolean =>
+  ['/', ' /'].some((slash) => `${tagKey(tag)}/`.startsWith(tagKey(top) + slash))
+
 /** The tags of a note that count, by key. Those of archived and trashed notes do not. */
 function countedTags(item?: NoteItem): Map<string, string> {
   const tags = item && !item.archived && !item.trashedAt ? item.tags : []

@@ -41,13 +41,9 @@ function close() {
   emit('close')
 }
 
-async function tagged(from: string): Promise<NoteItem[]> {
-  const all: NoteItem[] = []
-  const tags = (await api.tags()).items.map(({ tag }) => tag).filter((tag) => renamed(tag, from, '') !== tag)
-  for (const tag of new Set([from, ...tags])) {
-    for (const view of ['all', 'archived'] as const) all.push(...(await everyPage((cursor) => api.list({ tag, view, cursor, limit: 100 }))))
-  }
-  return unique(all)
+async function tagged(tag: string): Promise<NoteItem[]> {
+  const filter = { tag, includeSubtags: true, includeArchived: true, limit: 100 }
+  return unique(await everyPage((cursor) => api.list({ ...filter, cursor })))
 }
 
 async function apply() {

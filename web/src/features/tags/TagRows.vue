@@ -14,11 +14,7 @@ const toggle = (tag: string) => expanded.setOpen(`#${tagKey(tag)}`, !isOpen(tag)
 <template>
   <ul class="flex flex-col gap-px">
     <li v-for="{ tag, name, notes, below } in tags" :key="tag">
-      <button v-if="!notes" type="button" class="row w-full" :aria-expanded="isOpen(tag)" @click="toggle(tag)">
-        <ChevronRight class="size-4.5 shrink-0 text-muted" :class="isOpen(tag) ? 'rotate-90' : 'rtl:-scale-x-100'" aria-hidden="true" />
-        <bdi class="min-w-0 flex-1 truncate">{{ name }}</bdi>
-      </button>
-      <div v-else class="flex items-center">
+      <div class="flex items-center">
         <button
           v-if="below.length"
           type="button"
@@ -37,7 +33,8 @@ const toggle = (tag: string) => expanded.setOpen(`#${tagKey(tag)}`, !isOpen(tag)
         >
           <Hash v-if="!below.length" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
           <bdi class="min-w-0 flex-1 truncate">{{ name }}</bdi>
-          <span v-if="notes !== uncounted" class="text-s text-muted tabular-nums">{{ notes }}</span>
+          <!-- A note can have several tags of a branch, so their numbers cannot be added up. -->
+          <span v-if="notes !== uncounted && !below.length" class="text-s text-muted tabular-nums">{{ notes }}</span>
         </RouterLink>
       </div>
       <TagRows v-if="below.length && isOpen(tag)" :tags="below" :current="current" class="ps-3" />
