@@ -3,8 +3,10 @@ import '@/i18n/pages'
 import { Search } from '@lucide/vue'
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/vue-query'
 import { computed, ref, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { type LocationQueryRaw, useRoute, useRouter } from 'vue-router'
+import { everyPage } from '@/api/notes'
 import { ApiError } from '@/api/problem'
+import { searchWords } from '@/i18n/search'
 import AppButton from '@/ui/AppButton.vue'
 import { periodOf } from '@/ui/dates'
 import EmptyState from '@/ui/EmptyState.vue'
@@ -15,6 +17,8 @@ import PageFrame from '@/features/layout/PageFrame.vue'
 import { usePeopleList } from '@/data/people/list'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
+import { folded, type TagBranch } from '@/features/tags/folding'
+import { exclusionsIn } from './exclusions'
 import HitText from './HitText.vue'
 import { placeOf } from './place'
 
@@ -22,19 +26,28 @@ const { notes } = useRuntime()
 const route = useRoute()
 const router = useRouter()
 
+const text = ref('')
+const search = (query: LocationQueryRaw) => void router.replace({ query })
 /** The page's address has the whole search, so that it can be shared and the back button returns to it. */
 const parameter = (name: string) =>
   computed({
     get: () => String(route.query[name] ?? ''),
-    set: (value) => void router.replace({ query: { ...route.query, [name]: value || undefined } }),
+    set: (value) => search({ ...route.query, q: text.value.trim() || undefined, [name]: value || undefined }),
   })
 const [q, below, tag, author, from, to] = [parameter('q'), parameter('below'), parameter('tag'), parameter('author'), parameter('from'), parameter('to')]
-const text = ref(q.value)
-watch(q, (now) => (text.value = now))
+watch(q, (now) => (text.value = now), { immediate: true })
+const exclusions = computed(() => exclusionsIn(q.value))
+const inTrash = computed(() => below.value === 'trash')
 
 const filter = computed(() => {
   const period = periodOf(from.value, to.value)
-  return { below: below.value || undefined, tag: tag.value || undefined, author: author.value || undefined, changedSince: period.from, changedBefore: period.to }
+  return {
+    ...(inTrash.value ? { view: 'trash' as const } : { below: below.value || undefined }),
+    ...(tag.value ? { tag: tag.value, includeSubtags: true } : {}),
+    author: author.value || undefined,
+    changedSince: period.from,
+    changedBefore: period.to,
+  }
 })
 const filtered = computed(() => Object.values(filter.value).some(Boolean))
 const list = useInfiniteQuery({
@@ -49,8 +62,15 @@ const hits = computed(() => unique(list.data.value?.pages.flatMap((page) => page
 const corrections = computed(() => list.data.value?.pages[0]?.corrections ?? [])
 const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
 
-const tags = useTags().data
-const trees = useQuery({ queryKey: [...keys.results, 'trees'], queryFn: ({ signal }) => notes.list({ parent: 'none', limit: 100 }, signal) }).data
+const flattened = (all: TagBranch[]): TagBranch[] => all.flatMap((one) => [one, ...flattened(one.below)])
+const usedTags = useTags().data
+const tags = computed(() => flattened(folded(usedTags.value ?? [])))
+const treeFilter = { parent: 'none', hasChildren: true, includeArchived: true, limit: 100 }
+const { data: trees } = useQuery({
+  queryKey: [...keys.results, 'trees'],
+  queryFn: ({ signal }) => everyPage((cursor) => notes.list({ ...treeFilter, cursor }, signal)),
+  staleTime: 0,
+})
 /** The authors of all hits so far, and the first page of people. They stay on offer when a filter hides their notes. */
 const authors = ref(new Map<string, string>())
 watch(hits, (now) => now.forEach(({ createdBy }) => authors.value.set(createdBy.id, createdBy.name)), { immediate: true })
@@ -69,7 +89,8 @@ watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach((
         <span class="font-medium">{{ $t('results.below') }}</span>
         <select v-model="below" class="field">
           <option value="">{{ $t('results.everywhere') }}</option>
-          <option v-for="tree in trees?.items.filter(({ hasChildren }) => hasChildren)" :key="tree.id" :value="tree.id">{{ tree.title || $t('common.untitled') }}</option>
+          <option v-for="{ id, title } in trees" :key="id" :value="id">{{ title || $t('common.untitled') }}</option>
+          <option value="trash">{{ $t('views.trash') }}</option>
         </select>
       </label>
       <label class="flex min-w-0 flex-col gap-1 sm:col-span-2">
@@ -97,11 +118,22 @@ watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach((
     </form>
     <div role="status">
       <p v-for="one in corrections" :key="one.typed" class="mb-3 text-muted">{{ $t('results.corrected', one) }}</p>
+      <p v-if="exclusions" class="mb-3 text-muted">
+        {{ searchWords().excluded(exclusions.words) }}
+        <button type="button" class="text-accent underline" @click="q = exclusions.literal">
+          {{ searchWords().instead(exclusions.literal) }}
+        </button>
+      </p>
     </div>
     <ErrorNote v-if="error" :error="error" :title="$t('search.failed')" :retry="list.refetch" />
     <SkeletonLines v-else-if="list.isPending.value" :rows="5" />
-    <EmptyState v-else-if="!hits.length" :icon="Search" :text="filtered || !q ? $t('results.none') : $t('search.none', { q })">
-      <AppButton v-if="filtered" @click="router.replace({ query: { q } })">{{ $t('results.reset') }}</AppButton>
+    <EmptyState
+      v-else-if="!hits.length"
+      :icon="Search"
+      :text="filtered || exclusions || !q ? $t('results.none') : $t('search.none', { q })"
+    >
+      <AppButton v-if="filtered" @click="search({ q: text.trim() })">{{ $t('results.reset') }}</AppButton>
+      <AppButton v-else-if="q" @click="below = 'trash'">{{ searchWords().trash }}</AppButton>
     </EmptyState>
     <template v-else>
       <ul class="-mx-2.5" :aria-label="$t('results.title')" :aria-busy="list.isPlaceholderData.value || undefined">

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { FileText, Search } from '@lucide/vue'
+import { FileText, Search, Trash2 } from '@lucide/vue'
 import { useQuery } from '@tanstack/vue-query'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { searchWords } from '@/i18n/search'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useChoice } from '@/ui/choice'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -13,6 +14,7 @@ import { useNotices } from '@/ui/notices'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { useCommands, type Command } from './commands'
+import { exclusionsIn } from './exclusions'
 import HitText from './HitText.vue'
 import { placeOf } from './place'
 
@@ -55,9 +57,27 @@ const matching = computed(() => {
   const all = { id: 'results', label: t('search.all'), icon: Search, run: () => router.push({ name: 'search', query: { q } }) }
   return q && found.value.length ? [all, ...named] : named
 })
+const exclusions = computed(() => exclusionsIn(wanted.value))
+/** Other ways to search. They wait for the results, so that an early Enter opens the first hit. */
+const alternatives = computed(() => {
+  const q = wanted.value
+  const all: Command[] = []
+  if (!q || q !== text.value.trim() || !query.isSuccess.value || query.isPlaceholderData.value) return all
+  if (exclusions.value) {
+    const { literal } = exclusions.value
+    const run = () => router.push({ name: 'search', query: { q: literal } })
+    all.push({ id: 'literal', label: searchWords().instead(literal), icon: Search, run })
+  }
+  if (!found.value.length || router.currentRoute.value.name === 'trash') {
+    const run = () => router.push({ name: 'search', query: { q, below: 'trash' } })
+    all.push({ id: 'search-trash', label: searchWords().trash, icon: Trash2, run })
+  }
+  return all
+})
+const offered = computed(() => [...matching.value, ...alternatives.value])
 const entries = computed<Entry[]>(() => [
   ...found.value.map((note) => ({ kind: 'note' as const, id: note.id, note })),
-  ...matching.value.map((command) => ({ kind: 'command' as const, id: command.id, command })),
+  ...offered.value.map((command) => ({ kind: 'command' as const, id: command.id, command })),
 ])
 const settled = computed(() => wanted.value === text.value.trim() && !query.isFetching.value)
 watch([settled, found], () => {
@@ -111,6 +131,7 @@ async function choose(entry: Entry) {
     </div>
     <div ref="list" class="scroll min-h-0 flex-1 p-2">
       <ErrorNote v-if="error" :error="error" :title="$t('search.failed')" :retry="query.refetch" class="m-1" />
+      <p v-else-if="exclusions" class="px-3 py-3 text-muted">{{ searchWords().excluded(exclusions.words) }}</p>
       <p v-else-if="settled && wanted && !found.length" class="px-3 py-3 text-muted">{{ $t('search.none', { q: wanted }) }}</p>
       <div id="palette-entries" role="listbox" :aria-label="$t('search.title')">
         <template v-for="(entry, index) in entries" :key="`${entry.kind}-${entry.id}`">

@@ -2,4 +2,6 @@ import type { RouteLocationRaw } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 
 /** The address of a hit: its note, at the passage. */
-export const placeOf = ({ id, hit }: NoteItem): RouteLocationRaw => ({ name: 'note', params: { id }, hash: hit?.line ? `#L${hit.line}` : '' })
+export function placeOf({ id, hit, trashedAt }: NoteItem): RouteLocationRaw {
+  return { name: trashedAt ? 'trash' : 'note', params: { id }, hash: hit?.line ? `#L${hit.line}` : '' }
+}

@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest'
+import { api } from './api'
+import { eventually, type Person, sharedBrowser, stack } from './world'
+
+const { signedUp } = sharedBrowser({ worker: false })
+
+/** Imports notes, and waits until the last one is indexed. Returns an access token. */
+async function imports<Item extends { title: string }>({ account }: Person, items: Item[]): Promise<string> {
+  const { email, password } = account
+  const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', { email, password })
+  await api(accessToken, 'POST', 'import', { items })
+  await eventually(async () => {
+    const found = await api<{ items: unknown[] }>(accessToken, 'GET', `notes?q=${items.at(-1)!.title}`)
+    expect(found.items).not.toEqual([])
+  })
+  return accessToken
+}
+
+const hitsOf = ({ page }: Person) => page.getByRole('list', { name: 'Results' }).getByRole('link')
+const finds = (person: Person, title: string) =>
+  eventually(async () => expect(await hitsOf(person).allInnerTexts()).toEqual([expect.stringContaining(title)]))
+
+it('filters offer every tree, include the tags below, and use the words in the field', async () => {
+  const ann = await signedUp('Ann')
+  const { page } = ann
+  const id = crypto.randomUUID()
+  await imports(ann, Array.from({ length: 100 }, () => ({ title: 'Loose' })))
+  await imports(ann, [
+    { id, title: 'Handbook', body: 'heron' },
+    { parentId: id, title: 'Plans', body: 'marmot', tags: ['work/plans'] },
+  ])
+  await page.goto(`${stack().url}/search?q=heron`)
+  await finds(ann, 'heron')
+  await page.getByRole('combobox', { name: /^In/ }).selectOption({ label: 'Handbook' })
+  await page.getByRole('searchbox').fill('marmot')
+  await page.getByRole('combobox', { name: /^Tag/ }).selectOption('work')
+  await finds(ann, 'Plans')
+  await page.getByRole('link', { name: 'work', exact: true }).click()
+  await page.getByRole('heading', { name: 'Tagged “work”' }).waitFor()
+  await ann.row('Plans').waitFor()
+})
+
+it('a search without hits offers the excluded word, and the trash', async () => {
+  const ann = await signedUp('Ann')
+  const { page } = ann
+  const id = crypto.randomUUID()
+  const token = await imports(ann, [
+    { title: 'Shell', body: 'rm -rf build' },
+    { id, title: 'Zoo' },
+    { parentId: id, title: 'Animals', body: 'A walrus.' },
+  ])
+  await api(token, 'DELETE', `notes/${id}`)
+  const searches = async (words: string) => {
+    await page.keyboard.press('ControlOrMeta+k')
+    await page.getByRole('combobox', { name: 'Search and commands' }).fill(words)
+  }
+  await searches('rm -rf')
+  await page.getByText('The minus sign leaves out notes with “rf”.').waitFor()
+  await page.getByRole('option', { name: 'Search for rm "-rf" instead' }).click()
+  await finds(ann, 'Shell')
+
+  await page.getByRole('searchbox').fill('build -rf')
+  await page.keyboard.press('Enter')
+  await page.getByText('No note matches.').waitFor()
+  await ann.expectAccessibleInLightAndDark('results-excluded')
+  await page.getByRole('button', { name: 'Search for build "-rf" instead' }).click()
+  await finds(ann, 'Shell')
+
+  await searches('walrus')
+  await page.getByRole('option', { name: 'Search the trash' }).click()
+  await finds(ann, 'Animals')
+  await hitsOf(ann).click()
+  await page.getByText('This note is in the trash.').waitFor()
+})
