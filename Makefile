@@ -39,7 +39,7 @@ RACE ?= $(addprefix ./services/internal/,auth background balance/... event https
 PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
 GOTEST ?=
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= sharing trees comments files link joining nothing-lost late
+STORIES ?= sharing trees comments files link joining nothing-lost late place
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet.
@@ -137,7 +137,7 @@ $(WEB_MODULES): web/package.json web/package-lock.json
 	@$(call quietly,npm ci --prefix web --no-audit --no-fund --loglevel=error)
 	@touch $@
 
-WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/link.html web/vite.config.ts web/vite.command.config.ts web/tsconfig.json -type f -not -path '*/testdata/*' 2>/dev/null)
+WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/link.html web/vite.*.ts web/tsconfig.json -type f -not -path '*/testdata/*' 2>/dev/null)
 web/dist/index.html: $(WEB_MODULES) $(WEB_SOURCES)
 	@$(say) 'building the web app'
 	@$(call quietly,npm run --prefix web --silent build)

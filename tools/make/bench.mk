@@ -57,6 +57,10 @@ bench-operator: $(API_SERVER) ## Measure the operator on an API server of its ow
 bench-editor: need-chromium ready ## Measure typing in a long note, drawn and as plain Markdown, in a real browser
 	@$(with_browser) npm run --prefix web --silent bench -- editor
 
+.PHONY: bench-load
+bench-load: need-chromium ready ## Measure the first visit and a reload in a real browser: BEFORE=another built checkout
+	@$(with_browser) npm run --prefix web --silent bench -- load
+
 .PHONY: bench-import
 bench-import: need-chromium ready ## Measure time and memory of importing 10,000 notes in a real browser: NOTES=2000 FILES=2000 (1 MB each)
 	@$(with_browser) npm run --prefix web --silent bench -- import
