@@ -43,7 +43,49 @@ func TestOfThreeServersOneMayFail(t *testing.T) {
 	within(t, func(ctx context.Context) error { return tryPublish(ctx, t, b, 1) }) // the stream elects its own leader
 }
 
-func clusterBus(t *testing.T, servers []*server.Server, replicas int) *event.Bus {
+// The second publish of the late chain expects the sequence that the other chain has left.
+func TestAFencedChainLeavesAReplicatedStreamWorking(t *testing.T) {
+	t.Parallel()
+	servers := startCluster(t, 3)
+	b := clusterBus(t, servers, 3)
+	ensure(t, b)
+	replicas(t, servers)
+	late, err := b.Chain(event.StreamNote, available(t, b))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer late.Close()
+	events := []event.Event{noteEvent(t, 1, 1, event.Cursor{}), noteEvent(t, 1, 2, event.Cursor{})}
+	within(t, func(ctx context.Context) error { return tryPublish(ctx, t, b, 1) })
+	for _, e := range events {
+		_ = late.Publish(t.Context(), e, func(error) {}) // the chain's failure is checked below
+	}
+	<-late.Failed()
+	within(t, func(ctx context.Context) error { return tryPublish(ctx, t, b, 2) })
+
+	for _, s := range servers {
+		servicetest.Eventually(t, s.Name()+" is healthy", func() bool { return s.Healthz(nil).Error == "" })
+	}
+	for _, e := range read(t, b, event.StreamNote) {
+		if e.Lane != 0 {
+			t.Errorf("the fenced chain has stored its event %d", e.Position)
+		}
+	}
+}
+
+func BenchmarkAChainOnThreeServers(b *testing.B) {
+	servers := startCluster(b, 3)
+	bus := clusterBus(b, servers, 3)
+	ensure(b, bus)
+	replicas(b, servers)
+	const events = 1000
+	for b.Loop() {
+		publish(b, bus, events)
+	}
+	b.ReportMetric(float64(b.N*events)/b.Elapsed().Seconds(), "events/s")
+}
+
+func clusterBus(t testing.TB, servers []*server.Server, replicas int) *event.Bus {
 	t.Helper()
 	b, err := event.Connect(t.Context(), event.Config{URL: servers[0].ClientURL(), Name: "note", StreamReplicas: replicas}, telemetry.Discard())
 	if err != nil {
@@ -56,14 +98,14 @@ func clusterBus(t *testing.T, servers []*server.Server, replicas int) *event.Bus
 
 // ensure retries for a while: a cluster that has just started or lost a server must first elect a
 // leader.
-func ensure(t *testing.T, b *event.Bus) {
+func ensure(t testing.TB, b *event.Bus) {
 	t.Helper()
 	within(t, func(ctx context.Context) error { return b.EnsureStream(ctx, event.StreamNote) })
 }
 
 // replicas returns the number of replicas once all of them are up to date. NATS lists them already
 // while it still moves the stream to the desired servers.
-func replicas(t *testing.T, servers []*server.Server) (n int) {
+func replicas(t testing.TB, servers []*server.Server) (n int) {
 	t.Helper()
 	nc, err := nats.Connect(servers[0].ClientURL())
 	if err != nil {
@@ -96,7 +138,7 @@ func replicas(t *testing.T, servers []*server.Server) (n int) {
 
 // within retries for a minute. A request during an election is never answered, so each attempt has
 // its own timeout.
-func within(t *testing.T, do func(context.Context) error) {
+func within(t testing.TB, do func(context.Context) error) {
 	t.Helper()
 	const each = 2 * time.Second
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
@@ -119,7 +161,7 @@ func within(t *testing.T, do func(context.Context) error) {
 }
 
 // startCluster starts a cluster of servers with JetStream.
-func startCluster(t *testing.T, n int) []*server.Server {
+func startCluster(t testing.TB, n int) []*server.Server {
 	t.Helper()
 	ports := make([]int, n)
 	var routes []*url.URL

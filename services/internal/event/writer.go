@@ -48,6 +48,8 @@ type End struct {
 	// Missing is the number of messages that were forgotten or lost between the oldest and the
 	// newest, the newest included.
 	Missing uint64
+	// Replicated reports whether several servers keep the stream.
+	Replicated bool
 }
 
 // EndOf creates or corrects the stream, and returns the state of its end. It asks the stream's
@@ -101,6 +103,7 @@ var errOldestGone = errors.New("the oldest message is gone")
 
 func readEnd(ctx context.Context, s jetstream.Stream, state jetstream.StreamState) (End, error) {
 	end := End{Last: state.LastSeq, First: state.FirstSeq, Messages: state.Msgs, Bytes: state.Bytes}
+	end.Replicated = s.CachedInfo().Config.Replicas > 1
 	if state.Msgs == 0 {
 		return end, nil
 	}
@@ -180,6 +183,9 @@ func (b *Bus) PurgeStream(ctx context.Context, stream string) error {
 // rejected, another writer's message can take its sequence, and the second publish then finds the
 // sequence that it expects. Hence each publish also names its predecessor's message id. Ids are
 // unique for each chain and attempt, so the server's duplicate window never drops one.
+//
+// A replica of NATS 2.15 takes a wrong predecessor's id for a write error, and stops working. So a
+// chain of a replicated stream names none, and waits for each acknowledgement before the next publish.
 type Chain struct {
 	bus        *Bus
 	stream     string
@@ -213,9 +219,13 @@ func (b *Bus) Chain(stream string, end End) (*Chain, error) {
 		return nil, ErrDisconnected
 	}
 	id := nats.NewInbox()[len(nats.InboxPrefix):]
+	window := Window
+	if end.Replicated {
+		window = 1
+	}
 	c := &Chain{
 		bus: b, stream: stream, connection: connection, id: id, inbox: b.nc.NewInbox() + ".",
-		room: make(chan struct{}, Window), last: end.Last, failed: make(chan struct{}),
+		room: make(chan struct{}, window), last: end.Last, failed: make(chan struct{}),
 	}
 	sub, err := b.nc.Subscribe(c.inbox+"*", c.answer)
 	if err != nil {
@@ -258,7 +268,9 @@ func (c *Chain) fence(h nats.Header) {
 		h[jetstream.ExpectedStreamHeader] = []string{c.stream}
 		return
 	}
-	h[jetstream.ExpectedLastMsgIDHeader] = []string{c.attempt(c.sent - 1)} // no other stream contains this id
+	if cap(c.room) > 1 {
+		h[jetstream.ExpectedLastMsgIDHeader] = []string{c.attempt(c.sent - 1)} // no other stream contains this id
+	}
 }
 
 func (c *Chain) attempt(n uint64) string { return c.id + "-" + strconv.FormatUint(n, 10) }
@@ -385,7 +397,7 @@ func (c *Chain) Close() {
 // Drain waits until all publishes are acknowledged or the chain has failed. Do not publish during
 // Drain.
 func (c *Chain) Drain(ctx context.Context) error {
-	for range Window {
+	for range cap(c.room) {
 		select {
 		case c.room <- struct{}{}:
 		case <-c.failed:
@@ -394,7 +406,7 @@ func (c *Chain) Drain(ctx context.Context) error {
 			return ctx.Err()
 		}
 	}
-	for range Window {
+	for range cap(c.room) {
 		<-c.room
 	}
 	return nil
