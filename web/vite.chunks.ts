@@ -13,6 +13,7 @@ const chunks: Record<string, string[]> = {
     'features/files/address.ts',
     'features/files/link.ts',
     'features/files/player.ts',
+    'features/reader/fit.ts',
     'lib/markdown/copy.ts',
     'lib/markdown/diagrams.ts',
     'ui/file.ts',
@@ -27,6 +28,7 @@ const chunks: Record<string, string[]> = {
     'pages/members/SelfJoinBanner.vue',
     'pages/note-list/FirstSteps.vue',
     'pages/search/SearchPalette.vue',
+    'pages/shell/longPaste.ts',
   ],
   editor: ['data/saving/session.ts', 'features/comments/CommentedView.vue', 'features/editor/MarkdownEditor.vue'],
 }

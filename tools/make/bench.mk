@@ -58,7 +58,7 @@ bench-editor: need-chromium ready ## Measure typing in a long note, drawn and as
 	@$(with_browser) npm run --prefix web --silent bench -- editor
 
 .PHONY: bench-load
-bench-load: need-chromium ready ## Measure the first visit and a reload in a real browser: BEFORE=another built checkout
+bench-load: need-chromium ready ## Measure the first visit and a reload in a real browser: BEFORE=another web/dist
 	@$(with_browser) npm run --prefix web --silent bench -- load
 
 .PHONY: bench-import
