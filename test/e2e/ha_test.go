@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -206,12 +207,12 @@ func (s *haStack) confirmed() int {
 // awaitWork waits for new writes and live events. It returns their longest pauses since its last call.
 func (s *haStack) awaitWork(t *testing.T) (write, live time.Duration) {
 	t.Helper()
-	began, before := time.Now(), s.confirmed()
+	began := time.Now()
 	eventually(t, 2*time.Minute, "people work in "+s.w.Name, func(context.Context) error {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if len(s.typed) < before+20 || s.lastEvent.Before(began) {
-			return fmt.Errorf("%d words were saved, and the last event came at %v", len(s.typed)-before, s.lastEvent)
+		if slices.ContainsFunc(s.saved, began.After) || s.lastEvent.Before(began) {
+			return fmt.Errorf("the last event came at %v, and words were saved at %v", s.lastEvent, s.saved)
 		}
 		write, live = s.longest, s.longestSilence
 		s.longest, s.longestSilence = 0, 0

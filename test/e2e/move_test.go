@@ -40,6 +40,7 @@ type moving struct {
 	mu      sync.Mutex
 	typed   []string      // the words that were acknowledged
 	longest time.Duration // that one of them waited
+	saved   []time.Time   // when each person's last word was acknowledged
 }
 
 // moving applies a shared workspace, which people reach at this port of the loopback interface.
@@ -115,7 +116,8 @@ func (v *moving) typing(t *testing.T, people int) (end func()) {
 	ctx, stop := context.WithCancel(t.Context())
 	t.Cleanup(func() { stop(); all.Wait() })
 	path := "/api/v1/notes/" + v.note.ID
-	for range people {
+	v.saved = make([]time.Time, people)
+	for person := range people {
 		c := colleague(t, v.owner)
 		eventually(t, 20*time.Second, "a colleague sees the note", func(ctx context.Context) error { _, err := c.Note(ctx, v.note.ID); return err })
 		all.Go(func() {
@@ -126,6 +128,7 @@ func (v *moving) typing(t *testing.T, people int) (end func()) {
 				v.send(t, c, http.MethodPost, path+"/changes", map[string]any{"version": n.Version, "change": []any{[]any{0, word + " "}, len(n.Body)}, "key": word}, nil)
 				v.mu.Lock()
 				v.typed, v.longest = append(v.typed, word), max(v.longest, time.Since(began))
+				v.saved[person] = time.Now()
 				v.mu.Unlock()
 			}
 		})
