@@ -73,7 +73,7 @@ func removeSharedPlatform() error {
 
 // remove also deletes the platform's objects outside its namespace. It can be called twice.
 func (p *platform) remove() error {
-	if p.ctx.Err() != nil {
+	if errors.Is(p.ctx.Err(), context.Canceled) {
 		return nil
 	}
 	err := p.stack.remove()
