@@ -14,7 +14,7 @@ nodes:
     # No image: each version of kind works only with its own. The charts need Kubernetes 1.30, which is the
     # default from kind 0.23 on.
     extraPortMappings:
-      # http://localhost:8080 leads to the gateway's Service, which the Tiltfile gives the node port
+      # http://localhost:8080 leads to the gateway's Service, which values-kind.yaml gives the node port
       # 30080.
       - {containerPort: 30080, hostPort: 8080, listenAddress: 127.0.0.1}
       # https://localhost:8443 is for an Ingress or Gateway controller with the node port 30443.

@@ -225,12 +225,13 @@ func (p *platform) team(t *testing.T) *team {
 		if os.Getenv("E2E_KEEP") != "" {
 			return
 		}
-		ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+		const timeout = 5 * time.Minute // a stack of the profile ha can take over two
+		ctx, cancel := context.WithTimeout(context.Background(), timeout)
 		defer cancel()
 		if err := p.kube.CoreV1().Namespaces().Delete(ctx, ns.Name, metav1.DeleteOptions{}); !apierrors.IsNotFound(err) {
 			must(t, err)
 		}
-		_, err := within(ctx, 2*time.Minute, func(ctx context.Context) error {
+		_, err := within(ctx, timeout, func(ctx context.Context) error {
 			if _, err := p.kube.CoreV1().Namespaces().Get(ctx, ns.Name, metav1.GetOptions{}); !apierrors.IsNotFound(err) {
 				return errors.Join(errors.New("namespace "+ns.Name+" is still there"), err)
 			}

@@ -45,9 +45,13 @@ func TestKindTakesItsConfigurationAndMapsThePortOfTheGateway(t *testing.T) {
 		}
 	}
 	app := c.Nodes[0].ExtraPortMappings[0]
-	for _, want := range []string{fmt.Sprint("nodePort=", app.ContainerPort), fmt.Sprint("APP = 'http://localhost:", app.HostPort)} {
-		if !bytes.Contains(read(t, "Tiltfile"), []byte(want)) {
-			t.Errorf("the Tiltfile does not have %s", want)
+	for file, want := range map[string]string{
+		"charts/noteworks-platform/values-kind.yaml": fmt.Sprint("nodePort: ", app.ContainerPort),
+
+		"Tiltfile": fmt.Sprint("APP = 'http://localhost:", app.HostPort),
+	} {
+		if !bytes.Contains(read(t, file), []byte(want)) {
+			t.Errorf("%s does not have %s", file, want)
 		}
 	}
 }
