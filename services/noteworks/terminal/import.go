@@ -89,13 +89,16 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 // importAccount returns the account that the flags name, or else that of the other commands.
 func (s *session) importAccount(o importOptions) (account, error) {
 	address := strings.TrimSuffix(o.url, "/")
-	if o.tokenFile == "" {
+	if o.url == "" && o.tokenFile == "" {
 		return s.accountAt(address)
 	}
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
 		return account{}, command.Misused(
 			"--url %q: it should be the address of the workspace, such as https://team.example.org", o.url)
+	}
+	if o.tokenFile == "" {
+		return s.accountAt(address)
 	}
 	token, err := os.ReadFile(o.tokenFile)
 	if err != nil {
