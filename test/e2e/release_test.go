@@ -19,12 +19,14 @@ import (
 
 // It installs an operator, so it needs a cluster without another one: see e2e-upgrade in tools/make/cluster.mk.
 func TestTheLastReleaseIsUpgradedByTheManualWhilePeopleType(t *testing.T) {
-	p := &platform{stack: ownStack(t)}
+	p := ownPlatform(t)
 	charts := p.loadLastRelease(t)
 	operator := p.namespace + "/" + operatorRelease
 	p.shell(t, t.TempDir(), fmt.Sprintf(`helm install noteworks-crds %[1]s/noteworks-crds
 helm install noteworks %[1]s/noteworks --wait --values %[1]s/noteworks/values-dev.yaml --set user.rpc.callers.operator=%[2]s,note.rpc.callers.operator=%[2]s
-helm install noteworks-operator %[1]s/noteworks-operator --wait --values %[1]s/noteworks-operator/values-dev.yaml`, charts, operator))
+# With --wait, that release waits for ever for its backup volume.
+helm install noteworks-operator %[1]s/noteworks-operator --values %[1]s/noteworks-operator/values-dev.yaml`,
+		charts, operator))
 	m := p.team(t)
 	shared, dedicated := sample(t, p.root, "shared.yaml", "acme"), sample(t, p.root, "dedicated.yaml", "globex")
 	for _, w := range []*v1alpha1.NoteWorkspace{shared, dedicated} {
