@@ -56,6 +56,8 @@ for object in objects:
     part = object['metadata']['labels']['app.kubernetes.io/component'].removeprefix('noteworks-')
     if part in ['oncall', 'backup']:  # the accounts of `kubectl noteworks`
         part = 'user'
+    if part == 'noteworks':  # the Secret with the kind of database
+        part = 'postgres'
     belongings.setdefault(part, []).append('%s:%s' % (object['metadata']['name'], object['kind']))
 
 def part(name, label, **kwargs):
