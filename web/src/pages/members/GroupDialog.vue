@@ -119,7 +119,13 @@ async function remove() {
         <ul class="scroll max-h-72 min-h-24" :aria-busy="!ready || undefined">
           <li v-for="person in all.found.value" :key="person.id">
             <label class="row cursor-pointer">
-              <input type="checkbox" :checked="isChosen(person.id)" :disabled="!ready" class="size-4 shrink-0 accent-(--accent)" @change="toggle(person.id)" />
+              <input
+                type="checkbox"
+                :checked="isChosen(person.id)"
+                :disabled="!!group && !ready"
+                class="size-4 shrink-0 accent-(--accent)"
+                @change="toggle(person.id)"
+              />
               <bdi class="min-w-0 truncate">{{ person.name }}</bdi>
               <span class="min-w-0 flex-1 truncate text-end text-s text-muted">{{ person.email }}</span>
             </label>
