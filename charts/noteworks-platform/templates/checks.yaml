@@ -1,6 +1,5 @@
 {{- $stack := .Subcharts.noteworks }}
 {{- $operator := get .Subcharts "noteworks-operator" }}
-{{- $marker := printf "%s-platform-chart" .Release.Name }}
 
 {{- range $key, $_ := omit .Values "global" "noteworks" "noteworks-operator" "noteworks-crds" }}
 {{- range $name, $chart := $.Subcharts }}
@@ -30,12 +29,3 @@
 {{- fail (printf "the operator runs as %s: set noteworks.%s.rpc.callers.operator to that" $account .) }}
 {{- end }}
 {{- end }}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $marker }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "kit.labels" $operator | nindent 4 }}
-data:
-  purpose: Marks this release as one of the chart noteworks-platform. Without it, that chart refuses upgrades.
