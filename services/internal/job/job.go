@@ -6,12 +6,12 @@
 //     does no harm.
 //   - A job that fails is tried again with growing pauses, for a week. It blocks no other job, and a
 //     metric names its kind.
-//   - A job runs in a span of its cause's trace.
+//   - A job runs in a span of its cause's trace. Its transactions take turns with those of requests.
 //   - Row-level security hides the jobs of other workspaces.
 //   - Nothing sends NOTIFY, which would serialise commits. Workers poll.
 //
 // The arguments of a job hold ids and no text. Imports River, gorm, pgx and the internal packages
-// background, pg, retry and telemetry.
+// background, fairqueue, pg, retry and telemetry.
 package job
 
 import (

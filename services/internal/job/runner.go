@@ -19,6 +19,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/background"
+	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/telemetry"
@@ -264,5 +265,5 @@ func (w *worker[J]) call(ctx context.Context, workspace string, j J) (err error)
 			err = fmt.Errorf("panic: %v", cause)
 		}
 	}()
-	return w.do(ctx, workspace, j)
+	return w.do(fairqueue.WithFlow(ctx, fairqueue.Flow{Workspace: workspace, Kind: j.Kind()}), workspace, j)
 }

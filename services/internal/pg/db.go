@@ -7,6 +7,7 @@
 //   - While the database is away, callers get errs.Unavailable within Config.AcquireTimeout, and no
 //     queue builds up. While it is only busy, they wait for their turn; if too many wait, the code
 //     is busy.
+//   - Transactions with a flow of package fairqueue take turns, and leave connections to those without.
 //   - When a context ends, its query also ends on the server. A commit is never cancelled, and succeeds
 //     only when the synchronous replicas have it.
 //   - Connections go to a server that takes writes, and leave one that has become read-only.
@@ -15,7 +16,7 @@
 //     or spans if they fail or are slow.
 //   - Spans and logs never contain the parameters of a statement.
 //
-// Imports gorm, pgx and the internal packages errs, config, preflight and telemetry. Knows no table.
+// Imports gorm, pgx and the internal packages errs, config, fairqueue, preflight and telemetry. Knows no table.
 package pg
 
 import (
@@ -128,6 +129,7 @@ type DB struct {
 	log    *slog.Logger
 	health *health
 	queue  *waitQueue
+	shares shares
 	skew   skew
 
 	poolConfig   *pgxpool.Config // without what newPool adds
@@ -149,6 +151,7 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 	db.sql = openSQL(db)
 	db.health = newHealth(cfg.Now)
 	db.queue = &waitQueue{timeout: cfg.AcquireTimeout, max: cfg.MaxConns * waitersPerConn, probe: newProbe(db)}
+	db.shares = newShares(int(cfg.MaxConns))
 	db.gorm, err = gorm.Open(postgres.New(postgres.Config{Conn: db.sql}), &gorm.Config{
 		SkipDefaultTransaction: true, // every statement already runs in a transaction
 		DisableAutomaticPing:   true,

@@ -16,8 +16,8 @@ import (
 // new transaction.
 var ErrRestart = errors.New("read again in a new transaction")
 
-// lockGrace is added to the server's lock timeout when waiting for its answer.
-const lockGrace = 50 * time.Millisecond
+// lockGrace is added to the server's lock timeout when waiting for the answer of a server that responds to others.
+const lockGrace = time.Second
 
 // setWorkspaceByIndex also keeps PostgreSQL from reading whole tables. It would prefer that for small
 // ones, once for each row of a batch, and keep the plan while they grow.
@@ -101,7 +101,7 @@ type asked struct {
 	err  error
 }
 
-// ask waits for a connection, and then for the answer to first, at most as long as a lock
+// ask waits for a connection, and then for the answer to first, a little longer than a lock
 // may take; compare begin. The returned connection is in a transaction, and the caller must abandon
 // it.
 func (db *DB) ask(ctx context.Context, first *First) (*pgxpool.Conn, error) {

@@ -243,3 +243,14 @@ func TestACallerThatLeavesCancelsItsExchange(t *testing.T) {
 		t.Error("the connection was thrown away: every client that leaves would cost one")
 	}
 }
+
+func TestASlowExchangeOnAHealthyServerIsAtWorstBusy(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, schema())
+	db := w.Open(t, impatient(w), telemetry.Discard())
+	defer db.Close()
+	servicetest.Eventually(t, "the code is busy", func() bool { // a busy machine needs long for the first connections
+		slow := func(first *pg.First) { first.Queue("select pg_sleep(10)") }
+		return errs.CodeOf(db.Exchange(t.Context(), slow, func(*pg.Last) error { return nil })) == "busy"
+	})
+}

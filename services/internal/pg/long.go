@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/fairqueue"
 )
 
 // Snapshot is InWorkspace for reading everything as it was at one moment, for as long as it takes.
@@ -17,16 +18,16 @@ func (db *DB) Snapshot(ctx context.Context, workspaceID string, fn func(tx *gorm
 		return err
 	}
 	begin := "begin isolation level repeatable read read only; select set_config('noteworks.workspace_id', '" + workspaceID + "', true), " + patiently
-	return db.transact(ctx, begin, onlyOnce(fn))
+	return db.transact(fairqueue.Exempt(ctx), begin, onlyOnce(fn))
 }
 
-// patiently lets a transaction wait for a slow client.
+// patiently lets a transaction wait for a slow client. Such a transaction takes no turn.
 const patiently = "set_config('idle_in_transaction_session_timeout', '10min', true)"
 
 // Fill is InWorkspace for a transaction that writes what a slow client sends, also to a frozen
 // workspace. It is not run again after a failure.
 func (db *DB) Fill(ctx context.Context, workspaceID string, fn func(tx *gorm.DB) error) error {
-	return db.InWorkspace(DespiteFreeze(ctx), workspaceID, onlyOnce(func(tx *gorm.DB) error {
+	return db.InWorkspace(DespiteFreeze(fairqueue.Exempt(ctx)), workspaceID, onlyOnce(func(tx *gorm.DB) error {
 		if err := tx.Exec("select " + patiently).Error; err != nil {
 			return fmt.Errorf("set the timeout: %w", err)
 		}

@@ -66,7 +66,7 @@ func (db *DB) run(ctx context.Context, attempt func(context.Context) (*hooks, er
 		Retryable: func(err error) bool { return retryable(err) || db.cannotGrow(err) },
 	}
 	err := again.Do(ctx, func() (err error) {
-		done, err = once(ctx, attempt)
+		done, err = db.once(ctx, attempt)
 		return err
 	})
 	endSpan(err)
@@ -87,9 +87,14 @@ func (db *DB) cannotGrow(err error) bool {
 	return pool.TotalConns() > pool.ConstructingConns()
 }
 
-// once makes one attempt. If it leaves a transaction open, also after a panic, the end of its
+// once makes one attempt in its turn. If it leaves a transaction open, also after a panic, the end of its
 // context rolls it back.
-func once(ctx context.Context, attempt func(context.Context) (*hooks, error)) (*hooks, error) {
+func (db *DB) once(ctx context.Context, attempt func(context.Context) (*hooks, error)) (*hooks, error) {
+	release, err := db.awaitTurn(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	ctx, end := context.WithCancel(ctx)
 	defer end()
 	return attempt(ctx)

@@ -35,7 +35,7 @@ type waitQueue struct {
 
 // await returns the first value of answers. It gives up when ctx ends, or when the caller has
 // waited too long. acquired is the time at which the caller got a connection (0: not yet), in Unix
-// nanoseconds; from then on, only answerWithin counts. It may be nil.
+// nanoseconds; from then on, answerWithin applies. It may be nil.
 func await[T any](ctx context.Context, q *waitQueue, answers <-chan T, acquired *atomic.Int64, answerWithin time.Duration) (none T, err error) {
 	if q.waiting.Add(1) > q.max {
 		q.waiting.Add(-1)
@@ -43,7 +43,8 @@ func await[T any](ctx context.Context, q *waitQueue, answers <-chan T, acquired 
 	}
 	defer q.waiting.Add(-1)
 	began := time.Now()
-	timer := time.NewTimer(q.timeout / pings)
+	watch := silenceWatch{queue: q}
+	timer := time.NewTimer(q.interval())
 	defer timer.Stop()
 	for {
 		select {
@@ -56,34 +57,38 @@ func await[T any](ctx context.Context, q *waitQueue, answers <-chan T, acquired 
 			return none, ctx.Err()
 		case <-timer.C:
 		}
-		left, err := q.left(began)
+		late := time.Since(began) >= maxWait
 		if acquired != nil && acquired.Load() != 0 {
-			left, err = time.Until(time.Unix(0, acquired.Load()).Add(answerWithin)), nil
-			if left <= 0 {
-				err = errNoConnection
-			}
+			late = time.Since(time.Unix(0, acquired.Load())) >= answerWithin
 		}
-		if err != nil {
-			return none, err
+		switch {
+		case watch.tick():
+			return none, errNoConnection
+		case late:
+			return none, q.refusal()
 		}
-		timer.Reset(left)
+		timer.Reset(q.interval())
 	}
 }
 
-// left returns after how much time to look again, or why a caller who has waited since began should
-// wait no longer.
-func (q *waitQueue) left(began time.Time) (time.Duration, error) {
-	if time.Since(began) >= maxWait {
-		return 0, q.refusal()
-	}
-	silent := min(time.Since(began), q.silent())
-	if silent >= q.timeout {
-		return 0, errNoConnection
-	}
-	if silent >= q.timeout/pings {
+// interval is the time between two ticks of a silenceWatch.
+func (q *waitQueue) interval() time.Duration { return min(q.timeout/pings, maxWait) }
+
+// silenceWatch measures for how long the server has been silent while one caller waits. It counts ticks and not the
+// clock's time: a process that got no CPU has not asked the server, so it must not blame it.
+type silenceWatch struct {
+	queue  *waitQueue
+	silent time.Duration
+}
+
+// tick reports whether the server has been silent for too long. Call it after each interval.
+func (w *silenceWatch) tick() bool {
+	q := w.queue
+	w.silent = min(w.silent+q.interval(), q.silent())
+	if w.silent >= q.interval() {
 		q.ping()
 	}
-	return min(q.timeout/pings, q.timeout-silent), nil
+	return w.silent >= q.timeout
 }
 
 // ping finds out in the background whether the server answers, while the pool's connections are taken or

@@ -10,6 +10,7 @@ import (
 
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/rest/call"
@@ -97,6 +98,8 @@ func (a *API) authenticate(c *gin.Context) {
 		return
 	}
 	claimed, _ := auth.From(ctx)
+	// Signing in has no flow, so it finds a free connection whatever people's scripts do.
+	ctx = fairqueue.WithFlow(ctx, fairqueue.Flow{Workspace: claimed.WorkspaceID, Person: claimed.PersonID})
 	acting, err := a.Sessions.Actor(ctx, claimed)
 	if err != nil {
 		fail(c, err)

@@ -6,6 +6,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"noteworks.dev/services/api/gen/rest/userrest"
+	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/user/internal/audit"
 	"noteworks.dev/services/user/internal/rest/call"
 	"noteworks.dev/services/user/internal/scim"
@@ -41,5 +42,6 @@ func (a *API) serveSCIM(c *gin.Context) {
 		scim.Fail(c.Writer, c.Request, err)
 		return
 	}
+	ctx = fairqueue.WithFlow(ctx, fairqueue.Flow{Workspace: string(in), Kind: "scim"})
 	a.SCIM.Serve(c.Writer, c.Request.WithContext(ctx), in, a.PublicAddress(c))
 }
