@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -178,6 +179,28 @@ func TestBodiesThatAreTooLongDoNotOpenTheBreaker(t *testing.T) {
 	}
 	if a := w.call(http.MethodGet, "/api/v1/notes", nil, nil); a.status != 200 {
 		t.Errorf("%d %s", a.status, a.body)
+	}
+}
+
+func TestTimeoutsOpenTheBreakerOnlyIfSeveralPeopleHaveThem(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, func(c *Config) { c.RequestTimeout = time.Second })
+	w.note.handle("/api/v1/tags", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
+	timeOut := func(requests int) {
+		var all sync.WaitGroup
+		token := w.person(here).token
+		for range requests {
+			all.Go(func() { w.call(http.MethodGet, "/api/v1/tags", bearer(token), nil) })
+		}
+		all.Wait()
+	}
+	timeOut(12)
+	if a := w.call(http.MethodGet, "/api/v1/notes", bearer(w.person(here).token), nil); a.status != http.StatusOK {
+		t.Errorf("after one person's timeouts, a colleague gets %d %s", a.status, a.body)
+	}
+	timeOut(24)
+	if state := w.metric(`noteworks_breaker_state{upstream="note"}`); state != "2" {
+		t.Errorf("after those of a second person, the breaker's state is %q", state)
 	}
 }
 

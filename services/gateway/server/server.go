@@ -53,6 +53,7 @@ type Server struct {
 	issuer     *http.Client
 	exchange   *http.Client // for RPCs to the user service
 	keys       *auth.JWKS
+	verifier   *auth.Verifier
 	public     *httpserver.Server
 	forwarded  *httpserver.Server // nil without FORWARDED_ADDR
 	ops        *httpserver.Server
@@ -93,7 +94,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 }
 
 func (s *Server) upstream(service, url string) (http.RoundTripper, error) {
-	t, err := balance.New(service, url, s.tel)
+	t, err := balance.New(service, url, s.tel, balance.WithCallers(s.callerOf))
 	if err != nil {
 		return nil, err
 	}
@@ -101,16 +102,27 @@ func (s *Server) upstream(service, url string) (http.RoundTripper, error) {
 	return proxy.Traced(t, s.tel), nil
 }
 
+// callerOf returns the person of a forwarded request, or else its client's address.
+func (s *Server) callerOf(r *http.Request) string {
+	ctx, err := s.verifier.Authenticate(r)
+	if err != nil {
+		return r.Header.Get("X-Forwarded-For")
+	}
+	who, _ := auth.From(ctx)
+	return who.PersonID
+}
+
 // build connects the parts whose creation cannot fail.
 func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 	s.issuer = &http.Client{Transport: &http.Transport{IdleConnTimeout: time.Minute}}
 	s.keys = auth.NewJWKS(strings.TrimSuffix(s.cfg.UserRPCURL, "/")+"/.well-known/jwks.json", s.issuer, s.cfg.Now)
+	s.verifier = auth.NewVerifier(s.keys, s.cfg.Now)
 	exchange, options := rpc.NewClient(rpc.Config{URL: s.cfg.UserRPCURL}, s.tel) // API tokens and links are its credentials
 	s.exchange = exchange
 	s.workspaces.Forwards = workspacev1connect.NewForwardServiceClient(exchange, s.cfg.UserRPCURL, options...)
 	edgeHandler := &edge.Handler{
 		Workspaces:  s.workspaces,
-		Verifier:    auth.NewVerifier(s.keys, s.cfg.Now),
+		Verifier:    s.verifier,
 		Tokens:      apitoken.NewExchange(userv1connect.NewTokenServiceClient(exchange, s.cfg.UserRPCURL, options...), s.cfg.Now),
 		Revocations: s.hub.Revocations(),
 		Quota:       s.quota,

@@ -60,6 +60,9 @@ type Transport struct {
 	inner   *http.Transport
 	breaker *breaker.Breaker
 	budget  *budget
+
+	callerOf func(*http.Request) string
+	timeouts *timeouts
 }
 
 // Option changes how New builds a Transport.
@@ -68,6 +71,7 @@ type Option func(*options)
 type options struct {
 	resolver Resolver
 	now      func() time.Time
+	callerOf func(*http.Request) string
 }
 
 // WithResolver replaces the system's resolver.
@@ -75,6 +79,11 @@ func WithResolver(r Resolver) Option { return func(o *options) { o.resolver = r 
 
 // WithClock replaces time.Now.
 func WithClock(now func() time.Time) Option { return func(o *options) { o.now = now } }
+
+// WithCallers names the caller of each request. The timeouts of a single caller then do not open the breaker.
+func WithCallers(callerOf func(*http.Request) string) Option {
+	return func(o *options) { o.callerOf = callerOf }
+}
 
 // New returns a Transport for the upstream at base ("http://note:8081"). name appears in logs and
 // errors.
@@ -97,6 +106,9 @@ func New(name, base string, tel *telemetry.Telemetry, opts ...Option) (*Transpor
 		inner:   inner(u),
 		breaker: b,
 		budget:  newBudget(),
+
+		callerOf: o.callerOf,
+		timeouts: &timeouts{now: o.now},
 	}, nil
 }
 
@@ -137,7 +149,7 @@ func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	res, err := t.try(r, body)
-	done(blameless(r.Context(), err, body))
+	done(t.blameless(r, err, body))
 	if err != nil {
 		body.discard()
 		return nil, failure(r.Context(), err, body)
@@ -146,11 +158,17 @@ func (t *Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return res, nil
 }
 
-// blameless returns err. If the request's own body broke off or arrived too late, it returns a
-// cancellation instead. Otherwise a few such bodies would open the breaker for all callers.
-func blameless(ctx context.Context, err error, body *heldBody) error {
+// blameless returns err, or a cancellation if the caller is its cause: the request's body broke off or arrived too
+// late, or only this caller has timeouts. Otherwise a few such requests would open the breaker for all callers.
+func (t *Transport) blameless(r *http.Request, err error, body *heldBody) error {
 	ended, broken := body.state()
-	if err != nil && (broken != nil || ctx.Err() != nil && !ended) {
+	timedOut := errors.Is(r.Context().Err(), context.DeadlineExceeded)
+	switch {
+	case err == nil:
+		return nil
+	case broken != nil, r.Context().Err() != nil && !ended:
+		return context.Canceled
+	case timedOut && t.callerOf != nil && !t.timeouts.record(t.callerOf(r)):
 		return context.Canceled
 	}
 	return err
