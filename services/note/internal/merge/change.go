@@ -2,6 +2,7 @@ package merge
 
 import (
 	"slices"
+	"strings"
 
 	"noteworks.dev/services/api/edit"
 )
@@ -10,6 +11,9 @@ import (
 // become, so comments stay on their words, also where lines are moved among similar ones.
 func Between(before, after string) edit.Change {
 	before, after = edit.PlainBreaks(before), edit.PlainBreaks(after)
+	if max(strings.Count(before, "\n"), strings.Count(after, "\n")) > maxLines {
+		return edit.Between(before, after)
+	}
 	root := newUnits(parseLines(before))
 	match(root, late, parseLines(after))
 	old, fresh := root.in[base].children, root.in[late].children

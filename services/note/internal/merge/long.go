@@ -7,14 +7,14 @@ import (
 	"noteworks.dev/services/api/edit"
 )
 
-// mergeWords merges a very long unit as diff3 does lines. Changes merge if a word is between them.
-func mergeWords(t texts) (all []piece) {
-	words := [3][]string{spacedWords(t[base]), spacedWords(t[late]), spacedWords(t[saved])}
-	var from [3]int
+// mergeTokens merges texts as diff3 does lines. Changes merge if an unchanged token is between them.
+func mergeTokens(t texts, split func(string) []string) (all []piece) {
+	tokens := [3][]string{split(t[base]), split(t[late]), split(t[saved])}
+	var from, unchangedTo [3]int
 	mergeUntil := func(to [3]int) {
 		var part texts
 		for s := range part {
-			part[s] = strings.Join(words[s][from[s]:to[s]], "")
+			part[s] = strings.Join(tokens[s][from[s]:to[s]], "")
 		}
 		if text, ok := part.agree(); !ok {
 			all = append(all, conflict(part)...)
@@ -23,19 +23,26 @@ func mergeWords(t texts) (all []piece) {
 		}
 		from = to
 	}
-	theirs := edit.Matches(words[base], words[saved])
-	for _, ours := range edit.Matches(words[base], words[late]) {
+	theirs := edit.Matches(tokens[base], tokens[saved])
+	for _, ours := range edit.Matches(tokens[base], tokens[late]) {
 		for len(theirs) > 0 && theirs[0].Before < ours.Before {
 			theirs = theirs[1:]
 		}
-		if len(theirs) > 0 && theirs[0].Before == ours.Before {
-			mergeUntil([3]int{ours.Before, ours.After, theirs[0].After})
-			mergeUntil([3]int{ours.Before + 1, ours.After + 1, theirs[0].After + 1})
+		if len(theirs) == 0 || theirs[0].Before != ours.Before {
+			continue
 		}
+		if at := [3]int{ours.Before, ours.After, theirs[0].After}; at != unchangedTo {
+			mergeUntil(unchangedTo)
+			mergeUntil(at)
+		}
+		unchangedTo = [3]int{ours.Before + 1, ours.After + 1, theirs[0].After + 1}
 	}
-	mergeUntil([3]int{len(words[base]), len(words[late]), len(words[saved])})
+	mergeUntil(unchangedTo)
+	mergeUntil([3]int{len(tokens[base]), len(tokens[late]), len(tokens[saved])})
 	return all
 }
+
+func linesOf(text string) []string { return strings.SplitAfter(text, "\n") }
 
 // spacedWords divides a text before its spaces, and before the commas of scripts without spaces.
 func spacedWords(text string) (words []string) {

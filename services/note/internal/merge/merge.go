@@ -7,7 +7,7 @@
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
 //   - Numbered lists count on, and footnotes and link definitions keep their meaning.
-//   - Time and memory grow with the size of the texts.
+//   - Time and memory grow with the size of the texts. Above 50,000 lines, the units are lines, as in diff3.
 //
 // The three texts are parsed into trees of nodes. match pairs the nodes into units, arrange builds the result's
 // tree of them, and write turns it into text. A block that both sides have changed takes the same steps with its
@@ -17,6 +17,7 @@
 package merge
 
 import (
+	"context"
 	"strings"
 	"unicode/utf8"
 
@@ -28,20 +29,47 @@ const (
 	maxUnit = 1000
 	// maxAttempts limits how often a merge tries again with larger units.
 	maxAttempts = 4
+	// maxLines limits the lines of a text and the sentences of a paragraph. Each needs about 1.5 kB in a merge.
+	maxLines = 50_000
 )
 
-// Merge adds to savedText the change that turns baseText into lateText.
-func Merge(baseText, lateText, savedText string) Result {
+// Merge adds to savedText the change that turns baseText into lateText. It fails only if ctx ends.
+func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, error) {
 	t := texts{edit.PlainBreaks(baseText), edit.PlainBreaks(lateText), edit.PlainBreaks(savedText)}
 	if text, ok := t.agree(); ok {
-		return Result{Text: text}
+		return Result{Text: text}, nil
 	}
-	return resultOf(mergeParts(t, parseBlocks, 0))
+	pieces := mergeParts(t, parseBlocks, run{ctx: ctx})
+	if err := ctx.Err(); err != nil {
+		return Result{}, err
+	}
+	return resultOf(pieces), nil
 }
 
-// mergeParts merges texts by the nodes that parse finds. depth is the number of quotes around them.
-func mergeParts(t texts, parse parser, depth int) []piece {
-	roots := [3]*node{parse(t[base]), parse(t[late]), parse(t[saved])}
+// run is what a part of a merge gets from the one around it.
+type run struct {
+	ctx   context.Context //nolint:containedctx // it lasts for one call of Merge
+	depth int             // of quotes
+}
+
+// stopped reports whether Merge is going to discard the result.
+func (r run) stopped() bool { return r.ctx.Err() != nil }
+
+// mergeParts merges texts by the nodes that parse finds.
+func mergeParts(t texts, parse parser, at run) []piece {
+	var roots [3]*node
+	for s, text := range t {
+		if at.stopped() {
+			return nil
+		}
+		if strings.Count(text, "\n") > maxLines {
+			return mergeTokens(t, linesOf)
+		}
+		roots[s] = parse(text)
+		if len(roots[s].children) > maxLines {
+			return mergeTokens(t, linesOf)
+		}
+	}
 	alignLabels(roots)
 	root := newUnits(roots[base])
 	for _, s := range changed() {
@@ -58,8 +86,11 @@ func mergeParts(t texts, parse parser, depth int) []piece {
 		followSentences(root, s)
 	}
 	for range maxAttempts {
+		if at.stopped() {
+			return nil
+		}
 		arrange(root)
-		w := write(root, depth)
+		w := write(root, at)
 		misplaced := w.misplaced(parse)
 		if len(misplaced) == 0 {
 			return w.pieces
@@ -123,7 +154,7 @@ func collapseOwners(units []*unit) (found bool) {
 }
 
 // mergeUnit merges the text of a unit, without those below it.
-func mergeUnit(u *unit, depth int) []piece {
+func mergeUnit(u *unit, at run) []piece {
 	if !u.isInAll() {
 		if t := u.each(textOf); u.in[late] != nil && u.in[saved] != nil {
 			return conflict(t) // none if they are equal
@@ -136,16 +167,16 @@ func mergeUnit(u *unit, depth int) []piece {
 	}
 	switch u.shape().kind {
 	case kindParagraph, kindItem:
-		return mergeParts(t, parseSentences, depth)
+		return mergeParts(t, parseSentences, at)
 	case kindCode:
-		return mergeParts(t, parseLines, depth)
+		return mergeParts(t, parseLines, at)
 	case kindTable, kindRow:
 		if isAnotherRow(u, late) || isAnotherRow(u, saved) {
 			return conflict(t)
 		}
 		return mergeCells(t)
 	case kindQuote:
-		return mergeQuote(t, depth)
+		return mergeQuote(t, at)
 	case kindOpaque:
 		return conflict(t)
 	default:
@@ -159,23 +190,23 @@ func mergeWhole(t texts) []piece {
 		return []piece{agreed(text)}
 	}
 	if utf8.RuneCountInString(t[base]) > maxUnit {
-		return mergeWords(t)
+		return mergeTokens(t, spacedWords)
 	}
 	return conflict(t)
 }
 
 // mergeQuote merges the blocks in a quote.
-func mergeQuote(t texts, depth int) []piece {
+func mergeQuote(t texts, at run) []piece {
 	marker := indentOf(t[base]) + ">"
 	var inner texts
 	for s, text := range t {
-		if depth >= maxDepth || strings.Count("\n"+text, "\n"+marker) != strings.Count(text, "\n")+1 {
+		if at.depth >= maxDepth || strings.Count("\n"+text, "\n"+marker) != strings.Count(text, "\n")+1 {
 			return mergeWhole(t)
 		}
 		inner[s] = strings.ReplaceAll(text[len(marker):], "\n"+marker, "\n")
 	}
 	all := []piece{agreed(marker)}
-	for _, p := range mergeParts(inner, parseBlocks, depth+1) {
+	for _, p := range mergeParts(inner, parseBlocks, run{at.ctx, at.depth + 1}) {
 		p.text = strings.ReplaceAll(p.text, "\n", "\n"+marker)
 		p.late = strings.ReplaceAll(p.late, "\n", "\n"+marker)
 		all = append(all, p)

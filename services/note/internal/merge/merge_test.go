@@ -1,6 +1,7 @@
 package merge_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -47,7 +48,7 @@ func accepted(t testing.TB, r merge.Result) string {
 func TestAVeryLongSentenceIsComparedByWords(t *testing.T) {
 	t.Parallel()
 	long := fmt.Sprint(rand.Perm(3000), " ")
-	got := shown(t, merge.Merge("one two "+long+"end", "5 6 "+long+"stop", "1 2 "+long+"end"))
+	got := shown(t, mustMerge("one two "+long+"end", "5 6 "+long+"stop", "1 2 "+long+"end"))
 	if got != "{1 2→5 6} "+long+"stop" {
 		t.Errorf("got %q", strings.ReplaceAll(got, long, "… "))
 	}
@@ -56,7 +57,7 @@ func TestAVeryLongSentenceIsComparedByWords(t *testing.T) {
 func TestALargeConflictIsDividedIntoPossibleSuggestions(t *testing.T) {
 	t.Parallel()
 	late := "# A\n\n# B" + strings.Repeat("\n\nA new paragraph.", 2000)
-	r := merge.Merge("# A\n\n# B", late, "# A")
+	r := mustMerge("# A\n\n# B", late, "# A")
 	tooLong := slices.ContainsFunc(r.Conflicts, func(c merge.Conflict) bool { return len(c.Late) > 10_000 })
 	if r.Text != "# A" || tooLong || accepted(t, r) != late {
 		t.Errorf("%d conflicts in %.50q; too long: %t", len(r.Conflicts), r.Text, tooLong)
@@ -67,7 +68,7 @@ func TestNoSentenceIsInventedOrLostAndUnrelatedChangesNeverConflict(t *testing.T
 	t.Parallel()
 	for seed := range testenv.Size[uint64](t, 200, 1000) {
 		c := mergetest.New(seed, 9)
-		r := merge.Merge(c.Base, c.Late, c.Saved)
+		r := mustMerge(c.Base, c.Late, c.Saved)
 		var suggested []string
 		for _, one := range r.Conflicts {
 			suggested = append(suggested, one.Late)
@@ -96,7 +97,7 @@ func FuzzAResultFitsItsConflictsAndItsChange(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, base, late, saved string) {
 		base, late, saved = strings.ToValidUTF8(base, ""), strings.ToValidUTF8(late, ""), strings.ToValidUTF8(saved, "")
-		r := merge.Merge(base, late, saved)
+		r := mustMerge(base, late, saved)
 		shown(t, r)
 		if got, err := merge.Between(saved, r.Text).Apply(saved); err != nil || edit.PlainBreaks(got) != r.Text {
 			t.Errorf("the change from %q to %q makes %q, %v", saved, r.Text, got, err)
@@ -107,7 +108,7 @@ func FuzzAResultFitsItsConflictsAndItsChange(f *testing.F) {
 func TestMemoryGrowsWithTheSizeOfTheNote(t *testing.T) { //nolint:paralleltest // it counts the allocations of the process
 	allocations := func(blocks int) float64 {
 		c := mergetest.New(1, blocks)
-		return testing.AllocsPerRun(1, func() { merge.Merge(c.Base, c.Late, c.Saved) }) / float64(len(c.Base))
+		return testing.AllocsPerRun(1, func() { mustMerge(c.Base, c.Late, c.Saved) }) / float64(len(c.Base))
 	}
 	if small, large := allocations(200), allocations(4_000); large > 1.5*small {
 		t.Errorf("%.2f allocations for each byte of a small note, and %.2f of a large one", small, large)
@@ -121,10 +122,46 @@ func TestNoRepeatedMarkMakesAMergeTakeLongerThanARequestMay(t *testing.T) {
 	for _, mark := range marks {
 		half := strings.Repeat(mark, 50_000/len(mark))
 		began := time.Now()
-		merge.Merge(half+half, "x "+half+half+"y", half+"z"+half)
+		mustMerge(half+half, "x "+half+half+"y", half+"z"+half)
 		if took := time.Since(began); took > 10*time.Second {
 			t.Errorf("%q took %v", mark, took)
 		}
+	}
+}
+
+func mustMerge(base, late, saved string) merge.Result {
+	r, err := merge.Merge(context.Background(), base, late, saved)
+	if err != nil {
+		panic(err)
+	}
+	return r
+}
+
+func TestAMergeStopsWhenItsCallerHasGone(t *testing.T) { //nolint:paralleltest // it counts allocations
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	c := mergetest.New(1, 200)
+	var err error
+	allocations := testing.AllocsPerRun(1, func() { _, err = merge.Merge(ctx, c.Base, c.Late, c.Saved) })
+	if !errors.Is(err, context.Canceled) || allocations > 100 {
+		t.Errorf("%v after %.0f allocations", err, allocations)
+	}
+}
+
+func TestATextWithVeryManyLinesIsMergedByLines(t *testing.T) {
+	t.Parallel()
+	var lines strings.Builder
+	for i := range 60_000 {
+		fmt.Fprintf(&lines, "- %d\n", i)
+	}
+	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(lines.String()) }
+	late, saved := with("- 1\n", "- late\n", "- 7\n", "- red\n"), with("- 4\n", "", "- 7\n", "- blue\n")
+	r := mustMerge(lines.String(), late, saved)
+	if r.Text != with("- 1\n", "- late\n", "- 4\n", "", "- 7\n", "- blue\n") {
+		t.Errorf("the text begins %.60q", r.Text)
+	}
+	if len(r.Conflicts) != 1 || r.Conflicts[0].Saved != "blue" || r.Conflicts[0].Late != "red" {
+		t.Errorf("conflicts: %.200v", fmt.Sprint(r.Conflicts))
 	}
 }
 
@@ -139,7 +176,7 @@ func BenchmarkMerge(b *testing.B) {
 				b.SetBytes(int64(len(c.Base)))
 				b.ReportAllocs()
 				for b.Loop() {
-					merge.Merge(texts[0], texts[1], texts[2])
+					mustMerge(texts[0], texts[1], texts[2])
 				}
 			})
 		}

@@ -2,8 +2,6 @@ package merge_test
 
 import (
 	"testing"
-
-	"noteworks.dev/services/note/internal/merge"
 )
 
 type example struct{ name, base, saved, late, want string }
@@ -11,7 +9,7 @@ type example struct{ name, base, saved, late, want string }
 func requireMerges(t *testing.T, examples []example) {
 	t.Helper()
 	for _, c := range examples {
-		if got := shown(t, merge.Merge(c.base, c.late, c.saved)); got != c.want {
+		if got := shown(t, mustMerge(c.base, c.late, c.saved)); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}

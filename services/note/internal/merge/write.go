@@ -6,7 +6,7 @@ import "strings"
 // all suggestions are accepted.
 type writer struct {
 	root   *unit
-	depth  int // of quotes
+	run    run
 	pieces []piece
 	length int // of the result so far
 	// last and lastAccepted are the units that were written last to each of the texts.
@@ -28,8 +28,8 @@ type inherited struct {
 	padding    string // more indentation, below an item whose number has become longer
 }
 
-func write(root *unit, depth int) *writer {
-	w := &writer{root: root, depth: depth}
+func write(root *unit, at run) *writer {
+	w := &writer{root: root, run: at}
 	w.writeChildren(root, inherited{presence: present, ownerStart: -1})
 	end, _ := root.each(func(n *node) string { return n.gap }).agree()
 	w.add(agreed(end))
@@ -74,7 +74,7 @@ func (w *writer) writeUnit(u *unit, marker string, as inherited) (start int) {
 		return start
 	}
 	w.add(piece{text: gap, late: w.gap(w.lastAccepted, u)}, agreed(marker))
-	w.add(mergeUnit(u, w.depth)...)
+	w.add(mergeUnit(u, w.run)...)
 	w.lastAccepted = u
 	return start
 }

@@ -65,7 +65,11 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 			return nil, err
 		}
 		base, _ := late.textAfter(done) // check has applied them
-		merged, key := merge.Merge(base, text, n.Body), late.Edits[len(late.Edits)-1].Key
+		merged, err := merge.Merge(ctx, base, text, n.Body)
+		if err != nil {
+			return nil, err
+		}
+		key := late.Edits[len(late.Edits)-1].Key
 		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key, TypedAt: late.TypedAt}
 		if first := late.Edits[done].Key; first != key {
 			a.Includes = first
