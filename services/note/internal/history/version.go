@@ -58,37 +58,30 @@ func (v Versions) With(key string) (Versions, bool) {
 // The edits of a version are kept for KeepEdits, and those of the latest KeepVersions.
 const KeepEdits, KeepVersions = 24 * time.Hour, 1_000
 
-// VersionsSince selects the kept versions of several notes, each after one of its versions. ScanVersion
-// reads its rows.
-const VersionsSince = `
-select i.at, e.version, e.edits, e.created_at
-from unnest($1::uuid[], $2::int[]) with ordinality as i (id, since, at), lateral (
-	select version, edits, created_at from note_edits
-	where own(workspace_id) and note_id = i.id and version > i.since order by version
-) e
-order by i.at, e.version`
+// EditsRow has the columns version, edits and created_at of note_edits.
+type EditsRow struct {
+	Version int
+	Edits   []byte
+	TypedAt time.Time
+}
 
-// ScanVersion returns a version, and the place of its note in the arrays, from 1.
-func ScanVersion(s postgres.Scanner) (at int, v edit.Version, err error) {
-	var (
-		version int
-		edits   []byte
-		typedAt time.Time
-	)
-	if err = s.Scan(&at, &version, &edits, &typedAt); err != nil {
-		return at, v, err
-	}
-	v, err = edit.StoredVersion(version, edits)
-	v.TypedAt = typedAt
-	return at, v, err
+// Decode returns the row's version.
+func (r EditsRow) Decode() (edit.Version, error) {
+	v, err := edit.StoredVersion(r.Version, r.Edits)
+	v.TypedAt = r.TypedAt
+	return v, err
 }
 
 // Kept returns the kept versions of a note after one.
 func Kept(tx *gorm.DB, id note.ID, since int32) (Versions, error) {
 	return postgres.Rows(tx, func(s postgres.Scanner) (edit.Version, error) {
-		_, v, err := ScanVersion(s)
-		return v, err
-	}, VersionsSince, []string{string(id)}, []int32{since})
+		var r EditsRow
+		if err := s.Scan(&r.Version, &r.Edits, &r.TypedAt); err != nil {
+			return edit.Version{}, err
+		}
+		return r.Decode()
+	}, `select version, edits, created_at from note_edits
+		where own(workspace_id) and note_id = $1 and version > $2 order by version`, id, since)
 }
 
 // Versions returns the versions after the given one, with their edits.

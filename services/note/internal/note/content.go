@@ -164,3 +164,6 @@ func (a *Access) Touch(now time.Time) {
 	a.Version++
 	a.UpdatedAt, a.UpdatedBy, a.UpdatedByName, a.UpdatedByAssistant = now, a.Viewer, a.ViewerName, false
 }
+
+// LargeBody is the size in bytes from which work on a text takes turns, because it would delay others.
+const LargeBody = 32 << 10

@@ -2,7 +2,6 @@ package typing
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	"noteworks.dev/services/api/edit"
@@ -11,6 +10,7 @@ import (
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/usage"
 )
 
 // edited is a note after a change of its content.
@@ -54,11 +54,14 @@ func (l *locked) edited(happened change.Changed, trace string) edited {
 // statement see the notes as they were before it. The authors of the text before stay, unless it becomes a
 // revision here or by keepTimed.
 const (
-	updateContents = `
-with r as (` + history.KeepRevision + `
+	// The first two are optional parts of updateContents. PostgreSQL prepares a part even if it changes no row.
+	withRevisions = `r as (` + history.KeepRevision + `
 	from notes n where own(n.workspace_id) and n.id = any($9::uuid[])
 	on conflict do nothing
-), e as (
+), `
+	withUsage = `u as (` + usage.Insert + ` values ($11, $15, $16, $17) ` + usage.OnConflictAdd + `), `
+
+	updateContents = `e as (
 	insert into note_edits (workspace_id, note_id, version, edits, created_at)
 	select $11, unnest($1::uuid[]), unnest($5::int[]), unnest($8::text[]), unnest($14::timestamptz[])
 )
@@ -67,7 +70,7 @@ update notes n set (title, body, tags, version, updated_at, updated_by, typing_s
 		$5[i], ($6::timestamptz[])[i], ($7::uuid[])[i], ($10::timestamptz[])[i],
 		nullif(($12::text[])[i], '')::uuid,
 		(select array_agg(distinct a) from unnest(($13::text[])[i]::uuid[] || case
-			when n.id = any($9) then null
+			when n.id = any($9::uuid[]) then null
 			when $10[i] <> n.typing_since and exists (select from note_revisions r
 				where own(r.workspace_id) and r.note_id = n.id and r.version = n.version) then null
 			else n.co_authors || n.updated_by
@@ -86,9 +89,9 @@ update notes n set (title, body, tags, version, updated_at, updated_by, typing_s
 	on conflict do nothing`
 )
 
-// keepChanges returns the statements for changes of several notes of a workspace.
-func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.Statement) {
-	if len(changes) == 0 {
+// keepChanges returns the statements for the changed notes. The last one also counts more.
+func (p *plan) keepChanges(more note.Usage) (all []postgres.Statement) {
+	if len(p.changes) == 0 {
 		return nil
 	}
 	var (
@@ -100,7 +103,7 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 		steps                  []string // notes whose text before is a revision
 		typing                 []*time.Time
 	)
-	for _, c := range changes {
+	for _, c := range p.changes {
 		ids, traces = append(ids, string(c.access.ID)), append(traces, c.trace)
 		titles, bodies = append(titles, c.happened.Title), append(bodies, c.happened.Body)
 		tags = append(tags, c.tagsText())
@@ -115,9 +118,18 @@ func keepChanges(workspace note.WorkspaceID, changes []edited) (all []postgres.S
 			all = append(all, postgres.Statement{SQL: keepTimed, Args: []any{c.access.ID}})
 		}
 	}
-	return append(all, postgres.Statement{SQL: updateContents, Args: []any{
-		ids, titles, bodies, tags, versions, at, by, edits, steps, typing, workspace, traces, authors, typedAt,
-	}})
+	parts := "with "
+	args := []any{
+		ids, titles, bodies, tags, versions, at, by, edits, steps, typing, p.workspace, traces, authors, typedAt,
+	}
+	if len(steps) > 0 {
+		parts += withRevisions
+	}
+	if more != (note.Usage{}) {
+		parts += withUsage
+		args = append(args, p.shard, more.Notes, more.Bytes)
+	}
+	return append(all, postgres.NewStatement(parts+updateContents, args...))
 }
 
 func editsText(edits []edit.Edit) string {
@@ -133,7 +145,7 @@ func authorsText(edits []edit.Edit) string {
 	for _, e := range edits {
 		ids = append(ids, e.ActorID)
 	}
-	return "{" + strings.Join(ids, ",") + "}"
+	return arrayText(ids)
 }
 
 // tagsText returns the tags for a jsonb parameter, or nil to keep the current ones.

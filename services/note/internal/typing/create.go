@@ -159,7 +159,7 @@ func (q *Queue) create(ctx context.Context, c *creation, do func(context.Context
 func (q *Queue) createAtTop(ctx context.Context, c *creation) (*locked, error) {
 	var created *locked
 	one := &write{
-		actor: c.actor, id: c.note.ID, creates: true,
+		actor: c.actor, id: c.note.ID, creates: true, size: len(c.note.Body),
 		ask: func(first *pg.First) {
 			first.Queue(beforeNote, c.args()...).QueryRow(func(row pgx.Row) error { return c.read(row) })
 		},

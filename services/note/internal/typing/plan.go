@@ -131,7 +131,10 @@ func (p *plan) run(tx *gorm.DB) error {
 
 // statements returns all but the events, with the usage last.
 func (p *plan) statements() []postgres.Statement {
-	all := slices.Concat(keepChanges(p.workspace, p.changes), p.rows)
+	if len(p.rows) == 0 { // as for nearly every keystroke
+		return p.keepChanges(p.more)
+	}
+	all := slices.Concat(p.keepChanges(note.Usage{}), p.rows)
 	if p.more != (note.Usage{}) {
 		all = append(all, usage.Addition(p.workspace, p.shard, p.more))
 	}

@@ -10,6 +10,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/groupcommit"
 	"noteworks.dev/services/note/internal/history"
@@ -38,15 +39,21 @@ const (
 // locked the note, or because the note is not there. It then runs alone.
 var errAlone = errors.New("to be done alone")
 
-// writes is the queue through which people create and change notes. Writes that arrive while a
-// transaction runs share the next one. All typed edits of a note in one transaction make one version.
+// writes has the queues through which people create and change notes. Writes that arrive while a transaction of
+// their queue runs share the next one. All typed edits of a note in one transaction make one version.
 type writes struct {
-	db    *postgres.DB
-	queue *groupcommit.Queue[*write]
+	db *postgres.DB
+	// A keystroke in a small note shares no transaction with one in a large note, or with a whole text.
+	keystrokes, largeNotes, wholeTexts queues
+	blocked                            atomic.Pointer[time.Time]
+}
+
+// queues are those for one kind of write.
+type queues struct {
+	shared *groupcommit.Queue[*write]
 	// A commit that hangs holds a lane of the outbox, and nearly every group needs all lanes. So after a
 	// group was blocked, each lane has its own queue for a while, and the notes of the other lanes go on.
-	byLane  [event.Lanes]*groupcommit.Queue[*write]
-	blocked atomic.Pointer[time.Time]
+	byLane [event.Lanes]*groupcommit.Queue[*write]
 }
 
 // write is what one person wants of a note. Its functions run again if the transaction is repeated.
@@ -57,6 +64,8 @@ type write struct {
 	subject string
 	// creates means that the note has no row yet.
 	creates bool
+	// size is that of the text, as far as the request tells it.
+	size int
 	// mentioned are the people whom the new text may mention.
 	mentioned []note.PersonID
 	// ask may read more while the note is locked.
@@ -81,9 +90,11 @@ func newWrites(db *postgres.DB) *writes {
 		Key:      func(one *write) string { return one.subject },
 		Together: func(a, b *write) bool { return a.types() && b.types() },
 	}
-	w.queue = groupcommit.New(cfg, w.run)
-	for lane := range w.byLane {
-		w.byLane[lane] = groupcommit.New(cfg, w.run)
+	for _, kind := range []*queues{&w.keystrokes, &w.largeNotes, &w.wholeTexts} {
+		kind.shared = groupcommit.New(cfg, w.run)
+		for lane := range kind.byLane {
+			kind.byLane[lane] = groupcommit.New(cfg, w.run)
+		}
 	}
 	return w
 }
@@ -110,12 +121,21 @@ func (w *writes) do(ctx context.Context, one *write) error {
 	if one.subject == "" {
 		one.subject = string(one.actor.Workspace) + string(one.id)
 	}
-	queue := w.queue
+	kind := &w.wholeTexts
+	switch large := one.size >= note.LargeBody; {
+	case one.types() && large:
+		kind = &w.largeNotes
+	case one.types():
+		kind = &w.keystrokes
+	case large: // it would gain little in a group, and delay the others
+		return w.alone(ctx, one)
+	}
+	queue := kind.shared
 	if at := w.blocked.Load(); at != nil && time.Since(*at) < splitFor {
 		if one.creates { // the commit that hangs may hold the lock of the workspace's limit
 			return w.watch(w.alone(ctx, one))
 		}
-		queue = w.byLane[event.LaneOf(string(one.id))]
+		queue = kind.byLane[event.LaneOf(string(one.id))]
 	}
 	if err := queue.Do(ctx, one); !errors.Is(err, errAlone) {
 		return err
@@ -131,7 +151,7 @@ func (w *writes) watch(err error) error {
 	return err
 }
 
-// alone runs a write in a transaction of its own, which waits for the note's lock.
+// alone runs a write in a transaction of its own, which waits for its turn and for the note's lock.
 func (w *writes) alone(ctx context.Context, one *write) error {
 	if err := w.transact(ctx, []*entry{{Context: ctx, Value: one}}, true); err != nil {
 		return err
@@ -161,7 +181,7 @@ func (w *writes) run(group []*entry) error {
 	return nil
 }
 
-// carrier returns the context for the group's transaction, which ends with no caller. The
+// carrier returns the context for the group's transaction, which ends with no caller and takes no turn. The
 // transaction is part of one recorded trace, and the spans of the other callers link to it.
 func carrier(group []*entry) context.Context {
 	first := group[0]
@@ -177,5 +197,5 @@ func carrier(group []*entry) context.Context {
 			trace.SpanFromContext(one.Context).AddLink(link)
 		}
 	}
-	return context.WithoutCancel(first.Context)
+	return fairqueue.Exempt(context.WithoutCancel(first.Context))
 }

@@ -83,7 +83,6 @@ func partsOf(group []*entry) (parts []*part) {
 func (p *part) ask(first *pg.First, lock string, room *int) {
 	first.In(string(p.workspace))
 	p.lock(first, lock, room)
-	p.askMissed(first)
 	if slices.ContainsFunc(p.notes, func(n *noteWrites) bool { return n.creates }) {
 		lock := usage.LockRemaining()
 		first.Queue(lock.SQL, lock.Args...).QueryRow(func(row pgx.Row) error { return row.Scan(&p.remaining.Notes, &p.remaining.Bytes) })

@@ -1,5 +1,5 @@
 // Package typing creates notes and changes their content. It is the exception to change.Do: people type
-// many times a second, so their writes wait in one queue and share transactions of two round trips, in
+// many times a second, so their writes wait in queues and share transactions of two round trips, in
 // pgx's batches. Notes with a parent and duplicates are created in ordinary transactions, by the same plan.
 //
 // It guarantees:
@@ -54,7 +54,7 @@ func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, e Edit) 
 	if err := (access.Notes{DB: q.db}).CheckRestrictions(ctx, actor, id, note.ToEdit); err != nil {
 		return nil, err
 	}
-	one := &write{actor: actor, id: id}
+	one := &write{actor: actor, id: id, size: max(e.Change.Len(), e.Change.NewLen())}
 	one.typing = typed{Edit: e, By: actor.Person, At: q.db.Now()}
 	one.mentioned = notification.Candidates(e.Change.Inserted())
 	if err := q.writes.do(ctx, one); err != nil {
@@ -89,6 +89,7 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 		return p.add(actor, got, got.apply(e, q.db.Now()))
 	}}
 	if e.Body != nil {
+		one.size = len(*e.Body)
 		one.mentioned = notification.Candidates(*e.Body)
 	}
 	if err := q.writes.do(ctx, one); err != nil {

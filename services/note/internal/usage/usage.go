@@ -65,11 +65,16 @@ func Check(tx *gorm.DB, more note.Usage) error {
 	return left.Check(more)
 }
 
+// Insert and OnConflictAdd surround the values of a statement that counts more in a shard.
+const (
+	Insert        = `insert into note_usage as c (workspace_id, shard, notes, bytes)`
+	OnConflictAdd = `on conflict (workspace_id, shard)
+do update set notes = c.notes + excluded.notes, bytes = c.bytes + excluded.bytes`
+)
+
 // Addition returns the statement that counts more in a shard. A transaction must use only one.
 func Addition(in note.WorkspaceID, shard int16, more note.Usage) postgres.Statement {
-	return postgres.NewStatement(`
-insert into note_usage as c (workspace_id, shard, notes, bytes) values ($1, $2, $3, $4)
-on conflict (workspace_id, shard) do update set notes = c.notes + excluded.notes, bytes = c.bytes + excluded.bytes`, in, shard, more.Notes, more.Bytes)
+	return postgres.NewStatement(Insert+` values ($1, $2, $3, $4) `+OnConflictAdd, in, shard, more.Notes, more.Bytes)
 }
 
 // Add runs Addition.
