@@ -47,8 +47,8 @@ func DecodeJSON(body io.Reader, into any) error {
 	return nil
 }
 
-// ReadBody returns a body that is to be JSON, for a protocol that is less strict than DecodeJSON.
-func ReadBody(body io.Reader) ([]byte, error) {
+// ReceiveBody returns a whole body, without looking at it.
+func ReceiveBody(body io.Reader) ([]byte, error) {
 	text, err := io.ReadAll(io.LimitReader(body, hardLimit+1))
 	var over *http.MaxBytesError
 	switch {
@@ -58,6 +58,16 @@ func ReadBody(body io.Reader) ([]byte, error) {
 		return nil, errs.Invalid("invalid-json", "The body ended before it was complete.").WithCause(err)
 	case len(text) > hardLimit:
 		return nil, bodyTooLarge(hardLimit)
+	}
+	return text, nil
+}
+
+// ReadBody returns a body that is to be JSON, for a protocol that is less strict than DecodeJSON.
+func ReadBody(body io.Reader) ([]byte, error) {
+	text, err := ReceiveBody(body)
+	switch {
+	case err != nil:
+		return nil, err
 	case len(bytes.TrimSpace(text)) == 0:
 		return nil, errs.Invalid("invalid-json", "The body is empty. It should be JSON.")
 	case bytes.HasPrefix(text, []byte("\xef\xbb\xbf")):

@@ -32,6 +32,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/backup"
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
@@ -171,17 +172,19 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	cfg := s.cfg
 	s.keys = auth.NewJWKS(strings.TrimSuffix(cfg.User.URL, "/")+"/.well-known/jwks.json", s.client, cfg.Now)
 	files, trees := file.Store{DB: db, Storage: contents}, tree.Trees{DB: db, Links: users}
+	admit := admission.New(db)
 	api := rest.API{
 		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db), Rewrite: rewrite.Notes{DB: db}, Search: search.Notes{DB: db}, History: history.History{DB: db},
 		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db, Trees: trees},
 		Trees: trees, Threads: thread.Threads{DB: db}, Notifications: notification.Notifications{DB: db},
-		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now), Export: &export.Exporter{DB: db, Files: files},
+		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now),
+		Admission: admit, Export: &export.Exporter{DB: db, Files: files, Admission: admit},
 		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 		Identities: &dataid.Store{DB: s.db}, Now: db.Now,
 	}
 	api.MCP = (&mcp.Tools{
 		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,
-		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Telemetry: s.tel,
+		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Admission: admit, Telemetry: s.tel,
 	}).Handler()
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
@@ -193,10 +196,11 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	rpc.MountUsage(inner, usage.Meter{DB: db}, api.Identities, cfg.Now)
 	health.Mount(inner, s.db, s.bus, "operator", "user")
 	rpc.MountData(inner, api.Identities)
-	rpc.MountLinks(inner, api.Notes, api.Trees, api.Threads, files)
+	rpc.MountLinks(inner, admit, api.Notes, api.Trees, api.Threads, files)
 	rpc.MountGuests(inner, api.Notes)
 	rpc.MountNotifications(inner, api.Notifications)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{s.people.Consumer(), s.groups.Consumer(), s.search.Consumer()}}, s.tel)
+	rpc.MountLoad(inner, admit, db)
 	rpc.MountFiles(inner, contents, s.tel)
 	state := transfer.State{
 		Freeze: freeze.Switch{DB: s.db, Outbox: s.outbox, Inboxes: []*inbox.Inbox{s.people, s.groups, s.search}}, Keys: cfg.webhookKeys(), Tables: backup.Moved(),

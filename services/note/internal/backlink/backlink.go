@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/search"
@@ -19,7 +20,10 @@ import (
 func Query(to note.ID) string { return "n/" + string(to) }
 
 // Filter returns those of the hits for Query that link to the note. It holds one text in memory at a time.
-func Filter(ctx context.Context, db *postgres.DB, actor note.Actor, to note.ID, hits []search.Item) (linking []search.Item, _ error) {
+func Filter(
+	ctx context.Context, db *postgres.DB, memory *admission.Controller,
+	actor note.Actor, to note.ID, hits []search.Item,
+) (linking []search.Item, _ error) {
 	for _, hit := range hits {
 		body, err := postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (string, error) {
 			n, _, err := postgres.Take[postgres.Note](tx.Select("body").Where("id = ?", hit.ID))
@@ -28,7 +32,11 @@ func Filter(ctx context.Context, db *postgres.DB, actor note.Actor, to note.ID, 
 		if err != nil {
 			return nil, fmt.Errorf("read note %s: %w", hit.ID, err)
 		}
-		if slices.Contains(markdown.IDs(body, markdown.Note), string(to)) {
+		linked, err := memory.LinkedIDs(ctx, body, markdown.Note)
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(linked, string(to)) {
 			linking = append(linking, hit)
 		}
 	}

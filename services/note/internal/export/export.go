@@ -21,6 +21,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
@@ -30,8 +31,9 @@ import (
 
 // Exporter contains the use case. It has no state of its own.
 type Exporter struct {
-	DB    *postgres.DB
-	Files file.Store
+	DB        *postgres.DB
+	Files     file.Store
+	Admission *admission.Controller
 }
 
 // Archive is what will be written.

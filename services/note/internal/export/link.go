@@ -11,6 +11,7 @@ import (
 
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
 )
@@ -25,6 +26,11 @@ type attachment struct {
 // relinkWithFiles is relink, and also returns the files that are not in the archive yet. It leaves out those that
 // the person does not see. Any other error of a file is returned.
 func (a *Archive) relinkWithFiles(ctx context.Context, path, body string) (text string, fresh []attachment, failed error) {
+	release, err := a.from.Admission.Reserve(ctx, admission.Parsing, len(body))
+	if err != nil {
+		return "", nil, err
+	}
+	defer release()
 	text = a.relink(path, body, func(id string) {
 		if failed != nil {
 			return

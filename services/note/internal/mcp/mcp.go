@@ -6,6 +6,7 @@ package mcp
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -18,6 +19,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/version"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
@@ -31,6 +33,7 @@ import (
 
 // Tools has what the tools use. All fields must be set.
 type Tools struct {
+	Admission *admission.Controller
 	Notes     access.Notes
 	Typing    *typing.Queue
 	Rewrite   rewrite.Notes
@@ -50,7 +53,7 @@ const callTimeout = 30 * time.Second
 
 // Handler returns the endpoint. Its requests must have a verified auth.Actor.
 func (t *Tools) Handler() http.Handler {
-	s := &server{tel: t.Telemetry, needs: map[string]need{}}
+	s := &server{admission: t.Admission, tel: t.Telemetry, needs: map[string]need{}}
 	s.Server = sdk.NewServer(&sdk.Implementation{Name: "noteworks", Title: "Noteworks", Version: version.Of()}, &sdk.ServerOptions{
 		Instructions: instructions, Capabilities: &sdk.ServerCapabilities{Tools: &sdk.ToolCapabilities{}},
 		SetCacheable: func(_ context.Context, _ sdk.Request, c *sdk.Cacheable) { c.CacheScope = "private" }, // the tools depend on the token
@@ -79,8 +82,9 @@ func (t *Tools) Handler() http.Handler {
 
 type server struct {
 	*sdk.Server
-	tel   *telemetry.Telemetry
-	needs map[string]need // by tool
+	admission *admission.Controller
+	tel       *telemetry.Telemetry
+	needs     map[string]need // by tool
 }
 
 // need is what a tool needs of a token. Each includes the one before.
@@ -138,9 +142,15 @@ func add[In, Out any](s *server, n need, name, description string, run func(cont
 				err = s.refusal(ctx, err)
 			}()
 			actor, err := assistant(ctx, n)
-			if err == nil {
-				out, err = run(ctx, actor, in)
+			if err != nil {
+				return nil, out, err
 			}
+			release, err := s.reserveMemory(ctx, actor, req.Params.Arguments)
+			if err != nil {
+				return nil, out, err
+			}
+			defer release()
+			out, err = run(ctx, actor, in)
 			return nil, out, err
 		})
 }
@@ -155,4 +165,16 @@ func assistant(ctx context.Context, n need) (note.Actor, error) {
 	actor := param.Actor(who)
 	actor.Assistant, actor.Restrictions.NoSharing = true, true
 	return actor, n.permit(who)
+}
+
+// reserveMemory reserves enough for the arguments of a call, and for the note that they name.
+func (s *server) reserveMemory(ctx context.Context, actor note.Actor, arguments []byte) (release func(), err error) {
+	var about struct {
+		ID string `json:"id"`
+	}
+	_ = json.Unmarshal(arguments, &about) // the library has checked them
+	if id := bareID(about.ID); param.Canonical(id) {
+		return s.admission.ReserveForNote(ctx, actor, note.ID(id), len(arguments))
+	}
+	return s.admission.Reserve(ctx, admission.Parsing, len(arguments))
 }

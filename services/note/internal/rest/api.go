@@ -22,6 +22,7 @@ import (
 	"noteworks.dev/services/internal/problem"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/export"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/history"
@@ -41,6 +42,7 @@ import (
 
 // API handles requests. All fields must be set.
 type API struct {
+	Admission     *admission.Controller
 	Notes         access.Notes
 	Typing        *typing.Queue
 	Rewrite       rewrite.Notes

@@ -70,6 +70,7 @@ func (a *API) ChangeText(ctx context.Context, r noterest.ChangeTextRequestObject
 	if err != nil {
 		return nil, err
 	}
+	a.Admission.RecordKeystroke(ctx)
 	return changes{version: r.Body.Version, versions: versions, minimal: prefersMinimal(r.Params.Prefer)}, nil
 }
 

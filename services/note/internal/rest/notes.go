@@ -29,7 +29,7 @@ func (a *API) ListNotes(ctx context.Context, r noterest.ListNotesRequestObject) 
 	}
 	page, err := a.Search.List(ctx, actor, q)
 	if err == nil && linked != "" {
-		page.Items, err = backlink.Filter(ctx, a.Search.DB, actor, linked, page.Items)
+		page.Items, err = backlink.Filter(ctx, a.Search.DB, a.Admission, actor, linked, page.Items)
 	}
 	if err != nil {
 		return nil, err

@@ -51,9 +51,9 @@ func (a *API) Handler() http.Handler {
 	}
 	engine.NoRoute(gin.WrapF(httpserver.NotFound))
 	engine.NoMethod(gin.WrapF(httpserver.MethodNotAllowed))
-	engine.Use(route, a.authenticate, a.serverTime, refuseOddRequests)
+	engine.Use(route, a.authenticate, a.serverTime, refuseOddRequests, a.admit)
 	engine.GET(audience.MembershipsPath, a.memberships)
-	engine.POST("/mcp", gin.WrapH(a.MCP))
+	engine.POST(mcpPath, gin.WrapH(a.MCP))
 
 	countLimits := problem.CountLimits(a.Telemetry, "notes", "storage")
 	strict := noterest.NewStrictHandlerWithOptions(a, nil, noterest.StrictGinServerOptions{

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
@@ -25,17 +26,23 @@ import (
 )
 
 // MountLinks adds LinkService to s, for the user service.
-func MountLinks(s *rpc.Server, notes access.Notes, trees tree.Trees, threads thread.Threads, files file.Store) {
-	s.Mount(notev1connect.NewLinkServiceHandler(links{notes, trees, threads, files}, s.Options()...))
+func MountLinks(
+	s *rpc.Server, admit *admission.Controller,
+	notes access.Notes, trees tree.Trees, threads thread.Threads, files file.Store,
+) {
+	service := links{admit, notes, trees, threads, files}
+	options := append(s.Options(), connect.WithInterceptors(connect.UnaryInterceptorFunc(service.admit)))
+	s.Mount(notev1connect.NewLinkServiceHandler(service, options...))
 	s.Allow("user", notev1connect.LinkServiceListReadersProcedure, notev1connect.LinkServiceGetSharedNoteProcedure,
 		notev1connect.LinkServiceGetSharedPieceProcedure, notev1connect.LinkServiceAddGuestCommentProcedure)
 }
 
 type links struct {
-	notes   access.Notes
-	trees   tree.Trees
-	threads thread.Threads
-	files   file.Store
+	admission *admission.Controller
+	notes     access.Notes
+	trees     tree.Trees
+	threads   thread.Threads
+	files     file.Store
 }
 
 // ListReaders implements the RPC.
@@ -69,6 +76,23 @@ type linkRequest interface {
 	GetTopId() string
 }
 
+// admit makes one flow of the visitors of a workspace's links.
+func (l links) admit(next connect.UnaryFunc) connect.UnaryFunc {
+	return func(ctx context.Context, req connect.AnyRequest) (connect.AnyResponse, error) {
+		visit, ok := req.Any().(linkRequest)
+		if !ok {
+			return next(ctx, req)
+		}
+		visitors := note.Actor{Workspace: note.WorkspaceID(visit.GetWorkspaceId())}
+		ctx, done, err := l.admission.Admit(ctx, visitors, admission.Ordinary, 0)
+		if err != nil {
+			return nil, err
+		}
+		defer done()
+		return next(ctx, req)
+	}
+}
+
 // open returns who has made the link, and the note if the link shows it.
 func (l links) open(ctx context.Context, m linkRequest) (note.Actor, note.Access, error) {
 	actor, top := note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}, cmp.Or(m.GetTopId(), m.GetNoteId())
@@ -95,6 +119,11 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 	}
 	shared := &notev1.SharedNote{Title: found.Title, Body: found.Body, UpdatedAt: timestamppb.New(found.UpdatedAt)}
 	if m.GetTopId() != "" {
+		release, err := l.admission.Reserve(ctx, admission.Parsing, len(found.Body))
+		if err != nil {
+			return nil, err
+		}
+		defer release()
 		ways, err := l.trees.Ways(ctx, actor, note.ID(m.GetTopId()), &found)
 		if err != nil {
 			return nil, err
@@ -126,7 +155,11 @@ func (l links) GetSharedPiece(ctx context.Context, req *connect.Request[notev1.G
 	if err != nil {
 		return nil, err
 	}
-	if has, err := l.files.Has(ctx, actor.Workspace, shared.ID, file.ID(m.GetFileId())); err != nil || !has || !slices.Contains(markdown.IDs(shared.Body, markdown.File), m.GetFileId()) {
+	if has, err := l.files.Has(ctx, actor.Workspace, shared.ID, file.ID(m.GetFileId())); err != nil || !has {
+		return nil, cmp.Or(err, file.ErrNotFound())
+	}
+	shown, err := l.admission.LinkedIDs(ctx, shared.Body, markdown.File)
+	if err != nil || !slices.Contains(shown, m.GetFileId()) {
 		return nil, cmp.Or(err, file.ErrNotFound())
 	}
 	f, content, err := l.files.Open(ctx, actor, file.ID(m.GetFileId()))

@@ -1,0 +1,106 @@
+// Package admission decides when a request may begin, so that one person's script neither slows down the others
+// nor exhausts the memory. Package pg shares the database connections among the same flows.
+//
+// It promises:
+//   - A person has a limited number of requests of each kind in progress. Further ones wait, and delay nobody else.
+//   - While people type, a flow that has kept the service busy runs one request at a time.
+//   - Work on large texts takes turns at half of the memory.
+package admission
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"noteworks.dev/services/internal/fairqueue"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Kind separates the requests of one person into flows.
+type Kind string
+
+// Typing and Opening have reserved database connections. The last three wait for the client's line, so a long
+// time in progress does not make them heavy.
+const (
+	Typing   Kind = "typing"
+	Opening  Kind = "opening"
+	Ordinary Kind = "ordinary"
+	// Large is any request that sends a large text.
+	Large    Kind = "large"
+	Upload   Kind = "upload"
+	Download Kind = "download"
+	Export   Kind = "export"
+)
+
+const (
+	// flowBytes limits what the requests of one flow hold. Most count as requestBytes, because their response may
+	// be the largest note, and a body counts bodyCopies times.
+	flowBytes, requestBytes, bodyCopies = 16 * requestBytes, note.MaxBody, 4
+	// maxWaiting limits the waiting requests of one flow.
+	maxWaiting = 512
+	// typingPause is for how long after a keystroke heavy flows stay throttled.
+	typingPause = 3 * time.Second
+)
+
+// Controller admits the requests of one replica.
+type Controller struct {
+	db               *postgres.DB
+	requests, memory *fairqueue.Queue
+
+	mu                    sync.Mutex
+	typist                fairqueue.Flow // of the last keystroke
+	typedAt, otherTypedAt time.Time      // of that one, and of the last one of another flow
+}
+
+// New returns a controller for the memory limit of the process.
+func New(db *postgres.DB) *Controller {
+	c := &Controller{db: db, memory: newMemory()}
+	c.requests = fairqueue.New(fairqueue.Config{
+		Name: "the person's earlier requests", PerFlow: flowBytes, MaxWaiting: maxWaiting, Throttle: c.throttles,
+	})
+	return c
+}
+
+// Admit waits until a request with a body of so many bytes may begin. The returned context has its flow.
+// Call done when the response is sent.
+func (c *Controller) Admit(
+	ctx context.Context, actor note.Actor, kind Kind, body int,
+) (_ context.Context, done func(), err error) {
+	ctx = fairqueue.WithFlow(ctx, fairqueue.Flow{
+		Workspace: string(actor.Workspace), Person: string(actor.Person), Kind: string(kind),
+		Interactive: kind == Typing || kind == Opening,
+	})
+	cost := requestBytes + bodyCopies*body
+	if kind == Upload || kind == Download {
+		cost = requestBytes / 4 // one piece
+	}
+	done, err = c.requests.Acquire(ctx, cost)
+	return ctx, done, err
+}
+
+// RecordKeystroke notes that the flow of ctx has saved an edit.
+func (c *Controller) RecordKeystroke(ctx context.Context) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if flow := fairqueue.FlowOf(ctx); flow != c.typist {
+		c.typist = flow
+		c.otherTypedAt = c.typedAt
+	}
+	c.typedAt = time.Now()
+}
+
+func (c *Controller) throttles(heavy fairqueue.Flow) bool {
+	if kind := Kind(heavy.Kind); kind == Upload || kind == Download || kind == Export {
+		return false
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if heavy == c.typist {
+		return time.Since(c.otherTypedAt) < typingPause
+	}
+	return time.Since(c.typedAt) < typingPause
+}
+
+// Loads returns the number of requests in progress by workspace, on average over about a minute.
+func (c *Controller) Loads() map[string]float64 { return c.requests.Loads() }

@@ -1,0 +1,66 @@
+package admission
+
+import (
+	"context"
+	"fmt"
+	"runtime/debug"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/services/internal/fairqueue"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Work says how many bytes of memory each byte of a text needs at worst.
+type Work int
+
+// Parsing covers decoding and saving, and Merging covers Parsing.
+const (
+	Parsing Work = 50
+	Merging Work = 100
+)
+
+// maxMemory applies to a process without a memory limit.
+const maxMemory = 512 << 20
+
+func newMemory() *fairqueue.Queue {
+	limit := debug.SetMemoryLimit(-1) // a negative value only reads it
+	return fairqueue.New(fairqueue.Config{Name: "memory", Capacity: int(min(limit/2, maxMemory))})
+}
+
+// Reserve waits for the memory to work on a text of so many bytes; a small text never waits. Call it outside of
+// transactions and other reservations, and call release before waiting for the client.
+func (c *Controller) Reserve(ctx context.Context, work Work, bytes int) (release func(), err error) {
+	if bytes < note.LargeBody {
+		return func() {}, nil
+	}
+	return c.memory.Acquire(ctx, int(work)*bytes)
+}
+
+// ReserveForNote is Reserve for merging a text of so many bytes with a note, whichever is larger.
+func (c *Controller) ReserveForNote(
+	ctx context.Context, actor note.Actor, id note.ID, bytes int,
+) (release func(), err error) {
+	stored, err := postgres.Get(ctx, c.db, actor.Workspace, func(tx *gorm.DB) (size int, err error) {
+		seen := tx.Model(&postgres.Note{}).Where("id = ?", id).Where(access.Sees("?", "?"), id, actor.Person)
+		err = seen.Select("octet_length(body)").Scan(&size).Error
+		return size, err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the size of note %s: %w", id, err)
+	}
+	return c.Reserve(ctx, Merging, max(bytes, stored))
+}
+
+// LinkedIDs is markdown.IDs within a reservation.
+func (c *Controller) LinkedIDs(ctx context.Context, text string, kind markdown.Kind) ([]string, error) {
+	release, err := c.Reserve(ctx, Parsing, len(text))
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	return markdown.IDs(text, kind), nil
+}
