@@ -90,7 +90,7 @@ func TestThePluginDoesEveryCommandWithTheCallersRights(t *testing.T) {
 		}
 	}
 
-	term.expect(as("olga", "status"), 0, "are ready")
+	term.expect(as("olga", "status"), 0, "are ready", "The busiest workspaces", "  "+w.Spec.Slug+" ")
 	term.expect(as("olga", "outbox status"), 0, "USER", "NOTE", "connected")
 	term.expect(as("olga", "dlq ls"), 0, "no dead letters")
 	term.expect(as("olga", "dlq replay --all"), 0, "no dead letters")

@@ -67,6 +67,9 @@ func (p *plugin) printStatus(ctx context.Context, all []v1alpha1.NoteWorkspace) 
 		if len(problems) == 0 {
 			say(p.out, "All pods of the stack %s are ready.\n", s)
 		}
+		if !s.isDedicated() {
+			p.printBusiest(ctx, s)
+		}
 	}
 	if unseen != nil {
 		say(p.errOut, "Pods were not checked: %s\n", explain(unseen))
