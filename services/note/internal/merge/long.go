@@ -44,6 +44,12 @@ func mergeTokens(t texts, split func(string) []string) (all []piece) {
 
 func linesOf(text string) []string { return strings.SplitAfter(text, "\n") }
 
+// spacedSentences divides a paragraph without losing a byte.
+func spacedSentences(text string) []string {
+	root := parseSentences(text)
+	return append(mapNodes(root.children, func(n *node) string { return n.gap + n.text }), root.gap)
+}
+
 // spacedWords divides a text before its spaces, and before the commas of scripts without spaces.
 func spacedWords(text string) (words []string) {
 	start := 0

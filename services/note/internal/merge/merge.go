@@ -29,7 +29,7 @@ const (
 	maxUnit = 1000
 	// maxAttempts limits how often a merge tries again with larger units.
 	maxAttempts = 4
-	// maxLines limits the lines of a text and the sentences of a paragraph. Each needs about 1.5 kB in a merge.
+	// maxLines limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
 	maxLines = 50_000
 )
 
@@ -62,12 +62,12 @@ func mergeParts(t texts, parse parser, at run) []piece {
 		if at.stopped() {
 			return nil
 		}
-		if strings.Count(text, "\n") > maxLines {
+		if strings.Count(text, "\n") >= maxLines {
 			return mergeTokens(t, linesOf)
 		}
 		roots[s] = parse(text)
 		if len(roots[s].children) > maxLines {
-			return mergeTokens(t, linesOf)
+			return mergeTokens(t, spacedSentences)
 		}
 	}
 	alignLabels(roots)

@@ -1,6 +1,7 @@
 package merge_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -148,20 +149,31 @@ func TestAMergeStopsWhenItsCallerHasGone(t *testing.T) { //nolint:paralleltest /
 	}
 }
 
-func TestATextWithVeryManyLinesIsMergedByLines(t *testing.T) {
+func TestVeryManyLinesOrSentencesAreMergedOneByOne(t *testing.T) {
 	t.Parallel()
-	var lines strings.Builder
-	for i := range 60_000 {
-		fmt.Fprintf(&lines, "- %d\n", i)
+	for _, shape := range []string{"- %v\n", "Try %v! "} {
+		with := func(changed map[int]any) string {
+			var text strings.Builder
+			for i := range 51_000 {
+				fmt.Fprintf(&text, shape, cmp.Or[any](changed[i], i))
+			}
+			return text.String()
+		}
+		r := mustMerge(with(nil), with(map[int]any{1: "late", 7: "red"}), with(map[int]any{4: "saved", 7: "blue"}))
+		if r.Text != with(map[int]any{1: "late", 4: "saved", 7: "blue"}) {
+			t.Errorf("the text begins %.80q", r.Text)
+		}
+		if len(r.Conflicts) != 1 || r.Conflicts[0].Saved != "blue" || r.Conflicts[0].Late != "red" {
+			t.Errorf("conflicts: %.200v", fmt.Sprint(r.Conflicts))
+		}
 	}
-	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(lines.String()) }
-	late, saved := with("- 1\n", "- late\n", "- 7\n", "- red\n"), with("- 4\n", "", "- 7\n", "- blue\n")
-	r := mustMerge(lines.String(), late, saved)
-	if r.Text != with("- 1\n", "- late\n", "- 4\n", "", "- 7\n", "- blue\n") {
-		t.Errorf("the text begins %.60q", r.Text)
-	}
-	if len(r.Conflicts) != 1 || r.Conflicts[0].Saved != "blue" || r.Conflicts[0].Late != "red" {
-		t.Errorf("conflicts: %.200v", fmt.Sprint(r.Conflicts))
+}
+
+func TestALongConflictSuggestsOnlyThePartsThatDiffer(t *testing.T) {
+	t.Parallel()
+	middle := strings.Repeat("/a", 20_000) + "/"
+	if r := mustMerge("x"+middle+"x", "y"+middle+"x", "x"+middle+"z"); len(r.Conflicts) != 2 {
+		t.Errorf("%d conflicts, want one for each end", len(r.Conflicts))
 	}
 }
 

@@ -68,7 +68,9 @@ func (r *Result) addConflict(at int, savedText, lateText string) {
 		c.Late, ours = cutTokens(ours)
 		at += edit.Length(c.Saved)
 		c.To = at
-		r.Conflicts = append(r.Conflicts, c)
+		if c.Saved != c.Late {
+			r.Conflicts = append(r.Conflicts, c)
+		}
 	}
 }
 
