@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/google/uuid"
 	"github.com/jackc/pgx/v5"
 
 	"noteworks.dev/test/client"
@@ -166,27 +167,32 @@ const crowdOfReaders = 60
 // lockNotes locks the table of notes for reading and writing. Requests wait for the lock or for a
 // connection.
 func lockNotes(ctx context.Context, r *round) error {
+	people := make([]*client.Client, 16) // one person gets only a part of the connections
+	for i := range people {
+		people[i] = client.New(r.URL(), nil)
+		if err := people[i].Register(ctx, uuid.NewString()+"@example.com", "Reader", guestsPassword); err != nil {
+			return err
+		}
+	}
 	var asked atomic.Int64
 	err := r.locked(ctx, func(ctx context.Context) error {
 		var all sync.WaitGroup
-		for range crowdOfReaders {
+		defer all.Wait()
+		for i := range crowdOfReaders {
 			all.Go(func() {
 				for ctx.Err() == nil {
-					if _, err := r.crew.Cat.Note(ctx, r.shift.Notes[0]); client.StatusOf(err) == http.StatusServiceUnavailable {
+					_, err := people[i%len(people)].Note(ctx, r.shift.Notes[0])
+					if client.StatusOf(err) == http.StatusServiceUnavailable {
 						asked.Add(1)
 					}
 					wait(ctx, 100*time.Millisecond)
 				}
 			})
 		}
-		all.Wait()
-		return nil
+		full := func(used float64) bool { return used == 1 }
+		return r.eventually(ctx, "note-1", "noteworks_database_share_utilization", full, "share=interactive")
 	}, "lock table notes in access exclusive mode")
-	if err != nil {
-		return err
-	}
-	cancelled, err := r.total(ctx, "note", "pgxpool_canceled_acquires_total")
-	r.check(asked.Load() > 0 && cancelled > 0, "%d reads refused, %.0f got no connection", asked.Load(), cancelled)
+	r.check(asked.Load() > 0, "%d reads refused", asked.Load())
 	return err
 }
 

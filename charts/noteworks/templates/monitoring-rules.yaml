@@ -94,11 +94,13 @@ spec:
               and on (namespace, stack, job, db_client_connection_pool_name)
             max by (namespace, stack, job, db_client_connection_pool_name) (
               max_over_time(pgxpool_acquired_connections{ {{- $this -}} }[5m]) / pgxpool_max_connections{ {{- $this -}} }) > 0.9
+              or on (namespace, stack, job)
+            max by (namespace, stack, job) (noteworks_database_share_utilization{ {{- $this -}} }) >= 1
           for: 2m
           labels: {severity: warning}
           annotations:
             summary: {{ `"{{ $labels.job }} has no free database connection"` }}
-            description: {{ `"All connections of {{ $labels.job }} to {{ $labels.db_client_connection_pool_name }} are in use, and {{ $value | humanize }} requests a second time out waiting for one. They get 503."` }}
+            description: {{ `"All database connections that requests of {{ $labels.job }} may use are taken. Requests that wait too long get 503."` }}
             runbook_url: {{ $runbook }}noteworksdatabasepoolexhausted
     - name: {{ .Release.Name }}-events
       rules:

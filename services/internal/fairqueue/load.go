@@ -64,3 +64,10 @@ func (q *Queue) forgetIdle(now time.Time) {
 		}
 	}
 }
+
+// Utilization returns the part of the capacity that is in use, from 0 to 1.
+func (q *Queue) Utilization() float64 {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return float64(q.used) / float64(q.cfg.Capacity)
+}

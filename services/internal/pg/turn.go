@@ -4,7 +4,11 @@ import (
 	"context"
 	"time"
 
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/metric"
+
 	"noteworks.dev/services/internal/fairqueue"
+	"noteworks.dev/services/internal/telemetry"
 )
 
 // shares divides the pool among transactions with a flow. Of 16 connections, ordinary flows have 8, and interactive
@@ -18,6 +22,16 @@ func newShares(conns int) shares {
 		})
 	}
 	return shares{ordinary: share(4), interactive: share(3)}
+}
+
+func (s shares) measure(meters metric.MeterProvider) {
+	_, _ = meters.Meter(telemetry.Scope).Float64ObservableGauge("noteworks.database.share.utilization", // a valid name
+		metric.WithDescription("Part of a share of the database connections that is in use, from 0 to 1."),
+		metric.WithFloat64Callback(func(_ context.Context, o metric.Float64Observer) error {
+			o.Observe(s.ordinary.Utilization(), metric.WithAttributes(attribute.String("share", "ordinary")))
+			o.Observe(s.interactive.Utilization(), metric.WithAttributes(attribute.String("share", "interactive")))
+			return nil
+		}))
 }
 
 // awaitTurn waits for the turn of the flow of ctx, but not for a server that is silent.
