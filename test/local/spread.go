@@ -206,6 +206,12 @@ func (s *Spread) Start(ctx context.Context) error {
 		if err := s.processes[name].Launch(); err != nil {
 			return err
 		}
+		// A gateway is ready without the user service's keys, and asks for them again only after a second.
+		if name == "user" {
+			if err := s.processes[name].Await(ctx); err != nil {
+				return err
+			}
+		}
 	}
 	return s.Await(ctx)
 }
