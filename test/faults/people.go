@@ -19,6 +19,11 @@ func peopleFaults() []scenario {
 			lasts: 20 * time.Second, breaks: limitNeighbours, during: askTooMuch, holds: writesWentOn,
 		},
 		{
+			name: "requests about the largest notes", own: true, shape: chartLimits, pace: leisurely(),
+			row:   "one member sends many allowed requests about the largest notes, of each kind",
+			lasts: time.Second, breaks: sendLargest, holds: nobodyElseRefused,
+		},
+		{
 			name: "browsers that do not read", needsLoad: true, row: "a live client that stops reading, forty of them",
 			lasts: 40 * time.Second, breaks: nothing, during: readNothing, holds: writesWentOn,
 		},
