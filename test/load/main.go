@@ -35,7 +35,7 @@ type options struct {
 	warmup, duration          time.Duration
 	soak                      time.Duration
 	sampled                   float64
-	data, only                string
+	data, only, built         string
 	verbose, docs             bool
 }
 
@@ -51,7 +51,9 @@ func main() {
 	flag.DurationVar(&o.soak, "soak", 30*time.Minute, "duration of the soak")
 	flag.Float64Var(&o.sampled, "sampled", 0.01, "share of changes that are traced and exported; negative: tracing is off")
 	flag.StringVar(&o.data, "data", "", "`directory` that keeps the seeded stack of sizes and groups for the next run; 1 million notes need 10 GB")
-	flag.StringVar(&o.only, "only", "", "of peers, only the rows and engines with this `text`, such as \"20 people in pairs Noteworks\"")
+	flag.StringVar(&o.only, "only", "",
+		"of peers and neighbours, only the rows and engines with this `text`, such as \"20 people in pairs Noteworks\"")
+	flag.StringVar(&o.built, "program", "", "measure the noteworks at this `path`, such as one of an earlier commit")
 	flag.BoolVar(&o.docs, "docs", false, "with all or peers: write the results into "+document)
 	flag.BoolVar(&o.verbose, "v", false, "print the stack's log")
 	flag.Usage = usage
@@ -108,6 +110,10 @@ func run(ctx context.Context, o options, names []string) error {
 		defer func() { _ = log.Close() }() // only needed while the stack runs
 		s.log = log
 	}
+	if o.built != "" {
+		s.program = local.At(o.built)
+		return s.measureAll(ctx, chosen)
+	}
 	fmt.Println("building the stack")
 	if s.program, err = local.Build(ctx, dir); err != nil {
 		return err
@@ -147,8 +153,8 @@ func (s *suite) measure(ctx context.Context, w workload) (*measure.Result, error
 }
 
 // start starts a new stack.
-func (s *suite) start(ctx context.Context) (*world.World, error) {
-	return world.Start(ctx, world.Options{Program: s.program, Log: s.log, Sampled: s.sampled})
+func (s *suite) start(ctx context.Context, args ...string) (*world.World, error) {
+	return world.Start(ctx, world.Options{Program: s.program, Args: args, Log: s.log, Sampled: s.sampled})
 }
 
 // startWithPeople starts a new stack with n people in the default workspace.

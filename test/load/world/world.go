@@ -24,6 +24,8 @@ import (
 type Options struct {
 	// Program is built once for all worlds.
 	Program local.Program
+	// Args are further flags of the program.
+	Args []string
 	// Data is a directory to keep. If it is empty, a temporary one is used.
 	Data string
 	// Log receives the stack's log.
@@ -75,7 +77,7 @@ func (w *World) start(ctx context.Context, o Options) error {
 		program = program.With("OTEL_EXPORTER_OTLP_ENDPOINT="+w.spans.URL(),
 			"OTEL_TRACES_SAMPLER=parentbased_traceidratio", fmt.Sprintf("OTEL_TRACES_SAMPLER_ARG=%g", o.Sampled))
 	}
-	if w.Stack, err = program.Start(ctx, w.dir, o.Log); err != nil {
+	if w.Stack, err = program.Start(ctx, w.dir, o.Log, o.Args...); err != nil {
 		return err
 	}
 	u, err := url.Parse(w.URL)
