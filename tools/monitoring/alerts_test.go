@@ -87,10 +87,11 @@ func TestAlertsUseExistingMetricsAndAreDocumented(t *testing.T) {
 		if !strings.HasSuffix(rule.Annotations["runbook_url"], "/docs/operate/alerts.md#"+anchor) {
 			t.Errorf("%s: its runbook is %s", name, rule.Annotations["runbook_url"])
 		}
-		if !regexp.MustCompile(`(?m)^\| <a id="` + anchor + `"></a>(\*\*!\*\* )?` + name + ` \|`).Match(runbook) {
-			t.Errorf("%s: docs/operate/alerts.md has no entry", name)
+		if !strings.Contains(string(runbook), "\n### "+name+"\n") {
+			t.Errorf("%s: docs/operate/alerts.md has no section", name)
 		}
-		if critical := strings.Contains(string(runbook), "**!** "+name+" |"); critical != (rule.Labels["severity"] == "critical") {
+		critical := strings.Contains(string(runbook), "### "+name+"\n\n**Critical.**")
+		if critical != (rule.Labels["severity"] == "critical") {
 			t.Errorf("%s: its severity is %s, which docs/operate/alerts.md does not say", name, rule.Labels["severity"])
 		}
 		if !strings.Contains(played.String(), `"`+name+`"`) {
@@ -100,7 +101,7 @@ func TestAlertsUseExistingMetricsAndAreDocumented(t *testing.T) {
 			t.Errorf("%s: %s", name, fault)
 		}
 	}
-	for _, heading := range regexp.MustCompile(`(?m)^\| <a id="\w+"></a>(?:\*\*!\*\* )?(Noteworks\w+) \|`).FindAllStringSubmatch(string(runbook), -1) {
+	for _, heading := range regexp.MustCompile(`(?m)^### (Noteworks\w+)$`).FindAllStringSubmatch(string(runbook), -1) {
 		if _, ok := all[heading[1]]; !ok {
 			t.Errorf("docs/operate/alerts.md explains %s, which does not exist", heading[1])
 		}
