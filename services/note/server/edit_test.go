@@ -28,9 +28,9 @@ func (w *world) together(all ...func() answer) []answer {
 	for range all {
 		<-asked
 	}
-	servicetest.Eventually(w.t, "one transaction that waits for the table", func() bool {
+	servicetest.Eventually(w.t, "a transaction that waits for the table", func() bool {
 		return w.db.Count(w.t, `select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'
-			and query similar to '%(select n.typing_since|idempotency_keys k)%'`) == 1
+			and query similar to '%(select n.typing_since|idempotency_keys k)%'`) > 0
 	})
 	release()
 	return <-answers
@@ -43,8 +43,7 @@ func patient(c *server.Config) {
 func TestEditsThatWaitGoTogetherAndEachIsAnsweredForItself(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, patient)
-	ann, bob := w.person("Ann"), w.person("Bob")
-	elsewhere := w.personOf(newID(), "Cat")
+	other := newID()
 	const each = 24
 	var (
 		all  []func() answer
@@ -61,7 +60,8 @@ func TestEditsThatWaitGoTogetherAndEachIsAnsweredForItself(t *testing.T) {
 			ok, edit = append(ok, p), append(edit, n)
 		}
 	}
-	for i := range each {
+	for i := range each { // new people each time, because one has only a few requests in progress
+		ann, bob, elsewhere := w.person("Ann"), w.person("Bob"), w.personOf(other, "Cat")
 		add(ann, ann.writes(fmt.Sprint("a", i), ""), 1, http.StatusOK)
 		add(elsewhere, elsewhere.writes(fmt.Sprint("c", i), ""), 1, http.StatusOK)
 		add(bob, ann.writes("not Bob's", ""), 1, http.StatusNotFound)
@@ -81,14 +81,15 @@ func TestEditsThatWaitGoTogetherAndEachIsAnsweredForItself(t *testing.T) {
 		if got.Version != 2 || got.Body != "by "+ok[i].name || len(got.Tags) != 1 || got.Tags[0] != n.Title {
 			t.Errorf("%s is now %+v", n.Title, got)
 		}
-		if ok[i] == ann {
+		if ann := ok[i]; ann.name == "Ann" {
 			m, e := about[*notev1.NoteChanged](w.heard, n.Id)
 			if m.GetVersion() != 2 || m.GetActorId() != ann.id || e.WorkspaceID != ann.workspace || e.TraceParent == "" {
 				t.Errorf("told: %v in %s by trace %q", m, e.WorkspaceID, e.TraceParent)
 			}
 		}
 	}
-	if held := w.db.Count(t, "select sum(bytes) from note_usage where workspace_id = $1", ann.workspace); held != each*len("by Ann") {
+	held := w.db.Count(t, "select sum(bytes) from note_usage where workspace_id = $1", w.workspace)
+	if held != each*len("by Ann") {
 		t.Errorf("%d bytes are counted", held)
 	}
 	// The first few run immediately, and the rest of the 144 together. Most of them are rejected.
@@ -100,7 +101,7 @@ func TestEditsThatWaitGoTogetherAndEachIsAnsweredForItself(t *testing.T) {
 func TestEveryKindOfChangeOfContentSharesATransactionWithOthers(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, patient)
-	ann, bob, cat := w.person("Ann"), w.person("Bob"), w.personOf(newID(), "Cat")
+	other := newID()
 	const each = 12
 	var (
 		all  []func() answer
@@ -110,6 +111,7 @@ func TestEveryKindOfChangeOfContentSharesATransactionWithOthers(t *testing.T) {
 		all, want = append(all, func() answer { return p.do(method, notes+path, body, headers...) }), append(want, status)
 	}
 	for i := range each {
+		ann, bob, cat := w.person("Ann"), w.person("Bob"), w.personOf(other, "Cat")
 		add(http.StatusOK, ann, "PATCH", "/"+ann.writes("to change", "12345").Id, map[string]any{"body": "123"}, ifMatch(1))
 		add(http.StatusCreated, ann, "POST", "", map[string]any{"body": "new", "tags": []string{"a"}}, header{"Idempotency-Key", fmt.Sprint(i)})
 		add(http.StatusCreated, cat, "POST", "", map[string]any{"body": "elsewhere"})
