@@ -209,6 +209,34 @@ func TestLargeEditsAreLeftOutOfTheEventAndAskedFor(t *testing.T) {
 	}
 }
 
+func TestAfterMegabytesOfEditsAnOldClientMergesLateAndCommentsKeepTheirPlace(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.person("Ann")
+	old := ann.writes("Log", "Same. Same. End.\n\n")
+	anchor := map[string]int{"version": 1, "from": 6, "to": 10}
+	ann.do("POST", notes+"/"+old.Id+"/threads", map[string]any{"body": "?", "anchor": anchor}).Want(http.StatusCreated)
+	n, end := old, len(old.Body)
+	for _, letter := range "abcdef" {
+		n = ann.changes(n, map[string]any{"body": old.Body + strings.Repeat(string(letter), 1_000_000)})
+	}
+	n = ann.changes(n, map[string]any{"body": old.Body})
+	ann.types(n, n.Version-2, edit.Replace(end+1_000_000, 0, 0, "Hi! "), "recent").Want(http.StatusOK)
+
+	ann.do("GET", changes(n)+"?since=1", nil).Want(http.StatusGone)
+	ann.types(n, 1, edit.Replace(end, 0, 0, "x"), "stale").Want(http.StatusGone)
+	if threads, _ := ann.threadsOf(n); threads[0].Anchor.From != 10 {
+		t.Errorf("the comment is at %+v", threads[0].Anchor)
+	}
+	late := noterest.LateChange{Version: 1, Base: old.Body, Edits: []noterest.LateEdit{
+		{Key: "late", Change: edit.Replace(end, end, end, "More.")},
+	}}
+	first, again := ann.merges(n.Id, late).Note, ann.merges(n.Id, late).Note
+	if first.Body != "Hi! "+old.Body+"More." || again.Version != first.Version {
+		t.Errorf("merged to %q in version %d, and again in %d", first.Body, first.Version, again.Version)
+	}
+}
+
 func TestRestoringARevisionIsAnEditForThoseWhoType(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

@@ -58,32 +58,6 @@ func (v Versions) With(key string) (Versions, bool) {
 // The edits of a version are kept for KeepEdits, and those of the latest KeepVersions.
 const KeepEdits, KeepVersions = 24 * time.Hour, 1_000
 
-// EditsRow has the columns version, edits and created_at of note_edits.
-type EditsRow struct {
-	Version int
-	Edits   []byte
-	TypedAt time.Time
-}
-
-// Decode returns the row's version.
-func (r EditsRow) Decode() (edit.Version, error) {
-	v, err := edit.StoredVersion(r.Version, r.Edits)
-	v.TypedAt = r.TypedAt
-	return v, err
-}
-
-// Kept returns the kept versions of a note after one.
-func Kept(tx *gorm.DB, id note.ID, since int32) (Versions, error) {
-	return postgres.Rows(tx, func(s postgres.Scanner) (edit.Version, error) {
-		var r EditsRow
-		if err := s.Scan(&r.Version, &r.Edits, &r.TypedAt); err != nil {
-			return edit.Version{}, err
-		}
-		return r.Decode()
-	}, `select version, edits, created_at from note_edits
-		where own(workspace_id) and note_id = $1 and version > $2 order by version`, id, since)
-}
-
 // Versions returns the versions after the given one, with their edits.
 func (s History) Versions(ctx context.Context, actor note.Actor, id note.ID, since Base) (Versions, error) {
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Versions, error) {

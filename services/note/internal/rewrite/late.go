@@ -56,7 +56,7 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		return m, err
 	}
 	n, err := typing.Amend(ctx, s.DB, actor, id, func(tx *gorm.DB, n *note.Access) (*typing.Amendment, error) {
-		missed, err := history.Kept(tx, id, late.Version)
+		missed, err := history.KeptKeys(tx, id, late.Version)
 		if err != nil {
 			return nil, err
 		}

@@ -123,9 +123,9 @@ func (s Notes) locate(ctx context.Context, actor note.Actor, c Call, want note.A
 	return text, found, err
 }
 
-// since returns the versions from one to that of n.
+// since returns the versions from one to that of n, with only the keys of their edits.
 func since(tx *gorm.DB, n *note.Access, version int32) (history.Versions, error) {
-	kept, err := history.Kept(tx, n.ID, version)
+	kept, err := history.KeptKeys(tx, n.ID, version)
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package thread
 
 import (
 	"context"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -43,21 +44,27 @@ func followed(tx *gorm.DB, id note.ID, n *note.Note, thread ID, store int32) ([]
 
 // follow returns false if edits are missing. With search, it then looks for the words in n.
 func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, search bool) (complete bool, err error) {
-	oldest := int32(0)
-	for _, t := range all {
-		if t.Anchor != nil && (oldest == 0 || t.Anchor.Version < oldest) {
-			oldest = t.Anchor.Version
-		}
-	}
+	oldest := oldestAnchor(all)
 	if oldest == 0 {
 		return true, nil
 	}
-	versions, err := history.Kept(tx, id, oldest)
+	before, newest := slices.Clone(all), 0
+	if n != nil {
+		newest = int(n.Version)
+	}
+	err = history.EachKept(tx, id, oldest, func(versions history.Versions) {
+		if n != nil {
+			versions = versions.Until(n.Version)
+		}
+		for i := range all {
+			all[i].Follow(versions)
+		}
+		if len(versions) > 0 {
+			newest = max(newest, versions[len(versions)-1].Version)
+		}
+	})
 	if err != nil {
 		return false, err
-	}
-	if n != nil {
-		versions = versions.Until(n.Version)
 	}
 	var moved movedAnchors
 	for i := range all {
@@ -65,9 +72,9 @@ func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, se
 		if t.Anchor == nil {
 			continue
 		}
-		had := *t.Anchor
+		had := before[i].Anchor
 		switch {
-		case t.Follow(versions, n):
+		case int(t.Anchor.Version) >= newest:
 		case search && n != nil:
 			t.Search(n)
 		default:
@@ -78,6 +85,16 @@ func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, se
 		}
 	}
 	return true, moved.save(tx, id)
+}
+
+// oldestAnchor returns the version of the oldest anchor, or 0 without any.
+func oldestAnchor(all []Thread) (oldest int32) {
+	for _, t := range all {
+		if t.Anchor != nil && (oldest == 0 || t.Anchor.Version < oldest) {
+			oldest = t.Anchor.Version
+		}
+	}
+	return oldest
 }
 
 // movedAnchors are the arguments of moveAnchors.

@@ -131,7 +131,7 @@ func (s Threads) newSuggestions(actor note.Actor, text string, version int32, pr
 }
 
 func (t *Thread) startSuggestion(a *note.Access, missed history.Versions) error {
-	t.Follow(missed, nil)
+	t.Follow(missed)
 	if _, fits := t.replacement(a.Body); !fits {
 		return ErrWordsChanged()
 	}

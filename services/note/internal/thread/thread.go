@@ -52,11 +52,10 @@ func ErrNoThread() error {
 // IsPublic reports whether a public link shows the thread. Its visitors read and write only in those.
 func (t *Thread) IsPublic() bool { return t.ResolvedAt.IsZero() && t.Suggestion == nil }
 
-// Follow moves the anchor to the newest version. n is the note at one of the versions, or nil. It
-// returns false if versions lacks one of those after the anchor's.
-func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
+// Follow moves the anchor to the newest version, unless versions lacks one of those after the anchor's.
+func (t *Thread) Follow(versions history.Versions) {
 	if t.Anchor == nil {
-		return true
+		return
 	}
 	moved := *t.Anchor
 	for _, v := range versions {
@@ -64,7 +63,7 @@ func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
 			continue
 		}
 		if v.Version != int(moved.Version)+1 {
-			return false
+			return
 		}
 		moved.Version++
 		for _, e := range v.Edits {
@@ -75,11 +74,7 @@ func (t *Thread) Follow(versions history.Versions, n *note.Note) bool {
 			}
 		}
 	}
-	if n != nil && moved.Version < n.Version {
-		return false
-	}
 	t.Anchor = &moved
-	return true
 }
 
 // Search looks for the words in the whole note, because the edits since the anchor's version are
@@ -113,7 +108,7 @@ func (t *Thread) start(a *note.Access, kept history.Versions) error {
 	if t.Suggestion != nil {
 		return t.startSuggestion(a, missed)
 	}
-	if t.Follow(missed, nil); t.Anchor.Gone {
+	if t.Follow(missed); t.Anchor.Gone {
 		return errs.Conflict("words-gone", "Somebody has deleted these words. Comment on others, or on the whole note.").WithField("anchor")
 	}
 	words, err := edit.Slice(a.Body, t.Anchor.From, t.Anchor.To)

@@ -31,9 +31,11 @@ var (
 select i.at, array(select h from (` + access.HoldersOf("i.id") + `) h),
 	array(select (asked.id, ` + access.Role("i.id", "asked.id") + `) from unnest(i.people::uuid[]) asked (id))`
 
-	// readForTyping adds the versions that the typists have missed.
-	readForTyping = roleColumns + `, array(select (version, edits, created_at) from note_edits
-		where own(workspace_id) and note_id = i.id and version > i.since order by version)
+	// readForTyping adds the versions that the typists have missed: the latest ones, up to a number of bytes.
+	readForTyping = roleColumns + `, array(select (version, edits, created_at) from (
+		select *, sum(octet_length(edits)) over (order by version desc) - octet_length(edits) as newer
+		from note_edits where own(workspace_id) and note_id = i.id and version > i.since
+	) e where newer < $4 order by version)
 from unnest($1::uuid[], $2::text[], $3::int[]) with ordinality as i (id, people, since, at)`
 
 	// readForViewer adds the names and marks for the response.
@@ -55,7 +57,7 @@ from unnest($1::uuid[], $2::uuid[]) with ordinality as i (id, person, at), later
 // existingNotes are those of a part that have a row. People type in all of them or in none.
 type existingNotes []*noteWrites
 
-// lock locks and reads the notes with their roles. It takes the size of their bodies from room, and keeps
+// lock locks and reads the notes with their roles. It takes the size of their bodies and edits from room, and keeps
 // no more notes when that is used up.
 func (p *part) lock(first *pg.First, statement string, room *int) {
 	var (
@@ -79,7 +81,8 @@ func (p *part) lock(first *pg.First, statement string, room *int) {
 	}
 	first.Queue(statement, ids, writers).Query(func(rows pgx.Rows) error { return notes.scanLocked(rows, room) })
 	if notes[0].types() {
-		first.Queue(readForTyping, ids, people, since).Query(notes.scanForTyping)
+		first.Queue(readForTyping, ids, people, since, history.MaxMissed).
+			Query(func(rows pgx.Rows) error { return notes.scanForTyping(rows, room) })
 	} else {
 		first.Queue(readForViewer, ids, people, writers).Query(notes.scanForViewer)
 	}
@@ -129,10 +132,15 @@ func (notes existingNotes) scanLocked(rows pgx.Rows, room *int) error {
 	return rows.Err()
 }
 
-func (notes existingNotes) scanForTyping(rows pgx.Rows) error {
+func (notes existingNotes) scanForTyping(rows pgx.Rows, room *int) error {
 	var missed []history.EditsRow
 	return notes.scanRoles(rows, []any{&missed}, func(n *noteWrites) error {
+		if *room <= 0 && len(missed) > 0 {
+			n.got = nil
+			return nil
+		}
 		for _, row := range missed {
+			*room -= len(row.Edits)
 			version, err := row.Decode()
 			if err != nil {
 				return fmt.Errorf("edits of note %s: %w", n.id, err)
