@@ -35,6 +35,16 @@ func (l *load) add(turns int, now time.Time) {
 
 func (l *load) idle(now time.Time) bool { return l.running == 0 && l.at(now) < idleLoad }
 
+// ResetLoad forgets what a flow has used so far.
+func (q *Queue) ResetLoad(flow Flow) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if f := q.flows[flow]; f != nil {
+		f.load.average = 0
+		f.load.updated = time.Now()
+	}
+}
+
 // Loads returns for each active workspace how many turns it ran at a time, on average over about a minute.
 func (q *Queue) Loads() map[string]float64 {
 	q.mu.Lock()

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/fairqueue"
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -88,6 +89,14 @@ func (c *Controller) RecordKeystroke(ctx context.Context) {
 		c.otherTypedAt = c.typedAt
 	}
 	c.typedAt = time.Now()
+}
+
+// RecordFailure notes why a request of the flow of ctx has failed. Waiting for a lock or a database that is down
+// keeps nothing busy, so it must not make the flow heavy: one locked note would delay all others of that person.
+func (c *Controller) RecordFailure(ctx context.Context, err error) {
+	if pg.IsBlocked(err) || pg.IsUnavailable(err) {
+		c.requests.ResetLoad(fairqueue.FlowOf(ctx))
+	}
 }
 
 func (c *Controller) throttles(heavy fairqueue.Flow) bool {

@@ -60,6 +60,7 @@ func (a *API) Handler() http.Handler {
 		RequestErrorHandlerFunc: unreadable,
 		HandlerErrorFunc: func(c *gin.Context, err error) {
 			countLimits(c.Request.Context(), err)
+			a.Admission.RecordFailure(c.Request.Context(), err)
 			fail(c, err)
 		},
 		ResponseErrorHandlerFunc: fail,
