@@ -1,4 +1,4 @@
-// Package markdown finds the links, pictures, mentions and headings of a note as the web app's reader does.
+// Package markdown finds the links, pictures, mentions, headings and tasks of a note as the web app's reader does.
 // A test holds the two together on the CommonMark examples.
 //
 // goldmark parses. This package adds what the reader adds to CommonMark and what decides about links: tables,

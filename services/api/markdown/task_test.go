@@ -1,0 +1,75 @@
+package markdown_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"noteworks.dev/services/api/markdown"
+)
+
+// The web app's reader and editor are tested with the same file.
+func TestTheDateOfATaskIsTheFirstPossibleOneInItsOwnText(t *testing.T) {
+	t.Parallel()
+	content, err := os.ReadFile("testdata/tasks.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var cases [][2]any
+	if err := json.Unmarshal(content, &cases); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range cases {
+		var got []any
+		for _, task := range markdown.Tasks(c[0].(string)) {
+			got = append(got, task.Due)
+		}
+		if !slices.Equal(got, c[1].([]any)) {
+			t.Errorf("%q has the dates %q, want %q", c[0], got, c[1])
+		}
+	}
+}
+
+func TestATaskHasItsLineItsHeadingAndItsOwnMentions(t *testing.T) {
+	t.Parallel()
+	ann, bob := "[@Ann](/people/"+id+")", "[@Bob](/people/"+otherID+")"
+	lines := []string{
+		"- [x] First 📅 2027-01-15 `" + ann + "` [@All](/groups/everybody)",
+		"## Next *week*",
+		"- [ ] Call",
+		"  them",
+		"  - [ ] " + bob,
+		"",
+		"  " + ann + " " + ann,
+	}
+	want := []string{
+		"1 true <> <First `" + ann + "` [@All](/groups/everybody)> []",
+		"3 false <Next *week*> <Call them> [" + id + "]",
+		"5 false <Next *week*> <" + bob + "> [" + otherID + "]",
+	}
+	for _, lineBreak := range []string{"\n", "\r\n", "\r"} {
+		var got []string
+		for _, k := range markdown.Tasks(strings.Join(lines, lineBreak)) {
+			got = append(got, fmt.Sprintf("%d %v <%s> <%s> %v", k.Line, k.Done, k.Heading, k.Words, k.People))
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("with %q: %q, want %q", lineBreak, got, want)
+		}
+	}
+}
+
+func FuzzTasks(f *testing.F) {
+	f.Add("# a\n- [ ] b 📅 2027-01-15\n\t- [x]\tc [due:: 2027-01-15]\n> 1. [ ] d\r\n> e")
+	f.Add("- [ ] a | b\n  -|-\n- <summary>[x] c</summary>\n\n[^1]: - [ ] d")
+	f.Fuzz(func(t *testing.T, text string) {
+		for _, task := range markdown.Tasks(text) {
+			paragraph, date := text[task.Paragraph.From:task.Paragraph.To], text[task.Date.From:task.Date.To]
+			if paragraph[0] != '[' || paragraph[2] != ']' || !strings.Contains(date, task.Due) {
+				t.Errorf("%q has %+v", text, task)
+			}
+		}
+	})
+}
