@@ -748,6 +748,62 @@ paths:
       responses:
         "204": { description: They are read. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notifications/time-zone:
+    put:
+      operationId: setTimeZone
+      summary: Set the time zone of one's reminders
+      description: It is UTC at first. The web app reports that of its browser.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/TimeZone" } } }
+      responses:
+        "204": { description: It is saved. }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/tasks:
+    get:
+      operationId: listTasks
+      summary: Tasks in the notes that one sees, earliest date first
+      description: >-
+        Tasks without a date come last. Templates and the trash have none. The list follows a change of a text after
+        a few seconds; the event `note.v1.TasksChanged` says when.
+      parameters:
+        - name: person
+          in: query
+          description: >-
+            The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks
+            in one's private notes.
+          schema: { type: string, default: me }
+        - name: below
+          in: query
+          description: Only this note and those below it.
+          schema: { type: string }
+        - name: done
+          in: query
+          description: The done tasks in place of the open ones.
+          schema: { type: boolean, default: false }
+        - { $ref: "common.yaml#/components/parameters/Cursor" }
+        - { $ref: "common.yaml#/components/parameters/Limit" }
+      responses:
+        "200":
+          description: One page.
+          content: { application/json: { schema: { $ref: "#/components/schemas/TaskList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/tasks:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    patch:
+      operationId: updateTask
+      summary: Tick a task or change its date (editor)
+      description: >-
+        An edit of the note, which follows the line through all edits since it was listed. If the task has
+        changed or is gone, the response is 409 `task-changed`. The same request again changes nothing.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/TaskChange" } } }
+      responses:
+        "200":
+          description: The task as it is now.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Task" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/webhooks:
     get:
       operationId: listWebhooks
@@ -1222,6 +1278,11 @@ components:
         guest: { type: boolean, description: "Present and true if the actor is a visitor of a public link, without an account." }
         createdAt: { type: string, format: date-time }
         readAt: { type: string, format: date-time, description: Missing if the person has not read it. }
+        due:
+          description: >-
+            Only in a reminder: the day (YYYY-MM-DD) on which tasks in the note are due. Its kind is `mention`, and
+            its actor is the person who gets it.
+          type: string
     NotificationList:
       type: object
       required: [items, unread, nextCursor]
@@ -1245,6 +1306,51 @@ components:
       properties:
         ids: { type: array, maxItems: 100, items: { type: string } }
         until: { type: string, description: The id of the newest one that was shown. All up to it are read. }
+    TimeZone:
+      type: object
+      required: [timeZone]
+      additionalProperties: false
+      properties:
+        timeZone: { type: string, maxLength: 64, description: "An IANA name, such as `Europe/Berlin`." }
+    Task:
+      type: object
+      required: [noteId, noteTitle, heading, version, line, text, done, assigneeIds, canEdit, ref]
+      properties:
+        noteId: { type: string }
+        noteTitle: { type: string }
+        heading: { type: string, description: The nearest heading above it; empty if there is none. }
+        version: { type: integer, format: int32, description: The version of the note from which it was read. }
+        line: { type: integer, format: int32, description: Counted from 1. }
+        text: { type: string, description: "Up to 300 characters of plain text, without the date." }
+        done: { type: boolean }
+        due: { type: string, description: YYYY-MM-DD; missing if it has no date. }
+        assigneeIds: { type: array, items: { type: string }, description: The people whom it mentions. }
+        canEdit: { type: boolean, description: Whether one's role allows to change it. }
+        ref: { type: string, description: "Names this line of this version, for a change. It is no lasting id." }
+    TaskList:
+      type: object
+      required: [items, truncatedNotes, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Task" } }
+        truncatedNotes:
+          description: Up to 10 notes with more than 5,000 tasks, of which only the first 5,000 are listed.
+          type: array
+          items: { $ref: "#/components/schemas/TruncatedNote" }
+        nextCursor: { type: [string, "null"] }
+    TruncatedNote:
+      type: object
+      required: [id, title]
+      properties:
+        id: { type: string }
+        title: { type: string }
+    TaskChange:
+      type: object
+      required: [ref]
+      additionalProperties: false
+      properties:
+        ref: { type: string, maxLength: 64, description: As in the task. }
+        done: { type: boolean }
+        due: { type: string, maxLength: 10, description: "YYYY-MM-DD, or empty to remove the date." }
     RevisionList:
       type: object
       required: [items, nextCursor]

@@ -51,6 +51,7 @@ import (
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
 	"noteworks.dev/services/note/internal/storage"
+	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/tree"
@@ -145,6 +146,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 
 	job.Handle(s.jobs, job.Short, notifications.NotifyGroups)
 	job.Handle(s.jobs, job.Short, notifications.Remind)
+	job.Handle(s.jobs, job.Short, task.Tasks{DB: db}.Remind)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.HandOver)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.Apply)
 	job.Handle(s.jobs, job.Short, leaving.Leavers{DB: db}.Leave)
@@ -160,6 +162,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	s.jobs.SetWorkers(webhook.Send{}.Queue(), webhook.AtOnce)
 
 	s.jobs.InEach(time.Minute, notification.Remind{}, notifications.ToRemind)
+	s.jobs.InEach(time.Minute, task.Remind{}, task.Tasks{DB: db}.ToRemind)
 	workspaces := func(ctx context.Context) ([]string, error) { return directory.Workspaces(ctx, db) }
 	s.jobs.InEach(time.Hour, cleanup.DeleteOld{}, workspaces)
 	s.jobs.InEach(time.Hour, webhook.Encrypt{}, workspaces)
@@ -180,11 +183,11 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Files: files, Uploads: file.NewReceiver(files, limiter(cfg.UploadRate), cfg.Now),
 		Admission: admit, Export: &export.Exporter{DB: db, Files: files, Admission: admit},
 		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
-		Identities: &dataid.Store{DB: s.db}, Now: db.Now,
+		Identities: &dataid.Store{DB: s.db}, Now: db.Now, Tasks: task.Tasks{DB: db},
 	}
 	api.MCP = (&mcp.Tools{
 		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,
-		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Admission: admit, Telemetry: s.tel,
+		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Tasks: api.Tasks, Admission: admit, Telemetry: s.tel,
 	}).Handler()
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),

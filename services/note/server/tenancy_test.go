@@ -61,6 +61,10 @@ func (o operation) body() any {
 		return map[string]any{"version": 1, "base": "", "edits": []any{map[string]any{"change": []any{[]any{0, "!"}}, "key": "late"}}}
 	case strings.HasSuffix(o.path, "/move"):
 		return map[string]any{"parentId": nil}
+	case o.method == "PATCH" && strings.HasSuffix(o.path, "/tasks"):
+		return map[string]any{"ref": "1.1.1.0000000000000000", "done": true}
+	case strings.HasSuffix(o.path, "/time-zone"):
+		return map[string]any{"timeZone": "Europe/Berlin"}
 	case strings.HasSuffix(o.path, "/owner"):
 		return map[string]any{"userId": newID()}
 	case strings.HasSuffix(o.path, "/duplicate"):

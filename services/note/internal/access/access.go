@@ -24,6 +24,21 @@ func Sees(id, person string) string { return Role(id, person) + ` > 0` }
 // IsShared returns the condition that others than the owner have a role in a note.
 func IsShared(id string) string { return holds(id, "held.role < 4") }
 
+// IsPrivate returns the condition that a person is the only one with a role in a note.
+func IsPrivate(id, person string) string { return isAlone(scopeOf(id), person) }
+
+// PrivateNotes returns a query for the ids of the notes that meet IsPrivate.
+func PrivateNotes(person string) string {
+	return `select place.note_id from scopes_of(` + person + `, true) mine,
+		lateral (select note_id from places where own(workspace_id) and scope_id = mine.scope_id offset 0) place
+	where ` + isAlone("mine.scope_id", person)
+}
+
+func isAlone(scope, person string) string {
+	return `coalesce((select bool_and(held.principal_id = ` + person + `) from scope_roles held
+		where own(held.workspace_id) and held.scope_id = ` + scope + `), false)`
+}
+
 // SeenByOthers returns the condition that an active person other than the owner sees a note now. In the
 // trash, that can only be the person who trashed it.
 func SeenByOthers(id string) string {

@@ -61,6 +61,12 @@ func Below(id, person string) string {
 	return walk(id, down+` and (next.scope_id = walked.scope_id or `+Sees("next.note_id", person)+`)`)
 }
 
+// IsBelow returns the condition that a note, which the person sees, is among those of Below for top.
+func IsBelow(id, top, person string) string {
+	step := up + ` and (next.scope_id = walked.scope_id or ` + Sees("next.note_id", person) + `)`
+	return `exists (select from (` + walk(id, step) + `) above where above.note_id = ` + top + `)`
+}
+
 func readPlaces(tx *gorm.DB, query string, args ...any) ([]Place, error) {
 	all, err := postgres.Rows(tx, func(s postgres.Scanner) (p Place, err error) {
 		return p, s.Scan(&p.ID, zeroID{&p.Parent}, &p.Scope, &p.Position, &p.Restricted, &p.Steps)

@@ -34,10 +34,14 @@ func Archived() []pgcopy.Table {
 			In: map[string]string{"anchor_vacant": "coalesce(r.anchor_vacant, false)", "anchor_words": "coalesce(r.anchor_words, '')"},
 		},
 		{
-			Name: "notifications", Columns: []string{"person_id", "id", "kind", "note_id", "thread_id", "comment_id", "actor_id", "actor_name", "created_at", "read_at"}, Order: "person_id, id",
+			Name: "notifications", Columns: []string{
+				"person_id", "id", "kind", "note_id", "thread_id", "comment_id", "actor_id", "actor_name",
+				"created_at", "read_at", "due",
+			}, Order: "person_id, id",
 			In: map[string]string{"told": "true"}, // no e-mail repeats them
 		},
 		{Name: "notification_levels", Columns: []string{"note_id", "person_id", "level"}, Order: "note_id, person_id"},
+		{Name: "time_zones", Columns: []string{"person_id", "name"}, Order: "person_id"},
 		{Name: "access_requests", Columns: []string{"note_id", "person_id", "requested_at"}, Order: "note_id, person_id"},
 		{
 			Name: "note_files", Columns: []string{"id", "note_id", "name", "type", "size", "hash", "content_id", "created_at", "created_by"}, Order: "id",

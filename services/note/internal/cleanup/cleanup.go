@@ -25,6 +25,7 @@ import (
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/storage"
+	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/typing"
@@ -62,6 +63,7 @@ func (c Cleanup) DeleteOld(ctx context.Context, in note.WorkspaceID, _ DeleteOld
 		typing.ForgetKeys(ctx, c.DB, in),
 		notification.Notifications{DB: c.DB}.ForgetOld(ctx, in),
 		thread.Threads{DB: c.DB}.MoveAnchors(ctx, in),
+		task.Tasks{DB: c.DB}.ForgetDeleted(ctx, in),
 		past.ForgetEdits(ctx, in),
 		webhook.Webhooks{DB: c.DB}.ForgetOld(ctx, in),
 		file.Store{DB: c.DB}.ForgetUnused(ctx, in),
@@ -102,7 +104,10 @@ func (DeleteWorkspace) Queue() string { return postgres.SlowQueue }
 
 // Tables returns the tables with a workspace's rows, except workspaces, data_identities, file_objects and its jobs.
 func Tables() []string {
-	return slices.Concat([]string{"notes", "deleted_notes"}, trash.OfNotes(), access.Tables(), []string{"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "note_files", "file_uses", "file_pieces"})
+	return slices.Concat([]string{"notes", "deleted_notes"}, trash.OfNotes(), access.Tables(), []string{
+		"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "time_zones",
+		"note_files", "file_uses", "file_pieces",
+	})
 }
 
 // DeleteWorkspace runs the job. It ends with the workspace's last event, which deletes the earlier ones.

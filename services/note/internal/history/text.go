@@ -29,6 +29,21 @@ func (s History) Text(ctx context.Context, actor note.Actor, id note.ID, version
 	return edit.PlainBreaks(text), err
 }
 
+// TextAndEdits returns the text of an earlier version of a locked note, and the versions since. The errors are those
+// of Versions.Since.
+func TextAndEdits(tx *gorm.DB, n *note.Note, version int32) (string, Versions, error) {
+	kept, err := Kept(tx, n.ID, version)
+	if err != nil {
+		return "", nil, err
+	}
+	missed, err := kept.Since(version, n.Version)
+	if err != nil {
+		return "", nil, err
+	}
+	text, err := rebuild(tx, n.ID, version)
+	return text, missed, err
+}
+
 // revisionText is the text of a stored revision.
 type revisionText struct {
 	Version int32

@@ -151,7 +151,10 @@ func updateGroup(tx inbox.Tx, db *postgres.DB, u access.GroupUpdate) error {
 
 // forget deletes what a deleted person had for themselves, and leaves their notes to a job.
 func forget(tx *gorm.DB, j share.HandOver) error {
-	for _, table := range []string{"memberships", "note_marks", "access_requests", "notifications", "notification_levels", "webhooks"} {
+	for _, table := range []string{
+		"memberships", "note_marks", "access_requests", "notifications", "notification_levels", "webhooks",
+		"time_zones",
+	} {
 		if err := tx.Table(table).Where("person_id = ?", j.Person).Delete(nil).Error; err != nil {
 			return err
 		}

@@ -25,6 +25,7 @@ import (
 	"noteworks.dev/services/note/internal/param"
 	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/search"
+	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/tree"
@@ -42,6 +43,7 @@ type Tools struct {
 	Trash     trash.Trash
 	Trees     tree.Trees
 	Threads   thread.Threads
+	Tasks     task.Tasks
 	Telemetry *telemetry.Telemetry
 }
 
@@ -64,6 +66,7 @@ func (t *Tools) Handler() http.Handler {
 	add(s, toRead, "list_notes", "List notes, last changed first, or the children of a note in their order.", t.listNotes)
 	add(s, toRead, "read_note", "Read a note. Of a long one you get the beginning and an outline; then ask for a section.", t.readNote)
 	add(s, toRead, "list_comments", "List the open comments and suggestions on a note.", t.listComments)
+	add(s, toRead, "list_tasks", "List tasks from all notes, earliest date (YYYY-MM-DD) first.", t.listTasks)
 	add(s, toRead, "note_history", "List who changed a note and when, newest first. read_note reads one of these versions.", t.noteHistory)
 	add(s, toComment, "add_comment", "Comment on words of a note or on the whole note, or reply in a thread.", t.addComment)
 	add(s, toComment, "suggest_edit", "Like edit_note, but the text stays as it is until a person accepts each edit.", t.suggestEdit, idempotent)

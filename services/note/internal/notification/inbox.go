@@ -42,6 +42,7 @@ type Notification struct {
 	Guest     bool // By has no account
 	At        time.Time
 	ReadAt    *time.Time // nil if the person has not read it
+	Due       *string    // YYYY-MM-DD, in a reminder of tasks
 }
 
 // row has the columns of a stored notification that change. Notice.insert adds them, many at once.
@@ -75,7 +76,7 @@ func columns(query *gorm.DB) *gorm.DB {
 		where own(t.workspace_id) and t.note_id = i.note_id and t.id = i.thread_id
 			and c ->> 'id' = i.comment_id::text) as excerpt,
 	i.actor_id as by, coalesce(nullif(i.actor_name, ''), `+directory.Name("i.actor_id")+`) as by_name, i.actor_name <> '' as guest,
-	i.created_at as at, i.read_at`, note.ExcerptLength)
+	i.created_at as at, i.read_at, to_char(i.due, 'YYYY-MM-DD') as due`, note.ExcerptLength)
 }
 
 // List returns a page of the actor's notifications.

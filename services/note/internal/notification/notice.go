@@ -1,4 +1,4 @@
-// Package notification tells people what concerns them: shares, comments, mentions and requests.
+// Package notification tells people what concerns them: shares, comments, mentions, requests and due tasks.
 //
 // It guarantees:
 //   - A notification is written in the transaction of its cause. For large groups, and for groups that
@@ -169,10 +169,7 @@ func (n Notice) send(tx *gorm.DB, in note.WorkspaceID) (events []event.Event, er
 		if err != nil {
 			return nil, err
 		}
-		added, err := postgres.Rows(tx, func(s postgres.Scanner) (*notev1.NotificationsAdded_Added, error) {
-			one := &notev1.NotificationsAdded_Added{}
-			return one, s.Scan(&one.PersonId, &one.NotificationId)
-		}, insert.SQL, insert.Args...)
+		added, err := postgres.Rows(tx, scanAdded, insert.SQL, insert.Args...)
 		if err != nil {
 			return nil, fmt.Errorf("notify %d people of note %s: %w", len(people), n.Note, err)
 		}
@@ -183,6 +180,11 @@ func (n Notice) send(tx *gorm.DB, in note.WorkspaceID) (events []event.Event, er
 		events = append(events, told...)
 	}
 	return events, nil
+}
+
+func scanAdded(s postgres.Scanner) (*notev1.NotificationsAdded_Added, error) {
+	one := &notev1.NotificationsAdded_Added{}
+	return one, s.Scan(&one.PersonId, &one.NotificationId)
 }
 
 // insert returns the statement that notifies people, and their notifications. It leaves out those who do

@@ -87,7 +87,7 @@ func (a *API) reserveMemory(c *gin.Context) (release func(), err error) {
 		c.Request.Body = io.NopCloser(bytes.NewReader(body))
 	}
 	switch operationOf(c) {
-	case "POST notes/:id/changes/merge", "POST notes/:id/threads/:threadId/accept":
+	case "POST notes/:id/changes/merge", "POST notes/:id/threads/:threadId/accept", "PATCH notes/:id/tasks":
 		if id := c.Param("id"); param.Canonical(id) {
 			return a.Admission.ReserveForNote(ctx, actor, note.ID(id), min(len(body), note.MaxBody))
 		}

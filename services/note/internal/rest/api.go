@@ -33,6 +33,7 @@ import (
 	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
+	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/tree"
@@ -53,6 +54,7 @@ type API struct {
 	Trash         trash.Trash
 	Trees         tree.Trees
 	Threads       thread.Threads
+	Tasks         task.Tasks
 	Notifications notification.Notifications
 	Files         file.Store
 	Uploads       *file.Receiver

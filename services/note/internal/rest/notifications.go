@@ -54,7 +54,7 @@ func (a *API) ReadNotifications(ctx context.Context, r noterest.ReadNotification
 func notificationJSON(n notification.Notification) noterest.Notification {
 	one := noterest.Notification{
 		Id: n.ID, Kind: noterest.NotificationKind(n.Kind), NoteId: string(n.Note), NoteTitle: n.NoteTitle, Excerpt: n.Excerpt,
-		Actor: who(n.By, n.ByName), CreatedAt: n.At, ReadAt: n.ReadAt,
+		Actor: who(n.By, n.ByName), CreatedAt: n.At, ReadAt: n.ReadAt, Due: n.Due,
 	}
 	if n.Guest {
 		one.Guest = new(true)

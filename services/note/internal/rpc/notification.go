@@ -44,6 +44,7 @@ func (n notifications) GetUnreadNotification(ctx context.Context, req *connect.R
 	}
 	return connect.NewResponse(&notev1.Notification{
 		Kind: string(found.Kind), NoteId: string(found.Note), ThreadId: found.Thread, ActorName: found.ByName, Quote: strings.Join(quotes, ""),
+		TasksDue: found.Due != nil,
 	}), nil
 }
 

@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/tree"
 	"noteworks.dev/services/note/internal/usage"
 )
@@ -70,6 +71,9 @@ func (t Trash) Restore(ctx context.Context, actor note.Actor, id note.ID, base n
 			Updates(map[string]any{"trashed_at": nil, "trashed_by": nil, "trashed_with": nil})
 		if err := below.Error; err != nil {
 			return nil, fmt.Errorf("restore the notes below %s: %w", id, err)
+		}
+		if err := task.Restored(tx, b.IDs(), t.DB.Now()); err != nil {
+			return nil, fmt.Errorf("restore the tasks of note %s: %w", id, err)
 		}
 		return change.Restored{}, save(tx, actor, n, 1+below.RowsAffected)
 	})
@@ -177,7 +181,7 @@ func (t Trash) DeletedImports(ctx context.Context, actor note.Actor) ([]string, 
 
 // OfNotes returns the tables whose rows belong to a note, except those of the packages access and file.
 func OfNotes() []string {
-	return []string{
+	return append(task.Tables(),
 		"note_marks", "note_revisions", "note_edits", "note_tags", "access_requests", "note_threads", "notifications", "notification_levels", "note_search",
-	}
+	)
 }

@@ -1573,6 +1573,51 @@ func (x *ThreadDeleted) GetThreadId() string {
 	return ""
 }
 
+// The list of tasks has other entries for the note; load it again. Audience: everyone who can see the note.
+type TasksChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TasksChanged) Reset() {
+	*x = TasksChanged{}
+	mi := &file_note_v1_events_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TasksChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TasksChanged) ProtoMessage() {}
+
+func (x *TasksChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_note_v1_events_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TasksChanged.ProtoReflect.Descriptor instead.
+func (*TasksChanged) Descriptor() ([]byte, []int) {
+	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *TasksChanged) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
 // People have new notifications, or have read some. Load them again. Audience: these people.
 type NotificationsChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1583,7 +1628,7 @@ type NotificationsChanged struct {
 
 func (x *NotificationsChanged) Reset() {
 	*x = NotificationsChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1595,7 +1640,7 @@ func (x *NotificationsChanged) String() string {
 func (*NotificationsChanged) ProtoMessage() {}
 
 func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[20]
+	mi := &file_note_v1_events_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1608,7 +1653,7 @@ func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsChanged.ProtoReflect.Descriptor instead.
 func (*NotificationsChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{20}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *NotificationsChanged) GetWorkspaceId() string {
@@ -1628,7 +1673,7 @@ type NotificationsAdded struct {
 
 func (x *NotificationsAdded) Reset() {
 	*x = NotificationsAdded{}
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1640,7 +1685,7 @@ func (x *NotificationsAdded) String() string {
 func (*NotificationsAdded) ProtoMessage() {}
 
 func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1653,7 +1698,7 @@ func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *NotificationsAdded) GetAdded() []*NotificationsAdded_Added {
@@ -1665,16 +1710,18 @@ func (x *NotificationsAdded) GetAdded() []*NotificationsAdded_Added {
 
 // A person has not read notifications for ten minutes. Each notification counts once. Audience: nobody.
 type NotificationsMissed struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	PersonId      string                 `protobuf:"bytes,1,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
-	Count         int32                  `protobuf:"varint,2,opt,name=count,proto3" json:"count,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	PersonId string                 `protobuf:"bytes,1,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
+	Count    int32                  `protobuf:"varint,2,opt,name=count,proto3" json:"count,omitempty"`
+	// They are reminders of tasks that are due today. Those do not wait for ten minutes.
+	TasksDue      bool `protobuf:"varint,3,opt,name=tasks_due,json=tasksDue,proto3" json:"tasks_due,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *NotificationsMissed) Reset() {
 	*x = NotificationsMissed{}
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1686,7 +1733,7 @@ func (x *NotificationsMissed) String() string {
 func (*NotificationsMissed) ProtoMessage() {}
 
 func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1699,7 +1746,7 @@ func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsMissed.ProtoReflect.Descriptor instead.
 func (*NotificationsMissed) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *NotificationsMissed) GetPersonId() string {
@@ -1716,6 +1763,13 @@ func (x *NotificationsMissed) GetCount() int32 {
 	return 0
 }
 
+func (x *NotificationsMissed) GetTasksDue() bool {
+	if x != nil {
+		return x.TasksDue
+	}
+	return false
+}
+
 // People can see other notes than before, because they joined or left groups, or because a note was
 // moved or restricted, or shared or trashed with notes below it. Browsers get the frame resync instead.
 // Audience: these people.
@@ -1728,7 +1782,7 @@ type AccessChanged struct {
 
 func (x *AccessChanged) Reset() {
 	*x = AccessChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1740,7 +1794,7 @@ func (x *AccessChanged) String() string {
 func (*AccessChanged) ProtoMessage() {}
 
 func (x *AccessChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1753,7 +1807,7 @@ func (x *AccessChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChanged.ProtoReflect.Descriptor instead.
 func (*AccessChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *AccessChanged) GetWorkspaceId() string {
@@ -1778,7 +1832,7 @@ type MembersChanged struct {
 
 func (x *MembersChanged) Reset() {
 	*x = MembersChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1790,7 +1844,7 @@ func (x *MembersChanged) String() string {
 func (*MembersChanged) ProtoMessage() {}
 
 func (x *MembersChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1803,7 +1857,7 @@ func (x *MembersChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersChanged.ProtoReflect.Descriptor instead.
 func (*MembersChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *MembersChanged) GetRevision() int32 {
@@ -1863,7 +1917,7 @@ type NoteAudited struct {
 
 func (x *NoteAudited) Reset() {
 	*x = NoteAudited{}
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1875,7 +1929,7 @@ func (x *NoteAudited) String() string {
 func (*NoteAudited) ProtoMessage() {}
 
 func (x *NoteAudited) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1888,7 +1942,7 @@ func (x *NoteAudited) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteAudited.ProtoReflect.Descriptor instead.
 func (*NoteAudited) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *NoteAudited) GetNoteId() string {
@@ -1965,7 +2019,7 @@ type WorkspaceCleared struct {
 
 func (x *WorkspaceCleared) Reset() {
 	*x = WorkspaceCleared{}
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1977,7 +2031,7 @@ func (x *WorkspaceCleared) String() string {
 func (*WorkspaceCleared) ProtoMessage() {}
 
 func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1990,7 +2044,7 @@ func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceCleared.ProtoReflect.Descriptor instead.
 func (*WorkspaceCleared) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{26}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *WorkspaceCleared) GetWorkspaceId() string {
@@ -2011,7 +2065,7 @@ type Thread_Anchor struct {
 
 func (x *Thread_Anchor) Reset() {
 	*x = Thread_Anchor{}
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2023,7 +2077,7 @@ func (x *Thread_Anchor) String() string {
 func (*Thread_Anchor) ProtoMessage() {}
 
 func (x *Thread_Anchor) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2070,7 +2124,7 @@ type Thread_Reaction struct {
 
 func (x *Thread_Reaction) Reset() {
 	*x = Thread_Reaction{}
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2082,7 +2136,7 @@ func (x *Thread_Reaction) String() string {
 func (*Thread_Reaction) ProtoMessage() {}
 
 func (x *Thread_Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2131,7 +2185,7 @@ type Thread_Comment struct {
 
 func (x *Thread_Comment) Reset() {
 	*x = Thread_Comment{}
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2143,7 +2197,7 @@ func (x *Thread_Comment) String() string {
 func (*Thread_Comment) ProtoMessage() {}
 
 func (x *Thread_Comment) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2232,7 +2286,7 @@ type NotificationsAdded_Added struct {
 
 func (x *NotificationsAdded_Added) Reset() {
 	*x = NotificationsAdded_Added{}
-	mi := &file_note_v1_events_proto_msgTypes[30]
+	mi := &file_note_v1_events_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2244,7 +2298,7 @@ func (x *NotificationsAdded_Added) String() string {
 func (*NotificationsAdded_Added) ProtoMessage() {}
 
 func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[30]
+	mi := &file_note_v1_events_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2257,7 +2311,7 @@ func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded_Added.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded_Added) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{21, 0}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{22, 0}
 }
 
 func (x *NotificationsAdded_Added) GetNotificationId() string {
@@ -2436,17 +2490,20 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\rThreadDeleted\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\x12\x19\n" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x1b\n" +
-	"\tthread_id\x18\x03 \x01(\tR\bthreadId\"9\n" +
+	"\tthread_id\x18\x03 \x01(\tR\bthreadId\"'\n" +
+	"\fTasksChanged\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\"9\n" +
 	"\x14NotificationsChanged\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x9c\x01\n" +
 	"\x12NotificationsAdded\x127\n" +
 	"\x05added\x18\x01 \x03(\v2!.note.v1.NotificationsAdded.AddedR\x05added\x1aM\n" +
 	"\x05Added\x12'\n" +
 	"\x0fnotification_id\x18\x01 \x01(\tR\x0enotificationId\x12\x1b\n" +
-	"\tperson_id\x18\x02 \x01(\tR\bpersonId\"H\n" +
+	"\tperson_id\x18\x02 \x01(\tR\bpersonId\"e\n" +
 	"\x13NotificationsMissed\x12\x1b\n" +
 	"\tperson_id\x18\x01 \x01(\tR\bpersonId\x12\x14\n" +
-	"\x05count\x18\x02 \x01(\x05R\x05count\"2\n" +
+	"\x05count\x18\x02 \x01(\x05R\x05count\x12\x1b\n" +
+	"\ttasks_due\x18\x03 \x01(\bR\btasksDue\"2\n" +
 	"\rAccessChanged\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x81\x01\n" +
 	"\x0eMembersChanged\x12\x1a\n" +
@@ -2481,7 +2538,7 @@ func file_note_v1_events_proto_rawDescGZIP() []byte {
 	return file_note_v1_events_proto_rawDescData
 }
 
-var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
+var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
 var file_note_v1_events_proto_goTypes = []any{
 	(*NoteCreated)(nil),              // 0: note.v1.NoteCreated
 	(*NoteChanged)(nil),              // 1: note.v1.NoteChanged
@@ -2503,39 +2560,40 @@ var file_note_v1_events_proto_goTypes = []any{
 	(*ThreadChanged)(nil),            // 17: note.v1.ThreadChanged
 	(*Thread)(nil),                   // 18: note.v1.Thread
 	(*ThreadDeleted)(nil),            // 19: note.v1.ThreadDeleted
-	(*NotificationsChanged)(nil),     // 20: note.v1.NotificationsChanged
-	(*NotificationsAdded)(nil),       // 21: note.v1.NotificationsAdded
-	(*NotificationsMissed)(nil),      // 22: note.v1.NotificationsMissed
-	(*AccessChanged)(nil),            // 23: note.v1.AccessChanged
-	(*MembersChanged)(nil),           // 24: note.v1.MembersChanged
-	(*NoteAudited)(nil),              // 25: note.v1.NoteAudited
-	(*WorkspaceCleared)(nil),         // 26: note.v1.WorkspaceCleared
-	(*Thread_Anchor)(nil),            // 27: note.v1.Thread.Anchor
-	(*Thread_Reaction)(nil),          // 28: note.v1.Thread.Reaction
-	(*Thread_Comment)(nil),           // 29: note.v1.Thread.Comment
-	(*NotificationsAdded_Added)(nil), // 30: note.v1.NotificationsAdded.Added
-	(*timestamppb.Timestamp)(nil),    // 31: google.protobuf.Timestamp
-	(*structpb.ListValue)(nil),       // 32: google.protobuf.ListValue
+	(*TasksChanged)(nil),             // 20: note.v1.TasksChanged
+	(*NotificationsChanged)(nil),     // 21: note.v1.NotificationsChanged
+	(*NotificationsAdded)(nil),       // 22: note.v1.NotificationsAdded
+	(*NotificationsMissed)(nil),      // 23: note.v1.NotificationsMissed
+	(*AccessChanged)(nil),            // 24: note.v1.AccessChanged
+	(*MembersChanged)(nil),           // 25: note.v1.MembersChanged
+	(*NoteAudited)(nil),              // 26: note.v1.NoteAudited
+	(*WorkspaceCleared)(nil),         // 27: note.v1.WorkspaceCleared
+	(*Thread_Anchor)(nil),            // 28: note.v1.Thread.Anchor
+	(*Thread_Reaction)(nil),          // 29: note.v1.Thread.Reaction
+	(*Thread_Comment)(nil),           // 30: note.v1.Thread.Comment
+	(*NotificationsAdded_Added)(nil), // 31: note.v1.NotificationsAdded.Added
+	(*timestamppb.Timestamp)(nil),    // 32: google.protobuf.Timestamp
+	(*structpb.ListValue)(nil),       // 33: google.protobuf.ListValue
 }
 var file_note_v1_events_proto_depIdxs = []int32{
-	31, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
+	32, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
 	3,  // 1: note.v1.NoteChanged.tags:type_name -> note.v1.Tags
-	31, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
+	32, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
 	2,  // 3: note.v1.NoteChanged.edits:type_name -> note.v1.TextEdit
-	32, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
-	31, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
-	31, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
+	33, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
+	32, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
+	32, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
 	4,  // 7: note.v1.NoteRestored.entry:type_name -> note.v1.Entry
 	4,  // 8: note.v1.NoteShared.entry:type_name -> note.v1.Entry
 	18, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
-	27, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
-	29, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
-	31, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
-	31, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
-	30, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
-	31, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
-	31, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
-	28, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
+	28, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
+	30, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
+	32, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
+	32, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
+	31, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
+	32, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
+	32, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
+	29, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
 	18, // [18:18] is the sub-list for method output_type
 	18, // [18:18] is the sub-list for method input_type
 	18, // [18:18] is the sub-list for extension type_name
@@ -2556,7 +2614,7 @@ func file_note_v1_events_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_note_v1_events_proto_rawDesc), len(file_note_v1_events_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   31,
+			NumMessages:   32,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

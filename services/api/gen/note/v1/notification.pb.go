@@ -196,7 +196,9 @@ type Notification struct {
 	ThreadId  string `protobuf:"bytes,3,opt,name=thread_id,json=threadId,proto3" json:"thread_id,omitempty"`
 	ActorName string `protobuf:"bytes,4,opt,name=actor_name,json=actorName,proto3" json:"actor_name,omitempty"`
 	// The note's title and the beginning of the comment, if the workspace allows to send them.
-	Quote         string `protobuf:"bytes,5,opt,name=quote,proto3" json:"quote,omitempty"`
+	Quote string `protobuf:"bytes,5,opt,name=quote,proto3" json:"quote,omitempty"`
+	// It is a reminder of tasks in the note.
+	TasksDue      bool `protobuf:"varint,6,opt,name=tasks_due,json=tasksDue,proto3" json:"tasks_due,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -266,6 +268,13 @@ func (x *Notification) GetQuote() string {
 	return ""
 }
 
+func (x *Notification) GetTasksDue() bool {
+	if x != nil {
+		return x.TasksDue
+	}
+	return false
+}
+
 var File_note_v1_notification_proto protoreflect.FileDescriptor
 
 const file_note_v1_notification_proto_rawDesc = "" +
@@ -280,14 +289,15 @@ const file_note_v1_notification_proto_rawDesc = "" +
 	"\x1cGetUnreadNotificationRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x1b\n" +
 	"\tperson_id\x18\x02 \x01(\tR\bpersonId\x12'\n" +
-	"\x0fnotification_id\x18\x03 \x01(\tR\x0enotificationId\"\x8d\x01\n" +
+	"\x0fnotification_id\x18\x03 \x01(\tR\x0enotificationId\"\xaa\x01\n" +
 	"\fNotification\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
 	"\tthread_id\x18\x03 \x01(\tR\bthreadId\x12\x1d\n" +
 	"\n" +
 	"actor_name\x18\x04 \x01(\tR\tactorName\x12\x14\n" +
-	"\x05quote\x18\x05 \x01(\tR\x05quote2\xda\x01\n" +
+	"\x05quote\x18\x05 \x01(\tR\x05quote\x12\x1b\n" +
+	"\ttasks_due\x18\x06 \x01(\bR\btasksDue2\xda\x01\n" +
 	"\x13NotificationService\x12Z\n" +
 	"\x15GetUnreadNotification\x12%.note.v1.GetUnreadNotificationRequest\x1a\x15.note.v1.Notification\"\x03\x90\x02\x01\x12g\n" +
 	"\x18CountUnreadNotifications\x12(.note.v1.CountUnreadNotificationsRequest\x1a\x1c.note.v1.UnreadNotifications\"\x03\x90\x02\x01B/Z-noteworks.dev/services/api/gen/note/v1;notev1b\x06proto3"

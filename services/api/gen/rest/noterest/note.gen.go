@@ -602,6 +602,9 @@ type Notification struct {
 	CommentId *string          `json:"commentId,omitempty"`
 	CreatedAt time.Time        `json:"createdAt"`
 
+	// Due Only in a reminder: the day (YYYY-MM-DD) on which tasks in the note are due. Its kind is `mention`, and its actor is the person who gets it.
+	Due *string `json:"due,omitempty"`
+
 	// Excerpt The beginning of the comment, in Markdown.
 	Excerpt string `json:"excerpt"`
 
@@ -785,6 +788,56 @@ type TagList struct {
 // TagNames defines model for TagNames.
 type TagNames = []string
 
+// Task defines model for Task.
+type Task struct {
+	// AssigneeIds The people whom it mentions.
+	AssigneeIds []string `json:"assigneeIds"`
+
+	// CanEdit Whether one's role allows to change it.
+	CanEdit bool `json:"canEdit"`
+	Done    bool `json:"done"`
+
+	// Due YYYY-MM-DD; missing if it has no date.
+	Due *string `json:"due,omitempty"`
+
+	// Heading The nearest heading above it; empty if there is none.
+	Heading string `json:"heading"`
+
+	// Line Counted from 1.
+	Line      int32  `json:"line"`
+	NoteId    string `json:"noteId"`
+	NoteTitle string `json:"noteTitle"`
+
+	// Ref Names this line of this version, for a change. It is no lasting id.
+	Ref string `json:"ref"`
+
+	// Text Up to 300 characters of plain text, without the date.
+	Text string `json:"text"`
+
+	// Version The version of the note from which it was read.
+	Version int32 `json:"version"`
+}
+
+// TaskChange defines model for TaskChange.
+type TaskChange struct {
+	Done *bool `json:"done,omitempty"`
+
+	// Due YYYY-MM-DD, or empty to remove the date.
+	Due *string `json:"due,omitempty"`
+
+	// Ref As in the task.
+	Ref string `json:"ref"`
+}
+
+// TaskList defines model for TaskList.
+type TaskList struct {
+	Items      []Task  `json:"items"`
+	NextCursor *string `json:"nextCursor"`
+
+	// TruncatedNotes Up to 10 notes with more than 5,000 tasks, of which only the first 5,000 are listed.
+	TruncatedNotes []TruncatedNote `json:"truncatedNotes"`
+}
+
 // TextChange A change of the whole text, as CodeMirror writes a ChangeSet: a number keeps so many UTF-16 units, `[3, "a", "b"]` replaces three by two lines. A line break is one unit.
 type TextChange = edit.Change
 
@@ -841,9 +894,21 @@ type ThreadList struct {
 	Items []Thread `json:"items"`
 }
 
+// TimeZone defines model for TimeZone.
+type TimeZone struct {
+	// TimeZone An IANA name, such as `Europe/Berlin`.
+	TimeZone string `json:"timeZone"`
+}
+
 // TitleList defines model for TitleList.
 type TitleList struct {
 	Items []NoteTitle `json:"items"`
+}
+
+// TruncatedNote defines model for TruncatedNote.
+type TruncatedNote struct {
+	Id    string `json:"id"`
+	Title string `json:"title"`
 }
 
 // Webhook defines model for Webhook.
@@ -1118,6 +1183,24 @@ type ListTagsParams struct {
 	Quick *bool `form:"quick,omitempty" json:"quick,omitempty"`
 }
 
+// ListTasksParams defines parameters for ListTasks.
+type ListTasksParams struct {
+	// Person The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks in one's private notes.
+	Person *string `form:"person,omitempty" json:"person,omitempty"`
+
+	// Below Only this note and those below it.
+	Below *string `form:"below,omitempty" json:"below,omitempty"`
+
+	// Done The done tasks in place of the open ones.
+	Done *bool `form:"done,omitempty" json:"done,omitempty"`
+
+	// Cursor nextCursor of the page before. Opaque.
+	Cursor *externalRef0.Cursor `form:"cursor,omitempty" json:"cursor,omitempty"`
+
+	// Limit How many items a page holds.
+	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
+}
+
 // ListTitlesParams defines parameters for ListTitles.
 type ListTitlesParams struct {
 	// Ids Up to 100 ids of notes, separated by commas.
@@ -1157,6 +1240,9 @@ type SetOwnerJSONRequestBody = externalRef0.NewOwner
 // ShareNoteJSONRequestBody defines body for ShareNote for application/json ContentType.
 type ShareNoteJSONRequestBody = ShareChange
 
+// UpdateTaskJSONRequestBody defines body for UpdateTask for application/json ContentType.
+type UpdateTaskJSONRequestBody = TaskChange
+
 // CreateThreadJSONRequestBody defines body for CreateThread for application/json ContentType.
 type CreateThreadJSONRequestBody = NewThread
 
@@ -1174,6 +1260,9 @@ type ReactJSONRequestBody = OwnReactions
 
 // ReadNotificationsJSONRequestBody defines body for ReadNotifications for application/json ContentType.
 type ReadNotificationsJSONRequestBody = ReadNotifications
+
+// SetTimeZoneJSONRequestBody defines body for SetTimeZone for application/json ContentType.
+type SetTimeZoneJSONRequestBody = TimeZone
 
 // CreateWebhookJSONRequestBody defines body for CreateWebhook for application/json ContentType.
 type CreateWebhookJSONRequestBody = WebhookDraft
@@ -1365,6 +1454,9 @@ type ServerInterface interface {
 	// ShareNote Let a person see the note, or change their role (owner, editor)
 	// (PUT /api/v1/notes/{id}/shares/{userId})
 	ShareNote(c *gin.Context, id NoteId, userId string)
+	// UpdateTask Tick a task or change its date (editor)
+	// (PATCH /api/v1/notes/{id}/tasks)
+	UpdateTask(c *gin.Context, id NoteId)
 	// ListThreads The comments on a note
 	// (GET /api/v1/notes/{id}/threads)
 	ListThreads(c *gin.Context, id NoteId)
@@ -1401,9 +1493,15 @@ type ServerInterface interface {
 	// ReadNotifications Mark notifications as read, on all devices
 	// (POST /api/v1/notifications/read)
 	ReadNotifications(c *gin.Context)
+	// SetTimeZone Set the time zone of one's reminders
+	// (PUT /api/v1/notifications/time-zone)
+	SetTimeZone(c *gin.Context)
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(c *gin.Context, params ListTagsParams)
+	// ListTasks Tasks in the notes that one sees, earliest date first
+	// (GET /api/v1/tasks)
+	ListTasks(c *gin.Context, params ListTasksParams)
 	// ListTitles The present and earlier titles of notes, for links to them
 	// (GET /api/v1/titles)
 	ListTitles(c *gin.Context, params ListTitlesParams)
@@ -3058,6 +3156,31 @@ func (siw *ServerInterfaceWrapper) ShareNote(c *gin.Context) {
 	siw.Handler.ShareNote(c, id, userId)
 }
 
+// UpdateTask operation middleware
+func (siw *ServerInterfaceWrapper) UpdateTask(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.UpdateTask(c, id)
+}
+
 // ListThreads operation middleware
 func (siw *ServerInterfaceWrapper) ListThreads(c *gin.Context) {
 
@@ -3455,6 +3578,19 @@ func (siw *ServerInterfaceWrapper) ReadNotifications(c *gin.Context) {
 	siw.Handler.ReadNotifications(c)
 }
 
+// SetTimeZone operation middleware
+func (siw *ServerInterfaceWrapper) SetTimeZone(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.SetTimeZone(c)
+}
+
 // ListTags operation middleware
 func (siw *ServerInterfaceWrapper) ListTags(c *gin.Context) {
 
@@ -3480,6 +3616,65 @@ func (siw *ServerInterfaceWrapper) ListTags(c *gin.Context) {
 	}
 
 	siw.Handler.ListTags(c, params)
+}
+
+// ListTasks operation middleware
+func (siw *ServerInterfaceWrapper) ListTasks(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListTasksParams
+
+	// ------------- Optional query parameter "person" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "person", c.Request.URL.Query(), &params.Person, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter person: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "below" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "below", c.Request.URL.Query(), &params.Below, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter below: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "done" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "done", c.Request.URL.Query(), &params.Done, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter done: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "cursor" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "cursor", c.Request.URL.Query(), &params.Cursor, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter cursor: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "limit" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "limit", c.Request.URL.Query(), &params.Limit, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter limit: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListTasks(c, params)
 }
 
 // ListTitles operation middleware
@@ -3699,6 +3894,9 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/notifications", wrapper.SetNotificationLevel)
 	router.GET(options.BaseURL+"/api/v1/notifications", wrapper.ListNotifications)
 	router.POST(options.BaseURL+"/api/v1/notifications/read", wrapper.ReadNotifications)
+	router.PUT(options.BaseURL+"/api/v1/notifications/time-zone", wrapper.SetTimeZone)
+	router.GET(options.BaseURL+"/api/v1/tasks", wrapper.ListTasks)
+	router.PATCH(options.BaseURL+"/api/v1/notes/:id/tasks", wrapper.UpdateTask)
 	router.GET(options.BaseURL+"/api/v1/webhooks", wrapper.ListWebhooks)
 	router.POST(options.BaseURL+"/api/v1/webhooks", wrapper.CreateWebhook)
 	router.DELETE(options.BaseURL+"/api/v1/webhooks/:webhookId", wrapper.DeleteWebhook)
@@ -5422,6 +5620,46 @@ func (response ShareNotedefaultApplicationProblemPlusJSONResponse) VisitShareNot
 	return err
 }
 
+type UpdateTaskRequestObject struct {
+	Id   NoteId `json:"id"`
+	Body *UpdateTaskJSONRequestBody
+}
+
+type UpdateTaskResponseObject interface {
+	VisitUpdateTaskResponse(w http.ResponseWriter) error
+}
+
+type UpdateTask200JSONResponse Task
+
+func (response UpdateTask200JSONResponse) VisitUpdateTaskResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type UpdateTaskdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response UpdateTaskdefaultApplicationProblemPlusJSONResponse) VisitUpdateTaskResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListThreadsRequestObject struct {
 	Id NoteId `json:"id"`
 }
@@ -5908,6 +6146,39 @@ func (response ReadNotificationsdefaultApplicationProblemPlusJSONResponse) Visit
 	return err
 }
 
+type SetTimeZoneRequestObject struct {
+	Body *SetTimeZoneJSONRequestBody
+}
+
+type SetTimeZoneResponseObject interface {
+	VisitSetTimeZoneResponse(w http.ResponseWriter) error
+}
+
+type SetTimeZone204Response struct {
+}
+
+func (response SetTimeZone204Response) VisitSetTimeZoneResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type SetTimeZonedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response SetTimeZonedefaultApplicationProblemPlusJSONResponse) VisitSetTimeZoneResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListTagsRequestObject struct {
 	Params ListTagsParams
 }
@@ -5936,6 +6207,45 @@ type ListTagsdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response ListTagsdefaultApplicationProblemPlusJSONResponse) VisitListTagsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListTasksRequestObject struct {
+	Params ListTasksParams
+}
+
+type ListTasksResponseObject interface {
+	VisitListTasksResponse(w http.ResponseWriter) error
+}
+
+type ListTasks200JSONResponse TaskList
+
+func (response ListTasks200JSONResponse) VisitListTasksResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListTasksdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListTasksdefaultApplicationProblemPlusJSONResponse) VisitListTasksResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -6294,6 +6604,9 @@ type StrictServerInterface interface {
 	// ShareNote Let a person see the note, or change their role (owner, editor)
 	// (PUT /api/v1/notes/{id}/shares/{userId})
 	ShareNote(ctx context.Context, request ShareNoteRequestObject) (ShareNoteResponseObject, error)
+	// UpdateTask Tick a task or change its date (editor)
+	// (PATCH /api/v1/notes/{id}/tasks)
+	UpdateTask(ctx context.Context, request UpdateTaskRequestObject) (UpdateTaskResponseObject, error)
 	// ListThreads The comments on a note
 	// (GET /api/v1/notes/{id}/threads)
 	ListThreads(ctx context.Context, request ListThreadsRequestObject) (ListThreadsResponseObject, error)
@@ -6330,9 +6643,15 @@ type StrictServerInterface interface {
 	// ReadNotifications Mark notifications as read, on all devices
 	// (POST /api/v1/notifications/read)
 	ReadNotifications(ctx context.Context, request ReadNotificationsRequestObject) (ReadNotificationsResponseObject, error)
+	// SetTimeZone Set the time zone of one's reminders
+	// (PUT /api/v1/notifications/time-zone)
+	SetTimeZone(ctx context.Context, request SetTimeZoneRequestObject) (SetTimeZoneResponseObject, error)
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(ctx context.Context, request ListTagsRequestObject) (ListTagsResponseObject, error)
+	// ListTasks Tasks in the notes that one sees, earliest date first
+	// (GET /api/v1/tasks)
+	ListTasks(ctx context.Context, request ListTasksRequestObject) (ListTasksResponseObject, error)
 	// ListTitles The present and earlier titles of notes, for links to them
 	// (GET /api/v1/titles)
 	ListTitles(ctx context.Context, request ListTitlesRequestObject) (ListTitlesResponseObject, error)
@@ -7694,6 +8013,50 @@ func (sh *strictHandler) ShareNote(ctx *gin.Context, id NoteId, userId string) {
 	}
 }
 
+// UpdateTask operation middleware
+func (sh *strictHandler) UpdateTask(ctx *gin.Context, id NoteId) {
+	var request UpdateTaskRequestObject
+
+	request.Id = id
+
+	var body UpdateTaskJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.UpdateTask(ctx, request.(UpdateTaskRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "UpdateTask")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(UpdateTaskResponseObject); ok {
+		if err := validResponse.VisitUpdateTaskResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // ListThreads operation middleware
 func (sh *strictHandler) ListThreads(ctx *gin.Context, id NoteId) {
 	var request ListThreadsRequestObject
@@ -8123,6 +8486,48 @@ func (sh *strictHandler) ReadNotifications(ctx *gin.Context) {
 	}
 }
 
+// SetTimeZone operation middleware
+func (sh *strictHandler) SetTimeZone(ctx *gin.Context) {
+	var request SetTimeZoneRequestObject
+
+	var body SetTimeZoneJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SetTimeZone(ctx, request.(SetTimeZoneRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetTimeZone")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(SetTimeZoneResponseObject); ok {
+		if err := validResponse.VisitSetTimeZoneResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // ListTags operation middleware
 func (sh *strictHandler) ListTags(ctx *gin.Context, params ListTagsParams) {
 	var request ListTagsRequestObject
@@ -8142,6 +8547,32 @@ func (sh *strictHandler) ListTags(ctx *gin.Context, params ListTagsParams) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ListTagsResponseObject); ok {
 		if err := validResponse.VisitListTagsResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListTasks operation middleware
+func (sh *strictHandler) ListTasks(ctx *gin.Context, params ListTasksParams) {
+	var request ListTasksRequestObject
+
+	request.Params = params
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListTasks(ctx, request.(ListTasksRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListTasks")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListTasksResponseObject); ok {
+		if err := validResponse.VisitListTasksResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -18,8 +18,9 @@ export interface LiveData {
   'note.v1.AccessRequested': { noteId: string; personId?: string; title?: string }
   'note.v1.ThreadChanged': { noteId: string; actorId?: string; threadId?: string; revision?: number; thread?: { quote?: string; anchor?: { version?: number; from?: number; to?: number }; comments?: { id?: string; authorId?: string; authorName?: string; body?: string; createdAt?: string; editedAt?: string; reactions?: { emoji?: string; userIds?: string[] }[]; guest?: boolean; assistant?: boolean }[]; createdAt?: string; resolvedAt?: string; resolvedBy?: string; resolvedByName?: string; replacement?: string; replaces?: string; outdated?: boolean; accepted?: boolean }; newCommentId?: string }
   'note.v1.ThreadDeleted': { noteId: string; actorId?: string; threadId?: string }
+  'note.v1.TasksChanged': { noteId: string }
   'note.v1.NotificationsChanged': { workspaceId: string }
-  'note.v1.NotificationsMissed': { personId: string; count?: number }
+  'note.v1.NotificationsMissed': { personId: string; count?: number; tasksDue?: boolean }
   'note.v1.AccessChanged': { workspaceId: string }
   'note.v1.NoteAudited': { noteId: string; action?: string; actorId?: string; sessionId?: string; personId?: string; groupId?: string; role?: string; assistant?: boolean; host?: string }
   'note.v1.WorkspaceCleared': { workspaceId: string }
@@ -51,6 +52,7 @@ export const liveTypes: readonly string[] = [
   'note.v1.AccessRequested',
   'note.v1.ThreadChanged',
   'note.v1.ThreadDeleted',
+  'note.v1.TasksChanged',
   'note.v1.NotificationsChanged',
   'note.v1.NotificationsMissed',
   'note.v1.AccessChanged',

@@ -485,6 +485,10 @@ export type Notification = {
      * Missing if the person has not read it.
      */
     readAt?: string;
+    /**
+     * Only in a reminder: the day (YYYY-MM-DD) on which tasks in the note are due. Its kind is `mention`, and its actor is the person who gets it.
+     */
+    due?: string;
 };
 
 export type NotificationList = {
@@ -512,6 +516,77 @@ export type ReadNotifications = {
      * The id of the newest one that was shown. All up to it are read.
      */
     until?: string;
+};
+
+export type TimeZone = {
+    /**
+     * An IANA name, such as `Europe/Berlin`.
+     */
+    timeZone: string;
+};
+
+export type Task = {
+    noteId: string;
+    noteTitle: string;
+    /**
+     * The nearest heading above it; empty if there is none.
+     */
+    heading: string;
+    /**
+     * The version of the note from which it was read.
+     */
+    version: number;
+    /**
+     * Counted from 1.
+     */
+    line: number;
+    /**
+     * Up to 300 characters of plain text, without the date.
+     */
+    text: string;
+    done: boolean;
+    /**
+     * YYYY-MM-DD; missing if it has no date.
+     */
+    due?: string;
+    /**
+     * The people whom it mentions.
+     */
+    assigneeIds: Array<string>;
+    /**
+     * Whether one's role allows to change it.
+     */
+    canEdit: boolean;
+    /**
+     * Names this line of this version, for a change. It is no lasting id.
+     */
+    ref: string;
+};
+
+export type TaskList = {
+    items: Array<Task>;
+    /**
+     * Up to 10 notes with more than 5,000 tasks, of which only the first 5,000 are listed.
+     */
+    truncatedNotes: Array<TruncatedNote>;
+    nextCursor: string | null;
+};
+
+export type TruncatedNote = {
+    id: string;
+    title: string;
+};
+
+export type TaskChange = {
+    /**
+     * As in the task.
+     */
+    ref: string;
+    done?: boolean;
+    /**
+     * YYYY-MM-DD, or empty to remove the date.
+     */
+    due?: string;
 };
 
 export type RevisionList = {
@@ -2523,6 +2598,104 @@ export type ReadNotificationsResponses = {
 };
 
 export type ReadNotificationsResponse = ReadNotificationsResponses[keyof ReadNotificationsResponses];
+
+export type SetTimeZoneData = {
+    body: TimeZone;
+    path?: never;
+    query?: never;
+    url: '/api/v1/notifications/time-zone';
+};
+
+export type SetTimeZoneErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SetTimeZoneError = SetTimeZoneErrors[keyof SetTimeZoneErrors];
+
+export type SetTimeZoneResponses = {
+    /**
+     * It is saved.
+     */
+    204: void;
+};
+
+export type SetTimeZoneResponse = SetTimeZoneResponses[keyof SetTimeZoneResponses];
+
+export type ListTasksData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks in one's private notes.
+         */
+        person?: string;
+        /**
+         * Only this note and those below it.
+         */
+        below?: string;
+        /**
+         * The done tasks in place of the open ones.
+         */
+        done?: boolean;
+        /**
+         * nextCursor of the page before. Opaque.
+         */
+        cursor?: string;
+        /**
+         * How many items a page holds.
+         */
+        limit?: number;
+    };
+    url: '/api/v1/tasks';
+};
+
+export type ListTasksErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListTasksError = ListTasksErrors[keyof ListTasksErrors];
+
+export type ListTasksResponses = {
+    /**
+     * One page.
+     */
+    200: TaskList;
+};
+
+export type ListTasksResponse = ListTasksResponses[keyof ListTasksResponses];
+
+export type UpdateTaskData = {
+    body: TaskChange;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/tasks';
+};
+
+export type UpdateTaskErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type UpdateTaskError = UpdateTaskErrors[keyof UpdateTaskErrors];
+
+export type UpdateTaskResponses = {
+    /**
+     * The task as it is now.
+     */
+    200: Task;
+};
+
+export type UpdateTaskResponse = UpdateTaskResponses[keyof UpdateTaskResponses];
 
 export type ListWebhooksData = {
     body?: never;

@@ -1,0 +1,57 @@
+package notification
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+	"gorm.io/gorm"
+
+	notev1 "noteworks.dev/services/api/gen/note/v1"
+	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Due names the notes in which tasks of a person are due on a day. The person must see them.
+type Due struct {
+	Person note.PersonID
+	Day    string // YYYY-MM-DD
+	Notes  []string
+}
+
+// SendDue adds a reminder for each note that has none for this person and day. A unique index decides that, so it
+// locks no note. One e-mail for all of them goes at once: ten minutes later, the tasks may be done. The caller
+// appends the returned events.
+func SendDue(tx *gorm.DB, in note.WorkspaceID, d Due, now time.Time) (events []event.Event, _ error) {
+	ids := make([]string, len(d.Notes))
+	for i := range ids {
+		id, err := uuid.NewV7()
+		if err != nil {
+			return nil, fmt.Errorf("id of a notification: %w", err)
+		}
+		ids[i] = id.String()
+	}
+	added, err := postgres.Rows(tx, scanAdded, `
+insert into notifications (workspace_id, person_id, actor_id, actor_name, kind, due, created_at, told, id, note_id)
+select $1, $2, $2, '', $3, $4, $5, true, t.id, t.note from unnest($6::uuid[], $7::uuid[]) as t (id, note)
+on conflict do nothing returning person_id, id`, in, d.Person, KindMention, d.Day, now, ids, d.Notes)
+	if err != nil || len(added) == 0 {
+		return nil, err
+	}
+	for some := range slices.Chunk(added, atOnce) {
+		toDevices, err := event.New(string(in), string(d.Person), &notev1.NotificationsAdded{Added: some})
+		if err != nil {
+			return nil, err
+		}
+		events = append(events, toDevices)
+	}
+	who, count := string(d.Person), int32(len(added)) //nolint:gosec // at most the workspace's notes
+	toBrowsers, err := event.New(string(in), who, &notev1.NotificationsChanged{WorkspaceId: string(in)}, who)
+	if err != nil {
+		return nil, err
+	}
+	toMail, err := event.New(string(in), who, &notev1.NotificationsMissed{PersonId: who, Count: count, TasksDue: true})
+	return append(events, toBrowsers, toMail), err
+}
