@@ -5,6 +5,7 @@ import (
 	"time"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
+	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/search"
@@ -19,9 +20,18 @@ const indexEvery = 2 * time.Second
 func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 	dispatch := dispatcher(hooks)
 	index := func(tx inbox.Tx) search.Index { return search.IndexIn(tx.DB, workspaceOf(tx)) }
+	announcing := func(tx inbox.Tx, write func(search.Index) error) error {
+		var events []event.Event
+		i := index(tx)
+		i.Announce = func(more []event.Event) { events = append(events, more...) }
+		if err := write(i); err != nil {
+			return err
+		}
+		return hooks.DB.Outbox.Append(tx.DB, events...)
+	}
 	put := func(tx inbox.Tx, id string, version int32) error {
 		inbox.Gather(tx, document{note.ID(id), version}, func(tx inbox.Tx, all []document) error {
-			return index(tx).Put(newest(all))
+			return announcing(tx, func(i search.Index) error { return i.Put(newest(all)) })
 		})
 		return nil
 	}
@@ -34,7 +44,9 @@ func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 		return put(tx, e.GetNoteId(), e.GetVersion())
 	})
 	discussed := func(tx inbox.Tx, id string) error {
-		inbox.Gather(tx, note.ID(id), func(tx inbox.Tx, discussed []note.ID) error { return index(tx).Renew(discussed) })
+		inbox.Gather(tx, note.ID(id), func(tx inbox.Tx, discussed []note.ID) error {
+			return announcing(tx, func(i search.Index) error { return i.Renew(discussed) })
+		})
 		return nil
 	}
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.ThreadChanged) error {
@@ -75,6 +87,7 @@ func RegisterSearch(in *inbox.Inbox, hooks webhook.Webhooks) {
 	inbox.Ignore[*notev1.NotificationsChanged](in)
 	inbox.Ignore[*notev1.NotificationsAdded](in)
 	inbox.Ignore[*notev1.NotificationsMissed](in)
+	inbox.Ignore[*notev1.TasksChanged](in)
 }
 
 // document is a version of a note.

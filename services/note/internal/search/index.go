@@ -11,19 +11,25 @@ import (
 	"github.com/google/uuid"
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/task"
 )
 
 // Index is the search index of a workspace, in the caller's transaction.
 type Index struct {
 	tx        *gorm.DB
 	workspace note.WorkspaceID
+	// Announce, if set, gets the events of changed tasks.
+	Announce func([]event.Event)
 }
 
 // IndexIn returns the index in tx, which must be a transaction of workspace.
-func IndexIn(tx *gorm.DB, workspace note.WorkspaceID) Index { return Index{tx, workspace} }
+func IndexIn(tx *gorm.DB, workspace note.WorkspaceID) Index {
+	return Index{tx: tx, workspace: workspace}
+}
 
 const (
 	// indexedColumns are those of a note n, its comments, and the languages of its workspace.
@@ -127,7 +133,21 @@ func (i Index) write(outdated []indexed, anew bool) error {
 		which[n], have[n], at[n], titles[n] = string(d.id), d.version, d.at, Fold(d.title)
 		docs[n] = ParseLanguages(d.languages).Document(d.title, d.tags, d.body, d.comments...)
 	}
-	_, err := postgres.Exec(i.tx, upsertDocuments, i.workspace, which, have, at, titles, docs, anew)
+	written, err := postgres.Rows(i.tx, postgres.Value[note.ID], upsertDocuments+` returning note_id`,
+		i.workspace, which, have, at, titles, docs, anew)
+	if err != nil {
+		return err
+	}
+	var sources []task.Source
+	for _, d := range outdated {
+		if slices.Contains(written, d.id) { // its row is locked now, and had no newer version
+			sources = append(sources, task.Source{Note: d.id, Version: d.version, Body: d.body})
+		}
+	}
+	events, err := task.Index(i.tx, i.workspace, sources)
+	if i.Announce != nil {
+		i.Announce(events)
+	}
 	return err
 }
 
