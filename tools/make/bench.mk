@@ -37,6 +37,10 @@ dist/first-release/noteworks: $(POSTGRES)
 bench-trees: $(POSTGRES) ## Measure moving, sharing, restricting and trashing 10,000 notes, and opening 5,000 children
 	@go test -run '^$$' -bench Trees -benchtime 3x ./services/note/server
 
+.PHONY: bench-tasks
+bench-tasks: $(POSTGRES) ## Measure a page of the list of tasks, with 100,000 notes and 200,000 tasks
+	@go test -run '^$$' -bench Tasks -benchtime 100x ./services/note/server
+
 .PHONY: bench-relevance
 bench-relevance: $(POSTGRES) test/peers/node_modules ## Compare what the search finds with a BM25 library: COLLECTION=a folder with CISI or Cranfield
 	@COLLECTION='$(abspath $(COLLECTION))' go test -v -run '^$$' -bench Relevance -benchtime 1x ./services/note/server
