@@ -131,6 +131,8 @@ type unread struct {
 	notev1connect.UnimplementedNotificationServiceHandler
 	kinds sync.Map // id → kind
 	quote string   // where the workspace allows it
+
+	tasksDue bool
 }
 
 func (u *unread) GetUnreadNotification(_ context.Context, r *connect.Request[notev1.GetUnreadNotificationRequest]) (*connect.Response[notev1.Notification], error) {
@@ -138,7 +140,9 @@ func (u *unread) GetUnreadNotification(_ context.Context, r *connect.Request[not
 	if !found {
 		return nil, errs.NotFound("notification-not-found", "There is none.")
 	}
-	return connect.NewResponse(&notev1.Notification{Kind: kind.(string), ActorName: "Bob", Quote: u.quote}), nil
+	return connect.NewResponse(&notev1.Notification{
+		Kind: kind.(string), ActorName: "Bob", Quote: u.quote, TasksDue: u.tasksDue,
+	}), nil
 }
 
 // CountUnreadNotifications counts for everybody.
@@ -373,6 +377,25 @@ func TestMessagesQuoteNotesWhereTheNoteServiceGivesTheText(t *testing.T) {
 	}
 	w.say(&notev1.NotificationsMissed{PersonId: ann.user.ID, Count: 1})
 	if got := office.next(); !strings.HasPrefix(got.text, "- Plan: Is that sure?\n- Other\n\nSomebody mentioned you") {
+		t.Errorf("mail: %+v", got)
+	}
+}
+
+func TestAReminderOfTasksHasItsOwnWordsInPushAndMail(t *testing.T) {
+	t.Parallel()
+	office := startPostOffice(t, "127.0.0.1:0")
+	w := startWithNotifications(t, office.settings)
+	w.unread.tasksDue = true
+	ann := w.signUp("Ann")
+	phone := startDevice(t)
+	ann.do(http.MethodPut, pushPath, phone.subscription()).Want(http.StatusNoContent)
+	w.tell("mention", ann)
+	if got := phone.next(); got.Text != "Tasks in a note are due today" {
+		t.Errorf("push: %+v", got)
+	}
+	w.say(&notev1.NotificationsMissed{PersonId: ann.user.ID, Count: 2, TasksDue: true})
+	got := office.next()
+	if !strings.HasPrefix(got.text, "Your tasks in 2 notes are due today:\n\nhttp://localhost:8080/tasks\n") {
 		t.Errorf("mail: %+v", got)
 	}
 }

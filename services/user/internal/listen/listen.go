@@ -43,7 +43,12 @@ func RegisterUnread(in *inbox.Inbox, db *postgres.DB, sendsMail bool) {
 		if !sendsMail {
 			return nil
 		}
-		return mail.Remind(tx.DB, db, tenant.ID(tx.Event.WorkspaceID), person.ID(e.GetPersonId()), int(e.GetCount()))
+		wording := mail.Post.Unread
+		if e.GetTasksDue() {
+			wording = mail.Post.TasksDue
+		}
+		workspace, who := tenant.ID(tx.Event.WorkspaceID), person.ID(e.GetPersonId())
+		return mail.Remind(tx.DB, db, workspace, who, int(e.GetCount()), wording)
 	})
 }
 

@@ -135,3 +135,18 @@ func (p Post) Unread(n int) (subject, text string) {
 	return subject + " in Noteworks", fmt.Sprintf(
 		"Somebody mentioned you, answered you or shared a note with you:\n\n%s\n\nYou can stop these e-mails in the settings:\n%s\n", inbox, settings)
 }
+
+// TasksDue returns the text for a person whose tasks in n notes are due today.
+func (p Post) TasksDue(n int) (subject, text string) {
+	subject, notes, many := "Tasks due today in Noteworks", "one note", "%d notes"
+	text = "Your tasks in %s are due today:\n\n%s\n\nYou can stop these e-mails in the settings:\n%s\n"
+	if p.Language == German {
+		subject, notes, many = "Heute fällige Aufgaben in Noteworks", "einer Notiz", "%d Notizen"
+		text = "Deine Aufgaben in %s sind heute fällig:\n\n%s\n\n" +
+			"In den Einstellungen kannst du diese E-Mails abbestellen:\n%s\n"
+	}
+	if n > 1 {
+		notes = fmt.Sprintf(many, n)
+	}
+	return subject, fmt.Sprintf(text, notes, p.Origin+"/tasks", p.Settings())
+}

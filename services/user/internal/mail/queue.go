@@ -51,10 +51,13 @@ func Add(tx *gorm.DB, db *postgres.DB, in tenant.ID, m Message) error {
 	return job.Add(tx, Send{Mail: r.ID})
 }
 
+// Wording is Post.Unread or Post.TasksDue.
+type Wording func(p Post, n int) (subject, text string)
+
 // Remind adds a message for a person who has n unread notifications, with the address and the
 // language of their latest session. Without one, or if the person wants no such messages, it does
 // nothing.
-func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int) error {
+func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int, wording Wording) error {
 	var to []struct {
 		Email person.Email
 		Post
@@ -67,7 +70,7 @@ func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int) er
 		return err
 	}
 	m := Message{To: to[0].Email, Reminds: who, Unsubscribe: to[0].Settings()}
-	m.Subject, m.Text = to[0].Unread(n)
+	m.Subject, m.Text = wording(to[0].Post, n)
 	return Add(tx, db, in, m)
 }
 

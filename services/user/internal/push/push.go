@@ -53,6 +53,8 @@ type Content struct {
 	// Quote is the note's title and the beginning of the comment. It is empty unless the workspace allows
 	// to send them.
 	Quote string
+	// TasksDue means that it is a reminder of tasks, whatever its kind.
+	TasksDue bool
 }
 
 // Device is a browser in which the person of a notification is signed in.

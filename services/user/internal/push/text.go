@@ -12,6 +12,9 @@ func (c Content) Text(language string) string {
 
 func (c Content) happened(language string) string {
 	if language == "de" {
+		if c.TasksDue {
+			return "In einer Notiz sind heute Aufgaben fällig"
+		}
 		by := cmp.Or(c.By, "Jemand")
 		switch c.Kind {
 		case "mention":
@@ -24,6 +27,9 @@ func (c Content) happened(language string) string {
 			return by + " möchte eine Notiz von dir sehen"
 		}
 		return by + " hat eine Notiz kommentiert"
+	}
+	if c.TasksDue {
+		return "Tasks in a note are due today"
 	}
 	by := cmp.Or(c.By, "Somebody")
 	switch c.Kind {

@@ -125,7 +125,9 @@ func (n *Notes) Unread(ctx context.Context, about push.Notification) (push.Conte
 	if err != nil {
 		return push.Content{}, err
 	}
-	return push.Content{Kind: res.Msg.GetKind(), By: res.Msg.GetActorName(), Quote: res.Msg.GetQuote()}, nil
+	return push.Content{
+		Kind: res.Msg.GetKind(), By: res.Msg.GetActorName(), Quote: res.Msg.GetQuote(), TasksDue: res.Msg.GetTasksDue(),
+	}, nil
 }
 
 // CountUnread implements smtp.Unread.
