@@ -2,7 +2,7 @@
 // the public API, with an API token.
 //
 // Results go to standard output and all else to standard error. Imports cobra, the importer, and the packages
-// command and edit, and no service.
+// command, edit and noterest, and no service.
 package terminal
 
 import (
@@ -30,7 +30,10 @@ type session struct {
 // Commands returns the commands of this package.
 func Commands(env Env) []*cobra.Command {
 	s := &session{Env: env}
-	all := []*cobra.Command{s.login(), s.logout(), s.ls(), s.search(), s.cat(), s.create(), s.append(), s.edit(), s.pull(), s.importNotes()}
+	all := []*cobra.Command{
+		s.login(), s.logout(), s.ls(), s.search(), s.tasks(), s.cat(),
+		s.create(), s.append(), s.edit(), s.pull(), s.importNotes(),
+	}
 	for _, c := range all {
 		c.GroupID = command.ForWriters
 		command.Format(c, &s.format)
