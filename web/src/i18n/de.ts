@@ -89,6 +89,7 @@ const de: typeof en = {
     home: 'Zu meinen Notizen',
   },
   views: {
+    tasks: 'Aufgaben',
     label: 'Notizen',
     all: 'Zuletzt',
     mine: 'Meine',
@@ -348,6 +349,8 @@ const de: typeof en = {
     textFirst: 'Dein Text wurde noch nicht gesendet. Du kannst kommentieren, wenn er gespeichert ist.',
     mention: 'Personen zum Erwähnen',
     noAccess: 'sieht diese Notiz nicht',
+    cannotTick: '{name} kann diese Notiz nicht bearbeiten und die Aufgabe daher nicht abhaken.',
+    letEdit: 'Zum Bearbeiten teilen',
     outside: '{name} sieht diese Notiz nicht.',
     waits: 'Keine Verbindung. Der Kommentar wird gesendet, sobald es wieder eine gibt.',
     refused: 'Ein Kommentar konnte nicht gesendet werden. Sein Text bleibt neben der Notiz erhalten.',
@@ -402,6 +405,7 @@ const de: typeof en = {
     news: 'Eine ungelesene Benachrichtigung | {n} ungelesene Benachrichtigungen',
     kind: {
       mention: '{name} hat dich in „{title}“ erwähnt',
+      due: 'Deine Aufgaben in „{title}“ sind am {day} fällig',
       reply: '{name} hat in „{title}“ geantwortet',
       comment: '{name} hat „{title}“ kommentiert',
       share: '{name} hat „{title}“ mit dir geteilt',

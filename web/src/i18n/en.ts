@@ -87,6 +87,7 @@ export default {
     home: 'Go to my notes',
   },
   views: {
+    tasks: 'Tasks',
     label: 'Notes',
     all: 'Recent',
     mine: 'Mine',
@@ -339,6 +340,8 @@ export default {
     textFirst: 'Your text has not been sent yet. You can comment when it is saved.',
     mention: 'People to mention',
     noAccess: 'cannot see this note',
+    cannotTick: '{name} cannot edit this note, and so cannot tick the task.',
+    letEdit: 'Share for editing',
     outside: '{name} cannot see this note.',
     waits: 'No connection. The comment is sent as soon as there is one.',
     refused: 'A comment could not be sent. Its text is kept beside the note.',
@@ -393,6 +396,7 @@ export default {
     news: 'One unread notification | {n} unread notifications',
     kind: {
       mention: '{name} mentioned you in “{title}”',
+      due: 'Your tasks in “{title}” are due on {day}',
       reply: '{name} replied in “{title}”',
       comment: '{name} commented on “{title}”',
       share: '{name} shared “{title}” with you',

@@ -14,7 +14,8 @@ const emit = defineEmits<{ closed: [event: Event] }>()
 function focusFirst(event: Event) {
   event.preventDefault()
   const dialog = event.target as HTMLElement
-  const first = dialog.querySelector<HTMLElement>('input:not([type=hidden]), textarea, select') ?? dialog
+  const fields = 'input:not([type=hidden]), textarea, select, [data-autofocus]'
+  const first = dialog.querySelector<HTMLElement>(fields) ?? dialog
   first.focus()
 }
 

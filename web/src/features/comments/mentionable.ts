@@ -22,7 +22,8 @@ export function useMentionable(noteId: () => string | undefined) {
   const { t } = useI18n()
   const noteOf = (id: string) => client.getQueryData<Note>(keys.note(id))
 
-  async function find(begin: string): Promise<Mentionable[]> {
+  /** A task can also be assigned to oneself. */
+  async function find(begin: string, assigns = false): Promise<Mentionable[]> {
     const id = noteId()
     if (!id) return []
     const [shares, groupShares] = await Promise.all([
@@ -34,11 +35,12 @@ export function useMentionable(noteId: () => string | undefined) {
     const { owner, role = 'viewer' } = noteOf(id) ?? {}
     const readers = [
       ...(owner ? [owner] : []),
-      ...[...shares, ...members].map(({ userId, name }) => ({ id: userId, name })),
+      ...[...shares, ...members].map(({ userId, name, role }) => ({ id: userId, name, readOnly: role !== 'editor' })),
       ...groupShares.map((one) => ({ id: one.groupId, name: nameOfGroup(one), group: true })),
     ]
     const known = new Set(readers.map((one) => one.id)).add(session.user?.id ?? '')
-    const found: Mentionable[] = matching(readers.filter((one) => one.id !== session.user?.id), begin, most)
+    const me = assigns && session.user ? [{ id: session.user.id, name: session.user.name }] : []
+    const found: Mentionable[] = matching([...readers.filter((one) => one.id !== session.user?.id), ...me], begin, most)
     if (!begin || found.length >= most || !['owner', 'editor'].includes(role)) return found
     const [others, groups] = await Promise.all([people.find(begin), client.fetchQuery({ queryKey: keys.groups, queryFn: ({ signal }) => people.groups(signal) })])
     const outside = [
@@ -48,17 +50,20 @@ export function useMentionable(noteId: () => string | undefined) {
     return [...found, ...outside.filter((one) => !known.has(one.id)).slice(0, most - found.length)]
   }
 
-  /** Offers to share the note with somebody who was mentioned and does not see it. */
-  function offerShare({ id: who, name, group, outside }: Mentionable): void {
+  /** Offers to share the note with somebody who was mentioned and does not see it, or cannot tick their task. */
+  function offerShare({ id: who, name, group, outside, readOnly }: Mentionable, assigns = false): void {
     const id = noteId()
-    if (!id || !outside) return
+    const mustEdit = assigns && !group
+    if (!id || !(outside || (mustEdit && readOnly))) return
+    const role = mustEdit ? 'editor' : 'commenter'
     const share = () =>
       attempt(async () => {
-        await (group ? notes.shareWithGroup(id, who, 'commenter') : notes.share(id, who, 'commenter'))
+        await (group ? notes.shareWithGroup(id, who, role) : notes.share(id, who, role))
         await Promise.all([client.invalidateQueries({ queryKey: keys.shares(id) }), client.invalidateQueries({ queryKey: keys.groupShares(id) })])
-        notices.show(t('share.added.commenter', { name }))
+        notices.show(t(`share.added.${role}`, { name }))
       })
-    notices.show(t('comments.outside', { name }), { label: t('share.add'), run: share })
+    if (mustEdit) notices.show(t('comments.cannotTick', { name }), { label: t('comments.letEdit'), run: share })
+    else notices.show(t('comments.outside', { name }), { label: t('share.add'), run: share })
   }
 
   return { find, offerShare }

@@ -8,6 +8,8 @@ export interface Mentionable {
   group?: boolean
   /** Does not see the note. */
   outside?: boolean
+  /** Sees the note, and cannot edit it. */
+  readOnly?: boolean
 }
 
 const mention = /\[@((?:\\.|[^\]\\])+)\]\((\/people\/[0-9a-f-]{36}|\/groups\/(?:[0-9a-f-]{36}|everybody))\)/g

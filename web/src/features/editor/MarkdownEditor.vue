@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { getCurrentInstance, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
+import { getCurrentInstance, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Language } from '@/i18n'
 import { editorWords } from '@/i18n/editor'
@@ -26,11 +26,13 @@ import { forgetNames, showNames } from '../reader/names'
 import { usePrint } from '../reader/print'
 import { useSettings } from '../layout/settings'
 import { usePlaces } from '../place/store'
+import DueDialog from '../tasks/DueDialog.vue'
 import { createBars } from './bars/bars'
 import EditorBars from './bars/EditorBars.vue'
 import { blockCompletion } from './blocks'
 import { type Commented, comments, markComments } from './comments'
 import { linkCompletion } from './complete'
+import { duePicker, setDue } from './due'
 import { pasteNoteAddress } from './paste'
 import { createEditor, revealLine, showMarkdown } from './editor'
 import { CursorExchange } from './exchange'
@@ -88,6 +90,13 @@ const asOnThePage = showing.of({
   },
 })
 
+const due = ref({ day: '', open: false })
+const chooseDue = (day: string) => view && setDue(view, day)
+function returnFocus(event: Event): void {
+  event.preventDefault()
+  if (view) focusOnScreen(view)
+}
+
 /** The words of open threads. */
 function commented(): Commented[] {
   return (threads.value ?? []).flatMap((thread) => {
@@ -112,7 +121,24 @@ onMounted(() => {
     placeholder: own.placeholder,
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
-    more: [attachments.extension, asOnThePage, words.of(own), readerWords.of(t), EditorState.phrases.of(own.phrases), bars.extension, pasteNoteAddress(titleAt), comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }), linkCompletion({ people: mentionable.find, mentioned: mentionable.offerShare, outside: t('comments.noAccess'), notes: notesWith, blocks: blockCompletion({ words: own, language: locale.value, chooseFiles: () => attach.value?.open() }) })],
+    more: [
+      attachments.extension,
+      asOnThePage,
+      words.of(own),
+      readerWords.of(t),
+      EditorState.phrases.of(own.phrases),
+      bars.extension,
+      pasteNoteAddress(titleAt),
+      comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }),
+      duePicker((day) => (due.value = { day, open: true })),
+      linkCompletion({
+        people: mentionable.find,
+        mentioned: mentionable.offerShare,
+        outside: t('comments.noAccess'),
+        notes: notesWith,
+        blocks: blockCompletion({ words: own, language: locale.value, chooseFiles: () => attach.value?.open() }),
+      }),
+    ],
     typed: (change) => shared.typed(change),
     moved: () => exchange.move(),
   })
@@ -161,6 +187,7 @@ defineExpose({
   <EditorBars :bars="bars" :words="own" :plain="settings.saved.markdown" />
   <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
+  <DueDialog v-if="due.day" v-model:open="due.open" :day="due.day" @chosen="chooseDue" @closed="returnFocus" />
   <p id="editor-hint" hidden>{{ own.pastEnd }}</p>
 </template>
 

@@ -4,6 +4,7 @@ const de: typeof en = {
   placeholder: 'Schreib los, oder tippe / für Blöcke …',
   pastEnd: 'Mit Esc und danach Tab verlässt du den Editor.',
   done: 'Erledigt',
+  due: 'Fälligkeit',
   find: {
     label: 'Suchen und ersetzen',
     find: 'Suchen',

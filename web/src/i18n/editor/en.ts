@@ -3,6 +3,7 @@ export default {
   placeholder: 'Write, or type / for blocks…',
   pastEnd: 'Press Esc, then Tab, to leave the editor.',
   done: 'Done',
+  due: 'Due date',
   find: {
     label: 'Find and replace',
     find: 'Find',

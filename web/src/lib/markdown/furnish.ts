@@ -1,4 +1,5 @@
 import { base } from '@/api/base'
+import { formatDay } from './day'
 import { noteAt } from './named'
 
 /** Returns a text of the interface. */
@@ -26,6 +27,9 @@ export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick
   }
   for (const holder of content.querySelectorAll<HTMLElement>('[data-width]')) holder.style.width = holder.dataset.width!.replace(/\d$/, '$&px')
   for (const task of content.querySelectorAll<HTMLElement>('li.task')) markBox(task, t, tick)
+  for (const chip of content.querySelectorAll<HTMLElement>('.due[title]')) {
+    if (!chip.firstElementChild) chip.textContent = formatDay(chip.title) // a comparison may have marks in it
+  }
   // Elements that scroll sideways must be reachable by keyboard.
   for (const wide of content.querySelectorAll<HTMLElement>('pre, table')) wide.tabIndex = 0
 }

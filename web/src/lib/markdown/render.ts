@@ -4,6 +4,7 @@ import cjkFriendly from 'markdown-it-cjk-friendly'
 import { addresses } from './addresses'
 import { callouts } from './callouts'
 import { directionOf } from './direction'
+import { dueDates } from './due'
 import { faithful } from './faithful'
 import { footnotes } from './footnotes'
 import { formulas } from './formulas'
@@ -53,7 +54,7 @@ export const markdown = createMarkdown()
 
 function createMarkdown(): MarkdownIt {
   const md: MarkdownIt = createMarkdownIt({ html: false, linkify: true, breaks: true }).use(cjkFriendly).use(footnotes).use(formulas)
-  md.use(highlights).use(tags).use(callouts).use(faithful)
+  md.use(highlights).use(tags).use(callouts).use(faithful).use(dueDates)
   md.linkify = addresses
   md.validateLink = (url) => rules.ALLOWED_URI_REGEXP.test(url.trim())
   md.core.ruler.push('noteworks', (state: StateCore) => state.tokens.forEach(refine))

@@ -75,6 +75,7 @@ function continuesWords({ docChanged, viewportChanged, focusChanged, changes, st
   changes.iterChanges((fromA, toA, from, to) => {
     const before = startState.sliceDoc(Math.max(0, fromA - 2), fromA)
     isSo &&= fromA === toA && /[\p{L}\p{N}] ?$/u.test(before) && /^[\p{L}\p{N} ]+[\p{L}\p{N}\s]?$/u.test(state.sliceDoc(from, to + 1))
+    isSo &&= !/[\d-]\d$/.test(before) // it may complete or break a date
   })
   return isSo
 }

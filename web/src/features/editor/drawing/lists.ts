@@ -1,11 +1,12 @@
 import type { SyntaxNode } from '@lezer/common'
 import type { Canvas, Draw } from './canvas'
+import { drawDue } from './due'
 import { Box, bullet, Shown } from './widgets'
 
 /** The deepest list that is set in further than the one above it. */
 const maxDepth = 8
 
-/** Sets the visible lines of an item in. */
+/** Sets the visible lines of an item in, and draws its date. */
 const item: Draw = ({ node, from, to }, canvas) => {
   const { doc } = canvas.state
   const depth = depthOf(node)
@@ -13,6 +14,7 @@ const item: Draw = ({ node, from, to }, canvas) => {
   for (let at = doc.lineAt(Math.max(from, canvas.start)).from; at <= last; at = doc.lineAt(at).to + 1) {
     canvas.setIn(at, depth, doc.lineAt(at).to >= from && at <= from)
   }
+  drawDue(node, canvas)
 }
 
 /** How far a node is set in. */

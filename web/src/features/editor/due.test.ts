@@ -1,0 +1,73 @@
+// @vitest-environment jsdom
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { CompletionContext } from '@codemirror/autocomplete'
+import { forceParsing } from '@codemirror/language'
+import type { EditorView } from '@codemirror/view'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { addDays, formatDay, today } from '@/lib/markdown/day'
+import { furnish } from '@/lib/markdown/furnish'
+import { renderMarkdown } from '@/lib/markdown/render'
+import { dueCompletion, duePicker, setDue } from './due'
+import { createEditor } from './editor'
+
+function editor(text: string, open = vi.fn()): EditorView {
+  const unused = { label: '', describedBy: '', placeholder: '', nonce: '', typed: vi.fn(), moved: vi.fn() }
+  const view = createEditor(document.body, { ...unused, text, more: [duePicker(open)] })
+  forceParsing(view, text.length, 10_000)
+  onTestFinished(() => view.destroy())
+  return view
+}
+
+const chipsIn = (page: ParentNode): HTMLElement[] => [...page.querySelectorAll<HTMLElement>('.due')]
+const texts = (chips: HTMLElement[]): string[] => chips.map((chip) => chip.textContent)
+const offered = ({ state }: EditorView) => dueCompletion(new CompletionContext(state, state.doc.length, false))
+
+const file = join(import.meta.dirname, '../../../../services/api/markdown/testdata/tasks.json')
+const cases = JSON.parse(readFileSync(file, 'utf8')) as [string, string[]][]
+
+it.each(cases)('Read and Write show the dates that the server finds in %j', (text, days) => {
+  const page = renderMarkdown(text)
+  furnish(page, (key) => key, new Set())
+  const wanted = days.filter(Boolean).map((day) => formatDay(day))
+  expect(page.querySelectorAll('.task')).toHaveLength(days.length)
+  expect(texts(chipsIn(page))).toEqual(wanted)
+  expect(texts(chipsIn(editor(text).dom))).toEqual(wanted)
+})
+
+it('writes a date in the language of the page', () => {
+  document.documentElement.lang = 'de'
+  onTestFinished(() => document.documentElement.removeAttribute('lang'))
+  expect(texts(chipsIn(editor('- [ ] a 📅 2027-03-15').dom))).toEqual(['15. März 2027'])
+})
+
+it('changes the clicked date and no equal one while others edit', () => {
+  const line = '- [ ] a [due:: 2027-01-15]\n'
+  const view = editor(line + line)
+  chipsIn(view.dom)[0]!.click()
+  view.dispatch({ changes: { from: 0, insert: line } })
+  setDue(view, '2028-02-29')
+  expect(view.state.doc.toString()).toBe(`${line}- [ ] a [due:: 2028-02-29]\n${line}`)
+  view.dispatch({ changes: { from: line.length, to: 2 * line.length } })
+  setDue(view, '')
+  expect(view.state.doc.toString()).toBe(line + line)
+})
+
+const tomorrow = addDays(today(), 1)
+
+it.each([
+  ['- [ ] a /due', `- [ ] a 📅 ${tomorrow} `, tomorrow],
+  ['/due', `- [ ] 📅 ${tomorrow} `, tomorrow],
+  ['- [ ] a 📅 2020-01-15 /d', '- [ ] a 📅 2020-01-15 ', '2020-01-15'],
+])('gives %j one date, and opens the picker', (text, wanted, day) => {
+  const open = vi.fn()
+  const view = editor(text, open)
+  const { from, options: [option] } = offered(view)!
+  if (typeof option?.apply === 'function') option.apply(view, option, from, text.length)
+  expect(view.state.doc.toString()).toBe(wanted)
+  expect(open).toHaveBeenCalledExactlyOnceWith(day)
+})
+
+it.each(['a /due', '- a /due', '- [ ] a/due', '- [ ] a /dev', '```\n/due'])('offers no date in %j', (text) => {
+  expect(offered(editor(text))).toBeNull()
+})

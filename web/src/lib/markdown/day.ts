@@ -1,0 +1,33 @@
+// A day is written as YYYY-MM-DD, and is the same in every time zone.
+
+const dayLength = 86_400_000
+const dayAt = (time: number): string => new Date(time).toISOString().slice(0, 10)
+
+/** Whether a text is a possible day from the year 1000. */
+export function isDay(text: string): boolean {
+  const time = /^[1-9]\d{3}-\d\d-\d\d$/.test(text) ? Date.parse(text) : NaN
+  return !isNaN(time) && dayAt(time) === text
+}
+
+/** The day in the browser's time zone. */
+export const today = (now: number = Date.now()): string => dayAt(now - new Date(now).getTimezoneOffset() * 60_000)
+
+export const addDays = (day: string, days: number): string => dayAt(Date.parse(day) + days * dayLength)
+
+/** In a shorter month, it returns the last day. */
+export function addMonths(day: string, months: number): string {
+  const date = new Date(day)
+  const [year, month] = [date.getUTCFullYear(), date.getUTCMonth() + months]
+  return dayAt(Math.min(Date.UTC(year, month, date.getUTCDate()), Date.UTC(year, month + 1, 0)))
+}
+
+const formats = new Map<string, Intl.DateTimeFormat>()
+const usual: Intl.DateTimeFormatOptions = { day: 'numeric', month: 'short', year: 'numeric' }
+
+/** A day in the language of the page. */
+export function formatDay(day: string, options: Intl.DateTimeFormatOptions = usual): string {
+  const language = document.documentElement.lang || 'en'
+  const key = language + JSON.stringify(options)
+  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(language, { ...options, timeZone: 'UTC' }))
+  return formats.get(key)!.format(Date.parse(day))
+}
