@@ -10,6 +10,7 @@ import type {
   GroupShare,
   GroupShareList,
   ListNotesData,
+  ListTasksData,
   LateChange,
   MergedNote,
   Move,
@@ -29,6 +30,9 @@ import type {
   ShareList,
   ShareRole,
   TagList,
+  Task,
+  TaskChange,
+  TaskList,
   TextRange,
   Thread,
   ThreadList,
@@ -36,6 +40,7 @@ import type {
 } from './gen/note'
 
 export type View = NonNullable<NonNullable<ListNotesData['query']>['view']>
+export type TaskFilter = Pick<NonNullable<ListTasksData['query']>, 'person' | 'below' | 'done'>
 
 const at = (id: string) => `/api/v1/notes/${encodeURIComponent(id)}`
 const ifMatch = (version: number) => ({ 'If-Match': `"${version}"` })
@@ -150,6 +155,11 @@ export function notesApi(send: Send) {
     notificationLevel: (id: string, signal?: AbortSignal) => send<NotificationLevel>(`${at(id)}/notifications`, { signal }).then(({ level }) => level),
     setNotificationLevel: (id: string, level: NotificationLevel['level']) => send<void>(`${at(id)}/notifications`, { method: 'PUT', body: { level } }),
     readNotifications: (which: ReadNotifications) => send<void>('/api/v1/notifications/read', { method: 'POST', body: which }),
+    setTimeZone: (timeZone: string) =>
+      send<void>('/api/v1/notifications/time-zone', { method: 'PUT', body: { timeZone } }),
+    tasks: (filter: TaskFilter, cursor?: string, signal?: AbortSignal) =>
+      send<TaskList>('/api/v1/tasks', { query: { ...filter, cursor }, signal }),
+    changeTask: (id: string, body: TaskChange) => send<Task>(`${at(id)}/tasks`, { method: 'PATCH', body }),
     revisions: (id: string, cursor?: string, signal?: AbortSignal) =>
       send<RevisionList>(`${at(id)}/revisions`, { query: { cursor, limit: 50 }, signal }),
     revision: (id: string, version: number, signal?: AbortSignal) =>

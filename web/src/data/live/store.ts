@@ -13,10 +13,12 @@ import { useNames } from '../cache/names'
 import { useSeen } from '../cache/seen'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
+import { keys } from '../runtime/keys'
 import { useSession } from '../session/store'
 import { useSuspension } from '../session/suspension'
 import { applyEvent, type Audience, type News } from './apply'
 import { inBatches } from './batches'
+import { changesTasks } from './tasks'
 import { useRefresh } from '../cache/refresh'
 
 /** Milliseconds without a connection before the app shows it. */
@@ -34,7 +36,10 @@ const renderPause = (events: number) => Math.min(Math.max(100, 25 * events), 2_0
  */
 const spread = { note: 1_000, rest: 6_000 }
 /** The first parts of the keys of all queries whose data events change. */
-const changing = ['notes', 'tree', 'path', 'tags', 'note', 'shares', 'groupShares', 'accessRequests', 'revisions', 'people', 'groups']
+const changing = [
+  'notes', 'tree', 'path', 'tags', 'note', 'shares', 'groupShares', 'accessRequests', 'revisions', 'people', 'groups',
+  'tasks',
+]
 
 /** The live socket, and whether the server can be reached. */
 export const useLive = defineStore('live', () => {
@@ -94,6 +99,7 @@ export const useLive = defineStore('live', () => {
       told: (news) => void announce(news),
     }
     names.hear(events)
+    if (events.some(changesTasks)) refresh.stale(keys.tasks, spread.note)
     notifyManager.batch(() => {
       for (const event of events) {
         try {

@@ -10,7 +10,7 @@ const de: typeof en = {
     push: 'Auf diesem Gerät benachrichtigen, auch wenn Noteworks geschlossen ist',
     pushDenied: 'Dein Browser erlaubt es nicht. Erlaube in seinen Einstellungen Benachrichtigungen für diese Seite.',
     pushMissing: 'Dieser Browser kann nichts melden, während Noteworks geschlossen ist.',
-    notificationMail: 'Schick mir eine E-Mail über das, was ich nach zehn Minuten noch nicht gelesen habe',
+    notificationMail: 'Schick mir eine E-Mail über fällige Aufgaben und alles, was nach zehn Minuten ungelesen ist',
     name: 'Name',
     email: 'E-Mail',
     saveName: 'Name speichern',

@@ -9,7 +9,7 @@ export default {
     push: 'Notify me on this device, also while Noteworks is closed',
     pushDenied: 'Your browser does not allow it. Allow notifications for this site in its settings.',
     pushMissing: 'This browser cannot show notifications while Noteworks is closed.',
-    notificationMail: 'Send me an e-mail about notifications that are unread after ten minutes',
+    notificationMail: 'Send me an e-mail about notifications that are unread after ten minutes, and about due tasks',
     name: 'Name',
     email: 'E-mail',
     saveName: 'Save name',

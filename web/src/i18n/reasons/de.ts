@@ -65,6 +65,8 @@ export default {
   'too-many-comments': 'Hier sind zu viele Kommentare. Lösche alte.',
   'edit-late': 'Jemand anderes hat den Text inzwischen geändert.',
   'text-differs': 'Der Server wurde auf einen früheren Stand zurückgesetzt und hat einen anderen Text.',
+  'task-changed': 'Jemand hat diese Aufgabe inzwischen geändert oder gelöscht. Prüfe sie und versuch es erneut.',
+  'invalid-due': 'Diese Aufgabe hat nur ihr Datum. Ändere sie in ihrer Notiz.',
   'words-changed': 'Jemand hat diese Wörter inzwischen geändert, daher passt der Vorschlag nicht mehr.',
   'not-a-suggestion': 'Diese Diskussion schlägt keine Änderung vor.',
   'suggestion-rejected': 'Dieser Vorschlag wurde abgelehnt. Öffne ihn wieder, um ihn anzunehmen.',

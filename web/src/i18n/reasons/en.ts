@@ -64,6 +64,8 @@ export default {
   'too-many-comments': 'There are too many comments here. Delete old ones.',
   'edit-late': 'Somebody else has changed the text meanwhile.',
   'text-differs': 'The server was restored to an earlier time, and has another text.',
+  'task-changed': 'Somebody has changed or deleted this task meanwhile. Check it and try again.',
+  'invalid-due': 'This task has only its date. Change it in its note.',
   'words-changed': 'Somebody has changed these words meanwhile, so the suggestion no longer fits.',
   'not-a-suggestion': 'This thread suggests no change.',
   'suggestion-rejected': 'This suggestion was rejected. Reopen it to accept it.',

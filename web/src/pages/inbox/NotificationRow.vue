@@ -5,6 +5,7 @@ import { RouterLink } from 'vue-router'
 import type { Notification } from '@/api/gen/note'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
+import { formatDay } from '@/lib/markdown/day'
 import { oneLine } from '@/lib/markdown/plain'
 import { usePeople } from '@/data/people/store'
 
@@ -12,6 +13,7 @@ const props = defineProps<{ notification: Notification }>()
 const emit = defineEmits<{ open: [] }>()
 const people = usePeople()
 const name = computed(() => people.label(props.notification.actor))
+const keypath = computed(() => `inbox.kind.${props.notification.due ? 'due' : props.notification.kind}`)
 </script>
 
 <template>
@@ -22,9 +24,10 @@ const name = computed(() => people.label(props.notification.actor))
   >
     <PersonBadge :id="notification.actor.id" :name="name" />
     <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
-      <I18nT scope="global" tag="span" class="block" :class="!notification.readAt && 'font-medium'" :keypath="`inbox.kind.${notification.kind}`">
+      <I18nT scope="global" tag="span" class="block" :class="!notification.readAt && 'font-medium'" :keypath="keypath">
         <template #name><bdi>{{ name }}</bdi></template>
         <template #title><bdi>{{ notification.noteTitle || $t('common.untitled') }}</bdi></template>
+        <template #day>{{ notification.due && formatDay(notification.due) }}</template>
       </I18nT>
       <span v-if="notification.excerpt" class="line-clamp-2 text-muted" dir="auto">{{ oneLine(notification.excerpt) }}</span>
       <TimeAgo :date="notification.createdAt" class="text-s text-muted" />

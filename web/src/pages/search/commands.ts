@@ -1,4 +1,7 @@
-import { Archive, Building, Clock, Keyboard, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon, Trash2, Users, UsersRound } from '@lucide/vue'
+import {
+  Archive, Building, Clock, Keyboard, ListTodo, LogOut, PanelLeft, Pin, ScrollText, Settings, SquarePen, SunMoon,
+  Trash2, Users, UsersRound,
+} from '@lucide/vue'
 import { computed, type Component } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
@@ -25,7 +28,7 @@ export function useCommands() {
   const newNote = useNewNote()
   const signOut = useSignOut()
 
-  const view = (name: 'all' | 'pinned' | 'shared' | 'archived' | 'trash', icon: Component): Command => ({
+  const view = (name: 'all' | 'pinned' | 'shared' | 'archived' | 'trash' | 'tasks', icon: Component): Command => ({
     id: name,
     label: t('commands.goTo', { view: t(`views.${name}`) }),
     icon,
@@ -45,6 +48,7 @@ export function useCommands() {
     view('shared', Users),
     view('archived', Archive),
     view('trash', Trash2),
+    view('tasks', ListTodo),
     { id: 'theme', label: t('commands.theme'), icon: SunMoon, run: settings.toggleTheme },
     { id: 'rail', label: t('commands.rail'), icon: PanelLeft, run: shell.toggleRail },
     { id: 'shortcuts', label: t('commands.shortcuts'), icon: Keyboard, run: () => (shell.shortcuts = true) },

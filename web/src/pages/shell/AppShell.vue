@@ -17,6 +17,7 @@ import { useShell } from '@/features/layout/panels'
 import { useStartNote } from '../note-list/start'
 import { loadPartsAhead } from '../note-page/latePart'
 import { useDevice } from './device'
+import { useTimeZone } from './timeZone'
 import WorkspaceMissing from '../sign-in/WorkspaceMissing.vue'
 import { useShortcuts } from './keyboard'
 import LeftRail from './LeftRail.vue'
@@ -40,6 +41,7 @@ loadPartsAhead()
 useLive()
 useCommentOutbox()
 useDevice()
+useTimeZone()
 useOpenedNotification()
 useStartNote()
 useUnfinishedBulk()

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Archive, Clock, CloudUpload, PanelLeftClose, Pin, Plus, Search, Trash2 } from '@lucide/vue'
+import { Archive, Clock, CloudUpload, ListTodo, PanelLeftClose, Pin, Plus, Search, Trash2 } from '@lucide/vue'
 import { computed } from 'vue'
 import { RouterLink, useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
@@ -83,6 +83,11 @@ function write() {
     <nav class="scroll min-h-0 flex-1 px-2 pb-4" :aria-label="$t('views.label')">
       <ul class="flex flex-col gap-px">
         <li><InboxLink /></li>
+        <li>
+          <RouterLink :to="{ name: 'tasks' }" class="row" :active-class="current">
+            <ListTodo class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t('views.tasks') }}
+          </RouterLink>
+        </li>
         <li v-for="{ view, icon } in views" :key="view">
           <RouterLink :to="{ name: view }" class="row" :class="isCurrent(view) && current" :aria-current="isCurrent(view) ? 'page' : undefined">
             <component :is="icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t(`views.${view}`) }}

@@ -1,0 +1,18 @@
+import { watch } from 'vue'
+import { useLive } from '@/data/live/store'
+import { useRuntime } from '@/data/runtime'
+
+/** Reports the browser's time zone, for reminders of tasks. If that fails, the next connection tries again. */
+export function useTimeZone(): void {
+  const { notes } = useRuntime()
+  const live = useLive()
+  let reported = ''
+
+  function report(): void {
+    const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
+    if (live.state !== 'live' || timeZone === reported) return
+    reported = timeZone
+    notes.setTimeZone(timeZone).catch(() => (reported = ''))
+  }
+  watch(() => live.state, report, { immediate: true })
+}

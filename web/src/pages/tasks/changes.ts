@@ -1,0 +1,59 @@
+import { shallowReactive } from 'vue'
+import type { Task, TaskChange } from '@/api/gen/note'
+import { useAttempt } from '@/ui/attempt'
+import { useRefresh } from '@/data/cache/refresh'
+import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
+
+type Values = Omit<TaskChange, 'ref'>
+
+export interface Changes {
+  /** A listed task with this page's changes, which the list gets a few seconds later. */
+  shown(listed: Task): Task
+  /** Returns whether it was saved. If not, a notice says why. */
+  change(listed: Task, values: Values): Promise<boolean>
+}
+
+const keyOf = ({ noteId, line, text }: Task): string => `${noteId} ${line} ${text}`
+
+export function useChanges(): Changes {
+  const { notes } = useRuntime()
+  const attempt = useAttempt()
+  const refresh = useRefresh()
+  const saved = shallowReactive(new Map<string, { from: Task; to: Task }>())
+  const unsaved = shallowReactive(new Map<string, Values>())
+  /** Each change needs the ref from the one before. */
+  let queue: Promise<unknown> = Promise.resolve()
+
+  /** In another version, an equal line may have taken the place of the one that was changed. */
+  function refOf(listed: Task): string {
+    const known = saved.get(keyOf(listed))
+    return known?.from.version === listed.version ? known.to.ref : listed.ref
+  }
+
+  function shown(listed: Task): Task {
+    const known = saved.get(keyOf(listed))?.to
+    return { ...(known && known.version > listed.version ? known : listed), ...unsaved.get(keyOf(listed)) }
+  }
+
+  async function save(listed: Task, values: Values): Promise<void> {
+    const to = await notes.changeTask(listed.noteId, { ...values, ref: refOf(listed) })
+    saved.set(keyOf(listed), { from: listed, to })
+  }
+
+  async function change(listed: Task, values: Values): Promise<boolean> {
+    const key = keyOf(listed)
+    unsaved.set(key, values)
+    const saving = queue.then(() => save(listed, values))
+    queue = saving.catch(() => undefined)
+    const isSaved = await attempt(() => saving)
+    if (unsaved.get(key) === values) unsaved.delete(key)
+    if (!isSaved) {
+      saved.delete(key)
+      refresh.stale(keys.tasks)
+    }
+    return isSaved
+  }
+
+  return { shown, change }
+}
