@@ -39,7 +39,7 @@ RACE ?= $(addprefix ./services/internal/,auth background balance/... event https
 PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
 GOTEST ?=
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= sharing trees comments files link joining nothing-lost late place
+STORIES ?= sharing trees comments files link joining nothing-lost late place tasks
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet.

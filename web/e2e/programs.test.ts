@@ -10,7 +10,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { expect, it, onTestFinished } from 'vitest'
 import { root } from './command'
 import { startStack } from './stack'
-import { eventually, newAccount, stack, sharedBrowser } from './world'
+import { eventually, newAccount, type Person, stack, sharedBrowser } from './world'
 
 const { at, signedUp } = sharedBrowser({ worker: false })
 
@@ -54,7 +54,12 @@ async function startMailpit(tls: 'starttls' | 'implicit') {
     return (await (await fetch(address)).json()) as Message
   }
   const settings = { SMTP_HOST: '127.0.0.1', SMTP_PORT: smtp, SMTP_TLS: tls, SMTP_USER: 'noteworks', SMTP_PASSWORD: 'secret', SMTP_FROM: 'noteworks@example.org', SSL_CERT_FILE: certificate }
-  return { settings, latest }
+  async function subjectsTo(address: string): Promise<string[]> {
+    const response = await fetch(`http://127.0.0.1:${web}/api/v1/messages`)
+    const { messages } = (await response.json()) as { messages: Message[] }
+    return messages.filter(({ To }) => To[0]?.Address === address).map(({ Subject }) => Subject)
+  }
+  return { settings, latest, subjectsTo }
 }
 
 it.each(['starttls', 'implicit'] as const)('Mailpit with %s TLS gets a German message, whose link replaces a forgotten password', async (tls) => {
@@ -122,3 +127,32 @@ it.each([
   for (const client of [early, late]) expect(JSON.stringify(await client.callTool({ name: 'list_notes', arguments: {} }))).toContain('From a terminal')
   await ann.page.goto('about:blank')
 }, 5 * startTimeout)
+
+it('Mailpit gets a reminder of tasks once, although the program is killed', { timeout: 400_000 }, async () => {
+  const mailpit = await startMailpit('starttls')
+  const own = await startStack(mailpit.settings)
+  onTestFinished(() => own.stop())
+  const now = new Date()
+  const west = now.getUTCHours() - 12
+  const timezoneId = `Etc/GMT${west < 0 ? '' : '+'}${west}` // it is noon there, on the day of UTC
+  const subject = 'Tasks due today in Noteworks'
+
+  /** The job runs when the program starts. One that was killed runs again after its timeout. */
+  async function isRemindedAfterAKill(name: string): Promise<Person> {
+    const person = await at(newAccount(name), { baseURL: own.stack.url, timezoneId })
+    person.mayComplain(/WebSocket|net::ERR_|status of 50[23]/)
+    await Promise.all([person.page.waitForResponse(/time-zone$/), person.signsUp()])
+    await person.writes('Offer', `- [ ] Send it 📅 ${now.toISOString().slice(0, 10)}`)
+    await person.page.getByRole('link', { name: 'Tasks' }).click()
+    await person.page.getByRole('checkbox', { name: 'Send it' }).waitFor()
+    await own.restart(() => undefined, 'SIGKILL')
+    await eventually(async () => expect(await mailpit.subjectsTo(person.account.email)).toEqual([subject]), 150_000)
+    return person
+  }
+  const ben = await isRemindedAfterAKill('Ben')
+  await isRemindedAfterAKill('Ann') // so the job has run again
+  expect(await mailpit.subjectsTo(ben.account.email)).toEqual([subject])
+  await ben.page.goto('./inbox')
+  const reminders = ben.page.getByRole('link', { name: 'Your tasks in “Offer” are due on' })
+  await eventually(async () => expect(await reminders.count()).toBe(1))
+})

@@ -44,8 +44,8 @@ export async function startStack(settings: Record<string, string> = {}, { port =
   let program = start(String(port))
   try {
     const stack = await welcome(program)
-    const restart = async (meanwhile: () => unknown) => {
-      await interrupt(program)
+    const restart = async (meanwhile: () => unknown, signal?: NodeJS.Signals) => {
+      await interrupt(program, signal)
       await meanwhile()
       program = start(new URL(stack.url).port)
       await welcome(program)
@@ -75,10 +75,10 @@ function welcome(program: ChildProcess): Promise<Stack> {
   })
 }
 
-async function interrupt(program: ChildProcess): Promise<void> {
-  if (program.exitCode === null) {
+async function interrupt(program: ChildProcess, signal: NodeJS.Signals = 'SIGINT'): Promise<void> {
+  if (program.exitCode === null && program.signalCode === null) {
     const gone = new Promise((done) => program.once('exit', done))
-    program.kill('SIGINT')
+    program.kill(signal)
     await gone
   }
 }
