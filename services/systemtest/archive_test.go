@@ -47,7 +47,7 @@ func live(w *world) *lived {
 	same := w.upload(l.ann, l.shared.ID, "copy.csv", "a,b\n1,2\n")
 	l.plan, err = l.ann.Change(w.ctx(), l.plan.ID, l.plan.Version, "Grüße aus [hier](/files/"+l.file+") und [dort](/n/"+l.shared.ID+")")
 	w.must(err)
-	l.shared, err = l.ann.Change(w.ctx(), l.shared.ID, l.shared.Version, "![](/files/"+same+")")
+	l.shared, err = l.ann.Change(w.ctx(), l.shared.ID, l.shared.Version, "- [ ] Check ![](/files/"+same+")")
 	w.must(err)
 	w.must(l.ann.Share(w.ctx(), l.plan.ID, l.bob.User().ID, "editor"))
 	group := w.do(l.ann, http.MethodPost, "/api/v1/groups", map[string]any{"name": "Design", "members": []string{cleo.User().ID}})
@@ -59,6 +59,7 @@ func live(w *world) *lived {
 	})
 	w.do(l.ann, http.MethodPost, at+"/threads/"+l.thread+"/comments", map[string]string{"body": "Because.", "id": threadID})
 	w.tell(l.ann, http.MethodPut, at+"/notifications", map[string]string{"level": "everything"})
+	w.tell(l.ann, http.MethodPut, "/api/v1/notifications/time-zone", map[string]string{"timeZone": "Asia/Tokyo"})
 	w.tell(l.ann, http.MethodPut, at+"/pin", nil)
 	w.tell(l.bob, http.MethodPut, at+"/archive", nil)
 	gone, err := l.ann.Create(w.ctx(), "Plan", "thrown away")
@@ -183,6 +184,7 @@ func (l *lived) worksIn(to *world) {
 	_, err = ann.Change(to.ctx(), n.ID, n.Version, n.Body+"!")
 	to.must(err)
 	to.waitFor(live, "note.v1.NoteChanged", n.ID)
+	requireSaid(to, to.firstTask(bob, l.shared.ID).Text, "Check")
 
 	for query, want := range map[string]string{"q=Grüße": l.plan.ID, "q=because": l.plan.ID, "view=pinned": l.plan.ID, "tag=über": l.plan.ID} {
 		servicetest.Eventually(to.t, query+" finds the note", func() bool {

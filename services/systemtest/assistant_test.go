@@ -257,7 +257,8 @@ func TestAnAssistantHasItsPersonsRightsAndGivesNobodyAccess(t *testing.T) {
 	reader := w.assistant(w.apiToken(ann, "read").Token)
 	reader.isRefused("add_comment", args{"id": secret, "text": "Hm"}, "insufficient-scope")
 	reading, writing := a.tools()
-	if offered, others := reader.tools(); len(reading) != 5 || len(writing) != 7 || !slices.Equal(offered, reading) || others != nil {
+	offered, others := reader.tools()
+	if len(reading) != 6 || len(writing) != 7 || !slices.Equal(offered, reading) || others != nil {
 		t.Errorf("the tools are %v and %v, and a reader's %v and %v", reading, writing, offered, others)
 	}
 }

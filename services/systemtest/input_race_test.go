@@ -87,6 +87,7 @@ func TestEveryChangeThatComesManyTimesAtOnceIsMadeOnce(t *testing.T) {
 	heard := a.heardBefore(a.watch(a.ann, ""))
 	// Creating the target sends these events too, and so does giving a group its role in it.
 	allowed := map[string]int{"note.v1.NoteShared": 2, "note.v1.NoteChanged": 2, "note.v1.ThreadChanged": 2, "note.v1.NoteGroupsChanged": 3}
+	allowed["note.v1.TasksChanged"] = 2
 	seen := 0
 	for _, x := range a.someAttempts() {
 		o := x.operation
@@ -139,6 +140,11 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 		a.must(err)
 		ids["id"] = n.ID
 		a.do(a.ann, http.MethodDelete, "/api/v1/notes/"+n.ID, nil)
+	case x.id == "updateTask":
+		n, err := a.ann.Create(a.ctx(), name, "- [ ] Call")
+		a.must(err)
+		ids["id"] = n.ID
+		a.bodies[x.id] = a.bodies[x.id].set("ref", a.firstTask(a.ann, n.ID).Ref)
 	case x.ofNote():
 		ids, _ = a.furnishedNote(a.ann, name)
 	}

@@ -47,12 +47,16 @@ func TestATokenForASubtreeLearnsNothingOfOtherNotes(t *testing.T) {
 		return strings.Contains(found, `"Child"`) && strings.Count(found, `"excerpt"`) == 2
 	})
 
+	applyLimits := []string{
+		"getMe", "listNotes", "createNote", "importNotes", "listDeletedImports", "exportNotes",
+		"listTitles", "listTags", "listTasks",
+	}
 	var seen strings.Builder
 	for _, o := range a.operations {
 		if o.by != "accessToken" {
 			continue
 		}
-		if o.ofNote() || !slices.Contains([]string{"getMe", "listNotes", "createNote", "importNotes", "listDeletedImports", "exportNotes", "listTitles", "listTags"}, o.id) {
+		if o.ofNote() || !slices.Contains(applyLimits, o.id) {
 			a.requireRefusal(o.id+" outside", a.send(narrow.Token(), a.good(o)), http.StatusNotFound, http.StatusForbidden)
 		}
 		for _, id := range []string{top, child} {

@@ -100,6 +100,8 @@ func goodBodies(t *testing.T, all []operation) map[string]object {
 		"createComment":        {{"body", "Because."}, {"id", threadID}},
 		"setNotificationLevel": {{"level", "everything"}},
 		"readNotifications":    {{"until", "00000000-0000-0000-0000-000000000000"}},
+		"setTimeZone":          {{"timeZone", "Europe/Berlin"}},
+		"updateTask":           {{"ref", "1.1.1.0000000000000000"}, {"done", true}, {"due", "2027-01-15"}},
 		"updateComment":        {{"body", "Changed"}},
 		"react":                {{"emojis", []string{"👍"}}},
 		"shareNote":            {{"role", "viewer"}},

@@ -159,7 +159,8 @@ func (c *company) paste(session *client.Client, p *node) {
 		}
 	}
 	version := c.note(session, p.id).Version
-	_, err := by.Change(c.ctx(), p.id, version, "![](/files/"+strings.Join(addresses, ") ![](/files/")+")")
+	text := "![](/files/" + strings.Join(addresses, ") ![](/files/") + ")" + c.twoTasks()
+	_, err := by.Change(c.ctx(), p.id, version, text)
 	c.must(err)
 	if p.earlier == nil {
 		p.earlier = map[int][]string{}
@@ -273,6 +274,7 @@ func (c *company) compareAccess() {
 		}
 	}
 	for _, by := range all {
+		c.compareTasksOf(by, notes)
 		for _, p := range notes {
 			require(by, p.name, noteAt(p.id, "?trashed=true"), c.opens(by.who, p) && p.within(by.top))
 		}
@@ -291,6 +293,16 @@ func (c *company) compareAccess() {
 			c.comparePublic(top, notes)
 		}
 	}
+}
+
+func (c *company) compareTasksOf(by credential, notes []*node) {
+	path := "/api/v1/tasks?done=true&person=" + c.linked
+	want := sorted(names(notes, func(p *node) bool { return c.sees(by.who, p) && p.within(by.top) }))
+	if len(want) == 0 && c.code(by.Client, http.MethodGet, path, nil, nil) != "" {
+		return // the token is revoked
+	}
+	servicetest.Eventually(c.t, "the index of tasks", func() bool { return len(c.list(by.Client, path)) >= len(want) })
+	c.same("the tasks that "+by.who+" lists", sorted(c.list(by.Client, path)), want)
 }
 
 // comparePublic asks a link for each text, and for the files whose addresses are in it.

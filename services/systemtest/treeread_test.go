@@ -59,6 +59,7 @@ func (g *garden) list(c *client.Client, path string) []string {
 func (g *garden) compare() {
 	for _, c := range g.gardeners() {
 		g.compareLists(c)
+		g.compareTasks(c)
 		g.compareInbox(c)
 		g.compareExport(c)
 		for _, p := range g.pages {
@@ -86,6 +87,31 @@ func (g *garden) compareLists(c *client.Client) {
 		notes + "view=trash":                        func(p *node) bool { return g.seesTrashed(who, p) && p.trashed.first == p },
 		notes + "parent=none":                       func(p *node) bool { return sees(p) && !sees(p.parent) },
 	} {
+		g.same(c.User().Name+" lists "+path, sorted(g.list(c, path)), sorted(names(g.pages, is)))
+	}
+}
+
+// twoTasks returns the end of each text: an unassigned task that is open, and an assigned one that is done.
+func (g *garden) twoTasks() string {
+	return "\n- [ ] Water\n- [x] Sow [@Somebody](/people/" + g.linked + ")"
+}
+
+// compareTasks needs the index to be complete.
+func (g *garden) compareTasks(c *client.Client) {
+	who, tasks := c.User().ID, "/api/v1/tasks?limit=7&"
+	sees := func(p *node) bool { return g.sees(who, p) }
+	lists := map[string]func(*node) bool{
+		tasks:                                  func(p *node) bool { return sees(p) && p.isPrivate() },
+		tasks + "person=anybody":               sees,
+		tasks + "done=true&person=" + g.linked: sees,
+	}
+	for _, top := range g.pages {
+		path := tasks + "person=anybody&below=" + top.id
+		if len(top.children) > 0 && g.tries(c, g.refusal(who, top, viewer), http.MethodGet, path, nil, nil) {
+			lists[path] = func(p *node) bool { return g.reaches(who, top, p) }
+		}
+	}
+	for path, is := range lists {
 		g.same(c.User().Name+" lists "+path, sorted(g.list(c, path)), sorted(names(g.pages, is)))
 	}
 }

@@ -53,6 +53,16 @@ func (p *node) top() *node {
 	return p.parent.top()
 }
 
+// isPrivate reports whether no share holds in the note, not even for an empty group.
+func (p *node) isPrivate() bool {
+	for who, role := range p.given {
+		if role > noRole && who != p.top().owner {
+			return false
+		}
+	}
+	return p.restricted || p.parent == nil || p.parent.isPrivate()
+}
+
 // branch returns the note and all below it.
 func (p *node) branch() []*node {
 	all := []*node{p}
