@@ -15,7 +15,7 @@ paths:
           in: query
           description: >-
             Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than
-            1,000 notes, there are at most 500 hits.
+            1,000 notes, there are at most 1,000 hits, or 500 with `match=best`; `truncated` then says so.
           schema: { type: string, maxLength: 200 }
         - name: match
           in: query
@@ -1063,6 +1063,12 @@ components:
         items: { type: array, items: { $ref: "#/components/schemas/NoteItem" } }
         nextCursor: { type: [string, "null"] }
         corrections: { type: array, items: { $ref: "#/components/schemas/Correction" }, description: "With `match=best`: words that found nothing, and those that were used instead." }
+        truncated:
+          type: boolean
+          description: True on each page of a search if more notes match than all its pages have.
+        indexBehind:
+          type: boolean
+          description: True in a search while changes in the workspace have waited some seconds for the index.
     NewNote:
       type: object
       additionalProperties: false
