@@ -583,8 +583,14 @@ type NoteItem struct {
 type NoteList struct {
 	// Corrections With `match=best`: words that found nothing, and those that were used instead.
 	Corrections *[]Correction `json:"corrections,omitempty"`
-	Items       []NoteItem    `json:"items"`
-	NextCursor  *string       `json:"nextCursor"`
+
+	// IndexBehind True in a search while changes in the workspace have waited some seconds for the index.
+	IndexBehind *bool      `json:"indexBehind,omitempty"`
+	Items       []NoteItem `json:"items"`
+	NextCursor  *string    `json:"nextCursor"`
+
+	// Truncated True on each page of a search if more notes match than all its pages have.
+	Truncated *bool `json:"truncated,omitempty"`
 }
 
 // NoteTitle defines model for NoteTitle.
@@ -992,7 +998,7 @@ type ContinueFileParams struct {
 
 // ListNotesParams defines parameters for ListNotes.
 type ListNotesParams struct {
-	// Q Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 1,000 notes, there are at most 500 hits.
+	// Q Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 1,000 notes, there are at most 1,000 hits, or 500 with `match=best`; `truncated` then says so.
 	Q *string `form:"q,omitempty" json:"q,omitempty"`
 
 	// Match all: a note has every word of `q`. best: notes with all words come first, then those with the rarest. It also finds other forms of a word and archived notes, corrects typing mistakes, and understands `"a phrase"` and `-word`.

@@ -196,6 +196,14 @@ export type NoteList = {
      * With `match=best`: words that found nothing, and those that were used instead.
      */
     corrections?: Array<Correction>;
+    /**
+     * True on each page of a search if more notes match than all its pages have.
+     */
+    truncated?: boolean;
+    /**
+     * True in a search while changes in the workspace have waited some seconds for the index.
+     */
+    indexBehind?: boolean;
 };
 
 export type NewNote = {
@@ -930,7 +938,7 @@ export type ListNotesData = {
     path?: never;
     query?: {
         /**
-         * Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 1,000 notes, there are at most 500 hits.
+         * Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 1,000 notes, there are at most 1,000 hits, or 500 with `match=best`; `truncated` then says so.
          */
         q?: string;
         /**
