@@ -173,6 +173,7 @@ func TestEntriesIndexedDuringTheDeletionOfAWorkspaceAreDeleted(t *testing.T) {
 		return w.db.Count(t, `select count(*) from inbox_mark m join outbox o on o.event_id::text = m.event_id
 			where m.consumer = 'note-search' and o.type = 'note.v1.WorkspaceCleared'`) == 1
 	})
+	w.db.Await(t, countMarks, 0)
 	if n := w.db.Count(t, "select count(*) from note_search where workspace_id = $1", w.workspace); n != 0 {
 		t.Errorf("%d entries are left", n)
 	}

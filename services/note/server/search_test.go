@@ -234,6 +234,7 @@ func TestNotesAreIndexedAgainAfterAChangeOfTheRules(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.noJobs()
+	w.db.Await(t, countMarks, 0)
 	if got := ann.finds("notizen", "&limit=100"); len(got) != notes {
 		t.Errorf("%d notes are found, want %d", len(got), notes)
 	}

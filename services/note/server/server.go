@@ -76,6 +76,7 @@ type Server struct {
 	people   *inbox.Inbox
 	search   *inbox.Inbox
 	groups   *inbox.Inbox
+	indexer  *search.Indexer
 	jobs     *job.Runner
 	public   *httpserver.Server
 	inner    *httpserver.Server
@@ -128,9 +129,11 @@ func (s *Server) listen(db *postgres.DB) {
 	s.groups = inbox.New(s.db, s.bus, inbox.Config{Consumer: "note-groups", Stream: event.StreamUser, Filter: event.SubjectsOf(&userv1.GroupUpdated{})}, s.tel)
 	listen.RegisterGroups(s.groups, db)
 	s.search = inbox.New(s.db, s.bus, inbox.Config{
-		Consumer: "note-search", Stream: event.StreamNote, Linger: searchLinger, Batch: searchBatch, Idempotent: true, // handlers index the note's current state, so repeating them is safe
+		Consumer: "note-search", Stream: event.StreamNote, Linger: searchLinger, Batch: searchBatch,
+		Idempotent: true, // handlers only mark notes, so repeating them is safe
 	}, s.tel)
-	listen.RegisterSearch(s.search, s.webhooks(db))
+	s.indexer = search.NewIndexer(db, s.tel)
+	listen.RegisterSearch(s.search, s.indexer, s.webhooks(db))
 }
 
 func (s *Server) webhooks(db *postgres.DB) webhook.Webhooks {
@@ -151,7 +154,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.Apply)
 	job.Handle(s.jobs, job.Short, leaving.Leavers{DB: db}.Leave)
 	job.Handle(s.jobs, job.Short, access.Notes{DB: db}.ForgetGroup)
-	job.Handle(s.jobs, job.Short, search.Notes{DB: db}.Reindex)
+	job.Handle(s.jobs, job.Short, s.indexer.Reindex)
 	job.Handle(s.jobs, job.Short, old.DeleteWorkspace)
 	job.Handle(s.jobs, job.Long, old.DeleteOld)
 	job.Handle(s.jobs, job.Long, contents.Move)
@@ -222,7 +225,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	s.Parts = program.NewParts("note service", s.waiting, cfg.ShutdownGrace,
 		s.ops, program.Database(s.db, cfg.Database, s.waiting, Migrations()...), program.Closing(s.bus.Close), program.Closing(s.client.CloseIdleConnections),
 		program.Closing(s.outbound.CloseIdleConnections), background.New(s.logFilesCheck),
-		s.keys, s.outbox, s.jobs, s.people, s.groups, s.search, s.inner, s.public)
+		s.keys, s.outbox, s.jobs, s.indexer, s.people, s.groups, s.search, s.inner, s.public)
 }
 
 // ready requires the user service and NATS only until both have been reached once. Later, events
@@ -244,7 +247,7 @@ func (s *Server) RPCAddr() string { return s.inner.Addr() }
 // OpsAddr returns the address of /livez, /readyz and /metrics.
 func (s *Server) OpsAddr() string { return s.ops.Addr() }
 
-// Changes within searchLinger are indexed together, which delays the search index by that time.
+// Changes within searchLinger are marked together, which delays the search index by that time.
 const (
 	searchLinger = 200 * time.Millisecond
 	searchBatch  = 1024

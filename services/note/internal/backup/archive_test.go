@@ -32,6 +32,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"group_members":            "likewise",
 		"chores":                   "likewise",
 		"note_search":              "calculated again",
+		"note_search_queue":        "a restore marks all notes",
 		"note_usage":               "counted again",
 		"task_notes":               "indexed again",
 		"tasks":                    "likewise",

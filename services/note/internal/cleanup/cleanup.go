@@ -106,7 +106,7 @@ func (DeleteWorkspace) Queue() string { return postgres.SlowQueue }
 func Tables() []string {
 	return slices.Concat([]string{"notes", "deleted_notes"}, trash.OfNotes(), access.Tables(), []string{
 		"webhook_deliveries", "webhooks", "note_usage", "idempotency_keys", "people", "time_zones",
-		"note_files", "file_uses", "file_pieces",
+		"note_files", "file_uses", "file_pieces", "note_search_queue",
 	})
 }
 

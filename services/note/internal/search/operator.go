@@ -67,7 +67,7 @@ func (l lister) idsWithPhrases(ids []string, limit int) ([]string, error) {
 		return ids[:min(len(ids), limit)], nil
 	}
 	var kept []string
-	for batch := range slices.Chunk(ids, putAtOnce) {
+	for batch := range slices.Chunk(ids, 32) {
 		if err := l.matchPhrases(batch); err != nil {
 			return nil, err
 		}
@@ -97,6 +97,5 @@ func (l lister) matchPhrases(ids []string) error {
 		texts := slices.Concat([]string{n.title, n.body}, n.tags, n.comments)
 		l.phraseMatches[string(n.id)] = l.words.hasPhrases(texts...)
 		return err
-	}, indexedColumns+` from unnest($1::uuid[]) hit (id),
-		lateral (select * from notes where own(workspace_id) and id = hit.id offset 0) n`, unread)
+	}, selectIndexed, unread)
 }

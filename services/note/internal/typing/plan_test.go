@@ -92,7 +92,7 @@ func TestAnEditReadsOnlyItsNoteAlsoBeforeTheTablesHaveStatistics(t *testing.T) {
 	c.grows(2000)
 	c.types()
 	err := c.db.InWorkspace(t.Context(), string(c.ann.Workspace), func(tx *gorm.DB) error {
-		return search.IndexIn(tx, c.ann.Workspace).Put(map[note.ID]int32{c.note: c.version})
+		return search.IndexIn(tx, c.ann.Workspace).Update([]note.ID{c.note})
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -1,0 +1,180 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"github.com/google/uuid"
+	"go.opentelemetry.io/otel/metric"
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/background"
+	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+const (
+	// pollInterval is how often an idle indexer looks for retries, and for the marks of other replicas.
+	pollInterval = 2 * time.Second
+	// failurePause follows a turn that failed, or whose workspace another replica was indexing.
+	failurePause = 100 * time.Millisecond
+	// turnTimeout ends a turn whose database has vanished without closing the connection.
+	turnTimeout = 20 * time.Second
+)
+
+// Indexer indexes the marked notes from Start to Stop, in one transaction at a time. Workspaces take
+// turns, and within a workspace the people who changed the notes. The marks of Reindex get every second
+// turn, however many workspaces have them.
+type Indexer struct {
+	*background.Work
+	db     *postgres.DB
+	tel    *telemetry.Telemetry
+	log    *slog.Logger
+	marked chan struct{}
+}
+
+// NewIndexer returns an indexer. It contacts nothing before Start.
+func NewIndexer(db *postgres.DB, tel *telemetry.Telemetry) *Indexer {
+	x := &Indexer{db: db, tel: tel, log: tel.Log.With(telemetry.Component("indexer")), marked: make(chan struct{}, 1)}
+	x.Work = background.New(x.run)
+	return x
+}
+
+func (x *Indexer) wake() {
+	select {
+	case x.marked <- struct{}{}:
+	default:
+	}
+}
+
+// rotation is a round robin over the bulk marks, or over the others.
+type rotation struct {
+	bulk          bool
+	lastWorkspace note.WorkspaceID
+	lastPerson    map[note.WorkspaceID]uuid.UUID
+}
+
+func (x *Indexer) run(ctx context.Context) {
+	stopObserving := x.observe()
+	defer stopObserving()
+	ctx = pg.DespiteFreeze(ctx) // the target of a move builds its index before it opens
+	changes := &rotation{lastPerson: map[note.WorkspaceID]uuid.UUID{}}
+	bulk := &rotation{bulk: true, lastPerson: map[note.WorkspaceID]uuid.UUID{}}
+	for ctx.Err() == nil {
+		afterChanges := x.advance(ctx, changes)
+		afterBulk := x.advance(ctx, bulk)
+		select {
+		case <-ctx.Done():
+		case <-x.marked:
+		case <-time.After(min(afterChanges, afterBulk)):
+		}
+	}
+}
+
+// advance runs the next turn of a rotation, and returns the pause before the one after it.
+func (x *Indexer) advance(ctx context.Context, r *rotation) time.Duration {
+	limited, cancel := context.WithTimeout(ctx, turnTimeout)
+	defer cancel()
+	workspace, err := x.nextWorkspace(limited, r)
+	if err != nil {
+		x.report(ctx, err)
+		return pollInterval
+	}
+	if workspace == "" {
+		clear(r.lastPerson)
+		return pollInterval
+	}
+	t := turn{tracer: x.tel.Tracer(), workspace: workspace, bulk: r.bulk, person: r.lastPerson[workspace]}
+	err = x.db.In(limited, workspace, t.run)
+	r.lastWorkspace = workspace
+	r.lastPerson[workspace] = t.person
+	if err == nil {
+		return 0
+	}
+	x.report(ctx, err, telemetry.WorkspaceID(workspace), slog.Any("note_ids", t.notes))
+	x.report(ctx, x.postpone(ctx, t, err))
+	return failurePause
+}
+
+// report logs an error, unless it is expected. The pool logs that the database is unavailable.
+func (x *Indexer) report(ctx context.Context, err error, about ...slog.Attr) {
+	if err == nil || ctx.Err() != nil || errors.Is(err, errTaken) || pg.IsUnavailable(err) || pg.IsBlocked(err) {
+		return
+	}
+	x.log.LogAttrs(ctx, slog.LevelWarn, "indexing failed; it is tried again", append(about, telemetry.Err(err))...)
+}
+
+// postpone delays the notes of a failed turn. The first retry is at once, and then the delay doubles.
+func (x *Indexer) postpone(ctx context.Context, t turn, cause error) error {
+	if len(t.notes) == 0 {
+		return nil
+	}
+	maxDelay := 10 * time.Minute
+	if pg.IsBlocked(cause) || pg.IsUnavailable(cause) {
+		maxDelay = pollInterval
+	}
+	ctx, cancel := context.WithTimeout(ctx, turnTimeout)
+	defer cancel()
+	return x.db.In(ctx, t.workspace, func(tx *gorm.DB) error {
+		_, err := postgres.Exec(tx, `update note_search_queue
+set failures = failures + 1, due_at = now() + make_interval(secs => least(2 ^ least(failures, 10) - 1, $2))
+where own(workspace_id) and note_id = any($1::uuid[])`, postgres.IDs(t.notes), maxDelay.Seconds())
+		return err
+	})
+}
+
+// nextWorkspace returns the next workspace with a mark that is due, or "" if there is none.
+func (x *Indexer) nextWorkspace(ctx context.Context, r *rotation) (next note.WorkspaceID, err error) {
+	const due = `select workspace_id from note_search_queue where bulk = $1 and due_at <= now()`
+	err = x.acrossWorkspaces(ctx, func(tx *gorm.DB) error {
+		next, _, err = postgres.Row(tx, postgres.Value[note.WorkspaceID], `-- SELECT note_search_queue
+(`+due+` and workspace_id > $2 order by 1 limit 1) union all (`+due+` order by 1 limit 1) limit 1`,
+			r.bulk, cmp.Or(string(r.lastWorkspace), uuid.Nil.String()))
+		return err
+	})
+	return next, err
+}
+
+// byIndex makes a transaction read the queue by its indexes. It is mostly empty when PostgreSQL plans.
+const byIndex = `set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)`
+
+// acrossWorkspaces runs a transaction that can read the marks of all workspaces.
+func (x *Indexer) acrossWorkspaces(ctx context.Context, read func(*gorm.DB) error) error {
+	return x.db.Tx(ctx, func(tx *gorm.DB) error {
+		if _, err := postgres.Exec(tx, `select set_config('noteworks.sweep', 'on', true), `+byIndex); err != nil {
+			return err
+		}
+		return read(tx)
+	})
+}
+
+// observe counts the marks whenever the metrics are read, until stop is called. While the database is
+// unavailable, the gauge is missing.
+func (x *Indexer) observe() (stop func()) {
+	const timeout, maxCount = 250 * time.Millisecond, 100_000
+	meter := x.tel.Meters.Meter(telemetry.Scope)
+	pending, _ := meter.Int64ObservableGauge("noteworks.search.pending", // the name is valid
+		metric.WithDescription("Changes that wait for the search indexer, on all replicas; at most 100,000."))
+	registered, err := meter.RegisterCallback(func(ctx context.Context, o metric.Observer) error {
+		ctx, cancel := context.WithTimeout(ctx, timeout)
+		defer cancel()
+		_ = x.acrossWorkspaces(ctx, func(tx *gorm.DB) error { // an error would hide the other metrics
+			count, found, err := postgres.Row(tx, postgres.Value[int64],
+				`select count(*) from (select from note_search_queue limit $1) marks`, maxCount)
+			if found {
+				o.ObserveInt64(pending, count)
+			}
+			return err
+		})
+		return nil
+	}, pending)
+	if err != nil {
+		return func() {}
+	}
+	return func() { _ = registered.Unregister() } // it was registered
+}

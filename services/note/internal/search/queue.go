@@ -1,0 +1,112 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/google/uuid"
+	"go.opentelemetry.io/otel/propagation"
+	"go.opentelemetry.io/otel/trace"
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/job"
+	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Mark asks the indexer to read a note again.
+type Mark struct {
+	Note        note.ID   `json:"note_id"`
+	Person      uuid.UUID `json:"person_id"`
+	Version     int32     `json:"version,omitempty"`
+	Traceparent string    `json:"traceparent"`
+}
+
+// NewMark returns the mark for a person's change, in the trace of ctx. version is 0 for a change that
+// makes no version, such as a comment or the note's deletion.
+func NewMark(ctx context.Context, id note.ID, by note.PersonID, version int32) Mark {
+	cause := propagation.MapCarrier{}
+	if trace.SpanContextFromContext(ctx).IsSampled() {
+		propagation.TraceContext{}.Inject(ctx, cause)
+	}
+	person, _ := uuid.Parse(string(by)) // changes without a person share their turns
+	return Mark{Note: id, Person: person, Version: version, Traceparent: cause["traceparent"]}
+}
+
+// Enqueue stores marks in a transaction of their workspace, except those of versions that are indexed.
+func (x *Indexer) Enqueue(tx *gorm.DB, marks []Mark) error {
+	pg.AfterCommit(tx, x.wake)
+	_, err := postgres.Exec(tx, `-- INSERT note_search_queue
+insert into note_search_queue (workspace_id, note_id, person_id, traceparent)
+select distinct `+pg.CurrentWorkspace+`, m.note_id, m.person_id, m.traceparent
+from json_to_recordset($1::text::json) m (note_id uuid, person_id uuid, version int, traceparent text)
+where (select s.version >= m.version from note_search s
+	where own(s.workspace_id) and s.note_id = m.note_id) is not true`, postgres.JSON(marks))
+	return err
+}
+
+// behindAfter is how long a mark may wait before searches report that the index is behind.
+const behindAfter = 3 * time.Second
+
+// isBehind reports whether a note of the workspace has waited that long. It does not depend on the
+// query or on any text. Notes whose indexing fails do not count.
+func isBehind(tx *gorm.DB) (bool, error) {
+	_, found, err := postgres.Row(tx, postgres.Value[bool], `-- SELECT note_search_queue
+select bulk from note_search_queue
+where bulk in (false, true) and own(workspace_id) and due_at < now() - make_interval(secs => $1) and failures = 0
+order by bulk, workspace_id, person_id, due_at limit 1`, behindAfter.Seconds())
+	return found, err
+}
+
+// Reindex is the job that marks all notes of a workspace: after a restore, an upgrade or a change of its
+// languages. Until a note is indexed again, the search finds it by the old rules, or not at all if it
+// was restored.
+type Reindex struct {
+	// After is the last note that is done; empty at first.
+	After note.ID `json:"after,omitempty"`
+}
+
+// Kind implements job.Job. It changes with the rules, so that a replica of the release before, which
+// still runs during an upgrade, does not do the job by its own.
+func (Reindex) Kind() string { return "reindex-3" }
+
+// KindAliases makes River run the jobs that earlier releases have left.
+func (Reindex) KindAliases() []string { return []string{"reindex", "reindex-2"} }
+
+// Queue implements job.Job.
+func (Reindex) Queue() string { return postgres.SlowQueue }
+
+// marksPerJob limits the transaction of one Reindex.
+const marksPerJob = 5_000
+
+// Reindex runs the job for some notes, and adds another one for the rest.
+func (x *Indexer) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) error {
+	return x.db.In(ctx, in, func(tx *gorm.DB) error {
+		pg.AfterCommit(tx, x.wake)
+		ids, err := postgres.Rows(tx, postgres.Value[note.ID], `-- INSERT note_search_queue
+insert into note_search_queue (workspace_id, note_id, bulk)
+select workspace_id, id, true from notes where own(workspace_id) and id > $1 order by id limit $2
+returning note_id`, cmp.Or(string(j.After), uuid.Nil.String()), marksPerJob)
+		if err != nil || len(ids) < marksPerJob {
+			return err
+		}
+		return job.Add(tx, Reindex{After: ids[len(ids)-1]})
+	})
+}
+
+// Restored leaves the index of a restored workspace to a job: it takes longer than everything else.
+func Restored(tx *gorm.DB) error {
+	_, err := postgres.Exec(tx, `insert into note_search (workspace_id, note_id, version, at, title, doc)
+		select workspace_id, id, 0, updated_at, '', '' from notes where own(workspace_id)`)
+	if err != nil {
+		return err
+	}
+	return job.Add(tx, Reindex{})
+}
+
+// IsRestoring reports whether restored notes still wait for the indexer.
+func IsRestoring(tx *gorm.DB) (bool, error) {
+	return postgres.Exists(tx.Table("note_search").Where("version = 0"))
+}

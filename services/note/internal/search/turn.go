@@ -1,0 +1,137 @@
+package search
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/google/uuid"
+	"go.opentelemetry.io/otel/codes"
+	"go.opentelemetry.io/otel/propagation"
+	"go.opentelemetry.io/otel/trace"
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// A turn indexes up to so many notes, with up to so many bytes of text and comments. A larger note has
+// a turn of its own.
+const turnNotes, turnBytes = 32, 64 << 10
+
+// indexLock is the key of the advisory lock that lets one transaction at a time write a workspace's index.
+const indexLock = `hashtextextended('index:' || current_setting('noteworks.workspace_id'), 0)`
+
+var errTaken = errors.New("another replica is indexing the workspace")
+
+// turn is one transaction of the indexer: the oldest marks of one person.
+type turn struct {
+	tracer    trace.Tracer
+	workspace note.WorkspaceID
+	bulk      bool
+	// person had the workspace's last turn. run sets the next person, and their notes.
+	person uuid.UUID
+	notes  []note.ID
+}
+
+func (t *turn) run(tx *gorm.DB) error {
+	locked, _, err := postgres.Row(tx, postgres.Value[bool], `select pg_try_advisory_xact_lock(`+indexLock+`)
+from (select set_config('noteworks.indexer', 'on', true), `+byIndex+`) settings`)
+	if err != nil {
+		return err
+	}
+	if !locked {
+		return errTaken
+	}
+	if err := t.choosePerson(tx); err != nil {
+		return err
+	}
+	if err := t.chooseNotes(tx); err != nil {
+		return err
+	}
+	// The marks go before the notes are read, so the mark of any later change stays.
+	causes, err := postgres.Rows(tx, postgres.Value[string], `-- DELETE note_search_queue
+with done as (
+	delete from note_search_queue where own(workspace_id) and note_id = any($1::uuid[]) returning traceparent
+)
+select distinct traceparent from done where traceparent <> ''`, postgres.IDs(t.notes))
+	if err != nil {
+		return err
+	}
+	ctx, endSpans := t.startSpans(tx.Statement.Context, causes)
+	err = t.index(tx.WithContext(ctx))
+	endSpans(err)
+	return err
+}
+
+func (t *turn) choosePerson(tx *gorm.DB) (err error) {
+	const due = `select person_id from note_search_queue where bulk = $1 and own(workspace_id) and due_at <= now()`
+	t.person, _, err = postgres.Row(tx, postgres.Value[uuid.UUID], `-- SELECT note_search_queue
+(`+due+` and person_id > $2 order by 1 limit 1) union all (`+due+` order by 1 limit 1) limit 1`,
+		t.bulk, t.person.String())
+	return err
+}
+
+// chooseNotes takes the person's oldest marks that fit. A note that has failed is alone in its turn.
+func (t *turn) chooseNotes(tx *gorm.DB) error {
+	t.notes = nil
+	total := 0
+	return postgres.Each(tx, func(s postgres.Scanner) error {
+		var (
+			id              note.ID
+			failures, bytes int
+		)
+		if err := s.Scan(&id, &failures, &bytes); err != nil {
+			return err
+		}
+		if slices.Contains(t.notes, id) {
+			return nil
+		}
+		total += bytes
+		if failures > 0 {
+			total = turnBytes + 1
+		}
+		if len(t.notes) == 0 || total <= turnBytes {
+			t.notes = append(t.notes, id)
+		}
+		return nil
+	}, `-- SELECT note_search_queue
+select q.note_id, q.failures,
+	coalesce((select octet_length(body) from notes where own(workspace_id) and id = q.note_id), 0) +
+	coalesce((select sum(octet_length(comments)) from note_threads where own(workspace_id) and note_id = q.note_id), 0)
+from note_search_queue q where q.bulk = $1 and own(q.workspace_id) and q.person_id = $2 and q.due_at <= now()
+order by q.due_at limit $3`, t.bulk, t.person.String(), turnNotes)
+}
+
+// index returns a panic as an error, so that one note cannot end the process again and again.
+func (t *turn) index(tx *gorm.DB) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("panic: %v", cause)
+		}
+	}()
+	return IndexIn(tx, t.workspace).Update(t.notes)
+}
+
+// startSpans starts a span in the trace of each change. The returned context has the last of them.
+func (t *turn) startSpans(ctx context.Context, traceparents []string) (_ context.Context, end func(error)) {
+	spans := make([]trace.Span, len(traceparents))
+	for i, parent := range traceparents {
+		cause := propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": parent})
+		_, spans[i] = t.tracer.Start(cause, "index notes",
+			trace.WithAttributes(telemetry.WorkspaceTag.String(string(t.workspace))))
+	}
+	if len(spans) > 0 {
+		ctx = trace.ContextWithSpan(ctx, spans[len(spans)-1])
+	}
+	return ctx, func(err error) {
+		for _, span := range spans {
+			if err != nil {
+				span.SetStatus(codes.Error, err.Error())
+			}
+			span.End()
+		}
+	}
+}
