@@ -97,6 +97,7 @@ func ask(r *measure.Result, addr string, t world.Team, notes int, text world.Tex
 		{"search, a rare and a usual word, owner", search(owner, func() string { return rare() + " " + usual() })},
 		{"search, a question, owner", search(owner, func() string { return text.Beginning(random.IntN(1000), 6) })},
 		{"search, a mistyped rare word, owner", search(owner, func() string { return rare() + "q" })},
+		{"search, a rare phrase of frequent words, owner", search(owner, func() string { return `"the is"` })},
 		{"search, a usual word, reader", search(reader, usual)},
 		{"search, the frequent word, owner", search(owner, func() string { return "the" })},
 		{"search, the frequent word, reader", search(reader, func() string { return "the" })},

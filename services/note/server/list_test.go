@@ -125,7 +125,7 @@ func (p *person) pagesThrough(query string) []string {
 	return all
 }
 
-// For people who see few notes, all hits are ranked; others get the best 500, and among equals the newest.
+// For people who see few notes, all hits are ranked; others get the best 1,000, and among equals the newest.
 func TestSearchIsCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "the search takes its other paths only with thousands of notes")
@@ -152,9 +152,9 @@ func TestSearchIsCompleteForFewAndForManyVisibleNotes(t *testing.T) {
 		sees   func(i int) bool
 	}{
 		{"few", few, count, func(i int) bool { return i%100 < 2 && i%500 != 1 }},
-		{"every third", much, 500, func(i int) bool { return i%3 == 0 && i%500 != 1 }},
-		{"old ones", old, 500, func(i int) bool { return i >= 8500 && i%500 != 1 }},
-		{"all", owner, 500, func(int) bool { return true }},
+		{"every third", much, 1_000, func(i int) bool { return i%3 == 0 && i%500 != 1 }},
+		{"old ones", old, 1_000, func(i int) bool { return i >= 8500 && i%500 != 1 }},
+		{"all", owner, 1_000, func(int) bool { return true }},
 	} {
 		for word, has := range words {
 			t.Run(c.name+", "+word, func(t *testing.T) {

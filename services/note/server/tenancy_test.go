@@ -162,6 +162,9 @@ func TestRowsOfAnotherWorkspaceDoNotExist(t *testing.T) {
 	ann.attaches(n, "a.txt", []byte("text"))
 
 	tables := []string{"notes", "grants", "places", "scope_roles", "note_marks", "memberships", "groups", "note_threads", "notifications", "notification_levels", "note_files", "file_pieces", "file_objects", "note_revisions", "note_edits", "note_tags", "note_search", "note_usage", "idempotency_keys", "people", "workspaces", "river_job"}
+	tables = append(tables, "note_search_queue")
+	w.db.Exec(t, `insert into note_search_queue (workspace_id, note_id, due_at) values ($1, $2, 'infinity')`,
+		w.workspace, n.Id)
 	elsewhere := newID()
 	err := w.db.DB.InWorkspace(t.Context(), elsewhere, func(tx *gorm.DB) error {
 		for _, table := range tables {
@@ -170,6 +173,7 @@ func TestRowsOfAnotherWorkspaceDoNotExist(t *testing.T) {
 		requireNoRow(t, tx, `select cardinality(note_search_hits('''secret'':*', '%secret%'))`)
 		requireNoRow(t, tx, `select count(*) from note_search_found('''secret'':*', '%secret%')`)
 		requireNoRow(t, tx, `select count(*) from note_search_titled('secret')`)
+		requireNoRow(t, tx, `select count(*) from note_search_by_title('')`)
 		for _, statement := range []string{
 			"update notes set title = 'mine'", "delete from notes", "delete from grants", "delete from scope_roles", "update memberships set member = true", "update note_search set title = ''",
 			"update note_usage set notes = 0",
@@ -216,6 +220,7 @@ func TestSearchFunctionsReturnNothingWithoutAWorkspace(t *testing.T) {
 	for _, function := range []string{
 		`select cardinality(note_search_hits('''secret''', '%secret%'))`,
 		`select count(*) from note_search_found('''secret''', '%secret%')`, `select count(*) from note_search_titled('secret')`,
+		`select count(*) from note_search_by_title('secret')`,
 	} {
 		var hits int
 		if err := db.Owner.QueryRow(t.Context(), function).Scan(&hits); err != nil || hits != 0 {

@@ -13,6 +13,8 @@ type Line struct {
 	// A heading has a Level from 1 to 6, and its words.
 	Level   int
 	Heading string
+	// Fenced is set from the line after an opening code fence to the closing one.
+	Fenced bool
 }
 
 var (
@@ -25,7 +27,7 @@ func Lines(body string) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		offset, fence := 0, ""
 		for text := range strings.Lines(body) {
-			line := Line{Text: text, Offset: offset}
+			line := Line{Text: text, Offset: offset, Fenced: fence != ""}
 			offset += len(text)
 			if marks := fenceLine.FindStringSubmatch(text); marks != nil && fence == "" {
 				fence = marks[1]

@@ -38,6 +38,12 @@ func (a *API) ListNotes(ctx context.Context, r noterest.ListNotesRequestObject) 
 	if len(page.Corrections) > 0 {
 		list.Corrections = new(each(page.Corrections, func(c search.Correction) noterest.Correction { return noterest.Correction(c) }))
 	}
+	if page.Truncated {
+		list.Truncated = new(true)
+	}
+	if page.IndexBehind {
+		list.IndexBehind = new(true)
+	}
 	return list, nil
 }
 

@@ -1,7 +1,6 @@
 package search
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -24,13 +23,14 @@ type Correction struct{ Typed, Used string }
 // correct replaces the words that no hit has by similar ones. Those come only from the selected notes, so
 // a correction tells nothing about others.
 func (l lister) correct(hits []hit) (q Query, made []Correction, err error) {
-	q = l.words
+	q = l.query
 	q.words = slices.Clone(q.words)
 	tried := 0
 	for i, w := range q.words {
 		letters := []rune(w.text)
 		isWord := w.isPlain() && len(letters) >= oneMistake && !strings.ContainsFunc(w.text, unicode.IsDigit)
-		if !isWord || w.required || tried == maxCorrections || slices.ContainsFunc(hits, func(h hit) bool { return h.has(l.words, i) }) {
+		isFound := slices.ContainsFunc(hits, func(h hit) bool { return h.postings[i].matches })
+		if !isWord || isFound || !q.isOptional(w) || tried == maxCorrections {
 			continue
 		}
 		tried++
@@ -51,20 +51,23 @@ func (l lister) correct(hits []hit) (q Query, made []Correction, err error) {
 // nearest returns the word with the fewest differences, and then the most usual one, of the notes that terms
 // finds. It returns "" if all have more than so many.
 func (l lister) nearest(typed []rune, terms string, mistakes int) (string, error) {
-	ids, err := l.heaviest([]question{{terms: terms}}, notesForCorrection)
+	ids, err := l.byPostings([]clause{{terms: terms}}, notesForCorrection)
 	if err != nil || len(ids) == 0 {
 		return "", err
 	}
-	words, err := postgres.Rows(l.tx, postgres.Value[string], `-- SELECT note_search
+	best, least := "", mistakes+1
+	err = postgres.Each(l.tx, func(s postgres.Scanner) error {
+		word, err := postgres.Value[string](s)
+		if d := distance(typed, []rune(word)); d < least && !strings.ContainsFunc(word, isSymbol) {
+			best, least = word, d
+		}
+		return err
+	}, `-- SELECT note_search
 select word from unnest($1::uuid[]) hit (id), lateral (select doc from note_search
 	where own(workspace_id) and note_id = hit.id offset 0) s, unnest(tsvector_to_array(s.doc)) word
 where octet_length(word) between $2::int - 4 and $2::int + 4 and ascii(word) <> ascii('`+inner+`') and ascii(word) >= ascii('a')
 group by word order by count(*) desc, word`, ids, len(string(typed)))
-	words = slices.DeleteFunc(words, func(w string) bool { return strings.ContainsFunc(w, isSymbol) || distance(typed, []rune(w)) > mistakes })
-	if len(words) == 0 {
-		return "", err
-	}
-	return slices.MinFunc(words, func(a, b string) int { return cmp.Compare(distance(typed, []rune(a)), distance(typed, []rune(b))) }), err
+	return best, err
 }
 
 // anyVariant returns a tsquery for a word and all that differ from it by one mistake. Each term ends with suffix.

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +15,8 @@ const (
 	// maxTermsWithParts is the number of terms from which no more parts of words are added. Each term is an
 	// entry of the index, and is written again whenever the note changes.
 	maxTermsWithParts = 40_000
+	// maxBigrams is the number of different bigrams from which a document has none: they would rule out little.
+	maxBigrams = 10_000
 	// maxPlaces is how often one term counts towards the rank. PostgreSQL keeps 255.
 	maxPlaces = 32
 	// maxPosition is PostgreSQL's. Later words have no position, and count once.
@@ -25,6 +28,9 @@ const (
 	inner = "~"
 	// inTitle marks a term of the title. The index cannot tell weights apart without reading each hit.
 	inTitle = "T"
+	// bigram marks a term for two words in a row. A document with the term hasBigrams has all of them;
+	// those of very long notes and of earlier releases have none.
+	bigram, hasBigrams = "B", "B"
 )
 
 // Document returns the tsvector of a note, as a literal. Weights tell the title (A), tags and headings (B),
@@ -46,6 +52,8 @@ func (ls Languages) Document(title string, tags []string, body string, comments 
 	for _, comment := range comments {
 		d.add('D', comment)
 	}
+	visible := phraseTexts(title, tags, body, comments)
+	d.addJoinedWords(visible)
 	words := slices.Clone(d.order)
 	spoken := ls.of(func(word string) bool { return d.terms[word] != nil })
 	d.addTitle(titled, spoken)
@@ -54,6 +62,7 @@ func (ls Languages) Document(title string, tags []string, body string, comments 
 	}
 	d.addStems(words, spoken)
 	d.addParts(words)
+	d.addBigrams(visible)
 	return d.literal()
 }
 
@@ -77,15 +86,20 @@ type place struct {
 }
 
 func (d *document) add(weight byte, text string) {
-	runs(Fold(text), func(run string, unspacedScript bool) bool {
+	d.split(Fold(text), func(text string, word bool) { d.put(weight, text, word) })
+}
+
+// split calls put for each word and each pair of characters, and collects the literals.
+func (d *document) split(folded string, put func(text string, word bool)) {
+	runs(folded, func(run string, unspacedScript bool) bool {
 		if unspacedScript {
 			for at := range run {
-				d.put(weight, first(2, run[at:]), false) // the last stands alone, so that each begins a term
+				put(first(2, run[at:]), false) // the last stands alone, so that each begins a term
 			}
 			return true
 		}
 		for word := range wordsIn(run) {
-			d.put(weight, cut(word), true)
+			put(cut(word), true)
 		}
 		if text := literal(run); text != "" {
 			d.literals = append(d.literals, text)
@@ -184,6 +198,36 @@ func (d *document) addParts(words []*term) {
 			add(inner + string(word[i:]))
 		}
 	}
+}
+
+// addJoinedWords adds the words that marks split in the source, as in "un**believ**able".
+func (d *document) addJoinedWords(visible []string) {
+	for _, text := range visible {
+		d.split(text, func(text string, word bool) {
+			if d.terms[text] == nil {
+				d.put('C', text, word)
+			}
+		})
+	}
+	d.literals = distinct(d.literals)
+}
+
+func (d *document) addBigrams(visible []string) {
+	unique := map[string]bool{}
+	for _, text := range visible {
+		for term := range bigrams(spaced(text)) {
+			unique[term] = true
+			if len(unique) == maxBigrams {
+				return
+			}
+		}
+	}
+	for _, term := range slices.Sorted(maps.Keys(unique)) {
+		if d.term(term) == nil {
+			return
+		}
+	}
+	d.term(hasBigrams)
 }
 
 func (d *document) literal() string {

@@ -73,6 +73,10 @@ type Item struct {
 type Page struct {
 	note.Page[Item]
 	Corrections []Correction
+	// Truncated means that more notes match than all pages of the search have.
+	Truncated bool
+	// IndexBehind means that the search may miss changes that are older than some seconds.
+	IndexBehind bool
 }
 
 // List returns a page of the selected notes that the actor sees.
@@ -122,8 +126,10 @@ type lister struct {
 	person       note.PersonID
 	restrictions note.Restrictions
 	Selection
-	words Query
-	// phraseMatches caches, by id, whether a note's text meets the phrases of words.
+	query Query
+	// terms, unless it is empty, is a tsquery that the documents of the selected notes must match.
+	terms string
+	// phraseMatches caches, by id, whether a note's text meets the phrases of the query.
 	phraseMatches map[string]bool
 	// wholeTrash includes the notes that went to the trash with one above them.
 	wholeTrash bool
@@ -139,7 +145,7 @@ const (
 
 // byTime returns the positions of a page, and one more if there is a next one.
 func (l lister) byTime() ([]note.Position, error) {
-	found, err := l.amongNewest(firstLook)
+	found, err := l.amongNewest(max(firstLook, l.Limit*(commonOneIn+1)))
 	if err != nil || len(found) > l.Limit {
 		return found, err
 	}
@@ -177,25 +183,30 @@ select n.id, n.updated_at from (` + sorted + `) n where ` + l.selected(&args) + 
 
 // listed returns the condition on a note n that an index by time can answer.
 func (l lister) listed(args *postgres.Args) string {
-	condition := "n.trashed_at is null"
-	if l.View == ViewTrash {
-		condition = l.inTrash(args.Add(l.person))
-	}
+	condition := l.byTrash(args)
 	if !l.Since.IsZero() {
 		condition += " and n.updated_at >= " + args.Add(l.Since)
 	}
 	if !l.Before.IsZero() {
 		condition += " and n.updated_at < " + args.Add(l.Before)
 	}
-	if l.After != nil && l.words.Empty() {
+	if l.After != nil && l.query.Empty() {
 		condition += " and (n.updated_at, n.id) < (" + args.Add(l.After.At) + "::timestamptz, " + args.Add(l.After.ID) + "::uuid)"
 	}
 	return condition
 }
 
+// byTrash returns the condition that a note n is in the person's trash, or in none, as the view demands.
+func (l lister) byTrash(args *postgres.Args) string {
+	if l.View == ViewTrash {
+		return l.inTrash(args.Add(l.person))
+	}
+	return "n.trashed_at is null"
+}
+
 // selected returns the rest of the condition on a note n, with the person's access.
 func (l lister) selected(args *postgres.Args) string {
-	return l.filtered(args) + " and " + access.Sees("n.id", args.Add(l.person))
+	return l.withTerms(l.filtered(args)+" and "+access.Sees("n.id", args.Add(l.person)), args)
 }
 
 // filtered is selected without the access.
@@ -212,7 +223,7 @@ func (l lister) filtered(args *postgres.Args) string {
 		condition = "n.owner_id <> " + args.Add(l.person)
 	case ViewAll, ViewTrash:
 	}
-	if !l.words.best && !l.IncludeArchived && (l.View == ViewAll || l.View == ViewMine || l.View == ViewShared) {
+	if !l.query.best && !l.IncludeArchived && (l.View == ViewAll || l.View == ViewMine || l.View == ViewShared) {
 		condition += " and n.id not in (" + marked(args.Add(l.person), "archived") + ")"
 	}
 	if l.Author != "" {
@@ -254,13 +265,7 @@ type source func(*postgres.Args) string
 // candidates returns a source with up to so many notes, if there is one, and otherwise a larger one. It
 // counts them up to one more.
 func (l lister) candidates(most int) (from source, count int, err error) {
-	sources := append(l.ofTree(), l.ofView)
-	if l.Tag != "" {
-		sources = append(sources, func(args *postgres.Args) string {
-			return `select note_id as id from note_tags
-				where own(workspace_id) and ` + l.tagged(args)
-		})
-	}
+	sources := slices.Concat(l.ofTree(), []source{l.ofView}, l.ofTag())
 	for _, from = range sources {
 		var args postgres.Args
 		count, _, err = postgres.Row(l.tx, postgres.Value[int], fmt.Sprintf(`select count(*) from (%s limit %d) c`, from(&args), most+1), args...)
@@ -269,6 +274,21 @@ func (l lister) candidates(most int) (from source, count int, err error) {
 		}
 	}
 	return from, count, err
+}
+
+// ofTag returns the source that the selection's tag gives, if it has one.
+func (l lister) ofTag() []source {
+	if l.Tag == "" {
+		return nil
+	}
+	return []source{func(args *postgres.Args) string {
+		query := `select note_id as id from note_tags where own(workspace_id) and ` + l.tagged(args)
+		if l.IncludeSubtags { // a range for the index: "0" follows the slash and the space
+			key := note.TagKey(l.Tag)
+			query += ` and tag_key ~>=~ ` + args.Add(key) + ` and tag_key ~<~ ` + args.Add(key+"0")
+		}
+		return query
+	}}
 }
 
 func (l lister) ofView(args *postgres.Args) string {
@@ -293,12 +313,17 @@ func (l lister) owned() string {
 	return strconv.FormatBool(l.View == ViewMine)
 }
 
+// After pageBytes of text, a page reads only the first shortText characters of its other notes.
+const pageBytes, shortText = 4 << 20, 16_000
+
 // read returns notes in this order, without those that the person has lost a moment ago. excerpt gets each
 // with the first length characters of its body, which it then loses.
 func (l lister) read(ids []string, length int, excerpt func(*Item)) ([]Item, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
+	const body = `left(n.body, case when sum(octet_length(n.body)) over (order by page.at) <= $4
+	then $3::int else least($3, $5::int) end)`
 	items, err := postgres.Rows(l.tx, func(s postgres.Scanner) (i Item, err error) {
 		if err := access.Scan(s, &i.Access, &i.Shared); err != nil {
 			return i, err
@@ -308,8 +333,9 @@ func (l lister) read(ids []string, length int, excerpt func(*Item)) ([]Item, err
 		i.Body = ""
 		return i, nil
 	}, `-- SELECT notes
-select `+access.NoteColumns("left(n.body, $3)")+`, `+access.ViewColumns("$2")+`, `+access.IsShared("n.id")+`
+select `+access.NoteColumns(body)+`, `+access.ViewColumns("$2")+`, `+access.IsShared("n.id")+`
 from unnest($1::uuid[]) with ordinality page (id, at), lateral (select * from notes
-	where own(workspace_id) and id = page.id offset 0) n order by page.at`, ids, l.person, length)
+	where own(workspace_id) and id = page.id offset 0) n order by page.at`,
+		ids, l.person, length, pageBytes, shortText)
 	return slices.DeleteFunc(items, func(i Item) bool { return i.May(note.ToReadTrashed) != nil }), err
 }

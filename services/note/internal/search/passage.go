@@ -21,11 +21,14 @@ type Match struct {
 	Missing []string
 }
 
+// maxCachedStems limits the memory of a reader.
+const maxCachedStems = 10_000
+
 // reader finds passages.
 type reader struct {
 	Query
-	rarities []float64
-	stems    map[string]stems // of the words that it has met
+	idf   []float64
+	stems map[string]stems // of the words that it has met
 }
 
 // passage returns the best passage of a note, and an excerpt of at most n characters from there.
@@ -57,7 +60,7 @@ func (r reader) passage(title, body string, n int) (best Match, excerpt string) 
 func (r reader) wordsIn(line string) (found []string, score float64) {
 	most := 0.0
 	for i, w := range r.words {
-		form, weight := r.formIn(line, w), r.rarities[i]
+		form, weight := r.formIn(line, w), r.idf[i]
 		if form == "" && strings.Contains(line, w.text) {
 			form, weight = w.text, weight*partOfWord
 		}
@@ -86,6 +89,8 @@ func (r reader) formIn(line string, w word) string {
 		stems, known := r.stems[text]
 		if !known {
 			stems = r.languages.stemsOf(text)
+		}
+		if !known && len(r.stems) < maxCachedStems {
 			r.stems[strings.Clone(text)] = stems
 		}
 		for i := range stems {

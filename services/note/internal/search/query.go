@@ -66,8 +66,7 @@ func (ls Languages) ParseBest(text string) Query {
 		default:
 			q.phrases = append(q.phrases, spaced(parts[2]))
 			for _, w := range ls.wordsOf(parts[2]) {
-				w.required = true
-				q.words = append(q.words, w)
+				q.words = append(q.words, w.inPhrase())
 			}
 		}
 		return " "
@@ -167,9 +166,32 @@ func (w word) orForms(query, mark string) string {
 	return "(" + query + ")"
 }
 
+// anyForm returns the tsquery that finds the word and its forms, but not as a part of a word.
+func (w word) anyForm() string { return w.orForms(quoted(w.text), "") }
+
+// terms returns the word and its stems.
+func (w word) terms() []string {
+	return slices.DeleteFunc(append([]string{w.text}, w.stems[:]...), func(term string) bool { return term == "" })
+}
+
+// inPhrase returns the word as one of a phrase, which needs it whole.
+func (w word) inPhrase() word {
+	w.required = true
+	if w.isPlain() {
+		w.written = quoted(w.text)
+	}
+	return w
+}
+
+// isOptional reports whether a note may lack the word, or have it in another form.
+func (q Query) isOptional(w word) bool { return q.best && !w.required }
+
+// anyWord returns the tsquery for the notes that have one of the words.
+func (q Query) anyWord() string { return joined(q.words, "|", q.inText) }
+
 // inText returns the tsquery that finds a word anywhere in a note.
 func (q Query) inText(w word) string {
-	if !q.best {
+	if !q.isOptional(w) {
 		return w.written
 	}
 	return w.orForms(w.written, "")
@@ -217,10 +239,10 @@ func spaced(folded string) string {
 	return b.String()
 }
 
-// hasPhrases reports whether the texts of a note have all phrases, and none of the excluded ones.
-func (q Query) hasPhrases(texts ...string) bool {
+// hasPhrases reports whether the phraseTexts of a note have all phrases, and none of the excluded ones.
+func (q Query) hasPhrases(texts []string) bool {
 	for i, text := range texts {
-		texts[i] = spaced(Fold(text))
+		texts[i] = spaced(text)
 	}
 	all := strings.Join(texts, "\n")
 	has := func(phrase string) bool { return strings.Contains(all, phrase) }

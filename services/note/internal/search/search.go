@@ -9,55 +9,72 @@ import (
 
 // search returns a page of the hits of the query.
 func (l lister) search() (page Page, err error) {
-	w, err := directory.ThisWorkspace(l.tx)
-	if err != nil {
+	l.query, err = l.parse()
+	if err != nil || l.query.Empty() { // spaces only
 		return page, err
-	}
-	parse := ParseLanguages(w.SearchLanguages).Parse
-	if l.Best {
-		parse = ParseLanguages(w.SearchLanguages).ParseBest
-	}
-	if l.words = parse(l.Words); l.words.Empty() {
-		return page, nil // spaces only
 	}
 	l.phraseMatches = map[string]bool{}
-	hits, some, err := l.find()
-	if err == nil && l.words.best {
-		if l.words, page.Corrections, err = l.correct(hits); err == nil && len(page.Corrections) > 0 {
-			hits, some, err = l.find()
+	// Before the documents are read, so that a result without the flag has the notes that waited.
+	if page.IndexBehind, err = isBehind(l.tx); err != nil {
+		return page, err
+	}
+	notes, err := l.collection()
+	if err != nil {
+		return page, err
+	}
+	hits, sample, err := l.find(notes)
+	if err != nil {
+		return page, err
+	}
+	if l.query, page.Corrections, err = l.correct(slices.Concat(hits, sample.hits)); err != nil {
+		return page, err
+	}
+	if len(page.Corrections) > 0 {
+		if hits, sample, err = l.find(notes); err != nil {
+			return page, err
 		}
 	}
+	idf := sample.idf(l.query)
+	hits = rank(hits, l.query, idf)
+	page.Truncated = !notes.whole && len(hits) > l.query.maxHits()
+	if page.Truncated {
+		hits = hits[:l.query.maxHits()]
+	}
+	page.Page, err = l.pageOf(hits, idf)
+	return page, err
+}
+
+func (l lister) parse() (Query, error) {
+	w, err := directory.ThisWorkspace(l.tx)
+	if l.Best {
+		return ParseLanguages(w.SearchLanguages).ParseBest(l.Words), err
+	}
+	return ParseLanguages(w.SearchLanguages).Parse(l.Words), err
+}
+
+// pageOf returns the ranked hits after the cursor that meet the phrases, with their best passages.
+func (l lister) pageOf(ranked []hit, idf []float64) (page note.Page[Item], err error) {
+	ids, err := l.idsWithPhrases(idsOf(behind(ranked, l.After)), l.Limit+1)
 	if err != nil {
 		return page, err
 	}
-	rarities := some.rarities(l.words)
-	all := ranked(hits, l.words, rarities)
-	if some.size == sampled { // behind these, the hits of the sample are not the next best
-		all, err = l.withPhrases(all, maxFound)
+	if len(ids) > l.Limit {
+		ids = ids[:l.Limit]
+		last := ids[len(ids)-1]
+		page.Next = &note.Position{ID: last, Rank: float32(indexOf(ranked, last))}
 	}
-	if err != nil {
-		return page, err
-	}
-	if hits, err = l.withPhrases(behind(all, l.After), l.Limit+1); err != nil {
-		return page, err
-	}
-	if len(hits) > l.Limit {
-		hits = hits[:l.Limit]
-		last := hits[len(hits)-1]
-		page.Next = &note.Position{ID: last.id, Rank: float32(indexOf(all, last.id))}
-	}
-	r := reader{Query: l.words, rarities: rarities, stems: map[string]stems{}}
-	page.Items, err = l.read(idsOf(hits), note.MaxBody, func(i *Item) {
+	r := reader{Query: l.query, idf: idf, stems: map[string]stems{}}
+	page.Items, err = l.read(ids, note.MaxBody, func(i *Item) {
 		i.Hit = &Match{}
 		*i.Hit, i.Excerpt = r.passage(i.Title, i.Body, note.ExcerptLength)
-		for _, w := range hits[indexOf(hits, string(i.ID))].missing(l.words) {
+		for _, w := range ranked[indexOf(ranked, string(i.ID))].missing(l.query) {
 			i.Hit.Missing = append(i.Hit.Missing, w.text)
 		}
 	})
-	if err == nil {
-		err = l.addPaths(page.Items)
+	if err != nil {
+		return page, err
 	}
-	return page, err
+	return page, l.addPaths(page.Items)
 }
 
 // behind returns the hits after the last one of a page. All scores change a little whenever a note does,

@@ -57,7 +57,8 @@ func TestDocument(t *testing.T) {
 		{"", nil, `a\'b`, `'a':1C 'b':2C 'a\\''b' '\\''b'`},
 		{"", nil, "it is as we do ups", "'it':1C 'is':2C 'as':3C 'we':4C 'do':5C 'ups':6C 'Eup':6C '~ps'"}, // English only
 	} {
-		if got := ParseLanguages("").Document(c.title, c.tags, c.body); got != c.want {
+		got, _, _ := strings.Cut(ParseLanguages("").Document(c.title, c.tags, c.body), "'"+bigram)
+		if strings.TrimSpace(got) != c.want {
 			t.Errorf("Document(%q, %q, %q) = %s, want %s", c.title, c.tags, c.body, got, c.want)
 		}
 	}
@@ -97,6 +98,21 @@ func TestEveryPartIsFound(t *testing.T) {
 			term = strings.TrimSuffix(strings.TrimSuffix(term, ":*"), "'") // "'计" begins a term of the document
 			if !strings.Contains(document, term) {
 				t.Fatalf("%s is not in %s", term, document)
+			}
+		}
+	})
+}
+
+func TestADocumentHasTheBigramsOfEachOfItsPhrases(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		body := rapid.StringMatching("([a-cé计划 \n*.\\[-]|\\]\\(/x\\)|&amp;){0,40} end").Draw(t, "body")
+		words := strings.Fields(spaced(Fold(visibleText(body))))
+		phrase := strings.Join(words[rapid.IntRange(0, len(words)-1).Draw(t, "from"):], " ")
+		document := ParseLanguages("").Document("", nil, body)
+		for _, term := range append(slices.Collect(bigrams(phrase)), hasBigrams) {
+			if !strings.Contains(document, quoted(term)) {
+				t.Fatalf("%s of %q is not in %s", term, phrase, document)
 			}
 		}
 	})
