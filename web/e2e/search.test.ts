@@ -72,3 +72,17 @@ it('a search without hits offers the excluded word, and the trash', async () => 
   await hitsOf(ann).click()
   await page.getByText('This note is in the trash.').waitFor()
 })
+
+it('the page says that a result is cut, and that the index is behind', async () => {
+  const { page } = await signedUp('Ann')
+  await page.route(/\/api\/v1\/notes\?.*q=heron/, (route) =>
+    route.fulfill({ json: { items: [], nextCursor: null, truncated: true, indexBehind: true } }),
+  )
+  await page.goto(`${stack().url}/search?q=heron`)
+  const notices = ['More notes match', 'catching up'].map((text) => page.getByRole('status').getByText(text))
+  for (const notice of notices) await notice.waitFor()
+
+  await page.getByRole('searchbox').fill('marmot')
+  await page.keyboard.press('Enter')
+  for (const notice of notices) await notice.waitFor({ state: 'detached' })
+})

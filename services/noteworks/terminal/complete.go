@@ -28,7 +28,7 @@ func (s *session) completeTitle(c *cobra.Command, _ []string, begun string) (tit
 	defer cancel()
 	begun = strings.NewReplacer(`\`, "", `"`, "", "'", "").Replace(begun) // bash passes the quoting on
 	found, _ := a.list(ctx, url.Values{"q": {begun}}, pageSize)
-	for _, n := range found {
+	for _, n := range found.Items {
 		if n.Title != "" && n.Title == printable(n.Title) && strings.HasPrefix(strings.ToLower(n.Title), strings.ToLower(begun)) {
 			titles = append(titles, n.Title)
 		}

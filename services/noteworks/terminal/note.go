@@ -37,8 +37,15 @@ func (n *note) MarshalJSON() ([]byte, error) { return n.all, nil }
 // pageSize is the largest page of the API.
 const pageSize = 100
 
+// noteList is a page of notes, or several.
+type noteList struct {
+	Items                  []*note
+	NextCursor             string
+	Truncated, IndexBehind bool
+}
+
 // list returns up to most notes; 0 means all. Empty parameters are left out.
-func (a *api) list(ctx context.Context, query url.Values, most int) ([]*note, error) {
+func (a *api) list(ctx context.Context, query url.Values, most int) (noteList, error) {
 	for name := range query {
 		if query.Get(name) == "" {
 			query.Del(name)
@@ -50,15 +57,13 @@ func (a *api) list(ctx context.Context, query url.Values, most int) ([]*note, er
 			size = min(size, most-len(all))
 		}
 		query.Set("limit", strconv.Itoa(size))
-		var page struct {
-			Items      []*note
-			NextCursor string
-		}
+		var page noteList
 		if err := a.call(ctx, http.MethodGet, "notes?"+query.Encode(), nil, &page); err != nil {
-			return nil, err
+			return noteList{}, err
 		}
 		if all = append(all, page.Items...); page.NextCursor == "" || most > 0 && len(all) >= most {
-			return all, nil
+			page.Items = all
+			return page, nil
 		}
 		query.Set("cursor", page.NextCursor)
 	}
@@ -100,7 +105,7 @@ func (a *api) titled(ctx context.Context, title, view string) ([]string, error) 
 		if err != nil {
 			return nil, err
 		}
-		for _, n := range found {
+		for _, n := range found.Items {
 			if strings.EqualFold(n.Title, title) && !slices.Contains(ids, n.ID) {
 				ids = append(ids, n.ID)
 			}

@@ -85,7 +85,11 @@ func (s *session) list(ctx context.Context, a *api, query url.Values, l listing)
 	if most > 0 {
 		most++ // shows whether there are more
 	}
-	found, err := a.list(ctx, query, most)
+	list, err := a.list(ctx, query, most)
+	if list.IndexBehind {
+		defer s.tell("The search is catching up with many changes. Some notes may be missing.")
+	}
+	found := list.Items
 	switch {
 	case err != nil:
 		return err
@@ -94,6 +98,8 @@ func (s *session) list(ctx context.Context, a *api, query url.Values, l listing)
 	case l.limit > 0 && len(found) > l.limit:
 		found = found[:l.limit]
 		defer s.tell("There are more. --limit 0 lists all.")
+	case list.Truncated:
+		defer s.tell("More notes match than the search can list. Add a word, --tag or --below.")
 	}
 	var lines strings.Builder
 	for _, n := range found {

@@ -39,7 +39,9 @@ type noteList struct {
 	Notes      []listedNote `json:"notes"`
 	NextCursor *string      `json:"nextCursor,omitempty"`
 	// Corrected has the word that was searched for in place of each that found nothing.
-	Corrected map[string]string `json:"corrected,omitempty"`
+	Corrected   map[string]string `json:"corrected,omitempty"`
+	Truncated   bool              `json:"truncated,omitempty" jsonschema:"More notes match. Narrow the search."`
+	IndexBehind bool              `json:"indexBehind,omitempty" jsonschema:"Recent changes may be missing."`
 }
 
 type listedNote struct {
@@ -76,6 +78,7 @@ func (t *Tools) list(ctx context.Context, actor note.Actor, params noterest.List
 	}
 	page, err := t.Search.List(ctx, actor, selection)
 	out := noteList{Notes: []listedNote{}, NextCursor: list.Cursor(page.Next), Corrected: map[string]string{}}
+	out.Truncated, out.IndexBehind = page.Truncated, page.IndexBehind
 	for _, i := range page.Items {
 		n := listedNote{
 			ID: i.ID, Title: i.Title, Excerpt: i.Excerpt, UpdatedAt: stamp(i.UpdatedAt), Tags: i.Tags, Parent: i.Parent, HasChildren: i.HasChildren,

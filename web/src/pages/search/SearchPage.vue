@@ -59,7 +59,8 @@ const list = useInfiniteQuery({
   staleTime: 0,
 })
 const hits = computed(() => unique(list.data.value?.pages.flatMap((page) => page.items) ?? []))
-const corrections = computed(() => list.data.value?.pages[0]?.corrections ?? [])
+const firstPage = computed(() => list.data.value?.pages[0])
+const corrections = computed(() => firstPage.value?.corrections ?? [])
 const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))
 
 const flattened = (all: TagBranch[]): TagBranch[] => all.flatMap((one) => [one, ...flattened(one.below)])
@@ -118,6 +119,8 @@ watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach((
     </form>
     <div role="status">
       <p v-for="one in corrections" :key="one.typed" class="mb-3 text-muted">{{ $t('results.corrected', one) }}</p>
+      <p v-if="firstPage?.indexBehind" class="mb-3 text-muted">{{ searchWords().behind }}</p>
+      <p v-if="firstPage?.truncated" class="mb-3 text-muted">{{ searchWords().truncated }}</p>
       <p v-if="exclusions" class="mb-3 text-muted">
         {{ searchWords().excluded(exclusions.words) }}
         <button type="button" class="text-accent underline" @click="q = exclusions.literal">
