@@ -126,42 +126,41 @@ func TestAnOldNoteIsRankedAmongManyNewerHits(t *testing.T) {
 			t.Errorf("%s finds %q", q, got)
 		}
 	}
-	// In a much larger workspace, the index is not asked for a word that all notes have. "1" is among the newest.
-	w.db.Exec(t, `update note_usage set notes = 1000000`)
+	// The postings of a word that all notes have are not read. "1" is among the newest.
 	for q, want := range map[string]string{"often": "1", "often+meet": "How often we meet", "often+walrus": "Animals"} {
 		if got := titles(ann.lists("?limit=100&match=best&q=" + q)); !slices.Contains(got, want) {
-			t.Errorf("among a million, %s finds %q", q, got)
+			t.Errorf("%s finds %q", q, got)
 		}
 	}
 }
 
 func TestPhrasesExclusionsAndFiltersApplyBeforeTheHitsAreCut(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	ann := w.person("Ann")
-	w.seeds(ann, 1_500)
-	w.db.Exec(t, `update notes set body = 'A draft plan for the project.'`)
-	w.db.Exec(t, `update note_search set doc = to_tsvector('simple', 'A draft plan for the project.')`)
-	old := map[string]any{
-		"title": "Old", "createdAt": "2020-01-01T00:00:00Z",
-		"body": "Many other words make this note longer than those that rank above it. It has the project plan.",
-	}
-	w.indexed(read[noterest.Note](ann.do("POST", notes, old).Want(http.StatusCreated)))
-	for _, size := range []int{1_501, 1_000_000} {
-		w.db.Exec(t, `update note_usage set notes = $1`, size)
+	atBothSizes(t, func(t *testing.T, count int) {
+		t.Helper()
+		w := startWorld(t)
+		ann := w.person("Ann")
+		w.seeds(ann, count)
+		w.db.Exec(t, `update notes set body = 'A draft plan for the project.'`)
+		w.db.Exec(t, `update note_search set doc = to_tsvector('simple', 'A draft plan for the project.')`)
+		old := map[string]any{
+			"title": "Old", "createdAt": "2020-01-01T00:00:00Z",
+			"body": "Many other words make this note longer than those that rank above it. It has the project plan.",
+		}
+		w.indexed(read[noterest.Note](ann.do("POST", notes, old).Want(http.StatusCreated)))
 		for _, q := range []string{`"project plan"`, `project -"draft plan"`, `project -draft`} {
 			if got := titles(ann.asks(q)); !slices.Equal(got, []string{"Old"}) {
-				t.Errorf("among %d notes, %s finds %q", size, q, got)
+				t.Errorf("%s finds %q", q, got)
 			}
 		}
 		got := titles(ann.lists("?match=best&q=project&changedBefore=2021-01-01T00:00:00Z"))
 		if !slices.Equal(got, []string{"Old"}) {
-			t.Errorf("among %d notes, a filter finds %q", size, got)
+			t.Errorf("a filter finds %q", got)
 		}
-	}
-	if got := ann.pagesThrough("?match=best&limit=100&q=%22draft+plan%22"); len(got) != 500 {
-		t.Errorf("a frequent phrase has %d hits, want 500", len(got))
-	}
+		if got := ann.pagesThrough("?match=best&limit=100&q=%22draft+plan%22"); len(got) != 500 {
+			t.Errorf("a frequent phrase has %d hits, want 500", len(got))
+		}
+	})
 }
 
 func TestArchivedNotesAreFoundLast(t *testing.T) {

@@ -16,6 +16,17 @@ import (
 	"noteworks.dev/services/note/internal/search"
 )
 
+// atBothSizes runs a test with notes that are all ranked, and with so many that the search chooses candidates.
+func atBothSizes(t *testing.T, test func(t *testing.T, count int)) {
+	t.Helper()
+	for _, count := range []int{1_500, 2_500} {
+		t.Run(fmt.Sprint(count), func(t *testing.T) {
+			t.Parallel()
+			test(t, count)
+		})
+	}
+}
+
 // wroteLongAgo creates and indexes a note that is older than the seeded ones.
 func (p *person) wroteLongAgo(title, body string) noterest.Note {
 	p.t.Helper()
@@ -60,51 +71,56 @@ func TestAPhraseMatchesTheTextAsAReaderSeesIt(t *testing.T) {
 
 func TestAPhraseReadsOnlyTheNotesWhoseIndexedWordsAreInARow(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	ann := w.person("Ann")
-	w.seeds(ann, 1_200)
-	// A text that is read would be a hit, although its document says otherwise.
-	w.db.Exec(t, `update notes set body = 'project plan'`)
-	w.db.Exec(t, `update note_search set doc = $1::text::tsvector`,
-		search.ParseLanguages("").Document("", nil, "plan of the project"))
-	ann.wroteLongAgo("Old", "project plan")
-	if got := titles(ann.asks(`"project plan"`)); !slices.Equal(got, []string{"Old"}) {
-		t.Errorf("found %q", got)
-	}
+	atBothSizes(t, func(t *testing.T, count int) {
+		t.Helper()
+		w := startWorld(t)
+		ann := w.person("Ann")
+		w.seeds(ann, count)
+		// A text that is read would be a hit, although its document says otherwise.
+		w.db.Exec(t, `update notes set body = 'project plan'`)
+		w.db.Exec(t, `update note_search set doc = $1::text::tsvector`,
+			search.ParseLanguages("").Document("", nil, "plan of the project"))
+		ann.wroteLongAgo("Old", "project plan")
+		if got := titles(ann.asks(`"project plan"`)); !slices.Equal(got, []string{"Old"}) {
+			t.Errorf("found %q", got)
+		}
+	})
 }
 
 func TestASearchHasUpToAThousandHitsAndSaysWhenItIsCut(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	ann := w.person("Ann")
-	w.seeds(ann, 1_700)
-	w.db.Exec(t, `update notes set trashed_at = null`)
-	w.db.Exec(t, `update note_usage set notes = 1000000`)
-	for _, c := range []struct {
-		query string
-		hits  int
-		cut   bool
-	}{
-		{"q=often", 1_000, true},
-		{"q=former", 1_000, false},
-		{"q=often+former", 1_000, false},
-		{"q=often&tag=rare", 34, false},
-		{"match=best&q=usual", 170, false},
-		{"match=best&q=rare+often", 500, true},
-		{"match=best&q=" + url.QueryEscape(`often -"no such text"`), 500, true},
-	} {
-		hits, cut := len(ann.pagesThrough("?limit=100&"+c.query)), ann.lists("?"+c.query).Truncated != nil
-		if hits != c.hits || cut != c.cut {
-			t.Errorf("%s has %d hits, truncated: %v", c.query, hits, cut)
+	atBothSizes(t, func(t *testing.T, count int) {
+		t.Helper()
+		w := startWorld(t)
+		ann := w.person("Ann")
+		w.seeds(ann, count)
+		w.db.Exec(t, `update notes set trashed_at = null`)
+		for _, c := range []struct {
+			query string
+			hits  int
+			cut   bool
+		}{
+			{"q=often", 1_000, true},
+			{"q=former", 1_000, false},
+			{"q=often+former", 1_000, false},
+			{"q=often&tag=rare", count / 50, false},
+			{"match=best&q=usual", count / 10, false},
+			{"match=best&q=rare+often", 500, true},
+			{"match=best&q=" + url.QueryEscape(`often -"no such text"`), 500, true},
+		} {
+			hits, cut := len(ann.pagesThrough("?limit=100&"+c.query)), ann.lists("?"+c.query).Truncated != nil
+			if hits != c.hits || cut != c.cut {
+				t.Errorf("%s has %d hits, truncated: %v", c.query, hits, cut)
+			}
 		}
-	}
+	})
 }
 
 func TestHiddenTitlesDoNotDisplaceATitleThatBeginsWithTheQuery(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	owner, ann := w.person("Owner"), w.person("Ann")
-	w.seeds(owner, 1_300)
+	w.seeds(owner, 2_300)
 	ann.seesSome("i >= 100")
 	w.db.Exec(t, `update note_search set doc = 'often:1 Toften',
 		title = case when title::int < 100 then 'often a' else 'not often' end`)
@@ -118,7 +134,7 @@ func TestHiddenNotesWithATagDoNotChangeTheHits(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	owner, ann := w.person("Owner"), w.person("Ann")
-	w.seeds(owner, 2_400)
+	w.seeds(owner, 3_000)
 	ann.seesSome("i < 1200")
 	const query, tag = "?match=best&limit=100&tag=x&q=often+usual", `insert into note_tags
 		select workspace_id, id, 'x', 'x' from notes where title::int `

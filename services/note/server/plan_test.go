@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -67,4 +68,19 @@ func TestTheVariantsOfAMistypedWordAreLookedUpInTheIndex(t *testing.T) {
 	if rows != 10 {
 		t.Errorf("it read %d notes to find 10", rows)
 	}
+}
+
+func TestATagWithItsSubtagsIsLookedUpInTheIndex(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	w.seeds(ann, 3_000)
+	w.db.Exec(t, `insert into note_tags select workspace_id, id, title || '/x', title || '/x' from notes`)
+	w.db.Exec(t, `analyze note_tags`)
+	if got := ann.finds("often", "&tag=12&includeSubtags=true"); len(got) != 1 {
+		t.Errorf("found %q", got)
+	}
+	servicetest.Stop(t, w.srv) // a connection reports its statistics when it ends
+	w.db.Await(t, `select count(*) from pg_stat_user_indexes
+		where indexrelname = 'note_tags_by_prefix' and idx_tup_read between 1 and 10`, 1)
 }

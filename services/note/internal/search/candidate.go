@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// A search of a large collection has up to maxHits, or maxBestHits with Selection.Best.
+	// A search has up to maxHits. With Selection.Best, it has up to maxBestHits in a larger collection than that.
 	maxHits, maxBestHits = 1_000, 500
 	// maxTitlePrefixes limits the candidates whose titles begin with the query.
 	maxTitlePrefixes = 50

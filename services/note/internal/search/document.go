@@ -53,7 +53,9 @@ func (ls Languages) Document(title string, tags []string, body string, comments 
 		d.add('D', comment)
 	}
 	visible := phraseTexts(title, tags, body, comments)
-	d.addJoinedWords(visible)
+	if mayHaveMarkup(body) || slices.ContainsFunc(comments, mayHaveMarkup) {
+		d.addJoinedWords(visible)
+	}
 	words := slices.Clone(d.order)
 	spoken := ls.of(func(word string) bool { return d.terms[word] != nil })
 	d.addTitle(titled, spoken)

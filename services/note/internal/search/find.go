@@ -8,8 +8,10 @@ import (
 )
 
 const (
-	// sampleSize is the size of a collection up to which all its hits are ranked. Of a larger one, so
-	// many notes give the idf.
+	// maxWhole is the size of a collection up to which all its hits are ranked. Choosing candidates
+	// reads about as many documents.
+	maxWhole = 2_000
+	// sampleSize is how many notes of a larger collection give the idf.
 	sampleSize = 1_000
 	// probeSize is the number of documents that are read to learn whether the words are common.
 	probeSize = 32
@@ -21,8 +23,8 @@ const (
 // collection is the notes of the searched tree, tag or view that the person sees. All statistics come
 // from it, so the order of the hits tells nothing about other notes.
 type collection struct {
-	ids   []string // up to sampleSize
-	whole bool     // ids has all of them
+	ids   []string
+	whole bool // otherwise, ids has only a sample
 }
 
 // sample is a part of the collection, or all of it.
@@ -51,9 +53,12 @@ func (l lister) collection() (collection, error) {
 	if !isVisible {
 		statement += ` where ` + access.Sees("c.id", args.Add(l.person))
 	}
-	statement += ` limit ` + args.Add(sampleSize+1)
+	statement += ` limit ` + args.Add(maxWhole+1)
 	ids, err := l.ids(statement, args)
-	return collection{ids: distinct(ids[:min(len(ids), sampleSize)]), whole: len(ids) <= sampleSize}, err
+	if len(ids) > maxWhole {
+		return collection{ids: distinct(ids[:sampleSize])}, err
+	}
+	return collection{ids: distinct(ids), whole: true}, err
 }
 
 // find returns the hits to rank, and the sample that gives their idf.

@@ -36,9 +36,10 @@ func (l lister) search() (page Page, err error) {
 	}
 	idf := sample.idf(l.query)
 	hits = rank(hits, l.query, idf)
-	page.Truncated = !notes.whole && len(hits) > l.query.maxHits()
-	if page.Truncated {
-		hits = hits[:l.query.maxHits()]
+	if !notes.whole || len(notes.ids) > maxHits {
+		if hits, page.Truncated, err = l.truncate(hits); err != nil {
+			return page, err
+		}
 	}
 	page.Page, err = l.pageOf(hits, idf)
 	return page, err
@@ -50,6 +51,19 @@ func (l lister) parse() (Query, error) {
 		return ParseLanguages(w.SearchLanguages).ParseBest(l.Words), err
 	}
 	return ParseLanguages(w.SearchLanguages).Parse(l.Words), err
+}
+
+// truncate returns the ranked hits up to the last that a search may have, and whether more meet the phrases.
+func (l lister) truncate(ranked []hit) ([]hit, bool, error) {
+	limit := l.query.maxHits()
+	if len(ranked) <= limit {
+		return ranked, false, nil
+	}
+	ids, err := l.idsWithPhrases(idsOf(ranked), limit+1)
+	if len(ids) <= limit {
+		return ranked, false, err
+	}
+	return ranked[:indexOf(ranked, ids[limit])], true, err
 }
 
 // pageOf returns the ranked hits after the cursor that meet the phrases, with their best passages.

@@ -74,7 +74,8 @@ func writeVisible(to *strings.Builder, paragraph string, labels map[string]bool)
 		piece := firstPiece(rest)
 		rest = rest[len(piece):]
 		// As one line behind a full stop, it has no blocks, so a list keeps its numbers.
-		to.WriteString(markdown.Beginning(". " + strings.ReplaceAll(piece, "\n", " ")))
+		line := markdown.Beginning(". " + strings.ReplaceAll(piece, "\n", " "))
+		to.WriteString(strings.TrimPrefix(line, "."))
 		to.WriteByte('\n')
 	}
 }
