@@ -2,7 +2,9 @@ package server_test
 
 import (
 	"fmt"
+	"io"
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -147,7 +149,8 @@ func TestAChangeOrADeletionDuringANotesTurnReachesTheIndex(t *testing.T) {
 	finish()
 	w.db.Await(t, countMarks, 0)
 
-	if found, all := ann.finds("walrus"), w.db.Count(t, "select count(*) from note_search"); len(found) != 1 || all != 1 {
+	found, all := ann.finds("walrus"), w.db.Count(t, "select count(*) from note_search")
+	if len(found) != 1 || all != 1 {
 		t.Errorf("found %q among %d documents", found, all)
 	}
 }
@@ -191,4 +194,48 @@ func TestTheTraceOfAChangeReachesItsIndexing(t *testing.T) {
 	w := startWorld(t)
 	w.person("Ann").writes("Plan", "")
 	w.spans.RequirePath(t, "POST /api/v1/notes", "process note.v1.NoteCreated", "index notes")
+}
+
+func TestATurnDoesNotReadTheBacklogAlsoWithPlansForAnEmptyQueue(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	w.db.Exec(t, "vacuum analyze note_search_queue")
+	w.db.Exec(t, `do $$ begin
+		execute format('alter database %I set plan_cache_mode = force_generic_plan', current_database()); end $$`)
+	w.restart()
+	w.indexed(ann.writes("First", ""))
+	const backlog = 2_000
+	w.db.Exec(t, `insert into note_search_queue (workspace_id, note_id)
+		select $1, gen_random_uuid() from generate_series(1, $2::int)`, w.workspace, backlog)
+	w.indexed(ann.writes("Second", ""))
+	w.db.Await(t, countMarks+" where failures >= 0", 0) // by no index
+
+	servicetest.Stop(t, w.srv) // a connection reports its statistics when it ends
+	w.db.Await(t, "select n_tup_del::int from pg_stat_user_tables where relname = 'note_search_queue'", backlog+2)
+	read := w.db.Count(t, "select idx_tup_fetch::int from pg_stat_user_tables where relname = 'note_search_queue'")
+	if read > 3*backlog {
+		t.Errorf("it read %d rows for %d marks", read, backlog)
+	}
+}
+
+func TestALockedIndexShowsInSearchesAndMetricsAndCatchesUp(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	ann := w.person("Ann")
+	release := w.locks("lock table note_search in exclusive mode")
+	n := ann.writes("Plan", "")
+	servicetest.Eventually(t, "the notice", func() bool { return ann.asks("plan").IndexBehind != nil })
+	gauges := regexp.MustCompile(`(?m)^noteworks_search_(pending|failing)\S* 1$`)
+	servicetest.Eventually(t, "both gauges", func() bool {
+		response, err := http.Get("http://" + w.srv.OpsAddr() + "/metrics")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = response.Body.Close() }()
+		metrics, _ := io.ReadAll(response.Body)
+		return len(gauges.FindAll(metrics, -1)) == 2
+	})
+	release()
+	w.indexed(n)
 }

@@ -91,8 +91,8 @@ func (l lister) hitsAmong(ids []string) ([]hit, error) {
 		return nil, err
 	}
 	if len(hits)*commonOneIn < probeSize {
-		rest, err = l.ids(`select unnest($1::uuid[]) intersect select note_id from note_search_matches($2::text::tsquery)`,
-			postgres.Args{rest, l.query.anyWord()})
+		rest, err = l.ids(`select unnest($1::uuid[])
+intersect select note_id from note_search_matches($2::text::tsquery)`, postgres.Args{rest, l.query.anyWord()})
 		if err != nil {
 			return nil, err
 		}

@@ -73,7 +73,8 @@ select n.id, s.at, s.title, length(s.doc), n.id in (` + marked("$6", "archived")
 from unnest($1::uuid[]) c (id),
 	lateral (select note_id, at, title, doc || '' as doc from note_search
 		where own(workspace_id) and note_id = c.id offset 0) s,
-	lateral (select * from notes n where own(n.workspace_id) and n.id = s.note_id and ` + l.byTrash(&args) + ` offset 0) n
+	lateral (select * from notes n
+		where own(n.workspace_id) and n.id = s.note_id and ` + l.byTrash(&args) + ` offset 0) n
 where s.doc @@ (select $2::text::tsquery)`
 	return postgres.Rows(l.tx, func(s postgres.Scanner) (h hit, err error) {
 		var results, vector string

@@ -154,25 +154,32 @@ func (x *Indexer) acrossWorkspaces(ctx context.Context, read func(*gorm.DB) erro
 }
 
 // observe counts the marks whenever the metrics are read, until stop is called. While the database is
-// unavailable, the gauge is missing.
+// unavailable, the gauges are missing.
 func (x *Indexer) observe() (stop func()) {
 	const timeout, maxCount = 250 * time.Millisecond, 100_000
 	meter := x.tel.Meters.Meter(telemetry.Scope)
-	pending, _ := meter.Int64ObservableGauge("noteworks.search.pending", // the name is valid
+	// The names are valid.
+	pending, _ := meter.Int64ObservableGauge("noteworks.search.pending",
 		metric.WithDescription("Changes that wait for the search indexer, on all replicas; at most 100,000."))
+	failing, _ := meter.Int64ObservableGauge("noteworks.search.failing",
+		metric.WithDescription("Changes that wait for the search indexer, and have failed three times."))
 	registered, err := meter.RegisterCallback(func(ctx context.Context, o metric.Observer) error {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
 		_ = x.acrossWorkspaces(ctx, func(tx *gorm.DB) error { // an error would hide the other metrics
-			count, found, err := postgres.Row(tx, postgres.Value[int64],
-				`select count(*) from (select from note_search_queue limit $1) marks`, maxCount)
-			if found {
-				o.ObserveInt64(pending, count)
-			}
-			return err
+			return postgres.Each(tx, func(s postgres.Scanner) error {
+				var all, failed int64
+				if err := s.Scan(&all, &failed); err != nil {
+					return err
+				}
+				o.ObserveInt64(pending, all)
+				o.ObserveInt64(failing, failed)
+				return nil
+			}, `select count(*), count(*) filter (where failures >= $1)
+from (select failures from note_search_queue limit $2) marks`, failingAfter, maxCount)
 		})
 		return nil
-	}, pending)
+	}, pending, failing)
 	if err != nil {
 		return func() {}
 	}

@@ -50,13 +50,17 @@ where (select s.version >= m.version from note_search s
 // behindAfter is how long a mark may wait before searches report that the index is behind.
 const behindAfter = 3 * time.Second
 
+// failingAfter is after how many failed turns a mark counts as failing.
+const failingAfter = 3
+
 // isBehind reports whether a note of the workspace has waited that long. It does not depend on the
-// query or on any text. Notes whose indexing fails do not count.
+// query or on any text. A note that keeps failing counts only shortly before its retries.
 func isBehind(tx *gorm.DB) (bool, error) {
 	_, found, err := postgres.Row(tx, postgres.Value[bool], `-- SELECT note_search_queue
 select bulk from note_search_queue
-where bulk in (false, true) and own(workspace_id) and due_at < now() - make_interval(secs => $1) and failures = 0
-order by bulk, workspace_id, person_id, due_at limit 1`, behindAfter.Seconds())
+where bulk in (false, true) and own(workspace_id)
+	and (due_at < now() - make_interval(secs => $1) or failures >= $2 and due_at < now() + make_interval(secs => $1))
+order by bulk, workspace_id, person_id, due_at limit 1`, behindAfter.Seconds(), failingAfter)
 	return found, err
 }
 

@@ -120,7 +120,7 @@ func (t *turn) startSpans(ctx context.Context, traceparents []string) (_ context
 	spans := make([]trace.Span, len(traceparents))
 	for i, parent := range traceparents {
 		cause := propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": parent})
-		_, spans[i] = t.tracer.Start(cause, "index notes",
+		_, spans[i] = t.tracer.Start(cause, "index notes", //nolint:spancheck // end ends them
 			trace.WithAttributes(telemetry.WorkspaceTag.String(string(t.workspace))))
 	}
 	if len(spans) > 0 {

@@ -11,9 +11,12 @@ create table note_search_queue (
 	due_at       timestamptz not null default clock_timestamp(),
 	failures     int         not null default 0,
 	traceparent  text        not null default '',
-	primary key (note_id, workspace_id, id)
+	primary key (note_id, id)
 );
-create index note_search_queue_turns on note_search_queue (bulk, workspace_id, person_id, due_at);
+-- PostgreSQL mostly plans while the table is empty, and then any index seems as good as another. So each
+-- statement can use only one: the key lacks the workspace, and this one needs a condition on due_at.
+create index note_search_queue_turns on note_search_queue (bulk, workspace_id, person_id, due_at)
+	where due_at is not null;
 
 alter table note_search_queue enable row level security;
 alter table note_search_queue force row level security;
