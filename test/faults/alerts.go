@@ -22,7 +22,7 @@ func alertings() map[string]alerting {
 		"messages deleted before they are read": {60 * time.Second, []string{"NoteworksLiveGaps"}, []string{"NoteworksStreamRebuilt"}},
 		"the relay's lock held by a stranger":   {150 * time.Second, []string{"NoteworksOutboxWithoutRelay"}, nil},
 		"the notes' table locked":               {165 * time.Second, []string{"NoteworksDatabasePoolExhausted"}, nil},
-		"the search index locked":               {690 * time.Second, []string{"NoteworksConsumerStuck"}, []string{"NoteworksConsumerLags"}},
+		"the search index locked":               {690 * time.Second, []string{"NoteworksIndexingFails"}, nil},
 		"a job that keeps failing":              {17 * time.Minute, []string{"NoteworksJobFails"}, nil},
 		"a workspace that asks for too much":    {12 * time.Minute, []string{"NoteworksWorkspaceLimited"}, nil},
 		"browsers that do not read":             {40 * time.Second, []string{"NoteworksLiveClientsCut"}, nil},
@@ -34,5 +34,8 @@ func alertings() map[string]alerting {
 		"Jaeger short of memory":                {690 * time.Second, []string{"NoteworksSpansRefused"}, nil},
 		"a note's row locked":                   {12 * time.Minute, []string{"NoteworksRequestsShed"}, []string{"NoteworksRequestsFail"}},
 		"PostgreSQL stopped":                    {330 * time.Second, []string{"NoteworksServiceAway", "NoteworksReplicaNotReady", "NoteworksRequestsFail", "NoteworksOutboxWithoutRelay"}, []string{"NoteworksConsumerStuck"}},
+		"the indexer's queue locked": {
+			690 * time.Second, []string{"NoteworksConsumerStuck"}, []string{"NoteworksConsumerLags"},
+		},
 	}
 }

@@ -94,7 +94,8 @@ func startAndIndex(ctx context.Context, r *round) error {
 		unpublished, err := r.metric(waiting, name, "outbox_pending")
 		counted = counted || err == nil && unpublished >= chunk
 		unread, unknown := r.metric(waiting, name, "inbox_pending", "consumer=note-search")
-		if counted && errors.Join(err, unknown) == nil && unpublished < chunk && unread < chunk {
+		marks, uncounted := r.metric(waiting, name, "noteworks_search_pending")
+		if counted && errors.Join(err, unknown, uncounted) == nil && max(unpublished, unread, marks) < chunk {
 			r.check(true, "search index complete after %v", time.Since(began).Round(time.Second))
 			return nil
 		}

@@ -47,8 +47,14 @@ func databaseFaults() []scenario {
 			holds: func(_ context.Context, r *round) error { return r.refused(refusalOfMany) },
 		},
 		{
-			name: "the search index locked", row: "a consumer that stands still: nobody may write what it feeds",
-			lasts: 30 * time.Second, breaks: nothing, during: lockSearch, holds: writesWentOn,
+			name: "the search index locked", row: "an indexer that cannot write",
+			lasts: 30 * time.Second, breaks: nothing, holds: writesWentOn,
+			during: func(ctx context.Context, r *round) error { return lockSearch(ctx, r, "note_search") },
+		},
+		{
+			name: "the indexer's queue locked", row: "a consumer that stands still: nobody may write what it feeds",
+			lasts: 30 * time.Second, breaks: nothing, holds: writesWentOn,
+			during: func(ctx context.Context, r *round) error { return lockSearch(ctx, r, "note_search_queue") },
 		},
 		{
 			name: "the relay's lock held by a stranger", row: "two replicas of a service, neither of which may relay",
@@ -196,8 +202,8 @@ func lockNotes(ctx context.Context, r *round) error {
 	return err
 }
 
-// lockSearch locks the search index for writing; it can still be read.
-func lockSearch(ctx context.Context, r *round) error {
+// lockSearch locks a table of the search for writing; it can still be read.
+func lockSearch(ctx context.Context, r *round, table string) error {
 	return r.locked(ctx, func(ctx context.Context) error {
 		searches, failed := 0, 0
 		for ; ctx.Err() == nil; wait(ctx, time.Second) {
@@ -208,7 +214,7 @@ func lockSearch(ctx context.Context, r *round) error {
 		}
 		r.check(failed*100 <= searches, "%d searches during it, %d failed", searches, failed)
 		return nil
-	}, "lock table note_search in exclusive mode")
+	}, "lock table "+table+" in exclusive mode")
 }
 
 // holdRelay takes the relay's lock and keeps it.

@@ -101,6 +101,10 @@ func scenes() map[string]scene {
 			fires: `noteworks_jobs_failing{S,job="note",pod="n",kind="hand-over"} 0x10 1x19`,
 			calm:  `noteworks_jobs_failing{S,job="note",pod="n",kind="hand-over"} 0x20 1x9`,
 		},
+		"NoteworksIndexingFails": {
+			fires: `noteworks_search_failing{S,job="note",pod="n"} 0x10 1x19`,
+			calm:  `noteworks_search_failing{S,job="note",pod="n"} 0x24 1x5`,
+		},
 		"NoteworksConsumerLags": {
 			fires: `inbox_pending{S,job="note",pod="n",consumer="note-search"} 0x20 2000x9`,
 			calm:  `inbox_pending{S,job="note",pod="n",consumer="note-search"} 0x26 2000x3`,

@@ -157,6 +157,14 @@ spec:
             summary: {{ `"Jobs of the kind {{ $labels.kind }} keep failing"` }}
             description: {{ `"For 15 minutes, {{ $labels.job }} has had {{ $value | humanize }} jobs of the kind {{ $labels.kind }} that failed and wait for a retry. Other jobs still run."` }}
             runbook_url: {{ $runbook }}noteworksjobfails
+        - alert: NoteworksIndexingFails
+          expr: max by (namespace, stack, job) (noteworks_search_failing{ {{- $this -}} }) > 0
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: Notes cannot be indexed
+            description: {{ `"For ten minutes, indexing has failed. Searches miss {{ $value | humanize }} changes."` }}
+            runbook_url: {{ $runbook }}noteworksindexingfails
         - alert: NoteworksConsumerLags
           expr: max by (namespace, stack, job, consumer) (inbox_pending{ {{- $this -}} }) > 1000
           for: 5m
