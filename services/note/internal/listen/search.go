@@ -71,6 +71,7 @@ func RegisterSearch(in *inbox.Inbox, indexer *search.Indexer, hooks webhook.Webh
 	inbox.Ignore[*notev1.NotificationsChanged](in)
 	inbox.Ignore[*notev1.NotificationsAdded](in)
 	inbox.Ignore[*notev1.NotificationsMissed](in)
+	inbox.Ignore[*notev1.TasksChanged](in)
 }
 
 // noteChange is an event that changes what the search finds.

@@ -6,8 +6,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/task"
 )
 
 // Index is the search index of a workspace, in the caller's transaction.
@@ -45,11 +47,12 @@ func readIndexed(s postgres.Scanner) (n indexed, err error) {
 	return n, err
 }
 
-// Update indexes notes as they are now, and removes those that are deleted. It holds all their texts in memory.
-func (i Index) Update(ids []note.ID) error {
+// Update indexes the words and tasks of notes as they are now, and removes those that are deleted. It holds all their
+// texts in memory. The caller appends the returned events last.
+func (i Index) Update(ids []note.ID) ([]event.Event, error) {
 	notes, err := postgres.Rows(i.tx, readIndexed, selectIndexed, postgres.IDs(ids))
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for _, id := range slices.Sorted(slices.Values(ids)) { // 0.4.0 locks documents in this order, too
 		if at := slices.IndexFunc(notes, func(n indexed) bool { return n.id == id }); at >= 0 {
@@ -58,10 +61,14 @@ func (i Index) Update(ids []note.ID) error {
 			err = i.remove(id)
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return nil
+	sources := make([]task.Source, len(notes))
+	for at, n := range notes {
+		sources[at] = task.Source{Note: n.id, Version: n.version, Body: n.body}
+	}
+	return task.Index(i.tx, i.workspace, sources)
 }
 
 // put indexes one note.

@@ -89,7 +89,10 @@ func (x *Indexer) advance(ctx context.Context, r *rotation) time.Duration {
 		clear(r.lastPerson)
 		return pollInterval
 	}
-	t := turn{tracer: x.tel.Tracer(), workspace: workspace, bulk: r.bulk, person: r.lastPerson[workspace]}
+	t := turn{
+		tracer: x.tel.Tracer(), outbox: x.db.Outbox,
+		workspace: workspace, bulk: r.bulk, person: r.lastPerson[workspace],
+	}
 	err = x.db.In(limited, workspace, t.run)
 	r.lastWorkspace = workspace
 	r.lastPerson[workspace] = t.person

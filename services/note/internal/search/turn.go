@@ -29,6 +29,7 @@ var errTaken = errors.New("another replica is indexing the workspace")
 // turn is one transaction of the indexer: the oldest marks of one person.
 type turn struct {
 	tracer    trace.Tracer
+	outbox    postgres.Outbox
 	workspace note.WorkspaceID
 	bulk      bool
 	// person had the workspace's last turn. run sets the next person, and their notes.
@@ -112,7 +113,11 @@ func (t *turn) index(tx *gorm.DB) (err error) {
 			err = fmt.Errorf("panic: %v", cause)
 		}
 	}()
-	return IndexIn(tx, t.workspace).Update(t.notes)
+	events, err := IndexIn(tx, t.workspace).Update(t.notes)
+	if err != nil {
+		return err
+	}
+	return t.outbox.Append(tx, events...)
 }
 
 // startSpans starts a span in the trace of each change. The returned context has the last of them.

@@ -92,7 +92,8 @@ func TestAnEditReadsOnlyItsNoteAlsoBeforeTheTablesHaveStatistics(t *testing.T) {
 	c.grows(2000)
 	c.types()
 	err := c.db.InWorkspace(t.Context(), string(c.ann.Workspace), func(tx *gorm.DB) error {
-		return search.IndexIn(tx, c.ann.Workspace).Update([]note.ID{c.note})
+		_, err := search.IndexIn(tx, c.ann.Workspace).Update([]note.ID{c.note})
+		return err
 	})
 	if err != nil {
 		t.Fatal(err)
