@@ -38,7 +38,7 @@ func chartLimits(_ *world, o *local.SpreadOptions) error {
 func largeText(number int, linked string) string {
 	shapes := []string{
 		"The offer %d goes out on Friday. We ask for `a reply` within a week.\n\n",
-		"| row %d | one | two |\n", "- %d\n", "We go on %d times. ",
+		"| row %d | one | two |\n", "- [ ] %d\n", "We go on %d times. ",
 	}
 	var text strings.Builder
 	fmt.Fprintf(&text, "Alpha links to [it](/n/%s).\n\n", linked)
