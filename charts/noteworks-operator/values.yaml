@@ -92,7 +92,7 @@ stacks:
     # An upgrade that takes longer has failed, and the other upgrades wait.
     timeout: 10m
 
-# Backups of workspaces (docs/operate/workspaces.md#back-up).
+# Backups of workspaces (docs/operate/scheduled-backups.md).
 backup:
   # The place for archives of workspaces that name no bucket: a volume in this namespace, or a bucket.
   # Default: none.

@@ -1,5 +1,5 @@
 # A workspace that is backed up each night. The platform needs a place for backups
-# (docs/operate/workspaces.md#back-up).
+# (docs/operate/scheduled-backups.md).
 apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:

@@ -116,7 +116,7 @@ audit:
   # Write each entry also to standard output.
   log: true
 
-# How people sign in to all workspaces; a NoteWorkspace can differ (docs/operate/workspaces.md).
+# How people sign in to all workspaces; a NoteWorkspace can differ (docs/operate/sign-in.md).
 signIn:
   # Enabled or Disabled. Disabled leaves only the identity provider, also for owners.
   password: Enabled
