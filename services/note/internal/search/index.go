@@ -89,10 +89,15 @@ func (i Index) remove(id note.ID) error {
 	return i.tx.Table("note_search").Where("note_id = ?", id).Delete(nil).Error
 }
 
-// Clear deletes all documents of the workspace, after the indexer's current turn in it.
+// Clear deletes all documents and tasks of the workspace, after the indexer's current turn in it.
 func (i Index) Clear() error {
 	if _, err := postgres.Exec(i.tx, `select pg_advisory_xact_lock(`+indexLock+`)`); err != nil {
 		return err
 	}
-	return postgres.AllRows(i.tx).Table("note_search").Delete(nil).Error
+	for _, table := range append(task.Tables(), "note_search") {
+		if err := postgres.AllRows(i.tx).Table(table).Delete(nil).Error; err != nil {
+			return err
+		}
+	}
+	return nil
 }

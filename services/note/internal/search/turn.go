@@ -114,7 +114,7 @@ func (t *turn) index(tx *gorm.DB) (err error) {
 		}
 	}()
 	events, err := IndexIn(tx, t.workspace).Update(t.notes)
-	if err != nil {
+	if err != nil || len(events) == 0 {
 		return err
 	}
 	return t.outbox.Append(tx, events...)
