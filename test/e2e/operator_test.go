@@ -129,6 +129,7 @@ func TestADedicatedWorkspaceHasItsOwnStack(t *testing.T) {
 		deployments := m.kube.AppsV1().Deployments(m.ns)
 		gateway, note := m.dedicatedService(t, w, "gateway"), m.dedicatedService(t, w, "note")
 		must(t, services.Delete(t.Context(), gateway, metav1.DeleteOptions{}))
+		m.podWatch.expect(m.ns, note) // the operator deletes the surplus pods
 		_, err := deployments.Patch(t.Context(), note, types.MergePatchType, []byte(`{"spec":{"replicas":3}}`), metav1.PatchOptions{})
 		must(t, err)
 		took := eventually(t, driftTarget, "both are restored", func(ctx context.Context) error {
