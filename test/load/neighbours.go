@@ -13,14 +13,15 @@ import (
 
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/load/measure"
+	"noteworks.dev/test/load/wire"
 	"noteworks.dev/test/load/world"
 )
 
 const (
 	// A script runs for scriptTime beside people, and before that for aloneTime without them.
-	scriptTime, aloneTime = 15 * time.Second, 4 * time.Second
-	equalNotes            = 3_200
-	restoredSlug          = "restored"
+	scriptTime, aloneTime   = 15 * time.Second, 4 * time.Second
+	seededNotes, equalNotes = 10_000, 3_200
+	restoredSlug            = "restored"
 )
 
 // script is what the neighbour does.
@@ -93,7 +94,7 @@ func (n *neighbourhood) prepare(ctx context.Context) (err error) {
 		return err
 	}
 	n.team, n.stranger = teams[0], teams[1].Owner
-	seed := world.Seed{Count: n.suite.archivedNotes, Workspaces: teams[:1], ReaderSees: readerSees}
+	seed := world.Seed{Count: seededNotes, Workspaces: teams[:1], ReaderSees: readerSees}
 	if err := n.Fill(ctx, seed); err != nil {
 		return err
 	}
@@ -109,12 +110,15 @@ func (n *neighbourhood) prepare(ctx context.Context) (err error) {
 	if _, err := untilFound(ctx, n.client(n.team.Owner), longest); err != nil {
 		return err
 	}
-	return n.Tidy(ctx)
+	if err := n.Tidy(ctx); err != nil {
+		return err
+	}
+	return n.AwaitIdle(ctx)
 }
 
 // scripts returns those last that leave work for the indexer.
 func (n *neighbourhood) scripts() []script {
-	many := thousands(n.suite.archivedNotes) + " notes"
+	many := thousands(seededNotes) + " notes"
 	file := noise(1 << 20)
 	return []script{
 		{"does nothing", 0, func(context.Context) error { time.Sleep(scriptTime); return nil }},
@@ -122,7 +126,7 @@ func (n *neighbourhood) scripts() []script {
 			"searches " + thousands(equalNotes) + " equal notes, 32 at a time", 32,
 			n.sending(http.MethodGet, "/api/v1/notes?"+searching("equal "+n.text.Beginning(0, 2)), nil),
 		},
-		{"exports all notes", 0, n.sending(http.MethodGet, "/api/v1/export", nil)},
+		{"exports all notes", 0, n.export},
 		{"uploads files of 1 MB, 16 at a time", 16, func(ctx context.Context) error {
 			return n.Attach(ctx, n.team.Owner, 1, file)
 		}},
@@ -144,6 +148,13 @@ func (n *neighbourhood) sending(method, path string, body any) func(context.Cont
 		_, err := c.Do(ctx, method, path, nil, body, nil)
 		return err
 	}
+}
+
+// export can take longer than the timeout of package client.
+func (n *neighbourhood) export(context.Context) error {
+	h := wire.NewHTTP(n.Addr(), n.team.Host, n.team.Owner.Token)
+	defer h.Close()
+	return do(h, "/api/v1/export")
 }
 
 func (n *neighbourhood) restore(ctx context.Context) error {

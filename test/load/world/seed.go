@@ -279,8 +279,13 @@ func (w *World) staff(ctx context.Context, teams []Team) error {
 	if err != nil {
 		return err
 	}
+	var owners []string
 	for i := range teams {
 		teams[i].Owner, teams[i].Reader = people[2*i], people[2*i+1]
+		owners = append(owners, teams[i].Owner.ID)
 	}
-	return nil
+	return w.in(ctx, users, func(conn *pgx.Conn) error {
+		_, err := conn.Exec(ctx, `update people set role = 'owner' where id = any($1)`, owners)
+		return err
+	})
 }
