@@ -4,7 +4,7 @@
 // It promises:
 //   - A person has a limited number of requests of each kind in progress. Further ones wait, and delay nobody else.
 //   - While people type, a flow that has kept the service busy runs one request at a time.
-//   - Work on large texts takes turns at half of the memory.
+//   - Work on large texts takes turns at a part of the memory.
 package admission
 
 import (
@@ -75,6 +75,9 @@ func (c *Controller) Admit(
 	cost := requestBytes + bodyCopies*body
 	if kind == Upload || kind == Download {
 		cost = requestBytes / 4 // one piece
+	}
+	if kind == Export {
+		cost = 2 * requestBytes // and a compressor
 	}
 	done, err = c.requests.Acquire(ctx, cost)
 	return ctx, done, err

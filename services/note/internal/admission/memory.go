@@ -20,15 +20,16 @@ type Work int
 // Parsing covers decoding and saving, and Merging covers Parsing.
 const (
 	Parsing Work = 50
-	Merging Work = 100
+	Merging Work = 75
 )
 
 // maxMemory applies to a process without a memory limit.
 const maxMemory = 512 << 20
 
+// newMemory leaves three fifths to the indexer, to requests without a reservation, and to garbage.
 func newMemory() *fairqueue.Queue {
 	limit := debug.SetMemoryLimit(-1) // a negative value only reads it
-	return fairqueue.New(fairqueue.Config{Name: "memory", Capacity: int(min(limit/2, maxMemory))})
+	return fairqueue.New(fairqueue.Config{Name: "memory", Capacity: int(min(limit/5*2, maxMemory))})
 }
 
 // Reserve waits for the memory to work on a text of so many bytes; a small text never waits. Call it outside of
