@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -67,7 +68,7 @@ func (s *suite) newSpread(ctx context.Context, dir string, links *link.Links) (*
 	if err := os.Chmod(dir, 0o755); err != nil { // if this runs as root, PostgreSQL runs as another account
 		return nil, err
 	}
-	programs, err := local.BuildPrograms(ctx, dir)
+	programs, err := local.BuildPrograms(ctx, filepath.Join(dir, "bin"))
 	if err != nil {
 		return nil, err
 	}
