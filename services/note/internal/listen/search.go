@@ -12,7 +12,7 @@ import (
 )
 
 // indexEvery is how often a note is indexed while people write in it.
-const indexEvery = 2 * time.Second
+const indexEvery = 3 * time.Second
 
 // RegisterSearch marks notes for the indexer from the note service's own events, and passes these on to
 // webhooks. A consumer of their own would read every key press once more.

@@ -65,13 +65,17 @@ func (x *Indexer) run(ctx context.Context) {
 	ctx = pg.DespiteFreeze(ctx) // the target of a move builds its index before it opens
 	changes := &rotation{lastPerson: map[note.WorkspaceID]uuid.UUID{}}
 	bulk := &rotation{bulk: true, lastPerson: map[note.WorkspaceID]uuid.UUID{}}
+	var bulkDue time.Time // bulk marks are rare, so not every change looks for them
 	for ctx.Err() == nil {
 		afterChanges := x.advance(ctx, changes)
-		afterBulk := x.advance(ctx, bulk)
+		if time.Until(bulkDue) <= 0 {
+			pause := x.advance(ctx, bulk)
+			bulkDue = time.Now().Add(pause)
+		}
 		select {
 		case <-ctx.Done():
 		case <-x.marked:
-		case <-time.After(min(afterChanges, afterBulk)):
+		case <-time.After(min(afterChanges, time.Until(bulkDue))):
 		}
 	}
 }

@@ -88,7 +88,6 @@ const marksPerJob = 5_000
 // Reindex runs the job for some notes, and adds another one for the rest.
 func (x *Indexer) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) error {
 	return x.db.In(ctx, in, func(tx *gorm.DB) error {
-		pg.AfterCommit(tx, x.wake)
 		ids, err := postgres.Rows(tx, postgres.Value[note.ID], `-- INSERT note_search_queue
 insert into note_search_queue (workspace_id, note_id, bulk)
 select workspace_id, id, true from notes where own(workspace_id) and id > $1 order by id limit $2
