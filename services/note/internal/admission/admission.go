@@ -9,7 +9,8 @@ package admission
 
 import (
 	"context"
-	"sync"
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"noteworks.dev/services/internal/fairqueue"
@@ -21,8 +22,7 @@ import (
 // Kind separates the requests of one person into flows.
 type Kind string
 
-// Typing and Opening have reserved database connections. The last three wait for the client's line, so a long
-// time in progress does not make them heavy.
+// Typing and Opening have reserved database connections.
 const (
 	Typing   Kind = "typing"
 	Opening  Kind = "opening"
@@ -48,10 +48,7 @@ const (
 type Controller struct {
 	db               *postgres.DB
 	requests, memory *fairqueue.Queue
-
-	mu                    sync.Mutex
-	typist                fairqueue.Flow // of the last keystroke
-	typedAt, otherTypedAt time.Time      // of that one, and of the last one of another flow
+	typedAt          atomic.Pointer[time.Time]
 }
 
 // New returns a controller for the memory limit of the process.
@@ -83,16 +80,8 @@ func (c *Controller) Admit(
 	return ctx, done, err
 }
 
-// RecordKeystroke notes that the flow of ctx has saved an edit.
-func (c *Controller) RecordKeystroke(ctx context.Context) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if flow := fairqueue.FlowOf(ctx); flow != c.typist {
-		c.typist = flow
-		c.otherTypedAt = c.typedAt
-	}
-	c.typedAt = time.Now()
-}
+// RecordKeystroke notes that somebody has saved an edit.
+func (c *Controller) RecordKeystroke() { c.typedAt.Store(new(time.Now())) }
 
 // RecordFailure notes why a request of the flow of ctx has failed. Waiting for a lock or a database that is down
 // keeps nothing busy, so it must not make the flow heavy: one locked note would delay all others of that person.
@@ -102,16 +91,14 @@ func (c *Controller) RecordFailure(ctx context.Context, err error) {
 	}
 }
 
+// throttles spares keystrokes, which cost less when they share a transaction, and the kinds whose time goes into
+// the client's line.
 func (c *Controller) throttles(heavy fairqueue.Flow) bool {
-	if kind := Kind(heavy.Kind); kind == Upload || kind == Download || kind == Export {
+	if slices.Contains([]Kind{Typing, Upload, Download, Export}, Kind(heavy.Kind)) {
 		return false
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if heavy == c.typist {
-		return time.Since(c.otherTypedAt) < typingPause
-	}
-	return time.Since(c.typedAt) < typingPause
+	last := c.typedAt.Load()
+	return last != nil && time.Since(*last) < typingPause
 }
 
 // Loads returns the number of requests in progress by workspace, on average over about a minute.

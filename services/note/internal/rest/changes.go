@@ -70,7 +70,7 @@ func (a *API) ChangeText(ctx context.Context, r noterest.ChangeTextRequestObject
 	if err != nil {
 		return nil, err
 	}
-	a.Admission.RecordKeystroke(ctx)
+	a.Admission.RecordKeystroke()
 	return changes{version: r.Body.Version, versions: versions, minimal: prefersMinimal(r.Params.Prefer)}, nil
 }
 
