@@ -70,6 +70,10 @@ func mergeParts(t texts, parse parser, at run) []piece {
 			return mergeTokens(t, spacedSentences)
 		}
 	}
+	return mergeTrees(t, roots, parse, at)
+}
+
+func mergeTrees(t texts, roots [3]*node, parse parser, at run) []piece {
 	alignLabels(roots)
 	root := newUnits(roots[base])
 	for _, s := range changed() {
