@@ -180,6 +180,9 @@ func (a *attacked) procedures() []procedure {
 		if m.Parent().FullName() == "admin.v1.PersonService" {
 			return []string{"user"}
 		}
+		if m.Parent().FullName() == "admin.v1.LoadService" {
+			return []string{"note"}
+		}
 		return owners[m.ParentFile().Package()]
 	}
 	var all []procedure
