@@ -82,7 +82,7 @@ func (u *unguarded) setFrozen(frozen bool) {
 	u.must(u.freeze(frozen, u.decisions))
 }
 
-// settle waits until all events are processed and all due jobs are done.
+// settle waits until all events are processed, all due jobs are done and all notes are indexed.
 func (u *unguarded) settle() {
 	u.t.Helper()
 	for range 2 { // jobs cause events
@@ -98,6 +98,7 @@ func (u *unguarded) awaitJobs() {
 		u.awaitNone(service, `select kind from river_job
 			where finalized_at is null and (scheduled_at <= now() or errors is not null) and kind <> 'send-webhook'`)
 	}
+	u.awaitNone("note", `select note_id::text from note_search_queue`)
 }
 
 func (u *unguarded) awaitNone(service, query string, args ...any) {
