@@ -33,7 +33,8 @@ IMAGE_LOAD ?= kind load image-archive --name "$$(kubectl config current-context 
 FUZZTIME ?= 60s
 # The packages that `make check` runs with the race detector: those that share memory between goroutines. The detector makes
 # tests several times slower, so the services' own tests get it only in `make test-all`.
-RACE ?= $(addprefix ./services/internal/,auth background balance/... event httpserver inbox job outbox pg rpc telemetry) \
+RACE ?= $(addprefix ./services/internal/,auth background balance/... event fairqueue httpserver inbox job) \
+	$(addprefix ./services/internal/,outbox pg rpc telemetry) \
 	./services/gateway/... ./services/note/internal/groupcommit ./services/note/internal/typing $(addprefix ./services/user/internal/,argon2id keyring ratelimit)
 # The packages and flags of `make test-go`. The slowest come first, so that no processor is idle at the end.
 PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
