@@ -173,3 +173,8 @@ union select one.id from (
 ) holder, people_of(holder.principal_id, holder.is_group) one limit $2`, guest, most)
 	})
 }
+
+// VisibleNote returns a query for the row of a note. It finds none if the actor has no role there.
+func VisibleNote(tx *gorm.DB, actor note.Actor, id note.ID) *gorm.DB {
+	return tx.Model(&postgres.Note{}).Where("id = ?", id).Where(Sees("?", "?"), id, actor.Person)
+}

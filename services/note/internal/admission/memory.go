@@ -46,8 +46,7 @@ func (c *Controller) ReserveForNote(
 	ctx context.Context, actor note.Actor, id note.ID, bytes int,
 ) (release func(), err error) {
 	stored, err := postgres.Get(ctx, c.db, actor.Workspace, func(tx *gorm.DB) (size int, err error) {
-		seen := tx.Model(&postgres.Note{}).Where("id = ?", id).Where(access.Sees("?", "?"), id, actor.Person)
-		err = seen.Select("octet_length(body)").Scan(&size).Error
+		err = access.VisibleNote(tx, actor, id).Select("octet_length(body)").Scan(&size).Error
 		return size, err
 	})
 	if err != nil {

@@ -30,8 +30,7 @@ type UseCase func(tx *gorm.DB, n *note.Access) (Event, error)
 func Do(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, want note.Act, do UseCase) (note.Access, error) {
 	return postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (note.Access, error) {
 		// Who does not see the note neither locks it nor waits for it.
-		seen := tx.Model(&postgres.Note{}).Where("id = ?", id).Where(access.Sees("?", "?"), id, actor.Person)
-		locked, err := postgres.Lock(seen)
+		locked, err := postgres.Lock(access.VisibleNote(tx, actor, id))
 		if err != nil {
 			return note.Access{}, fmt.Errorf("lock note %s: %w", id, err)
 		}
