@@ -36,8 +36,12 @@ func (s shares) measure(meters metric.MeterProvider) {
 
 // awaitTurn waits for the turn of the flow of ctx, but not for a server that is silent.
 func (db *DB) awaitTurn(ctx context.Context) (release func(), err error) {
+	flow := fairqueue.FlowOf(ctx)
+	if flow == (fairqueue.Flow{}) {
+		return func() {}, nil
+	}
 	share := db.shares.ordinary
-	if fairqueue.FlowOf(ctx).Interactive {
+	if flow.Interactive {
 		share = db.shares.interactive
 	}
 	ctx, stop := context.WithCancelCause(ctx)

@@ -23,7 +23,8 @@ func (a *API) admit(c *gin.Context) {
 		return // the route does not exist
 	}
 	_, ctx, actor := incoming(c)
-	ctx, done, err := a.Admission.Admit(ctx, actor, kindOf(c), bodySize(c.Request))
+	kind := kindOf(c)
+	ctx, done, err := a.Admission.Admit(ctx, actor, kind, bodySize(c.Request))
 	if err != nil {
 		_, _ = io.Copy(io.Discard, c.Request.Body) // or the gateway would see a broken connection
 		fail(c, err)
@@ -32,7 +33,7 @@ func (a *API) admit(c *gin.Context) {
 	defer done()
 	c.Request = c.Request.WithContext(ctx)
 
-	release, err := a.reserveMemory(c)
+	release, err := a.reserveMemory(c, kind)
 	if err != nil {
 		fail(c, err)
 		return
@@ -77,10 +78,10 @@ func bodySize(r *http.Request) int {
 }
 
 // reserveMemory first receives the body, so that a slow client holds no reservation.
-func (a *API) reserveMemory(c *gin.Context) (release func(), err error) {
+func (a *API) reserveMemory(c *gin.Context, kind admission.Kind) (release func(), err error) {
 	_, ctx, actor := incoming(c)
 	var body []byte
-	if c.Request.ContentLength != 0 && kindOf(c) != admission.Upload && c.FullPath() != mcpPath { // tools reserve
+	if c.Request.ContentLength != 0 && kind != admission.Upload && c.FullPath() != mcpPath { // tools reserve
 		if body, err = httpserver.ReceiveBody(c.Request.Body); err != nil {
 			return nil, err
 		}
