@@ -11,7 +11,7 @@ import (
 // become, so comments stay on their words, also where lines are moved among similar ones.
 func Between(before, after string) edit.Change {
 	before, after = edit.PlainBreaks(before), edit.PlainBreaks(after)
-	if max(strings.Count(before, "\n"), strings.Count(after, "\n")) > maxLines {
+	if max(strings.Count(before, "\n"), strings.Count(after, "\n")) > maxUnits {
 		return edit.Between(before, after)
 	}
 	root := newUnits(parseLines(before))

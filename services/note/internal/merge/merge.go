@@ -29,8 +29,8 @@ const (
 	maxUnit = 1000
 	// maxAttempts limits how often a merge tries again with larger units.
 	maxAttempts = 4
-	// maxLines limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
-	maxLines = 50_000
+	// maxUnits limits the lines of a text and the sentences of a paragraph. Each needs about 1 kB in a merge.
+	maxUnits = 50_000
 )
 
 // Merge adds to savedText the change that turns baseText into lateText. It fails only if ctx ends.
@@ -62,11 +62,11 @@ func mergeParts(t texts, parse parser, at run) []piece {
 		if at.stopped() {
 			return nil
 		}
-		if strings.Count(text, "\n") >= maxLines {
+		if strings.Count(text, "\n") >= maxUnits {
 			return mergeTokens(t, linesOf)
 		}
 		roots[s] = parse(text)
-		if len(roots[s].children) > maxLines {
+		if len(roots[s].children) > maxUnits {
 			return mergeTokens(t, spacedSentences)
 		}
 	}
