@@ -37,6 +37,7 @@ func TestTheStatusNamesThePartThatIsDown(t *testing.T) {
 			"kubectl uncordon --selector kubernetes.io/os")
 	}
 	crashing := func(t *testing.T, part string) func() {
+		m.podWatch.expect(m.namespace, part)
 		m.away(t, part)
 		return m.until(t, "kubectl set env deploy/noteworks-"+part+" SHUTDOWN_LINGER=soon; kubectl scale deploy/noteworks-"+part+" --replicas 1",
 			"kubectl set env deploy/noteworks-"+part+" SHUTDOWN_LINGER-")
