@@ -53,6 +53,19 @@ async function seed() {
   return { ann, ben, cleo, id }
 }
 
+/** Writes two notes with tasks for a person. Their dates are relative to today. */
+async function assignTasks({ account, id, token }: Awaited<ReturnType<typeof joins>>) {
+  const task = (text: string) => `- [ ] ${text} [@${account.name}](/people/${id})`
+  const due = (days: number) => ` 📅 ${new Date(Date.now() + days * 86_400_000).toLocaleDateString('sv')}`
+  const notes = {
+    'Weekly meeting': ['## Sales', task('Send the offer') + due(-1), task('Call the printer') + due(0)],
+    'Team day': ['## Before', task('Book the room') + due(6), task('Collect topics')],
+  }
+  for (const [title, lines] of Object.entries(notes)) {
+    await api(token, 'POST', 'notes', { title, body: lines.join('\n') })
+  }
+}
+
 const anchor = (words: string) => ({ version: 1, from: release.indexOf(words), to: release.indexOf(words) + words.length })
 
 async function save(name: string, { page }: Person, part?: Locator) {
@@ -104,4 +117,9 @@ it('takes the pictures of the manual', async () => {
   await page.locator('.nw-suggested ins').waitFor()
   await page.getByText('Yes, I told them today.').waitFor()
   await save('comments', ann)
+
+  await assignTasks(team.ann)
+  await page.getByRole('link', { name: 'Tasks', exact: true }).click()
+  await page.getByRole('checkbox', { name: 'Collect topics' }).waitFor()
+  await save('tasks', ann)
 })
