@@ -20,3 +20,11 @@ func TestEveryFaultHasANameOfItsOwnAndSaysWhatItBreaks(t *testing.T) {
 		t.Error("-only selects the wrong faults")
 	}
 }
+
+func TestARecordingLeavesOutTheFaultsWithoutAlerts(t *testing.T) {
+	t.Parallel()
+	chosen := (options{only: "user service down", alerts: t.TempDir()}).chosen()
+	if len(chosen) != 1 || chosen[0].name != "the user service down" {
+		t.Errorf("%d faults are chosen; want only the one with an alert", len(chosen))
+	}
+}

@@ -61,9 +61,11 @@ func main() {
 func (o options) chosen() []scenario {
 	all := scenarios(o.jaeger)
 	return slices.DeleteFunc(slices.Clone(all), func(s scenario) bool {
+		if _, alerts := alertings()[s.name]; o.alerts != "" && !alerts {
+			return true
+		}
 		if o.only == "" {
-			_, alerts := alertings()[s.name]
-			return o.quick && !s.quick || o.alerts != "" && !alerts
+			return o.quick && !s.quick
 		}
 		return !slices.ContainsFunc(strings.Split(o.only, ","), func(part string) bool { return s.called(strings.TrimSpace(part), all) })
 	})
