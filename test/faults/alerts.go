@@ -26,7 +26,6 @@ func alertings() map[string]alerting {
 		"a job that keeps failing":              {17 * time.Minute, []string{"NoteworksJobFails"}, nil},
 		"a workspace that asks for too much":    {12 * time.Minute, []string{"NoteworksWorkspaceLimited"}, nil},
 		"browsers that do not read":             {40 * time.Second, []string{"NoteworksLiveClientsCut"}, nil},
-		"the user service down":                 {100 * time.Second, []string{"NoteworksServiceAway"}, nil},
 		"silence between gateway and note":      {165 * time.Second, []string{"NoteworksBreakerOpen"}, nil},
 		"connections reset at random":           {120 * time.Second, []string{"NoteworksRelayRestarts"}, nil},
 		"a consumer slower than the producer":   {8 * time.Minute, []string{"NoteworksConsumerLags"}, []string{"NoteworksLiveDegraded", "NoteworksOutboxStuck", "NoteworksRelayRestarts"}},
@@ -34,6 +33,9 @@ func alertings() map[string]alerting {
 		"Jaeger short of memory":                {690 * time.Second, []string{"NoteworksSpansRefused"}, nil},
 		"a note's row locked":                   {12 * time.Minute, []string{"NoteworksRequestsShed"}, []string{"NoteworksRequestsFail"}},
 		"PostgreSQL stopped":                    {330 * time.Second, []string{"NoteworksServiceAway", "NoteworksReplicaNotReady", "NoteworksRequestsFail", "NoteworksOutboxWithoutRelay"}, []string{"NoteworksConsumerStuck"}},
+		"the user service down": {
+			100 * time.Second, []string{"NoteworksServiceAway"}, []string{"NoteworksBreakerOpen"},
+		},
 		"the indexer's queue locked": {
 			690 * time.Second, []string{"NoteworksConsumerStuck"}, []string{"NoteworksConsumerLags"},
 		},
