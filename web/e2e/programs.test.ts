@@ -107,8 +107,10 @@ it.each([
   ['/mcp/', 'client_secret_basic'],
 ])('two processes of mcp-remote share one connection to %s, as a client with the method %s', async (path, method) => {
   const [ann, folder] = [await signedUp('Ann'), await newFolder()]
-  const args = [stack().url + path, await freePort(), '--host', '127.0.0.1', '--static-oauth-client-metadata', JSON.stringify({ token_endpoint_auth_method: method })]
-  ann.mayComplain(/Scripts may close only/) // mcp-remote's page
+  const port = await freePort()
+  const metadata = JSON.stringify({ token_endpoint_auth_method: method })
+  const args = [stack().url + path, port, '--host', '127.0.0.1', '--static-oauth-client-metadata', metadata]
+  ann.mayComplain(new RegExp(`Scripts may close only|:${port}/favicon`)) // mcp-remote's page, whose server ends early
   const first = terminal(folder, ...args)
   await ann.page.goto(await first.consent())
   await ann.page.getByLabel(/^Read and write/).check()
