@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"noteworks.dev/services/api/edit"
 	"noteworks.dev/services/note/internal/merge"
@@ -113,20 +112,6 @@ func TestMemoryGrowsWithTheSizeOfTheNote(t *testing.T) { //nolint:paralleltest /
 	}
 	if small, large := allocations(200), allocations(4_000); large > 1.5*small {
 		t.Errorf("%.2f allocations for each byte of a small note, and %.2f of a large one", small, large)
-	}
-}
-
-func TestNoRepeatedMarkMakesAMergeTakeLongerThanARequestMay(t *testing.T) {
-	t.Parallel()
-	testenv.Long(t, "the texts are large")
-	marks := []string{"- a\n", "a\n\n", "Go! ", ">", "|a|\n|-|\n", "[a]: b\n", "[(*a ", "5! .", ") ", "_`~"}
-	for _, mark := range marks {
-		half := strings.Repeat(mark, 50_000/len(mark))
-		began := time.Now()
-		mustMerge(half+half, "x "+half+half+"y", half+"z"+half)
-		if took := time.Since(began); took > 10*time.Second {
-			t.Errorf("%q took %v", mark, took)
-		}
 	}
 }
 

@@ -1,0 +1,27 @@
+//go:build !race
+
+// The race detector makes a merge many times slower.
+
+package merge_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"noteworks.dev/test/testenv"
+)
+
+func TestNoRepeatedMarkMakesAMergeTakeLongerThanARequestMay(t *testing.T) {
+	t.Parallel()
+	testenv.Long(t, "the texts are large")
+	marks := []string{"- a\n", "a\n\n", "Go! ", ">", "|a|\n|-|\n", "[a]: b\n", "[(*a ", "5! .", ") ", "_`~"}
+	for _, mark := range marks {
+		half := strings.Repeat(mark, 50_000/len(mark))
+		began := time.Now()
+		mustMerge(half+half, "x "+half+half+"y", half+"z"+half)
+		if took := time.Since(began); took > 10*time.Second {
+			t.Errorf("%q took %v", mark, took)
+		}
+	}
+}
