@@ -82,6 +82,7 @@ describe('the owner', () => {
     await owner.page.reload()
     await owner.page.getByText('There are no open invitations.').waitFor()
     await owner.page.getByRole('link', { name: 'People', exact: true }).click()
+    await owner.page.getByRole('searchbox').fill(ben.account.email)
     await owner.page.locator('[data-test=member]').filter({ hasText: ben.account.name }).waitFor()
   })
 
@@ -97,9 +98,9 @@ describe('the owner', () => {
     await ben.sees('On this device, not sent yet')
     await owner.signsIn()
     await owner.page.goto('/people')
+    await owner.page.getByRole('searchbox').fill(ben.account.email)
     await owner.page.getByText(ben.account.email).waitFor()
     await owner.expectAccessibleInLightAndDark('people')
-    await owner.page.getByRole('searchbox').fill(ben.account.email)
     await owner.page.getByRole('button', { name: `Actions for ${ben.account.name}` }).click()
     await owner.page.getByRole('menuitem', { name: 'Deactivate' }).click()
     ben.mayComplain(/status of 401|WebSocket/)
@@ -202,6 +203,7 @@ describe('the owner', () => {
 
     await owner.page.goto('/people/groups')
     await owner.page.getByRole('button', { name: `Change ${name}` }).click()
+    await group.getByRole('searchbox').fill(ben.account.email)
     await group.getByRole('checkbox', { name: ben.account.name }).uncheck()
     ben.mayComplain(/status of 404/)
     await group.getByRole('button', { name: 'Save group' }).click()
