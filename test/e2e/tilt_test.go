@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
 	ctrl "sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -52,8 +53,10 @@ func TestTiltBringsSavedFilesIntoTheirPodsAndKeepsTheDataOverADown(t *testing.T)
 	d.down(t)
 	eventually(t, 2*time.Minute, "no pod is left", func(ctx context.Context) error {
 		pods, err := d.pods(ctx, "")
-		if err == nil && len(pods) > 0 {
-			err = fmt.Errorf("%s is still there", pods[0].Name)
+		for _, pod := range pods {
+			if pod.Status.Phase != corev1.PodSucceeded { // Kubernetes deletes the operator's Jobs after ten minutes
+				return fmt.Errorf("%s is still there", pod.Name)
+			}
 		}
 		return err
 	})
