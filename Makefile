@@ -45,7 +45,7 @@ STORIES ?= sharing trees comments files link joining nothing-lost late place tas
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet.
 export CGO_ENABLED := 0
-export GOFLAGS := -trimpath -buildvcs=false -vet=off
+export GOFLAGS := -trimpath -buildvcs=false -vet=off -tags=nomsgpack
 # Otherwise each package waits a second at its end.
 export GORACE := atexit_sleep_ms=0
 
