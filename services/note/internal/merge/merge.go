@@ -3,6 +3,8 @@
 // It guarantees:
 //   - Every unit of the result is one that somebody saw. A unit is a sentence, a heading, a table's cell or a
 //     line of code. One of more than 1,000 characters is compared by words.
+//   - A line with a label such as "Ben:" in all three texts begins a unit.
+//   - A task's box, date and assignees merge with each other, but not with a change of its words.
 //   - Changes to different units merge, and the same change on both sides counts once.
 //   - Where both have changed a unit differently, the saved one stays, and the late one is returned as a conflict.
 //   - A unit follows its heading, item or column. If that is gone or has another shape, it is a conflict.
@@ -13,7 +15,8 @@
 // tree of them, and write turns it into text. A block that both sides have changed takes the same steps with its
 // sentences or lines.
 //
-// Imports package edit and Unicode's segmentation. Knows nothing of notes or storage.
+// Imports the packages edit and markdown, and Unicode's segmentation. Knows nothing of notes or
+// storage.
 package merge
 
 import (
@@ -170,8 +173,13 @@ func mergeUnit(u *unit, at run) []piece {
 		return []piece{agreed(text)}
 	}
 	switch u.shape().kind {
-	case kindParagraph, kindItem:
-		return mergeParts(t, parseSentences, at)
+	case kindItem:
+		if pieces, ok := mergeTask(t); ok {
+			return pieces
+		}
+		return mergeParts(t, sentenceParser(t), at)
+	case kindParagraph:
+		return mergeParts(t, sentenceParser(t), at)
 	case kindCode:
 		return mergeParts(t, parseLines, at)
 	case kindTable, kindRow:

@@ -1,6 +1,7 @@
 package merge
 
 import (
+	"maps"
 	"regexp"
 	"strings"
 	"unicode"
@@ -22,13 +23,61 @@ var (
 	// span matches inline Markdown that must stay in one unit.
 	span = regexp.MustCompile("`[^`]+`" + `|!?\[[^\[\]]*\](?:\([^()]*\))?|\([^()]*\)|\*+[^*\s][^*]*\*+|~~[^~]+~~` +
 		`|\b_+[^_]+_+\b`)
+	// lineLabel matches up to three words and a colon at the start of a line. They may be bold, or a
+	// mention. A word in lower case is more likely the rest of a wrapped sentence.
+	lineLabel = regexp.MustCompile(`^[ \t]*[*_]{0,2}` +
+		`(\[@[^\]\n]+\]\([^)\s]+\)|[\p{Lu}\p{Lo}][\pL\pM\pN.'’-]{0,30}(?: [\pL\pM\pN.'’-]{1,30}){0,2})` +
+		`[*_]{0,2}(?::[*_]{0,2}(?:\s|$)|：)`)
 )
 
 // parseSentences divides a paragraph at Unicode's sentence boundaries, but only at those that are beyond doubt.
 // A line break counts as a space.
-func parseSentences(text string) *node {
+func parseSentences(text string) *node { return parseLabelled(text, nil) }
+
+// sentenceParser returns a parseSentences that also divides before each line with a label that all
+// three texts have.
+func sentenceParser(t texts) parser {
+	common := labelsIn(t[base])
+	for _, s := range changed() {
+		own := labelsIn(t[s])
+		maps.DeleteFunc(common, func(label string, _ bool) bool { return !own[label] })
+	}
+	return func(text string) *node { return parseLabelled(text, common) }
+}
+
+func labelsIn(text string) map[string]bool {
+	labels := map[string]bool{}
+	for line := range strings.Lines(text) {
+		if label := labelOf(line); label != "" {
+			labels[label] = true
+		}
+	}
+	return labels
+}
+
+func labelOf(line string) string {
+	if found := lineLabel.FindStringSubmatch(line); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// plainText returns the text in which Unicode's rules look for sentences, with the same offsets. It
+// has line breaks only before these labels.
+func plainText(text string, labels map[string]bool) string {
+	plain, at := []byte(strings.Map(plainRune, text)), 0
+	for line := range strings.Lines(text) {
+		if at > 0 && len(labels) > 0 && labels[labelOf(line)] {
+			plain[at-1] = '\n'
+		}
+		at += len(line)
+	}
+	return string(plain)
+}
+
+func parseLabelled(text string, labels map[string]bool) *node {
 	b := newBuilder(text)
-	plain := strings.Map(plainRune, text)
+	plain := plainText(text, labels)
 	plain = footnoteAfterStop.ReplaceAllStringFunc(plain, func(s string) string {
 		return "." + strings.Repeat(`"`, len(s)-1)
 	})
@@ -67,6 +116,8 @@ func endsSentence(segment, rest string) bool {
 	stop := strings.LastIndexFunc(segment, func(r rune) bool { return unicode.Is(unicode.Sentence_Terminal, r) })
 	next, _ := utf8.DecodeRuneInString(rest)
 	switch {
+	case strings.HasSuffix(segment, "\n"):
+		return true
 	case stop < 0:
 		return false
 	case segment[stop] >= utf8.RuneSelf: // such as 。, which needs no space

@@ -1,0 +1,114 @@
+package merge_test
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"noteworks.dev/test/testenv"
+)
+
+func TestALineWithALabelIsAUnitOfItsOwn(t *testing.T) {
+	t.Parallel()
+	requireMerges(t, []example{
+		{"each fills in a line", "Ann:\nBen:", "Ann:\nBen: no", "Ann: yes\nBen:", "Ann: yes\nBen: no"},
+		{
+			"spaces and several sentences",
+			"Ann: \nBen: \nCem: ", "Ann: \nBen: I cannot come. Sorry.\nCem: Maybe. Ask me.",
+			"Ann: I can. Gladly.\nBen: \nCem: ",
+			"Ann: I can. Gladly.\nBen: I cannot come. Sorry.\nCem: Maybe. Ask me.",
+		},
+		{"bold labels", "**A:**\n**B b**: 1", "**A:**\n**B b**: 2", "**A:** x\n**B b**: 1", "**A:** x\n**B b**: 2"},
+		{"Chinese labels", "张三：\n李四：", "张三：\n李四：不", "张三：好\n李四：", "张三：好\n李四：不"},
+		{"in an item", "- Ann:\n  Ben:", "- Ann:\n  Ben: no", "- Ann: yes\n  Ben:", "- Ann: yes\n  Ben: no"},
+		{"in a quote", "> Ann:\n> Ben:", "> Ann:\n> Ben: no", "> Ann: yes\n> Ben:", "> Ann: yes\n> Ben: no"},
+		{
+			"repeated labels",
+			"Q: Who\nA:\nQ: When\nA:", "Q: Who\nA:\nQ: When\nA: May", "Q: Who\nA: Ann\nQ: When\nA:",
+			"Q: Who\nA: Ann\nQ: When\nA: May",
+		},
+		{
+			"the same line",
+			"Ann:\nBen:\nCem:", "Ann:\nBen: no\nCem: ok", "Ann: hi\nBen: yes\nCem:",
+			"Ann: hi\nBen: {no→yes}\nCem: ok",
+		},
+		{"a changed label", "Ann: 1\nBen: 2", "Ann: 1\nCem: 2", "Ann: 3\nBen: 2", "Ann: {1\nCem→3\nBen}: 2"},
+		{
+			"a wrapped sentence",
+			"We pay\nthis: 5", "We pay\nthis: 9", "We get\nthis: 5",
+			"We {pay\nthis: 9→get\nthis: 5}",
+		},
+		{"a time", "We meet\nAt 10:30", "We meet\nAt 10:45", "We end\nAt 10:30", "We {meet\nAt 10:45→end\nAt 10:30}"},
+	})
+}
+
+func TestTheBoxDateAndAssigneesOfATaskMergeWithEachOther(t *testing.T) {
+	t.Parallel()
+	const id = "](/people/00000000-0000-4000-8000-00000000000"
+	expand := strings.NewReplacer(
+		"@Ann", "[@Ann"+id+"1)", "@Ben", "[@Ben"+id+"2)", "@Cem", "[@Cem"+id+"3)",
+		"Mon", "📅 2031-01-13", "Tue", "📅 2031-01-14",
+	).Replace
+	examples := []example{
+		{"a date and a tick", "- [ ] Pay Mon", "- [ ] Pay Tue", "- [x] Pay Mon", "- [x] Pay Tue"},
+		{"a tick and a first date", "- [ ] Pay", "- [x] Pay", "- [ ] Pay Mon", "- [x] Pay Mon"},
+		{"a tick and no date", "- [ ] Pay Mon", "- [x] Pay Mon", "- [ ] Pay", "- [x] Pay"},
+		{"a date among the words", "- [ ] By Mon pay", "- [x] By Mon pay", "- [ ] By Tue pay", "- [x] By Tue pay"},
+		{"a date and an assignee", "- [ ] Pay Mon", "- [ ] Pay Tue", "- [ ] Pay @Ann Mon", "- [ ] Pay @Ann Tue"},
+		{"an assignee at the end", "- [ ] Pay Mon", "- [ ] Pay Tue", "- [ ] Pay Mon @Ann", "- [ ] Pay Tue @Ann"},
+		{"an assignee in front", "- [ ] Pay Mon", "- [ ] Pay Tue", "- [ ] @Ann Pay Mon", "- [ ] @Ann Pay Tue"},
+		{"two new assignees", "- [ ] Pay", "- [ ] Pay @Ben", "- [ ] Pay @Ann", "- [ ] Pay @Ben @Ann"},
+		{"another assignee", "- [ ] Pay @Ann", "- [x] Pay @Ann", "- [ ] Pay @Ben", "- [x] Pay @Ben"},
+		{"two dates", "- [ ] Pay", "- [ ] Pay Mon", "- [x] Pay Tue", "- [x] Pay 📅 {2031-01-13→2031-01-14}"},
+		{
+			"a tick on changed words",
+			"- [ ] Pay. We go.", "- [ ] Pay. We stay.", "- [x] Pay. We go.",
+			"- {[ ] Pay. We stay→[x] Pay. We go}.",
+		},
+		{
+			"words below a tick",
+			"- [ ] Pay. We go.", "- [x] Pay. We go.", "- [ ] Pay. We stay.",
+			"- {[x] Pay. We go→[ ] Pay. We stay}.",
+		},
+		{"a date on changed words", "- [ ] Pay", "- [ ] Call", "- [ ] Pay Mon", "- [ ] {Call→Pay Mon}"},
+		{
+			"different sentences",
+			"- [ ] Pay. We go.", "- [ ] Pay. We stay.", "- [ ] Pay now. We go.",
+			"- [ ] Pay now. We stay.",
+		},
+	}
+	for i, c := range examples {
+		examples[i] = example{c.name, expand(c.base), expand(c.saved), expand(c.late), expand(c.want)}
+	}
+	requireMerges(t, examples)
+
+	for _, texts := range [][3]string{
+		{"- [ ] Pay @Ann", "- [ ] Pay @Ben", "- [ ] Pay @Cem"},
+		{"- [ ] Pay @Ann now", "- [x] Pay @Ann now", "- [ ] Pay @Ben now"},
+	} {
+		r := mustMerge(expand(texts[0]), expand(texts[1]), expand(texts[2]))
+		if r.Text != expand(texts[2]) || accepted(t, r) != expand(texts[1]) {
+			t.Errorf("%q is no conflict: %s", texts, shown(t, r))
+		}
+	}
+}
+
+func TestAnyMixOfATasksPartsHasAResultThatFitsItsConflicts(t *testing.T) {
+	t.Parallel()
+	parts := []string{
+		" Pay", " We go.", " ", "\n", "\n  ", "\nBen:", "📅", " 📅 2031-01-13", "📅2031-01-14", " [due:: 2031-01-15]", "`",
+		" [@Ann](/people/00000000-0000-4000-8000-000000000001)", "[@Ben](/people/00000000-0000-4000-8000-000000000002)",
+	}
+	random := rand.New(rand.NewPCG(1, 2))
+	text := func() (text string) {
+		for range random.IntN(3) {
+			text += parts[random.IntN(len(parts))]
+		}
+		return text
+	}
+	for range testenv.Size(t, 500, 20_000) {
+		words := text()
+		task := func() string { return []string{"- [ ] ", "- [x] "}[random.IntN(2)] + text() + words + text() }
+		shown(t, mustMerge(task(), task(), task()))
+	}
+}
