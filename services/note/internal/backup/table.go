@@ -26,6 +26,7 @@ func Archived() []pgcopy.Table {
 			Name: "note_edits", Columns: []string{"note_id", "version", "edits", "created_at"}, Order: "note_id, version",
 			Out: map[string]string{"edits": "nullif(edits, '')::json"}, In: map[string]string{"edits": "coalesce(r.edits, '')"},
 		},
+		{Name: "note_edit_keys", Columns: []string{"note_id", "person_id", "keys"}, Order: "note_id, person_id"},
 		{
 			Name: "note_threads", Columns: []string{
 				"note_id", "id", "revision", "quote", "anchor_version", "anchor_from", "anchor_to", "anchor_gone", "anchor_vacant", "anchor_words",

@@ -72,13 +72,3 @@ func (s History) Versions(ctx context.Context, actor note.Actor, id note.ID, sin
 		return kept.Until(n.Version).After(since, n.Version, n.Body)
 	})
 }
-
-// ForgetEdits deletes old edits, except those that the anchor of a thread still has to follow.
-func (s History) ForgetEdits(ctx context.Context, in note.WorkspaceID) error {
-	return s.DB.Repeat(ctx, in, `
-delete from note_edits where own(workspace_id) and (note_id, version) in (
-	select e.note_id, e.version from note_edits e join notes n on n.workspace_id = e.workspace_id and n.id = e.note_id
-	where own(e.workspace_id) and e.created_at < $1 and e.version <= n.version - $2 and not exists (
-		select from note_threads t where t.workspace_id = e.workspace_id and t.note_id = e.note_id and t.anchor_version < e.version)
-	limit $3)`, s.DB.Now().Add(-KeepEdits), KeepVersions)
-}

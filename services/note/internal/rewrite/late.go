@@ -3,6 +3,7 @@ package rewrite
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -60,7 +61,11 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		if err != nil {
 			return nil, err
 		}
-		done := late.saved(missed)
+		older, err := history.OlderKeys(tx, id, actor.Person)
+		if err != nil {
+			return nil, err
+		}
+		done := late.saved(missed, older)
 		if m, err = earlier(tx, actor, id, late.Edits[:done], missed); err != nil || done == len(late.Edits) {
 			return nil, err
 		}
@@ -71,8 +76,8 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 		}
 		key := late.Edits[len(late.Edits)-1].Key
 		a := &typing.Amendment{Change: merge.Between(n.Body, merged.Text), Key: key, TypedAt: late.TypedAt}
-		if first := late.Edits[done].Key; first != key {
-			a.Includes = first
+		for _, e := range late.Edits[done : len(late.Edits)-1] {
+			a.Includes = append(a.Includes, e.Key)
 		}
 		proposals := make([]thread.Proposal, len(merged.Conflicts))
 		for i, c := range merged.Conflicts {
@@ -108,10 +113,12 @@ func (l Late) textAfter(edits int) (text string, err error) {
 	return text, err
 }
 
-// saved returns how many of the edits are in the versions. A merge has the key of the last edit that it includes.
-func (l Late) saved(missed history.Versions) int {
+// saved returns how many of the edits are in the versions, or in older ones with these keys. The
+// last saved edit decides, because a merge by 0.5.0 has only the keys of its first and last edit.
+func (l Late) saved(missed history.Versions, olderKeys []string) int {
 	for n := len(l.Edits); n > 0; n-- {
-		if _, done := missed.With(l.Edits[n-1].Key); done {
+		key := l.Edits[n-1].Key
+		if _, done := missed.With(key); done || slices.Contains(olderKeys, key) {
 			return n
 		}
 	}

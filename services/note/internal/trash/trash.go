@@ -182,6 +182,7 @@ func (t Trash) DeletedImports(ctx context.Context, actor note.Actor) ([]string, 
 // OfNotes returns the tables whose rows belong to a note, except those of the packages access and file.
 func OfNotes() []string {
 	return append(task.Tables(),
-		"note_marks", "note_revisions", "note_edits", "note_tags", "access_requests", "note_threads", "notifications", "notification_levels", "note_search",
+		"note_marks", "note_revisions", "note_edits", "note_edit_keys", "note_tags", "access_requests", "note_threads",
+		"notifications", "notification_levels", "note_search",
 	)
 }

@@ -2,7 +2,6 @@ package typing
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -22,9 +21,9 @@ import (
 type Amendment struct {
 	Change edit.Change
 	Key    string
-	// Includes is the key of an earlier edit that is part of this one, if any. It is recorded with an empty change, so
-	// that a request with it that is still under way does nothing.
-	Includes string
+	// Includes has the keys of earlier edits that are part of this one. Each is recorded with an
+	// empty change, so that a later request with it does nothing.
+	Includes []string
 	// TypedAt is when the author began a late change, by the service's clock. Zero means now.
 	TypedAt time.Time
 	// Credit needs only whose suggestion it is.
@@ -85,14 +84,13 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	if len(l.Body) > note.MaxBody {
 		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
 	}
-	happened = change.Changed{
-		Body: &l.Body, Roles: map[note.PersonID]note.Role{},
-		Edits: []edit.Edit{{Key: a.Key, ActorID: string(actor.Person), Change: a.Change, Assistant: actor.Assistant}},
+	happened = change.Changed{Body: &l.Body, Roles: map[note.PersonID]note.Role{}}
+	author, nothing := string(actor.Person), edit.Replace(a.Change.Len(), 0, 0, "")
+	for _, key := range a.Includes {
+		happened.Edits = append(happened.Edits, edit.Edit{Key: key, ActorID: author, Change: nothing})
 	}
-	if a.Includes != "" {
-		nothing := edit.Edit{Key: a.Includes, ActorID: string(actor.Person), Change: edit.Replace(a.Change.Len(), 0, 0, "")}
-		happened.Edits = slices.Insert(happened.Edits, 0, nothing)
-	}
+	own := edit.Edit{Key: a.Key, ActorID: author, Change: a.Change, Assistant: actor.Assistant}
+	happened.Edits = append(happened.Edits, own)
 	happened.Edits[0].BaseChecksum = edit.Checksum(l.before.body)
 	for _, person := range notification.Candidates(a.Change.Inserted()) {
 		if _, known := happened.Roles[person]; known {
