@@ -120,6 +120,7 @@ paths:
     patch:
       operationId: updateNote
       summary: Change title, body or tags (editor); at least one
+      description: Needs `If-Match`, unless the request has `previous` and no `body`.
       parameters: [{ $ref: "#/components/parameters/IfMatch" }]
       requestBody:
         required: true
@@ -483,7 +484,7 @@ paths:
       description: >-
         Merges by sentences. Where others have changed the same one differently, theirs stays, and the late one
         becomes a suggestion. If that cannot be made, nothing is saved. Edits whose keys are in a version after
-        `version` are not made again.
+        `version`, or among the caller's last keys in older versions, are not made again.
       parameters: [{ $ref: "#/components/parameters/TypedAt" }]
       requestBody:
         required: true
@@ -1110,6 +1111,15 @@ components:
       properties:
         title: { type: string, maxLength: 300 }
         body: { type: string, maxLength: 1048576, description: "Markdown of at most 1,048,576 bytes in UTF-8, which are fewer characters if not all are ASCII." }
+        tags: { $ref: "#/components/schemas/TagNames" }
+        previous: { $ref: "#/components/schemas/TitleAndTags" }
+    TitleAndTags:
+      type: object
+      description: What a change starts from. If the note has another title or other tags, the response is 412.
+      required: [title, tags]
+      additionalProperties: false
+      properties:
+        title: { type: string, maxLength: 300 }
         tags: { $ref: "#/components/schemas/TagNames" }
     TagNames:
       type: array

@@ -2,6 +2,7 @@ package note
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -42,6 +43,22 @@ type Edit struct {
 	Tags  *[]string
 	// Restored means that the values are those of an earlier version, so the note gets no more files.
 	Restored bool
+	// Previous is what the note must have for the edit to apply, if anything.
+	Previous *Fields
+}
+
+// Fields are the title and the tags of a note.
+type Fields struct {
+	Title string
+	Tags  []string
+}
+
+// Check returns a *StaleError unless the note has these fields. nil allows all.
+func (f *Fields) Check(a *Access) error {
+	if f != nil && (f.Title != a.Title || !slices.Equal(f.Tags, a.Tags)) {
+		return &StaleError{Current: *a}
+	}
+	return nil
 }
 
 // Empty reports whether the edit changes nothing.

@@ -165,11 +165,19 @@ func (a *API) UpdateNote(ctx context.Context, r noterest.UpdateNoteRequestObject
 	if err != nil {
 		return nil, err
 	}
-	version, err := param.RequiredBase(r.Params.IfMatch)
+	e := note.Edit{Title: r.Body.Title, Body: r.Body.Body, Tags: r.Body.Tags}
+	if previous := r.Body.Previous; previous != nil {
+		e.Previous = &note.Fields{Title: previous.Title, Tags: previous.Tags}
+	}
+	parseBase := param.RequiredBase
+	if e.Previous != nil && e.Body == nil {
+		parseBase = param.Base
+	}
+	version, err := parseBase(r.Params.IfMatch)
 	if err != nil {
 		return nil, err
 	}
-	n, err := a.Typing.Change(ctx, actor, id, version, note.Edit{Title: r.Body.Title, Body: r.Body.Body, Tags: r.Body.Tags})
+	n, err := a.Typing.Change(ctx, actor, id, version, e)
 	if err != nil {
 		return nil, err
 	}

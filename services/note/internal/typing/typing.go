@@ -63,8 +63,8 @@ func (q *Queue) Type(ctx context.Context, actor note.Actor, id note.ID, e Edit) 
 	return one.versions, nil
 }
 
-// Change applies e if the note's version is in base; otherwise it returns a *note.StaleError. An edit
-// without a difference creates no version.
+// Change applies e if the note's version is in base, and it has e.Previous; otherwise it returns a
+// *note.StaleError. An edit without a difference creates no version.
 func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base note.Base, e note.Edit) (note.Access, error) {
 	if e.Empty() {
 		return note.Access{}, errs.Invalid("nothing-to-change", "Give a title, a body or tags.")
@@ -80,7 +80,7 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 	one := &write{actor: actor, id: id, decide: func(got *locked, p *plan) error {
 		after = got
 		actor.Restrictions.Narrow(&got.Access)
-		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access)); err != nil {
+		if err := cmp.Or(got.May(note.ToEdit), base.Check(&got.Access), e.Previous.Check(&got.Access)); err != nil {
 			return err
 		}
 		if e.Restored {

@@ -530,9 +530,12 @@ type Note struct {
 // NoteChange defines model for NoteChange.
 type NoteChange struct {
 	// Body Markdown of at most 1,048,576 bytes in UTF-8, which are fewer characters if not all are ASCII.
-	Body  *string   `json:"body,omitempty"`
-	Tags  *TagNames `json:"tags,omitempty"`
-	Title *string   `json:"title,omitempty"`
+	Body *string `json:"body,omitempty"`
+
+	// Previous What a change starts from. If the note has another title or other tags, the response is 412.
+	Previous *TitleAndTags `json:"previous,omitempty"`
+	Tags     *TagNames     `json:"tags,omitempty"`
+	Title    *string       `json:"title,omitempty"`
 }
 
 // NoteItem A note in a list; its body is fetched by id.
@@ -904,6 +907,12 @@ type ThreadList struct {
 type TimeZone struct {
 	// TimeZone An IANA name, such as `Europe/Berlin`.
 	TimeZone string `json:"timeZone"`
+}
+
+// TitleAndTags What a change starts from. If the note has another title or other tags, the response is 412.
+type TitleAndTags struct {
+	Tags  TagNames `json:"tags"`
+	Title string   `json:"title"`
 }
 
 // TitleList defines model for TitleList.

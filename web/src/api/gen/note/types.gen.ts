@@ -262,6 +262,15 @@ export type NoteChange = {
      */
     body?: string;
     tags?: TagNames;
+    previous?: TitleAndTags;
+};
+
+/**
+ * What a change starts from. If the note has another title or other tags, the response is 412.
+ */
+export type TitleAndTags = {
+    title: string;
+    tags: TagNames;
 };
 
 export type TagNames = Array<string>;
