@@ -30,6 +30,11 @@ export const useNotices = defineStore('notices', () => {
     wait(notice)
   }
 
+  /** Shows a text unless it is on the screen, for a key that people hold down. */
+  function showOnce(text: string): void {
+    if (!shown.value.some((notice) => notice.text === text)) show(text)
+  }
+
   /** Shows an error. */
   const fail = (text: string, action?: Notice['action']) => show(text, action, true)
 
@@ -51,5 +56,5 @@ export const useNotices = defineStore('notices', () => {
     shown.value.forEach(wait)
   }
 
-  return { shown, spoken, say, show, fail, dismiss, pause, resume }
+  return { shown, spoken, say, show, showOnce, fail, dismiss, pause, resume }
 })

@@ -6,6 +6,7 @@ import { useI18n } from 'vue-i18n'
 import type { Language } from '@/i18n'
 import { editorWords } from '@/i18n/editor'
 import { cspNonce } from '@/ui/nonce'
+import { useNotices } from '@/ui/notices'
 import { useNames } from '@/data/cache/names'
 import type { EditSession } from '@/data/saving/session'
 import { useLive } from '@/data/live/store'
@@ -40,6 +41,7 @@ import { showHeading, usePage } from './page'
 import { showPassage } from './passage'
 import { SharedText } from './shared'
 import { resume, snapshotOf } from './snapshot'
+import { onUndoStop } from './undo'
 import { drawAt, focusOnScreen, heightOf, positionAt } from './viewport'
 import { readerWords, showing, words } from './words'
 
@@ -49,6 +51,7 @@ const settings = useSettings()
 const account = useSession()
 const nameOf = useWriterName()
 const live = useLive()
+const notices = useNotices()
 const { notes } = useRuntime()
 const { editors } = usePlaces().saved
 const host = useTemplateRef('host')
@@ -124,6 +127,7 @@ onMounted(() => {
     more: [
       attachments.extension,
       asOnThePage,
+      onUndoStop.of((direction) => notices.showOnce(own.stopped[direction])),
       words.of(own),
       readerWords.of(t),
       EditorState.phrases.of(own.phrases),

@@ -1,4 +1,4 @@
-import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
+import { defaultKeymap, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { ensureSyntaxTree, indentUnit } from '@codemirror/language'
 import { type ChangeSet, EditorState, type Extension, type Text, Transaction } from '@codemirror/state'
 import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
@@ -12,10 +12,10 @@ import { keepCounting } from './lists/keep'
 import { listKeys } from './lists/keys'
 import { passage } from './passage'
 import { pasteAddress, pasteRichText } from './paste'
-import { inheritHistory } from './snapshot'
 import { styling } from './styling'
 import { tabFocus } from './tabFocus'
 import { typeOver } from './typeOver'
+import { undoHistory } from './undo'
 import { parseAt, parseTimeout, screenLength } from './viewport'
 
 export interface EditorOptions {
@@ -74,8 +74,7 @@ function createState(options: EditorOptions): EditorState {
       placeholder(options.placeholder),
       // Control characters, and those that reverse text. Joiners and marks of direction belong to their scripts.
       highlightSpecialChars({ specialChars: /(?!\t)[\p{Cc}\u202d\u202e]/gu }),
-      history(),
-      resumed ? inheritHistory(resumed) : [],
+      undoHistory(resumed),
       indentUnit.of('   '),
       listKeys,
       keepCounting,

@@ -53,11 +53,11 @@ describe("others' edits", () => {
     const { view, others, session } = open('text')
     type(view, 4, ' mine')
     others({ from: 0, insert: 'theirs ' })
-    others({ from: 14, insert: '!' }) // inside of what this person has typed
+    others({ from: 16, insert: '!' }) // right after what this person has typed
     undo(view)
     expect(textOf(view.state.doc)).toBe('theirs text!')
     redo(view)
-    expect(textOf(view.state.doc)).toBe('theirs text mi!ne')
+    expect(textOf(view.state.doc)).toBe('theirs text mine!')
     expect(textOf(session.text)).toBe(textOf(view.state.doc))
   })
 

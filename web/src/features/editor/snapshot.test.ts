@@ -1,11 +1,12 @@
-import { history, isolateHistory, redo, undo } from '@codemirror/commands'
+import { isolateHistory, redo, undo } from '@codemirror/commands'
 import { type ChangeSpec, EditorState, type StateCommand, Transaction } from '@codemirror/state'
 import { expect, it } from 'vitest'
 import { changeBetween, textOf } from '@/lib/merging/text'
-import { inheritHistory, resume, snapshotOf } from './snapshot'
+import { resume, snapshotOf } from './snapshot'
+import { undoHistory } from './undo'
 
 function edited(...steps: ChangeSpec[]): EditorState {
-  let state = EditorState.create({ doc: 'Pay 100 EUR', selection: { anchor: 8 }, extensions: history() })
+  let state = EditorState.create({ doc: 'Pay 100 EUR', selection: { anchor: 8 }, extensions: undoHistory() })
   for (const changes of steps) state = state.update({ changes, annotations: isolateHistory.of('full') }).state
   return state
 }
@@ -30,7 +31,7 @@ it.each([
   expect(repeated(undo, state).doc.toString()).toBe(wanted)
 
   const left = edited(...steps)
-  const cached = EditorState.create({ doc: left.doc, extensions: [history(), inheritHistory(left)] })
+  const cached = EditorState.create({ doc: left.doc, extensions: undoHistory(left) })
   const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)]
   const caughtUp = cached.update({ changes: changeBetween(left.doc, textOf(now)), annotations }).state
   expect(repeated(undo, caughtUp).doc.toString(), 'if the change arrives after the editor opens').toBe(wanted)

@@ -2,6 +2,10 @@ import type en from './en'
 
 const de: typeof en = {
   placeholder: 'Schreib los, oder tippe / für Blöcke …',
+  stopped: {
+    undo: 'Weiter lässt sich nichts rückgängig machen, weil jemand anderes diese Wörter geändert hat.',
+    redo: 'Weiter lässt sich nichts wiederholen, weil jemand anderes diese Wörter geändert hat.',
+  },
   pastEnd: 'Mit Esc und danach Tab verlässt du den Editor.',
   done: 'Erledigt',
   due: 'Fälligkeit',

@@ -1,6 +1,10 @@
 /** The texts of the editor. They load with it. */
 export default {
   placeholder: 'Write, or type / for blocks…',
+  stopped: {
+    undo: 'Undo stops here, because somebody else has changed these words.',
+    redo: 'Redo stops here, because somebody else has changed these words.',
+  },
   pastEnd: 'Press Esc, then Tab, to leave the editor.',
   done: 'Done',
   due: 'Due date',
