@@ -42,9 +42,9 @@ async function accept(thread: string) {
       <p role="alert" class="flex-1">{{ text }}</p>
       <IconButton :label="$t('common.close')" @click="close"><X class="size-4" aria-hidden="true" /></IconButton>
     </div>
-    <ul class="scroll max-h-40">
-      <li v-for="thread in open" :key="thread.id" class="mt-2 flex flex-wrap items-center gap-2">
-        <SuggestedWords class="line-clamp-3 min-w-32 flex-1" :replaces="thread.replaces" :replacement="thread.replacement" />
+    <ul class="scroll max-h-[40vh]">
+      <li v-for="thread in open" :key="thread.id" class="mt-2 flex flex-wrap items-baseline-last gap-2">
+        <SuggestedWords class="min-w-32 flex-1" :replaces="thread.replaces" :replacement="thread.replacement" />
         <AppButton @click="show(thread.id)">{{ $t('conflict.show') }}</AppButton>
         <AppButton v-if="!thread.outdated" kind="primary" :disabled="actions.busy.value" @click="accept(thread.id)">{{ $t('conflict.useMine') }}</AppButton>
       </li>

@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest'
+import { eventually, type Person, sharedBrowser } from './world'
+
+const { signedUp } = sharedBrowser({ worker: false })
+
+const shows = (person: Person, text: string) => eventually(async () => expect(await person.text()).toBe(text))
+
+async function sharedNote(body: string): Promise<{ ann: Person; ben: Person }> {
+  const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
+  await ben.writes('Offer', body)
+  await ben.shares(ann.account, 'can edit')
+  await ben.closesDialog()
+  await ann.opens('Offer')
+  await shows(ann, body)
+  return { ann, ben }
+}
+
+async function replaces(person: Person, words: string, by: string): Promise<void> {
+  await person.cursorAfter(words)
+  for (let left = words.length; left > 0; left--) await person.page.keyboard.press('Shift+ArrowLeft')
+  await person.types(by)
+}
+
+it('undo stops at a figure that somebody else has changed, and says so', async () => {
+  const { ann, ben } = await sharedNote('Price: 100 EUR')
+  await replaces(ann, '100', '150')
+  await shows(ben, 'Price: 150 EUR')
+  await replaces(ben, '150', '120')
+  await shows(ann, 'Price: 120 EUR')
+  await ann.page.keyboard.press('ControlOrMeta+z')
+  await ann.page.getByText('Undo stops here, because somebody else has changed these words.').first().waitFor()
+  await ann.screenshot('undo-stops')
+  expect(await ann.text()).toBe('Price: 120 EUR')
+})
+
+it('"Use mine" shows all that it replaces, and lines with labels need no choice', async () => {
+  const wrapped = (first: string, last: string) => `${first} deliver\nto the north,\nthe south,\nthe east\nand ${last}`
+  const { ann, ben } = await sharedNote(`Ann:\nBen:\n\n${wrapped('We', 'the west')}`)
+  ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket connection/)
+  await ann.page.context().setOffline(true)
+  await replaces(ann, 'Ann:', 'Ann: yes')
+  await replaces(ann, 'We', 'They')
+  await ann.sees('On this device, not sent yet')
+  await replaces(ben, 'Ben:', 'Ben: no')
+  await replaces(ben, 'the west', 'abroad')
+  await ben.sees('Saved')
+  await ann.page.context().setOffline(false)
+
+  await shows(ann, `Ann: yes\nBen: no\n\n${wrapped('We', 'abroad')}`)
+  const struck = ann.page.locator('[data-test=conflict] del')
+  expect(await struck.innerText()).toBe(wrapped('We', 'abroad'))
+  await ann.screenshot('use-mine')
+  expect(await struck.evaluate(({ parentElement: words }) => words!.scrollHeight - words!.clientHeight)).toBe(0)
+})
