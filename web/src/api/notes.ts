@@ -1,5 +1,6 @@
 import { serverClock } from './clock'
 import type { Send } from './http'
+import { ApiError } from './problem'
 import { randomHex } from './random'
 import type { Trace } from './trace'
 import type {
@@ -55,6 +56,9 @@ export interface Origin {
   typedAt: number
 }
 
+/** The title and tags that a change starts from, and a version that had them. */
+export type Previous = Pick<Note, 'title' | 'tags' | 'version'>
+
 function typedAtHeader(typedAt: number): Record<string, string> {
   const time = serverClock.at(typedAt)
   return time === undefined ? {} : { 'Typed-At': String(time) }
@@ -75,8 +79,13 @@ export function notesApi(send: Send) {
     /** A second request with the same key and body returns the note that the first one created. */
     create: (note: NewNote, key: string = randomHex(16), trace?: Trace) =>
       send<Note>('/api/v1/notes', { method: 'POST', body: note, headers: { 'Idempotency-Key': key }, trace }),
-    change: (id: string, version: number, change: NoteChange, trace?: Trace) =>
-      send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version), trace }),
+    /** Changes title and tags. Rejects with 412 if they are no longer the previous ones. */
+    change: (id: string, { version, title, tags }: Previous, change: NoteChange) =>
+      send<Note>(at(id), { method: 'PATCH', body: { ...change, previous: { title, tags } } }).catch((err: unknown) => {
+        // During an upgrade, the note service may still be 0.5.0.
+        if (!(err instanceof ApiError) || err.code !== 'unknown-field') throw err
+        return send<Note>(at(id), { method: 'PATCH', body: change, headers: ifMatch(version) })
+      }),
     /** Changes the text. Answers with every version after the edit's, the one with the edit last. */
     type: (id: string, edit: NewEdit, { checksum, seen, typedAt }: Origin) =>
       send<Changes>(`${at(id)}/changes`, {

@@ -10,7 +10,9 @@ export function randomHex(bytes: number): string {
 }
 
 /** A random UUID (version 4). */
-export function randomUUID(): string {
-  const h = randomHex(16)
+export const randomUUID = (): string => uuidOf(randomHex(16))
+
+/** The UUID (version 4) that 32 random hexadecimal digits make. */
+export function uuidOf(h: string): string {
   return `${h.slice(0, 8)}-${h.slice(8, 12)}-4${h.slice(13, 16)}-a${h.slice(17, 20)}-${h.slice(20)}`
 }

@@ -251,6 +251,7 @@ const de: typeof en = {
     saved: 'Gespeichert',
     saving: 'Wird gespeichert …',
     local: 'Auf diesem Gerät, noch nicht gesendet',
+    elsewhere: 'In einem anderen Tab noch nicht gesendet',
     refused: 'Nicht angenommen: bitte kopieren',
     tabOnly: 'Dieser Browser kann keinen Text auf diesem Gerät speichern. Lass diesen Tab offen, bis „Gespeichert“ dasteht.',
     noLongerYours: '{owner} lässt dich diese Notiz nicht mehr ändern. Was du geschrieben hast, bleibt hier: Kopiere es, oder behalte es als neue Notiz.',

@@ -249,6 +249,7 @@ export default {
     saved: 'Saved',
     saving: 'Saving…',
     local: 'On this device, not sent yet',
+    elsewhere: 'Not sent yet in another tab',
     refused: 'Not accepted: copy it',
     tabOnly: 'This browser cannot store text on this device. Keep this tab open until it says “Saved”.',
     noLongerYours: '{owner} no longer lets you change this note. What you wrote is kept here: copy it, or keep it as a new note.',

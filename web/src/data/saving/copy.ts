@@ -8,37 +8,39 @@ import type { FieldEdits } from './fields'
 /** How many versions wait in memory. Later ones are fetched. */
 const maxHeld = 100
 
+/** How a copy relates to the server's history. Each kind takes precedence over those before it. */
+export type Sync =
+  | { kind: 'current' }
+  /**
+   * There is reason to ask whether the server had this copy's text at its version. If it had, a
+   * `newer` note replaces the text.
+   */
+  | { kind: 'unverified'; newer?: Note }
+  /** The server does not keep the edits since this copy's version, or they do not fit. */
+  | { kind: 'outdated' }
+  /**
+   * The server's data was recovered to an earlier time, and it has `serverNote` in place of this
+   * copy's version. No edit is sent or taken, because both would be applied to another text.
+   */
+  | { kind: 'diverged'; serverNote?: Note }
+
 /**
  * One person's copy of a note: the text, the title and the tags, with what they have changed. It takes up the
  * server's versions. While it has unsent edits, those of others wait for the server's response, because only the
  * server can tell whether the two may be merged by characters.
  */
 export class Copy {
-  /** The newest version of the note that was heard of. */
-  latest = 0
-  /** The server does not keep the edits since this copy's version, or they do not fit. */
-  outdated = false
-  /** There is reason to ask whether the server had this copy's text at its version. */
-  unverified = false
-  /** A later version, which replaces the text once that is verified. */
-  newer: Note | undefined
-  /**
-   * The server does not have this copy's version: its data was recovered to an earlier time. No edit
-   * is sent or taken, because both would be applied to another text.
-   */
-  diverged = false
-  /** What the server has in place of a diverged copy. */
-  serverNote: Note | undefined
+  private status: Sync = { kind: 'current' }
+  /** The newest version of the note that the server has announced. */
+  private announced = 0
   /** The highest version that a recovery has lost. Its events, and those before, may still arrive. */
-  lostUpTo = 0
-  /** The server has rejected the edit under way. */
-  rejected = false
+  private lostUpTo = 0
   /** Since when others' edits may not have arrived; undefined while they do. */
-  disconnectedAt: number | undefined
-  /** The text has changed other than by typing. `by` is the id of the person who did it. */
-  edited: (change: ChangeSet, by: string) => void = () => undefined
+  private disconnectedAt: number | undefined
   /** The versions that wait for the response to an edit. */
   private held: TextVersion[] = []
+  /** The text has changed other than by typing. `by` is the id of the person who did it. */
+  onEdit: (change: ChangeSet, by: string) => void = () => undefined
 
   constructor(
     public text: TextClient,
@@ -59,33 +61,95 @@ export class Copy {
   }
 
   get unsent(): boolean {
-    return this.diverged || !this.text.isSaved || !this.fields.isSaved
+    return this.isDiverged || !this.text.isSaved || !this.fields.isSaved
   }
 
-  heard(version: number): void {
-    this.latest = Math.max(this.latest, version)
+  get sync(): Sync {
+    return this.status
+  }
+
+  get isOutdated(): boolean {
+    return this.status.kind === 'outdated'
+  }
+
+  get isDiverged(): boolean {
+    return this.status.kind === 'diverged'
+  }
+
+  get serverNote(): Note | undefined {
+    return this.status.kind === 'diverged' ? this.status.serverNote : undefined
+  }
+
+  get newer(): Note | undefined {
+    return this.status.kind === 'unverified' ? this.status.newer : undefined
+  }
+
+  markUnverified(newer = this.newer): void {
+    if (!this.isOutdated && !this.isDiverged) this.status = { kind: 'unverified', newer }
+  }
+
+  /** `before` is `sync` at the start of the request. A reason that has arisen since then remains. */
+  markVerified(before: Sync): void {
+    if (this.status === before && before.kind === 'unverified') this.status = { kind: 'current' }
+  }
+
+  markOutdated(): void {
+    if (!this.isDiverged) this.status = { kind: 'outdated' }
+  }
+
+  markDiverged(serverNote = this.serverNote): void {
+    this.status = { kind: 'diverged', serverNote }
+  }
+
+  get latest(): number {
+    return this.announced
+  }
+
+  /** The server has this version. */
+  announce(version: number): void {
+    this.announced = Math.max(this.announced, version)
+  }
+
+  /** Whether an event with this version may be from before a recovery. */
+  mayBeLost(version: number): boolean {
+    return version <= this.lostUpTo
+  }
+
+  /** Whether live events arrive. */
+  setConnected(connected: boolean): void {
+    if (connected && this.disconnectedAt !== undefined) this.markUnverified()
+    this.disconnectedAt = connected ? undefined : (this.disconnectedAt ?? Date.now())
+  }
+
+  /** The person changed the text. */
+  type(change: ChangeSet): void {
+    this.text.type(change, this.disconnectedAt)
   }
 
   /** Takes the response to an edit that the server has saved. */
   confirm(versions: TextVersion[]): void {
-    const mayMap = !this.text.isLate
-    for (const version of versions) this.take(version, mayMap)
+    this.catchUp(versions, !this.text.isLate)
     for (const version of this.held.splice(0)) {
       if (version.version > this.text.version) this.take(version)
     }
   }
 
-  /** Whether the unsent edits have missed nothing, as far as this copy has heard. */
+  /** Takes all versions that the server has after this copy's. */
+  catchUp(versions: TextVersion[], mayMap = false): void {
+    for (const version of versions) this.take(version, mayMap)
+    this.disconnectedAt &&= Date.now()
+  }
+
+  /** Whether the unsent edits have missed none of the announced versions. */
   get isCurrent(): boolean {
-    return !this.outdated && this.latest <= this.text.version && !this.text.hasMissed
+    return !this.isOutdated && this.announced <= this.text.version && !this.text.hasMissed
   }
 
   /** `mayMap`: unsent edits may be mapped over those of others. */
   take(version: TextVersion, mayMap = false): void {
-    this.heard(version.version)
+    this.announce(version.version)
     this.compare(version)
-    if (this.diverged) return
-    if (this.outdated) return // the whole note comes from the server
+    if (this.isDiverged || this.isOutdated) return // the whole note comes from the server
     if (!mayMap && !this.text.isSaved && !this.text.isOwn(version)) {
       if (this.held.length < maxHeld) this.held.push(version)
       return
@@ -93,10 +157,10 @@ export class Copy {
     // A version of typed edits leaves title and tags as they are.
     if (version.edits.length && version.edits.every(({ key }) => key)) this.fields.learn({ version: version.version })
     try {
-      for (const { change, by } of this.text.receive(version) ?? []) this.edited(change, by)
+      for (const { change, by } of this.text.receive(version) ?? []) this.onEdit(change, by)
     } catch (err) {
       if (!(err instanceof RangeError)) throw err
-      this.outdated = true // the server's text is another one, perhaps restored from a backup
+      this.markOutdated() // the server's text is another one, perhaps restored from a backup
     }
   }
 
@@ -104,9 +168,9 @@ export class Copy {
   private compare(version: TextVersion): void {
     const { text } = this
     const checksum = version.edits[0]?.baseChecksum
-    if (!checksum || this.outdated) return
-    if (version.version === text.version + 1 && checksum !== text.checksum) this.diverged = true
-    if (version.version <= text.version && !text.hasTaken(version)) this.unverified = true
+    if (!checksum || this.isOutdated) return
+    if (version.version === text.version + 1 && checksum !== text.checksum) this.markDiverged()
+    if (version.version <= text.version && !text.hasTaken(version)) this.markUnverified()
   }
 
   /** Whether a note has the text that this copy's unsent edits start from. */
@@ -116,26 +180,31 @@ export class Copy {
 
   /** Ends a divergence: continues from the server's note, with these edits of its text. */
   rewind(note: Note, edits: UnsentEdit[] = []): void {
-    this.diverged = this.outdated = false
-    this.serverNote = this.newer = undefined
-    this.lostUpTo = Math.max(this.lostUpTo, this.latest, this.text.version)
-    this.latest = note.version
-    this.unverified = true // the response says whether versions were missed meanwhile
+    this.status = { kind: 'unverified' } // the response says whether versions were missed meanwhile
+    this.lostUpTo = Math.max(this.lostUpTo, this.announced, this.text.version)
+    this.announced = note.version
     this.fields.rewind(note)
     this.replace(new TextClient(note.version, textOf(note.body), edits), note.updatedBy.id)
   }
 
   /** Makes the note the person's text. */
   restart(note: Note, by = note.updatedBy.id): void {
-    this.outdated = false
+    if (this.isOutdated) this.status = { kind: 'current' }
     this.replace(new TextClient(note.version, textOf(note.body)), by)
   }
 
-  replace(text: TextClient, by: string): void {
+  /** Drops all unsent changes. */
+  discard(by: string): void {
+    this.fields.discard()
+    if (this.serverNote) return this.rewind(this.serverNote)
+    if (this.isDiverged) this.status = { kind: 'current' }
+    this.replace(new TextClient(this.text.version, this.text.saved), by)
+  }
+
+  private replace(text: TextClient, by: string): void {
     const before = this.text.text
     this.text = text
     this.held = []
-    this.rejected = false
-    if (!before.eq(text.text)) this.edited(changeBetween(before, text.text), by)
+    if (!before.eq(text.text)) this.onEdit(changeBetween(before, text.text), by)
   }
 }

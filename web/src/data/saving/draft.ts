@@ -22,13 +22,15 @@ export function copyIn(draft: Draft): Copy {
   }
   if (wanted) text.type(changeBetween(text.text, textOf(wanted.body)))
   text.setLate(true)
-  return new Copy(text, new FieldEdits(base, fieldsVersion ?? base.version, wanted ?? mine, new Set(sentTitles)))
+  const copy = new Copy(text, new FieldEdits(base, fieldsVersion ?? base.version, wanted ?? mine, new Set(sentTitles)))
+  if (draft.diverged) copy.markDiverged()
+  return copy
 }
 
-type DraftContent = Pick<Draft, 'noteId' | 'base' | 'fieldsVersion' | 'sentTitles' | 'mine' | 'edits'>
+type DraftContent = Pick<Draft, 'noteId' | 'base' | 'fieldsVersion' | 'sentTitles' | 'mine' | 'edits' | 'diverged'>
 
 /** What a draft keeps of a copy. A note without an id has no base. */
-export function draftOf({ text, fields, mine }: Copy, noteId: string | undefined): DraftContent {
+export function draftOf({ text, fields, mine, isDiverged }: Copy, noteId: string | undefined): DraftContent {
   return {
     noteId,
     base: noteId ? { ...plain({ ...fields.base, body: stringOf(text.saved) }), version: text.version } : undefined,
@@ -36,5 +38,6 @@ export function draftOf({ text, fields, mine }: Copy, noteId: string | undefined
     sentTitles: [...fields.sentTitles],
     mine: plain(mine),
     edits: text.unsent,
+    diverged: isDiverged,
   }
 }

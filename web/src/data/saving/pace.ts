@@ -2,7 +2,7 @@ import { backoff } from '@/api/live/backoff'
 
 /** Minimum milliseconds from one request to the next. */
 const gap = 50
-/** Milliseconds from the first unsent letter to its request while nobody else has the note open. */
+/** Milliseconds from the first unsent keystroke to its request while nobody else has the note open. */
 const alone = 1_000
 /** For titles, tags, new notes and further merges: milliseconds from the last key, and at most from the first. */
 const pause = 600
@@ -13,8 +13,8 @@ export type Kind = 'text' | 'merge' | 'fields' | 'news'
 
 /** Decides when a session sends its next request. */
 export class Pace {
-  /** Somebody else has the note open, so each letter is sent at once. */
-  company = false
+  /** Somebody else has the note open, so each keystroke is sent at once. */
+  hasCollaborators = false
   /** Times of the first and of the last edit since the last request. */
   private first = 0
   private last = 0
@@ -57,6 +57,6 @@ export class Pace {
 
   private due(kind: Kind): number {
     if (kind === 'fields' || kind === 'merge') return Math.min(this.last + pause, this.first + maxPause)
-    return kind === 'news' || this.company ? 0 : this.first + alone
+    return kind === 'news' || this.hasCollaborators ? 0 : this.first + alone
   }
 }

@@ -1,20 +1,22 @@
-import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange } from '@/api/gen/note'
-import type { Origin } from '@/api/notes'
+import { ChangeSet } from '@codemirror/state'
+import type { Changes, LateChange, MergedNote, NewEdit, NewNote, Note, NoteChange } from '@/api/gen/note'
+import type { Origin, Previous } from '@/api/notes'
 import { ApiError } from '@/api/problem'
-import { randomHex } from '@/api/random'
-import type { Content } from '@/lib/merging/merge'
-import { textOf } from '@/lib/merging/text'
+import { randomHex, uuidOf } from '@/api/random'
+import { stringOf, textOf } from '@/lib/merging/text'
 import type { Draft } from '../offline/drafts'
 import type { Copy } from './copy'
 import { plain } from './draft'
+import { isAboutContent, lacksRoom, type Refusal } from './refusal'
 import type { Task } from './requests'
 
 /** The part of the notes API that a session uses. */
 export interface Backend {
-  create(content: Content, key: string): Promise<Note>
+  /** A repetition with the note's id, or within a day with the key, returns the note as it is. */
+  create(note: NewNote, key?: string): Promise<Note>
   read(id: string): Promise<Note>
-  /** Changes title and tags. */
-  change(id: string, version: number, change: NoteChange): Promise<Note>
+  /** Changes title and tags. Rejects with 412 if they are no longer the previous ones. */
+  change(id: string, previous: Previous, change: NoteChange): Promise<Note>
   /** Changes the text. Rejects with `edit-late` if the edit must be merged by sentences. */
   type(id: string, edit: NewEdit, origin: Origin): Promise<Changes>
   /** Merges late edits by sentences. */
@@ -26,8 +28,6 @@ export interface Backend {
 }
 
 interface Hooks {
-  /** Writes the draft to the device. */
-  keep(): Promise<void>
   /** The server has returned a newer version of the note. */
   confirmed(note: Note): void
   /** Parts of a late change have become suggestions. */
@@ -36,125 +36,184 @@ interface Hooks {
   rewound(note: Note): void
 }
 
-/** Knows which request a copy needs next, and what its answer means. */
+/** More late edits than this are merged together, not sent one by one. */
+const maxSingleEdits = 20
+
+/** Knows which request a copy needs next, and what its response means. */
 export class Sender {
   id: string | undefined
-  /** Why the server rejected the text. */
-  refusal: ApiError | undefined
-  /** What a new note was first sent with. A repetition must have the same content and key. */
-  first: Content | undefined
+  /** What a new note is first sent with. A repetition must have the same content. */
+  first: Draft['first']
   createKey: string
+  private refusal: Refusal | undefined
   /** The note was loaded again and no edit has been accepted since. */
   private reloaded = false
-  /** The length of the text that was rejected. */
-  private refused = 0
+  /** The person has changes that the running request lacks. */
+  private hasMore = false
+  private isSendingFields = false
+  /** The last request has made the title and the tags wait. */
+  private fieldsWaited = false
 
   constructor(
     private readonly copy: Copy,
     private readonly backend: Backend,
     private readonly hooks: Hooks,
-    draft?: Draft,
+    { noteId, first, createKey = randomHex(16) }: Partial<Draft>,
   ) {
-    this.id = draft?.noteId
-    this.first = draft?.first
-    this.createKey = draft?.createKey ?? randomHex(16)
+    this.id = noteId
+    this.first = first
+    this.createKey = createKey
   }
 
+  /** Why nothing is sent. */
+  get error(): ApiError | undefined {
+    return this.refusal?.blocks ? this.refusal.error : undefined
+  }
+
+  /** The text goes first, then requests for news, then title and tags. These wait for one request at most. */
   next(): Task | undefined {
-    const { unsent, outdated, latest, text } = this.copy
-    const mayWrite = !this.refusal && unsent
-    if (!this.id) return mayWrite ? { kind: 'fields', run: () => this.create() } : undefined
-    if (this.copy.diverged) {
-      return this.copy.serverNote || this.refusal ? undefined : { kind: 'news', run: () => this.compare() }
-    }
-    if (outdated && text.isSaved) return { kind: 'news', run: () => this.reload() }
-    if (outdated || text.isLate || (this.copy.rejected && !text.isSaved)) {
-      return mayWrite ? { kind: text.isMerging ? 'merge' : 'text', run: () => this.sendLate() } : undefined
-    }
-    if (mayWrite && !text.isSaved) return { kind: 'text', run: () => this.sendText() }
-    if (this.copy.newer) return { kind: 'news', run: () => this.verify() }
-    if (latest > text.version) return { kind: 'news', run: () => this.catchUp() }
-    if (this.copy.unverified) return { kind: 'news', run: () => this.verify() }
-    return mayWrite ? { kind: 'fields', run: () => this.sendFields() } : undefined
+    const { copy } = this
+    if (!this.id) return copy.unsent ? this.unlessBlocked('fields', this.create) : undefined
+    if (copy.isDiverged) return copy.serverNote ? undefined : this.unlessBlocked('news', this.compare)
+    if (this.fieldsWaited && !this.refusal && !copy.fields.isSaved) return this.task('text', this.sendFields)
+    if (!copy.text.isSaved) return this.nextForText()
+    return this.nextForNews() ?? (copy.fields.isSaved ? undefined : this.unlessBlocked('fields', this.sendFields))
   }
 
-  rejected(err: ApiError): void {
-    if (err.code === 'text-differs') {
-      this.copy.diverged = true
-      return
+  private nextForText(): Task | undefined {
+    const { text, isOutdated } = this.copy
+    if (!isOutdated && !text.isLate && !this.refusal) return this.task('text', this.sendText)
+    return this.unlessBlocked(text.isMerging ? 'merge' : 'text', this.sendLate)
+  }
+
+  private nextForNews(): Task | undefined {
+    const { sync, newer, latest, text } = this.copy
+    if (sync.kind === 'outdated') return this.task('news', this.reload)
+    if (latest > text.version && !newer) return this.task('news', this.catchUp)
+    return sync.kind === 'unverified' ? this.task('news', this.verify) : undefined
+  }
+
+  private unlessBlocked(kind: Task['kind'], request: (this: Sender) => Promise<void>): Task | undefined {
+    return this.error ? undefined : this.task(kind, request)
+  }
+
+  private task(kind: Task['kind'], request: (this: Sender) => Promise<void>): Task {
+    const run = () => {
+      const { text, fields } = this.copy
+      this.isSendingFields = request === this.sendFields
+      this.hasMore = this.isSendingFields && !text.isSaved
+      this.fieldsWaited = !this.isSendingFields && !fields.isSaved
+      return request.call(this)
     }
-    if (!this.copy.outdated && (['changes-gone', 'invalid-since'].includes(err.code) || (err.code === 'change-invalid' && !this.reloaded))) {
-      this.copy.outdated = true
-      return
-    }
-    this.refusal = err
-    this.refused = this.copy.text.text.length
-    this.copy.rejected = !this.copy.text.isSaved
-    // The same idempotency key must not be used for different text.
+    return { kind, run }
+  }
+
+  /** The person has changed the note, so the server may accept it now. */
+  edited(): void {
+    this.hasMore = true
+    if (this.refusal && !lacksRoom(this.refusal, this.copy.text.text.length)) this.unblock()
+  }
+
+  /** Lets the rejected content be sent again. */
+  unblock(): void {
+    if (this.refusal) this.refusal.blocks = false
+  }
+
+  /** The person has dropped all unsent changes. */
+  discard(): void {
+    this.refusal = this.first = undefined
+    this.createKey = randomHex(16)
+  }
+
+  rejected(error: ApiError): void {
+    const { copy } = this
+    if (error.code === 'text-differs') return copy.markDiverged()
+    const isGone = ['changes-gone', 'invalid-since'].includes(error.code)
+    const misfits = error.code === 'change-invalid' && !this.reloaded
+    if (!copy.isOutdated && (isGone || misfits)) return copy.markOutdated()
+
+    const present = copy.text.text.length
+    const length = copy.text.unsentLengths.reduce((a, b) => Math.max(a, b), present)
+    const isRevised = !this.refusal && (this.hasMore || present < length)
+    this.refusal = { error, length, ofText: !this.isSendingFields, blocks: true }
     this.first = undefined
-    if (!this.id) this.createKey = randomHex(16)
+    if (isRevised && isAboutContent(this.refusal)) this.edited()
   }
 
-  /** Whether the last rejection holds for the present text, too. Shorter text may be accepted. */
-  get hasNoRoom(): boolean {
-    if (!this.refusal) return false
-    if (['storage-limit-reached', 'body-too-long', 'http-413'].includes(this.refusal.code)) return this.copy.text.text.length >= this.refused
-    return this.refusal.full
+  /** Fixes what the unsent changes are sent as, because another tab may send the same. */
+  seal(): void {
+    if (!this.id && !this.error) this.prepareCreation()
+    this.copy.text.seal()
+  }
+
+  /**
+   * A new note is created with its first edit, and with an id that follows from its key. So each
+   * tab that has the draft creates the same note.
+   */
+  private prepareCreation(): NonNullable<Draft['first']> {
+    const { text, fields } = this.copy
+    if (this.refusal) {
+      text.regroup()
+      this.createKey = randomHex(16) // the id must not be used for another text
+      this.refusal = undefined
+    }
+    if (this.first) return this.first
+    const edit = text.request()
+    const body = edit ? stringOf(ChangeSet.fromJSON(edit.change).apply(text.saved)) : ''
+    this.first = { ...plain({ ...fields.mine, body }), id: uuidOf(this.createKey) }
+    return this.first
   }
 
   private async create(): Promise<void> {
-    if (!this.first) {
-      this.copy.text.regroup()
-      this.copy.text.request()
-      this.first = plain(this.copy.mine)
-    }
-    const { first } = this
-    this.copy.fields.request(first)
-    try {
-      await this.hooks.keep()
-      const note = await this.backend.create(first, this.createKey)
-      this.id = note.id
-      this.first = undefined
-      this.copy.fields.answered(note)
-      this.copy.text.created(note.version, first.body !== '')
-      this.copy.outdated = !textOf(note.body).eq(this.copy.text.saved) // it was created earlier, and has changed since
-      this.hooks.confirmed(note)
-    } catch (err) {
-      this.copy.fields.failed()
+    const { copy } = this
+    const first = this.prepareCreation()
+    if (!copy.unsent) return this.discard()
+    copy.fields.request(first)
+    const note = await this.backend.create(first, first.id ? undefined : this.createKey).catch((err: unknown) => {
+      copy.fields.failed()
       throw err
+    })
+    this.id = note.id
+    this.first = undefined
+    copy.fields.answered(note)
+    copy.text.created(first.body !== '')
+    if (note.version > 1 || !copy.isBasedOn(note)) {
+      // An earlier request has created it. It may have any of the later edits, too.
+      if (copy.text.isSaved) copy.restart(note)
+      else copy.markOutdated()
     }
+    this.hooks.confirmed(note)
   }
 
   private async sendText(): Promise<void> {
     const { copy } = this
-    const { text } = copy
+    const { text, sync } = copy
     const edit = text.request()!
-    copy.unverified = false // this request verifies the text
+    this.hasMore = text.continuesAfter(edit.key)
     try {
       const { versions } = await this.backend.type(this.id!, edit, text.origin)
+      copy.markVerified(sync)
       copy.confirm(versions)
     } catch (err) {
       if (!(err instanceof ApiError) || err.code !== 'edit-late') throw err
-      if (copy.text === text && !text.isSaved && !copy.diverged) await this.merge()
+      if (copy.text === text && !text.isSaved && !copy.isDiverged) await this.merge()
       return
     }
     if (copy.isCurrent) text.setLate(false)
-    copy.disconnectedAt &&= Date.now()
     this.reloaded = false
   }
 
   /** Sends old or rejected edits. If nobody else has edited the text meanwhile, they are sent like any others. */
   private async sendLate(): Promise<void> {
-    const { copy } = this
+    const { copy, refusal } = this
     const { text } = copy
-    const versions = copy.outdated ? [] : this.learn(await this.changes())
-    if (copy.text !== text || copy.diverged) return
-    // The server may have stored an edit before it rejected its repetition.
-    const keys = new Set(text.unsent.map(({ key }) => key))
-    if (copy.rejected && !versions.some(({ edits }) => edits.some(({ key }) => keys.has(key)))) text.regroup()
-    copy.rejected = false
+    const versions = copy.isOutdated ? undefined : (await this.loadChanges()).versions
+    if (copy.text !== text || copy.isDiverged) return
+    // The server may have stored an edit before it rejected its repetition. A new key would hide that.
+    if (refusal?.ofText && (versions || isAboutContent(refusal))) text.regroup(versions)
+    this.refusal = undefined
     if (text.isSaved) return
-    if (!copy.isCurrent) return this.merge()
+    if (!copy.isCurrent || text.unsentLengths.length > maxSingleEdits) return this.merge()
     text.setLate(false)
     await this.sendText()
   }
@@ -167,7 +226,7 @@ export class Sender {
     const { note } = merged
     this.reloaded = true
     copy.fields.learn(note)
-    copy.heard(note.version)
+    copy.announce(note.version)
     // What was typed meanwhile is late, too.
     const { key } = late.edits.at(-1)!
     if (text.continuesAfter(key)) text.join(key)
@@ -178,28 +237,25 @@ export class Sender {
 
   private async catchUp(): Promise<void> {
     const { latest } = this.copy
-    const changes = await this.changes()
-    this.learn(changes)
-    if (changes.version < latest) this.copy.diverged = true // the server has lost a version that it had announced
+    const { version } = await this.loadChanges()
+    if (version < latest) this.copy.markDiverged() // the server has lost a version that it had announced
   }
 
-  private changes(): Promise<Changes> {
+  private async loadChanges(): Promise<Changes> {
     const { version, checksum } = this.copy.text
-    return this.backend.changes(this.id!, version, checksum)
+    const changes = await this.backend.changes(this.id!, version, checksum)
+    this.copy.catchUp(changes.versions)
+    return changes
   }
 
   private async verify(): Promise<void> {
     const { copy } = this
-    copy.unverified = false // a new reason may arise during the request
-    const present = await this.presentVersion().catch((err: unknown) => {
-      copy.unverified = true
-      throw err
-    })
+    const { sync } = copy
+    const present = await this.presentVersion()
     const { newer, text } = copy
-    copy.newer = undefined
-    copy.heard(present)
-    if (!newer || copy.diverged || !text.isSaved) return
-    if (newer.version > text.version && newer.version <= present) copy.restart(newer)
+    copy.markVerified(sync)
+    copy.announce(present)
+    if (newer && text.isSaved && newer.version > text.version && newer.version <= present) copy.restart(newer)
   }
 
   /** Rejects if the copy's text is not the server's. If the server cannot tell, the text counts as verified. */
@@ -219,24 +275,28 @@ export class Sender {
     const note = await this.backend.read(this.id!)
     if (copy.isBasedOn(note)) copy.rewind(note, copy.text.unsent)
     else if (textOf(note.body).eq(copy.text.text)) copy.rewind(note)
-    else copy.serverNote = note
+    else copy.markDiverged(note)
     this.hooks.rewound(note)
   }
 
   private async sendFields(): Promise<void> {
-    const version = this.copy.fields.version
-    const change = this.copy.fields.request()
+    const { copy } = this
+    const { fields } = copy
+    const previous = { ...fields.base, version: fields.version }
+    this.refusal = undefined
     try {
-      const note = await this.backend.change(this.id!, version, change)
-      this.copy.fields.answered(note)
-      this.copy.take({ version: note.version, edits: [] })
+      const note = await this.backend.change(this.id!, previous, fields.request())
+      fields.answered(note)
+      if (copy.text.isSaved && copy.isBasedOn(note)) copy.take({ version: note.version, edits: [] })
+      else copy.announce(note.version)
       this.hooks.confirmed(note)
     } catch (err) {
-      this.copy.fields.failed()
+      fields.failed()
       if (!(err instanceof ApiError) || err.status !== 412 || !err.current) throw err
-      // Somebody has typed or changed the title meanwhile. The next attempt follows at once.
-      this.copy.fields.learn(err.current)
-      this.copy.heard(err.current.version)
+      // Somebody has changed the title or the tags meanwhile. The next attempt follows at once.
+      if (err.current.version > previous.version) fields.learn(err.current)
+      else fields.rewind(err.current)
+      copy.announce(err.current.version)
     }
   }
 
@@ -247,11 +307,5 @@ export class Sender {
     this.copy.fields.learn(note)
     if (this.copy.text.isSaved) this.copy.restart(note)
     this.hooks.confirmed(note)
-  }
-
-  private learn({ versions }: Changes): Changes['versions'] {
-    versions.forEach((version) => this.copy.take(version))
-    this.copy.disconnectedAt &&= Date.now()
-    return versions
   }
 }

@@ -1,12 +1,12 @@
 import { ChangeSet, type ChangeSpec } from '@codemirror/state'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { Changes, LateChange, MergedNote, NewEdit, Note, NoteChange, TextVersion } from '@/api/gen/note'
+import type { Changes, LateChange, MergedNote, NewEdit, NewNote, Note, NoteChange, TextVersion } from '@/api/gen/note'
 import { ApiError, unreachable } from '@/api/problem'
 import { checksumOf } from '@/lib/merging/checksum'
-import type { Origin } from '@/api/notes'
+import type { Origin, Previous } from '@/api/notes'
 import { changeBetween, textOf } from '@/lib/merging/text'
-import type { Content } from '@/lib/merging/merge'
+import { type Content, sameTags } from '@/lib/merging/merge'
 import { indexedDrafts, type Draft, type DraftStore } from '../offline/drafts'
 import type { Backend } from './sender'
 import { EditSession } from './session'
@@ -45,15 +45,17 @@ class Server implements Backend {
   log: TextVersion[] = []
   requests: string[] = []
   created = new Set<string>()
+  /** Idempotency keys have expired. */
+  forgetsKeys = false
   failing: ApiError | undefined
   /** The server does the work, but its responses are lost. */
   deaf = false
   hold: Promise<void> | undefined
 
-  async create(content: Content, key: string): Promise<Note> {
+  async create({ id, ...content }: NewNote, key?: string): Promise<Note> {
     await this.begin('create')
     if (!this.created.size) this.note = noteOf(1, content)
-    this.created.add(key)
+    this.created.add(id ?? (this.forgetsKeys ? String(this.created.size) : key!))
     return this.answer(this.note)
   }
 
@@ -62,9 +64,10 @@ class Server implements Backend {
     return this.answer(this.note)
   }
 
-  async change(_: string, version: number, change: NoteChange): Promise<Note> {
+  async change(_: string, { title, tags }: Previous, change: NoteChange): Promise<Note> {
     await this.begin(`change ${Object.keys(change).join(' ')}`)
-    if (this.note.version !== version) throw new ApiError(412, 'stale', '', 't', { current: this.note })
+    const isStale = this.note.title !== title || !sameTags(this.note.tags, tags)
+    if (isStale) throw new ApiError(412, 'stale', '', 't', { current: this.note })
     this.commit([], change)
     return this.answer(this.note)
   }
@@ -176,7 +179,7 @@ class Server implements Backend {
 let server: Server
 let drafts: DraftStore
 
-const options = () => ({ userId: 'ann', tab: 't1', backend: server, drafts, random: () => 1 })
+const options = () => ({ userId: 'ann', tab: 't1', exclusive: true, backend: server, drafts, random: () => 1 })
 const open = () => EditSession.of(server.note, options())
 const wait = (time: number) => vi.advanceTimersByTimeAsync(time)
 const settle = () => wait(5_000)
@@ -214,7 +217,7 @@ describe('saving', () => {
 
   it('sends each letter at once while somebody else has the note open, at most every 50 ms', async () => {
     const session = open()
-    session.setCompany(true)
+    session.setCollaborators(true)
     type(session, 'a')
     await wait(0)
     expect(server.note.body).toBe('one\ntwo\nthreea')
@@ -284,6 +287,60 @@ describe('saving', () => {
     expect(server.note).toMatchObject({ title: 'Late', body: 'first second' })
   })
 
+  it('creates a note once, however late its draft is opened', async () => {
+    server.deaf = server.forgetsKeys = true
+    const session = EditSession.fresh(options(), { title: 'New', body: 'text', tags: [] })
+    await session.flush()
+    session.close()
+    server.deaf = false
+    const again = EditSession.adopt((await stored())!, options())
+    await again.flush()
+    expect([again.state, server.created.size, server.note.body]).toEqual(['saved', 1, 'text'])
+  })
+
+  it('keeps what is typed into a draft whose note was created after its last write', async () => {
+    const session = EditSession.fresh(options(), { title: 'New', body: '', tags: [] })
+    await vi.waitFor(async () => expect(await stored()).toBeDefined())
+    const draft = (await stored())!
+    await session.flush()
+    const again = EditSession.adopt(draft, options())
+    type(again, 'more')
+    await again.flush()
+    expect([again.state, server.created.size, server.note.body]).toEqual(['saved', 1, 'more'])
+  })
+
+  it('repeats the request of a released version for a new note unchanged', async () => {
+    const first = { title: 'Plan', body: 'new', tags: [] }
+    const create = vi.spyOn(server, 'create')
+    const draft: Draft = { key: 'k', userId: 'ann', createKey: 'c', tab: 'old', savedAt: 1, first, mine: first }
+    await EditSession.adopt(draft, options()).flush()
+    expect(create.mock.calls).toEqual([[first, 'c']])
+  })
+
+  it('sends a new note, and warns, if the storage hangs', async () => {
+    drafts = { ...drafts, put: () => new Promise(() => undefined) }
+    const session = EditSession.fresh(options(), { title: 'New', body: 'text', tags: [] })
+    await wait(1_000)
+    const flushed = session.flush()
+    await wait(10_000)
+    await flushed
+    expect([session.state, server.note.body, session.deviceFails]).toEqual(['saved', 'text', true])
+  })
+
+  it('sends many stored edits in few requests', async () => {
+    const session = EditSession.of(server.note, { ...options(), exclusive: false })
+    server.failing = unreachable('t')
+    for (let i = 0; i < 120; i++) {
+      type(session, 'a')
+      await session.flush()
+    }
+    server.failing = undefined
+    server.requests = []
+    await wait(60_000)
+    expect([session.state, server.note.body]).toEqual(['saved', `one\ntwo\nthree${'a'.repeat(120)}`])
+    expect(server.late.map(({ edits }) => edits.length)).toEqual([100, 21])
+  })
+
   it('takes up what the server made of a title', async () => {
     const session = open()
     server.change = () => Promise.resolve(noteOf(2, { title: 'Plan B' }))
@@ -303,6 +360,20 @@ describe('title and tags', () => {
     expect(server.note).toMatchObject({ title: 'Plan B', body: 'zero one\ntwo\nthree' })
     expect(session.mine.body).toBe('zero one\ntwo\nthree')
     expect(session.state).toBe('saved')
+  })
+
+  it.each(['somebody else', 'the same person'])('are saved on a slow connection while %s keeps typing', async (who) => {
+    const session = open()
+    session.setCollaborators(true)
+    session.edit({ title: 'Plan B' })
+    for (let keystroke = 0; keystroke < 50; keystroke++) {
+      server.hold = new Promise((resolve) => setTimeout(resolve, 300))
+      if (who === 'the same person') type(session, 'a')
+      else session.hear(server.byBob({ from: 0, insert: 'b' }))
+      await wait(100)
+    }
+    expect(server.note.title).toBe('Plan B')
+    expect(server.requests.filter((request) => request.startsWith('change '))).toHaveLength(1)
   })
 
   it('that two people change at once contain what both wrote', async () => {
@@ -451,7 +522,7 @@ describe('offline', () => {
   })
 
   it('says when the device keeps nothing', async () => {
-    drafts = { put: () => Promise.reject(new Error('quota')), remove: () => Promise.resolve(), all: () => Promise.resolve([]) }
+    drafts = { ...drafts, put: () => Promise.reject(new Error('quota')) }
     server.failing = unreachable('t')
     const session = open()
     type(session, 'x')
@@ -620,7 +691,7 @@ describe('on a connection that stalls', () => {
       return { body: text.replace(/\d+/, '120') }
     }
     session = open()
-    session.setCompany(true)
+    session.setCollaborators(true)
   })
 
   describe.each([4_000, 15_000, 45_000])('for %i ms', (time) => {
@@ -846,12 +917,12 @@ describe('a refusal', () => {
     expect(server.requests).toHaveLength(1)
     await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('one\ntwo\nthree much more'))
 
-    session.insist()
+    session.retryNow()
     expect(session.state).toBe('saving')
     await settle()
     expect(session.state).toBe('refused')
     server.failing = undefined
-    session.insist()
+    session.retryNow()
     await settle()
     expect(session.state).toBe('saved')
     expect(server.note.body).toBe('one\ntwo\nthree much more')
@@ -871,6 +942,87 @@ describe('a refusal', () => {
     await settle()
     expect(session.state).toBe('saved')
     expect(server.note).toMatchObject({ title: 'Another', body: 'fits' })
+  })
+
+  describe('of an oversized paste', () => {
+    const paste = 'x'.repeat(2_000)
+    function undo(session: EditSession): void {
+      const { length } = session.doc
+      session.type(ChangeSet.of({ from: length - paste.length, to: length }, length))
+    }
+    function limit<Request extends unknown[], Response>(send: (...request: Request) => Promise<Response>) {
+      return async (...request: Request) => {
+        if (!JSON.stringify(request).includes(paste)) return send(...request)
+        server.requests.push('too large')
+        await server.hold
+        throw error(413, 'body-too-long')
+      }
+    }
+    beforeEach(() => {
+      server.type = limit(server.type.bind(server))
+      server.merge = limit(server.merge.bind(server))
+    })
+
+    it.each(['this tab', 'the next tab'])('passes in %s if it was undone before the response', async (tab) => {
+      let session = open()
+      const release = server.stall()
+      type(session, `!${paste}`)
+      await wait(1_100)
+      undo(session)
+      if (tab === 'the next tab') {
+        session.close()
+        await vi.waitFor(async () => expect((await stored())?.edits).toHaveLength(2))
+        session = EditSession.adopt((await stored())!, options())
+      }
+      release()
+      await settle()
+      expect([session.state, server.note.body]).toEqual(['saved', 'one\ntwo\nthree!'])
+    })
+
+    it('passes after undo although it follows a late change whose response was lost', async () => {
+      const session = open()
+      type(session, '!')
+      server.byBob({ from: 0, insert: '# ' })
+      await wait(900)
+      vi.setSystemTime(Date.now() + 4_000)
+      server.merging = (text) => {
+        server.deaf = server.late.length === 1
+        return { body: `# ${text}` }
+      }
+      await session.flush()
+      server.deaf = false
+      type(session, paste)
+      await settle()
+      expect(session.state).toBe('refused')
+      undo(session)
+      await settle()
+      expect([session.state, server.note.body]).toEqual(['saved', '# one\ntwo\nthree!'])
+    })
+
+    it('stays, without further requests, if too little was removed', async () => {
+      const session = open()
+      const release = server.stall()
+      type(session, paste + paste)
+      await wait(1_100)
+      undo(session)
+      release()
+      await wait(60_000)
+      expect([session.state, ...server.requests]).toEqual(['refused', 'too large', 'changes', 'too large'])
+    })
+  })
+
+  it('of a title passes if that was corrected before the response', async () => {
+    const session = open()
+    const release = server.stall()
+    server.failing = error(400, 'title-too-long')
+    session.edit({ title: 'x'.repeat(301) })
+    await wait(700)
+    session.edit({ title: 'short' })
+    release()
+    await wait(0)
+    server.failing = undefined
+    await settle()
+    expect([session.state, server.note.title]).toEqual(['saved', 'short'])
   })
 
   it('of an edit that the server had stored before does not store it twice', async () => {
@@ -904,7 +1056,7 @@ describe('a refusal', () => {
     await settle()
     await is(again, 'refused')
     server.failing = undefined
-    again.insist()
+    again.retryNow()
     await settle()
     await is(again, 'saved')
     expect(server.note).toMatchObject({ title: 'New', body: 'x' })

@@ -10,10 +10,10 @@ import type { Draft, DraftStore } from '../offline/drafts'
 import { Copy } from './copy'
 import { copyIn, draftOf, empty } from './draft'
 import { FieldEdits, type FieldNews, type Fields } from './fields'
-import { DraftKeeper } from './keeper'
 import { Pace } from './pace'
 import { Requests } from './requests'
 import { type Backend, Sender } from './sender'
+import { DraftWriter } from './writer'
 
 /** The save state: Saved, Saving…, On this device, not sent yet, Not accepted: copy it. */
 export type SaveState = 'saved' | 'saving' | 'local' | 'refused'
@@ -34,6 +34,8 @@ export interface SessionListener {
 export interface SessionOptions {
   userId: string
   tab: string
+  /** No other tab opens a draft while this one is open. That takes Web Locks. */
+  exclusive: boolean
   backend: Backend
   drafts: DraftStore
   now?: () => number
@@ -56,7 +58,7 @@ export class EditSession {
   private readonly sender: Sender
   private readonly pace: Pace
   private readonly requests: Requests
-  private readonly keeper: DraftKeeper
+  private readonly writer: DraftWriter
   private readonly listeners = new Set<SessionListener>()
 
   private constructor(
@@ -64,25 +66,29 @@ export class EditSession {
     private readonly options: SessionOptions,
     private readonly copy: Copy,
     draft?: Draft,
+    noteId = draft?.noteId,
   ) {
-    copy.edited = (change, by) => this.emit((l) => l.edited?.(change, by))
+    copy.onEdit = (change, by) => this.emit((l) => l.edited?.(change, by))
     const hooks = {
-      keep: () => this.keeper.write(),
       confirmed: (note: Note) => this.emit((l) => l.confirmed?.(note)),
       conflicted: (merged: MergedNote) => this.emit((l) => l.conflicted?.(merged)),
       rewound: (note: Note) => this.emit((l) => l.rewound?.(note)),
     }
-    copy.diverged = draft?.diverged ?? false
-    this.sender = new Sender(copy, options.backend, hooks, draft)
-    this.keeper = new DraftKeeper(options.drafts, key, () => (this.unsent ? this.draft() : undefined), () => this.tell(), draft !== undefined)
+    this.sender = new Sender(copy, options.backend, hooks, { ...draft, noteId })
+    this.writer = new DraftWriter(options.drafts, {
+      exclusive: options.exclusive,
+      adopted: draft,
+      draft: () => (this.unsent ? this.draft() : undefined),
+      changed: () => this.notify(),
+    })
     this.pace = new Pace(options.now, options.random)
     this.requests = new Requests(this.pace, {
       next: () => (this.lost ? undefined : this.sender.next()),
       rejected: (err) => this.sender.rejected(err),
       changed: () => {
         this.noticeOffline()
-        this.keeper.soon()
-        this.tell()
+        this.writer.soon()
+        this.notify()
       },
     })
   }
@@ -90,9 +96,8 @@ export class EditSession {
   /** A session for a note from the server. */
   static of(note: Note, options: SessionOptions): EditSession {
     const text = new TextClient(note.version, textOf(note.body))
-    const session = new EditSession(randomHex(8), options, new Copy(text, new FieldEdits(note, note.version)))
-    session.sender.id = note.id
-    return session
+    const copy = new Copy(text, new FieldEdits(note, note.version))
+    return new EditSession(randomHex(8), options, copy, undefined, note.id)
   }
 
   /** A session for a new note. Without content, nothing is sent before the first edit. */
@@ -103,10 +108,11 @@ export class EditSession {
     return session
   }
 
-  /** A session for a draft from an earlier tab. */
-  static adopt(draft: Draft, options: SessionOptions): EditSession {
-    const session = new EditSession(draft.key, options, copyIn(draft), draft)
-    void session.keeper.write() // now it belongs to this tab
+  /** A session for a draft that another tab has left. That tab may have sent any part of it. */
+  static adopt(draft: Draft, options: SessionOptions, key = draft.key): EditSession {
+    const session = new EditSession(key, options, copyIn(draft), draft)
+    session.sender.seal()
+    void session.writer.write()
     session.requests.later()
     return session
   }
@@ -123,7 +129,7 @@ export class EditSession {
 
   /** Why the server rejected the text. The next edit tries again, unless the workspace is full. */
   get refusal(): ApiError | undefined {
-    return this.sender.refusal
+    return this.sender.error
   }
 
   /** The server's note if the person's text is based on a version that it has lost. `discard` continues with it. */
@@ -138,7 +144,7 @@ export class EditSession {
 
   /** The note as the server has it in `version`; undefined while its title or tags are unknown. */
   get saved(): Content | undefined {
-    if (this.copy.diverged) return undefined
+    if (this.copy.isDiverged) return undefined
     return this.copy.fields.version === this.version ? { ...this.copy.fields.base, body: stringOf(this.copy.text.saved) } : undefined
   }
 
@@ -185,29 +191,27 @@ export class EditSession {
 
   /** The browser cannot store drafts. */
   get deviceFails(): boolean {
-    return this.keeper.fails
+    return this.writer.fails
   }
 
   /** The person changed the title or the tags. */
   edit({ title = this.copy.fields.mine.title, tags = this.copy.fields.mine.tags }: Partial<Fields>): void {
-    if (!this.copy.fields.edit({ title, tags })) return
-    if (!this.lost && !this.refusal?.full) this.sender.refusal = undefined
-    this.edited()
+    if (this.copy.fields.edit({ title, tags })) this.edited()
   }
 
   /** The person changed the text. The change starts from `doc`. */
   type(change: ChangeSet): void {
-    this.copy.text.type(change, this.copy.disconnectedAt)
+    this.copy.type(change)
     this.noticeOffline()
-    if (!this.lost && !this.sender.hasNoRoom) this.sender.refusal = undefined
     this.edited()
   }
 
   private edited(): void {
+    if (!this.lost) this.sender.edited()
     this.pace.edited()
-    this.keeper.soon()
+    this.writer.soon()
     this.requests.later()
-    this.tell()
+    this.notify()
   }
 
   /** Without a network, edits are late at once. */
@@ -217,20 +221,20 @@ export class EditSession {
 
   /** Whether live events arrive. */
   setConnected(connected: boolean): void {
-    if (connected && this.copy.disconnectedAt !== undefined) this.verify()
-    this.copy.disconnectedAt = connected ? undefined : (this.copy.disconnectedAt ?? Date.now())
+    this.copy.setConnected(connected)
+    this.requests.later()
   }
 
   /** Asks the server whether it still has the version that the text is based on. */
   verify(): void {
     if (!this.id) return
-    this.copy.unverified = true
+    this.copy.markUnverified()
     this.requests.later()
   }
 
-  /** Whether somebody else has the note open. Then each letter is sent at once. */
-  setCompany(company: boolean): void {
-    this.pace.company = company
+  /** Whether somebody else has the note open. Then each keystroke is sent at once. */
+  setCollaborators(present: boolean): void {
+    this.pace.hasCollaborators = present
     this.requests.later()
   }
 
@@ -239,32 +243,32 @@ export class EditSession {
    * to this one; if not, it asks the server.
    */
   hear({ version, title, tags, edits }: News): boolean {
-    if (version <= this.copy.lostUpTo) {
+    if (this.copy.mayBeLost(version)) {
       if (version > this.version) this.verify()
       return this.version >= version
     }
-    if (!this.copy.diverged) this.copy.fields.learn({ version, title, tags })
+    if (!this.copy.isDiverged) this.copy.fields.learn({ version, title, tags })
     if (edits) this.copy.take({ version, edits })
-    this.heard(version)
+    this.announce(version)
     return this.version >= version
   }
 
   /** Takes a version of the note that came from the server. A text is verified before it is replaced. */
   remote(note: Note): void {
     const { copy } = this
-    if (!this.id || copy.diverged) return
+    if (!this.id || copy.isDiverged) return
     if (note.version < copy.text.oldest || (note.version === this.version && !copy.isBasedOn(note))) this.verify()
     if (note.version <= Math.min(this.version, copy.fields.version)) return
     copy.fields.learn(note)
-    if (note.version > this.version && copy.text.isSaved) copy.newer = note
-    this.heard(note.version)
+    if (note.version > this.version && copy.text.isSaved) copy.markUnverified(note)
+    this.announce(note.version)
   }
 
-  private heard(version: number): void {
-    this.copy.heard(version)
-    this.keeper.soon()
+  private announce(version: number): void {
+    this.copy.announce(version)
+    this.writer.soon()
     this.requests.later()
-    this.tell()
+    this.notify()
   }
 
   /**
@@ -273,12 +277,12 @@ export class EditSession {
    */
   async flush(): Promise<void> {
     await this.requests.flush()
-    await this.keeper.write()
+    await this.writer.write()
   }
 
   /** Writes unsent changes to the device and sends them now, because the page may close. */
   keep(): void {
-    void this.keeper.write()
+    void this.writer.write()
     if (!this.requests.failure) this.requests.now()
   }
 
@@ -288,27 +292,27 @@ export class EditSession {
   }
 
   /** Sends rejected text once more: the person says that there is room now. */
-  insist(): void {
-    this.sender.refusal = undefined
+  retryNow(): void {
+    this.sender.unblock()
     this.requests.retry()
-    this.tell()
+    this.notify()
   }
 
   /** The person can no longer see the note. Unsent changes stay as a draft. */
   lose(): void {
     this.lost = true
     this.requests.later()
-    this.keeper.soon()
-    this.tell()
+    this.writer.soon()
+    this.notify()
   }
 
   /** The person can see the note again. */
-  regain(): void {
+  restoreAccess(): void {
     if (!this.lost) return
     this.lost = false
-    this.sender.refusal = undefined
+    this.sender.unblock()
     this.requests.later()
-    this.tell()
+    this.notify()
   }
 
   get isLost(): boolean {
@@ -317,31 +321,29 @@ export class EditSession {
 
   /** Deletes the draft: the text was saved elsewhere, or the person wants to delete it. */
   async discard(): Promise<void> {
-    this.sender.refusal = this.requests.failure = undefined
-    this.copy.fields.discard()
-    this.copy.diverged = false
-    if (this.serverNote) this.copy.rewind(this.serverNote)
-    else this.copy.replace(new TextClient(this.copy.text.version, this.copy.text.saved), this.options.userId)
+    this.requests.failure = undefined
+    this.sender.discard()
+    this.copy.discard(this.options.userId)
     this.requests.later()
-    this.tell()
-    await this.keeper.write()
+    this.notify()
+    await this.writer.write()
   }
 
-  /** Stops all timers. Unsent changes stay on the device for the next session. */
+  /** Stops sending until `retry`, and drops the listeners. Unsent changes stay on the device. */
   close(): void {
     this.requests.stop()
-    void this.keeper.write()
+    void this.writer.write()
     this.listeners.clear()
   }
 
-  private draft(): Draft {
+  private draft(): Omit<Draft, 'key'> {
+    const { userId, tab, exclusive, now = Date.now } = this.options
+    if (!exclusive) this.sender.seal()
     const { id, first, createKey } = this.sender
-    const { userId, tab, now = Date.now } = this.options
-    const { diverged } = this.copy
-    return { ...draftOf(this.copy, id), key: this.key, userId, first, createKey, diverged, tab, savedAt: now() }
+    return { ...draftOf(this.copy, id), session: this.key, userId, first, createKey, tab, savedAt: now() }
   }
 
-  private tell(): void {
+  private notify(): void {
     this.emit((l) => l.changed?.())
   }
 

@@ -6,11 +6,12 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createApp } from 'vue'
 import type { NewEdit, Note } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { Browser } from '@/testing/saving/browser'
 import { keys } from '../runtime/keys'
 import { runtimeKey, type Runtime } from '../runtime'
 import { useSession } from '../session/store'
 import type { Draft } from '../offline/drafts'
-import { useEditing } from './store'
+import { loadSession, useEditing } from './store'
 
 vi.mock('vue-router', () => ({ useRouter: () => ({}) }))
 
@@ -45,17 +46,19 @@ const draft: Draft = {
   savedAt: 1,
 }
 
-/** The locks of open tabs. */
-const held = new Map<string, () => void>()
-const locks = {
-  query: () => Promise.resolve({ held: [...held.keys()].map((name) => ({ name })) }),
-  request: async (name: string, use: () => Promise<unknown>) => {
-    if (held.has(name)) await new Promise<void>((free) => held.set(name, free))
-    await use()
-  },
-}
+let browser: Browser
 
-async function open(drafts: Draft[] | Promise<Draft[]>, read = () => Promise.resolve(note)) {
+const wait = (time: number) => vi.advanceTimersByTimeAsync(time)
+
+await loadSession() // a real import does not follow fake timers
+
+async function open(drafts: Draft[], read = () => Promise.resolve(note), hasLocks = true) {
+  const tab = browser.open()
+  for (const one of drafts) browser.records.set(one.key, { ...one })
+  Object.defineProperty(navigator, 'locks', { value: hasLocks ? tab.locks : undefined, configurable: true })
+  vi.stubGlobal('BroadcastChannel', function (name: string) {
+    return tab.channel(name)
+  })
   const type = vi.fn((_id: string, { key, change }: NewEdit) =>
     Promise.resolve({ version: 2, versions: [{ version: 2, edits: [{ key, actorId: 'ann', change }] }] }),
   )
@@ -65,7 +68,7 @@ async function open(drafts: Draft[] | Promise<Draft[]>, read = () => Promise.res
     notes: { type, read, verify, changes: () => Promise.resolve({ version: 1, versions: [] }) },
     people: { all: () => Promise.resolve([]) },
     keeper: { subscribe: () => undefined },
-    drafts: { all: () => Promise.resolve(drafts), put: () => Promise.resolve(), remove: () => Promise.resolve() },
+    drafts: tab.drafts,
   }
   const client = new QueryClient()
   client.setQueryData(keys.note('n1'), note)
@@ -74,16 +77,19 @@ async function open(drafts: Draft[] | Promise<Draft[]>, read = () => Promise.res
   app.use(createPinia()).use(VueQueryPlugin, { queryClient: client })
   app.runWithContext(useSession).user = { id: 'ann' } as never
   const editing = app.runWithContext(useEditing)
-  await vi.waitFor(() => expect(editing.adopted).toBe(true))
+  while (!editing.adopted) await wait(10)
   await editing.open(note)
   const release = editing.hold(editing.find('n1')!)
   return { editing, client, type, release }
 }
 
-beforeEach(() => void Object.defineProperty(navigator, 'locks', { value: locks, configurable: true }))
+beforeEach(() => {
+  browser = new Browser()
+  vi.useFakeTimers()
+})
 afterEach(() => {
-  held.clear()
-  Reflect.deleteProperty(navigator, 'locks')
+  vi.clearAllTimers()
+  vi.useRealTimers()
 })
 
 it('shows a live event in the open note and in the cached one', async () => {
@@ -104,7 +110,7 @@ it('caches the text of an event that had to wait for a response', async () => {
     return Promise.resolve({ version: 3, versions })
   })
   editing.find('n1')!.type(ChangeSet.of({ from: 0, insert: '¡' }, 3))
-  await editing.flushAll()
+  await Promise.all([editing.flushAll(), wait(100)])
   expect(client.getQueryData(keys.note('n1'))).toMatchObject({ body: '¡one!', version: 3 })
 })
 
@@ -126,27 +132,49 @@ it('reads a note again whose old text arrives after a draft was sent', async () 
 })
 
 it('sends a draft that the device was slow to find', async () => {
-  vi.useFakeTimers()
-  let find: (drafts: Draft[]) => void
-  const opening = open(new Promise((resolve) => (find = resolve)))
-  await vi.advanceTimersByTimeAsync(2_000)
-  const { type } = await opening
+  browser.health = 'hangs'
+  const { type } = await open([draft])
   expect(type).not.toHaveBeenCalled()
-  find!([draft])
-  await vi.waitFor(() => expect(type).toHaveBeenCalled())
-  vi.useRealTimers()
+  browser.health = 'works'
+  await wait(5_000)
+  expect(type).toHaveBeenCalledOnce()
+})
+
+it('sends a draft once although the device cannot write', async () => {
+  browser.health = 'full'
+  const { type } = await open([draft])
+  await wait(10_000)
+  expect([type.mock.calls.length, browser.records.size]).toEqual([1, 0])
 })
 
 it('sends the draft of another tab when that tab has closed, though the note is open', async () => {
-  held.set('nw-tab-other', () => undefined)
+  const other = browser.open()
+  void other.locks.request('nw-tab-other', () => new Promise(() => undefined))
   const { editing, type } = await open([draft])
-  const shown = editing.find('n1')
-  expect(shown?.mine.body).toBe('one')
-  const close = held.get('nw-tab-other')!
-  held.delete('nw-tab-other')
-  close()
-  await vi.waitFor(() => expect(type.mock.lastCall?.[1]).toMatchObject({ key: 'k1', version: 1 }))
-  expect(editing.find('n1')).toBe(shown)
+  const shown = editing.find('n1')!
+  await wait(10_000)
+  expect([shown.mine.body, editing.stateOf(shown)]).toEqual(['one', 'elsewhere'])
+  other.close()
+  await wait(5_000)
+  expect(type.mock.lastCall?.[1]).toMatchObject({ key: 'k1', version: 1 })
+  expect([editing.find('n1'), editing.stateOf(shown)]).toEqual([shown, 'saved'])
+})
+
+it('sends the draft of a closed tab whose lock a tab of 0.5.0 takes again and again', async () => {
+  const { locks } = browser.open()
+  const spin = () => void locks.request('nw-tab-other', spin)
+  spin()
+  const { type } = await open([draft])
+  await wait(3_000)
+  expect(type).toHaveBeenCalledOnce()
+})
+
+it('without Web Locks, leaves a draft to a tab of 0.5.0 for as long as that writes it', async () => {
+  const { editing, type } = await open([{ ...draft, savedAt: Date.now() }], undefined, false)
+  await wait(60_000)
+  expect([type.mock.calls.length, editing.stateOf(editing.find('n1')!)]).toEqual([0, 'elsewhere'])
+  await wait(10_000)
+  expect(type).toHaveBeenCalledOnce()
 })
 
 it('does not take a new note for lost because the server does not know its temporary id', async () => {

@@ -2,9 +2,11 @@ import { useQueryClient } from '@tanstack/vue-query'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowReactive, shallowRef, triggerRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
+import { ours } from '@/api/base'
 import type { LiveData } from '@/api/gen/live/events'
 import type { MergedNote, Note } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { randomHex } from '@/api/random'
 import { i18n } from '@/i18n'
 import { loadAhead } from '@/ui/loadAhead'
 import { loadOnce } from '@/ui/loadOnce'
@@ -16,11 +18,16 @@ import { keys } from '../runtime/keys'
 import { usePeople } from '../people/store'
 import { useRuntime } from '../runtime'
 import { useSession } from '../session/store'
-import type { Draft } from '../offline/drafts'
-import type { EditSession, SessionOptions } from './session'
+import { type Draft, within } from '../offline/drafts'
+import { DraftOwnership } from './ownership'
+import type { EditSession, SaveState, SessionOptions } from './session'
+import { Tabs } from './tabs'
 
 /** Sessions use CodeMirror's texts, which are too large for the first page. */
 export const loadSession = loadOnce(() => import('./session'))
+
+/** Notes open without their drafts if the device's storage takes more milliseconds. */
+const storageTimeout = 2_000
 
 /** The notes that are open in this tab, and the drafts that wait to be sent. */
 export const useEditing = defineStore('editing', () => {
@@ -33,8 +40,8 @@ export const useEditing = defineStore('editing', () => {
   const notices = useNotices()
   const router = useRouter()
   const sessions = shallowReactive(new Map<string, EditSession>())
-  /** Tabs that are open and have drafts. */
-  const awaited = new Set<string>()
+  /** Sessions with unsent text whose person has been signed out. They continue at that person's next sign-in. */
+  const suspended = new Map<EditSession, string>()
   /** Increases when any session changes. */
   const pulse = shallowRef(0)
   const watched = new Map<string, number>()
@@ -47,19 +54,15 @@ export const useEditing = defineStore('editing', () => {
   /** By the ids of notes: the person's late changes that have become suggestions, until they have dealt with them. */
   const conflicts = shallowReactive(new Map<string, { threads: string[]; text: string }>())
 
+  const tabs = new Tabs(tab, navigator.locks, new BroadcastChannel(ours('nw-drafts')))
+  const ownership = new DraftOwnership(tabs, drafts, { loadAdopter, changed: () => triggerRef(pulse) })
+
   const options = (): SessionOptions => ({
     userId: account.user?.id ?? '',
     tab,
+    exclusive: tabs.hasLocks,
     drafts,
-    backend: {
-      create: (content, key) => notes.create(content, key),
-      read: (id) => notes.read(id),
-      change: (id, version, change) => notes.change(id, version, change),
-      type: notes.type,
-      merge: notes.merge,
-      changes: notes.changes,
-      verify: notes.verify,
-    },
+    backend: notes,
   })
 
   function add(session: EditSession): EditSession {
@@ -69,6 +72,8 @@ export const useEditing = defineStore('editing', () => {
         triggerRef(pulse)
         cacheDeferred(session)
         settle(session)
+        promote(session)
+        publish()
       },
       confirmed: (note) => {
         if (client.getQueryData(keys.note(note.id))) cache.store(note)
@@ -80,7 +85,14 @@ export const useEditing = defineStore('editing', () => {
         for (const key of [keys.lists, keys.threads(note.id), keys.revisions(note.id)]) refresh.stale(key)
       },
     })
+    publish()
     return session
+  }
+
+  /** Tells the other tabs which notes have unsent text here. */
+  function publish(): void {
+    const waiting = [...sessions.values()].filter(({ id, unsent }) => id && unsent)
+    tabs.publish(waiting.map(({ id, state }) => ({ noteId: id!, sending: state === 'saving' })))
   }
 
   /** The note's page shows the conflicts. If it is not open, a message leads there. */
@@ -100,6 +112,22 @@ export const useEditing = defineStore('editing', () => {
    */
   const findAll = (id: string) => [...sessions.values()].filter((s) => s.id === id || s.key === id)
   const find = (id: string): EditSession | undefined => findAll(id)[0]
+
+  /** Makes the page show a draft that cannot be sent, unless its own session has unsent text. */
+  function promote(session: EditSession): void {
+    if (!session.id || session.state === 'saved' || session.state === 'saving') return
+    const shown = find(session.id)
+    if (!shown || shown === session || shown.unsent) return
+    sessions.delete(shown.key)
+    sessions.set(shown.key, shown)
+  }
+
+  /** The save state of a session's note on this device: it includes the other sessions and tabs. */
+  function stateOf(session: EditSession): SaveState | 'elsewhere' {
+    if (!session.id) return session.state
+    const unsaved = [session, ...findAll(session.id)].find(({ state }) => state !== 'saved')
+    return unsaved?.state ?? ownership.stateOf(session.id) ?? 'saved'
+  }
 
   /** Opens the session of a note from the server. Each note has one. */
   async function open(note: Note): Promise<void> {
@@ -142,37 +170,39 @@ export const useEditing = defineStore('editing', () => {
     session.close()
   }
 
-  /** Opens the drafts that earlier visits left on this device. */
-  async function adopt(userId: string): Promise<void> {
-    const all = drafts.all(userId).catch(() => [])
-    const found = await Promise.race([all, after(storageTimeout)])
-    if (found) return take(userId, found)
-    if (account.user?.id === userId) adopted.value = true
-    await take(userId, await all)
-  }
-
-  async function take(userId: string, found: Draft[]): Promise<void> {
-    const busy = await otherTabs()
-    const code = found.length ? await loadSession().catch(() => undefined) : undefined // retryAll tries again
-    if (account.user?.id !== userId) return
-    for (const draft of found) {
-      if (draft.tab !== tab && busy.has(draft.tab)) adoptAfter(draft.tab)
-      else if (code && !sessions.has(draft.key)) {
-        add(code.EditSession.adopt(draft, options()))
-        if (draft.noteId) void catchUp(draft.noteId)
-      }
+  async function loadAdopter(): Promise<(draft: Draft) => void> {
+    const { EditSession } = await loadSession()
+    return (draft) => {
+      const key = draft.session ?? draft.key
+      const { userId } = draft
+      const session = EditSession.adopt(draft, { ...options(), userId }, sessions.has(key) ? randomHex(8) : key)
+      if (userId === account.user?.id) resume(session)
+      else suspend(session, userId)
     }
-    adopted.value = true
   }
 
-  /** Opens the drafts of another tab when it has closed. */
-  function adoptAfter(other: string): void {
-    if (awaited.has(other)) return
-    awaited.add(other)
-    void navigator.locks.request(lockOf(other), async () => {
-      awaited.delete(other)
-      if (account.user) await adopt(account.user.id)
-    })
+  function suspend(session: EditSession, userId: string): void {
+    session.close()
+    if (session.unsent) suspended.set(session, userId)
+  }
+
+  function resume(session: EditSession): void {
+    suspended.delete(session)
+    add(session).retry()
+    triggerRef(pulse)
+    if (session.id) void catchUp(session.id)
+  }
+
+  async function switchPerson(userId = '', previous = ''): Promise<void> {
+    for (const session of sessions.values()) suspend(session, previous)
+    sessions.clear()
+    watched.clear()
+    conflicts.clear()
+    adopted.value = false
+    const searching = ownership.setPerson(userId)
+    for (const [session, owner] of suspended) if (owner === userId) resume(session)
+    await within(storageTimeout, searching)
+    if (account.user?.id === userId) adopted.value = true
   }
 
   function learnt(note: Note): void {
@@ -225,7 +255,7 @@ export const useEditing = defineStore('editing', () => {
       await settled(client, keys.note(id))
       const note = await client.fetchQuery({ queryKey: keys.note(id), queryFn: ({ signal }) => notes.read(id, { signal }), staleTime: 0 })
       cache.store(note)
-      for (const session of findAll(id)) session.regain()
+      for (const session of findAll(id)) session.restoreAccess()
       learnt(note)
     } catch (err) {
       if (err instanceof ApiError && err.status === 404) lost(id)
@@ -245,29 +275,18 @@ export const useEditing = defineStore('editing', () => {
 
   function retryAll(): void {
     for (const session of sessions.values()) session.retry()
-    if (account.user) void adopt(account.user.id)
+    void ownership.scan()
   }
 
   const flushAll = () => Promise.all([...sessions.values()].map((s) => s.flush()))
 
   const unsent = computed(() => (pulse.value, [...sessions.values()].filter((s) => s.unsent)))
 
-  watch(
-    () => account.user?.id,
-    (id) => {
-      for (const session of sessions.values()) session.close()
-      sessions.clear()
-      watched.clear()
-      conflicts.clear()
-      adopted.value = false
-      if (id) void adopt(id)
-    },
-    { immediate: true },
-  )
+  /** Somebody who has been signed out has unsent text that only this tab has. */
+  const hasTextInMemory = () => [...suspended.keys()].some((session) => session.unsent && session.deviceFails)
 
-  // Without Web Locks a browser cannot tell which tabs are open. Then every draft is opened; the
-  // server applies each edit once.
-  if ('locks' in navigator) void navigator.locks.request(lockOf(tab), () => new Promise(() => undefined))
+  watch(() => account.user?.id, switchPerson, { immediate: true })
+
   loadAhead(loadSession)
   const keepAll = () => sessions.forEach((session) => session.keep())
   addEventListener('pagehide', keepAll)
@@ -275,21 +294,11 @@ export const useEditing = defineStore('editing', () => {
     if (document.hidden) keepAll()
   })
   addEventListener('beforeunload', (event) => {
-    if (unsent.value.length) event.preventDefault()
+    if (unsent.value.length || hasTextInMemory()) event.preventDefault()
   })
 
-  return { sessions, conflicts, pulse, adopted, missing, unsent, find, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll }
+  return {
+    sessions, conflicts, pulse, adopted, missing, unsent,
+    find, stateOf, hasTextInMemory, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll,
+  }
 })
-
-/** Notes open without their drafts if the device's storage takes more milliseconds. */
-const storageTimeout = 2_000
-
-const after = (wait: number) => new Promise<undefined>((resolve) => setTimeout(resolve, wait))
-
-const lockOf = (tab: string) => `nw-tab-${tab}`
-
-async function otherTabs(): Promise<Set<string>> {
-  if (!('locks' in navigator)) return new Set()
-  const { held = [] } = await navigator.locks.query()
-  return new Set(held.map((lock) => lock.name?.replace(lockOf(''), '') ?? ''))
-}

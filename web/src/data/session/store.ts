@@ -37,6 +37,7 @@ export const useSession = defineStore('session', () => {
   keeper.subscribe({ renewed: () => undefined, ended: () => end('ended') })
   tabs.onmessage = ({ data }: MessageEvent<'out' | string>) => {
     if (data === 'out') end('signed-out')
+    else if (!user.value && data === lastUserId.value) void start() // a reload would drop text that is only in memory
     else if (user.value?.id !== data) location.reload() // another tab signed in
   }
 

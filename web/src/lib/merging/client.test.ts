@@ -1,19 +1,10 @@
 import { ChangeSet, type ChangeSpec, Text } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
 import type { NewEdit, TextVersion } from '@/api/gen/note'
+import { randomOf } from '@/testing/random'
 import { size } from '@/testing/size'
 import { TextClient, type UnsentEdit } from './client'
 import { textOf } from './text'
-
-/** mulberry32. A run is repeated by its seed. */
-function randomOf(seed: number): (below: number) => number {
-  return (below) => {
-    seed = (seed + 0x6d2b79f5) | 0
-    let t = Math.imul(seed ^ (seed >>> 15), 1 | seed)
-    t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t
-    return Math.floor((((t ^ (t >>> 14)) >>> 0) / 4294967296) * below)
-  }
-}
 
 /** The server's side of the protocol: edits that arrive together become one version. */
 class Service {

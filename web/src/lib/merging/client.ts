@@ -21,6 +21,9 @@ const maxPassed = 100
 /** After so many milliseconds, an edit that has missed another is late. The note service has the same limit. */
 const lateAfter = 3_000
 
+/** The note service takes this many edits in one late change. */
+const maxLateEdits = 100
+
 /** An edit as it was typed, with the version and the text that were on the screen. */
 interface Unmapped {
   version: number
@@ -35,12 +38,14 @@ interface Pending {
   typedAt: number
   key: string
   change: ChangeSet
-  /** It was mapped or may have been sent, so its key must not be used for more text. */
+  /** It was mapped, or this or another tab may have sent it, so its key must not be used for more text. */
   sealed: boolean
   /** Set once `change` is mapped over somebody else's edit. */
   unmapped?: Unmapped
   /** It was sent as a late change. Only the response to that says what became of it. */
   merging?: boolean
+  /** The server has it. It remains as the base of the edits after it. */
+  stored?: boolean
 }
 
 const jsonOf = (change: ChangeSet) => change.toJSON() as unknown[]
@@ -129,6 +134,11 @@ export class TextClient {
     return this.pending.length === 0
   }
 
+  /** The length of the text after each edit that the server may lack. */
+  get unsentLengths(): number[] {
+    return this.pending.filter(({ stored }) => !stored).map(({ change }) => change.newLength)
+  }
+
   /**
    * Whether the unsent edits are late if they have missed those of others. Merging them by characters could
    * make words that nobody wrote, so the server merges them by sentences.
@@ -168,6 +178,11 @@ export class TextClient {
     if (this.pending.at(-1)!.change.empty) this.pending.pop()
   }
 
+  /** Ends the last edit. What is typed next gets another key. */
+  seal(): void {
+    for (const edit of this.pending) edit.sealed = true
+  }
+
   /** What to send now; the same edit until a version contains it. */
   request(): NewEdit | undefined {
     const [first] = this.pending
@@ -182,7 +197,7 @@ export class TextClient {
    */
   lateChange(): LateChange {
     const oldest = this.pending.find(({ unmapped }) => unmapped)?.unmapped
-    const edits = this.pending.filter(({ unmapped }) => unmapped?.version === oldest?.version)
+    const edits = this.pending.filter(({ unmapped }) => unmapped?.version === oldest?.version).slice(0, maxLateEdits)
     for (const edit of edits) edit.sealed = edit.merging = true
     return {
       version: oldest?.version ?? this.version,
@@ -201,7 +216,7 @@ export class TextClient {
     const merged = this.pending.splice(0, this.pending.findIndex((edit) => edit.key === key) + 1)
     const change = merged.map((edit) => edit.change).reduce((all, next) => all.compose(next))
     const { since, typedAt } = this.pending[0]!
-    this.pending.unshift({ key, change, since, typedAt, sealed: true, merging: true })
+    this.pending.unshift({ key, change, since, typedAt, sealed: true, merging: true, stored: true })
   }
 
   /**
@@ -269,22 +284,25 @@ export class TextClient {
   }
 
   /** The server created the note, with the first edit if `sent`. */
-  created(version: number, sent: boolean): void {
+  created(sent: boolean): void {
     if (sent) this.saved = this.pending.shift()!.change.apply(this.saved)
-    this.version = version
+    this.version = 1
   }
 
   /**
-   * Makes all unsent edits one new edit. Call this only if the server has rejected the edit under
-   * way and this client has all versions.
+   * Makes one new edit of those that the server lacks. Call this only if it has rejected the edit
+   * under way. `versions` are all that this client has not taken.
    */
-  regroup(): void {
-    const [first, ...rest] = this.pending
+  regroup(versions: TextVersion[] = []): void {
+    const keys = new Set(versions.flatMap(({ edits }) => edits.map(({ key }) => key)))
+    const storedCount = this.pending.findLastIndex(({ key, stored }) => stored || keys.has(key)) + 1
+    const [first, ...rest] = this.pending.splice(storedCount)
+    for (const edit of this.pending) edit.stored = true
     if (!first) return
     const change = rest.reduce((all, next) => all.compose(next.change), first.change)
     const { since, typedAt } = first
     const unmapped = rest.length ? undefined : first.unmapped // the person has revised the mapped text
-    this.pending = change.empty ? [] : [{ key: this.newKey(), change, sealed: !!unmapped, since, typedAt, unmapped }]
+    if (!change.empty) this.pending.push({ key: this.newKey(), change, sealed: !!unmapped, since, typedAt, unmapped })
   }
 
   /** Whether a change of the saved text flips the box of a task as the first unsent edit does. That counts once. */

@@ -58,10 +58,10 @@ const stop = props.session.listen({
 onBeforeUnmount(stop)
 watch(
   () => live.state === 'live' && live.present.length > 0,
-  (company) => props.session.setCompany(company),
+  (present) => props.session.setCollaborators(present),
   { immediate: true },
 )
-onBeforeUnmount(() => props.session.setCompany(false))
+onBeforeUnmount(() => props.session.setCollaborators(false))
 watch(
   () => live.state === 'live',
   (connected) => props.session.setConnected(connected),

@@ -25,7 +25,7 @@ const title = computed(() => {
   <div>
     <ErrorNote :error="refusal" :title="title" />
     <div class="mt-2 flex flex-wrap gap-2">
-      <AppButton v-if="refusal.full" @click="session.insist()">{{ $t('common.retry') }}</AppButton>
+      <AppButton v-if="refusal.full" @click="session.retryNow()">{{ $t('common.retry') }}</AppButton>
       <AppButton @click="copy">{{ $t('save.copyText') }}</AppButton>
       <AppButton v-if="session.id && !refusal.full" @click="keep">{{ $t('save.asNewNote') }}</AppButton>
     </div>

@@ -5,13 +5,14 @@ import { useI18n } from 'vue-i18n'
 import { useNotices } from '@/ui/notices'
 import type { SaveState } from '@/data/saving/session'
 
-const props = defineProps<{ state: SaveState }>()
+const props = defineProps<{ state: SaveState | 'elsewhere' }>()
 const notices = useNotices()
 const { t } = useI18n()
 const looks = {
   saved: { icon: Check, tone: 'text-muted' },
   saving: { icon: LoaderCircle, tone: 'text-muted' },
   local: { icon: CloudUpload, tone: 'text-warn' },
+  elsewhere: { icon: CloudUpload, tone: 'text-warn' },
   refused: { icon: TriangleAlert, tone: 'text-danger' },
 }
 
@@ -29,11 +30,11 @@ watch(
 )
 onBeforeUnmount(() => clearTimeout(timer))
 
+const isProblem = (state: typeof props.state) => state !== 'saved' && state !== 'saving'
 watch(
   () => props.state,
   (now, before) => {
-    if (now === 'local' || now === 'refused') notices.say(t(`save.${now}`))
-    else if (now === 'saved' && (before === 'local' || before === 'refused')) notices.say(t('save.saved'))
+    if (isProblem(now) || (now === 'saved' && isProblem(before))) notices.say(t(`save.${now}`))
   },
 )
 </script>

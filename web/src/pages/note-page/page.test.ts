@@ -17,7 +17,10 @@ const session = ref<object>()
 const opened = () => (session.value = { id: 'n1', key: 'k', mine: { title: '' }, remote: () => undefined })
 const lost = vi.fn()
 vi.mock('@/data/saving/store', () => ({
-  useEditing: () => ({ pulse: 0, adopted: true, find: () => session.value, open: opened, lost, hold: () => () => undefined }),
+  useEditing: () => ({
+    pulse: 0, adopted: true, find: () => session.value, open: opened, lost, hold: () => () => undefined,
+    stateOf: () => 'saved',
+  }),
 }))
 vi.mock('./NotePane.vue', () => ({ default: () => 'the note' }))
 vi.mock('./AskForAccess.vue', () => ({ default: () => 'ask' }))

@@ -9,7 +9,7 @@ export function useSessionView(session: Readonly<ShallowRef<EditSession | undefi
     void editing.pulse
     const s = session.value
     if (!s) return undefined
-    const { key, id, mine, state, refusal, serverNote, deviceFails, unsent, isLost, version } = s
-    return { key, id, mine, state, refusal, serverNote, deviceFails, unsent, isLost, version }
+    const { key, id, mine, refusal, serverNote, deviceFails, unsent, isLost, version } = s
+    return { key, id, mine, state: editing.stateOf(s), refusal, serverNote, deviceFails, unsent, isLost, version }
   })
 }

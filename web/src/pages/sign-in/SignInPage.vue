@@ -9,6 +9,7 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import { useSubmit } from '@/ui/submit'
 import { useRuntime } from '@/data/runtime'
 import { codeIn } from '@/data/session/codes'
+import { useEditing } from '@/data/saving/store'
 import { useSession } from '@/data/session/store'
 import { isMissing, useWorkspace } from '@/data/session/workspace'
 import ForgottenPassword from './ForgottenPassword.vue'
@@ -73,11 +74,13 @@ const queued = ref(false)
 const { busy, failure, run } = useSubmit()
 const emailField = useTemplateRef('emailField')
 const kept = ref(0)
+const isInMemory = ref(false)
 
 watch(
   () => session.reason,
   async () => {
     if (!session.lastUserId) return
+    isInMemory.value = useEditing().hasTextInMemory()
     kept.value = (await drafts.all(session.lastUserId).catch(() => [])).length
   },
   { immediate: true },
@@ -144,7 +147,8 @@ async function submit() {
 
       <div v-if="session.reason !== 'none'" role="status" class="mb-5 rounded-lg bg-warn-soft px-3 py-2.5">
         <p>{{ $t(session.reason === 'ended' ? 'signIn.ended' : 'signIn.signedOut') }}</p>
-        <p v-if="kept">{{ $t('signIn.draftsKept', kept) }}</p>
+        <p v-if="isInMemory">{{ $t('save.tabOnly') }}</p>
+        <p v-else-if="kept">{{ $t('signIn.draftsKept', kept) }}</p>
       </div>
 
       <p v-if="barred" data-test="barred">{{ $t(`signIn.barred.${barred}`) }}</p>
