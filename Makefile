@@ -40,7 +40,7 @@ RACE ?= $(addprefix ./services/internal/,auth background balance/... event fairq
 PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
 GOTEST ?=
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= sharing trees comments files link joining nothing-lost late place tasks
+STORIES ?= sharing trees comments files link joining nothing-lost late tabs conflict imitation place tasks
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet.
@@ -177,6 +177,7 @@ test-all: check ## ... and all that is slow and rarely fails: hours; needs root 
 	@tools/timed $(MAKE) test-upgrade
 	@tools/timed $(MAKE) test-oldest-postgres
 	@tools/timed $(MAKE) test-proxies
+	@tools/timed $(MAKE) test-saving
 	@tools/timed $(MAKE) fuzz
 	@tools/timed $(MAKE) faults
 	@tools/timed $(MAKE) faults-alerts
@@ -271,6 +272,11 @@ test-workflows: .tools/actionlint/actionlint ## The GitHub workflows, by actionl
 test-web: $(WEB_MODULES) ## Unit tests of the web app
 	@$(say) 'web tests'
 	@npm run --prefix web --silent test -- --reporter=dot --reporter=json --outputFile='$(REPORTS)/web.json'
+
+.PHONY: test-saving
+test-saving: $(WEB_MODULES) ## The model of saving in the browser, with 1,000 seeds: SEED=7 repeats one
+	@$(say) 'the model of saving'
+	@SAVING_SEEDS=1000 npm run --prefix web --silent test -- --reporter=dot saving/model -t 'seed $(if $(SEED),$(SEED)$$)'
 
 .PHONY: test-e2e
 test-e2e: $(if $(filter programs,$(or $(STORIES),programs)),.tools/mailpit/mailpit $(MCP_REMOTE))
