@@ -12,28 +12,16 @@ async function switchMarkdown({ page }: Person): Promise<void> {
 }
 
 describe('a note that is written', () => {
-  it('looks as it will be read, except where the cursor is', async () => {
+  it('looks as it will be read, also at the cursor', async () => {
     const ann = await signedUp('Ann')
     const { page } = ann
     await ann.writes('Plan', '## First\n\nSome **bold** words.\n\nThe end')
     const line = page.locator('.cm-line', { hasText: 'Some' })
     await eventually(async () => expect(await line.textContent()).toBe('Some bold words.'))
 
-    // Nothing moves under a pressed mouse button.
-    const words = (await line.getByText('bold').boundingBox())!
-    await page.mouse.move(words.x + 5, words.y + 5)
-    await page.mouse.down()
-    await page.mouse.move(words.x + words.width - 1, words.y + 5)
+    await line.getByText('bold').dblclick()
+    await page.getByRole('toolbar', { name: 'Format' }).waitFor()
     expect(await line.textContent()).toBe('Some bold words.')
-    await page.mouse.up()
-    await eventually(async () => expect(await line.textContent()).toBe('Some **bold** words.'))
-
-    // A heading does not move when its marks appear.
-    const heading = page.locator('.cm-content').getByText('First')
-    const before = await heading.boundingBox()
-    await heading.click()
-    await page.locator('.cm-line', { hasText: '## First' }).waitFor()
-    expect(await heading.boundingBox()).toEqual(before)
 
     await switchMarkdown(ann)
     await eventually(async () => expect(await page.locator('.cm-content').innerText()).toContain('**bold**'))
@@ -73,7 +61,7 @@ it('has the end of a line behind its marks, for keys and clicks', async () => {
   await text('**bold**1', '[link](https://example.org)')
   await press('Backspace', 'ControlOrMeta+b')
   await page.keyboard.type('er')
-  await press('ArrowRight', 'ArrowRight')
+  await press('ArrowRight')
   await page.keyboard.type('!')
   await text('**bolder**!', '[link](https://example.org)')
   const line = (await page.locator('.cm-line', { hasText: 'A link' }).boundingBox())!
@@ -92,7 +80,7 @@ it('finds and replaces in the whole note, also below the screen', async () => {
   await page.getByRole('textbox', { name: 'Find', exact: true }).fill('LAST')
   await page.keyboard.press('Enter')
   await page.getByRole('search').getByText('1 / 1').waitFor()
-  await page.locator('.cm-line', { hasText: '**last**' }).waitFor()
+  await page.locator('.cm-line', { hasText: 'The last words.' }).waitFor()
   await ann.expectAccessibleInLightAndDark('find')
 
   await page.getByRole('button', { name: 'Match case' }).click()

@@ -10,6 +10,7 @@ import { useLive } from '@/data/live/store'
 import { hasCameraData } from '../files/metadata'
 import { useFiles } from '../files/store'
 import { ownCopy } from './copy'
+import { prefixAt } from './marks/read'
 
 interface Attachments {
   extension: Extension
@@ -51,12 +52,7 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
       const { id, markdown } = await files.add(file, note(), false)
       void hasCameraData(file).then((has) => has && (stripped.value = [...stripped.value, { id, file }]), () => undefined)
       if (!markdown.startsWith('!')) linked.value.push({ id, name: file.name })
-      const { from, to } = editor.state.selection.main
-      const line = editor.state.doc.lineAt(from)
-      // A picture has a line of its own.
-      const before = markdown.startsWith('!') && line.text.slice(0, from - line.from).trim() ? '\n\n' : ''
-      const insert = editor.state.toText(before + markdown + (markdown.startsWith('!') || chosen.length > 1 ? '\n' : ''))
-      editor.dispatch({ changes: { from, to, insert }, selection: { anchor: from + insert.length }, scrollIntoView: true, userEvent: 'input.paste' })
+      insertFile(editor, markdown, chosen.length > 1)
     }
     editor.focus()
   }
@@ -81,6 +77,18 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
     unsent: computed(() => linked.value.filter(({ id }) => files.progress.has(id))),
     extension: [takeFiles(take), reportLostMedia(notices.fail)],
   }
+}
+
+/** Inserts the link to a file. A picture has a line of its own, and so has each of several files. */
+export function insertFile(view: EditorView, markdown: string, isOneOfSeveral: boolean): void {
+  const { state } = view
+  const { from } = state.selection.main
+  const { to: start, containers } = prefixAt(state, from)
+  const isPicture = markdown.startsWith('!')
+  const gap = containers.length ? '\n' : '\n\n'
+  const before = isPicture && state.sliceDoc(start, from).trim() ? gap : ''
+  const after = isPicture || isOneOfSeveral ? '\n' : ''
+  view.dispatch(state.replaceSelection(before + markdown + after), { scrollIntoView: true, userEvent: 'input.paste' })
 }
 
 /** Takes files that are pasted, or dropped where they belong. */

@@ -56,16 +56,18 @@ it('changes the clicked date and no equal one while others edit', () => {
 const tomorrow = addDays(today(), 1)
 
 it.each([
-  ['- [ ] a /due', `- [ ] a 📅 ${tomorrow} `, tomorrow],
-  ['/due', `- [ ] 📅 ${tomorrow} `, tomorrow],
-  ['- [ ] a 📅 2020-01-15 /d', '- [ ] a 📅 2020-01-15 ', '2020-01-15'],
-])('gives %j one date, and opens the picker', (text, wanted, day) => {
+  ['- [ ] a /due', tomorrow, '- [ ] a ', '- [ ] a 📅 2031-01-15 '],
+  ['/due', tomorrow, '- [ ] ', '- [ ] 📅 2031-01-15 '],
+  ['- [ ] a 📅 2020-01-15 /d', '2020-01-15', '- [ ] a 📅 2020-01-15 ', '- [ ] a 📅 2031-01-15 '],
+])('opens the picker for %j, and sets one date only when it is chosen', (text, day, waiting, chosen) => {
   const open = vi.fn()
   const view = editor(text, open)
   const { from, options: [option] } = offered(view)!
   if (typeof option?.apply === 'function') option.apply(view, option, from, text.length)
-  expect(view.state.doc.toString()).toBe(wanted)
   expect(open).toHaveBeenCalledExactlyOnceWith(day)
+  expect(view.state.doc.toString()).toBe(waiting)
+  setDue(view, '2031-01-15')
+  expect(view.state.doc.toString()).toBe(chosen)
 })
 
 it.each(['a /due', '- a /due', '- [ ] a/due', '- [ ] a /dev', '```\n/due'])('offers no date in %j', (text) => {

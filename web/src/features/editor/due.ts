@@ -32,33 +32,37 @@ export function dueOf(state: EditorState, item: SyntaxNode | undefined): Due | u
   return undefined
 }
 
-/** Opens the picker for the date that begins at a position. */
-export const pickDue = StateEffect.define<number>()
+/** Opens the picker for the task at a position. A new date goes there. */
+export const pickDue = StateEffect.define<number>({ map: (at, changes) => changes.mapPos(at) })
 
+/** Null once somebody has deleted the text around the position. */
 const picked = StateField.define<number | null>({
   create: () => null,
   update: (at, { effects, changes }) =>
-    effects.find((effect) => effect.is(pickDue))?.value ?? (at && changes.mapPos(at, 1, MapMode.TrackAfter)),
+    effects.find((effect) => effect.is(pickDue))?.value ?? (at && changes.mapPos(at, 1, MapMode.TrackDel)),
 })
 
-function pickedDue(state: EditorState): Due | undefined {
-  const at = state.field(picked)
-  return at ? dueOf(state, taskAt(state, at + 1)) : undefined
-}
-
-/** `open` shows the picker. `setDue` takes its result. */
+/** `open` shows the picker, with tomorrow for a task without a date. `setDue` takes its result. */
 export function duePicker(open: (day: string) => void): Extension {
   const listener = EditorView.updateListener.of(({ transactions, state }) => {
-    const due = transactions.some(({ effects }) => effects.some((effect) => effect.is(pickDue))) && pickedDue(state)
-    if (due && !state.readOnly) open(due.day)
+    const at = transactions.some(({ effects }) => effects.some((effect) => effect.is(pickDue))) && state.field(picked)
+    if (at && !state.readOnly) open(dueOf(state, taskAt(state, at))?.day ?? addDays(today(), 1))
   })
   return [picked, listener]
 }
 
-/** Changes the picked date, unless somebody has deleted it. An empty day removes it. */
+/** Sets the date of the picked task, unless somebody has deleted it. An empty day removes the date. */
 export function setDue(view: EditorView, day: string): void {
   const { state } = view
-  const due = pickedDue(state)
+  const at = state.field(picked)
+  const task = at ? taskAt(state, at) : undefined
+  if (!at || !task) return
+  const due = dueOf(state, task)
+  if (!due && day) {
+    const space = /\S/.test(state.sliceDoc(at - 1, at)) ? ' ' : ''
+    const changes = state.changes({ from: at, insert: `${space}📅 ${day} ` })
+    view.dispatch({ changes, selection: state.selection.map(changes, 1), userEvent: 'input.due' })
+  }
   if (!due || due.day === day) return
   const from = due.from + state.sliceDoc(due.from, due.to).indexOf(due.day)
   const spaced = state.sliceDoc(due.from - 1, due.from) === ' ' && state.sliceDoc(due.to, due.to + 1) === ' '
@@ -80,14 +84,11 @@ export function dueCompletion(context: CompletionContext): CompletionResult | nu
     icon: CalendarClock,
     shortcut: '/due',
     apply(view, completion, from, to) {
-      const present = isAlone ? undefined : dueOf(view.state, taskAt(view.state, to))
-      const box = isAlone ? '- [ ] ' : ''
-      const insert = present ? '' : `${box}📅 ${addDays(today(), 1)} `
-      const changes = view.state.changes({ from, to, insert })
+      const insert = isAlone ? '- [ ] ' : ''
       view.dispatch({
-        changes,
+        changes: { from, to, insert },
         selection: { anchor: from + insert.length },
-        effects: pickDue.of(present ? changes.mapPos(present.from) : from + box.length),
+        effects: pickDue.of(from + insert.length),
         userEvent: 'input.complete',
         annotations: pickedCompletion.of(completion),
       })

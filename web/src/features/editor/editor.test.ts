@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { noteLanguage } from '@/lib/markdown/syntax'
 import { createEditor } from './editor'
-import { changeBullets, changeHeading, changeNumbers, changeTasks, tickedLine } from './format/lines'
+import { changeBullets, changeHeading, changeNumbers, changeTasks, tick } from './format/lines'
 import { toggleLink } from './format/link'
 
 const views: EditorView[] = []
@@ -66,7 +66,6 @@ describe('an address pasted over a selection', () => {
     ['«- [ ] whole line\n»next', '- [ ] [whole line](https://x.example)\nnext'],
     ['«## Title»', '## [Title](https://x.example)'],
     ['see «https://old.example»', 'see https://x.example'],
-    ['[a](«https://old.example»)', '[a](https://x.example)'],
     ['`a «b»`', '`a https://x.example`'],
     ['«two\nlines»', 'https://x.example'],
     ['a «»', 'a https://x.example'],
@@ -108,9 +107,13 @@ describe('formatting', () => {
     ['a', '- [ ] a'],
     ['> - a', '> - [ ] a'],
     ['', '- [ ] '],
+    ['## a', '- [ ] a'],
+    ['a\nb', '- [ ] a\n\nb'],
+    ['```\na\n```', '```\na\n```'],
   ])('ticks %j to %j', (before, after) => {
-    const { from, to, insert } = tickedLine(before)
-    expect(before.slice(0, from) + insert + before.slice(to)).toBe(after)
+    const view = editor(before)
+    tick(view)
+    expect(view.state.doc.toString()).toBe(after)
   })
 })
 
@@ -128,7 +131,7 @@ describe('copied text', () => {
   it.each([
     ['«a **b** [c](https://x.example)»', 'a <strong>b</strong> <a href="https://x.example">c</a>'],
     ['**wa«rm** so»up', '<strong>rm</strong> so'],
-    ['[li«nk](https://x.example) a»', 'nk a'],
+    ['[li«nk](https://x.example) a»', '<a href="https://x.example">nk</a> a'],
     ['- [x] «a\n- *b» c*', '<ul><li>☑ a</li><li><em>b</em></li></ul>'],
     ['```\na «*b*»\n```', '<pre><code>*b*</code></pre>'],
     ['| a | b |\n| - | - |\n| c | d |\n| «e | f» |', '<table border="1"><thead><tr><th>a</th><th>b</th></tr></thead><tbody><tr><td>e</td><td>f</td></tr></tbody></table>'],
@@ -181,7 +184,7 @@ describe('pasted rich text', () => {
     ['text|', '<h2>a</h2>', 'text\n\n## a'],
     ['- |', '<ul><li>a</li><li>b</li></ul>', '- a\n- b'],
     ['- one\n  - |', '<ol><li>a</li><li>b</li></ol>', '- one\n  1. a\n  2. b'],
-    ['- one|', '<ul><li>a</li><li>b</li></ul>', '- one\n\n  - a\n  - b'],
+    ['- one|', '<ul><li>a</li><li>b</li></ul>', '- one\n- a\n- b'],
     ['1. |', '<p><b>a</b></p><p>b</p>', '1. **a**\n\n   b'],
     ['> |', '<p><b>a</b></p><p>b</p>', '> **a**\n>\n> b'],
   ])('fits into %j', (doc, html, want) => {

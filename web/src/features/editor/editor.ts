@@ -1,18 +1,21 @@
-import { defaultKeymap, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { ensureSyntaxTree, indentUnit } from '@codemirror/language'
-import { type ChangeSet, EditorState, type Extension, type Text, Transaction } from '@codemirror/state'
-import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
+import { type ChangeSet, Compartment, EditorState, type Extension, type Text, Transaction } from '@codemirror/state'
+import { EditorView, highlightSpecialChars, placeholder } from '@codemirror/view'
 import { noteLanguage } from '@/lib/markdown/syntax'
-import { copyFormatted } from './copy'
+import { copyFormatted, copyVisible } from './copy'
 import { otherCursors } from './cursors'
-import { drawing, drawn } from './drawing/drawing'
-import { formatKeys } from './format/keys'
-import { typingInFormats } from './format/typing'
+import { drawing } from './drawing/drawing'
+import { commonKeys, sourceKeys } from './keys'
 import { keepCounting } from './lists/keep'
-import { listKeys } from './lists/keys'
+import { cursorFilter } from './marks/cursor'
+import { editFilter } from './marks/filter'
+import { writeKeys } from './marks/keys'
 import { passage } from './passage'
 import { pasteAddress, pasteRichText } from './paste'
 import { styling } from './styling'
+import { lineBelow } from './table/below'
+import { rowEnds } from './table/guard'
+import { tableKeys } from './table/keys'
 import { tabFocus } from './tabFocus'
 import { typeOver } from './typeOver'
 import { undoHistory } from './undo'
@@ -35,17 +38,11 @@ export interface EditorOptions {
   moved(): void
 }
 
-/**
- * Removes the focus from the editor: then single keys are shortcuts, and Tab moves to the element
- * after the text.
- */
-const leave: KeyBinding = {
-  key: 'Escape',
-  run: (view) => {
-    view.contentDOM.blur()
-    return true
-  },
-}
+/** Write hides the marks, and every gesture acts on what is visible. */
+const write: Extension = [drawing, editFilter, cursorFilter, copyVisible, writeKeys, tableKeys, rowEnds, lineBelow]
+
+/** Holds `write`, or the keys for plain Markdown. */
+const mode = new Compartment()
 
 /** A Markdown editor that grows with its text. */
 export function createEditor(parent: HTMLElement, options: EditorOptions): EditorView {
@@ -76,28 +73,19 @@ function createState(options: EditorOptions): EditorState {
       highlightSpecialChars({ specialChars: /(?!\t)[\p{Cc}\u202d\u202e]/gu }),
       undoHistory(resumed),
       indentUnit.of('   '),
-      listKeys,
       keepCounting,
       options.more ?? [],
-      // The browser and the app use these keys.
-      keymap.of([
-        ...formatKeys,
-        ...defaultKeymap.filter(({ key }) => key !== 'Mod-Alt-\\'),
-        ...historyKeymap,
-        indentWithTab,
-        leave,
-      ]),
+      commonKeys,
       tabFocus,
       noteLanguage,
       pasteAddress,
       pasteRichText,
       copyFormatted,
       typeOver,
-      typingInFormats,
       otherCursors,
       passage,
       styling,
-      drawn.of(options.markdown ? [] : drawing),
+      mode.of(options.markdown ? sourceKeys : write),
       EditorView.updateListener.of((update) => {
         for (const tr of update.transactions) {
           if (tr.docChanged && !tr.annotation(Transaction.remote)) options.typed(tr.changes)
@@ -110,7 +98,7 @@ function createState(options: EditorOptions): EditorState {
 
 /** Shows the text as it is stored, or as it will be read. */
 export function showMarkdown(view: EditorView, on: boolean): void {
-  view.dispatch({ effects: drawn.reconfigure(on ? [] : drawing) })
+  view.dispatch({ effects: mode.reconfigure(on ? sourceKeys : write) })
 }
 
 /** Scrolls a line, counted from 0, to the upper part of the screen. */
@@ -120,7 +108,7 @@ export function showLine(view: EditorView, line: number): void {
   view.dispatch({ effects: EditorView.scrollIntoView(at, { y: 'start', yMargin: 80 }) })
 }
 
-/** Scrolls to a line and puts the cursor at its end: there, no mark is in the way. */
+/** Scrolls to a line and puts the cursor at its end. */
 export function revealLine(view: EditorView, line: number): void {
   view.dispatch({ selection: { anchor: view.state.doc.line(Math.min(line + 1, view.state.doc.lines)).to } })
   showLine(view, line)

@@ -6,7 +6,6 @@ import { noteAt } from '@/lib/markdown/named'
 import { fenced } from '@/lib/paste/code'
 import { markdownOf, markdownOfCell, markdownOfText } from '@/lib/paste/convert'
 import { destination } from '@/lib/paste/links'
-import { type Insertion, placed } from '@/lib/paste/place'
 import { linkAt } from './bars/places'
 import { ownCopy } from './copy'
 import { linkable } from './format/link'
@@ -35,12 +34,11 @@ const source = /^(?:#{1,6}|[-*+>]|\d+[.)]|```\w*)\s|\]\(/m
  */
 export const pasteRichText: Extension = EditorView.domEventHandlers({
   paste(event, view) {
-    const insertion = event.clipboardData && !view.state.readOnly && !isInCode(view.state) && convert(event.clipboardData, view.state)
-    if (!insertion) return false
+    const { state } = view
+    const markdown = event.clipboardData && !state.readOnly && !isInCode(state) && convert(event.clipboardData, state)
+    if (!markdown) return false
     event.preventDefault()
-    const { from, to } = insertion
-    const insert = view.state.toText(insertion.insert)
-    view.dispatch({ changes: { from, to, insert }, selection: { anchor: from + insert.length }, scrollIntoView: true, userEvent: 'input.paste' })
+    view.dispatch(state.replaceSelection(markdown), { scrollIntoView: true, userEvent: 'input.paste' })
     return true
   },
 })
@@ -58,31 +56,26 @@ function tableOf(rows: string[][]): string {
 }
 
 /** What to insert; undefined if the plain text should stay as it is. */
-function convert(clipboard: DataTransfer, state: EditorState): Insertion | undefined {
-  const insertion = converted(clipboard, state)
+function convert(clipboard: DataTransfer, state: EditorState): string | undefined {
+  const markdown = converted(clipboard)
   // A cell has room for words, not for blocks.
-  if (!insertion?.insert.includes('\n') || !tableNode(state, state.selection.main.from)) return insertion
-  const { from, to } = state.selection.main
-  const hasLinks = insertion.insert.includes('](') // the plain text lacks their addresses
+  if (!markdown?.includes('\n') || !tableNode(state, state.selection.main.from)) return markdown
+  const hasLinks = markdown.includes('](') // the plain text lacks their addresses
   const html = clipboard.getData('text/html')
-  if (html && hasLinks) return { from, to, insert: markdownOfCell(html) }
-  return { from, to, insert: markdownOfText(clipboard.getData('text/plain').trim().replace(/\t/g, ' ')) }
+  if (html && hasLinks) return markdownOfCell(html)
+  return markdownOfText(clipboard.getData('text/plain').trim().replace(/\t/g, ' '))
 }
 
-function converted(clipboard: DataTransfer, state: EditorState): Insertion | undefined {
+function converted(clipboard: DataTransfer): string | undefined {
   const [html, text] = [clipboard.getData('text/html'), clipboard.getData('text/plain')]
   if (html.includes(ownCopy)) return undefined
   const cells = html ? undefined : cellsIn(text)
-  if (cells) return placed(state, tableOf(cells))
+  if (cells) return tableOf(cells)
   // Visual Studio Code copies its colours as HTML; people want the plain text.
   if (!html || clipboard.getData('vscode-editor-data') || html.includes('--vscode-')) return undefined
-  if (codeStyle.test(html) && /\n./.test(text)) return placed(state, fenced(text.trimEnd()))
-  if (rich.test(html)) {
-    const markdown = markdownOf(html)
-    return markdown ? placed(state, markdown) : undefined
-  }
-  const { from, to } = state.selection.main
-  return !text || source.test(text) ? undefined : { from, to, insert: markdownOfText(text) }
+  if (codeStyle.test(html) && /\n./.test(text)) return fenced(text.trimEnd())
+  if (rich.test(html)) return markdownOf(html)
+  return !text || source.test(text) ? undefined : markdownOfText(text)
 }
 
 /** Pasting an address over selected words turns them into a link. */
@@ -99,7 +92,7 @@ export const pasteAddress: Extension = EditorView.domEventHandlers({
       { from: words.from, insert: '[' },
       { from: words.to, insert: `](${destination(target)})` },
     ]
-    view.dispatch({ changes, scrollIntoView: true, userEvent: 'input.paste' })
+    view.dispatch({ changes, scrollIntoView: true, userEvent: 'input.format' })
     return true
   },
 })

@@ -37,7 +37,13 @@ const de: typeof en = {
     list: 'Liste',
     numbers: 'Nummerierte Liste',
     task: 'Aufgabe',
+    undo: 'Rückgängig',
+    mention: 'Erwähnen',
+    due: 'Fälligkeit',
+    indent: 'Einrücken',
+    outdent: 'Ausrücken',
   },
+  picture: { label: 'Bild', address: 'Adresse', description: 'Beschreibung', width: 'Breite' },
   link: {
     label: 'Link',
     address: 'Adresse',

@@ -36,7 +36,13 @@ export default {
     list: 'List',
     numbers: 'Numbered list',
     task: 'Task',
+    undo: 'Undo',
+    mention: 'Mention',
+    due: 'Due date',
+    indent: 'Indent',
+    outdent: 'Outdent',
   },
+  picture: { label: 'Picture', address: 'Address', description: 'Description', width: 'Width' },
   link: {
     label: 'Link',
     address: 'Address',

@@ -190,6 +190,15 @@ const fold: BlockParser = {
   endLeaf: (_, line) => foldIn(line.text.slice(line.pos)) !== undefined,
 }
 
+/**
+ * An item that has no text yet ends the paragraph above it. In CommonMark, it continues that
+ * paragraph or makes it a heading, until its first letter is typed.
+ */
+const emptyItem: BlockParser = {
+  name: 'EmptyItem',
+  endLeaf: (_, line) => /^(?:[-*+]|1[.)]) +$/.test(line.text.slice(line.pos)),
+}
+
 /** Markdown as the reader understands it, so that writing looks like reading. */
 export const noteLanguage = markdown({
   base: commonmarkLanguage,
@@ -197,12 +206,13 @@ export const noteLanguage = markdown({
     GFM,
     {
       defineNodes: ['Formula', 'FormulaMark', 'Highlight', 'HighlightMark', { name: 'Fold', block: true }, 'FoldMark', 'FoldTitle', 'FoldText'],
-      parseBlock: [fold],
+      parseBlock: [fold, emptyItem],
       parseInline: [inlineCode, formula, emphasis, strikethrough, highlight, link, image, bracket, autolink, noTags],
       remove: ['HTMLBlock'],
     },
   ],
   codeLanguages: languageOf,
+  addKeymap: false,
   completeHTMLTags: false,
   pasteURLAsLink: false,
 })

@@ -25,7 +25,7 @@ const groups = [
     keys: [
       ['bold', withCommand('B')],
       ['italic', withCommand('I')],
-      ['link', isApple ? '⇧⌘K' : 'Ctrl Shift K'],
+      ['link', withCommand('K')],
       ['task', withCommand(isApple ? '↩' : 'Enter')],
       ['indent', isApple ? '⇥ ⇧⇥' : 'Tab, Shift Tab'],
       ['blocks', '/'],

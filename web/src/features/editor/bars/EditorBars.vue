@@ -5,12 +5,14 @@ import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
 import { namedAt } from '@/lib/markdown/named'
 import { offerBlocks } from '../blocks'
+import { selectedPicture } from '../picture'
 import type { Bars } from './bars'
 import FindPanel from './FindPanel.vue'
 import FormatBar from './FormatBar.vue'
 import { isTouch, useKeyboardHeight } from './keyboard'
 import LinkCard from './LinkCard.vue'
 import NoteLinkCard from './NoteLinkCard.vue'
+import PictureCard from './PictureCard.vue'
 import { linkAt } from './places'
 import TableBar from './TableBar.vue'
 
@@ -18,6 +20,7 @@ import TableBar from './TableBar.vue'
 const props = defineProps<{ bars: Bars; words: EditorWords; plain: boolean }>()
 const { editor, table, format, link, line, search, found } = props.bars
 const keyboard = useKeyboardHeight()
+const isPicture = computed(() => link.value && selectedPicture(link.value.state))
 /** The address of the link at the cursor, if it leads to a note. */
 const note = computed(() => {
   const place = link.value && linkAt(link.value.state)?.address
@@ -30,12 +33,13 @@ const note = computed(() => {
   <Teleport v-if="search" :to="search.element"><FindPanel :editor="search.editor" :found="found" :words="words.find" /></Teleport>
   <Teleport v-if="format" :to="format.element"><FormatBar :editor="format.editor" :words="words.format" class="mb-1.5" /></Teleport>
   <div v-if="isTouch && editor" class="above-keyboard" :style="{ bottom: `${keyboard}px` }">
-    <FormatBar :editor="editor" :words="words.format" blocks class="overflow-x-auto rounded-none" />
+    <FormatBar :editor="editor" :words="words.format" touch class="overflow-x-auto rounded-none" />
   </div>
   <template v-if="!plain">
     <Teleport v-if="table" :to="table.element"><TableBar :editor="table.editor" :words="words.table" /></Teleport>
     <Teleport v-if="link" :to="link.element">
-      <NoteLinkCard v-if="note" :editor="link.editor" :state="link.state" :address="note" :words="words.link" />
+      <PictureCard v-if="isPicture" :editor="link.editor" :state="link.state" :words="words.picture" />
+      <NoteLinkCard v-else-if="note" :editor="link.editor" :state="link.state" :address="note" :words="words.link" />
       <LinkCard v-else :editor="link.editor" :state="link.state" :words="words.link" />
     </Teleport>
     <Teleport v-if="line" :to="line.element">

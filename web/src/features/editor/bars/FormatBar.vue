@@ -1,42 +1,88 @@
 <script setup lang="ts">
-import type { StateCommand } from '@codemirror/state'
+import { undo } from '@codemirror/commands'
 import type { EditorView } from '@codemirror/view'
-import { Bold, Code, Heading, Highlighter, Italic, Link, List, ListOrdered, ListTodo, Plus, Strikethrough } from '@lucide/vue'
+import {
+  AtSign,
+  Bold,
+  CalendarClock,
+  Code,
+  Heading,
+  Highlighter,
+  IndentDecrease,
+  IndentIncrease,
+  Italic,
+  Link,
+  List,
+  ListOrdered,
+  ListTodo,
+  Plus,
+  Strikethrough,
+  Undo2,
+} from '@lucide/vue'
 import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
-import { isApple, withCommand } from '@/ui/platform'
+import { withCommand } from '@/ui/platform'
 import { offerBlocks } from '../blocks'
 import { changeBullets, changeHeading, changeNumbers, changeTasks } from '../format/lines'
 import { toggleLink } from '../format/link'
 import { formats } from '../format/pieces'
 import { toggleFormat } from '../format/toggle'
+import { moveItemIn, moveItemOut } from '../lists/indent'
+import { offerDue, offerPeople } from './offers'
 
-/** Buttons that format the selected text. With `blocks`, one adds blocks, too. */
-const props = defineProps<{ editor: EditorView; words: EditorWords['format']; blocks?: boolean }>()
+/** Buttons that format the selected text. With `touch`, it also has what a phone has no keys for. */
+const props = defineProps<{ editor: EditorView; words: EditorWords['format']; touch?: boolean }>()
 
-const buttons: [keyof EditorWords['format'], typeof Bold, StateCommand, string?][] = [
+type Button = [
+  name: keyof EditorWords['format'],
+  icon: typeof Bold,
+  command: (view: EditorView) => unknown,
+  keys?: string,
+]
+
+const task: Button = ['task', ListTodo, changeTasks]
+const forTouch: Button[] = [
+  ['add', Plus, offerBlocks],
+  ['undo', Undo2, undo],
+  task,
+  ['mention', AtSign, offerPeople],
+  ['due', CalendarClock, offerDue],
+  ['indent', IndentIncrease, moveItemIn],
+  ['outdent', IndentDecrease, moveItemOut],
+]
+const forText: Button[] = [
   ['bold', Bold, toggleFormat(formats.bold), withCommand('B')],
   ['italic', Italic, toggleFormat(formats.italic), withCommand('I')],
   ['struck', Strikethrough, toggleFormat(formats.struck)],
   ['highlighted', Highlighter, toggleFormat(formats.highlighted)],
   ['code', Code, toggleFormat(formats.code)],
-  ['link', Link, toggleLink, isApple ? '⇧⌘K' : 'Ctrl Shift K'],
+  ['link', Link, toggleLink, withCommand('K')],
   ['heading', Heading, changeHeading],
   ['list', List, changeBullets],
   ['numbers', ListOrdered, changeNumbers],
-  ['task', ListTodo, changeTasks],
 ]
+const buttons = props.touch ? [...forTouch, ...forText] : [...forText, task]
 
-function run(command: StateCommand) {
+function run(command: Button[2]) {
   command(props.editor)
   props.editor.focus()
 }
 </script>
 
 <template>
-  <div role="toolbar" :aria-label="words.label" class="flex items-center rounded-lg border border-line bg-raised px-1 shadow-float" @mousedown.prevent>
-    <IconButton v-if="blocks" :label="words.add" @click="offerBlocks(editor)"><Plus class="size-4.5" aria-hidden="true" /></IconButton>
-    <IconButton v-for="[name, icon, command, keys] in buttons" :key="name" :label="words[name]" :keys="keys" @click="run(command)">
+  <div
+    role="toolbar"
+    :aria-label="words.label"
+    class="flex items-center rounded-lg border border-line bg-raised px-1 shadow-float"
+    @mousedown.prevent
+  >
+    <IconButton
+      v-for="[name, icon, command, keys] in buttons"
+      :key="name"
+      :label="words[name]"
+      :keys="keys"
+      @click="run(command)"
+    >
       <component :is="icon" class="size-4.5" aria-hidden="true" />
     </IconButton>
   </div>

@@ -24,6 +24,7 @@ function addressIn(state: EditorState): string {
   const { from, to } = linkAt(state)?.address ?? { from: 0, to: 0 }
   return state.sliceDoc(from, to).replace(/^<(.*)>$/, '$1')
 }
+const isMissing = (text: string) => /^(?:https?:\/\/)?$/.test(text)
 const stored = computed(() => addressIn(props.state))
 const address = ref(stored.value)
 watch(stored, (now) => (address.value = now))
@@ -40,13 +41,23 @@ function change() {
 /** The cursor goes behind the link, to write on. */
 function finish() {
   change()
+  if (isMissing(addressIn(props.editor.state))) return remove()
   const end = linkAt(props.editor.state)?.to
   if (end !== undefined) props.editor.dispatch({ selection: { anchor: end } })
   props.editor.focus()
 }
+/** A new link that gets no address is words again. */
+function cancel() {
+  if (isMissing(stored.value)) remove()
+  else props.editor.focus()
+}
 function remove() {
   const place = linkAt(props.editor.state)
-  if (place) props.editor.dispatch({ changes: { from: place.from, to: place.to, insert: place.words }, userEvent: 'input' })
+  if (place) {
+    const end = place.from + 1 + place.words.length
+    const changes = [{ from: place.from, to: place.from + 1 }, { from: end, to: place.to }]
+    props.editor.dispatch({ changes, userEvent: 'input' })
+  }
   props.editor.focus()
 }
 
@@ -61,7 +72,7 @@ function openFile(event: MouseEvent) {
 
 // A new link has no address yet.
 onMounted(() => {
-  if (!/^(?:https?:\/\/)?$/.test(address.value)) return
+  if (!isMissing(address.value)) return
   address.value = ''
   field.value!.focus()
 })
@@ -69,7 +80,17 @@ onMounted(() => {
 
 <template>
   <div role="group" :aria-label="words.label" class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float">
-    <input ref="field" v-model="address" class="field min-w-0 flex-1" inputmode="url" :aria-label="words.address" placeholder="https://…" @change="change" @keydown.enter.prevent="finish" @keydown.esc.stop.prevent="editor.focus()" />
+    <input
+      ref="field"
+      v-model="address"
+      class="field min-w-0 flex-1"
+      inputmode="url"
+      :aria-label="words.address"
+      placeholder="https://…"
+      @change="change"
+      @keydown.enter.prevent="finish"
+      @keydown.esc.stop.prevent="cancel"
+    />
     <a
       v-if="/^(?:https?:|mailto:|tel:|#|\/(?!\/))/i.test(address)"
       :href="address.startsWith('/') ? base + address : address"

@@ -3,6 +3,7 @@ import type { EditorState, Extension } from '@codemirror/state'
 import { showTooltip, type Tooltip } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { namedAt } from '@/lib/markdown/named'
+import { selectedPicture } from '../picture'
 import { tableNode } from '../table/find'
 
 type Create = Tooltip['create']
@@ -23,11 +24,14 @@ export const aboveTable = shown((state) => {
 /** Above selected text. */
 export const aboveSelection = shown((state) => {
   const { from, to } = state.selection.main
-  return /\S/.test(state.sliceDoc(from, to)) && !linkAt(state) && { pos: from, end: to, above: true }
+  const isWords = /\S/.test(state.sliceDoc(from, to)) && !selectedPicture(state) && !isAddressSelected(state)
+  return isWords && { pos: from, end: to, above: true }
 })
 
-/** Below the link or picture that the cursor is in. A mention has nothing to change. */
+/** Below the selected picture, or the link that the cursor is in. A mention has nothing to change. */
 export const belowLink = shown((state) => {
+  const picture = selectedPicture(state)
+  if (picture) return { pos: picture.from }
   const link = linkAt(state)
   const kind = link && namedAt(state.sliceDoc(link.address.from, link.address.to))?.kind
   return link && (!kind || kind === 'n') && { pos: link.from }
@@ -47,11 +51,16 @@ export interface LinkPlace {
   address: { from: number; to: number }
 }
 
-/** The link or picture that the selection is in. */
+function isAddressSelected(state: EditorState): boolean {
+  const link = linkAt(state)
+  return !!link && state.selection.main.from >= link.address.from
+}
+
+/** The link that the selection is in. */
 export function linkAt(state: EditorState): LinkPlace | undefined {
   const { from, to } = state.selection.main
   for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, from < to ? 1 : -1); node; node = node.parent) {
-    if (!/^(?:Link|Image)$/.test(node.name) || to > node.to) continue
+    if (node.name !== 'Link' || to > node.to) continue
     const [open, close, round] = node.getChildren('LinkMark')
     const url = node.getChild('URL')
     if (!open || !close || state.sliceDoc(round?.from, round?.to) !== '(') return undefined

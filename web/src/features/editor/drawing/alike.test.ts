@@ -36,8 +36,8 @@ function read(text: string): string {
 }
 
 describe('Write shows what Read shows', () => {
-  /** References with marks in their label, or three labels in a row: Write shows some other marks. It also shows `[]()` and `![](/url)`. */
-  const different = [194, 487, 545, 564, 569, 571, 573, 576, 581]
+  /** References with marks in their label, or three labels in a row: Write shows other marks. It also shows `[]()`. */
+  const different = [194, 487, 545, 564, 569, 571, 573, 576]
 
   it('in the examples of CommonMark', { timeout: 120_000 }, () => {
     const examples = tests.map(({ number, markdown }) => ({ number, text: markdown.replaceAll('→', '\t') }))

@@ -30,15 +30,11 @@ export const moved = ({ inner, outer, skipped, groups }: Drawing, changes: Chang
 
 /** Collects how the visible part of a note looks. The text itself never changes. */
 export class Canvas {
-  /** The nodes around the one that is drawn now, the innermost last. `node.parent` would take longer. */
-  readonly parents: { from: number; to: number }[] = []
   private readonly drawn: Range<Decoration>[] = []
   /** Elements around all others. */
   private readonly outer: Range<Decoration>[] = []
   private readonly groups: Range<BlockWrapper>[] = []
   private readonly skipped: { from: number; to: number }[] = []
-  /** The lines of items, by their start. */
-  private readonly items = new Map<number, { depth: number; first: boolean }>()
 
   constructor(
     readonly state: EditorState,
@@ -49,7 +45,7 @@ export class Canvas {
     readonly end: number,
   ) {}
 
-  /** Whether the selection touches these characters, ends included. Then their marks are shown. */
+  /** Whether the selection touches these characters, ends included. Then their source is shown. */
   touches(from: number, to: number): boolean {
     return this.selected.some((range) => range.from <= to && range.to >= from)
   }
@@ -57,11 +53,6 @@ export class Canvas {
   /** The place of a cursor behind the first place, up to the second. */
   cursorIn(from: number, to: number): number | undefined {
     return this.selected.find(({ head }) => head > from && head <= to)?.head
-  }
-
-  /** How many spaces there are, at most `max`. */
-  spacesAt(at: number, max: number): number {
-    return /^[ \t]*/.exec(this.state.sliceDoc(at, at + max))![0].length
   }
 
   hide(from: number, to: number): void {
@@ -106,23 +97,7 @@ export class Canvas {
     this.drawn.push(Decoration.line({ class: name, attributes: role ? { role } : undefined }).range(from))
   }
 
-  /** Sets the line that begins here in. The last call counts: that of the innermost item. */
-  setIn(from: number, depth: number, first: boolean): void {
-    this.items.set(from, { depth, first })
-  }
-
-  /** Lines whose spaces matter stay as they are. */
-  keepSpaces(from: number, to: number): void {
-    for (const line of this.items.keys()) if (line >= from && line <= to) this.items.delete(line)
-  }
-
   finish(): Drawing {
-    for (const [from, { depth, first }] of this.items) {
-      this.line(from, `nw-in-${depth}${first ? ' nw-first' : ''}`)
-      const quotes = /^(?:[ \t]*>)*/.exec(this.state.doc.lineAt(from).text)![0].length
-      const spaces = this.spacesAt(from + quotes, 100)
-      if (!this.touches(from, from + quotes + spaces - 1)) this.hide(from + quotes, from + quotes + spaces)
-    }
     return { inner: Decoration.set(this.drawn, true), outer: Decoration.set(this.outer, true), skipped: Decoration.set(joined(this.skipped)), groups: BlockWrapper.set(this.groups, true) }
   }
 }

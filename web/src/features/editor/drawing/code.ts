@@ -3,10 +3,9 @@ import { type EditorView, WidgetType } from '@codemirror/view'
 import { copyButton } from '@/lib/markdown/copy'
 import { languageOf, languages } from '@/lib/markdown/languages'
 import { words } from '../words'
-import type { Draw } from './canvas'
 
 /** Chooses the language of a block of code, and copies the code. */
-class Tools extends WidgetType {
+export class Tools extends WidgetType {
   constructor(private readonly info: string) {
     super()
   }
@@ -50,15 +49,4 @@ export function codeAt(doc: Text, at: number): string {
     lines.push(text.slice(Math.min(before.length, /^[\s>]*/.exec(text)![0].length)))
   }
   return lines.join('\n')
-}
-
-/** The marks of a block of code are hidden; its language and a button stand for them. */
-export const fence: Draw = ({ node, from, to }, canvas) => {
-  const { from: start, to: end } = node.parent!
-  const isTouched = canvas.touches(start, end)
-  const line = canvas.state.doc.lineAt(to)
-  if (from === start) {
-    canvas.after(line.to, new Tools(canvas.state.sliceDoc(to, line.to).trim()))
-    if (!isTouched) canvas.hide(from, line.to)
-  } else if (!isTouched) canvas.hide(from, to)
 }

@@ -34,42 +34,43 @@ afterEach(() => {
 
 it.each([
   ['a **b** *c* ~~d~~ `e`', 'a b c d e'],
-  ['a **b‸** *c*', 'a **b** c'],
-  ['a **b**‸ *c*', 'a **b** c'],
+  ['a **b‸** *c*', 'a b c'],
+  ['a **b**‸ *c*', 'a b c'],
   ['‸a **b**', 'a b'],
   ['## a ##', 'a '],
-  ['## a‸', '## a'],
+  ['## a‸', 'a'],
   ['a\n===', 'a\n'],
   ['> a\n>> b', 'a\nb'],
   ['- a\n  - b\n1. c', '•a\n•b\n1. c'],
-  ['-‸ a', '- a'],
+  ['-‸ a', '•a'],
   ['- [ ] a\n- [x] b', 'a\nb'],
-  ['- [‸ ] a\n- [x] b', '- [ ] a\nb'],
+  ['- [‸ ] a\n- [x] b', 'a\nb'],
   ['[a](https://x.example) <https://y.example>', 'a https://y.example'],
-  ['[a‸](https://x.example)', '[a](…)'],
+  ['[a‸](https://x.example)', 'a'],
   ['[](https://x.example/menu) [ ](<https://y.example>) []()', 'https://x.example/menu https://y.example []()'],
   ['[a][1]\n\n[1]: https://x.example', 'a\n\n[1]: https://x.example'],
-  ['![](/elsewhere)', '![](/elsewhere)'],
+  ['![](/elsewhere)', ''],
   ['a\u202eb', 'a•b'],
-  ['[a](https://‸x.example)', '[a](https://x.example)'],
+  ['[a](https://‸x.example)', 'a'],
   ['a ![b](/files/01a2a51f-51a3-7396-bec8-ec9676333896#8x6)', 'a b'],
   ['\\*a\\*', '*a*'],
   ['---', ''],
-  ['a\n\n---‸', 'a\n\n---'],
+  ['a\n\n---‸', 'a\n\n'],
   ['a[^x] b[^y][^x] \\[^x] `[^x]`\n\n[^y]: c d\n[^x]: e\n[^z]: f', 'a1 b21 [^x] [^x]\n\n2.c d\n1.e\n[^z]: f'],
-  ['a[^x‸]\n\n[^x]: b', 'a[^x]\n\n1.b'],
+  ['a[^x‸]\n\n[^x]: b', 'a1\n\n1.b'],
   ['a\n$$\nx\n$$\nb $$c\nd$$ e', 'a\nx\nb c\nd e'],
   ['```js\n*a*\n```', '\n*a*\n'],
-  ['```js‸\n*a*\n```', '```js\n*a*\n```'],
-  ['- ```\n    a\n  ```', '•\n    a\n  '],
-])('shows the marks of %j only around the cursor', (text, want) => {
+  ['```js‸\n*a*\n```', '\n*a*\n'],
+  ['- ```\n    a\n  ```', '•\n  a\n'],
+  ['a $b‸$ <https://x.example>', 'a $b$ https://x.example'],
+])('hides the marks of %j, and opens only a formula at the cursor', (text, want) => {
   const view = editor(text)
   expect(seen(view)).toBe(want)
   expect(view.state.doc.toString()).toBe(text.replace('‸', ''))
 })
 
 it.each(['##', '<details>', '</details>'])('draws a sign for %j, which has no words', (text) => {
-  expect(editor(text).dom.querySelector('.nw-empty-heading, .nw-fold-edge')).not.toBeNull()
+  expect(editor(text).dom.querySelector('.nw-hint, .nw-fold-edge')).not.toBeNull()
 })
 
 it('shows the text as it is stored if the person wants that', () => {
@@ -103,10 +104,4 @@ it('chooses the language of code, and copies it', async () => {
   view.dom.querySelector<HTMLElement>('.copy')!.click()
   await vi.waitFor(() => expect(copied).toHaveBeenCalledWith('let a'))
   vi.unstubAllGlobals()
-})
-
-it('makes a heading text by Backspace at its start', () => {
-  const view = editor('## ‸a')
-  view.contentDOM.dispatchEvent(new KeyboardEvent('keydown', { key: 'Backspace', keyCode: 8 }))
-  expect(view.state.doc.toString()).toBe('a')
 })

@@ -1,123 +1,124 @@
+// Draws the marks that `readMarks` finds. They stay hidden, also at the cursor.
 import { calloutIn } from '@/lib/markdown/callouts'
+import { datesIn } from '@/lib/markdown/due'
 import { markdown } from '@/lib/markdown/render'
-import { tableNode } from '../table/find'
-import type { Draw } from './canvas'
-import { fence } from './code'
+import { nodeAround } from '../format/blocks'
+import { definitionFor } from '../marks/definitions'
+import { footnoteNumbers } from '../marks/footnotes'
+import type { Atom } from '../marks/inline'
+import { isEmpty, partOf } from '../marks/prefix'
+import { isItem, type Prefix, type PrefixPart, readMarks, type Wall } from '../marks/read'
+import type { Span } from '../marks/span'
+import { words } from '../words'
+import type { Canvas } from './canvas'
+import { Tools } from './code'
+import { Chip } from './due'
+import { markerWidget, maxDepth } from './lists'
+import { Picture } from './picture'
+import { Rendered } from './rendered'
 import { isWhole } from './whole'
-import { newLine, Shown } from './widgets'
+import { Hint, newLine, Shown } from './widgets'
 
-/** The marks of bold, italic, struck and code text, shown while the selection touches the text. */
-const inline: Draw = ({ from, to }, canvas) => {
-  const text = canvas.parents.at(-1)!
-  if (!canvas.touches(text.from, text.to)) canvas.hide(from, to)
+export function drawMarks(canvas: Canvas): void {
+  const { prefixes, pairs, atoms, walls } = readMarks(canvas.state, canvas.start, canvas.end)
+  for (const prefix of prefixes) drawPrefix(prefix, canvas)
+  for (const wall of walls) drawWall(wall, canvas)
+  for (const { name, open, close } of pairs) {
+    canvas.hide(open.from, open.to)
+    canvas.hide(close.from, close.to)
+    if (name === 'InlineCode') canvas.mark(open.from, close.to, 'nw-inline-code', { spellcheck: 'false' })
+    if (name === 'Highlight') canvas.mark(open.from, close.to, 'nw-highlight')
+  }
+  for (const atom of atoms) {
+    drawAtom(atom, canvas)
+    canvas.skip(atom.from, atom.to)
+  }
 }
 
-const inlineCode: Draw = ({ node, from, to }, canvas) => {
-  canvas.mark(from, to, 'nw-inline-code', { spellcheck: 'false' })
-  const code = canvas.state.sliceDoc(from, to)
-  if (!code.includes('\\|') || canvas.touches(from, to) || !tableNode(canvas.state, node.from)) return
-  for (const { index } of code.matchAll(/\\\|/g)) canvas.hide(from + index, from + index + 1)
+function drawPrefix(prefix: Prefix, canvas: Canvas): void {
+  const { state } = canvas
+  const { from, to, parts, containers, block, fence } = prefix
+  const quote = containers.findLast((container) => !isItem(container))
+  const text = quote?.firstChild!.nextSibling
+  const callout = text?.name === 'Paragraph' && calloutIn(state.sliceDoc(text.from, state.doc.lineAt(text.from).to))
+  if (callout) canvas.line(from, `nw-callout nw-callout-${callout.tone}`)
+  if (block === 'table') return // rows hide their own
+
+  const depth = Math.min(maxDepth, containers.filter(isItem).length)
+  if (depth && (block !== 'code' || fence))
+    canvas.line(from, `nw-in-${depth}${partOf(prefix, 'item') ? ' nw-first' : ''}`)
+  let hidden = from
+  for (const part of parts) {
+    const widget = widgetFor(part, prefix, canvas)
+    if (!widget) continue
+    canvas.replace(hidden, part.to, widget)
+    hidden = part.to
+  }
+  canvas.hide(hidden, to)
+  if (partOf(prefix, 'callout')) canvas.mark(to, prefix.line.to, 'nw-callout-head')
+  if (partOf(prefix, 'footnote')) canvas.line(from, 'nw-footnote')
 }
 
-const highlight: Draw = ({ from, to }, canvas) => canvas.mark(from, to, 'nw-highlight')
-
-/** A character that is written by its name or number. */
-const entity: Draw = ({ from, to }, canvas) => {
-  if (!canvas.touches(from, to)) canvas.replace(from, to, new Shown(markdown.parseInline(canvas.state.sliceDoc(from, to), {})[0]!.children![0]!.content))
+function widgetFor(part: PrefixPart, prefix: Prefix, { state }: Canvas) {
+  switch (part.kind) {
+    case 'item':
+    case 'task':
+      return markerWidget(state, part, prefix)
+    case 'heading':
+      return isEmpty(prefix) ? new Hint(state.facet(words).blocks.heading) : undefined
+    case 'footnote':
+      return new Shown(`${numberOf(state, part)}.`, 'nw-item-mark')
+    case 'callout': {
+      const { name, fold } = calloutIn(state.sliceDoc(part.from, part.to))!
+      return new Shown(isEmpty(prefix) ? name : '', fold ? 'nw-callout-head nw-fold-sign' : 'nw-callout-head')
+    }
+  }
 }
 
-/** A part that can be folded is always open here. Its tags are shown around the cursor; elsewhere, one alone on its line is a dashed line. */
-const foldMark: Draw = ({ from, to }, canvas) => {
-  const line = canvas.parents.at(-1)!
-  if (canvas.touches(line.from, line.to)) canvas.mark(from, to, 'nw-tag')
-  else if (/^<summary/i.test(canvas.state.sliceDoc(from, to))) canvas.replace(from, to, new Shown('', 'nw-fold-sign'))
-  else if (canvas.state.doc.lineAt(from).text.trim().length <= to - from) canvas.replace(from, to, new Shown('', 'nw-fold-edge'))
+function numberOf(state: Canvas['state'], { from, to }: Span): number | undefined {
+  return footnoteNumbers(state).get(/\^([^\]]+)/.exec(state.sliceDoc(from, to))![1]!)
+}
+
+/** A fold is always open here. A tag that is alone in its line is a dashed line. */
+function drawWall({ name, from, to, opens, outer, block }: Wall, canvas: Canvas): void {
+  const { state } = canvas
+  const source = state.sliceDoc(from, to)
+  if (name === 'Fence' && isWhole(state, block!.from)) return
+  if (name === 'Fence' && opens) canvas.after(to, new Tools(source.replace(/^[`~]+/, '').trim()))
+  if (name === 'Divider') canvas.line(state.doc.lineAt(from).from, 'nw-rule')
+  if (name !== 'Fold') canvas.hide(from, to)
+  else if (/^<summary/i.test(source)) canvas.replace(from, to, new Shown('', 'nw-fold-sign'))
+  else if (outer.from < from && outer.to > to) canvas.replace(from, to, new Shown('', 'nw-fold-edge'))
   else canvas.hide(from, to)
 }
 
-const foldTitle: Draw = ({ from, to }, canvas) => canvas.mark(from, to, 'nw-fold-title')
-
-const block: Draw = ({ from, to }, canvas) => canvas.keepSpaces(from, to)
-
-const fencedCode: Draw = (node, canvas) => {
-  block(node, canvas)
-  return isWhole(canvas.state, node.from) ? false : undefined
-}
-
-/**
- * The marks of a heading. While they are shown, they hang in the margin, so that the words stay where
- * they are.
- */
-const heading: Draw = ({ node, from, to }, canvas) => {
-  const { name, from: start } = node.parent!
-  if (!name.startsWith('ATX')) return canvas.touches(start, to) ? undefined : canvas.hide(from, to)
-  const line = canvas.state.doc.lineAt(from)
-  const words = from === start ? to + canvas.spacesAt(to, line.to - to) : from
-  if (canvas.touches(line.from, line.to)) canvas.mark(from, words, 'nw-hanging')
-  else if (from === start && /^[\s#]*$/.test(canvas.state.sliceDoc(to, line.to))) canvas.replace(from, words, new Shown('', 'nw-empty-heading'))
-  else canvas.hide(from, Math.max(words, to))
-}
-
-/** The mark of a quote. A line at the side stands for it. */
-const quote: Draw = ({ from, to }, canvas) => {
-  const end = to + canvas.spacesAt(to, 1)
-  if (!canvas.touches(from, end - 1)) canvas.hide(from, end)
-}
-
-/** A callout has the colour of its kind. Its first line is the title. */
-const callout: Draw = ({ node, from, to }, canvas) => {
-  const { doc } = canvas.state
-  const text = node.firstChild!.nextSibling
-  const head = text?.name === 'Paragraph' ? doc.sliceString(text.from, doc.lineAt(text.from).to) : ''
-  const found = calloutIn(head)
-  if (!text || !found) return
-  for (let line = doc.lineAt(Math.max(from, canvas.start)); line.from <= Math.min(to, canvas.end); line = doc.line(line.number + 1)) {
-    canvas.line(line.from, `nw-callout nw-callout-${found.tone}`)
-    if (line.number === doc.lines) break
+function drawAtom(atom: Atom, canvas: Canvas): void {
+  const { state } = canvas
+  const { name, from, to } = atom
+  const source = state.sliceDoc(from, to)
+  switch (name) {
+    case 'Picture': {
+      const definition = definitionFor(state, nodeAround(state, from, /^Image$/, 1)!)
+      const picture = new Picture(`${source}\n\n${definition}`)
+      if (!source.includes('\n')) return canvas.replace(from, to, picture)
+      canvas.hide(from, to)
+      return canvas.after(to, picture)
+    }
+    case 'Mention':
+      return canvas.replace(from, to, new Rendered(source, 'nw-named'))
+    case 'EmptyLink':
+      return canvas.replace(from, to, new Shown(/\]\(<?([^\s>]+?)>?(?: .*)?\)$/.exec(source)?.[1] ?? source, 'nw-link'))
+    case 'Date':
+      return canvas.replace(from, to, new Chip(datesIn(source)[0]!.day))
+    case 'Footnote':
+      return canvas.replace(from, to, new Shown(String(numberOf(state, atom)), 'nw-footnote-mark'))
+    case 'Entity':
+      return canvas.replace(from, to, new Shown(markdown.parseInline(source, {})[0]!.children![0]!.content))
+    case 'LineBreak':
+      return source.startsWith('<') ? canvas.replace(from, to, newLine) : canvas.hide(from, to)
+    case 'Escape':
+      return canvas.hide(from, from + 1)
+    case 'HeadingEnd':
+      return canvas.hide(from, to)
   }
-  const end = text.from + found.length
-  canvas.mark(text.from, text.from + head.length, 'nw-callout-head')
-  if (canvas.touches(text.from, text.from + head.length)) return
-  canvas.replace(text.from, end, new Shown(found.length < head.length ? '' : found.name, found.fold ? 'nw-callout-head nw-fold-sign' : 'nw-callout-head'))
-}
-
-/** A backslash before a character that would be a mark. */
-const escape: Draw = ({ from, to }, canvas) => {
-  if (!canvas.touches(from, to)) canvas.hide(from, from + 1)
-}
-
-/** Three dashes are a line across the page. */
-const rule: Draw = ({ from, to }, canvas) => {
-  if (canvas.touches(from, to)) return
-  canvas.line(canvas.state.doc.lineAt(from).from, 'nw-rule')
-  canvas.hide(from, to)
-}
-
-/** A line break in a cell, or a backslash at the end of a line. */
-const lineBreak: Draw = ({ from, to }, canvas) => {
-  const sign = canvas.state.sliceDoc(from, from + 1)
-  if (sign === '\\' && !canvas.touches(from, from + 1)) canvas.hide(from, from + 1)
-  if (sign !== '<') return
-  canvas.replace(from, to, newLine)
-  canvas.skip(from, to)
-}
-
-export const marks: Record<string, Draw> = {
-  EmphasisMark: inline,
-  StrikethroughMark: inline,
-  HighlightMark: inline,
-  Highlight: highlight,
-  Entity: entity,
-  FoldMark: foldMark,
-  FoldTitle: foldTitle,
-  InlineCode: inlineCode,
-  FencedCode: fencedCode,
-  CodeBlock: block,
-  CodeMark: (node, canvas) => (node.node.parent!.name === 'InlineCode' ? inline : fence)(node, canvas),
-  HeaderMark: heading,
-  QuoteMark: quote,
-  Blockquote: callout,
-  Escape: escape,
-  HorizontalRule: rule,
-  HardBreak: lineBreak,
 }

@@ -49,7 +49,6 @@ const rule: Draw = ({ node, from }, canvas) => {
 /** Its buttons need room above it, which an empty line gives in part. */
 const table: Draw = ({ node, from, to }, canvas) => {
   const { doc } = canvas.state
-  canvas.keepSpaces(from, to)
   const first = doc.lineAt(from)
   const isClose = first.number > 1 && /[^\s>]/.test(doc.line(first.number - 1).text)
   const dir = directionOf(doc.sliceString(from, Math.min(to, from + directionReach)))

@@ -20,6 +20,21 @@ export class Shown extends WidgetType {
   }
 }
 
+/** Names an empty block. It is no text, and the cursor stays before it. */
+export class Hint extends WidgetType {
+  constructor(private readonly text: string) {
+    super()
+  }
+  override eq({ text }: Hint) {
+    return text === this.text
+  }
+  override toDOM() {
+    const hint = Object.assign(document.createElement('span'), { className: 'nw-hint' })
+    hint.dataset.hint = this.text
+    return hint
+  }
+}
+
 export const bullet = new Shown('•', 'nw-item-mark nw-bullet')
 
 class NewLine extends WidgetType {
@@ -71,19 +86,3 @@ function tick(view: EditorView, at: number): void {
   const insert = view.state.sliceDoc(place, place + 1) === ' ' ? 'x' : ' '
   view.dispatch({ changes: { from: place, to: place + 1, insert }, userEvent: 'input.tick' })
 }
-
-/** Stands for the address of a link while the cursor is in its words: addresses are long. */
-class Address extends WidgetType {
-  override eq() {
-    return true
-  }
-  override toDOM(view: EditorView) {
-    const dots = Object.assign(document.createElement('span'), { className: 'nw-address', textContent: '…' })
-    dots.onmousedown = (event) => {
-      event.preventDefault()
-      view.dispatch({ selection: { anchor: view.posAtDOM(dots) + 1 } })
-    }
-    return dots
-  }
-}
-export const address = new Address()

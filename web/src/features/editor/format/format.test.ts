@@ -1,8 +1,5 @@
 // @vitest-environment jsdom
-import { deleteCharBackward } from '@codemirror/commands'
-import { insertNewlineContinueMarkup } from '@codemirror/lang-markdown'
 import { EditorSelection, EditorState, type Transaction } from '@codemirror/state'
-import type { EditorView } from '@codemirror/view'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderMarkdown } from '@/lib/markdown/render'
@@ -10,7 +7,6 @@ import { noteLanguage } from '@/lib/markdown/syntax'
 import { size } from '@/testing/size'
 import { formats } from './pieces'
 import { toggleFormat } from './toggle'
-import { typingInFormats } from './typing'
 
 const tags = { bold: 'strong', italic: 'em', struck: 's', highlighted: 'mark', code: 'code' } as const
 type Format = keyof typeof tags
@@ -20,20 +16,10 @@ function editor(marked: string) {
   const from = marked.search(/[«‸]/)
   const selection = EditorSelection.single(Math.max(0, from), Math.max(0, from, marked.indexOf('»') - 1))
   const view = {
-    state: EditorState.create({ doc: marked.replace(/[«»‸]/g, ''), selection, extensions: [noteLanguage, typingInFormats] }),
+    state: EditorState.create({ doc: marked.replace(/[«»‸]/g, ''), selection, extensions: noteLanguage }),
     dispatch: (tr: Transaction) => void (view.state = tr.state),
     text: () => view.state.doc.toString(),
     toggle: (format: Format) => toggleFormat(formats[format])(view),
-    /** Capitals B, I and C switch a format; ⌫ and ⏎ are keys. */
-    type(keys: string) {
-      for (const key of keys) {
-        const format = ({ B: 'bold', I: 'italic', C: 'code' } as const)[key]
-        if (format) view.toggle(format)
-        else if (key === '⌫') deleteCharBackward(view as unknown as EditorView)
-        else if (key === '⏎') insertNewlineContinueMarkup(view)
-        else view.dispatch(view.state.update(view.state.replaceSelection(key), { userEvent: 'input.type' }))
-      }
-    },
   }
   return view
 }
@@ -107,32 +93,5 @@ describe('a selection', () => {
       }),
       { numRuns: size(15, 60), seed: 1 },
     )
-  })
-})
-
-describe('typing', () => {
-  it.each([
-    ['‸', 'Bwarm Bsoup', '**warm** soup'],
-    ['‸', 'Bwarm soupB.', '**warm soup**.'],
-    ['‸', 'B', ''],
-    ['‸', 'Ba Ib Bc', '**a *b*** *c*'],
-    ['a ‸', 'Cb cC d', 'a `b c` d'],
-    ['**a‸**', ' b', '**a b**'],
-    ['**a‸**', ' ', '**a** '],
-    ['**‸a**', ' ', ' **a**'],
-    ['**a b‸**', '⌫', '**a** '],
-    ['x **a‸**', '⌫', 'x '],
-    ['x **a‸**', '⌫b', 'x **b**'],
-    ['**a**‸', 'Bb', '**ab**'],
-    ['- **a‸b**', '⏎', '- **a**\n- **b**'],
-    ['- **a‸**', '⏎b', '- **a**\n- b'],
-    ['**a«b** c»d', '⌫', '**a**d'],
-    ['‸', '**a** _b_c 2*3', '**a** _b_c 2*3'],
-    ['**a**‸', '⌫', '**a*'],
-    ['```\n‸\n```', 'Ba', '```\na\n```'],
-  ])('in %j the keys %j give %j', (before, keys, after) => {
-    const view = editor(before)
-    view.type(keys)
-    expect(view.text()).toBe(after)
   })
 })

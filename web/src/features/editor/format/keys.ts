@@ -7,6 +7,7 @@ import { toggleFormat } from './toggle'
 export const formatKeys: KeyBinding[] = [
   { key: 'Mod-b', run: toggleFormat(formats.bold) },
   { key: 'Mod-i', run: toggleFormat(formats.italic) },
+  { key: 'Mod-k', run: (view) => !view.state.selection.main.empty && toggleLink(view) }, // otherwise the app's search
   { key: 'Mod-Shift-k', run: toggleLink },
   { key: 'Mod-Enter', run: tick },
 ]

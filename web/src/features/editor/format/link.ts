@@ -1,8 +1,9 @@
 import { syntaxTree } from '@codemirror/language'
 import type { EditorState, StateCommand } from '@codemirror/state'
 import { linkAt } from '../bars/places'
+import type { Span } from '../marks/span'
 import { blocksIn } from './blocks'
-import { formatOfNode, type Span } from './pieces'
+import { formatOfNode } from './pieces'
 
 /**
  * The selected words, as far as a link can have them: in one line or cell, and with all of a format that
@@ -42,7 +43,8 @@ export const toggleLink: StateCommand = ({ state, dispatch }) => {
   }
   const { from, to } = (main.empty ? main : linkable(state)) ?? {}
   if (from === undefined || to === undefined) return true
-  const changes = [{ from, insert: '[' }, { from: to, insert: '](https://)' }]
-  dispatch(state.update({ changes, selection: from < to ? { anchor: to + 3, head: to + 11 } : { anchor: from + 1 }, scrollIntoView: true, userEvent: 'input.format' }))
+  const changes = state.changes([{ from, insert: '[' }, { from: to, insert: '](https://)' }])
+  const selection = { anchor: to + 3, head: to + 11 }
+  dispatch(state.update({ changes, selection, scrollIntoView: true, userEvent: 'input.format' }))
   return true
 }

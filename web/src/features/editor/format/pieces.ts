@@ -1,17 +1,18 @@
+import { Text } from '@codemirror/state'
 import { IterMode, type SyntaxNodeRef } from '@lezer/common'
-import { namedAt } from '@/lib/markdown/named'
 import { noteLanguage } from '@/lib/markdown/syntax'
+import { inlineMark, inlineNodes } from '../marks/inline'
+import type { Span } from '../marks/span'
 
 /** The formats of words, as bits. Where two are equally long, the first one is outside. */
 export const formats = { struck: 1, highlighted: 2, bold: 4, italic: 8, code: 16 } as const
 
 export const formatOfNode: Record<string, number> = {
-  Strikethrough: formats.struck, Highlight: formats.highlighted, StrongEmphasis: formats.bold, Emphasis: formats.italic, InlineCode: formats.code,
-}
-
-export interface Span {
-  from: number
-  to: number
+  Strikethrough: formats.struck,
+  Highlight: formats.highlighted,
+  StrongEmphasis: formats.bold,
+  Emphasis: formats.italic,
+  InlineCode: formats.code,
 }
 
 /** The least that can have a format. Between two pieces there are only marks of formats, and backslashes. */
@@ -21,6 +22,8 @@ export interface Piece extends Span {
   /** `whole` is a picture, a formula or the like. `open` and `close` are around the words of a link. */
   kind: 'text' | 'blank' | 'whole' | 'open' | 'close'
   escaped?: boolean
+  /** A whole piece whose source people edit, such as a formula. */
+  isSource?: boolean
 }
 
 /** What keeps a text from being read as the beginning of a block. */
@@ -28,38 +31,40 @@ const lead = 'x '
 
 /** The pieces of the text of a paragraph, a heading or a cell. */
 export function piecesOf(text: string): Piece[] {
-  const all = new Uint8Array(text.length)
+  const source = lead + text
+  const doc = Text.of(source.split('\n'))
+  const bits = new Uint8Array(source.length)
   /** By their start: what is more than a character. Marks have no kind. */
-  const longer = new Map<number, { to: number; kind?: Piece['kind']; escaped?: boolean }>()
-  for (const { 0: mark, index } of text.matchAll(/\[\^[^\s\]]+\]/g)) longer.set(index, { to: index + mark.length, kind: 'whole' })
-
-  function enter({ name, node }: SyntaxNodeRef): boolean {
-    const spanOf = (one: Span) => ({ from: one.from - lead.length, to: one.to - lead.length })
-    const { from, to } = spanOf(node)
-    const set = (kind?: Piece['kind']) => !longer.set(from, { to, kind })
-    if (name in formatOfNode) {
-      for (let at = from; at < to; at++) all[at]! |= formatOfNode[name]!
-      const [open, close] = [spanOf(node.firstChild!), spanOf(node.lastChild!)]
-      const padding = name === 'InlineCode' && /^ .*\S.* $/s.test(text.slice(open.to, close.from)) ? 1 : 0
-      longer.set(from, { to: open.to + padding }).set(close.from - padding, { to })
-    } else if (name === 'Link') {
-      const address = node.getChild('URL')
-      if (address && namedAt(text.slice(spanOf(address).from, spanOf(address).to))) return set('whole')
-      longer.set(from, { to: from + 1, kind: 'open' }).set(spanOf(node.getChildren('LinkMark')[1]!).from, { to, kind: 'close' })
-    } else if (name === 'Escape') longer.set(from, { to, kind: 'text', escaped: text[from + 1] !== '|' }) // a cell needs it in code, too
-    else if (name === 'URL') return set('text')
-    else if (name === 'HardBreak') return set('blank')
-    else if (/^(?:Image|Formula|Autolink|Entity)$/.test(name)) return set('whole')
-    return true
+  const longer = new Map<number, Pick<Piece, 'to'> & Partial<Piece>>()
+  for (const { 0: footnote, index } of source.matchAll(/\[\^[^\s\]]+\]/g)) {
+    longer.set(index, { to: index + footnote.length, kind: 'whole', isSource: true })
   }
-  noteLanguage.language.parser.parse(lead + text).iterate({ enter, mode: IterMode.IgnoreMounts })
+
+  function enter({ name, node, from, to }: SyntaxNodeRef): boolean {
+    const mark = inlineNodes.has(name) ? inlineMark(node, doc) : undefined
+    if (mark && 'open' in mark) {
+      for (let at = from; at < to; at++) bits[at]! |= formatOfNode[name] ?? 0
+      longer.set(from, { to: mark.open.to, kind: name === 'Link' ? 'open' : undefined })
+      longer.set(mark.close.from, { to, kind: name === 'Link' ? 'close' : undefined })
+      return true
+    }
+    // In a cell, a bar keeps its backslash also inside code.
+    if (name === 'Escape') longer.set(from, { to, kind: 'text', escaped: source[from + 1] !== '|' })
+    else if (name === 'URL') longer.set(from, { to, kind: 'text' })
+    else if (name === 'Formula' || name === 'Autolink') longer.set(from, { to, kind: 'whole', isSource: true })
+    else if (mark) longer.set(from, { to, kind: name === 'HardBreak' ? 'blank' : 'whole' })
+    else return true
+    return false
+  }
+  noteLanguage.language.parser.parse(source).iterate({ enter, mode: IterMode.IgnoreMounts })
 
   const pieces: Piece[] = []
-  for (let at = 0; at < text.length; ) {
-    const character = characterAt(text, at)
-    const { to, kind, escaped } = longer.get(at) ?? { to: at + character.length, kind: kindOf(character) }
+  for (let at = lead.length; at < source.length;) {
+    const character = characterAt(source, at)
+    const { to, kind, escaped, isSource } = longer.get(at) ?? { to: at + character.length, kind: kindOf(character) }
     const from = escaped ? at + 1 : at
-    if (kind) pieces.push({ from, to, kind, escaped, text: text.slice(from, to), formats: all[at]! })
+    const span = { from: from - lead.length, to: to - lead.length }
+    if (kind) pieces.push({ ...span, kind, escaped, isSource, text: source.slice(from, to), formats: bits[at]! })
     at = to
   }
   return pieces
@@ -76,4 +81,5 @@ function characterAt(text: string, at: number): string {
 export const kindOf = (text: string): Piece['kind'] => (text.trim() ? 'text' : 'blank')
 
 /** Whether a piece is neither punctuation nor a space nor a bracket of a link. */
-export const isWord = ({ kind, text }: Piece): boolean => kind === 'whole' || (kind === 'text' && /^[^\p{P}\p{S}]/u.test(text))
+export const isWord = ({ kind, text }: Piece): boolean =>
+  kind === 'whole' || (kind === 'text' && /^[^\p{P}\p{S}]/u.test(text))

@@ -1,8 +1,8 @@
 import { type ChangeSet, EditorSelection, type StateCommand } from '@codemirror/state'
+import { toggleStored } from '../marks/typing'
 import { blocksIn, textIn } from './blocks'
-import { marksFor, shifted } from './marks'
+import { marksFor, shifted } from './serialize'
 import { formats, isWord, type Piece, piecesOf } from './pieces'
-import { toggleNext } from './typing'
 
 /**
  * Gives the selected text a format, or takes it away if all of it has it. Without a selection, that holds
@@ -13,7 +13,7 @@ export const toggleFormat =
   ({ state, dispatch }) => {
     const { from, to, empty, anchor, head } = state.selection.main
     if (empty) {
-      dispatch(state.update({ effects: toggleNext(state, format) }))
+      dispatch(state.update(toggleStored(state, format)))
       return true
     }
     const blocks = blocksIn(state, from, to).map((block) => {

@@ -2,10 +2,10 @@ import { EditorState } from '@codemirror/state'
 import { numberedLists, recount } from './count'
 import { blockAround } from './indent'
 
-/** The edits after which numbered lists count on. New items count by themselves. */
-const moving = ['delete', 'move', 'input.paste', 'input.drop']
+/** The edits after which numbered lists count on. */
+const moving = ['delete', 'move', 'input.paste', 'input.drop', 'input.newline', 'input.block']
 
-/** Lets numbered lists count on when items are deleted, moved or pasted. */
+/** Lets numbered lists count on when items are added, deleted or moved. */
 export const keepCounting = EditorState.transactionFilter.of((tr) => {
   if (!tr.docChanged || !moving.some((event) => tr.isUserEvent(event))) return tr
   const { startState: state, changes, newDoc } = tr
@@ -13,7 +13,7 @@ export const keepCounting = EditorState.transactionFilter.of((tr) => {
   changes.iterChanges((fromA, toA, _fromB, _toB, inserted) => {
     from = Math.min(from, fromA)
     to = Math.max(to, toA)
-    lines ||= inserted.lines > 1 || state.doc.lineAt(fromA).to < toA
+    lines ||= inserted.lines > 1 || state.doc.lineAt(fromA).to < toA || /^\d+[.)] /.test(state.sliceDoc(fromA, toA))
   })
   if (!lines) return tr
   const region = blockAround(state, from, to)

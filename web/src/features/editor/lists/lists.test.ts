@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { undo } from '@codemirror/commands'
+import { moveLineDown, undo } from '@codemirror/commands'
 import { forceParsing } from '@codemirror/language'
 import { EditorSelection } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
@@ -77,7 +77,7 @@ describe('a numbered list counts on', () => {
 
   it('after an item was moved', () => {
     const view = editor('1. a\n2. b‸\n3. c')
-    press(view, 'ArrowDown', 40, { altKey: true })
+    moveLineDown(view)
     expect(text(view)).toBe('1. a\n2. c\n3. b')
   })
 

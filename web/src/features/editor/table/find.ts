@@ -1,6 +1,6 @@
-import { syntaxTree } from '@codemirror/language'
 import type { EditorState, Line } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
+import { nodeAround } from '../format/blocks'
 import { type Cell, cellsOf } from './cells'
 
 export interface Row {
@@ -20,7 +20,8 @@ export interface Table {
 /** The table's node around a place. */
 export function tableNode(state: EditorState, at: number): SyntaxNode | undefined {
   for (const side of [1, -1] as const) {
-    for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(at, side); node; node = node.parent) if (node.name === 'Table') return node
+    const table = nodeAround(state, at, /^Table$/, side)
+    if (table) return table
   }
   return undefined
 }

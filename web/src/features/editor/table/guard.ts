@@ -1,40 +1,11 @@
-import { syntaxTree } from '@codemirror/language'
-import { type ChangeSpec, EditorState, Transaction } from '@codemirror/state'
+// What the filter needs to keep tables whole: typing and deleting change only what stands in cells.
+// A new line in a cell is a `<br>`, and text below a table does not become its last row. A table
+// that is selected as a whole can be deleted.
+import { EditorState } from '@codemirror/state'
+import { treeUpTo } from '../format/blocks'
+import type { Span } from '../marks/span'
 import type { Cell } from './cells'
 import { tableNode, tableOf } from './find'
-
-interface Span {
-  from: number
-  to: number
-}
-
-/** What people type, paste, drag and delete. Undo, others' edits and commands for tables are not. */
-const byHand = ['input.type', 'input.paste', 'input.drop', 'input.complete', 'delete', 'move.drop']
-
-/**
- * Keeps tables whole while their marks are hidden: typing and deleting change only what stands in
- * cells. A new line in a cell is a `<br>`, and text below a table does not become its last row. A
- * table that is selected as a whole can be deleted.
- */
-export const guard = EditorState.transactionFilter.of((tr) => {
-  if (!tr.docChanged || !byHand.some((event) => tr.isUserEvent(event))) return tr
-  const { startState: state } = tr
-  const changes: ChangeSpec[] = []
-  let cursor = { at: 0, insert: '' }
-  let isSafe = true
-  tr.changes.iterChanges((from, to, _fromB, _toB, inserted) => {
-    const text = inserted.toString()
-    const place = placeFor(state, from)
-    const insert = text && place.convert(text)
-    const left = without(marksNear(state, from, to), { from, to })
-    isSafe &&= place.at === from && insert === text && (from === to || (left.length === 1 && left[0]!.from === from && left[0]!.to === to))
-    changes.push(...left, { from: place.at, insert })
-    cursor = { at: place.at, insert }
-  })
-  if (isSafe) return tr
-  const change = state.changes(changes)
-  return { changes: change, selection: { anchor: change.mapPos(cursor.at, -1) + cursor.insert.length }, scrollIntoView: true, userEvent: tr.annotation(Transaction.userEvent) }
-})
 
 /** Keeps the cursor out of the place behind a row's last mark: a click there means the last cell. */
 export const rowEnds = EditorState.transactionFilter.of((tr) => {
@@ -55,7 +26,7 @@ function spanOf(state: EditorState, { from, close }: Cell): Span {
 const inCell = (text: string) => text.replace(/\n/g, '<br>').replace(/(?<!\\)\|/g, '\\|')
 
 /** Where text can be inserted that somebody wants to have here, and how it must look there. */
-function placeFor(state: EditorState, at: number): { at: number; convert(text: string): string } {
+export function placeFor(state: EditorState, at: number): { at: number; convert(text: string): string } {
   const line = state.doc.lineAt(at)
   const table = tableNode(state, line.to)
   if (!table) {
@@ -71,16 +42,19 @@ function placeFor(state: EditorState, at: number): { at: number; convert(text: s
 }
 
 /** The marks of the tables that an edit touches without covering them. */
-function marksNear(state: EditorState, from: number, to: number): Span[] {
+export function tableMarks(state: EditorState, from: number, to: number): Span[] {
   const marks: Span[] = []
   if (from === to) return marks
-  syntaxTree(state).iterate({
+  treeUpTo(state, to).iterate({
     from: Math.max(0, from - 2),
     to: Math.min(state.doc.length, to + 1),
     enter: ({ name, node }) => {
       if (name !== 'Table' || (from <= node.from && to >= node.to)) return
       const { rows } = tableOf(state, node)
-      let end = rows[0]!.line.from - 1
+      // Text that stays above the table keeps the empty line between them.
+      const start = rows[0]!.line.from
+      const keepsGap = from > state.doc.lineAt(from).from && state.sliceDoc(Math.max(0, start - 2), start) === '\n\n'
+      let end = start - (keepsGap ? 2 : 1)
       for (const cell of rows.flatMap(({ cells }) => cells)) {
         const span = spanOf(state, cell)
         marks.push({ from: end, to: span.from })
@@ -92,17 +66,4 @@ function marksNear(state: EditorState, from: number, to: number): Span[] {
     },
   })
   return marks
-}
-
-/** What is left of a range. */
-function without(marks: Span[], { from, to }: Span): Span[] {
-  const left: Span[] = []
-  let start = from
-  for (const mark of marks) {
-    if (mark.to <= start || mark.from >= to) continue
-    if (mark.from > start) left.push({ from: start, to: mark.from })
-    start = mark.to
-  }
-  if (start < to) left.push({ from: start, to })
-  return left
 }

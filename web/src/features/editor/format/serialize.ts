@@ -12,18 +12,29 @@ interface Way {
   trims?: boolean
 }
 
-const ways: Way[] = [{}, { underscore: true }, { escapes: true }, { trims: true }, { trims: true, escapes: true }, { trims: true, escapes: true, underscore: true }]
+const ways: Way[] = [
+  {},
+  { escapes: true },
+  { underscore: true },
+  { trims: true },
+  { trims: true, escapes: true },
+  { trims: true, escapes: true, underscore: true },
+]
 
-/** Whether a text reads as these pieces. Spaces have no format that matters. */
-export function readsAs(text: string, pieces: Piece[], trims = false): boolean {
+/** Whether two lists of pieces look the same. Spaces have no format that matters. */
+export function lookAlike(some: Piece[], others: Piece[], trims = false): boolean {
   const read = (all: Piece[]) =>
     all.flatMap((piece) => {
       if (piece.kind === 'blank') return [...piece.text]
       if (piece.kind === 'open' || piece.kind === 'close') return piece.kind + piece.text
-      if (piece.kind === 'whole') return (piece.formats & ~formats.code) + piece.text
-      return [...piece.text].map((sign) => (trims && /[\p{P}\p{S}\p{M}\u200d]/u.test(sign) ? piece.formats & formats.code : piece.formats) + sign)
+      const bits = piece.kind === 'whole' ? piece.formats & ~formats.code : piece.formats
+      if (piece.kind === 'whole' && !piece.isSource) return bits + piece.text
+      return [...piece.text].map((sign) => {
+        if (!sign.trim()) return sign
+        return (trims && /[\p{P}\p{S}\p{M}\u200d]/u.test(sign) ? bits & formats.code : bits) + sign
+      })
     })
-  return read(piecesOf(text)).join('\0') === read(pieces).join('\0')
+  return read(some).join('\0') === read(others).join('\0')
 }
 
 /**
@@ -46,12 +57,16 @@ export function marksFor(text: string, pieces: Piece[], first: number, last: num
       return at < start || at > end || insert === old ? [] : [{ from, to, insert }]
     })
     const change = ChangeSet.of([changes, numbersIn(text, pieces, gaps, start, end)], text.length)
-    if (readsAs(change.apply(doc).toString(), pieces, way.trims)) return change
+    if (lookAlike(piecesOf(change.apply(doc).toString()), pieces, way.trims)) return change
   }
   return undefined
 }
 
-const textFrom = (pieces: Piece[], at: number) => pieces.slice(at, at + 12).map(({ text }) => text).join('')
+const textFrom = (pieces: Piece[], at: number) =>
+  pieces
+    .slice(at, at + 12)
+    .map(({ text }) => text)
+    .join('')
 
 function beginsLine(pieces: Piece[], at: number): boolean {
   while (pieces[at - 1]?.kind === 'blank' && !pieces[at - 1]!.text.includes('\n')) at--
@@ -59,14 +74,24 @@ function beginsLine(pieces: Piece[], at: number): boolean {
 }
 
 /** Without the marks before it, this would begin a heading, a quote or an item. */
-const beginsBlock = (pieces: Piece[], at: number) => /^(?:>|(?:#{1,6}|[-+*])(?:\s|$))/.test(textFrom(pieces, at)) && beginsLine(pieces, at)
+const beginsBlock = (pieces: Piece[], at: number) =>
+  /^(?:>|(?:#{1,6}|[-+*])(?:\s|$))/.test(textFrom(pieces, at)) && beginsLine(pieces, at)
 
 /** The same for `1.`, whose backslash is behind the number. */
-function numbersIn(text: string, pieces: Piece[], gaps: string[], start: number, end: number): { from: number; insert: string }[] {
+function numbersIn(
+  text: string,
+  pieces: Piece[],
+  gaps: string[],
+  start: number,
+  end: number,
+): { from: number; insert: string }[] {
   return pieces.slice(start, end).flatMap(({ from }, index) => {
     const at = start + index
-    const digits = !gaps[at] && /[*_~=`]/.test(text[from - 1] ?? '') && /^\d+(?=[.)]\s)/.exec(textFrom(pieces, at))?.[0].length
-    return digits && beginsLine(pieces, at) && !gaps[at + digits] ? [{ from: pieces[at + digits]!.from, insert: '\\' }] : []
+    const digits =
+      !gaps[at] && /[*_~=`]/.test(text[from - 1] ?? '') && /^\d+(?=[.)]\s)/.exec(textFrom(pieces, at))?.[0].length
+    return digits && beginsLine(pieces, at) && !gaps[at + digits]
+      ? [{ from: pieces[at + digits]!.from, insert: '\\' }]
+      : []
   })
 }
 
@@ -81,12 +106,16 @@ function gapsOf(all: Piece[], way: Way): string[] {
   const pieces = withBrackets(all)
   const gaps = Array<string>(pieces.length + 1).fill('')
   function write(start: number, end: number, around: number): void {
-    for (let at = start; at < end; ) {
-      const runs = Object.values(formats).map((format) => ({ format, to: endOfRun(pieces, at, end, format, around, way) }))
+    for (let at = start; at < end;) {
+      const runs = Object.values(formats).map((format) => ({
+        format,
+        to: endOfRun(pieces, at, end, format, around, way),
+      }))
       const { format, to } = runs.reduce((longest, run) => (run.to > longest.to ? run : longest))
       if (to === at) {
         const { escaped, kind, text } = pieces[at]!
-        if (escaped || (way.escapes && kind === 'text' && /^[\\*_~=`[\]<$&]$/.test(text))) gaps[at] += '\\'
+        const isSign = /^[\\*_~=`[\]<$&]$/.test(text) || (text === '!' && !!pieces[at + 1]?.text.startsWith('['))
+        if (escaped || (way.escapes && kind === 'text' && isSign)) gaps[at] += '\\'
         at++
         continue
       }
@@ -108,9 +137,15 @@ function withBrackets(all: Piece[]): Piece[] {
   for (const [at, { kind }] of all.entries()) {
     if (kind === 'open') open = at
     if (kind !== 'close' || open < 0) continue
-    const shared = all.slice(open + 1, at).reduce((bits, piece) => (piece.kind === 'blank' ? bits : bits & piece.formats), at > open + 1 ? ~formats.code : all[at]!.formats)
+    const shared = all
+      .slice(open + 1, at)
+      .reduce(
+        (bits, piece) => (piece.kind === 'blank' ? bits : bits & piece.formats),
+        at > open + 1 ? ~formats.code : all[at]!.formats,
+      )
     for (const end of [open, at]) pieces[end] = { ...all[end]!, formats: shared }
-    for (let inside = open + 1; inside < at; inside++) pieces[inside] = { ...all[inside]!, formats: all[inside]!.formats | shared }
+    for (let inside = open + 1; inside < at; inside++)
+      pieces[inside] = { ...all[inside]!, formats: all[inside]!.formats | shared }
   }
   return pieces
 }
@@ -119,9 +154,12 @@ function withBrackets(all: Piece[]): Piece[] {
 function endOfRun(pieces: Piece[], start: number, end: number, format: number, around: number, { trims }: Way): number {
   const isLetter = (piece?: Piece) => piece?.kind === 'text' && isWord(piece) && !(piece.formats & formats.code)
   const isLoose = (piece: Piece, beside?: Piece) =>
-    piece.kind === 'blank' || (trims && format !== formats.code && !isWord(piece) && !(piece.formats & formats.code) && isLetter(beside))
+    piece.kind === 'blank' ||
+    (trims && format !== formats.code && !isWord(piece) && !(piece.formats & formats.code) && isLetter(beside))
   const has = ({ kind, formats: own }: Piece) =>
-    format === formats.code ? (own & ~around) === format && (kind === 'text' || kind === 'blank') : own & ~around & format
+    format === formats.code
+      ? (own & ~around) === format && (kind === 'text' || kind === 'blank')
+      : own & ~around & format
   if (!has(pieces[start]!) || isLoose(pieces[start]!, pieces[start - 1])) return start
   let [to, depth] = [start, 0]
   for (let at = start; at < end && has(pieces[at]!); at++) {
@@ -135,7 +173,12 @@ function endOfRun(pieces: Piece[], start: number, end: number, format: number, a
 
 function marksOf(format: number, inside: Piece[], { underscore }: Way): [string, string] {
   if (format !== formats.code) {
-    const mark = { [formats.struck]: '~~', [formats.highlighted]: '==', [formats.bold]: '**', [formats.italic]: underscore ? '_' : '*' }[format]!
+    const mark = {
+      [formats.struck]: '~~',
+      [formats.highlighted]: '==',
+      [formats.bold]: '**',
+      [formats.italic]: underscore ? '_' : '*',
+    }[format]!
     return [mark, mark]
   }
   const code = inside.map(({ text }) => text).join('')

@@ -1,0 +1,94 @@
+<script setup lang="ts">
+import type { EditorState } from '@codemirror/state'
+import type { EditorView } from '@codemirror/view'
+import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
+import type { EditorWords } from '@/i18n/editor'
+import { changePicture, minWidth, selectedPicture } from '../picture'
+
+/** The description and width of the selected picture. It asks for an address only if there is none. */
+const props = defineProps<{ editor: EditorView; state: EditorState; words: EditorWords['picture'] }>()
+const addressField = useTemplateRef('addressField')
+const picture = computed(() => selectedPicture(props.state))
+const lacksAddress = computed(() => /^(?:https?:\/\/)?$/.test(picture.value?.address ?? '/'))
+
+const address = ref('')
+const description = ref('')
+const width = ref<number | ''>('')
+watch(
+  () => picture.value?.description ?? '',
+  (now) => (description.value = now),
+  { immediate: true },
+)
+watch(
+  () => picture.value?.width,
+  (now) => (width.value = Number(now) || ''),
+  { immediate: true },
+)
+
+function setAddress() {
+  const text = address.value.trim()
+  if (text) changePicture(props.editor, { address: /^https?:/i.test(text) ? text : `https://${text}` })
+}
+function setDescription() {
+  if (description.value !== picture.value?.description)
+    changePicture(props.editor, { description: description.value.trim() })
+}
+function setWidth() {
+  if (width.value === (Number(picture.value?.width) || '')) return
+  changePicture(props.editor, {
+    width: width.value ? String(Math.min(9999, Math.max(minWidth, Math.round(width.value)))) : '',
+  })
+}
+/** The cursor goes behind the picture, to write on. */
+function finish(set: () => void) {
+  set()
+  const end = selectedPicture(props.editor.state)?.to
+  if (end !== undefined) props.editor.dispatch({ selection: { anchor: end } })
+  props.editor.focus()
+}
+
+onMounted(() => addressField.value?.focus())
+</script>
+
+<template>
+  <div
+    role="group"
+    :aria-label="words.label"
+    class="mt-1 flex w-96 max-w-[90vw] gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
+    @keydown.esc.stop.prevent="editor.focus()"
+  >
+    <input
+      v-if="lacksAddress"
+      ref="addressField"
+      v-model="address"
+      class="field min-w-0 flex-1"
+      inputmode="url"
+      :aria-label="words.address"
+      placeholder="https://…"
+      @change="setAddress"
+      @keydown.enter.prevent="finish(setAddress)"
+    />
+    <template v-else>
+      <input
+        v-model="description"
+        class="field min-w-0 flex-1"
+        :aria-label="words.description"
+        :placeholder="words.description"
+        @change="setDescription"
+        @keydown.enter.prevent="finish(setDescription)"
+      />
+      <span class="w-24 shrink-0">
+        <input
+          v-model="width"
+          type="number"
+          class="field w-full"
+          :min="minWidth"
+          :aria-label="words.width"
+          :placeholder="words.width"
+          @change="setWidth"
+          @keydown.enter.prevent="finish(setWidth)"
+        />
+      </span>
+    </template>
+  </div>
+</template>
