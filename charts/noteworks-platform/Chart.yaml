@@ -2,14 +2,14 @@ apiVersion: v2
 name: noteworks-platform
 description: "All of Noteworks in one release: the custom resources, the operator, and the stack for shared workspaces"
 type: application
-version: 0.5.0
-appVersion: "0.5.0"
+version: 0.6.0
+appVersion: "0.6.0"
 kubeVersion: ">=1.30.0-0"
 home: https://noteworks.dev
 dependencies:
   - name: noteworks-crds
-    version: 0.5.0
+    version: 0.6.0
   - name: noteworks
-    version: 0.5.0
+    version: 0.6.0
   - name: noteworks-operator
-    version: 0.5.0
+    version: 0.6.0

@@ -1,7 +1,7 @@
-# The image comes from `make package-image` and `docker load --input dist/images/noteworks-0.5.0.tar`.
+# The image comes from `make package-image` and `docker load --input dist/images/noteworks-0.6.0.tar`.
 services:
   noteworks:
-    image: noteworks/noteworks:0.5.0
+    image: noteworks/noteworks:0.6.0
     # Your own. Without --url, it is at http://this-machine:8080. `docker compose logs` shows the first password.
     command: [--url, "https://notes.example.com", --owner, "ann@example.com"]
     ports: ["8080:8080"]
