@@ -2,7 +2,8 @@
 // callers get an immediate answer and the upstream can recover.
 //
 // It opens when half of at least 10 calls in 10 s have failed, allows a trial call after about a
-// second, and closes after two successful ones. While open, it returns errs.Unavailable with a
+// second, and closes after two successful ones. It also closes when no call has failed for 30 s,
+// because an idle process makes no trial calls. While open, it returns errs.Unavailable with a
 // delay. The metric noteworks.breaker.state shows its state.
 package breaker
 
@@ -10,6 +11,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/failsafe-go/failsafe-go/circuitbreaker"
@@ -26,12 +28,15 @@ const (
 	window      = 10 * time.Second
 	openFor     = time.Second
 	trials      = 2
+	// forgetAfter is longer than a call may take, so calls that time out keep the breaker open.
+	forgetAfter = 30 * time.Second
 )
 
 // Breaker guards one upstream. It is safe for concurrent use.
 type Breaker struct {
 	upstream string
 	circuit  circuitbreaker.CircuitBreaker[any]
+	failedAt atomic.Pointer[time.Time] // of the last call that failed
 }
 
 // New returns a breaker for upstream. The name appears in errors, logs and the metric.
@@ -68,7 +73,15 @@ func (b *Breaker) observe(tel *telemetry.Telemetry) error {
 	return nil
 }
 
+// closeIfIdle closes a breaker whose failures are all old.
+func (b *Breaker) closeIfIdle() {
+	if !b.circuit.IsClosed() && time.Since(*b.failedAt.Load()) > forgetAfter {
+		b.circuit.Close()
+	}
+}
+
 func (b *Breaker) gauge() int64 {
+	b.closeIfIdle()
 	switch {
 	case b.circuit.IsOpen():
 		return 2
@@ -84,6 +97,7 @@ func (b *Breaker) gauge() int64 {
 // A call that its caller cancelled counts as a success: it says nothing about the upstream, but an
 // admitted trial call needs a result.
 func (b *Breaker) Allow() (done func(error), err error) {
+	b.closeIfIdle()
 	if !b.circuit.TryAcquirePermit() {
 		return nil, b.refusal()
 	}
@@ -92,6 +106,7 @@ func (b *Breaker) Allow() (done func(error), err error) {
 			b.circuit.RecordSuccess()
 			return
 		}
+		b.failedAt.Store(new(time.Now()))
 		b.circuit.RecordFailure()
 	}, nil
 }

@@ -82,6 +82,31 @@ func TestItOpensTriesAndCloses(t *testing.T) {
 	})
 }
 
+func TestItClosesWhenNobodyCalls(t *testing.T) {
+	t.Parallel()
+	for name, trials := range map[string]int{"open": 0, "half open": 1} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				b, tel := newBreaker(t)
+				for range 10 {
+					call(t, b, errBoom)
+				}
+				<-time.After(29 * time.Second)
+				for range trials {
+					call(t, b, nil)
+				}
+				if state(t, tel, "note") == "0" {
+					t.Error("it closed too early")
+				}
+				<-time.After(2 * time.Second)
+				if got := state(t, tel, "note"); got != "0" {
+					t.Errorf("its state is %s", got)
+				}
+			})
+		})
+	}
+}
+
 func TestItStaysClosed(t *testing.T) {
 	t.Parallel()
 	tests := map[string]func(i int) error{
