@@ -17,6 +17,7 @@ import (
 	"github.com/pressly/goose/v3/lock"
 
 	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/internal/preflight"
 )
 
 // awaitTimeout is how long Apply waits for an unavailable database: services start in any order.
@@ -39,7 +40,7 @@ func Apply(ctx context.Context, cfg pg.Config, migrations ...fs.FS) error {
 	if err := pg.TryUntil(waiting, func(context.Context, error) {}, cfg.OwnerAway); err != nil {
 		return fmt.Errorf("migrate: %w", err)
 	}
-	if err := migrateOnce(ctx, cfg, migrations); err != nil {
+	if _, err := migrateOnce(ctx, cfg, migrations); err != nil {
 		return fmt.Errorf("migrate: %w", err)
 	}
 	return nil
@@ -48,14 +49,16 @@ func Apply(ctx context.Context, cfg pg.Config, migrations ...fs.FS) error {
 // ApplyWhenReady is Apply without a limit on the wait: it waits for the database and the
 // service's role until ctx ends, and passes the reason to say. If the database goes down during a
 // migration, it waits and continues. It reads the URLs' files again for each attempt. It returns an
-// error if a migration fails, cfg is invalid or ctx ends.
-func ApplyWhenReady(ctx context.Context, cfg pg.Config, say pg.ReportFunc, migrations ...fs.FS) error {
+// error if a migration fails, cfg is invalid or ctx ends, and otherwise the results of its checks.
+func ApplyWhenReady(
+	ctx context.Context, cfg pg.Config, say pg.ReportFunc, migrations ...fs.FS,
+) (checks preflight.Results, _ error) {
 	var failed error
 	err := pg.TryUntil(ctx, say, func(ctx context.Context) (reason error) {
 		if reason := cfg.OwnerAway(ctx); reason != nil {
 			return reason
 		}
-		failed = migrateOnce(ctx, cfg, migrations)
+		checks, failed = migrateOnce(ctx, cfg, migrations)
 		switch {
 		case failed == nil:
 			return nil
@@ -70,19 +73,24 @@ func ApplyWhenReady(ctx context.Context, cfg pg.Config, say pg.ReportFunc, migra
 		err = failed
 	}
 	if err != nil {
-		return fmt.Errorf("migrate: %w", err)
+		return nil, fmt.Errorf("migrate: %w", err)
 	}
-	return nil
+	return checks, nil
 }
 
-func migrateOnce(ctx context.Context, cfg pg.Config, migrations []fs.FS) error {
+func migrateOnce(ctx context.Context, cfg pg.Config, migrations []fs.FS) (preflight.Results, error) {
 	role, checks, err := cfg.CheckForMigration(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := checks.Err(); err != nil {
-		return fmt.Errorf("%w: %w", ErrRefused, err)
+		return nil, fmt.Errorf("%w: %w", ErrRefused, err)
 	}
+	return checks, migrate(ctx, cfg, role, migrations)
+}
+
+// migrate applies the migrations, and grants the service's role its permissions.
+func migrate(ctx context.Context, cfg pg.Config, role string, migrations []fs.FS) error {
 	owner, err := cfg.Owner()
 	if err != nil {
 		return err

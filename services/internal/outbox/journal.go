@@ -236,8 +236,4 @@ func (j *journal) rotate(ctx context.Context, keep time.Duration, cursor *event.
 // alive resets the server's idle timeout, and returns an error if the session has ended.
 func (j *journal) alive(ctx context.Context) error { return j.conn.Ping(ctx) }
 
-func (j *journal) close() {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-	defer cancel()
-	_ = j.conn.Close(ctx) // the server ends the session either way
-}
+func (j *journal) close() { pg.CloseConn(j.conn) }

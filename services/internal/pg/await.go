@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"noteworks.dev/services/internal/preflight"
 	"noteworks.dev/services/internal/retry"
 )
 
@@ -61,16 +63,26 @@ func (db *DB) Await(ctx context.Context, say ReportFunc, check func(context.Cont
 	})
 }
 
-// checkAtStart returns the failures among the checks that need no owner, or logs their warnings.
+// UseChecks gives Await the results of a migration's checks, so that it does not repeat them. Call it
+// before Await.
+func (db *DB) UseChecks(results preflight.Results) { db.checks = results }
+
+// checkAtStart returns the failures among the checks, or logs their warnings. Without a migration's
+// results, it runs those that need no owner.
 func (db *DB) checkAtStart(ctx context.Context) error {
-	err := db.pool.AcquireFunc(ctx, func(conn *pgxpool.Conn) error {
-		results, err := inspection{db.cfg, conn.Conn(), ""}.ofServer(ctx)
-		if err = cmp.Or(err, results.Err()); err == nil {
-			results.Log(ctx, db.log)
+	results := db.checks
+	err := db.pool.AcquireFunc(ctx, func(conn *pgxpool.Conn) (err error) {
+		if results == nil {
+			results, err = inspection{db.cfg, conn.Conn(), ""}.ofServer(ctx)
 		}
-		return err
+		return cmp.Or(err, results.Err())
 	})
-	return cmp.Or(Away(err), err)
+	if err != nil {
+		return cmp.Or(Away(err), err)
+	}
+	loggedByPool := func(r preflight.Result) bool { return r.Name == isolationCheck }
+	slices.DeleteFunc(slices.Clone(results), loggedByPool).Log(ctx, db.log)
+	return nil
 }
 
 // Away returns in one line why the database is away, if err says that it is, and otherwise nil.

@@ -147,7 +147,10 @@ func TestAMigrationWaitsForItsServerItsPasswordAndTheServicesRole(t *testing.T) 
 	}
 	w.Server.Kill()
 	said, done := &told{}, make(chan error, 1)
-	go func() { done <- migration.ApplyWhenReady(t.Context(), cfg, said.say, schema()) }()
+	go func() {
+		_, err := migration.ApplyWhenReady(t.Context(), cfg, said.say, schema())
+		done <- err
+	}()
 
 	servicetest.Eventually(t, "the server is said to be away", func() bool { return said.has("cannot be reached") })
 	if err := w.Server.Restart(t.Context()); err != nil {

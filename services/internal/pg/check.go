@@ -52,7 +52,7 @@ func (c Config) inspect(ctx context.Context, asOwner bool) (role string, _ prefl
 	if err != nil {
 		return "", nil, err
 	}
-	defer closeConn(conn)
+	defer CloseConn(conn)
 	if role, err = c.role(ctx, conn); err != nil {
 		return "", nil, err
 	}

@@ -73,3 +73,13 @@ func TestEachProblemOfADatabaseIsNamedWithItsCure(t *testing.T) {
 		})
 	}
 }
+
+func TestAWrongURLNamesItsOwnSetting(t *testing.T) {
+	t.Parallel()
+	results := pg.Config{URL: "postgres://[bad", MigrateURL: "postgres://[bad"}.Check(t.Context())
+	for _, r := range results {
+		if !strings.Contains(r.Found, " "+r.Name+" is not a PostgreSQL URL") {
+			t.Errorf("%s: %s", r.Name, r.Found)
+		}
+	}
+}

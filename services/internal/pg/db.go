@@ -36,6 +36,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/config"
+	"noteworks.dev/services/internal/preflight"
 	"noteworks.dev/services/internal/telemetry"
 )
 
@@ -131,6 +132,7 @@ type DB struct {
 	queue  *waitQueue
 	shares shares
 	skew   skew
+	checks preflight.Results // of UseChecks
 
 	poolConfig   *pgxpool.Config // without what newPool adds
 	bypassLogged atomic.Bool

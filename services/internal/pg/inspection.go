@@ -76,8 +76,10 @@ func (in inspection) encoding(ctx context.Context) (preflight.Result, error) {
 	return preflight.Pass(name, encoding+", lc_ctype "+ctype), nil
 }
 
+const isolationCheck = "PostgreSQL row-level security"
+
 func (in inspection) isolation(ctx context.Context) (preflight.Result, error) {
-	const name = "PostgreSQL row-level security"
+	const name = isolationCheck
 	bypass, err := in.cfg.Schema.checkIsolation(ctx, in.conn, in.role)
 	switch {
 	case bypass == nil:

@@ -62,7 +62,12 @@ func TestASuperuserServesOneWorkspaceWithAWarningAndStopsAtTheSecond(t *testing.
 	if err != nil {
 		t.Error(err)
 	}
-	log.Await(t, "is a superuser")
+	if err := migration.Await(t.Context(), db, (&told{}).say, schema()); err != nil {
+		t.Error(err)
+	}
+	if n := strings.Count(log.String(), "is a superuser"); n != 1 {
+		t.Errorf("the log has %d warnings: %s", n, log)
+	}
 
 	w.Exec(t, "insert into slugs values (2)")
 	if err := db.InWorkspace(t.Context(), here, nothing); !pg.IsUnavailable(err) {
@@ -75,7 +80,7 @@ func TestAMigrationStopsWithTheCureBeforeItChangesAnything(t *testing.T) {
 	w := withWorkspaces(t, 2)
 	w.Exec(t, "alter role noteworks_app bypassrls")
 	newer := fstest.MapFS{"00900_newer.sql": sqlFile("create table newer (n int);")}
-	err := migration.ApplyWhenReady(t.Context(), w.Config, (&told{}).say, schema(), newer)
+	_, err := migration.ApplyWhenReady(t.Context(), w.Config, (&told{}).say, schema(), newer)
 	if !errors.Is(err, migration.ErrRefused) || statementIn(err.Error()) != "alter role noteworks_app nobypassrls" {
 		t.Errorf("the migration returned %v", err)
 	}

@@ -23,7 +23,7 @@ func TestAServerThatIsTooOldIsRefusedByName(t *testing.T) {
 	if got := problems(t, cfg); !strings.Contains(got, want) {
 		t.Errorf("the check says: %s", got)
 	}
-	err := migration.ApplyWhenReady(t.Context(), cfg, (&told{}).say, schema())
+	_, err := migration.ApplyWhenReady(t.Context(), cfg, (&told{}).say, schema())
 	if !errors.Is(err, migration.ErrRefused) || !strings.Contains(err.Error(), want) {
 		t.Errorf("the migration says: %v", err)
 	}

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"noteworks.dev/services/internal/config"
 )
 
 // OwnerAway returns the reason why the owner cannot reach the database now. Other errors are left
@@ -31,37 +33,40 @@ func (c Config) OwnerAway(ctx context.Context) (reason error) {
 
 // Owner returns the configuration of the owner's connections.
 func (c Config) Owner() (*pgx.ConnConfig, error) {
-	known, file := c.MigrateURL, c.MigrateURLFile
-	if known == "" {
-		known, file = c.URL, c.URLFile
+	if c.MigrateURL == "" {
+		return c.serving()
 	}
+	return connConfig("MIGRATE_DATABASE_URL", c.MigrateURL, c.MigrateURLFile)
+}
+
+// serving is Owner for the service's role.
+func (c Config) serving() (*pgx.ConnConfig, error) {
+	return connConfig("DATABASE_URL", c.URL, c.URLFile)
+}
+
+// connConfig returns the configuration of connections outside the pool, from the URL of a setting.
+func connConfig(setting string, known config.Secret, file string) (*pgx.ConnConfig, error) {
 	url, err := fresh(file, known)
 	if err != nil {
 		url = known
 	}
-	owner, err := pgx.ParseConfig(url.Reveal())
+	cfg, err := pgx.ParseConfig(url.Reveal())
 	if err != nil {
-		return nil, errors.New("MIGRATE_DATABASE_URL is not a PostgreSQL URL") // err would contain the URL
+		return nil, errors.New(setting + " is not a PostgreSQL URL") // err would contain the URL
 	}
-	owner.RuntimeParams["timezone"] = "GMT"
+	cfg.RuntimeParams["timezone"] = "GMT"
 	const connectTimeout = 5 * time.Second // for each host
-	owner.ConnectTimeout = cmp.Or(owner.ConnectTimeout, connectTimeout)
-	owner.ValidateConnect = requirePrimary
-	owner.DialFunc = dial
+	cfg.ConnectTimeout = cmp.Or(cfg.ConnectTimeout, connectTimeout)
+	cfg.ValidateConnect = requirePrimary
+	cfg.DialFunc = dial
 	// If a migration is killed during a long statement, its lock is released after a second, not
 	// after the statement.
-	SetInSession(owner, map[string]string{"client_connection_check_interval": milliseconds(time.Second)})
-	return owner, nil
+	SetInSession(cfg, map[string]string{"client_connection_check_interval": milliseconds(time.Second)})
+	return cfg, nil
 }
 
 // ErrNoRole means that the service's role has not been created yet.
 var ErrNoRole = errors.New("the service's role does not exist yet")
-
-// serving is Owner for the service's role.
-func (c Config) serving() (*pgx.ConnConfig, error) {
-	c.MigrateURL = ""
-	return c.Owner()
-}
 
 // role returns the name of the service's role. It asks the server, because the login of a pooler can be
 // another name. If the role cannot connect, it takes the login.
@@ -72,7 +77,7 @@ func (c Config) role(ctx context.Context, owner *pgx.Conn) (role string, err err
 	}
 	conn, refused := pgx.ConnectConfig(ctx, cfg)
 	if refused == nil {
-		defer closeConn(conn)
+		defer CloseConn(conn)
 		err = conn.QueryRow(ctx, "select current_user", pgx.QueryExecModeExec).Scan(&role)
 		return role, err
 	}

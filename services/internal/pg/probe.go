@@ -72,7 +72,7 @@ func (p *probe) reconnect() error {
 
 func (p *probe) disconnect() {
 	if p.conn != nil {
-		closeConn(p.conn)
+		CloseConn(p.conn)
 	}
 }
 
@@ -81,10 +81,4 @@ func (p *probe) close() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.disconnect()
-}
-
-func closeConn(conn *pgx.Conn) {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-	defer cancel()
-	_ = conn.Close(ctx) // the server ends the session either way
 }

@@ -33,7 +33,7 @@ func (db *DB) Reserve(ctx context.Context, lock, name string) (release func(), f
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
 		defer cancel()
 		_, _ = conn.Exec(ctx, "select pg_advisory_unlock_all()") // closing alone would free it a moment later
-		_ = conn.Close(ctx)                                      // the server notices it in any case
+		CloseConn(conn)
 	}
 	if err := conn.QueryRow(ctx, "select "+lock, name).Scan(&free); err != nil {
 		release()

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -52,7 +53,7 @@ func requireSessions(ctx context.Context, cfg *pgx.ConnConfig) error {
 		if err != nil {
 			return err
 		}
-		defer func() { _ = conn.Close(ctx) }() // it has no open statements
+		defer CloseConn(conn)
 		// In the simple protocol: a pooler may know no prepared statements.
 		if err := scanLast(ctx, conn.PgConn(), "select pg_backend_pid()", &pids[i]); err != nil {
 			return err
@@ -62,4 +63,11 @@ func requireSessions(ctx context.Context, cfg *pgx.ConnConfig) error {
 		return errNoSession
 	}
 	return nil
+}
+
+// CloseConn closes a connection of its own, also if the caller's context has ended.
+func CloseConn(conn *pgx.Conn) {
+	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+	defer cancel()
+	_ = conn.Close(ctx) // the server ends the session either way
 }

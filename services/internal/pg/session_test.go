@@ -66,8 +66,11 @@ func TestAPoolerThatSharesSessionsIsRefusedWithWhatToDo(t *testing.T) {
 	db := w.Open(t, cfg, telemetry.Discard())
 	defer db.Close()
 	for what, wait := range map[string]func(pg.ReportFunc) error{
-		"serving":   func(say pg.ReportFunc) error { return migration.Await(t.Context(), db, say, schema()) },
-		"migrating": func(say pg.ReportFunc) error { return migration.ApplyWhenReady(t.Context(), cfg, say, schema()) },
+		"serving": func(say pg.ReportFunc) error { return migration.Await(t.Context(), db, say, schema()) },
+		"migrating": func(say pg.ReportFunc) error {
+			_, err := migration.ApplyWhenReady(t.Context(), cfg, say, schema())
+			return err
+		},
 	} {
 		said := &told{}
 		go func() { _ = wait(said.say) }() // ends with the test

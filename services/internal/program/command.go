@@ -126,7 +126,8 @@ func Migrate(name string, schema pg.Schema, migrations ...fs.FS) Command {
 			if err != nil {
 				return err
 			}
-			if err := migration.ApplyWhenReady(ctx, set.Database, NewWaiting(tel.Log).For, migrations...); err != nil {
+			_, err = migration.ApplyWhenReady(ctx, set.Database, NewWaiting(tel.Log).For, migrations...)
+			if err != nil {
 				return errors.Join(err, flush(ctx, tel))
 			}
 			tel.Log.InfoContext(ctx, "the schema is up to date")

@@ -11,6 +11,7 @@ import (
 
 	"noteworks.dev/services/internal/migration"
 	"noteworks.dev/services/internal/pg"
+	"noteworks.dev/services/internal/preflight"
 	"noteworks.dev/services/internal/version"
 )
 
@@ -91,9 +92,11 @@ func Closing(close func()) Part {
 func Database(db *pg.DB, cfg pg.Config, waiting *Waiting, migrations ...fs.FS) Part {
 	return part{func(ctx context.Context) error {
 		if cfg.MigrateURL != "" {
-			if err := migrateWhenCured(ctx, cfg, waiting, migrations); err != nil {
+			checks, err := migrateWhenCured(ctx, cfg, waiting, migrations)
+			if err != nil {
 				return err
 			}
+			db.UseChecks(checks)
 		}
 		if err := migration.Await(ctx, db, waiting.For, migrations...); err != nil {
 			return err
@@ -108,14 +111,16 @@ func Database(db *pg.DB, cfg pg.Config, waiting *Waiting, migrations ...fs.FS) P
 }
 
 // migrateWhenCured also waits while a check of the database fails, so that readiness shows the cure.
-func migrateWhenCured(ctx context.Context, cfg pg.Config, waiting *Waiting, migrations []fs.FS) error {
+func migrateWhenCured(
+	ctx context.Context, cfg pg.Config, waiting *Waiting, migrations []fs.FS,
+) (checks preflight.Results, _ error) {
 	var result error
 	err := pg.TryUntil(ctx, waiting.For, func(ctx context.Context) error {
-		result = migration.ApplyWhenReady(ctx, cfg, waiting.For, migrations...)
+		checks, result = migration.ApplyWhenReady(ctx, cfg, waiting.For, migrations...)
 		if errors.Is(result, migration.ErrRefused) {
 			return result
 		}
 		return nil
 	})
-	return cmp.Or(err, result)
+	return checks, cmp.Or(err, result)
 }
