@@ -4,7 +4,7 @@ version: "2"
 run:
   timeout: 40m
   tests: true
-  build-tags: [e2e, tilt, alerts, proxies, upgrade] # what has a make target of its own is looked at, too
+  build-tags: [nomsgpack, e2e, tilt, alerts, proxies, upgrade] # what has a make target of its own is looked at, too
 
 linters:
   default: none

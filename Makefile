@@ -39,13 +39,19 @@ RACE ?= $(addprefix ./services/internal/,auth background balance/... event fairq
 # The packages and flags of `make test-go`. The slowest come first, so that no processor is idle at the end.
 PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
 GOTEST ?=
+# The arguments of `make test-web`, such as a file
+VITEST ?=
+# How many percent of the processors `make test-stress` gets
+STRESS ?= 33
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
 STORIES ?= sharing trees comments files link joining nothing-lost late tabs conflict imitation place tasks
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
-# the compiler has made. `make lint` runs vet.
+# the compiler has made. `make lint` runs vet. The tag nomsgpack leaves a large codec out of gin; a -tags on the command line
+# replaces it, so write $(TAGS),other.
+TAGS := nomsgpack
 export CGO_ENABLED := 0
-export GOFLAGS := -trimpath -buildvcs=false -vet=off -tags=nomsgpack
+export GOFLAGS := -trimpath -buildvcs=false -vet=off -tags=$(TAGS)
 # Otherwise each package waits a second at its end.
 export GORACE := atexit_sleep_ms=0
 
@@ -59,7 +65,8 @@ export REPORTS := $(CURDIR)/dist/reports
 # go_test REPORT,ARGUMENTS: the race detector needs C. Many tests mostly wait, so more of them than processors run at once.
 # With GOGC=400, linking the test programs takes a quarter less time.
 go_test = mkdir -p '$(REPORTS)' && go tool gotestsum --format-hide-empty-pkg --hide-summary=skipped --jsonfile '$(REPORTS)/$(1).json' --raw-command -- \
-	env GOGC=400 CGO_ENABLED=$(if $(findstring -race,$(2)),1,0) go test -json -timeout 30m -parallel $(PARALLEL) $(2)
+	env GOGC=400 CGO_ENABLED=$(if $(findstring -race,$(2)),1,0) go test -json -timeout 30m -parallel $(PARALLEL) $(2) || \
+	{ node tools/report.mjs failures $(1); exit 1; }
 PARALLEL ?= $$((2 * $$(getconf _NPROCESSORS_ONLN)))
 with_browser = CHROMIUM="$$(tools/chromium)"
 say = printf '\033[1m==> %s\033[0m\n'
@@ -92,7 +99,7 @@ ready: need-go need-npm
 .PHONY: bin/noteworks
 bin/noteworks: # always asked for: Go knows best what has changed
 	@$(say) 'building Noteworks (the first time takes a few minutes)'
-	@$(call quietly,go build -o $@ ./services/noteworks)
+	@tools/go-build $@ ./services/noteworks
 
 POSTGRES := .tools/postgres/version
 $(POSTGRES): $(wildcard tools/postgres/*)
@@ -151,9 +158,8 @@ web/dist/index.html: $(WEB_MODULES) $(WEB_SOURCES)
 test: need-go need-npm ## Every feature in minutes: the short Go tests on real PostgreSQL and NATS, and the web app's unit tests
 	@rm -rf '$(REPORTS)'
 	@$(MAKE) --silent --jobs=2 $(WEB_MODULES) $(POSTGRES)
-	@tools/timed $(MAKE) test-short
-	@tools/timed $(MAKE) test-web
-	@node tools/report.mjs count
+	@status=0; for part in test-short test-web; do tools/timed $(MAKE) $$part || status=1; done; \
+		node tools/report.mjs count; exit $$status
 	@echo '`make check` adds the long tests, linters, the race detector, faults and browsers.'
 
 # In the order in which mistakes are cheapest to hear of.
@@ -169,6 +175,7 @@ check: need-cc need-chromium test ## ... and linters, generated code, the long t
 
 .PHONY: test-all
 test-all: check ## ... and all that is slow and rarely fails: hours; needs root and micromamba
+	@tools/timed $(MAKE) test-stress
 	@tools/timed $(MAKE) test-race RACE='./services/note/... ./services/user/...'
 	@tools/timed $(MAKE) test-workflows
 	@tools/timed $(MAKE) test-monitoring
@@ -187,6 +194,11 @@ test-all: check ## ... and all that is slow and rarely fails: hours; needs root 
 	@tools/timed $(MAKE) e2e
 	@$(say) 'the slow tests passed, too'
 
+.PHONY: test-stress
+test-stress: ## `make test`, uncached and shuffled, with a third of the processors: STRESS=20 for less; needs root
+	@tools/throttle $(STRESS) $(MAKE) test GOTEST='-count=1 -shuffle=on -timeout 90m' VITEST=--sequence.shuffle \
+		REPORTS='$(REPORTS)/stress'
+
 .PHONY: times
 times: ## How long each step of the last `make test` or `make check` took, and the slowest Go packages
 	@node tools/report.mjs times
@@ -194,7 +206,7 @@ times: ## How long each step of the last `make test` or `make check` took, and t
 .PHONY: test-short
 test-short: $(POSTGRES)
 	@$(say) 'Go tests (the first time, compiling takes minutes)'
-	@$(call go_test,short,-short $(PKG))
+	@$(call go_test,short,-short $(GOTEST) $(PKG))
 
 # The tests that test-short skipped, or ran in a small form; test-race has those of its packages. Many build and start a
 # program, and Go's cache of results would not see that it has changed.
@@ -225,21 +237,21 @@ test-race: need-cc ## ... with the race detector, where memory is shared: RACE=.
 .PHONY: test-upgrade
 test-upgrade: $(POSTGRES) .tools/postgres-17/version ## Data of an earlier major version of PostgreSQL; needs micromamba
 	@$(say) 'PostgreSQL of an earlier version'
-	@$(call go_test,upgrade,-tags upgrade -count=1 -run Earlier\|AMoveThat $(GOTEST) ./services/internal/embeddedpg)
+	@$(call go_test,upgrade,-tags $(TAGS)$(comma)upgrade -count=1 -run Earlier\|AMoveThat $(GOTEST) ./services/internal/embeddedpg)
 
 # Three tests that are left out need version 15 for their set-up. The last finds that 14 lets every role create tables.
 .PHONY: test-oldest-postgres
 test-oldest-postgres: export NOTEWORKS_TEST_POSTGRES_DIR := $(CURDIR)/.tools/postgres-14
 test-oldest-postgres: .tools/postgres-14/version ## The database tests on the oldest PostgreSQL, and pg_dump; needs micromamba
 	@$(say) 'the oldest PostgreSQL'
-	@$(call go_test,dump,-tags upgrade -count=1 -run TooOld\|TheManuals ./services/internal/pg ./services/systemtest)
+	@$(call go_test,dump,-tags $(TAGS)$(comma)upgrade -count=1 -run TooOld\|TheManuals ./services/internal/pg ./services/systemtest)
 	@$(call go_test,oldest,-short -count=1 -skip ASortOrder\|AClientThatLeaves\|TheCostOfAWrite\|TheServicesRoleMayUse \
 		$(addprefix ./services/,note/server user/server $(addprefix internal/,pg migration outbox inbox job pgcopy)))
 
 .PHONY: test-proxies
 test-proxies: $(POSTGRES) $(PROXIES) ## The configurations of docs/operate/proxies.md for Caddy, Traefik and Apache
 	@$(say) 'other proxies'
-	@$(call go_test,proxies,-tags proxies -run OtherProxies -count=1 $(GOTEST) ./services/systemtest)
+	@$(call go_test,proxies,-tags $(TAGS)$(comma)proxies -run OtherProxies -count=1 $(GOTEST) ./services/systemtest)
 
 .PHONY: test-charts
 test-charts: need-go ## The charts, rendered with each value: RUN=Each/each/user/replicas
@@ -271,7 +283,7 @@ test-workflows: .tools/actionlint/actionlint ## The GitHub workflows, by actionl
 .PHONY: test-web
 test-web: $(WEB_MODULES) ## Unit tests of the web app
 	@$(say) 'web tests'
-	@npm run --prefix web --silent test -- --reporter=dot --reporter=json --outputFile='$(REPORTS)/web.json'
+	@npm run --prefix web --silent test -- --reporter=dot --reporter=json --outputFile='$(REPORTS)/web.json' $(VITEST)
 
 .PHONY: test-saving
 test-saving: $(WEB_MODULES) ## The model of saving in the browser, with 1,000 seeds: SEED=7 repeats one
@@ -342,7 +354,7 @@ faults-alerts: ready $(TOOLS)/helm $(TOOLS)/jaeger ## Cause the faults that have
 .PHONY: faults-operator
 faults-operator: need-go $(API_SERVER) $(TOOLS)/helm ## The same for the operator's alerts, on a real API server: 20 minutes
 	@mkdir -p $(RECORDINGS)
-	@RECORDINGS='$(abspath $(RECORDINGS))' go test -tags alerts -count=1 -timeout 30m -run FaultIsRecorded ./operator/server
+	@RECORDINGS='$(abspath $(RECORDINGS))' go test -tags $(TAGS),alerts -count=1 -timeout 30m -run FaultIsRecorded ./operator/server
 	@$(check_alerts)
 
 ##@ Ship

@@ -1,14 +1,30 @@
 // @ts-check
 // report.mjs COMMAND: reads what the last test run left in the folder REPORTS.
 //
-//   count          prints how many Go and web tests passed; fails if a skipped test is not a long one
+//   count          prints the failures, and how many Go and web tests passed; fails if a skipped test is
+//                  not a long one
+//   failures RUN   prints each failed Go test of a run in a few lines, with the command that runs it alone
 //   long-tests     prints a pattern for `go test -run` with the tests that -short skipped or made smaller
 //   long-packages  prints their packages
 //   times          prints the duration of each step, and the ten slowest Go packages
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 
-/** @typedef {{ Action: string, Package: string, Test?: string, Key?: string, Elapsed?: number }} TestEvent */
+/**
+ * @typedef {object} TestEvent
+ * @property {string} Action
+ * @property {string} Package
+ * @property {string} [Test]
+ * @property {string} [Key]
+ * @property {string} [Output]
+ * @property {number} [Elapsed]
+ * @property {string} [ImportPath] of the compiler's output
+ * @property {string} [FailedBuild]
+ *
+ * @typedef {{ title: string, status: string, failureMessages: string[] }} WebTest
+ * @typedef {{ name: string, status: string, message: string, assertionResults: WebTest[] }} WebFile
+ * @typedef {{ numPassedTests: number, testResults: WebFile[] }} WebRun
+ */
 
 const reports = process.env.REPORTS ?? 'dist/reports'
 
@@ -40,14 +56,72 @@ const fullName = (event) => `${event.Package} ${event.Test}`
 /** @param {(event: TestEvent) => string | undefined} part */
 const ofLongTests = (part) => [...new Set(events('short').filter(isLong).map(part))]
 
+/** @param {string} name @param {string[]} lines @param {string} command */
+function failure(name, lines, command) {
+  const reason = lines.slice(0, 3).map((line) => `    ${line.trim().slice(0, 200)}`)
+  return [`FAILED ${name}`, ...reason, `  ${command}`].join('\n')
+}
+
+/** @param {string} text */
+const escapePattern = (text) => text.replace(/[^\w/-]/gu, '.')
+
+/** The flags with which a run's tests exist and fail. @param {string} run */
+const flagsOf = (run) => ({ short: '-short ', race: '-race ' })[run] ?? ''
+
+/** Leaves out the tests and packages that failed only because one inside them did. @param {string} run */
+function goFailures(run) {
+  const all = events(run)
+  const failed = all.filter((event) => event.Action === 'fail')
+  const pathOf = (/** @type {TestEvent} */ event) => `${event.Package} ${event.Test ? `${event.Test}/` : ''}`
+  const innermost = failed.filter(
+    (outer) => !failed.some((inner) => inner !== outer && pathOf(inner).startsWith(pathOf(outer))),
+  )
+  return innermost.map((one) => {
+    const isOwn = (/** @type {TestEvent} */ event) =>
+      one.FailedBuild ? event.ImportPath === one.FailedBuild : pathOf(event).startsWith(pathOf(one))
+    const output = all.filter(isOwn).map((event) => event.Output ?? '')
+    const panics = output.filter((line) => /^(panic|fatal error):/.test(line))
+    const messages = output.filter((line) => /^\s*\S+\.go:\d+:/.test(line))
+    const folder = one.Package.replace('noteworks.dev', '.')
+    const only = one.Test ? `-run ${escapePattern(one.Test)}` : ''
+    const command = `make test-go PKG=${folder} GOTEST='${flagsOf(run)}${only}'`
+    return failure(one.Test ?? folder, [...panics, ...messages], command)
+  })
+}
+
+/** @param {WebRun} run */
+function webFailures(run) {
+  return run.testResults
+    .filter((file) => file.status === 'failed')
+    .flatMap((file) => {
+      const path = relative('web', file.name)
+      const tests = file.assertionResults.filter((test) => test.status === 'failed')
+      if (tests.length === 0) return failure(path, [file.message], `make test-web VITEST=${path}`)
+      return tests.map((test) => {
+        const message = test.failureMessages.join('\n').split('\n', 1)
+        return failure(test.title, message, `make test-web VITEST='${path} -t ${escapePattern(test.title)}'`)
+      })
+    })
+}
+
+/** @param {string[]} failures */
+function firstOf(failures) {
+  const most = 10
+  return failures.length > most ? [...failures.slice(0, most), `... and ${failures.length - most} more`] : failures
+}
+
 function count() {
   const all = events('short').filter((event) => event.Test)
   const long = new Set(all.filter(isLong).map(fullName))
   const named = (/** @type {string} */ action) => all.filter((event) => event.Action === action).map(fullName)
   const lost = named('skip').filter((name) => !long.has(name))
   if (lost.length > 0) fail(`These tests were skipped, and make check would not run them:\n${lost.join('\n')}`)
-  const passed = named('pass').length + JSON.parse(read('web.json')).numPassedTests
-  return `${passed} passed, ${named('fail').length} failed, ${named('skip').length} skipped`
+  /** @type {WebRun} */
+  const web = JSON.parse(read('web.json'))
+  const passed = named('pass').length + web.numPassedTests
+  const failures = [...goFailures('short'), ...webFailures(web)]
+  const totals = `${passed} passed, ${failures.length} failed, ${named('skip').length} skipped`
+  return [...firstOf(failures), totals].join('\n')
 }
 
 function times() {
@@ -64,6 +138,7 @@ function times() {
 const commands = {
   count,
   times,
+  failures: () => firstOf(goFailures(process.argv[3] ?? '')).join('\n'),
   'long-tests': () => `^(${ofLongTests((event) => event.Test?.split('/')[0]).join('|')})$`,
   'long-packages': () => ofLongTests((event) => event.Package).join('\n'),
 }

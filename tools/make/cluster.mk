@@ -12,7 +12,7 @@ E2E_TAGS ?= e2e
 e2e: need-go helm-package $(if $(findstring $(comma),$(E2E_TAGS)),,need-chromium $(WEB_MODULES) .tools/traefik/traefik) ## The end-to-end suite, on the cluster that KUBECONFIG names or on one made for it: E2E='-run TwoPeople'
 ifdef KUBECONFIG
 	@$(say) 'end-to-end tests'
-	@$(if $(findstring $(comma),$(E2E_TAGS)),,$(with_browser)) go tool gotestsum --format standard-verbose -- ./test/e2e -tags $(E2E_TAGS) -count=1 -timeout 180m $(E2E)
+	@$(if $(findstring $(comma),$(E2E_TAGS)),,$(with_browser)) go tool gotestsum --format standard-verbose -- ./test/e2e -tags $(TAGS),$(E2E_TAGS) -count=1 -timeout 180m $(E2E)
 else
 	@$(MAKE) cluster-images
 	@$(if $(E2E_IMAGES),$(MAKE) $(E2E_IMAGES))

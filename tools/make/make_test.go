@@ -55,7 +55,7 @@ func report(t *testing.T, short, command string) (string, error) {
 	t.Helper()
 	reports := t.TempDir()
 	write(t, filepath.Join(reports, "short.json"), short)
-	write(t, filepath.Join(reports, "web.json"), `{"numPassedTests":5}`)
+	write(t, filepath.Join(reports, "web.json"), `{"numPassedTests":5,"testResults":[]}`)
 	return run(t, reports, "", "node", "tools/report.mjs", command)
 }
 
@@ -76,6 +76,30 @@ func TestTheLongRunHasEveryTestThatTheShortOneSkippedOrSampled(t *testing.T) {
 		if out, err := report(t, shortRun, command); err != nil || out != want {
 			t.Errorf("%s: %q, %v; want %q", command, out, err, want)
 		}
+	}
+}
+
+func TestAFailedRunEndsWithTheReasonAndTheCommandForThatTest(t *testing.T) {
+	t.Parallel()
+	const test = `"Package":"noteworks.dev/a","Test":"TestForms/in_a_(bucket)"`
+	failed := `{"Action":"output",` + test + `,"Output":"    a_test.go:7: no metric in\n"}` + "\n" +
+		strings.Repeat(`{"Action":"output",`+test+`,"Output":"        go_goroutines 12\n"}`+"\n", 150) +
+		`{"Action":"fail",` + test + `}
+{"Action":"fail","Package":"noteworks.dev/a","Test":"TestForms"}
+{"Action":"fail","Package":"noteworks.dev/a"}
+{"Action":"build-output","ImportPath":"b.test","Output":"b/b.go:3:1: undefined: x\n"}
+{"Action":"fail","Package":"noteworks.dev/b","FailedBuild":"b.test"}
+`
+	const want = `FAILED TestForms/in_a_(bucket)
+    a_test.go:7: no metric in
+  make test-go PKG=./a GOTEST='-short -run TestForms/in_a_.bucket.'
+FAILED ./b
+    b/b.go:3:1: undefined: x
+  make test-go PKG=./b GOTEST='-short '
+5 passed, 2 failed, 0 skipped
+`
+	if out, _ := report(t, failed, "count"); out != want {
+		t.Error(out)
 	}
 }
 

@@ -23,7 +23,8 @@ func (o *Options) compile(ctx context.Context, arch, dir string) error {
 		return err
 	}
 	args := []string{
-		"build", "-trimpath", "-buildvcs=false", "-mod=readonly", "-o", dir + string(filepath.Separator),
+		"build", "-trimpath", "-buildvcs=false", "-tags=nomsgpack", "-mod=readonly",
+		"-o", dir + string(filepath.Separator),
 		"-ldflags", "-s -w -buildid= -X " + versionVariable + "=" + o.Version,
 	}
 	for _, r := range o.Recipes {
