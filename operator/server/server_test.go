@@ -25,7 +25,7 @@ import (
 	"noteworks.dev/operator/internal/apitest"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/platformtest"
-	"noteworks.dev/test/local"
+	"noteworks.dev/test/port"
 )
 
 // The operator's roles contain both names.
@@ -261,10 +261,10 @@ func TestMetricsAndHealthAreServed(t *testing.T) {
 	}
 }
 
-// freeAddress returns an unused port on the loopback interface.
+// freeAddress reserves a port on the loopback interface.
 func freeAddress(t *testing.T) string {
 	t.Helper()
-	address, err := local.FreeAddress()
+	address, err := port.ReserveAddress()
 	if err != nil {
 		t.Fatal(err)
 	}

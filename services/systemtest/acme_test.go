@@ -73,7 +73,7 @@ func TestTheProgramGetsItsCertificateItself(t *testing.T) {
 		"from one that requires a company's key": {KID: "company", Key: []byte("thirty-two bytes of a secret key")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			port := servicetest.FreePort(t)
+			port := servicetest.ReservePort(t)
 			service, root := issuer(t, port, binding)
 			public := fmt.Sprintf("https://notes.example.com:%d", port)
 			w, _ := startServing(t, public, func(o *server.Options) {

@@ -15,6 +15,8 @@ import (
 	dto "github.com/prometheus/client_model/go"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
+
+	"noteworks.dev/test/port"
 )
 
 // inventory lists every metric that alerts and dashboards may use. `make metrics` updates its
@@ -70,7 +72,7 @@ type addresses struct {
 // around wraps launch to record the operations port of each service.
 func (a *addresses) around(launch launcher) launcher {
 	return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
-		ops, err := freeAddress()
+		ops, err := port.ReserveAddress()
 		if err != nil {
 			return nil, err
 		}

@@ -71,7 +71,7 @@ func TestATeamWorksBehindTheOtherProxiesOfTheManual(t *testing.T) {
 	for name, p := range proxies() {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			port, dir := servicetest.FreePort(t), dataDir(t)
+			port, dir := servicetest.ReservePort(t), dataDir(t)
 			public := fmt.Sprintf("https://notes.example.com:%d", port)
 			w, target := startServing(t, public)
 			transport := certificate(t, dir)

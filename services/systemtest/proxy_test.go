@@ -96,7 +96,7 @@ func startServing(t *testing.T, public string, changes ...func(*server.Options))
 
 func TestATeamWorksBehindNginxAsTheManualSetsIt(t *testing.T) {
 	t.Parallel()
-	port := servicetest.FreePort(t)
+	port := servicetest.ReservePort(t)
 	public := fmt.Sprintf("https://notes.example.com:%d", port)
 	w, target := startServing(t, public)
 	transport := nginx(t, port, documented(t, "nginx", port, target)[0])
@@ -139,7 +139,7 @@ func TestATeamWorksBelowAPathWhetherNginxKeepsItOrNot(t *testing.T) {
 	for name, target := range map[string]string{"keeps": "http://%s", "removes": "http://%s/"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			port := servicetest.FreePort(t)
+			port := servicetest.ReservePort(t)
 			public := fmt.Sprintf("https://example.com:%d/notes", port)
 			w, own := startServing(t, public)
 			settings := strings.Replace(documented(t, "nginx", port, own)[0], "location /", "location /notes/", 1)
@@ -160,7 +160,7 @@ func TestATeamWorksOverHTTPSWithoutAProxy(t *testing.T) {
 	t.Parallel()
 	dir := dataDir(t)
 	transport := certificate(t, dir)
-	port := servicetest.FreePort(t)
+	port := servicetest.ReservePort(t)
 	public := fmt.Sprintf("https://notes.example.com:%d", port)
 	w, _ := startServing(t, public, func(o *server.Options) {
 		o.Port, o.Certificate, o.Key = port, filepath.Join(dir, "notes.pem"), filepath.Join(dir, "notes.key")
@@ -170,7 +170,7 @@ func TestATeamWorksOverHTTPSWithoutAProxy(t *testing.T) {
 
 func TestNewsComesThroughAProxyThatPassesNoWebSockets(t *testing.T) {
 	t.Parallel()
-	port := servicetest.FreePort(t)
+	port := servicetest.ReservePort(t)
 	public := fmt.Sprintf("https://notes.example.com:%d", port)
 	w, target := startServing(t, public)
 	transport := nginx(t, port, fmt.Sprintf(`server {
@@ -205,7 +205,7 @@ func TestNewsComesThroughAProxyThatPassesNoWebSockets(t *testing.T) {
 
 func TestPeopleSignInThroughAProxyThatSendsItsOwnHost(t *testing.T) {
 	t.Parallel()
-	port := servicetest.FreePort(t)
+	port := servicetest.ReservePort(t)
 	public := fmt.Sprintf("https://notes.example.com:%d", port)
 	w, target := startServing(t, public)
 	transport := nginx(t, port, fmt.Sprintf(`server {

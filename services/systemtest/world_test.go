@@ -19,16 +19,16 @@ import (
 
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/freeport"
 	"noteworks.dev/services/internal/testing/s3test"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/noteworks/server"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/port"
 	"noteworks.dev/test/testenv"
 )
 
 // timeout is the time limit of each wait.
-const timeout = 20 * time.Second
+const timeout = servicetest.Timeout
 
 // world is a workspace on a running stack, with helpers for the tests.
 type world struct {
@@ -132,8 +132,8 @@ func startWorld(t testing.TB, launch func(*world) launcher) *world {
 	t.Helper()
 	w := &world{t: t, slug: "default", data: migratedDataDir(t), collector: startCollector(t)}
 	err := w.start(launch)
-	for range 2 { // another connection may have taken a free port before the service listens
-		if err == nil || !strings.Contains(err.Error()+w.logs.String(), "address already in use") {
+	for range 2 { // separate programs bind their ports again, and one may be taken by then
+		if err == nil || launch == nil || !strings.Contains(err.Error()+w.logs.String(), "address already in use") {
 			break
 		}
 		err = w.start(launch)
@@ -156,7 +156,7 @@ func (w *world) start(launch func(*world) launcher) error {
 	w.t.Helper()
 	w.logs = &servicetest.Log{}
 	o := server.Options{
-		Data: w.data, Web: webDir(w.t, w.data), CheapPasswords: true,
+		Data: w.data, Web: webDir(w.t, w.data), CheapPasswords: true, NATSPort: servicetest.ReservePort(w.t),
 		Workspaces: []server.Workspace{{Slug: "default", Title: "Noteworks"}, {Slug: "other", Title: "Others"}},
 	}
 	settings := w.collector.settings()
@@ -166,7 +166,7 @@ func (w *world) start(launch func(*world) launcher) error {
 		settings["FILES_URL"] = "file://" + w.filesDir()
 	}
 	w.stack = server.New(o, config.Map(settings), w.logs, w.logs)
-	ctx, cancel := context.WithTimeout(context.Background(), 90*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), 3*timeout)
 	defer cancel()
 	return w.stack.Start(ctx)
 }
@@ -254,6 +254,7 @@ func launchPrograms(t testing.TB) func(*world) launcher {
 	}
 	return func(w *world) launcher {
 		return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
+			w.stack.CloseListeners()
 			ops, err := opsAddress(settings)
 			if err != nil {
 				return nil, err
@@ -296,12 +297,7 @@ func opsAddress(settings map[string]string) (string, error) {
 	if given := settings["OPS_ADDR"]; !strings.HasSuffix(given, ":0") {
 		return given, nil
 	}
-	return freeAddress()
-}
-
-func freeAddress() (string, error) {
-	port, err := freeport.Find()
-	return freeport.Address(port), err
+	return port.ReserveAddress()
 }
 
 func ready(ctx context.Context, url string, exited chan error) error {

@@ -5,10 +5,11 @@ package e2e
 import (
 	"context"
 	"fmt"
-	"net"
 	"strings"
 	"testing"
 	"time"
+
+	"noteworks.dev/test/port"
 )
 
 const runRegistry = `
@@ -26,12 +27,11 @@ func (s *stack) background(t *testing.T, script string) {
 // The registry is on this machine's loopback interface, so the node must be this machine, as with `make cluster`.
 func TestAPublishedReleaseIsInstalled(t *testing.T) {
 	s := ownStack(t)
-	free, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	address, err := port.ReserveAddress()
 	must(t, err)
-	must(t, free.Close())
 	s.shell(t, s.root, "make .tools/docker-registry/docker-registry")
-	s.background(t, fmt.Sprintf(runRegistry, free.Addr(), s.root))
-	registry := free.Addr().String() + "/team"
+	s.background(t, fmt.Sprintf(runRegistry, address, s.root))
+	registry := address + "/team"
 	push := " PUSH=" + registry + " ARCH=$(go env GOARCH) PLUGINS=linux/$(go env GOARCH)"
 	s.shell(t, s.root, "make release"+push)
 

@@ -4,26 +4,25 @@ package e2e
 
 import (
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/test/port"
 )
 
 // Traefik runs on this machine, so the addresses of pods must be reachable from here, as with `make cluster`.
 func TestTraefikServesBothKindsOfRouteThroughAMove(t *testing.T) {
 	p := thePlatform(t)
-	free, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
+	reserved, err := port.Reserve()
 	must(t, err)
-	_, port, err := net.SplitHostPort(free.Addr().String())
-	must(t, err)
-	must(t, free.Close())
+	port := strconv.Itoa(reserved)
 	p.shell(t, p.root, fmt.Sprintf(`
 kubectl apply --server-side --filename "$(go list -m -f '{{.Dir}}' sigs.k8s.io/gateway-api)/config/crd/standard"
 kubectl wait --for condition=Established crd --all

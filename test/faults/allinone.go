@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +15,7 @@ import (
 
 	"noteworks.dev/test/desk"
 	"noteworks.dev/test/local"
+	"noteworks.dev/test/port"
 )
 
 // allinoneFaults are faults of the all-in-one program.
@@ -40,7 +40,7 @@ func allinoneFaults() []scenario {
 type box struct {
 	program local.Program
 	dir     string
-	port    string
+	port    int
 	random  *rand.Rand
 	desks   []*desk.Desk
 	starts  []time.Duration
@@ -85,7 +85,7 @@ func newBox(ctx context.Context, seed uint64) (*box, error) {
 	if err := os.Chmod(dir, 0o755); err != nil {                // if the tests run as root, the private PostgreSQL runs as another account
 		return nil, err
 	}
-	if b.port, err = freePort(); err != nil {
+	if b.port, err = port.Reserve(); err != nil {
 		return nil, err
 	}
 	if b.program, err = local.Build(ctx, dir); err != nil {
@@ -107,19 +107,10 @@ func newBox(ctx context.Context, seed uint64) (*box, error) {
 	return b, nil
 }
 
-func freePort() (string, error) {
-	address, err := local.FreeAddress()
-	if err != nil {
-		return "", err
-	}
-	_, port, err := net.SplitHostPort(address)
-	return port, err
-}
-
 func (b *box) start(ctx context.Context) (*local.Stack, error) {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
-	return b.program.Start(ctx, filepath.Join(b.dir, "data"), io.Discard, "--port", b.port)
+	return b.program.Start(ctx, filepath.Join(b.dir, "data"), io.Discard, "--port", strconv.Itoa(b.port))
 }
 
 func (b *box) round(ctx context.Context, breaks func(dir string) error) (writes int, err error) {

@@ -14,6 +14,7 @@ import (
 
 	"noteworks.dev/test/load/measure"
 	"noteworks.dev/test/local"
+	"noteworks.dev/test/port"
 )
 
 // scripts has the peers' servers, and the clients of all engines.
@@ -63,7 +64,7 @@ func (s *suite) startPeer(ctx context.Context, name string, db *local.Postgres) 
 	if err != nil {
 		return running{}, err
 	}
-	address, err := local.FreeAddress()
+	address, err := port.ReserveAddress()
 	if err != nil {
 		return running{}, err
 	}

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"noteworks.dev/charts"
+	"noteworks.dev/test/port"
 )
 
 // Jaeger is a Jaeger with the chart's configuration, on the loopback interface.
@@ -31,7 +32,7 @@ type Jaeger struct {
 func NewJaeger(program, dir string, log io.Writer) (*Jaeger, error) {
 	j := &Jaeger{file: filepath.Join(dir, "jaeger.yaml")}
 	for _, addr := range []*string{&j.otlp, &j.metrics, &j.live, &j.query} {
-		free, err := FreeAddress()
+		free, err := port.ReserveAddress()
 		if err != nil {
 			return nil, err
 		}

@@ -5,13 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"runtime"
-	"strconv"
 	"sync"
 	"syscall"
 	"time"
@@ -195,31 +192,6 @@ func (p *Process) Ended(timeout time.Duration) error {
 		p.Kill()
 		return fmt.Errorf("%s did not end within %v", p.Name, timeout)
 	}
-}
-
-// handed are the addresses that this process has handed out, because nobody may listen there yet.
-var handed sync.Map //nolint:gochecknoglobals // ports belong to the machine
-
-// FreeAddress returns a free port on the loopback interface. It is below 32768, because systems use
-// the ports above for outgoing connections and could take it while the process is down.
-func FreeAddress() (string, error) {
-	const from, to, tries = 20_000, 32_000, 100
-	var failed error
-	for range tries {
-		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(from+rand.IntN(to-from)))) //nolint:gosec // chance, not secrecy
-		if err != nil {
-			failed = err
-			continue
-		}
-		address := l.Addr().String()
-		if err := l.Close(); err != nil {
-			return "", err
-		}
-		if _, taken := handed.LoadOrStore(address, true); !taken {
-			return address, nil
-		}
-	}
-	return "", fmt.Errorf("find a free port: %w", failed)
 }
 
 // Healthy reports whether the process is up.

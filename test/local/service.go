@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+
+	"noteworks.dev/test/port"
 )
 
 // service is a replica of a service with its addresses.
@@ -52,7 +54,7 @@ func (s *Spread) prepareServices() error {
 func newService(name, kind string) (service, error) {
 	one := service{name: name, kind: kind}
 	for _, addr := range []*string{&one.http, &one.rpc, &one.ops} {
-		free, err := FreeAddress()
+		free, err := port.ReserveAddress()
 		if err != nil {
 			return service{}, err
 		}

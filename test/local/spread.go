@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"noteworks.dev/test/port"
 )
 
 // SpreadOptions are the settings of a Spread.
@@ -113,7 +115,7 @@ func (s *Spread) prepareNATS() error {
 		n := natsServer{name: "nats-" + strconv.Itoa(i+1)}
 		n.dir, n.file = s.NATSDir(n.name), filepath.Join(s.options.Dir, n.name+".conf")
 		for _, addr := range []*string{&n.client, &n.cluster, &n.http} {
-			free, err := FreeAddress()
+			free, err := port.ReserveAddress()
 			if err != nil {
 				return err
 			}

@@ -2,17 +2,17 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { vi } from 'vitest'
+import { reservePort } from './port'
 import { startStack, type Stack } from './stack'
 
 const program = resolve(import.meta.dirname, '../../.tools/nginx/nginx')
 
 /** Starts the program with these settings below `path`, which nginx removes from requests or keeps. */
 export async function startBelow(path: string, proxy: 'removes' | 'keeps', settings: Record<string, string> = {}): Promise<{ stack: Stack; stop: () => Promise<void> }> {
-  const port = await freePort()
+  const port = await reservePort()
   const url = `http://localhost:${port}${path}`
   const { stack, stop } = await startStack({ NOTEWORKS_SIGN_UP: 'open', ...settings, NOTEWORKS_URL: url })
   const folder = await mkdtemp(join(tmpdir(), 'noteworks-nginx-'))
@@ -38,15 +38,4 @@ export async function startBelow(path: string, proxy: 'removes' | 'keeps', setti
       await stop()
     },
   }
-}
-
-/** The system uses ports from 32768 on for outgoing connections, and could take one meanwhile. */
-function freePort(): Promise<number> {
-  return vi.waitFor(async () => {
-    const port = 20_000 + Math.floor(Math.random() * 12_000)
-    const server = createServer().listen(port, '127.0.0.1')
-    await once(server, 'listening') // fails if the port is taken
-    server.close()
-    return port
-  })
 }

@@ -2,25 +2,17 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
-import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Client } from '@modelcontextprotocol/sdk/client/index.js'
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { expect, it, onTestFinished } from 'vitest'
+import { reservePort } from './port'
 import { root } from './command'
 import { startStack } from './stack'
 import { eventually, newAccount, type Person, stack, sharedBrowser } from './world'
 
 const { at, signedUp } = sharedBrowser({ worker: false })
-
-async function freePort(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await new Promise((closed) => server.close(closed))
-  return String(port)
-}
 
 async function newFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'noteworks-programs-'))
@@ -37,7 +29,7 @@ interface Message {
 
 /** Mailpit demands TLS and a password. */
 async function startMailpit(tls: 'starttls' | 'implicit') {
-  const [folder, smtp, web] = [await newFolder(), await freePort(), await freePort()]
+  const [folder, smtp, web] = [await newFolder(), await reservePort(), await reservePort()]
   const [certificate, key, passwords] = [join(folder, 'certificate'), join(folder, 'key'), join(folder, 'passwords')]
   execFileSync('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=mail', '-addext', 'subjectAltName=IP:127.0.0.1', '-keyout', key, '-out', certificate], { stdio: 'ignore' })
   await writeFile(passwords, 'noteworks:secret\n')
@@ -53,7 +45,15 @@ async function startMailpit(tls: 'starttls' | 'implicit') {
     await eventually(async () => expect((await fetch(address)).ok).toBe(true))
     return (await (await fetch(address)).json()) as Message
   }
-  const settings = { SMTP_HOST: '127.0.0.1', SMTP_PORT: smtp, SMTP_TLS: tls, SMTP_USER: 'noteworks', SMTP_PASSWORD: 'secret', SMTP_FROM: 'noteworks@example.org', SSL_CERT_FILE: certificate }
+  const settings = {
+    SMTP_HOST: '127.0.0.1',
+    SMTP_PORT: String(smtp),
+    SMTP_TLS: tls,
+    SMTP_USER: 'noteworks',
+    SMTP_PASSWORD: 'secret',
+    SMTP_FROM: 'noteworks@example.org',
+    SSL_CERT_FILE: certificate,
+  }
   async function subjectsTo(address: string): Promise<string[]> {
     const response = await fetch(`http://127.0.0.1:${web}/api/v1/messages`)
     const { messages } = (await response.json()) as { messages: Message[] }
@@ -107,9 +107,9 @@ it.each([
   ['/mcp/', 'client_secret_basic'],
 ])('two processes of mcp-remote share one connection to %s, as a client with the method %s', async (path, method) => {
   const [ann, folder] = [await signedUp('Ann'), await newFolder()]
-  const port = await freePort()
+  const port = await reservePort()
   const metadata = JSON.stringify({ token_endpoint_auth_method: method })
-  const args = [stack().url + path, port, '--host', '127.0.0.1', '--static-oauth-client-metadata', metadata]
+  const args = [stack().url + path, `${port}`, '--host', '127.0.0.1', '--static-oauth-client-metadata', metadata]
   ann.mayComplain(new RegExp(`Scripts may close only|:${port}/favicon`)) // mcp-remote's page, whose server ends early
   const first = terminal(folder, ...args)
   await ann.page.goto(await first.consent())

@@ -1,8 +1,8 @@
 // Drives Firefox and WebKit as their makers ship them, by the W3C protocol. Playwright needs builds of its own.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
 import { resolve } from 'node:path'
+import { reservePort } from './port'
 import { eventually } from './world'
 
 const geckodriver = resolve(import.meta.dirname, '../../.tools/geckodriver/geckodriver')
@@ -16,17 +16,9 @@ export type Engine = keyof typeof engines
 /** Keys that are no characters. */
 export const keys = { control: '\ue009', release: '\ue000', enter: '\ue007', end: '\ue010' }
 
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
-}
-
 /** Starts a browser. Elements are found by XPath, and are waited for. */
 export async function drive(engine: Engine) {
-  const port = await freePort()
+  const port = await reservePort()
   const [program, ...args] = engines[engine].command(port)
   const driver = spawn(program!, args, { stdio: 'ignore', detached: true })
   await once(driver, 'spawn')

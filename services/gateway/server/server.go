@@ -160,6 +160,7 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 	if s.cfg.TLS != nil {
 		serving = append(serving, httpserver.WithTLS(s.cfg.TLS))
 	}
+	serving = append(serving, httpserver.WithListener(s.cfg.Listeners[s.cfg.HTTPAddr]))
 	s.public = httpserver.New(name+" http", s.cfg.HTTPAddr, s.forwarder.Or(handler, s.instrument), s.tel, serving...)
 
 	// The sockets come last, so that they are closed first, while requests are still answered.

@@ -40,7 +40,7 @@ type Config struct {
 
 const (
 	defaultSync = 10 * time.Second
-	startWithin = 10 * time.Second
+	startWithin = time.Minute
 	maxPayload  = 1 << 20
 	maxMemory   = 64 << 20 // for consumers in memory
 	maxStore    = 1 << 42  // practically no limit: each stream has its own, and a full disk causes errors

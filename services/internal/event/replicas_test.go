@@ -12,9 +12,9 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/freeport"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/port"
 )
 
 // Without a setting, a manual choice remains.
@@ -166,8 +166,8 @@ func startCluster(t testing.TB, n int) []*server.Server {
 	ports := make([]int, n)
 	var routes []*url.URL
 	for i := range ports {
-		ports[i] = servicetest.FreePort(t)
-		routes = append(routes, &url.URL{Scheme: "nats", Host: freeport.Address(ports[i])})
+		ports[i] = servicetest.ReservePort(t)
+		routes = append(routes, &url.URL{Scheme: "nats", Host: port.Address(ports[i])})
 	}
 	servers := make([]*server.Server, n)
 	for i := range servers {

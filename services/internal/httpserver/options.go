@@ -2,6 +2,7 @@ package httpserver
 
 import (
 	"crypto/tls"
+	"net"
 	"net/http"
 	"time"
 )
@@ -19,6 +20,7 @@ type options struct {
 	linger      time.Duration
 	certificate *certificate
 	tls         *tls.Config // nil: plain http
+	listener    net.Listener
 }
 
 func defaults() options {
@@ -34,6 +36,9 @@ func defaults() options {
 
 // WithH2C enables HTTP/2 without TLS, which gRPC needs on an internal port.
 func WithH2C() Option { return func(o *options) { o.h2c = true } }
+
+// WithListener serves on an open listener instead of binding the address. It ignores nil.
+func WithListener(l net.Listener) Option { return func(o *options) { o.listener = l } }
 
 // WithTLS serves https with these settings.
 func WithTLS(settings *tls.Config) Option { return func(o *options) { o.tls = settings } }

@@ -47,6 +47,7 @@ type Server struct {
 	name, addr  string
 	tel         *telemetry.Telemetry
 	http        *http.Server
+	listener    net.Listener // of WithListener
 	linger      time.Duration
 	certificate *certificate
 	draining    atomic.Bool
@@ -84,6 +85,7 @@ func New(name, addr string, h http.Handler, tel *telemetry.Telemetry, opts ...Op
 		opt(&set)
 	}
 	s := &Server{name: name, addr: addr, tel: tel, linger: set.linger, empty: make(chan struct{}, 1)}
+	s.listener = set.listener
 	s.http = &http.Server{
 		Handler:           s.askToClose(guard(h, tel, set)),
 		ConnState:         s.count,
@@ -123,14 +125,21 @@ func (s *Server) Start(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
 	}
-	var lc net.ListenConfig
-	ln, err := lc.Listen(ctx, "tcp", s.addr)
+	ln, err := s.listen(ctx)
 	if err != nil {
 		return fmt.Errorf("%s cannot listen on %s: %w", s.name, s.addr, err)
 	}
 	s.state, s.bound, s.served = running, ln.Addr(), make(chan struct{})
 	go s.serve(ln)
 	return nil
+}
+
+func (s *Server) listen(ctx context.Context) (net.Listener, error) {
+	if s.listener != nil {
+		return s.listener, nil
+	}
+	var lc net.ListenConfig
+	return lc.Listen(ctx, "tcp", s.addr)
 }
 
 func (s *Server) serve(ln net.Listener) {

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"net"
 	"time"
 
 	"noteworks.dev/services/internal/config"
@@ -17,6 +18,9 @@ type Config struct {
 	// elsewhere.
 	ShutdownLinger time.Duration `env:"SHUTDOWN_LINGER" envDefault:"2s"`
 
+	// Listeners are open already, by their address. The service serves on them instead of binding
+	// these addresses.
+	Listeners map[string]net.Listener `env:"-"`
 	// Now is the clock; nil means time.Now. Only tests set it.
 	Now func() time.Time `env:"-"`
 }

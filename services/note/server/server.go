@@ -194,6 +194,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	}).Handler()
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
+		httpserver.WithListener(cfg.Listeners[cfg.HTTPAddr]),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return strings.HasPrefix(r.URL.Path, rest.FilesPath) || r.URL.Path == rest.ExportPath
 		}))
@@ -216,9 +217,11 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	}
 	transfer.Mount(inner, name, part, state, s.tel)
 	inner.Allow("user", archivev1connect.ArchiveServiceDumpWorkspaceProcedure) // for the owner of the workspace
-	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(func(r *http.Request) bool {
-		return transfer.Streams(r) || rpc.MovesFiles(r)
-	}))
+	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(),
+		httpserver.WithListener(cfg.Listeners[cfg.RPCAddr]), httpserver.WithLinger(cfg.ShutdownLinger),
+		httpserver.WithStreams(func(r *http.Request) bool {
+			return transfer.Streams(r) || rpc.MovesFiles(r)
+		}))
 
 	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)
 

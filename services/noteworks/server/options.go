@@ -56,6 +56,8 @@ type Options struct {
 	SearchLanguages []string
 	// Now is the clock of the services in this process; nil means time.Now. Only tests set it.
 	Now func() time.Time
+	// NATSPort is the port of the embedded NATS server; 0 takes a free one. Only tests set it.
+	NATSPort int
 	// CheapPasswords makes the user service in this process hash fast and worthlessly. Only tests set it.
 	CheapPasswords bool
 	// Launch starts one service with its settings and returns how to stop it; nil starts it in this process.

@@ -4,7 +4,6 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -15,7 +14,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
-	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -44,6 +42,7 @@ type Server struct {
 	secrets   *secrets
 	applied   []applied // in the order of the options
 	addresses addresses
+	listeners map[string]net.Listener // by address
 	nats      atomic.Pointer[embeddednats.Server]
 	database  func(name, role, password string) string
 	log       *slog.Logger
@@ -54,7 +53,7 @@ type Server struct {
 
 // startTimeout limits the start of each service. On a cluster, services wait for their dependencies
 // without a limit; here the dependencies already run, and a person is waiting at the terminal.
-const startTimeout = 30 * time.Second
+const startTimeout = 2 * time.Minute
 
 // stop ends one part.
 type stop struct {
@@ -93,7 +92,8 @@ func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stder
 // Start returns when people can sign in. After a failure it stops the parts that had started.
 func (s *Server) Start(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
-		s.checkFree, s.startPostgres, s.startNATS, s.startServices, s.awaitCertificate, s.grantCommands, s.applyWorkspaces, s.recordVersion,
+		s.listen, s.claim, s.startPostgres, s.startNATS, s.startServices,
+		s.awaitCertificate, s.grantCommands, s.applyWorkspaces, s.recordVersion,
 	} {
 		if err := step(ctx); err != nil {
 			within, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
@@ -146,19 +146,8 @@ func (s *Server) UserRPC() (url, operatorToken string) {
 	return "http://" + s.addresses.userRPC, s.secrets.Callers["operator"]
 }
 
-// checkFree checks that the port and the data directory are free before anything starts.
-func (s *Server) checkFree(context.Context) error {
-	s.addresses.gateway = cmp.Or(s.options.Listen, net.JoinHostPort("127.0.0.1", strconv.Itoa(s.options.Port)))
-	l, err := net.Listen("tcp", s.addresses.gateway)
-	if err != nil {
-		return fmt.Errorf("cannot listen on %s; if the port is in use, perhaps by another Noteworks, stop it or choose another one (make up PORT=…): %w", s.addresses.gateway, err)
-	}
-	s.addresses.gateway = l.Addr().String()
-	defer func() { _ = l.Close() }()
-	a := &s.addresses
-	if err := freeAddresses(&a.userHTTP, &a.userRPC, &a.noteHTTP, &a.noteRPC); err != nil {
-		return err
-	}
+// claim locks the data directory, and loads what the other steps need.
+func (s *Server) claim(context.Context) error {
 	if _, err := os.Stat(filepath.Join(s.options.Web, "index.html")); err != nil {
 		return fmt.Errorf("the web app is not built in %s (make up builds it): %w", s.options.Web, err)
 	}
@@ -236,6 +225,7 @@ func (s *Server) LaunchInProcess(
 		return program.Start(ctx, service, lookup, s.logs, func(ctx context.Context, cfg userserver.Config, tel *telemetry.Telemetry) (*userserver.Server, error) {
 			cfg.NATS.InProcess = s
 			cfg.Now = s.options.Now
+			cfg.Listeners = s.listeners
 			cfg.CheapPasswords = s.options.CheapPasswords
 			made, err := userserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
@@ -245,6 +235,7 @@ func (s *Server) LaunchInProcess(
 		return program.Start(ctx, service, lookup, s.logs, func(ctx context.Context, cfg noteserver.Config, tel *telemetry.Telemetry) (*noteserver.Server, error) {
 			cfg.NATS.InProcess = s
 			cfg.Now = s.options.Now
+			cfg.Listeners = s.listeners
 			made, err := noteserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
 			return made, err
@@ -253,6 +244,7 @@ func (s *Server) LaunchInProcess(
 		return program.Start(ctx, service, lookup, s.logs, func(ctx context.Context, cfg gatewayserver.Config, tel *telemetry.Telemetry) (*gatewayserver.Server, error) {
 			cfg.NATS.InProcess, cfg.TLS = s, s.tls
 			cfg.Now = s.options.Now
+			cfg.Listeners = s.listeners
 			made, err := gatewayserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
 			return made, err
@@ -293,13 +285,9 @@ func (s *Server) startNATS(ctx context.Context) error {
 // NATSDir returns the directory of the embedded NATS server's streams.
 func (s *Server) NATSDir() string { return filepath.Join(s.options.Data, "nats") }
 
-// StartNATS starts the embedded NATS server. After a stop it uses the same address again. Start
-// calls it; tests also stop and restart the server.
+// StartNATS starts the embedded NATS server. Start calls it; tests also stop and restart the server.
 func (s *Server) StartNATS(ctx context.Context) error {
-	cfg := embeddednats.Config{Dir: s.NATSDir(), Log: s.log}
-	if before := s.nats.Load(); before != nil {
-		cfg.Port = before.Port()
-	}
+	cfg := embeddednats.Config{Dir: s.NATSDir(), Port: s.options.NATSPort, Log: s.log}
 	for name, password := range s.secrets.NATS {
 		rights, err := event.RightsOf(name)
 		if err != nil {

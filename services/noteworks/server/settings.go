@@ -6,13 +6,7 @@ import (
 	"strings"
 
 	"noteworks.dev/services/internal/config"
-	"noteworks.dev/services/internal/freeport"
 )
-
-// addresses holds the parts' listening addresses, all on loopback.
-type addresses struct {
-	gateway, userHTTP, userRPC, noteHTTP, noteRPC string
-}
 
 // environmentOf holds the settings of one service, as in the environment of its own program.
 type environmentOf struct {
@@ -155,17 +149,4 @@ func passesThrough(key string) bool {
 		}
 	}
 	return false
-}
-
-// freeAddresses finds free loopback ports. They stay unreserved until the services listen; if
-// another program takes one, that service reports it.
-func freeAddresses(into ...*string) error {
-	for _, a := range into {
-		port, err := freeport.Find()
-		if err != nil {
-			return err
-		}
-		*a = freeport.Address(port)
-	}
-	return nil
 }

@@ -180,6 +180,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	}
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
+		httpserver.WithListener(cfg.Listeners[cfg.HTTPAddr]),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return slices.Contains([]string{rest.AuditDownloadPath, rest.ArchivePath}, r.URL.Path) || strings.HasPrefix(r.URL.Path, rest.LinkFilePath)
 		}))
@@ -194,7 +195,9 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.db.Outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))
 	transfer.Mount(inner, name, part, part.State, s.tel)
-	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(), httpserver.WithLinger(cfg.ShutdownLinger), httpserver.WithStreams(transfer.Streams))
+	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(),
+		httpserver.WithListener(cfg.Listeners[cfg.RPCAddr]), httpserver.WithLinger(cfg.ShutdownLinger),
+		httpserver.WithStreams(transfer.Streams))
 
 	s.ops = httpserver.NewOps(cfg.OpsAddr, cfg.OpsPprof, s.ready, s.tel)
 

@@ -19,6 +19,7 @@ import (
 	"noteworks.dev/services/internal/embeddednats"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 const (
@@ -26,7 +27,7 @@ const (
 	Password = "test"
 	admin    = "admin"
 	// timeout is a timeout that only a bug reaches.
-	timeout = 20 * time.Second
+	timeout = servicetest.Timeout
 )
 
 // Server is the server of one test. Use its methods from one goroutine.
@@ -42,7 +43,7 @@ type Server struct {
 // Start starts a server with the users and rights of production. It ends with t.
 func Start(t testing.TB) *Server {
 	t.Helper()
-	s := &Server{dir: t.TempDir()}
+	s := &Server{dir: t.TempDir(), port: servicetest.ReservePort(t)}
 	s.Up(t)
 	t.Cleanup(func() { s.Down(t) })
 	return s
@@ -55,7 +56,7 @@ func (s *Server) Up(t testing.TB) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.run, s.port, s.URL = run, run.Port(), run.URL()
+	s.run, s.URL = run, run.URL()
 }
 
 // Down stops the server and keeps its files. Without a server it does nothing.

@@ -25,7 +25,7 @@ func (w *World) PgBouncer(t testing.TB, mode string) pg.Config {
 	if err != nil {
 		t.Fatal(err)
 	}
-	port := servicetest.FreePort(t)
+	port := servicetest.ReservePort(t)
 	dir := t.TempDir()
 	write := func(name, text string) string {
 		path := filepath.Join(dir, name)

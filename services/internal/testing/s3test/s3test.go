@@ -45,7 +45,7 @@ func Start(t testing.TB) string {
 func New(t testing.TB) *Server {
 	t.Helper()
 	const bucket = "test"
-	s := &Server{port: servicetest.FreePort(t), dir: t.TempDir()}
+	s := &Server{port: servicetest.ReservePort(t), dir: t.TempDir()}
 	s.URL = fmt.Sprintf("s3://%s?region=us-east-1&use_path_style=true&endpoint=http://127.0.0.1:%d", bucket, s.port)
 	if err := os.MkdirAll(filepath.Join(s.dir, "buckets", bucket), 0o700); err != nil {
 		t.Fatal(err)

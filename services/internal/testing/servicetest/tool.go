@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"noteworks.dev/services/internal/freeport"
+	"noteworks.dev/test/port"
 	"noteworks.dev/test/testenv"
 )
 
@@ -39,12 +39,12 @@ func StartTool(t testing.TB, name string, port int, args ...string) (stop func()
 	return stop
 }
 
-// FreePort returns a port of 127.0.0.1 that nobody uses at the moment.
-func FreePort(t testing.TB) int {
+// ReservePort returns a port of 127.0.0.1 that nothing else gets, also while its server is down.
+func ReservePort(t testing.TB) int {
 	t.Helper()
-	port, err := freeport.Find()
+	reserved, err := port.Reserve()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return port
+	return reserved
 }
