@@ -8,10 +8,11 @@ import (
 	"time"
 
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
-// within is the time limit after which revoked rights must have no effect.
-const within = time.Second
+// within returns the time limit after which revoked rights must have no effect.
+func (w *world) within() time.Duration { return testenv.TimeLimit(w.t, time.Second) }
 
 func TestARemovedShareEndsOnOpenSocketsWithinASecond(t *testing.T) {
 	t.Parallel()
@@ -25,7 +26,7 @@ func TestARemovedShareEndsOnOpenSocketsWithinASecond(t *testing.T) {
 		w.must(ann.Unshare(w.ctx(), n.ID, bob.User().ID))
 		began := time.Now()
 		w.waitFor(live, "note.v1.NoteUnshared", n.ID)
-		if took := time.Since(began); took > within {
+		if took := time.Since(began); took > w.within() {
 			w.t.Errorf("the removed share took effect after %v", took)
 		}
 		_, err = ann.Change(w.ctx(), n.ID, n.Version, "not for Bob")
@@ -84,12 +85,12 @@ func TestEndedSessionsCloseTheirSocketsAndAreRefusedWithinASecond(t *testing.T) 
 			owner, bob := w.owner(), w.signUp("bob")
 			live := w.watch(bob, "")
 			w.must(end(w, owner, bob))
-			ctx, cancel := context.WithTimeout(w.ctx(), within)
+			ctx, cancel := context.WithTimeout(w.ctx(), w.within())
 			defer cancel()
 			for {
 				f, err := live.Next(ctx)
 				if ctx.Err() != nil {
-					t.Fatalf("the socket is still open %v after it should have ended", within)
+					t.Fatalf("the socket is still open %v after it should have ended", w.within())
 				}
 				if err != nil || (f.Type == "error" && f.Code == "session-ended") {
 					break

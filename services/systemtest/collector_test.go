@@ -109,7 +109,7 @@ func (c *collector) all() map[string]trace.Trace {
 // each a descendant of the previous one.
 func (c *collector) requirePaths(t testing.TB, traceID string, paths ...[]string) {
 	t.Helper()
-	timeout := time.After(20 * time.Second)
+	timeout := time.After(timeout)
 	for {
 		c.mu.Lock()
 		spans, news := slices.Clone(c.traces[traceID]), c.news
@@ -130,7 +130,7 @@ func (c *collector) requirePaths(t testing.TB, traceID string, paths ...[]string
 // trace.
 func (c *collector) requireWhole(t testing.TB, traceID, browser string) {
 	t.Helper()
-	timeout := time.After(20 * time.Second)
+	timeout := time.After(timeout)
 	for {
 		c.mu.Lock()
 		spans, news := slices.Clone(c.traces[traceID]), c.news

@@ -33,12 +33,12 @@ func (w *world) do(c *client.Client, method, path string, body any) string {
 // waitForFrame waits until a frame of this type arrives, at most as long as a revoked right may work.
 func (w *world) waitForFrame(l *client.Live, kind string) {
 	w.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), within)
+	ctx, cancel := context.WithTimeout(context.Background(), w.within())
 	defer cancel()
 	for {
 		f, err := l.Next(ctx)
 		if err != nil {
-			w.t.Fatalf("wait %v for %s: %v", within, kind, err)
+			w.t.Fatalf("wait %v for %s: %v", w.within(), kind, err)
 		}
 		if f.Type == kind || f.Event == kind {
 			return
@@ -78,7 +78,7 @@ func TestAChangeOfAGroupReachesOpenSocketsWithinASecond(t *testing.T) {
 		w.do(ann, http.MethodPut, "/api/v1/notes/"+n.ID+"/groups/everybody", map[string]string{"role": "viewer"})
 		w.waitForFrame(live, "note.v1.NoteShared")
 		cem := w.signUp("cem")
-		late := time.Now().Add(within)
+		late := time.Now().Add(w.within())
 		for {
 			if _, err := cem.Note(w.ctx(), n.ID); err == nil {
 				return
@@ -227,7 +227,7 @@ func TestARemovalFromAGroupHoldsWithinASecondAgainstSomebodyWhoTypes(t *testing.
 			if client.StatusOf(err) != http.StatusNotFound {
 				w.t.Fatal(err)
 			}
-		case <-time.After(within):
+		case <-time.After(w.within()):
 			w.t.Fatal("he goes on typing")
 		}
 

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"noteworks.dev/test/testenv"
 )
 
 // TestSCIMTakesNoBadInput has the bodies of the other tests, but not their strictness: SCIM ignores unknown attributes
@@ -18,12 +20,15 @@ func TestSCIMTakesNoBadInput(t *testing.T) {
 	var own, other struct{ Token string }
 	a.code(a.ann, http.MethodPost, "/api/v1/scim-token", nil, &own)
 	a.code(a.mallory, http.MethodPost, "/api/v1/scim-token", nil, &other)
+	limit := testenv.TimeLimit(t, 5*time.Second)
 	refuses := func(what, token string, l letter, status int) {
 		t.Helper()
 		began := time.Now()
 		got := a.send(token, l)
 		var e struct{ Status, Detail string }
-		if err := json.Unmarshal([]byte(got.text), &e); err != nil || got.status != status || e.Status != fmt.Sprint(status) || e.Detail == "" || time.Since(began) > 5*time.Second {
+		err := json.Unmarshal([]byte(got.text), &e)
+		isRefusal := err == nil && got.status == status && e.Status == fmt.Sprint(status) && e.Detail != ""
+		if !isRefusal || time.Since(began) > limit {
 			t.Errorf("%s %.80s, %s: answered %d after %v: %.300s", l.method, l.path, what, got.status, time.Since(began), got.text)
 		}
 	}

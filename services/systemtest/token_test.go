@@ -84,12 +84,12 @@ func TestAnEndedTokenIsRefusedEverywhereWithinASecond(t *testing.T) {
 			w.must(err)
 			live := w.watch(program, "")
 			end(bob, token.ID)
-			ctx, cancel := context.WithTimeout(w.ctx(), within)
+			ctx, cancel := context.WithTimeout(w.ctx(), w.within())
 			for err == nil {
 				_, err = live.Next(ctx)
 			}
 			if ctx.Err() != nil {
-				w.t.Errorf("%s: the socket is still open after %v", name, within)
+				w.t.Errorf("%s: the socket is still open after %v", name, w.within())
 			}
 			cancel()
 			if _, err := program.List(w.ctx(), ""); client.StatusOf(err) != http.StatusUnauthorized {

@@ -40,7 +40,7 @@ kubectl patch cluster $stack-postgres --subresource status --type merge --patch 
   {targetPrimary: $next, targetPrimaryTimestamp: '$(date -u +%FT%T.000000Z)', phase: Switchover in progress}"`
 )
 
-// The platform with a shared workspace and a dedicated workspace have each fault at the same time.
+// The platform with a shared workspace and a dedicated workspace have each fault at the same time, but not the upgrade.
 func TestTheProfileHALosesNothingWhilePeopleType(t *testing.T) {
 	withCloudNativePG(t)
 	p := ownPlatform(t)
@@ -72,13 +72,20 @@ func TestTheProfileHALosesNothingWhilePeopleType(t *testing.T) {
 			s.killStreamLeader(t)
 		}
 	})
-	stacks.step(t, "an upgrade of all parts", func() {
-		stacks.expectNewPrimary()
-		changes := " --set global.imageTag=" + nextTag()
-		for _, of := range []string{"noteworks", "noteworks-operator.stacks.values"} {
-			changes += fmt.Sprintf(",%s.postgres.settings.shared_buffers=500MB,%[1]s.nats.podAnnotations.new=yes", of)
-		}
-		p.shell(t, p.root, "helm upgrade noteworks "+chart+changes)
+	// One after the other: two cores cannot start the pods of both stacks in time.
+	const servers = "%s.postgres.settings.shared_buffers=500MB,%[1]s.nats.podAnnotations.new=yes"
+	upgrade := "helm upgrade noteworks " + chart + " --set " + fmt.Sprintf(servers, "noteworks")
+	for _, part := range services() {
+		upgrade += ",noteworks." + part + ".image.tag=" + nextTag()
+	}
+	stacks[:1].step(t, "an upgrade of all parts", func() {
+		stacks[:1].expectNewPrimary()
+		p.shell(t, p.root, upgrade)
+	})
+	upgrade += ",global.imageTag=" + nextTag() + "," + fmt.Sprintf(servers, "noteworks-operator.stacks.values")
+	stacks[1:].step(t, "an upgrade of all parts", func() {
+		stacks[1:].expectNewPrimary()
+		p.shell(t, p.root, upgrade)
 	})
 }
 

@@ -4,7 +4,10 @@
 // Test-only. Imports the standard library.
 package testenv
 
-import "testing"
+import (
+	"testing"
+	"time"
+)
 
 // Long skips t under -short. It is the only way to skip a test. The reason says what the test needs
 // besides PostgreSQL and NATS, or why it is slow.
@@ -24,6 +27,13 @@ func Size[T any](t testing.TB, small, full T) T {
 	return full
 }
 
+// TimeLimit returns the time within which the product promises to do something. A slow machine
+// misses it, so under -short it returns a minute, and `make check` runs t again with the promise.
+func TimeLimit(t testing.TB, promised time.Duration) time.Duration {
+	t.Helper()
+	return Size(t, time.Minute, promised)
+}
+
 // Sample returns every nth of the cases under -short, and all of them otherwise.
 func Sample[T any](t testing.TB, cases []T, nth int) []T {
 	t.Helper()
@@ -35,7 +45,7 @@ func Sample[T any](t testing.TB, cases []T, nth int) []T {
 	return chosen
 }
 
-// hasLongForm reports whether -short is set. If so, it gives t the attribute by which tools/long-tests
+// hasLongForm reports whether -short is set. If so, it gives t the attribute by which tools/report.mjs
 // finds the tests that `make check` has to run in full.
 func hasLongForm(t testing.TB) bool {
 	t.Helper()

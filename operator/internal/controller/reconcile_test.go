@@ -22,6 +22,7 @@ import (
 	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
+	"noteworks.dev/test/testenv"
 )
 
 func dedicated(ws *v1alpha1.NoteWorkspace) { ws.Spec.Isolation = v1alpha1.IsolationDedicated }
@@ -491,7 +492,7 @@ func TestDataThatIsToGoIsWaitedFor(t *testing.T) {
 	w.ahead.Store(int64(time.Hour))
 	began := time.Now()
 	again := w.reconcile(ws).RequeueAfter
-	if took := time.Since(began); took > 5*time.Second {
+	if took := time.Since(began); took > testenv.TimeLimit(t, 5*time.Second) {
 		t.Errorf("the condition came after %s", took)
 	}
 	got := w.notReady(ws, condition.ReasonDeletionBlocked)

@@ -17,6 +17,7 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // browser is a client on the live socket.
@@ -165,7 +166,7 @@ func TestAnEndedSessionLosesItsSocketAndCannotComeBack(t *testing.T) {
 		t.Errorf("%+v", f)
 	}
 	b.is("close")
-	if took := time.Since(begin); took > 3*time.Second { // a busy machine
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 3*time.Second) {
 		t.Errorf("after %v", took)
 	}
 	again := w.live(ann, "")
@@ -195,7 +196,7 @@ func TestWithoutNATSTheRestWorksAndLiveComesBack(t *testing.T) {
 	if f := b.is("event"); f.ID != sent.ID {
 		t.Errorf("%+v", f)
 	}
-	if took := time.Since(begin); took > 15*time.Second {
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 15*time.Second) {
 		t.Errorf("live after %v", took)
 	}
 	if got := w.metric("noteworks_live_degraded"); got != "0" {
@@ -221,7 +222,8 @@ func TestStoppingWithManySockets(t *testing.T) {
 	if got := w.metric("noteworks_live_sockets"); got != "2000" {
 		t.Errorf("%s sockets", got)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Second)
+	limit := testenv.TimeLimit(t, 15*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), limit)
 	defer cancel()
 	begin := time.Now()
 	if err := w.gateway.Stop(ctx); err != nil {
@@ -235,7 +237,7 @@ func TestStoppingWithManySockets(t *testing.T) {
 			t.Fatalf("%q", r)
 		}
 	}
-	if took > 15*time.Second || took < 2*time.Second {
+	if took > limit || took < 2*time.Second {
 		t.Errorf("took %v", took)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 func TestASuspendedWorkspaceLetsNobodyInAndLosesNobody(t *testing.T) {
@@ -28,7 +29,7 @@ func TestASuspendedWorkspaceLetsNobodyInAndLosesNobody(t *testing.T) {
 	if f := b.is("close"); f.Code != "workspace-suspended" {
 		t.Errorf("%+v", f)
 	}
-	if took := time.Since(begin); took > 3*time.Second { // a busy machine
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 3*time.Second) {
 		t.Errorf("after %v", took)
 	}
 	w.requireSuspended(ann)

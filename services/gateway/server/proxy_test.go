@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -21,6 +22,8 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"noteworks.dev/services/gateway/internal/proxy"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // TestEveryRouteOfTheContractsIsServed reads both OpenAPI files: each path must reach its service
@@ -184,6 +187,7 @@ func TestBodiesThatAreTooLongDoNotOpenTheBreaker(t *testing.T) {
 
 func TestTimeoutsOpenTheBreakerOnlyIfSeveralPeopleHaveThem(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "a colleague's request has to succeed within a second")
 	w := startWorld(t, func(c *Config) { c.RequestTimeout = time.Second })
 	w.note.handle("/api/v1/tags", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
 	timeOut := func(requests int) {
@@ -319,7 +323,7 @@ func TestAServiceThatIsAwayIsA503AtOnce(t *testing.T) {
 		}
 	}
 	slices.Sort(took)
-	if median := took[len(took)/2]; median > 300*time.Millisecond { // a busy machine may delay single requests
+	if median := took[len(took)/2]; median > testenv.TimeLimit(t, 300*time.Millisecond) {
 		t.Errorf("answered after %v", median)
 	}
 	if a := w.call(http.MethodGet, "/api/v1/users", nil, nil); a.status != 200 {
@@ -369,16 +373,17 @@ func silentAddress(t *testing.T) string {
 func TestAServiceThatHangsIsA504(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, func(c *Config) { c.RequestTimeout = 300 * time.Millisecond })
-	left := make(chan struct{})
+	var running atomic.Int32 // on a slow machine, the request may end before it arrives
 	w.note.handle("/api/v1/notes", func(_ http.ResponseWriter, r *http.Request) {
+		running.Add(1)
+		defer running.Add(-1)
 		<-r.Context().Done()
-		close(left)
 	})
 	a := w.call(http.MethodGet, "/api/v1/notes", nil, nil)
 	if a.status != 504 || a.code != "timeout" {
 		t.Errorf("%d %s", a.status, a.body)
 	}
-	<-left
+	servicetest.Eventually(t, "the service's request to end", func() bool { return running.Load() == 0 })
 }
 
 func TestAClientThatLeavesTakesItsRequestAlong(t *testing.T) {
@@ -398,7 +403,7 @@ func TestAClientThatLeavesTakesItsRequestAlong(t *testing.T) {
 	begin := time.Now()
 	w.callWithin(ctx, http.MethodGet, "/api/v1/notes", nil, nil)
 	<-left
-	if took := time.Since(begin); took > 3*time.Second { // 1 s, plus time for a busy machine
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 3*time.Second) {
 		t.Errorf("after %v", took)
 	}
 }

@@ -37,7 +37,7 @@ const (
 	here  = "0190aaaa-0000-7000-8000-000000000001" // id of the workspace at localhost
 	there = "0190aaaa-0000-7000-8000-000000000002" // id of the workspace at other.localhost
 	// timeout is a timeout that only a bug reaches.
-	timeout = 20 * time.Second
+	timeout = servicetest.Timeout
 	kid     = "k1"
 )
 

@@ -62,12 +62,13 @@ type world struct {
 	names *names
 	clock *servicetest.Clock
 	t     *balance.Transport
-	port  uint16
+	port  int
 }
 
 func newWorld(t *testing.T, h http.Handler, replicas ...string) *world {
 	t.Helper()
 	w := &world{names: &names{addrs: replicas}, clock: servicetest.StoppedClock()}
+	w.port = servicetest.ReservePort(t)
 	for _, addr := range replicas {
 		w.replica(t, addr, h)
 	}
@@ -80,7 +81,7 @@ func newWorld(t *testing.T, h http.Handler, replicas ...string) *world {
 	return w
 }
 
-// replica serves h at addr, on the port of the first one.
+// replica serves h at addr, on the port of the world.
 func (w *world) replica(t *testing.T, addr string, h http.Handler) *httptest.Server {
 	t.Helper()
 	if addr != "127.0.0.1" {
@@ -94,7 +95,6 @@ func (w *world) replica(t *testing.T, addr string, h http.Handler) *httptest.Ser
 	s.Listener = ln
 	s.Start()
 	t.Cleanup(s.Close)
-	w.port = netip.MustParseAddrPort(ln.Addr().String()).Port()
 	return s
 }
 
@@ -214,20 +214,9 @@ func TestAnUpstreamThatIsAwayIsUnavailableAndComesBack(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	w.names.set(nil, "127.0.0.1")
-	free, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	port := netip.MustParseAddrPort(free.Addr().String()).Port()
-	_ = free.Close()
-	w.t, err = balance.New("note", fmt.Sprintf("http://note.test:%d", port), telemetry.Discard(), balance.WithResolver(w.names), balance.WithClock(w.clock.Now))
-	if err != nil {
-		t.Fatal(err)
-	}
 	if _, err := w.send(t, http.MethodGet, nil); errs.KindOf(err) != errs.KindUnavailable {
 		t.Errorf("got %v", err)
 	}
-	w.port = port
 	w.replica(t, "127.0.0.1", http.HandlerFunc(whoami))
 	if got, err := w.send(t, http.MethodGet, nil); got != "127.0.0.1" || err != nil {
 		t.Errorf("the only address is tried although it refused a moment ago: %q, %v", got, err)
@@ -352,7 +341,7 @@ func TestACallersOwnFailureLeavesTheBreakerClosed(t *testing.T) {
 	}
 	for _, tt := range tests {
 		for range 12 {
-			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+			ctx, cancel := context.WithTimeout(t.Context(), servicetest.Timeout)
 			var body io.Reader
 			if tt.body != nil {
 				if tt.want == errs.KindTimeout {

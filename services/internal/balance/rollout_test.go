@@ -18,6 +18,8 @@ import (
 	"noteworks.dev/services/internal/balance"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // rollout is an upstream whose replicas are replaced one by one under load.
@@ -62,7 +64,7 @@ func (r *rollout) publish(without ...string) {
 
 func (r *rollout) stop(addr string) {
 	r.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), servicetest.Timeout)
 	defer cancel()
 	if err := r.running[addr].Stop(ctx); err != nil {
 		r.t.Errorf("stop %s: %v", addr, err)
@@ -88,7 +90,7 @@ func (r *rollout) send(tr *balance.Transport, n int, careful bool) error {
 			body = body[:60_000]
 		}
 	}
-	ctx, cancel := context.WithTimeout(r.t.Context(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(r.t.Context(), servicetest.Timeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, method, "http://team.example/", strings.NewReader(body))
 	if err != nil {
@@ -114,6 +116,7 @@ func (r *rollout) send(tr *balance.Transport, n int, careful bool) error {
 // Without preStop, some clients may have just connected when the port closes, and the kernel resets
 // connections that were not accepted. Then only repeatable requests are certain to succeed.
 func TestNoRequestFailsWhileEachReplicaIsReplaced(t *testing.T) { //nolint:paralleltest // it keeps the machine busy by itself
+	testenv.Long(t, "clients have to leave a replica within a second")
 	for name, c := range map[string]struct{ preStop, linger time.Duration }{
 		"as in a cluster":                     {2500 * time.Millisecond, time.Second},
 		"DNS is late: it still names the old": {0, time.Second},
@@ -267,7 +270,8 @@ func TestAShortBodyThatDoesNotComeEndsWithTheDeadlineAndBlamesNobodyElse(t *test
 		}
 		r.ContentLength = 100
 		began := time.Now()
-		if _, err := w.sendRequest(r); !errors.Is(err, context.DeadlineExceeded) || time.Since(began) > 5*time.Second {
+		_, err = w.sendRequest(r)
+		if !errors.Is(err, context.DeadlineExceeded) || time.Since(began) > testenv.TimeLimit(t, 5*time.Second) {
 			t.Errorf("after %v: %v", time.Since(began), err)
 		}
 		cancel()
@@ -283,7 +287,7 @@ func TestAConnectionThatWasClosedWhileIdleCostsNoRequest(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &http.Server{Handler: http.HandlerFunc(whoami), ReadHeaderTimeout: time.Second, IdleTimeout: time.Millisecond}
+	s := &http.Server{Handler: http.HandlerFunc(whoami), ReadHeaderTimeout: time.Minute, IdleTimeout: time.Millisecond}
 	go func() { _ = s.Serve(ln) }()
 	t.Cleanup(func() { _ = s.Close() })
 	tr, err := balance.New("note", "http://"+ln.Addr().String(), telemetry.Discard())

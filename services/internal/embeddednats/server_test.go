@@ -14,6 +14,7 @@ import (
 
 	"noteworks.dev/services/internal/embeddednats"
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 func start(t *testing.T, cfg embeddednats.Config) *embeddednats.Server {
@@ -34,7 +35,7 @@ func start(t *testing.T, cfg embeddednats.Config) *embeddednats.Server {
 
 func stop(t *testing.T, s *embeddednats.Server) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), servicetest.Timeout)
 	defer cancel()
 	if err := s.Stop(ctx); err != nil {
 		t.Error(err)
@@ -54,7 +55,7 @@ func connect(t *testing.T, s *embeddednats.Server, opts ...nats.Option) *nats.Co
 func TestWhatIsStoredIsThereAfterARestart(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	first := start(t, embeddednats.Config{Dir: dir})
+	first := start(t, embeddednats.Config{Dir: dir, Port: servicetest.ReservePort(t)})
 	js, err := jetstream.New(connect(t, first, nats.UserInfo("all", "secret")))
 	if err != nil {
 		t.Fatal(err)
@@ -116,7 +117,7 @@ func TestUsersDoWhatTheirRightsSay(t *testing.T) {
 	if err := nc.Publish("mine.a", nil); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := sub.NextMsg(10 * time.Second); err != nil {
+	if _, err := sub.NextMsg(servicetest.Timeout); err != nil {
 		t.Error(err)
 	}
 	if err := nc.Publish("yours.a", nil); err != nil {
@@ -127,7 +128,7 @@ func TestUsersDoWhatTheirRightsSay(t *testing.T) {
 		if !errors.Is(err, nats.ErrPermissionViolation) {
 			t.Error(err)
 		}
-	case <-time.After(10 * time.Second):
+	case <-time.After(servicetest.Timeout):
 		t.Error("allowed")
 	}
 }

@@ -81,7 +81,7 @@ func TestSecondStartOnTheSameDataIsRefusedAtOnce(t *testing.T) {
 	if !errors.Is(err, embeddedpg.ErrInUse) {
 		t.Fatalf("second start: %v, want ErrInUse", err)
 	}
-	if took := time.Since(began); took > time.Second {
+	if took := time.Since(began); took > testenv.TimeLimit(t, time.Second) {
 		t.Errorf("the refusal took %v", took)
 	}
 	if !strings.Contains(err.Error(), dir) {
@@ -182,7 +182,7 @@ func TestStopWithoutTimeKills(t *testing.T) {
 	s.Thaw() // without processes it does nothing
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
-	for limit := time.After(10 * time.Second); ; {
+	for limit := time.After(time.Minute); ; {
 		left := workingIn(t, s.DataDir())
 		if len(left) == 0 {
 			return

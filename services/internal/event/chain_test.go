@@ -30,7 +30,7 @@ func noteEvent(t testing.TB, lane int, position int64, cursor event.Cursor) even
 // read returns all events of the stream, in order.
 func read(t testing.TB, bus *event.Bus, stream string) []event.Event {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
 	var all []event.Event
 	err := bus.Tail(ctx, event.TailConfig{Streams: []string{stream}, Since: time.Hour, Ready: cancel}, func(e event.Event) { all = append(all, e) })
@@ -116,7 +116,7 @@ func available(t testing.TB, bus *event.Bus) event.End {
 
 func connected(t testing.TB, bus *event.Bus) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
 	if err := bus.Await(ctx, nil); err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 func TestNATSMayComeLater(t *testing.T) {
@@ -98,7 +99,7 @@ func TestAPingWaitsForNobody(t *testing.T) {
 	}()
 	select {
 	case <-pinged:
-	case <-time.After(time.Second): // the attempt takes two seconds
+	case <-time.After(testenv.TimeLimit(t, time.Second)): // the attempt takes two seconds
 		t.Error("pings wait for the end of a try to connect")
 	}
 	_ = second.Close()
@@ -116,7 +117,7 @@ func TestRefusedCredentialsAreTriedAgain(t *testing.T) {
 		t.Cleanup(func() { _ = s.Stop(context.Background()) })
 		return s
 	}
-	first := start(0, "new")
+	first := start(servicetest.ReservePort(t), "new")
 	file := filepath.Join(t.TempDir(), "password")
 	writePassword(t, file, "wrong")
 	log := &servicetest.Log{}

@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // draining returns a server with a long linger, and the number of its calls.
@@ -72,13 +73,8 @@ func TestADrainingServerAnswersEverybodyAndSendsThemElsewhere(t *testing.T) {
 	if !busy.get() || !idle.get() {
 		t.Fatal("connections are not kept")
 	}
-	stopped := make(chan time.Duration, 1)
 	began := time.Now()
 	s.Drain()
-	go func() {
-		_ = s.Stop(context.Background())
-		stopped <- time.Since(began)
-	}()
 	if busy.get() {
 		t.Error("the answer does not tell the caller to leave")
 	}
@@ -88,7 +84,8 @@ func TestADrainingServerAnswersEverybodyAndSendsThemElsewhere(t *testing.T) {
 	if dial(t, s.Addr()).get() {
 		t.Error("a new caller is not told to leave")
 	}
-	if took := <-stopped; took < linger {
+	servicetest.Stop(t, s)
+	if took := time.Since(began); took < linger {
 		t.Errorf("an idle connection was closed after %v", took)
 	}
 	if _, err := idle.in.ReadByte(); err != io.EOF {
@@ -109,7 +106,7 @@ func TestAServerWithoutCallersDoesNotLinger(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
-	case <-time.After(10 * time.Second):
+	case <-time.After(servicetest.Timeout):
 		t.Error("it lingers for nobody")
 	}
 }
@@ -122,7 +119,7 @@ func TestLingeringEndsWithTheContext(t *testing.T) {
 	defer cancel()
 	began := time.Now()
 	_ = s.Stop(ctx) // it may return an error or nil
-	if took := time.Since(began); took > 5*time.Second {
+	if took := time.Since(began); took > testenv.TimeLimit(t, 5*time.Second) {
 		t.Errorf("it took %v", took)
 	}
 }
@@ -160,11 +157,31 @@ func TestAnHTTP2CallerIsToldToComeAgainByAnotherConnection(t *testing.T) {
 		t.Fatalf("%d connections", dialled.Load())
 	}
 	s.Drain()
-	deadline := time.Now().Add(10 * time.Second)
+	deadline := time.Now().Add(servicetest.Timeout)
 	for dialled.Load() == 1 && time.Now().Before(deadline) {
 		get()
 	}
 	if dialled.Load() == 1 {
 		t.Errorf("after %d calls nobody has told the caller to leave", calls.Load())
+	}
+}
+
+func TestAStoppingServerAnswersWhileItLingers(t *testing.T) {
+	t.Parallel()
+	s, _ := draining(t, time.Hour)
+	idle := dial(t, s.Addr())
+	idle.get()
+	stopped := make(chan error, 1)
+	go func() { stopped <- s.Stop(t.Context()) }()
+	servicetest.Eventually(t, "a new caller to be told to leave", func() bool {
+		c := dial(t, s.Addr())
+		defer c.Close()
+		return !c.get()
+	})
+	if idle.get() {
+		t.Error("the answer does not tell the caller to leave")
+	}
+	if err := <-stopped; err != nil {
+		t.Error(err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 func TestProfilesAreThereOnRequest(t *testing.T) {
@@ -71,7 +72,7 @@ func TestOperationsPort(t *testing.T) {
 	set(errHang)
 	begin := time.Now()
 	expect("check that hangs", map[string]int{"/readyz": 503})
-	if took := time.Since(begin); took > 4*time.Second {
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 4*time.Second) {
 		t.Errorf("it took %s", took)
 	}
 	set(nil)

@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/problem"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 func TestBodyLimit(t *testing.T) {
@@ -132,8 +133,8 @@ func TestAClientThatLeavesCancelsItsRequest(t *testing.T) {
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("got %v", err)
 		}
-	case <-time.After(time.Second):
-		t.Error("the handler did not hear of it within a second")
+	case <-time.After(testenv.TimeLimit(t, time.Second)):
+		t.Error("the handler did not hear of it in time")
 	}
 	if strings.Contains(log.String(), "ERROR") {
 		t.Errorf("that is no error: %s", log)
@@ -171,6 +172,7 @@ func TestAPanicIsOneProblemAndOneLine(t *testing.T) {
 
 func TestALongDownloadEndsOnlyWhenNobodyReadsIt(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "each part has to be written within a second")
 	const timeout, parts = time.Second, 8
 	h := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		tick := time.NewTicker(timeout / 5)
@@ -194,6 +196,7 @@ func TestALongDownloadEndsOnlyWhenNobodyReadsIt(t *testing.T) {
 // Between two writes, a slow client has to make room in buffers of some megabytes.
 func TestALongDownloadWaitsForASlowClient(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "each part has to be written within a second")
 	const timeout, size = time.Second, 32 << 20
 	h := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.CopyN(w, neverending('x'), size) // the client reports a cut

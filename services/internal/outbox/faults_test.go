@@ -6,7 +6,9 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -381,12 +383,25 @@ func TestMetricsTellThatNATSIsAway(t *testing.T) {
 	w.write(t, o, "note", 3)
 	w.requireOnce(t)
 	requireMetrics(t, tel, `nats_connected{client="note"} 1`, `relay_leader{stream="NOTE"} 1`, `outbox_pending{stream="NOTE"} 0`, `outbox_published_total{stream="NOTE"} 3`)
+	down := time.Now()
 	w.nats.Down(t)
 	w.write(t, o, "note", 4)
 	requireMetrics(t, tel, `nats_connected{client="note"} 0`, `outbox_pending{stream="NOTE"} 4`,
-		fmt.Sprintf(`outbox_lane_pending{lane="%d",stream="NOTE"} 4`, event.LaneOf("note")), `outbox_oldest_unpublished_seconds{stream="NOTE"} 0.`)
+		fmt.Sprintf(`outbox_lane_pending{lane="%d",stream="NOTE"} 4`, event.LaneOf("note")))
+	oldest := regexp.MustCompile(`(?m)^outbox_oldest_unpublished_seconds\{stream="NOTE"} (.*)`)
+	age := oldest.FindStringSubmatch(scrape(t, tel))
+	if seconds, _ := strconv.ParseFloat(age[1], 64); seconds <= 0 || seconds > time.Since(down).Seconds() {
+		t.Errorf("%v after NATS went down, the oldest event is %s s old", time.Since(down), age[1])
+	}
 	w.nats.Up(t)
 	requireMetrics(t, tel, `nats_connected{client="note"} 1`, `outbox_pending{stream="NOTE"} 0`)
+}
+
+func scrape(t *testing.T, tel *telemetry.Telemetry) string {
+	t.Helper()
+	answer := httptest.NewRecorder()
+	tel.MetricsHandler().ServeHTTP(answer, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/metrics", nil))
+	return answer.Body.String()
 }
 
 // requireMetrics waits until all lines are among the metrics.
@@ -396,16 +411,16 @@ func requireMetrics(t *testing.T, tel *telemetry.Telemetry, lines ...string) {
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		answer := httptest.NewRecorder()
-		tel.MetricsHandler().ServeHTTP(answer, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/metrics", nil))
-		missing := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return strings.Contains(answer.Body.String(), line) })
+		metrics := scrape(t, tel)
+		missing := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return strings.Contains(metrics, line) })
 		if len(missing) == 0 {
 			return
 		}
 		select {
 		case <-tick.C:
 		case <-limit:
-			t.Fatalf("no metric %v in\n%s", missing, answer.Body)
+			ours := regexp.MustCompile(`(?m)^(outbox|relay|nats)_.*`).FindAllString(metrics, -1)
+			t.Fatalf("no metric %v in %v", missing, ours)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 const waitingCommits = "select count(*) from pg_stat_activity where wait_event = 'SyncRep'"
@@ -140,7 +141,7 @@ func TestWritesAreBackFiveSecondsAfterAPromotion(t *testing.T) {
 			fail(t, w)
 			w.Promote(t)
 
-			servicetest.Within(t, 5*time.Second, "a write to the new primary", write)
+			servicetest.Within(t, testenv.TimeLimit(t, 5*time.Second), "a write to the new primary", write)
 			w.Standby.Await(t, "select count(*) from things", 2)
 		})
 	}

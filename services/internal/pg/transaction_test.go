@@ -15,6 +15,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // Two transactions lock two rows in opposite order, and neither continues before both hold their
@@ -215,7 +216,7 @@ func TestACallerThatLeavesCancelsItsQuery(t *testing.T) {
 	leave()
 	servicetest.Eventually(t, "the server gave it up", func() bool { return w.Count(t, sleeping) == 0 })
 	err := <-done
-	if took := time.Since(left); took > time.Second {
+	if took := time.Since(left); took > testenv.TimeLimit(t, time.Second) {
 		t.Errorf("it took %v", took)
 	}
 	if !errors.Is(err, context.Canceled) || errs.KindOf(err) != errs.KindCanceled {

@@ -24,6 +24,7 @@ import (
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/test/testenv"
 )
 
 // quickly is the time limit for an error: twice the promised time, because other tests run on the
@@ -43,7 +44,7 @@ func requireUnavailable(t *testing.T, what string, do func() error) {
 	t.Helper()
 	began := time.Now()
 	err := do()
-	if took := time.Since(began); took > quickly {
+	if took := time.Since(began); took > testenv.TimeLimit(t, quickly) {
 		t.Errorf("%s: the answer took %v", what, took)
 	}
 	var known *errs.Error
@@ -95,6 +96,7 @@ func requireToldOfAHang(t *testing.T, work func(*pg.DB) error) {
 
 func TestCallersWaitForTheirTurnWhileTheServerAnswers(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "the server has to respond within 250 ms")
 	w := pgtest.New(t, schema())
 	cfg := impatient(w)
 	cfg.MaxConns = 2
@@ -135,7 +137,7 @@ func TestCallersWaitForTheirTurnWhileTheServerAnswers(t *testing.T) {
 func TestTooManyCallersAreToldThatTheDatabaseIsBusy(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t, schema())
-	cfg := impatient(w)
+	cfg := w.Config
 	cfg.MaxConns = 2
 	db := w.Open(t, cfg, telemetry.Discard())
 	defer db.Close()
@@ -217,7 +219,9 @@ func TestARowThatStaysLockedKeepsNobodyElseWaiting(t *testing.T) {
 	t.Parallel()
 	w := pgtest.New(t, schema())
 	w.Exec(t, "insert into things (workspace_id, name) values ($1, 'a'), ($1, 'b')", here)
-	db := w.Open(t, impatient(w), telemetry.Discard())
+	cfg := impatient(w)
+	cfg.AcquireTimeout = w.Config.AcquireTimeout
+	db := w.Open(t, cfg, telemetry.Discard())
 	defer db.Close()
 	release := lockRow(t, w, "a")
 	requireUnavailable(t, "locked row", func() error {

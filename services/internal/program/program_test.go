@@ -47,7 +47,7 @@ func (s *service) Stop(ctx context.Context) error {
 	return ctx.Err()
 }
 
-func (s *service) Grace() time.Duration { return 3 * time.Second }
+func (s *service) Grace() time.Duration { return time.Hour }
 
 func TestAProgramServesUntilItsContextEndsAndIsGivenItsGraceToStop(t *testing.T) {
 	t.Parallel()
@@ -63,8 +63,8 @@ func TestAProgramServesUntilItsContextEndsAndIsGivenItsGraceToStop(t *testing.T)
 	if want := []string{"build n", "start", "stop"}; !slices.Equal(s.did, want) {
 		t.Errorf("did %q, not %q", s.did, want)
 	}
-	if s.grace <= 2*time.Second || s.grace > 3*time.Second {
-		t.Errorf("was given %v to stop, not 3s", s.grace)
+	if s.grace <= 59*time.Minute || s.grace > time.Hour {
+		t.Errorf("was given %v to stop, not an hour", s.grace)
 	}
 }
 

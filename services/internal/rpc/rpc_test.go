@@ -1,6 +1,7 @@
 package rpc_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -23,6 +24,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
+	"noteworks.dev/test/testenv"
 )
 
 const (
@@ -91,6 +93,7 @@ func newWorldOf(t *testing.T, callers rpc.CallerVerifier, h handler) *world {
 func (w *world) client(t *testing.T, procedure string, cfg rpc.Config, more ...connect.ClientOption) *connect.Client[text, text] {
 	t.Helper()
 	cfg.URL = w.url
+	cfg.Timeout = cmp.Or(cfg.Timeout, rpc.MaxDeadline) // a slow machine misses the default
 	if cfg.Token == "" {
 		cfg.Token = noteKey
 	}
@@ -248,6 +251,7 @@ func TestCallersThatAreRefused(t *testing.T) {
 
 func TestDeadlinesShrinkFromHopToHopAndAreNeverMissing(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "a call has to arrive within half a second")
 	left := make(chan time.Duration, 1)
 	w := newWorld(t, func(ctx context.Context, _ *connect.Request[text]) (*connect.Response[text], error) {
 		deadline, ok := ctx.Deadline()
@@ -263,7 +267,9 @@ func TestDeadlinesShrinkFromHopToHopAndAreNeverMissing(t *testing.T) {
 			t.Errorf("the procedure had %s, want just under %s", got, limit)
 		}
 	}
-	c := w.client(t, ask, rpc.Config{})
+	http2, opts := rpc.NewClient(rpc.Config{URL: w.url, Token: noteKey}, w.tel)
+	t.Cleanup(http2.CloseIdleConnections)
+	c := connect.NewClient[text, text](http2, w.url+ask, opts...)
 	if _, err := say(t, t.Context(), c); err != nil {
 		t.Fatal(err)
 	}

@@ -296,14 +296,14 @@ func TestKeysRotateUnderTheServicesFeet(t *testing.T) {
 	before := a.asked()
 	a.set(func() { delete(a.keys, "first"); a.clock = a.clock.Add(6 * time.Minute) })
 	requireCaller(t, v, old, "note") // reads the set again in the background
-	for deadline := time.Now().Add(10 * time.Second); a.asked() == before; {
+	for deadline := time.Now().Add(time.Minute); a.asked() == before; {
 		if time.Now().After(deadline) {
 			t.Fatal("the keys are not read again")
 		}
 		_, _ = v.Caller(t.Context(), old)
 	}
 	a.set(func() { a.clock = a.clock.Add(90 * time.Second) })
-	for deadline := time.Now().Add(10 * time.Second); ; a.set(func() { a.clock = a.clock.Add(time.Second) }) {
+	for deadline := time.Now().Add(time.Minute); ; a.set(func() { a.clock = a.clock.Add(time.Second) }) {
 		if _, err := v.Caller(t.Context(), old); errs.KindOf(err) == errs.KindUnauthenticated {
 			return
 		}

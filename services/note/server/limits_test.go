@@ -13,6 +13,7 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/server"
+	"noteworks.dev/test/testenv"
 )
 
 // governed is a world whose workspace policy can change through the user service's events.
@@ -144,6 +145,7 @@ func TestConcurrentRequestsDoNotExceedTheLimitOfNotes(t *testing.T) {
 
 func TestACommitThatHangsWithTheLimitOfNotesStopsNoEdit(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "the edit has to be saved within two seconds")
 	g := startWorld(t, patient, func(c *server.Config) { c.Database.LockTimeout = 2 * time.Second }).governed()
 	ann := g.person("Ann")
 	n := ann.writes("Plan", "")

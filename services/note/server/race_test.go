@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/server"
+	"noteworks.dev/test/testenv"
 )
 
 // atOnce runs all functions concurrently and returns their results.
@@ -251,6 +252,7 @@ func TestALockedNoteBlocksNoOther(t *testing.T) {
 // A replica that hangs before its commit holds one lane of the outbox and its shard of the usage.
 func TestACommitThatHangsStopsOnlyTheNotesOfItsLane(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "the other notes have to be saved within two seconds")
 	w := startWorld(t, patient, func(c *server.Config) { c.Database.LockTimeout = 2 * time.Second })
 	ann := w.person("Ann")
 	inLane := map[int]noterest.Note{}
@@ -291,7 +293,7 @@ func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {
 	left := time.Now()
 	leave()
 	servicetest.Eventually(t, "the end of the query", func() bool { return w.waiting() == 0 })
-	if took := time.Since(left); took > time.Second {
+	if took := time.Since(left); took > testenv.TimeLimit(t, time.Second) {
 		t.Fatalf("the query continued for %s", took)
 	}
 	if err := <-done; err == nil {

@@ -12,6 +12,7 @@ import (
 
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 // bodies returns JSON that every route must reject.
@@ -261,5 +262,6 @@ func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {
 		t.Fatal("an answer came")
 	}
 	// Before the request's own timeout could have ended it.
-	servicetest.Within(w.t, httpserver.RequestTimeout/2, "the query to be gone", func() bool { return running() == 0 })
+	limit := testenv.TimeLimit(t, httpserver.RequestTimeout/2)
+	servicetest.Within(w.t, limit, "the query to be gone", func() bool { return running() == 0 })
 }

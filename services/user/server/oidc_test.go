@@ -13,6 +13,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
+	"noteworks.dev/test/testenv"
 )
 
 // visit is a browser on its way through the identity provider, with the cookies for that.
@@ -400,7 +401,7 @@ func TestASlowProviderDelaysARenewalByAFewSeconds(t *testing.T) {
 	p.Hang()
 	began := time.Now()
 	v.refresh().Want(http.StatusOK)
-	if took := time.Since(began); took > 7*time.Second {
+	if took := time.Since(began); took > testenv.TimeLimit(t, 7*time.Second) {
 		t.Errorf("the renewal took %s", took)
 	}
 }
@@ -587,6 +588,7 @@ func TestGroupsFollowThoseAtTheProvider(t *testing.T) {
 // Each change of a group locks it, so many new people have to wait for each other.
 func TestWhoSignsInWhileTheirGroupIsLockedJoinsIt(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "it has to see a wait of 100 ms")
 	p := startProvider(t)
 	w := startWorld(t, p.using(func(c *server.Config) { c.Database.LockTimeout = 100 * time.Millisecond }))
 	owner := w.owner("default")

@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
+	"noteworks.dev/test/testenv"
 )
 
 // enough returns the required settings.
@@ -190,7 +191,9 @@ const (
 
 func TestRequestsFailFastWithoutTheDatabaseAndRecover(t *testing.T) {
 	t.Parallel()
-	w := startOn(t, pgtest.NewPrivate(t, server.Migrations()...), func(c *server.Config) { c.Database.AcquireTimeout = 250 * time.Millisecond })
+	w := startOn(t, pgtest.NewPrivate(t, server.Migrations()...), func(c *server.Config) {
+		c.Database.AcquireTimeout = testenv.Size(t, 3*time.Second, 250*time.Millisecond)
+	})
 	ann := w.signUp("Ann")
 	read := func() answer { return ann.get("/api/v1/me") }
 	refresh := func() answer { return ann.refresh() }
@@ -199,7 +202,7 @@ func TestRequestsFailFastWithoutTheDatabaseAndRecover(t *testing.T) {
 	unavailable := func(a answer, took time.Duration) {
 		t.Helper()
 		a.Problem(http.StatusServiceUnavailable, "database-unavailable")
-		if a.Header.Get("Retry-After") == "" || len(a.Cookies()) != 0 || took > toldWithin {
+		if a.Header.Get("Retry-After") == "" || len(a.Cookies()) != 0 || took > testenv.TimeLimit(t, toldWithin) {
 			t.Errorf("%s after %v: Retry-After %q, cookies %v", a.What, took, a.Header.Get("Retry-After"), a.Cookies())
 		}
 	}
@@ -212,9 +215,9 @@ func TestRequestsFailFastWithoutTheDatabaseAndRecover(t *testing.T) {
 	}
 	back := func() {
 		t.Helper()
-		returned := time.Now()
+		returned, limit := time.Now(), testenv.TimeLimit(t, backWithin)
 		for _, ask := range []func() answer{read, refresh, read} {
-			servicetest.Within(w.t, backWithin-time.Since(returned), "the database to be back", func() bool {
+			servicetest.Within(w.t, limit-time.Since(returned), "the database to be back", func() bool {
 				began := time.Now()
 				a := ask()
 				if a.Status != http.StatusOK {

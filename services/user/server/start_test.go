@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
 	"noteworks.dev/services/user/server"
+	"noteworks.dev/test/testenv"
 )
 
 // starting is a replica that waits during its start.
@@ -32,7 +33,7 @@ func startWaiting(t *testing.T, db *pgtest.World, nats *natstest.Server) *starti
 	}
 	t.Cleanup(s.http.CloseIdleConnections)
 	s.cfg = s.config(func(c *server.Config) {
-		c.Database.MigrateURL, c.Database.AcquireTimeout = "", 250*time.Millisecond
+		c.Database.MigrateURL = ""
 		c.OpsAddr = "127.0.0.1:0"
 	})
 	tel := servicetest.Telemetry(t, "user", s.logs)
@@ -116,7 +117,7 @@ func TestAWaitingReplicaStopsAtOnce(t *testing.T) {
 	if err := <-s.started; !errors.Is(err, context.Canceled) || !strings.Contains(err.Error(), "migration") {
 		t.Errorf("%v", err)
 	}
-	if took := time.Since(began); took > 5*time.Second {
+	if took := time.Since(began); took > testenv.TimeLimit(t, 5*time.Second) {
 		t.Errorf("it took %v", took)
 	}
 }

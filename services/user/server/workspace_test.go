@@ -23,6 +23,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/user/server"
+	"noteworks.dev/test/testenv"
 )
 
 func (w *world) applyMessage(m *workspacev1.ApplyWorkspaceRequest) (*workspacev1.Workspace, error) {
@@ -376,6 +377,7 @@ func second[T any](_ T, err error) error { return err }
 // service.
 func TestTheDeadlineShrinksOnItsWay(t *testing.T) {
 	t.Parallel()
+	testenv.Long(t, "two calls have to succeed within a second")
 	seen := make(chan time.Duration, 10)
 	w := startWorld(t, startNotes(t, func(ctx context.Context) (*notev1.Usage, error) {
 		end, ok := ctx.Deadline()

@@ -30,7 +30,7 @@ const (
 	noteToken     = "note-token-of-the-tests-also"
 	adminToken    = "admin-token-of-the-tests-too"
 	password      = "the owl of minerva"
-	timeout       = 20 * time.Second
+	timeout       = servicetest.Timeout
 )
 
 // world is a workspace on the service, which has a cloned database and a NATS server.

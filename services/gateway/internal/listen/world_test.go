@@ -22,7 +22,7 @@ import (
 
 const (
 	workspace = "0190aaaa-0000-7000-8000-000000000001"
-	timeout   = 20 * time.Second
+	timeout   = servicetest.Timeout
 )
 
 // world is a hub that follows its own NATS server, and the outboxes of both services.

@@ -20,6 +20,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/lifecycletest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/test/testenv"
 )
 
 func TestLifecycle(t *testing.T) { //nolint:paralleltest // compares goroutines
@@ -101,7 +102,7 @@ func TestASlowReaderIsCutAndOthersDoNotNotice(t *testing.T) {
 		took = append(took, time.Since(begin))
 	}
 	slices.Sort(took)
-	if p99 := took[len(took)*99/100]; p99 > time.Second {
+	if p99 := took[len(took)*99/100]; p99 > testenv.TimeLimit(t, time.Second) {
 		t.Errorf("the other one's p99 was %v", p99)
 	}
 	servicetest.Eventually(w.t, "the end of the slow one", func() bool { return w.sockets.Sockets() == 1 })
@@ -122,7 +123,8 @@ func TestAnEndedSessionHearsWhyAndIsClosed(t *testing.T) {
 		Revoked: &live.Revocation{Person: "ann", Sessions: []string{"session of ann"}},
 	})
 	ann.endsWith(live.CodeSessionEnded, 1008)
-	if took := time.Since(begin); took > 3*time.Second { // another test proves the limit of 1 s with a fake clock; this one allows for a busy machine
+	// Another test proves the limit of 1 s with a fake clock.
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 3*time.Second) {
 		t.Errorf("closed after %v", took)
 	}
 	w.happen(`{}`, "ann", "bob")
@@ -156,7 +158,8 @@ func TestStoppingClosesEverySocketWithAWord(t *testing.T) {
 	took := time.Since(begin)
 	all.Wait()
 	slices.SortFunc(ended, time.Time.Compare)
-	if spread := ended[many-1].Sub(ended[0]); spread < 300*time.Millisecond || took > 10*time.Second {
+	spread, least := ended[many-1].Sub(ended[0]), testenv.Size(t, 0, 300*time.Millisecond)
+	if spread < least || took > testenv.TimeLimit(t, 10*time.Second) {
 		t.Errorf("closed over %v in %v", spread, took)
 	}
 	if n := w.sockets.Sockets(); n != 0 {
@@ -177,7 +180,7 @@ func TestStoppingDoesNotWaitForWhoDoesNotAnswer(t *testing.T) {
 	if err := w.sockets.Stop(ctx); err != nil {
 		t.Error(err)
 	}
-	if took := time.Since(begin); took > 5*time.Second {
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 5*time.Second) {
 		t.Errorf("took %v", took)
 	}
 }

@@ -20,13 +20,14 @@ import (
 	"noteworks.dev/services/gateway/internal/socket"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 const (
 	workspace = "0190aaaa-0000-7000-8000-000000000001"
 	note      = "0190bbbb-0000-7000-8000-000000000001"
 	// timeout is a timeout that only a bug reaches.
-	timeout = 20 * time.Second
+	timeout = servicetest.Timeout
 )
 
 // world is a hub with real sockets. Tokens are "<person>" or "<person>@<workspace>", and "program" is

@@ -21,7 +21,7 @@ type Lifecycle interface {
 }
 
 // limit is the time limit for one Start or Stop of an idle component.
-const limit = 10 * time.Second
+const limit = time.Minute
 
 // Stress runs every test on a new component from make, which must not start anything. Do not call
 // it from a parallel test, because it compares goroutines before and after. ignore names goroutines

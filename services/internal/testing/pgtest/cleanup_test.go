@@ -40,7 +40,7 @@ func TestNothingIsLeftAfterAPanic(t *testing.T) {
 	if !found || dir == "" {
 		t.Fatalf("it did not get as far as its panic:\n%s", out)
 	}
-	limit := time.After(20 * time.Second)
+	limit := time.After(time.Minute)
 	for tick := time.NewTicker(50 * time.Millisecond); ; {
 		if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 			tick.Stop()

@@ -151,7 +151,7 @@ func closeAll(t testing.TB, closers ...func()) {
 	}()
 	select {
 	case <-done:
-	case <-time.After(timeout):
+	case <-time.After(servicetest.Timeout):
 		t.Error("a database connection is still in use after the test: something was not stopped")
 	}
 }
@@ -209,5 +209,5 @@ func (w *World) Await(t testing.TB, query string, want int) {
 
 // background returns a context for clean-ups, because the test's own context has ended by then.
 func background() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(context.Background(), timeout)
+	return context.WithTimeout(context.Background(), servicetest.Timeout)
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // timeout is how long a span may take to appear, much longer than it should on a busy machine.
-const timeout = 15 * time.Second
+const timeout = time.Minute
 
 // Recorder is a span processor that keeps every ended span. Pass it to each service with
 // telemetry.WithSpanProcessor.

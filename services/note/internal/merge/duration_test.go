@@ -19,9 +19,18 @@ func TestNoRepeatedMarkMakesAMergeTakeLongerThanARequestMay(t *testing.T) {
 	for _, mark := range marks {
 		half := strings.Repeat(mark, 50_000/len(mark))
 		began := time.Now()
-		mustMerge(half+half, "x "+half+half+"y", half+"z"+half)
+		got := mustMerge(half+half, "x "+half+half+"y", half+"z"+half)
 		if took := time.Since(began); took > 10*time.Second {
 			t.Errorf("%q took %v", mark, took)
+		}
+		late := ""
+		for _, conflict := range got.Conflicts {
+			late += conflict.Late
+		}
+		for letter, in := range map[string]string{"x": got.Text + late, "y": got.Text + late, "z": got.Text} {
+			if n := strings.Count(in, letter); n != 1 {
+				t.Errorf("%q: %s is %d times in the result", mark, letter, n)
+			}
 		}
 	}
 }
