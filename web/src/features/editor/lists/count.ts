@@ -29,7 +29,11 @@ export function numberedLists(text: string): Numbered[][] {
   parse(text).iterate({
     enter: ({ name, node }) => {
       if (name !== 'OrderedList') return
-      lists.push(node.getChildren('ListItem').map((item) => ({ at: item.from, number: /^\d*/.exec(text.slice(item.from, item.from + 9))![0], item })))
+      const numbered = (item: SyntaxNode): Numbered => {
+        const { from, to } = item.getChild('ListMark')! // an item may begin with spaces
+        return { at: from, number: text.slice(from, to - 1), item }
+      }
+      lists.push(node.getChildren('ListItem').map(numbered))
     },
   })
   return lists

@@ -65,6 +65,7 @@ describe('a numbered list counts on', () => {
     ['1. a\n2. b‸', '\n1. x\n2. y', '1. a\n2. b\n3. x\n4. y'],
     ['1. a\n‸1. b\n‸1. c\n1. d\n1. e', '', '1. a\n1. c\n1. d\n1. e'],
     ['9. a\n   - x\n10. b‸', '\n3. c', '9. a\n   - x\n10. b\n11. c'],
+    ['x\n\n‸y\n\n‸  1. a\n  2. b', '', 'x\n\n  1. a\n  2. b'],
     ['‸x\n‸1. a\n3. b', '', '1. a\n3. b'],
   ])('after an edit in %j', (before, insert, after) => {
     const view = editor(before)
