@@ -46,6 +46,15 @@ it('shows no raw Markdown at first, also on a busy machine', () => {
   expect(view.contentDOM.textContent).toBe('Onetwothreefourfive')
 })
 
+it('shows no raw Markdown after a keystroke on a busy machine', () => {
+  const view = wholeEditor('one\n\ntwo\n\nthree\n\n**four**')
+  let now = 0
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => (now += 25))
+  view.dispatch({ changes: { from: 0, insert: '# ' } })
+  clock.mockRestore()
+  expect(view.contentDOM.textContent).toBe('onetwothreefour')
+})
+
 it('gives the keyboard back by Esc, once nothing is selected', () => {
   const view = wholeEditor('a word')
   view.focus()

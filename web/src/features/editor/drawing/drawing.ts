@@ -1,8 +1,8 @@
-import { syntaxTree } from '@codemirror/language'
 import { searchPanelOpen } from '@codemirror/search'
 import { type Extension, RangeSet } from '@codemirror/state'
 import { Decoration, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { IterMode } from '@lezer/common'
+import { treeUpTo } from '../format/blocks'
 import { Canvas, type Draw, type Drawing, moved } from './canvas'
 import { formula } from './formula'
 import { links } from './links'
@@ -103,9 +103,8 @@ function continuesWords({
 }
 
 function draw(view: EditorView): Drawing {
-  const tree = syntaxTree(view.state)
-  const to = Math.min(view.viewport.to, tree.length) // drawing does not wait for the parser
-  const from = Math.min(view.viewport.from, to)
+  const { from, to } = view.viewport
+  const tree = treeUpTo(view.state, to) // on a busy machine, the state's own tree may end earlier
   const isWriting = view.hasFocus || searchPanelOpen(view.state)
   const canvas = new Canvas(view.state, isWriting ? view.state.selection.ranges : [], from, to)
   tree.iterate({ from, to, mode: IterMode.IgnoreMounts, enter: (node) => draws[node.name]?.(node, canvas) })
