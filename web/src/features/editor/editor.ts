@@ -49,7 +49,9 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
   const state = createState(options)
   // By itself, CodeMirror parses for 20 ms, and shows the rest as raw Markdown until the browser is idle.
   ensureSyntaxTree(state, Math.min(state.doc.length, screenLength), parseTimeout)
-  return new EditorView({ parent, state: state.update().state }) // the next state has that tree
+  // The next state has that tree, and a cursor outside the hidden marks.
+  const next = state.update({ selection: state.selection, annotations: Transaction.addToHistory.of(false) }).state
+  return new EditorView({ parent, state: next })
 }
 
 function createState(options: EditorOptions): EditorState {

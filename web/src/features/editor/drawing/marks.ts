@@ -6,7 +6,7 @@ import { nodeAround } from '../format/blocks'
 import { definitionFor } from '../marks/definitions'
 import { footnoteNumbers } from '../marks/footnotes'
 import type { Atom } from '../marks/inline'
-import { isEmpty, partOf } from '../marks/prefix'
+import { depthOf, isEmpty, partOf } from '../marks/prefix'
 import { isItem, type Prefix, type PrefixPart, readMarks, type Wall } from '../marks/read'
 import type { Span } from '../marks/span'
 import { words } from '../words'
@@ -44,7 +44,7 @@ function drawPrefix(prefix: Prefix, canvas: Canvas): void {
   if (callout) canvas.line(from, `nw-callout nw-callout-${callout.tone}`)
   if (block === 'table') return // rows hide their own
 
-  const depth = Math.min(maxDepth, containers.filter(isItem).length)
+  const depth = Math.min(maxDepth, depthOf(prefix))
   if (depth && (block !== 'code' || fence))
     canvas.line(from, `nw-in-${depth}${partOf(prefix, 'item') ? ' nw-first' : ''}`)
   let hidden = from

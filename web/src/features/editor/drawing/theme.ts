@@ -68,6 +68,7 @@ export const theme = EditorView.theme({
   '.nw-resize': {
     display: 'none',
     position: 'absolute',
+    margin: '0',
     top: 'calc(50% - 22px)',
     left: '-12px',
     width: '24px',

@@ -37,3 +37,11 @@ export function andThen(
     stored: second.stored ?? first.stored,
   }
 }
+
+export function editsOf(changes: ChangeSet, gesture: Edit['gesture']): Edit[] {
+  const edits: Edit[] = []
+  changes.iterChanges((from, to, _from, _to, text) => {
+    edits.push({ from, to, insert: text.toString(), gesture: text.length ? gesture : 'delete' })
+  })
+  return edits
+}

@@ -51,9 +51,10 @@ function headOf(state: EditorState, prefix: Prefix, from: number, to: number): {
   }
   if (fence && block === 'code') return { text: `${doc.lineAt(fence.from).text}\n${marks}`, to: from }
   if (block !== 'text') return { text: marks, to: from }
-  const end = Math.max(from, paragraphAt(state, from).to)
-  if (from === prefix.to && end <= to) return { text: marks, to: from }
-  const words = wordsOf(state, from, Math.min(end, to))
+  const paragraph = paragraphAt(state, from)
+  const end = Math.max(from, paragraph.to)
+  if (from === prefix.to && paragraph.from >= line.from && end <= to) return { text: marks, to: from }
+  const words = wordsOf(state, from, Math.min(end, to)).replace(/^ +/, marks ? '' : '$&')
   return { text: words ? marks + words : '', to: Math.min(end, to) }
 }
 
@@ -88,7 +89,7 @@ function wordsOf(state: EditorState, from: number, to: number): string {
     const text = state.sliceDoc(Math.max(start, span.from), Math.min(end, span.to))
     return span.from < end && span.to > start ? { ...piece, text } : []
   })
-  return markdownOf(pieces)
+  return markdownOf(pieces).replace(/^ *(?:(?=[-+*] |#+ |>)|\d+(?=[.)] ))/, '$&\\') // it would begin a block
 }
 
 /** Removes the indentation that the first line has from items that are not copied. */

@@ -1,17 +1,15 @@
 // The one filter of Write. It repairs what this person types, deletes, drops or pastes, and never
 // touches undo, commands or the edits of others.
 import {
-  type ChangeSet,
   EditorSelection,
   EditorState,
   type Extension,
   StateEffect,
-  StateField,
   Transaction,
   type TransactionSpec,
 } from '@codemirror/state'
-import { EditorView } from '@codemirror/view'
-import { andThen, type Edit, type Repair } from './edit'
+import { compositions, isComposing } from './composition'
+import { andThen, type Edit, editsOf, type Repair } from './edit'
 import { repair } from './repair'
 import { setTyping, typing } from './typing'
 
@@ -23,14 +21,6 @@ const gestures: Record<string, Edit['gesture']> = {
   'move.drop': 'paste',
   'input.complete': 'complete',
   delete: 'delete',
-}
-
-function editsOf(changes: ChangeSet, gesture: Edit['gesture']): Edit[] {
-  const edits: Edit[] = []
-  changes.iterChanges((from, to, _from, _to, text) => {
-    edits.push({ from, to, insert: text.toString(), gesture: text.length ? gesture : 'delete' })
-  })
-  return edits
 }
 
 function filter(tr: Transaction): Transaction | readonly TransactionSpec[] | TransactionSpec {
@@ -46,9 +36,10 @@ function filter(tr: Transaction): Transaction | readonly TransactionSpec[] | Tra
   const effect = setTyping.of({ stored: result.stored, justTyped: edit.gesture === 'type' && edit.insert.length === 1 })
   const isAsGiven = JSON.stringify(result.changes) === JSON.stringify(tr.changes)
   if (isAsGiven && edit.gesture !== 'delete') return [tr, { effects: effect }]
+  const isCorrection = gesture === 'type' && edit.from < edit.to && edit.to < state.selection.main.from // of spelling
   return {
     changes: result.changes,
-    selection: EditorSelection.cursor(result.cursor, -1),
+    selection: isCorrection ? undefined : EditorSelection.cursor(result.cursor, -1),
     effects: [...StateEffect.mapEffects(tr.effects, tr.changes.invertedDesc.composeDesc(result.changes)), effect],
     userEvent: tr.annotation(Transaction.userEvent),
     scrollIntoView: true,
@@ -64,55 +55,10 @@ function replacesLine({ doc }: EditorState, { from, to, insert }: Edit): boolean
 /** Text that is dragged is cut, and then pasted. */
 function move(state: EditorState, edits: Edit[]): Repair {
   const drop = edits.find(({ insert }) => insert)!
-  const cut = repair(
-    state,
-    edits.find((edit) => edit !== drop)!,
-  )
+  const source = edits.find((edit) => edit !== drop)!
+  const cut = repair(state, source)
   const at = cut.changes.mapPos(drop.from)
   return andThen(state, { ...cut, stored: undefined }, (next) => repair(next, { ...drop, from: at, to: at }))
 }
 
-/** What an input method has changed since its composition began. A repair would break it off. */
-const composition: StateField<{ start: EditorState; changes: ChangeSet } | undefined> = StateField.define({
-  create: () => undefined as { start: EditorState; changes: ChangeSet } | undefined,
-  update(value, tr) {
-    if (tr.effects.some((effect) => effect.is(setTyping))) return undefined
-    if (!tr.docChanged) return value
-    if (!isComposing(tr)) return undefined
-    return { start: value?.start ?? tr.startState, changes: value?.changes.compose(tr.changes) ?? tr.changes }
-  },
-})
-
-/** The key that ends a composition may arrive before the composition is repaired. */
-function isComposing(tr: Transaction): boolean {
-  return tr.isUserEvent('input.type.compose') || (tr.isUserEvent('input.type') && !!tr.startState.field(composition))
-}
-
-/** Repairs a finished composition as one edit. */
-function finishComposition(view: EditorView): void {
-  const composed = view.state.field(composition, false)
-  if (!composed || view.composing) return
-  const { start, changes } = composed
-  const edits = editsOf(changes, 'type')
-  const from = edits[0]?.from ?? 0
-  const to = edits.at(-1)?.to ?? 0
-  const insert = view.state.sliceDoc(from, edits.length ? changes.mapPos(to, 1) : 0)
-  const result =
-    from < to || insert ? repair(start, { from, to, insert, gesture: insert ? 'type' : 'delete' }) : undefined
-  const effects = setTyping.of({ stored: result?.stored })
-  if (!result || result.changes.apply(start.doc).eq(view.state.doc)) return view.dispatch({ effects })
-  view.dispatch({
-    changes: changes.invert(start.doc).compose(result.changes),
-    selection: { anchor: result.cursor },
-    effects,
-    userEvent: 'input.type.compose',
-    filter: false,
-  })
-}
-
-export const editFilter: Extension = [
-  typing,
-  composition,
-  EditorState.transactionFilter.of(filter),
-  EditorView.domEventObservers({ compositionend: (_, view) => void setTimeout(finishComposition, 0, view) }),
-]
+export const editFilter: Extension = [typing, compositions, EditorState.transactionFilter.of(filter)]

@@ -60,10 +60,14 @@ table('typing keeps formats whole', [
   ['a «b»', 'Ⓚ', 'a [b](«https://»)'],
   ['a‸', 'Ⓚ', 'a‸'],
   ['a‸', '⇥⇥', 'a‸'],
+  ['a‸\n===', 'b', 'ab‸\n==='],
+  ['## a ##‸', 'b', '## ab‸'],
+  ['## a‸', ' #1', '## a \\#1‸'],
 ])
 
 table('a split closes and reopens a pair', [
   ['- [gu‸ide](/u)', '⏎', '- [gu](/u)\n- ‸[ide](/u)'],
+  ['[a‸ ](/u)b', '⏎', '[a ](/u)\n‸b'],
   ['[gu‸ide](/u)', '⏎⌫', '[gu‸ide](/u)'],
   ['- **a‸b**', '⏎', '- **a**\n- ‸**b**'],
   ['- **a‸**', '⏎b', '- **a**\n- b‸'],
@@ -122,6 +126,9 @@ table('other lines keep their kind', [
   ['1. a\n2. «b\n3. »c', '⌫', '1. a\n2. ‸c'],
   ['- a\n  1. «b\n  2. »c', '⌫', '- a\n  1. ‸c'],
   ['x«\n- a\n  - b»\n    - c', '⌫', 'x‸\n- c'],
+  ['- «a\n  - b\n    - c»d', '⌫', '- ‸d'],
+  ['1. «a\n   1. b\n   2. »c', '⌫', '1. ‸c'],
+  ['- a«\n\n**b»\nc**', '⌫', '- a‸\n\n**c**'],
   ['a\n‸\n---', 'b', 'a\nb‸\n\n---'],
   ['- a\n‸\nb', 'x', '- a\n\nx‸\nb'],
   ['‸a\nb', '- ', '- ‸a\n\nb'],
@@ -206,6 +213,8 @@ describe('the clipboard', () => {
     ['**bold«face** text»', '**face** text'],
     ['[li«nk](/u) a»b', '[nk](/u) a'],
     ['## «Plan»\nb', 'Plan'],
+    ['a «1. b»', '1\\. b'],
+    ['**a\n«b**\n\nc»d', '**b**\n\nc'],
     ['## «Plan\ntext\n\n## »Next', '## Plan\ntext\n\n'],
     ['- a\n  - «b\n    - *c»d*', '- b\n  - *c*'],
     ['> a«b\n> **c»d**', '> b\n> **c**'],

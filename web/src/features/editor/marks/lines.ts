@@ -2,6 +2,7 @@
 // line, and on the lines above it.
 import { type ChangeSpec, type EditorState } from '@codemirror/state'
 import { andThen, change, type Edit, type Repair } from './edit'
+import { splitWords } from './pairs'
 import { continuation, isEmpty, isLazy, itemOf, markerOf, partOf } from './prefix'
 import { isItem, type Prefix, prefixAt, readMarks } from './read'
 
@@ -126,6 +127,8 @@ function linesBelow(state: EditorState, { changes }: Repair): Prefix[] {
   let end = 0
   let keepsStart = false
   changes.iterChanges((fromA, toA, _fromB, _toB, inserted) => {
+    const isOnlyMarks = /^[*_~=`]*$/.test(doc.sliceString(fromA, toA) + inserted.toString())
+    if (end && isOnlyMarks) return
     end = toA
     keepsStart =
       doc.lineAt(toA).from === toA &&
@@ -165,5 +168,11 @@ function restore(state: EditorState, old: Prefix, lines: Prefix[], renumbers: bo
       return { from, to: from + numberOf(item)!.length, insert: String(index + 1) }
     })
   }
-  return above > 0 && above === line.number - 1 ? { from: line.from, insert: `${quotes.trimEnd()}\n` } : undefined
+  if (above === 0 || above < line.number - 1) return undefined
+  const isInPair = readMarks(state, line.from).pairs.some(
+    ({ open, close }) => open.from < line.from && close.to > line.from,
+  )
+  if (!isInPair) return { from: line.from, insert: `${quotes.trimEnd()}\n` }
+  const at = line.from - 1
+  return splitWords(state, { from: at, to: at, insert: `\n${quotes.trimEnd()}`, gesture: 'newline' }).changes
 }

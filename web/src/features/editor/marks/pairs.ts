@@ -56,15 +56,7 @@ export function replaceWords(state: EditorState, edit: Edit): Repair {
 /** Inserts text with line breaks, or a link. The pairs around it end before it, and begin again behind it. */
 export function splitWords(state: EditorState, edit: Edit): Repair {
   const { pairs } = readMarks(state, edit.from)
-  const at = skip(
-    pairs.map(({ close }) => close),
-    skip(
-      pairs.map(({ open }) => open),
-      edit.from,
-      -1,
-    ),
-    1,
-  )
+  const at = outsideEmptyHalves(state, pairs, edit.from)
   const around = pairs.filter(({ open, close }) => open.to <= at && at <= close.from)
   const closing = around
     .map(({ close }) => state.sliceDoc(close.from, close.to))
@@ -99,6 +91,26 @@ export function splitWords(state: EditorState, edit: Edit): Repair {
   const tail = moved(piecesOf(lines.at(-1)!), lastLine)
   const below = withMarks(state, { changes, cursor }, { from: lastLine, to: end }, [...tail, ...right], cursor)
   return withMarks(state, below, { from: span.from, to: start + lines[0]!.length }, [...left, ...head], at)
+}
+
+/** Moves a position out of the pairs that have nothing but spaces on one side of it. */
+function outsideEmptyHalves(state: EditorState, pairs: Pair[], at: number): number {
+  const isBlank = (from: number, to: number) => from <= to && !state.sliceDoc(from, to).trim()
+  const opened = pairs.find(({ open }) => isBlank(open.to, at))
+  if (opened)
+    return outsideEmptyHalves(
+      state,
+      pairs.filter((pair) => pair !== opened),
+      opened.open.from,
+    )
+  const closed = pairs.find(({ close }) => isBlank(at, close.from))
+  return closed
+    ? outsideEmptyHalves(
+        state,
+        pairs.filter((pair) => pair !== closed),
+        closed.close.to,
+      )
+    : at
 }
 
 /** The marks that go with a deletion. Typing over formatted words keeps their format. */

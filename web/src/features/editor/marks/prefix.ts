@@ -9,6 +9,9 @@ export const partOf = ({ parts }: Prefix, kind: PrefixPart['kind']): PrefixPart 
 
 export const isEmpty = ({ line, to }: Prefix): boolean => !line.text.slice(to - line.from).trim()
 
+/** How many items a line is in. */
+export const depthOf = ({ containers }: Prefix): number => containers.filter(isItem).length
+
 /** What stands before a position in its line, with spaces for the marks of items. */
 export function indentAt({ doc }: EditorState, at: number): string {
   return doc.sliceString(doc.lineAt(at).from, at).replace(/[^>\s]/g, ' ')

@@ -5,7 +5,7 @@ import { placeFor, tableMarks } from '../table/guard'
 import { isSamePlace, marksOfPairs, placeAt, skip } from './cursor'
 import { change, type Edit, type Repair } from './edit'
 import { replaceWords } from './pairs'
-import { isEmpty, itemOf, partOf } from './prefix'
+import { depthOf, isEmpty, itemOf, partOf } from './prefix'
 import { type Marks, type Prefix, prefixAt, readMarks, type Wall } from './read'
 import { covers, isInside, type Span, subtract } from './span'
 import { typing } from './typing'
@@ -52,13 +52,23 @@ function removeSegment(state: EditorState, { from, to }: Span, keepsPrefix: bool
 
   // Nothing is left of the first line, so the last one keeps its kind of block.
   const cutsPair = marks.pairs.some(({ open, close }) => open.from < to && to < close.to)
-  if (to === last.to && !cutsPair) return change(state, { from: first.from, to: last.from }, to)
+  const losesParent = !!partOf(last, 'item') && depthOf(last) > Math.max(1, depthOf(first))
+  if (to === last.to && !cutsPair && !losesParent) return change(state, { from: first.from, to: last.from }, to)
   const { changes, cursor } = words()
-  const remains = skip(marksOfPairs(marks.pairs), to, 1) < last.line.to
-  const insert = remains ? state.sliceDoc(last.from, last.to) : ''
+  const remains = to === last.to || skip(marksOfPairs(marks.pairs), to, 1) < last.line.to
+  const insert = !remains ? '' : losesParent ? outdented(state, last, first) : state.sliceDoc(last.from, last.to)
   if (insert === state.sliceDoc(first.from, first.to)) return { changes, cursor }
   const prefix = state.changes({ from: first.from, to: first.to, insert }).map(changes, true)
   return { changes: changes.compose(prefix), cursor: first.from + insert.length }
+}
+
+/** The prefix for an item that takes the place of a line further out. */
+function outdented(state: EditorState, item: Prefix, line: Prefix): string {
+  const own = partOf(item, 'item')!
+  const other = partOf(line, 'item')
+  return other
+    ? state.sliceDoc(line.from, other.to) + state.sliceDoc(own.to, item.to)
+    : state.sliceDoc(own.from, item.to)
 }
 
 /** Backspace and Delete without a selection: `edit` is what they would delete in the source. */

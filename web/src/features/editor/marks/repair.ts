@@ -1,12 +1,13 @@
 // The rule of Write: a gesture acts on what is visible.
-import type { ChangeSpec, EditorState } from '@codemirror/state'
+import type { EditorState } from '@codemirror/state'
 import { nodeAround } from '../format/blocks'
 import { isSamePlace, placeAt } from './cursor'
 import { andThen, change, type Edit, type Repair } from './edit'
+import { keepHeadingEnd, plainHeadings } from './headings'
 import { insertAt, keepFences } from './insert'
 import { keepLines, keepLinesBelow } from './lines'
 import { replaceWords } from './pairs'
-import { prefixAt, readMarks } from './read'
+import { prefixAt } from './read'
 import { removeAtCursor, removeRange, segmentsOf, visibleRange } from './remove'
 import { typeShortcut } from './shortcuts'
 import { isInside } from './span'
@@ -57,9 +58,10 @@ function insertText(state: EditorState, edit: Edit): Repair {
 }
 
 function keepBlocks(state: EditorState, edit: Edit, result: Repair): Repair {
-  const { fence, block } = prefixAt(state, edit.from)
+  const prefix = prefixAt(state, edit.from)
+  const { fence, block } = prefix
   const keepsFence = fence && block === 'code' && !result.changes.touchesRange(fence.from)
-  return keepLines(state, edit, keepsFence ? keepFences(state, fence, result) : result)
+  return keepLines(state, edit, keepsFence ? keepFences(state, fence, result) : keepHeadingEnd(state, prefix, result))
 }
 
 /** Browsers type on either side of a hidden mark. The cursor says which side is meant. */
@@ -69,30 +71,4 @@ function insertionPoint(state: EditorState, { from, gesture }: Edit): { from: nu
   const continues = meant === head && gesture === 'type' && state.field(typing).justTyped
   const at = continues ? head : placeAt(state, meant)
   return { from: at, to: at }
-}
-
-/**
- * Rewrites the edited headings that have marks behind or below their text. Those marks would show
- * when the text is split, joined or continued.
- */
-function plainHeadings(state: EditorState, { from, to }: Edit): ChangeSpec[] {
-  const headings = new Map(
-    [from, to].flatMap((at) => {
-      const heading = nodeAround(state, state.doc.lineAt(at).to, /Heading\d$/)
-      return heading ? [[heading.from, heading] as const] : []
-    }),
-  )
-  return [...headings.values()].flatMap(({ name, from, to, lastChild: mark }): ChangeSpec[] => {
-    if (mark?.name !== 'HeaderMark' || mark.from === from) return []
-    if (name.startsWith('ATX')) {
-      const isTyping = state.field(typing).justTyped
-      return isTyping ? [] : [{ from: mark.from - 1, to }]
-    }
-    const underline = state.doc.lineAt(mark.from)
-    const lines = readMarks(state, from, to).prefixes.filter(
-      ({ line }) => line.to >= from && line.from < underline.from,
-    )
-    const insert = name.endsWith('1') ? '# ' : '## '
-    return [...lines.map((prefix) => ({ from: prefix.to, insert })), { from: underline.from - 1, to: underline.to }]
-  })
 }
