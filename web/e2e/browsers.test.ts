@@ -41,4 +41,27 @@ it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, gets a note at 
   await ann.types(' and tea')
   await ben.find(`${text}[contains(., "and tea")]`)
   await ben.find('//*[@data-test="save-state"][contains(., "Saved")]')
+
+  // The main gestures act on what is visible.
+  const { control, shift, release, backspace, enter, end, home, left, right, down } = keys
+  const gestures: [note: string, keys: string, result: string][] = [
+    ['one **bold**', `${end}${backspace}d${right}!`, 'one **bold**!'],
+    ['one [guide](/u)', `${end}${backspace}${left}${left}${enter}`, 'one [gu](/u)\n[id](/u)'],
+    ['## one', `${home}${enter}A `, '\n## A one'],
+    ['- [ ] one\n- [ ] two', `${end}${keys.delete}${enter}${enter}x`, '- [ ] one\n- [ ] \n- [ ] xtwo'],
+    ['one\n```\ncode\n```\ntext', `${end}${down}${end}${keys.delete}!${down}${home}A`, 'one\n```\ncode!\n```\nAtext'],
+    ['one', `${end}${enter}[] **a** b${enter}${enter}---c`, 'one\n- [ ] **a** b\n\n---\nc'],
+    [
+      '## two\nb\n\n## one\na',
+      `${home}${control}${shift}${end}${release}${control}x${home}v${release}`,
+      '## one\na\n\n## two\nb\n\n',
+    ],
+  ]
+  for (const [index, [note, gesture, result]] of gestures.entries()) {
+    await ann.body.press('ControlOrMeta+a')
+    await ann.types(note.replace('one', `one${index}`))
+    await ben.click(`${text}//*[contains(@class, "cm-line")][contains(., "one${index}")]`)
+    await ben.type(gesture)
+    await eventually(async () => expect(await ann.text()).toBe(result.replace('one', `one${index}`)))
+  }
 })

@@ -14,7 +14,19 @@ const engines = {
 export type Engine = keyof typeof engines
 
 /** Keys that are no characters. */
-export const keys = { control: '\ue009', release: '\ue000', enter: '\ue007', end: '\ue010' }
+export const keys = {
+  control: '\ue009',
+  shift: '\ue008',
+  release: '\ue000',
+  backspace: '\ue003',
+  enter: '\ue007',
+  end: '\ue010',
+  home: '\ue011',
+  left: '\ue012',
+  right: '\ue014',
+  down: '\ue015',
+  delete: '\ue017',
+}
 
 /** Starts a browser. Elements are found by XPath, and are waited for. */
 export async function drive(engine: Engine) {
@@ -46,10 +58,15 @@ export async function drive(engine: Engine) {
     find,
     open: (url: string) => call('POST', `${session}/url`, { url }),
     click: async (path: string) => call('POST', `${await find(path)}/click`, {}),
-    /** Types where the cursor is. The key `control` stays down until `release`. */
+    /** Types where the cursor is. The keys `control` and `shift` stay down until `release`. */
     type(text: string) {
-      const press = (value: string) => [{ type: 'keyDown', value }, { type: 'keyUp', value }]
-      const actions = [...text].flatMap((key) => (key === keys.control ? { type: 'keyDown', value: key } : key === keys.release ? { type: 'keyUp', value: keys.control } : press(key)))
+      const held: string[] = []
+      const actions = [...text].flatMap((value) => {
+        if (value === keys.release) return held.splice(0).map((value) => ({ type: 'keyUp', value }))
+        if (value !== keys.control && value !== keys.shift) return ['keyDown', 'keyUp'].map((type) => ({ type, value }))
+        held.push(value)
+        return { type: 'keyDown', value }
+      })
       return call('POST', `${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] })
     },
     screenshot: async () => Buffer.from(await call<string>('GET', `${session}/screenshot`), 'base64'),
