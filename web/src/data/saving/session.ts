@@ -194,6 +194,11 @@ export class EditSession {
     return this.writer.fails
   }
 
+  /** Whether the device has the draft of a closed session. */
+  get isStored(): boolean {
+    return this.writer.isDone
+  }
+
   /** The person changed the title or the tags. */
   edit({ title = this.copy.fields.mine.title, tags = this.copy.fields.mine.tags }: Partial<Fields>): void {
     if (this.copy.fields.edit({ title, tags })) this.edited()

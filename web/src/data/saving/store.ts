@@ -282,8 +282,8 @@ export const useEditing = defineStore('editing', () => {
 
   const unsent = computed(() => (pulse.value, [...sessions.values()].filter((s) => s.unsent)))
 
-  /** Somebody who has been signed out has unsent text that only this tab has. */
-  const hasTextInMemory = () => [...suspended.keys()].some((session) => session.unsent && session.deviceFails)
+  /** The sessions of people who have been signed out, with unsent text that only this tab has. */
+  const onlyInMemory = () => [...suspended.keys()].filter((session) => session.unsent && !session.isStored)
 
   watch(() => account.user?.id, switchPerson, { immediate: true })
 
@@ -294,11 +294,11 @@ export const useEditing = defineStore('editing', () => {
     if (document.hidden) keepAll()
   })
   addEventListener('beforeunload', (event) => {
-    if (unsent.value.length || hasTextInMemory()) event.preventDefault()
+    if (unsent.value.length || onlyInMemory().length) event.preventDefault()
   })
 
   return {
     sessions, conflicts, pulse, adopted, missing, unsent,
-    find, stateOf, hasTextInMemory, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll,
+    find, stateOf, onlyInMemory, open, compose, hold, hear, catchUp, outdated, lost, retryAll, flushAll,
   }
 })

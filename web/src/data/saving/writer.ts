@@ -31,6 +31,7 @@ export class DraftWriter {
   private timer: ReturnType<typeof setTimeout> | undefined
   /** Milliseconds that the last write took. */
   private took = 0
+  private running = 0
   private queue: Promise<void> = Promise.resolve()
 
   constructor(
@@ -38,6 +39,11 @@ export class DraftWriter {
     private readonly options: WriterOptions,
   ) {
     this.stored = options.adopted
+  }
+
+  /** Whether the last write has ended, and succeeded. */
+  get isDone(): boolean {
+    return !this.fails && this.running === 0
   }
 
   soon(): void {
@@ -51,7 +57,9 @@ export class DraftWriter {
     clearTimeout(this.timer)
     this.timer = undefined
     this.queue = this.queue.then(() => this.put()).then(() => this.setFails(false), () => this.setFails(true))
+    this.running++
     const ended = await within(timeout, this.queue.then(() => true))
+    this.running--
     if (!ended) this.setFails(true)
   }
 

@@ -80,7 +80,7 @@ watch(
   () => session.reason,
   async () => {
     if (!session.lastUserId) return
-    isInMemory.value = useEditing().hasTextInMemory()
+    isInMemory.value = useEditing().onlyInMemory().some(({ deviceFails }) => deviceFails)
     kept.value = (await drafts.all(session.lastUserId).catch(() => [])).length
   },
   { immediate: true },

@@ -107,7 +107,7 @@ export class BrowserTab {
       const data = structuredClone(message)
       const receivers = [...channels].filter((other) => !this.closed && other !== own && other.name === name)
       for (const other of receivers) {
-        const delay = Math.max(1, this.silentUntil - Date.now(), other.tab.silentUntil - Date.now())
+        const delay = Math.max(1, Math.max(this.silentUntil, other.tab.silentUntil) - performance.now())
         setTimeout(() => other.tab.closed || other.onmessage?.({ data }), delay)
       }
     }

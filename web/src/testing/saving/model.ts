@@ -19,6 +19,7 @@ interface Letter {
 
 const steps = 60
 const accidents: Accident[] = ['request is lost', 'response is lost', 'response is lost', 'stalls']
+const freezeTime = 10_000
 const day = 24 * 3_600_000
 /** Milliseconds after which text is on the device, and after which the page has noticed a storage that hangs. */
 const [writeTime, hangTime] = [1_500, 7_000]
@@ -84,15 +85,14 @@ export class Model {
       ['freezes', device.hasLocks ? 0 : 2, () => this.freeze(device, tab)],
     ]
     const [name, , act] = this.pick(actions.flatMap((action) => Array<typeof action>(action[1]).fill(action)))
-    const letters = this.letters.size
-    const where = `${device.person}, tab ${device.tabs.indexOf(tab)}`
+    this.log.push(`${performance.now()} ${device.person}, tab ${device.tabs.indexOf(tab)} ${name}`)
     act()
-    this.log.push(`${Date.now() % day} ${where} ${name} ${[...this.letters.keys()].slice(letters).join('')}`)
   }
 
   private newLetter(inTitle = false): string {
     const letter = String.fromCodePoint(0x4e00 + this.letters.size)
-    this.letters.set(letter, { typedAt: Date.now(), inTitle, mayBeGone: false, insertions: inTitle ? 1 : 0 })
+    this.log.push(`${this.log.pop()} ${letter}`)
+    this.letters.set(letter, { typedAt: performance.now(), inTitle, mayBeGone: false, insertions: inTitle ? 1 : 0 })
     return letter
   }
 
@@ -131,17 +131,20 @@ export class Model {
   private setStorage(device: Device, health: StorageHealth): void {
     if (device.browser.health === health) return
     device.browser.health = health
-    this.blindUntil.set(device, Date.now() + hangTime)
+    this.blind(device, hangTime)
   }
 
   private freeze(device: Device, tab: AppTab): void {
-    const { window } = tab.options
-    window.silentUntil = Date.now() + 10_000
-    this.blindUntil.set(device, window.silentUntil + hangTime)
+    tab.options.window.silentUntil = performance.now() + freezeTime
+    this.blind(device, freezeTime + hangTime)
+  }
+
+  private blind(device: Device, time: number): void {
+    this.blindUntil.set(device, Math.max(this.blindUntil.get(device) ?? 0, performance.now() + time))
   }
 
   private isBlind(device: Device): boolean {
-    return device.browser.health !== 'works' || Date.now() < (this.blindUntil.get(device) ?? 0)
+    return device.browser.health !== 'works' || performance.now() < (this.blindUntil.get(device) ?? 0)
   }
 
   private close(device: Device, tab: AppTab): void {
@@ -152,7 +155,7 @@ export class Model {
     const warned = device.close(tab)
     for (const { letter, session } of destroyed) {
       const known = this.letters.get(letter)!
-      const isRecent = Date.now() - known.typedAt < (this.isBlind(device) ? hangTime : writeTime)
+      const isRecent = performance.now() - known.typedAt < (this.isBlind(device) ? hangTime : writeTime)
       expect(warned && (isRecent || session.deviceFails), `a warning before ${letter} is destroyed`).toBe(true)
       known.mayBeGone = true
     }
