@@ -16,6 +16,7 @@ beforeEach(() => {
 })
 afterEach(() => {
   vi.clearAllTimers()
+  vi.resetAllMocks() // their calls would retain every tab
   vi.restoreAllMocks()
   vi.useRealTimers()
 })

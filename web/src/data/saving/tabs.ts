@@ -43,7 +43,7 @@ export class Tabs {
     this.own = { tab: id, userId: '', unsent: [] }
     void locks?.request(lockOf(id), () => new Promise(() => undefined))
     channel.onmessage = ({ data }: MessageEvent<Status>) => {
-      this.others.set(data.tab, { ...data, receivedAt: Date.now() })
+      this.others.set(data.tab, { ...data, receivedAt: performance.now() })
       if (data.asks) channel.postMessage(this.own)
       this.onChange(false)
     }
@@ -92,7 +92,7 @@ export class Tabs {
   }
 
   private responds(tab: string): boolean {
-    return Date.now() - (this.others.get(tab)?.receivedAt ?? -Infinity) < maxSilence
+    return performance.now() - (this.others.get(tab)?.receivedAt ?? -Infinity) < maxSilence
   }
 
   private async byResponses(): Promise<(tab: string) => boolean> {

@@ -186,10 +186,13 @@ export class Model {
       device.setSignedIn(true)
     }
     await vi.advanceTimersByTimeAsync(40_000)
-    const { body } = this.service.read(this.note.id)
-    for (const { session, state, editing } of this.devices.flatMap(({ tabs }) => tabs)) {
-      expect([state, editing.unsent.length, session?.mine.body]).toEqual(['saved', 0, body])
-    }
+    const tabs = this.devices.flatMap((device) => device.tabs)
+    for (const { state, editing } of tabs) expect([state, editing.unsent.length]).toEqual(['saved', 0])
+
+    for (const { editing } of tabs) editing.outdated(this.note.id) // its last read may have failed
+    await vi.advanceTimersByTimeAsync(3_000)
+    const { title, body } = this.service.read(this.note.id)
+    for (const { session } of tabs) expect(session?.mine).toMatchObject({ title, body })
   }
 
   private expectEachLetterOnce(): void {

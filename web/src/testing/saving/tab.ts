@@ -131,7 +131,6 @@ export class AppTab {
     })
     const release = this.editing.hold(session)
     void this.editing.catchUp(session.id!)
-    session.verify() // the page repeats a read that fails
     this.leave = () => {
       stop()
       release()
