@@ -84,6 +84,9 @@ function explain({ state }: EditorView, direction: Direction): boolean {
   return stops
 }
 
+/** Undo for a button. */
+export const undoOrExplain = (view: EditorView): boolean => explain(view, 'undo') || undo(view)
+
 const keysOf = (command: StateCommand, direction: Direction) =>
   historyKeymap
     .filter(({ run }) => run === command)

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { undo } from '@codemirror/commands'
 import type { EditorView } from '@codemirror/view'
 import {
   AtSign,
@@ -28,6 +27,7 @@ import { toggleLink } from '../format/link'
 import { formats } from '../format/pieces'
 import { toggleFormat } from '../format/toggle'
 import { moveItemIn, moveItemOut } from '../lists/indent'
+import { undoOrExplain } from '../undo'
 import { offerDue, offerPeople } from './offers'
 
 /** Buttons that format the selected text. With `touch`, it also has what a phone has no keys for. */
@@ -43,7 +43,7 @@ type Button = [
 const task: Button = ['task', ListTodo, changeTasks]
 const forTouch: Button[] = [
   ['add', Plus, offerBlocks],
-  ['undo', Undo2, undo],
+  ['undo', Undo2, undoOrExplain],
   task,
   ['mention', AtSign, offerPeople],
   ['due', CalendarClock, offerDue],
