@@ -117,7 +117,7 @@ it.each([1, 2, 3])('keeps the text: random work, seed %i', async (seed) => {
     let before = await snapshot(ann)
     // The first line is Ben's. Undo would stop at words that both have changed.
     while (before.from <= before.text.indexOf('\n') + 1) {
-      await page.keyboard.press('ArrowDown')
+      await ann.body.press('ArrowDown')
       before = await snapshot(ann)
     }
     const kind = random()
