@@ -20,7 +20,7 @@ export function keepLines(state: EditorState, edit: Edit, repair: Repair): Repai
   if (changes.empty || staysInLine(state, old, repair)) return repair
   const isDeletion = edit.gesture === 'delete'
   const isTitle = marks.walls.some(({ from }) => from === old.to)
-  if (old.block !== 'text' || isTitle) return keepLinesBelow(state, repair, isDeletion)
+  if (old.block !== 'text' || isTitle) return keepLinesBelow(state, keepLastLine(state, edit, repair), isDeletion)
 
   const isKey = edit.gesture === 'type' && edit.insert.length === 1
   const isMarkdown = !isKey && !isDeletion && edit.gesture !== 'newline'
@@ -32,7 +32,19 @@ export function keepLines(state: EditorState, edit: Edit, repair: Repair): Repai
     const fix = next.changes(fixes)
     return { changes: fix, cursor: fix.mapPos(cursor, -1) }
   })
-  return keepLinesBelow(state, edited, isDeletion)
+  return keepLinesBelow(state, keepLastLine(state, edit, edited), isDeletion)
+}
+
+/** A deletion across a wall joins no lines, so the text behind it may begin a line now. */
+function keepLastLine(state: EditorState, { from, to }: Edit, repair: Repair): Repair {
+  const marks = readMarks(state, to)
+  const last = prefixAt(state, to, marks)
+  const isTitle = marks.walls.some((wall) => wall.from >= to && wall.to <= last.line.to)
+  if (last.from <= from || last.block !== 'text' || isTitle) return repair
+  return andThen(state, repair, (next, cursor) => {
+    const at = repair.changes.mapPos(to, 1)
+    return next.doc.lineAt(cursor).to < at ? change(next, keepText(next, last, at), cursor) : undefined
+  })
 }
 
 /** Whether an edit is inside the text of one line, where it cannot change a block. */

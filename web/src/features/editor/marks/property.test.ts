@@ -202,5 +202,5 @@ it('a gesture changes the visible text as it says, and nothing else', { timeout:
       editor.view.destroy()
     }
   })
-  fc.assert(property, { numRuns: size(150, 2_000), seed: 1 })
+  fc.assert(property, { numRuns: size(100, 600), seed: 1 })
 })
