@@ -50,12 +50,19 @@ export interface Marks {
   walls: Wall[]
 }
 
+/** A keystroke asks for the same lines several times. */
+const lastRead = new WeakMap<EditorState, Marks>()
+
 /** The marks of the lines of a range, and of one line before and after it. */
 export function readMarks(state: EditorState, from: number, to = from): Marks {
   const { doc } = state
   const first = Math.max(1, doc.lineAt(from).number - 1)
   const last = Math.min(doc.lines, doc.lineAt(to).number + 1)
-  return new Reader(state, first, last).read()
+  const known = lastRead.get(state)
+  if (known?.prefixes[0]!.line.number === first && known.prefixes.at(-1)!.line.number === last) return known
+  const marks = new Reader(state, first, last).read()
+  lastRead.set(state, marks)
+  return marks
 }
 
 /** The prefix of the line at a position. */
