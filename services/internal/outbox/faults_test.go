@@ -412,7 +412,8 @@ func requireMetrics(t *testing.T, tel *telemetry.Telemetry, lines ...string) {
 	defer tick.Stop()
 	for {
 		metrics := scrape(t, tel)
-		missing := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return strings.Contains(metrics, line) })
+		isThere := func(line string) bool { return strings.Contains(metrics, line) }
+		missing := slices.DeleteFunc(slices.Clone(lines), isThere)
 		if len(missing) == 0 {
 			return
 		}

@@ -17,7 +17,8 @@ func (w *world) noJobs() {
 
 // owned gives the notes that a test has inserted as rows to their owners.
 const owned = `
-with fresh as (select * from notes n where not exists (select from places p where p.workspace_id = n.workspace_id and p.note_id = n.id)),
+with fresh as (select * from notes n
+  where not exists (select from places p where p.workspace_id = n.workspace_id and p.note_id = n.id)),
 	place as (insert into places select workspace_id, id, id from fresh)
 insert into scope_roles select workspace_id, id, owner_id, false, 4 from fresh`
 
@@ -50,5 +51,6 @@ func (w *world) locks(statement string, args ...any) (release func()) {
 // waiting returns the number of statements that wait for a lock.
 func (w *world) waiting() int {
 	w.t.Helper()
-	return w.db.Count(w.t, "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'")
+	return w.db.Count(w.t, `select count(*) from pg_stat_activity
+where datname = current_database() and wait_event_type = 'Lock'`)
 }

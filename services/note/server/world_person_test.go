@@ -21,7 +21,8 @@ type person struct {
 func (w *world) person(name string) *person {
 	w.t.Helper()
 	p := w.stranger(name)
-	w.db.Exec(w.t, `insert into people (workspace_id, id, name, name_version, active, active_version) values ($1, $2, $3, 1, true, 1)`, p.workspace, p.id, name)
+	w.db.Exec(w.t, `insert into people (workspace_id, id, name, name_version, active, active_version)
+values ($1, $2, $3, 1, true, 1)`, p.workspace, p.id, name)
 	return p
 }
 
