@@ -25,11 +25,10 @@ type Tracing struct {
 	TracesEndpoint string  `env:"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT" should:"a URL such as http://jaeger:4318/v1/traces"`
 	Sampler        string  `env:"OTEL_TRACES_SAMPLER" envDefault:"parentbased_always_on" should:"always_on, always_off, traceidratio, or one of them after parentbased_"`
 	SamplerArg     float64 `env:"OTEL_TRACES_SAMPLER_ARG" envDefault:"1" should:"a number from 0 to 1"`
-	ServiceName    string  `env:"OTEL_SERVICE_NAME" envDefault:"operator" should:"a name"`
+	ServiceName    string  `env:"OTEL_SERVICE_NAME" should:"a name"`
+	Timeout        uint32  `env:"OTEL_EXPORTER_OTLP_TIMEOUT" envDefault:"5000" should:"milliseconds, such as 5000"`
 	Attributes     string  `env:"OTEL_RESOURCE_ATTRIBUTES" should:"a list such as key=value,key2=value2"`
 }
-
-const exportTimeout = 5 * time.Second
 
 func (t *Tracing) validate() []error {
 	var all []error
@@ -66,6 +65,7 @@ func (t *Tracing) attributes(version string) ([]attribute.KeyValue, error) {
 		attribute.String("telemetry.sdk.language", "go"),
 		attribute.String("service.namespace", "noteworks"),
 		attribute.String("service.version", version),
+		attribute.String("service.name", "operator"), // the last value wins
 	}
 	for item := range strings.SplitSeq(t.Attributes, ",") {
 		if strings.TrimSpace(item) == "" {
@@ -78,7 +78,10 @@ func (t *Tracing) attributes(version string) ([]attribute.KeyValue, error) {
 		}
 		all = append(all, attribute.String(strings.TrimSpace(key), plain))
 	}
-	return append(all, attribute.String("service.name", t.ServiceName)), nil
+	if t.ServiceName != "" {
+		all = append(all, attribute.String("service.name", t.ServiceName))
+	}
+	return all, nil
 }
 
 // endpoint returns the URL for traces. By the OTLP rules, the specific setting is used as it is,
@@ -101,7 +104,8 @@ func (t *Tracing) start(ctx context.Context, version string) (*sdktrace.TracerPr
 	if t.Disabled || t.Exporter == "none" || t.endpoint() == "" {
 		return sdktrace.NewTracerProvider(about, sdktrace.WithSampler(sdktrace.NeverSample())), nil
 	}
-	exporter, err := otlptracehttp.New(ctx, otlptracehttp.WithEndpointURL(t.endpoint()), otlptracehttp.WithTimeout(exportTimeout))
+	timeout := otlptracehttp.WithTimeout(time.Duration(t.Timeout) * time.Millisecond)
+	exporter, err := otlptracehttp.New(ctx, otlptracehttp.WithEndpointURL(t.endpoint()), timeout)
 	if err != nil {
 		return nil, fmt.Errorf("trace exporter: %w", err)
 	}

@@ -14,12 +14,12 @@ const logInterval = time.Minute
 
 // batchLimits limits the memory for spans while the collector is slow: 2,048 queued spans are about
 // 4 MB. Further spans are dropped, because waiting would slow down requests.
-func batchLimits() []sdktrace.BatchSpanProcessorOption {
+func batchLimits(timeout time.Duration) []sdktrace.BatchSpanProcessorOption {
 	return []sdktrace.BatchSpanProcessorOption{
 		sdktrace.WithMaxQueueSize(2048),
 		sdktrace.WithMaxExportBatchSize(512),
 		sdktrace.WithBatchTimeout(time.Second),
-		sdktrace.WithExportTimeout(exportTimeout),
+		sdktrace.WithExportTimeout(timeout),
 	}
 }
 

@@ -1,6 +1,7 @@
 package telemetry
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -24,7 +25,7 @@ func (t *Telemetry) startLogs(ctx context.Context, set settings, res *resource.R
 	}
 	provider := sdklog.NewLoggerProvider(sdklog.WithResource(res), sdklog.WithProcessor(sdklog.NewBatchProcessor(
 		&quietLogExporter{Exporter: exporter, complaints: complaints{what: "log lines", log: t.Log, now: time.Now}},
-		sdklog.WithExportInterval(time.Second), sdklog.WithExportTimeout(exportTimeout))))
+		sdklog.WithExportInterval(time.Second), sdklog.WithExportTimeout(set.timeout(set.LogsTimeout)))))
 	t.stop = append(t.stop, provider.Shutdown)
 	sent := leveled{otelslog.NewHandler(Scope, otelslog.WithLoggerProvider(provider)), set.LogLevel}
 	t.Log = slog.New(slog.NewMultiHandler(t.Log.Handler(), sent))
@@ -32,16 +33,16 @@ func (t *Telemetry) startLogs(ctx context.Context, set settings, res *resource.R
 }
 
 func (s *settings) logExporter(ctx context.Context) (sdklog.Exporter, error) {
-	headers, err := pairs(s.Headers.Reveal())
+	headers, err := pairs(cmp.Or(s.LogsHeaders, s.Headers).Reveal())
 	if err != nil {
 		return nil, fmt.Errorf("headers: %w", err)
 	}
-	if s.Protocol == protoGRPC {
+	if cmp.Or(s.LogsProtocol, s.Protocol) == protoGRPC {
 		return otlploggrpc.New(ctx, otlploggrpc.WithEndpointURL(endpointOf(s.LogsEndpoint, s.Endpoint, "", "http://localhost:4317")),
-			otlploggrpc.WithHeaders(headers), otlploggrpc.WithTimeout(exportTimeout))
+			otlploggrpc.WithHeaders(headers), otlploggrpc.WithTimeout(s.timeout(s.LogsTimeout)))
 	}
 	return otlploghttp.New(ctx, otlploghttp.WithEndpointURL(endpointOf(s.LogsEndpoint, s.Endpoint, "/v1/logs", "http://localhost:4318")),
-		otlploghttp.WithHeaders(headers), otlploghttp.WithTimeout(exportTimeout))
+		otlploghttp.WithHeaders(headers), otlploghttp.WithTimeout(s.timeout(s.LogsTimeout)))
 }
 
 // leveled passes on only lines of a level or above.

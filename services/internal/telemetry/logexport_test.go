@@ -2,10 +2,12 @@ package telemetry_test
 
 import (
 	"bytes"
+	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -71,5 +73,32 @@ func TestACollectorThatRefusesLogLinesIsComplainedAboutOnce(t *testing.T) {
 	}
 	if len(got) < 2 || strings.Count(logs.String(), "log lines not exported") != 1 || strings.Contains(logs.String(), "ERROR") {
 		t.Errorf("after %d exports: %.500s", len(got), &logs)
+	}
+}
+
+func TestEachSignalSendsItsOwnHeadersAndTheAttributesCanNameTheService(t *testing.T) {
+	t.Parallel()
+	got := make(chan string, 2)
+	vendor := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		got <- fmt.Sprint(r.URL.Path, " ", r.Header.Get("Api-Key"), " ", bytes.Contains(body, []byte("wiki-notes")))
+	}))
+	t.Cleanup(vendor.Close)
+	tel := start(t, io.Discard, map[string]string{
+		"OTEL_EXPORTER_OTLP_ENDPOINT": vendor.URL, "OTEL_LOGS_EXPORTER": "otlp", "OTEL_EXPORTER_OTLP_TIMEOUT": "60000",
+		"OTEL_EXPORTER_OTLP_HEADERS":        "api-key=general",
+		"OTEL_EXPORTER_OTLP_TRACES_HEADERS": "api-key=spans",
+		"OTEL_EXPORTER_OTLP_LOGS_HEADERS":   "api-key=lines",
+		"OTEL_RESOURCE_ATTRIBUTES":          "service.name=wiki-notes",
+	})
+	ctx, span := tel.Tracer().Start(t.Context(), "work")
+	tel.Log.InfoContext(ctx, "line")
+	span.End()
+	if err := tel.Shutdown(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	exports := slices.Sorted(slices.Values([]string{<-got, <-got}))
+	if !slices.Equal(exports, []string{"/v1/logs lines true", "/v1/traces spans true"}) {
+		t.Errorf("the exports are %q", exports)
 	}
 }

@@ -25,26 +25,34 @@ type settings struct {
 	LogLevel  slog.Level `env:"LOG_LEVEL" envDefault:"INFO"`
 	LogFormat string     `env:"LOG_FORMAT" should:"json or text"`
 
-	Disabled       bool          `env:"OTEL_SDK_DISABLED"`
-	ServiceName    string        `env:"OTEL_SERVICE_NAME"`
-	Attributes     string        `env:"OTEL_RESOURCE_ATTRIBUTES" should:"a list such as deployment.environment.name=test,team=a"`
-	Exporter       string        `env:"OTEL_TRACES_EXPORTER" should:"otlp or none"`
-	LogsExporter   string        `env:"OTEL_LOGS_EXPORTER" envDefault:"none" should:"otlp or none"`
-	Endpoint       string        `env:"OTEL_EXPORTER_OTLP_ENDPOINT"`
-	LogsEndpoint   string        `env:"OTEL_EXPORTER_OTLP_LOGS_ENDPOINT"`
-	TracesEndpoint string        `env:"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"`
-	Protocol       string        `env:"OTEL_EXPORTER_OTLP_PROTOCOL" envDefault:"http/protobuf"`
-	TracesProtocol string        `env:"OTEL_EXPORTER_OTLP_TRACES_PROTOCOL"`
-	Headers        config.Secret `env:"OTEL_EXPORTER_OTLP_HEADERS"`
-	Sampler        string        `env:"OTEL_TRACES_SAMPLER" envDefault:"parentbased_always_on"`
-	SamplerArg     float64       `env:"OTEL_TRACES_SAMPLER_ARG" envDefault:"1" should:"a number from 0 to 1"`
+	Disabled        bool          `env:"OTEL_SDK_DISABLED"`
+	ServiceName     string        `env:"OTEL_SERVICE_NAME"`
+	Attributes      string        `env:"OTEL_RESOURCE_ATTRIBUTES" should:"a list such as deployment.environment.name=test,team=a"`
+	Exporter        string        `env:"OTEL_TRACES_EXPORTER" should:"otlp or none"`
+	LogsExporter    string        `env:"OTEL_LOGS_EXPORTER" envDefault:"none" should:"otlp or none"`
+	MetricsExporter string        `env:"OTEL_METRICS_EXPORTER"`
+	Endpoint        string        `env:"OTEL_EXPORTER_OTLP_ENDPOINT"`
+	LogsEndpoint    string        `env:"OTEL_EXPORTER_OTLP_LOGS_ENDPOINT"`
+	TracesEndpoint  string        `env:"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"`
+	Protocol        string        `env:"OTEL_EXPORTER_OTLP_PROTOCOL" envDefault:"http/protobuf"`
+	TracesProtocol  string        `env:"OTEL_EXPORTER_OTLP_TRACES_PROTOCOL"`
+	Headers         config.Secret `env:"OTEL_EXPORTER_OTLP_HEADERS"`
+	TracesHeaders   config.Secret `env:"OTEL_EXPORTER_OTLP_TRACES_HEADERS"`
+	LogsHeaders     config.Secret `env:"OTEL_EXPORTER_OTLP_LOGS_HEADERS"`
+	LogsProtocol    string        `env:"OTEL_EXPORTER_OTLP_LOGS_PROTOCOL"`
+	// In milliseconds.
+	Timeout       uint32  `env:"OTEL_EXPORTER_OTLP_TIMEOUT" should:"milliseconds, such as 5000"`
+	TracesTimeout uint32  `env:"OTEL_EXPORTER_OTLP_TRACES_TIMEOUT" should:"milliseconds, such as 5000"`
+	LogsTimeout   uint32  `env:"OTEL_EXPORTER_OTLP_LOGS_TIMEOUT" should:"milliseconds, such as 5000"`
+	Sampler       string  `env:"OTEL_TRACES_SAMPLER" envDefault:"parentbased_always_on"`
+	SamplerArg    float64 `env:"OTEL_TRACES_SAMPLER_ARG" envDefault:"1" should:"a number from 0 to 1"`
 }
 
 const (
 	protoHTTP = "http/protobuf"
 	protoGRPC = "grpc"
 
-	exportTimeout = 5 * time.Second
+	defaultTimeout = 5000 // milliseconds
 )
 
 // Validate checks rules that the types do not express.
@@ -60,6 +68,9 @@ func (s *settings) Validate() error {
 		endpoint("OTEL_EXPORTER_OTLP_ENDPOINT", s.Endpoint),
 		endpoint("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", s.TracesEndpoint),
 		list("OTEL_EXPORTER_OTLP_HEADERS", s.Headers.Reveal()),
+		list("OTEL_EXPORTER_OTLP_TRACES_HEADERS", s.TracesHeaders.Reveal()),
+		list("OTEL_EXPORTER_OTLP_LOGS_HEADERS", s.LogsHeaders.Reveal()),
+		oneOf("OTEL_EXPORTER_OTLP_LOGS_PROTOCOL", s.LogsProtocol, "", protoHTTP, protoGRPC),
 		list("OTEL_RESOURCE_ATTRIBUTES", s.Attributes),
 		s.validRatio(),
 	)
@@ -152,24 +163,25 @@ func (s *settings) exports() bool {
 }
 
 func (s *settings) exporter(ctx context.Context) (sdktrace.SpanExporter, error) {
-	headers, err := pairs(s.Headers.Reveal())
+	headers, err := pairs(cmp.Or(s.TracesHeaders, s.Headers).Reveal())
 	if err != nil {
 		return nil, fmt.Errorf("headers: %w", err)
 	}
-	protocol := s.Protocol
-	if s.TracesProtocol != "" {
-		protocol = s.TracesProtocol
-	}
-	if protocol == protoGRPC {
+	if cmp.Or(s.TracesProtocol, s.Protocol) == protoGRPC {
 		return otlptracegrpc.New(ctx,
 			otlptracegrpc.WithEndpointURL(endpointOf(s.TracesEndpoint, s.Endpoint, "", "http://localhost:4317")),
 			otlptracegrpc.WithHeaders(headers),
-			otlptracegrpc.WithTimeout(exportTimeout))
+			otlptracegrpc.WithTimeout(s.timeout(s.TracesTimeout)))
 	}
 	return otlptracehttp.New(ctx,
 		otlptracehttp.WithEndpointURL(endpointOf(s.TracesEndpoint, s.Endpoint, "/v1/traces", "http://localhost:4318")),
 		otlptracehttp.WithHeaders(headers),
-		otlptracehttp.WithTimeout(exportTimeout))
+		otlptracehttp.WithTimeout(s.timeout(s.TracesTimeout)))
+}
+
+// timeout returns the limit for one export of a signal that has this setting of its own.
+func (s *settings) timeout(own uint32) time.Duration {
+	return time.Duration(cmp.Or(own, s.Timeout, defaultTimeout)) * time.Millisecond
 }
 
 // endpointOf follows the OTLP specification: the endpoint for one kind of signals is used

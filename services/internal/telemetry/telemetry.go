@@ -13,6 +13,7 @@
 package telemetry
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,9 +77,8 @@ func New(ctx context.Context, service string, lookup config.LookupFunc, logs io.
 	for _, opt := range opts {
 		opt(&o)
 	}
-	if set.ServiceName == "" {
-		set.ServiceName = service
-	}
+	attributes, _ := pairs(set.Attributes) // already validated
+	set.ServiceName = cmp.Or(set.ServiceName, attributes["service.name"], service)
 	res, err := set.resource()
 	if err != nil {
 		return nil, err
@@ -133,7 +133,8 @@ func (t *Telemetry) startTraces(ctx context.Context, set settings, res *resource
 		if err != nil {
 			return fmt.Errorf("trace exporter: %w", err)
 		}
-		batches := sdktrace.NewBatchSpanProcessor(newQuietExporter(exporter, t.Log), batchLimits()...)
+		limits := batchLimits(set.timeout(set.TracesTimeout))
+		batches := sdktrace.NewBatchSpanProcessor(newQuietExporter(exporter, t.Log), limits...)
 		opts = append(opts, sdktrace.WithSampler(set.sampler()), sdktrace.WithSpanProcessor(routineFilter{batches}))
 	}
 	if len(o.processors) > 0 {
@@ -150,7 +151,7 @@ func (t *Telemetry) startTraces(ctx context.Context, set settings, res *resource
 
 func (t *Telemetry) startMetrics(set settings, res *resource.Resource) error {
 	t.registry = prometheus.NewRegistry()
-	if set.Disabled {
+	if set.Disabled || set.MetricsExporter == "none" {
 		t.Meters = metricnoop.NewMeterProvider()
 		return nil
 	}

@@ -113,6 +113,7 @@ func (c collector) settings(extra ...string) map[string]string {
 	set := map[string]string{
 		"OTEL_EXPORTER_OTLP_ENDPOINT": c.URL, "OTEL_EXPORTER_OTLP_HEADERS": "X-Team=a%20b",
 		"OTEL_RESOURCE_ATTRIBUTES": "deployment.environment.name=test,service.name=loses",
+		"OTEL_SERVICE_NAME":        "note",
 	}
 	for i := 0; i+1 < len(extra); i += 2 {
 		set[extra[i]] = extra[i+1]

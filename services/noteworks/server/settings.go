@@ -138,7 +138,11 @@ func environment(own map[string]string, process config.LookupFunc) config.Lookup
 		if key == "OTEL_SERVICE_NAME" || !passesThrough(key) {
 			return "", false
 		}
-		return process(key)
+		v, ok := process(key)
+		if ok && key == "OTEL_RESOURCE_ATTRIBUTES" {
+			v += ",service.name=" // the last one wins
+		}
+		return v, ok
 	}
 }
 
