@@ -37,6 +37,8 @@ func explain(err error) (said, change string) {
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 	_, away := errors.AsType[net.Error](err)
 	switch {
+	case errors.Is(err, errNoToken):
+		return said, "Check SMTP_OAUTH_TOKEN_URL, SMTP_OAUTH_CLIENT_ID, and the client's secret in SMTP_PASSWORD."
 	case answered && rejected(err):
 		return said, "The server does not know your address."
 	case answered && failure.Reason == gomail.ErrSMTPRcptTo:
@@ -48,7 +50,7 @@ func explain(err error) (said, change string) {
 	case away:
 		return "The server does not respond.", "Check SMTP_HOST, SMTP_PORT and SMTP_TLS: usually 587 with starttls, or 465 with implicit."
 	case strings.Contains(said, "AUTH"):
-		return said, "Check SMTP_USER and SMTP_PASSWORD. Microsoft 365 takes no passwords; use a connector there."
+		return said, "Check SMTP_USER and SMTP_PASSWORD. Microsoft 365 needs OAuth: set SMTP_OAUTH_TOKEN_URL."
 	}
 	return said, "Check SMTP_PORT and SMTP_TLS: usually 587 with starttls, or 465 with implicit."
 }

@@ -1,4 +1,4 @@
-// Package smtp sends the messages that wait in the queue through an SMTP server. Imports go-mail,
+// Package smtp sends the messages that wait in the queue through an SMTP server. Imports go-mail, oauth2,
 // OpenTelemetry, internal packages and package mail.
 package smtp
 
@@ -28,6 +28,10 @@ type Config struct {
 	From string `env:"SMTP_FROM" should:"an e-mail address such as noteworks@example.org"`
 	// TLS is starttls, implicit or none.
 	TLS string `env:"SMTP_TLS" envDefault:"starttls" should:"starttls, implicit or none"`
+	// With TokenURL, User signs in by OAuth, and Password is the client's secret.
+	TokenURL string `env:"SMTP_OAUTH_TOKEN_URL"`
+	ClientID string `env:"SMTP_OAUTH_CLIENT_ID"`
+	Scope    string `env:"SMTP_OAUTH_SCOPE" envDefault:"https://outlook.office365.com/.default"`
 }
 
 // Validate implements config.Load's check.
@@ -40,6 +44,12 @@ func (c *Config) Validate() error {
 	check.FailIf(gomail.NewMsg().From(c.From) != nil, "SMTP_FROM", "is no e-mail address", "one such as noteworks@example.org, with SMTP_HOST")
 	check.FailIf((c.User == "") != (c.Password == ""), "SMTP_PASSWORD", "and SMTP_USER do not go together", "given with the other, or not at all")
 	check.FailIf(c.User != "" && c.TLS == "none", "SMTP_TLS", "is none, so the password of SMTP_USER cannot be sent", "starttls or implicit; or none without a user")
+	if c.TokenURL != "" {
+		hasTLS := strings.HasPrefix(c.TokenURL, "https://")
+		check.FailIf(!hasTLS, "SMTP_OAUTH_TOKEN_URL", "has no TLS", "an https:// URL")
+		check.FailIf(c.ClientID == "", "SMTP_OAUTH_CLIENT_ID", "is missing", "given with SMTP_OAUTH_TOKEN_URL")
+		check.FailIf(c.User == "", "SMTP_USER", "is missing", "the mailbox's address, with SMTP_OAUTH_TOKEN_URL")
+	}
 	_, known := security()[c.TLS]
 	check.FailIf(!known, "SMTP_TLS", "is not a valid value", "starttls, implicit or none")
 	return check.Err()
@@ -75,6 +85,14 @@ func (c *Config) send(ctx context.Context, m mail.Message, more ...gomail.Option
 	options := append([]gomail.Option{gomail.WithPort(c.Port), gomail.WithTimeout(sendWithin), gomail.WithHELO(domain), security()[c.TLS]}, more...)
 	if c.User == "" {
 		return c.dialAndSend(ctx, msg, options...)
+	}
+	if c.TokenURL != "" {
+		token, err := c.token(ctx)
+		if err != nil {
+			return err
+		}
+		options = append(options, gomail.WithUsername(c.User), gomail.WithPassword(token))
+		return c.dialAndSend(ctx, msg, append(options, gomail.WithSMTPAuth(gomail.SMTPAuthXOAUTH2))...)
 	}
 	// Many servers offer other ways that they cannot do, so the plain ones come first. They are inside TLS.
 	options = append(options, gomail.WithUsername(c.User), gomail.WithPassword(c.Password.Reveal()))

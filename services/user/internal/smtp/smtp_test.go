@@ -1,10 +1,13 @@
 package smtp
 
 import (
+	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
 	"io"
 	"net"
+	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
@@ -12,6 +15,7 @@ import (
 	"github.com/emersion/go-sasl"
 	"github.com/emersion/go-smtp"
 	gomail "github.com/wneessen/go-mail"
+	"golang.org/x/oauth2"
 
 	"noteworks.dev/services/user/internal/mail"
 )
@@ -33,7 +37,7 @@ func (b boaster) Auth(way string) (sasl.Server, error) {
 	return &asking{login: way == sasl.Login}, nil
 }
 
-// asking accepts the password "secret", by PLAIN or LOGIN.
+// asking accepts the password "secret", by PLAIN or LOGIN, and the token "issued".
 type asking struct {
 	login bool
 	asked int
@@ -44,30 +48,69 @@ func (a *asking) Next(answer []byte) (challenge []byte, done bool, err error) {
 		a.asked++
 		return []byte([]string{"Username:", "Password:"}[a.asked-1]), false, nil
 	}
-	if !strings.HasSuffix(string(answer), "secret") {
+	const withToken = "user=n@example.org\x01auth=Bearer issued\x01\x01"
+	if !strings.HasSuffix(string(answer), "secret") && string(answer) != withToken {
 		return nil, true, smtp.ErrAuthFailed
 	}
 	return nil, true, nil
+}
+
+// startServer starts a mail server with the certificate of an HTTPS server, and returns the settings for it.
+func startServer(t *testing.T, certified *httptest.Server, offers ...string) Config {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) { return boaster{offers}, nil }))
+	s.TLSConfig = &tls.Config{Certificates: certified.TLS.Certificates}
+	go func() { _ = s.Serve(l) }()
+	t.Cleanup(func() { _ = s.Close() })
+	return Config{
+		Host: "127.0.0.1", Port: l.Addr().(*net.TCPAddr).Port, TLS: "starttls",
+		User: "n@example.org", Password: "secret", From: "Notes <n@example.org>",
+	}
+}
+
+func trust(certified *httptest.Server) gomail.Option {
+	roots := x509.NewCertPool()
+	roots.AddCert(certified.Certificate())
+	return gomail.WithTLSConfig(&tls.Config{RootCAs: roots, ServerName: "127.0.0.1"})
+}
+
+func TestAMailboxSignsInByOAuthWithTheClientsSecret(t *testing.T) {
+	t.Parallel()
+	provider := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		const want = "client_id=app&client_secret=secret&grant_type=client_credentials&scope=mail"
+		if body, _ := io.ReadAll(r.Body); string(body) != want {
+			w.WriteHeader(http.StatusUnauthorized)
+			_, _ = io.WriteString(w, `{"error": "invalid_client"}`)
+			return
+		}
+		_, _ = io.WriteString(w, `{"access_token": "issued", "token_type": "Bearer", "expires_in": 3599}`)
+	}))
+	t.Cleanup(provider.Close)
+	ctx := context.WithValue(t.Context(), oauth2.HTTPClient, provider.Client())
+	c, m := startServer(t, provider, "LOGIN", "XOAUTH2"), mail.Message{ID: "1", To: "ann@example.org"}
+	c.TokenURL, c.ClientID, c.Scope = provider.URL, "app", "mail"
+	if err := errors.Join(c.Validate(), c.send(ctx, m, trust(provider))); err != nil {
+		t.Error(err)
+	}
+	c.Password = "expired"
+	said, change := explain(c.send(ctx, m, trust(provider)))
+	if !strings.Contains(said, "invalid_client") || !strings.Contains(change, "SMTP_OAUTH_CLIENT_ID") {
+		t.Errorf("with a wrong secret: %s %s", said, change)
+	}
 }
 
 func TestThePasswordWorksAtServersThatOfferMoreThanTheyCanDo(t *testing.T) {
 	t.Parallel()
 	certified := httptest.NewTLSServer(nil)
 	t.Cleanup(certified.Close)
-	roots := x509.NewCertPool()
-	roots.AddCert(certified.Certificate())
-	trusting := gomail.WithTLSConfig(&tls.Config{RootCAs: roots, ServerName: "127.0.0.1"})
+	trusting := trust(certified)
 	for _, offers := range [][]string{{"NTLM", "CRAM-MD5", "LOGIN", "PLAIN"}, {"NTLM", "LOGIN"}} {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		s := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) { return boaster{offers}, nil }))
-		s.TLSConfig = &tls.Config{Certificates: certified.TLS.Certificates}
-		go func() { _ = s.Serve(l) }()
-		t.Cleanup(func() { _ = s.Close() })
-
-		c := Config{Host: "127.0.0.1", Port: l.Addr().(*net.TCPAddr).Port, User: "noteworks", Password: "secret", From: "Notes <n@example.org>", TLS: "starttls"}
+		c := startServer(t, certified, offers...)
 		m := mail.Message{ID: "1", To: "ann@example.org"}
 		if err := c.send(t.Context(), m, trusting); err != nil {
 			t.Errorf("with %v: %v", offers, err)
