@@ -30,6 +30,7 @@ jobs:
           pushed=$(jq -Rnc '[inputs | capture("^pushed (?<name>.+):[^:]+@(?<digest>.+)$")]' "$RUNNER_TEMP/log")
           echo "pushed=$pushed" >>"$GITHUB_OUTPUT"
       - uses: actions/attest-build-provenance@v3
+        if: github.event.repository.visibility == 'public' # others need GitHub Enterprise Cloud for attestations
         with:
           subject-checksums: dist/release/SHA256SUMS
       - name: Draft the release, with its section of the changelog
@@ -41,6 +42,7 @@ jobs:
           gh release create "$GITHUB_REF_NAME" --draft --notes-file dist/notes.md dist/release/*
   provenance:
     needs: release
+    if: github.event.repository.visibility == 'public'
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions: {id-token: write, attestations: write}

@@ -2,6 +2,7 @@
 services:
   noteworks:
     image: noteworks/noteworks:0.6.0
+    pull_policy: never # that name on Docker Hub does not belong to this project
     # Your own. Without --url, it is at http://this-machine:8080. `docker compose logs` shows the first password.
     command: [--url, "https://notes.example.com", --owner, "ann@example.com"]
     ports: ["8080:8080"]
