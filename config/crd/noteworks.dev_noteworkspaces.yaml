@@ -737,6 +737,13 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              backupSchedule:
+                description: When it is backed up, by the spec or the operator's default.
+                type: string
+              backupsInCluster:
+                description: Its archives are on a volume of this cluster, and would
+                  be lost with it.
+                type: boolean
               conditions:
                 description: 'Ready, and the conditions it depends on: StackReady,
                   Registered, Restored, Routed. BackedUp.'
@@ -855,6 +862,14 @@ spec:
                 type: integer
               ownerSecret:
                 description: The Secret with the owner's first password.
+                type: string
+              signUp:
+                description: Whether a stranger can join, by the spec, the operator's
+                  default or the owner's choice.
+                enum:
+                - Open
+                - Invite
+                - Closed
                 type: string
               stackVersion:
                 description: The version of the dedicated stack.
@@ -1649,6 +1664,13 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              backupSchedule:
+                description: When it is backed up, by the spec or the operator's default.
+                type: string
+              backupsInCluster:
+                description: Its archives are on a volume of this cluster, and would
+                  be lost with it.
+                type: boolean
               conditions:
                 description: 'Ready, and the conditions it depends on: StackReady,
                   Registered, Restored, Routed. BackedUp.'
@@ -1767,6 +1789,14 @@ spec:
                 type: integer
               ownerSecret:
                 description: The Secret with the owner's first password.
+                type: string
+              signUp:
+                description: Whether a stranger can join, by the spec, the operator's
+                  default or the owner's choice.
+                enum:
+                - Open
+                - Invite
+                - Closed
                 type: string
               stackVersion:
                 description: The version of the dedicated stack.

@@ -36,6 +36,15 @@ type NoteWorkspaceStatus struct {
 	// What the workspace uses of its limits.
 	// +optional
 	Usage *Usage `json:"usage,omitempty"`
+	// Whether a stranger can join, by the spec, the operator's default or the owner's choice.
+	// +optional
+	SignUp SignUp `json:"signUp,omitempty"`
+	// When it is backed up, by the spec or the operator's default.
+	// +optional
+	BackupSchedule string `json:"backupSchedule,omitempty"`
+	// Its archives are on a volume of this cluster, and would be lost with it.
+	// +optional
+	BackupsInCluster bool `json:"backupsInCluster,omitempty"`
 	// The newest backup.
 	// +optional
 	Backup *LastBackup `json:"backup,omitempty"`

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -23,11 +22,17 @@ import (
 
 func (p *plugin) recover() *cobra.Command {
 	var (
-		empty, yes bool
-		wait       waiting
+		all, empty, yes bool
+		wait            waiting
 	)
 	const does = "Replace a workspace's data by that of its newest or a named archive, at the same URL"
 	run := func(ctx context.Context, args []string) error {
+		switch {
+		case all && (len(args) > 0 || empty), !all && len(args) == 0:
+			return command.Misused("name one workspace, or give only --all")
+		case all:
+			return p.recoverAll(ctx, wait.timeout)
+		}
 		ws, err := p.workspace(ctx, args[0])
 		if err != nil {
 			return err
@@ -41,24 +46,32 @@ func (p *plugin) recover() *cobra.Command {
 		}
 		return p.orderRecovery(ctx, ws, request, wait)
 	}
-	c := p.command("recover NAME [ARCHIVE | --empty]", does, cobra.RangeArgs(1, 2), run)
+	c := p.command("recover (NAME [ARCHIVE | --empty] | --all)", does, cobra.MaximumNArgs(2), run)
+	c.Flags().BoolVar(&all, "all", false, "every workspace whose data is missing, in all namespaces or in --namespace")
 	c.Flags().BoolVar(&empty, "empty", false, "start again with only the owner; the archives stay")
 	c.Flags().BoolVar(&yes, "yes", false, "do not ask before replacing the data of a working workspace")
 	wait.addFlags(c)
 	return c
 }
 
-func recoveryFor(ws *v1alpha1.NoteWorkspace, archive []string, empty bool) (*v1alpha1.Recover, error) {
+// newRequest asks for an empty workspace if there is no archive.
+func newRequest(archive string) *v1alpha1.Recover {
 	id := time.Now().UTC().Format("20060102-150405-") + strings.ToLower(rand.Text()[:4])
+	return &v1alpha1.Recover{RequestID: id, Archive: archive, Empty: archive == ""}
+}
+
+func recoveryFor(ws *v1alpha1.NoteWorkspace, archive []string, empty bool) (*v1alpha1.Recover, error) {
 	switch newest := backup.Newest(&ws.Status); {
 	case empty && len(archive) > 0:
 		return nil, command.Misused("name an archive or give --empty, not both")
 	case empty:
-		return &v1alpha1.Recover{RequestID: id, Empty: true}, nil
+		return newRequest(""), nil
+	case len(archive) > 0 && archive[0] == "":
+		return nil, command.Misused("the archive's name is empty")
 	case len(archive) > 0:
-		return &v1alpha1.Recover{RequestID: id, Archive: archive[0]}, nil
+		return newRequest(archive[0]), nil
 	case newest != nil:
-		return &v1alpha1.Recover{RequestID: id, Archive: newest.Name}, nil
+		return newRequest(newest.Name), nil
 	}
 	return nil, fmt.Errorf("the status lists no archive of this workspace's data: name one, or give --empty. "+
 		"To see all: %s backups %s --namespace %s", program, ws.Name, ws.Namespace)
@@ -76,9 +89,7 @@ func (p *plugin) confirm(ws *v1alpha1.NoteWorkspace, request *v1alpha1.Recover) 
 	return strings.TrimSpace(typed) == ws.Name
 }
 
-func (p *plugin) orderRecovery(
-	ctx context.Context, ws *v1alpha1.NoteWorkspace, request *v1alpha1.Recover, wait waiting,
-) error {
+func (p *plugin) requestRecovery(ctx context.Context, ws *v1alpha1.NoteWorkspace, request *v1alpha1.Recover) error {
 	before := ws.DeepCopy()
 	ws.Spec.Recover = request
 	if err := p.custom.Patch(ctx, ws, client.MergeFrom(before)); err != nil {
@@ -86,6 +97,15 @@ func (p *plugin) orderRecovery(
 	}
 	if ws.Generation == before.Generation {
 		return errors.New("the cluster does not know spec.recover: upgrade the chart noteworks-crds")
+	}
+	return nil
+}
+
+func (p *plugin) orderRecovery(
+	ctx context.Context, ws *v1alpha1.NoteWorkspace, request *v1alpha1.Recover, wait waiting,
+) error {
+	if err := p.requestRecovery(ctx, ws, request); err != nil {
+		return err
 	}
 	say(p.out, "The recovery to %s has been requested: %s status --namespace %s %s\n",
 		cmp.Or(request.Archive, "an empty workspace"), program, ws.Namespace, ws.Name)
@@ -100,7 +120,7 @@ func (p *plugin) orderRecovery(
 		recovered := condition.Of(ws, v1alpha1.ConditionRecovered)
 		return &ready, recovered.Reason != condition.ReasonRecovering && ready.Reason != condition.ReasonRecovering
 	})
-	if err == nil && !meta.IsStatusConditionTrue(ws.Status.Conditions, v1alpha1.ConditionRecovered) {
+	if err == nil && condition.Of(ws, v1alpha1.ConditionRecovered).Reason != condition.ReasonRecovered {
 		return errors.New("the workspace was not recovered")
 	}
 	return err

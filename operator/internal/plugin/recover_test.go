@@ -1,9 +1,14 @@
 package plugin
 
 import (
+	"context"
+	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
@@ -48,4 +53,87 @@ func TestRecoverNamesAnExactArchiveAndAsksUnlessTheDataIsMissing(t *testing.T) {
 	w.expect("recover well a.zip --yes", 0, "a.zip has been requested")
 	w.typed = "well\n"
 	w.expect("recover well b.zip", 0, "b.zip has been requested")
+}
+
+// setStatus changes the status as the operator does.
+func (w *world) setStatus(name string, change func(*v1alpha1.NoteWorkspace)) {
+	w.Helper()
+	ws := &v1alpha1.NoteWorkspace{}
+	w.must(w.Client.Get(w.Context(), client.ObjectKey{Namespace: w.namespace, Name: name}, ws))
+	change(ws)
+	for i := range ws.Status.Conditions {
+		ws.Status.Conditions[i].ObservedGeneration = ws.Generation
+	}
+	w.must(w.Client.Status().Update(w.Context(), ws))
+}
+
+func TestRecoverAllTakesAFewAtATimeAndLeavesPresentDataAlone(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	w.expect("recover", 2, "--all")
+	w.expect("recover lost --all", 2, "--all")
+	add := func(name, reason string, archives ...v1alpha1.Archive) {
+		w.workspace(name, reason, v1alpha1.NoteWorkspaceSpec{})
+		w.setStatus(name, func(ws *v1alpha1.NoteWorkspace) { ws.Status.Archives = &v1alpha1.Archives{Items: archives} })
+	}
+	add("well", condition.ReasonReady, v1alpha1.Archive{Name: "well/a.zip", Time: metav1.Now()})
+	add("unsaved", condition.ReasonDataMissing)
+	for _, name := range []string{"a", "b", "c", "d", "e"} {
+		add(name, condition.ReasonDataMissing, v1alpha1.Archive{Name: name + "/new.zip", Time: metav1.Now()})
+	}
+	requested := func() (archives []string) {
+		var all v1alpha1.NoteWorkspaceList
+		w.must(w.Client.List(t.Context(), &all, client.InNamespace(w.namespace)))
+		for _, ws := range all.Items {
+			if ws.Spec.Recover != nil {
+				archives = append(archives, ws.Spec.Recover.Archive)
+			}
+		}
+		return archives
+	}
+	finish := func(name string) {
+		w.setStatus(name, func(ws *v1alpha1.NoteWorkspace) {
+			ws.Status.WorkspaceID = name
+			ws.Status.Conditions = []metav1.Condition{
+				conditionOf(v1alpha1.ConditionReady, condition.ReasonReady),
+				conditionOf(v1alpha1.ConditionRecovered, condition.ReasonRecovered),
+			}
+		})
+	}
+
+	w.expect("recover --all --timeout 1ms", 1, "STATE", "Queued", "e/new.zip", "5 are not done")
+	if got := strings.Join(requested(), " "); got != "a/new.zip b/new.zip c/new.zip d/new.zip" {
+		t.Errorf("the first requests are for %s", got)
+	}
+	for _, name := range []string{"a", "b", "c", "d"} {
+		finish(name)
+	}
+	var run sync.WaitGroup
+	run.Go(func() { w.expect("recover --all", 1, "unsaved", "1 recovered, 1 failed, 5 left as they are") })
+	arrived := func(context.Context) (bool, error) { return len(requested()) == 5, nil }
+	w.must(wait.PollUntilContextTimeout(t.Context(), 10*time.Millisecond, time.Minute, true, arrived))
+	finish("e")
+	run.Wait()
+}
+
+func TestStatusWarnsOfOpenDoorsAndMissingBackupsWithoutFailing(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	w.stack("noteworks")
+	w.workspace("acme", condition.ReasonReady, v1alpha1.NoteWorkspaceSpec{})
+	for want, status := range map[string]v1alpha1.NoteWorkspaceStatus{
+		"anybody who finds": {URL: "https://acme.example.org", SignUp: "Open", BackupSchedule: "@daily"},
+		"no backups":        {URL: "https://acme.example.org", SignUp: "Invite", BackupsInCluster: true},
+		"would be lost": {
+			URL: "http://acme.localhost", SignUp: "Open", BackupSchedule: "@daily", BackupsInCluster: true,
+		},
+	} {
+		w.setStatus("acme", func(ws *v1alpha1.NoteWorkspace) {
+			status.ObservedGeneration, status.Conditions = ws.Generation, ws.Status.Conditions
+			ws.Status = status
+		})
+		if said := w.expect("status acme", 0, want); strings.Count(said, "Warning") != 1 {
+			t.Errorf("want one warning:\n%s", said)
+		}
+	}
 }
