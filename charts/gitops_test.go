@@ -1,9 +1,14 @@
 package charts
 
 import (
+	"bytes"
 	"encoding/json"
+	"io/fs"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -134,5 +139,25 @@ func TestNoValueIsInventedForANamedSecretThatIsStillMissing(t *testing.T) {
 		if before[name] != after[name] {
 			t.Errorf("%s differs: %s", name, difference(before[name], after[name]))
 		}
+	}
+}
+
+func TestArgoCDPrunesNothingThatHelmKeeps(t *testing.T) {
+	t.Parallel()
+	kept := 0
+	check := func(file string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.Type().IsRegular() || !strings.Contains(file, "/templates/") {
+			return err
+		}
+		text, err := os.ReadFile(file)
+		keeps := bytes.Count(text, []byte("helm.sh/resource-policy: keep"))
+		if keeps != bytes.Count(text, []byte("argocd.argoproj.io/sync-options: Prune=false")) {
+			t.Errorf("%s keeps an object only from Helm", file)
+		}
+		kept += keeps
+		return err
+	}
+	if err := filepath.WalkDir(".", check); err != nil || kept == 0 {
+		t.Errorf("%d objects are kept: %v", kept, err)
 	}
 }

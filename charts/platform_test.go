@@ -138,3 +138,17 @@ func TestAJobUsesTheBackupVolumeUntilItIsBound(t *testing.T) {
 		t.Error("a Job uses the bound claim")
 	}
 }
+
+func TestTheUserServiceTrustsTheGlobalProxiesBesideItsOwn(t *testing.T) {
+	t.Parallel()
+	r := rendered(t, install{values: parsed(t, "global.trustedProxies={2600:1f14::/32}")})
+	var text strings.Builder
+	for file, rendering := range r.files {
+		if strings.Contains(file, "/user/") {
+			text.WriteString(rendering)
+		}
+	}
+	if !strings.Contains(text.String(), "127.0.0.0/8,2600:1f14::/32") {
+		t.Errorf("the user service has:\n%s", &text)
+	}
+}

@@ -92,6 +92,14 @@ stacks:
     # An upgrade that takes longer has failed, and the other upgrades wait.
     timeout: 10m
 
+# For workspaces whose objects say nothing.
+defaults:
+  # Who can join without spec.access: Open, Invite or Closed. Default: the owner chooses, and it begins open.
+  signUp: ""
+  backup:
+    # For those without spec.backup, in UTC, such as "0 3 * * *". Default: no backups.
+    schedule: ""
+
 # Backups of workspaces (docs/operate/scheduled-backups.md).
 backup:
   # The place for archives of workspaces that name no bucket: a volume in this namespace, or a bucket.

@@ -7,3 +7,8 @@ noteworks:
     route:
       enabled: true
       parentRefs: [{name: public, namespace: infra}]
+noteworks-operator:
+  # For workspaces whose objects say nothing.
+  defaults:
+    signUp: Invite
+    backup: {schedule: "0 3 * * *"}

@@ -8,3 +8,8 @@ noteworks:
       enabled: true
       className: traefik
       tls: [{secretName: noteworks-tls, hosts: [notes.example.org, "*.notes.example.org"]}]
+noteworks-operator:
+  # For workspaces whose objects say nothing.
+  defaults:
+    signUp: Invite
+    backup: {schedule: "0 3 * * *"}

@@ -13,6 +13,7 @@ metadata:
   annotations:
     {{- if .Values.keep }}
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
     {{- end }}
     controller-gen.kubebuilder.io/version: v0.23.0
   name: noteworkspacebackups.noteworks.dev

@@ -13,6 +13,7 @@ metadata:
   annotations:
     {{- if .Values.keep }}
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
     {{- end }}
     controller-gen.kubebuilder.io/version: v0.23.0
   name: noteworkspaces.noteworks.dev
@@ -748,6 +749,13 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              backupSchedule:
+                description: When it is backed up, by the spec or the operator's default.
+                type: string
+              backupsInCluster:
+                description: Its archives are on a volume of this cluster, and would
+                  be lost with it.
+                type: boolean
               conditions:
                 description: 'Ready, and the conditions it depends on: StackReady,
                   Registered, Restored, Routed. BackedUp.'
@@ -866,6 +874,14 @@ spec:
                 type: integer
               ownerSecret:
                 description: The Secret with the owner's first password.
+                type: string
+              signUp:
+                description: Whether a stranger can join, by the spec, the operator's
+                  default or the owner's choice.
+                enum:
+                - Open
+                - Invite
+                - Closed
                 type: string
               stackVersion:
                 description: The version of the dedicated stack.
@@ -1660,6 +1676,13 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              backupSchedule:
+                description: When it is backed up, by the spec or the operator's default.
+                type: string
+              backupsInCluster:
+                description: Its archives are on a volume of this cluster, and would
+                  be lost with it.
+                type: boolean
               conditions:
                 description: 'Ready, and the conditions it depends on: StackReady,
                   Registered, Restored, Routed. BackedUp.'
@@ -1778,6 +1801,14 @@ spec:
                 type: integer
               ownerSecret:
                 description: The Secret with the owner's first password.
+                type: string
+              signUp:
+                description: Whether a stranger can join, by the spec, the operator's
+                  default or the owner's choice.
+                enum:
+                - Open
+                - Invite
+                - Closed
                 type: string
               stackVersion:
                 description: The version of the dedicated stack.

@@ -40,6 +40,8 @@ UPGRADE_TIMEOUT: {{ .Values.stacks.upgrade.timeout }}
 BACKUP_TEMPLATE: {{ include "operator.backupTemplate" . }}
 BACKUP_STORE: {{ ternary "file:///backups" .Values.backup.bucket.url (or .Values.backup.volume.size .Values.backup.volume.existingClaim | empty | not) | quote }}
 BACKUP_AT_ONCE: {{ .Values.backup.atOnce }}
+DEFAULT_SIGN_UP: {{ (.Values.defaults).signUp | default "" | quote }}
+DEFAULT_BACKUP_SCHEDULE: {{ ((.Values.defaults).backup).schedule | default "" | quote }}
 USAGE_INTERVAL: {{ .Values.usageInterval }}
 RESYNC: {{ .Values.resync }}
 WORKERS: {{ .Values.workers }}

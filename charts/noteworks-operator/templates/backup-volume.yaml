@@ -10,6 +10,7 @@ metadata:
     {{- include "kit.labels" . | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
 spec:
   accessModes: {{ $volume.accessModes | toJson }}
   {{- with $volume.storageClass }}

@@ -25,6 +25,7 @@ metadata:
     {{- include "kit.labels" . | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
 type: Opaque
 data:
   kind: {{ b64enc $kind }}

@@ -87,6 +87,7 @@ func bare(t *testing.T, o *unstructured.Unstructured) string {
 		return key == "helm.sh/chart" || strings.HasPrefix(key, "app.kubernetes.io/")
 	})
 	delete(annotations, "helm.sh/resource-policy")
+	delete(annotations, "argocd.argoproj.io/sync-options")
 	o.SetLabels(labels)
 	o.SetAnnotations(annotations)
 	text, err := json.MarshalIndent(o.Object, "", " ")

@@ -97,6 +97,12 @@ smtp:
   # Your own Secret with the user's password.
   existingSecret: ""
   passwordKey: password
+  # OAuth in place of a password, as for Microsoft 365. The Secret then has the client's secret.
+  oauth:
+    # For example https://login.microsoftonline.com/<tenant>/oauth2/v2.0/token.
+    tokenUrl: ""
+    clientId: ""
+    scope: https://outlook.office365.com/.default
 
 # Tells people's browsers of new notifications, if they allow it.
 webPush:
@@ -177,8 +183,8 @@ note:
   # Audience of the token for it.
   audience: noteworks-note
 
-# Networks whose X-Forwarded-For is trusted: the usual networks of pods. The NetworkPolicy allows
-# only the gateway's pods.
+# Networks whose X-Forwarded-For is trusted: the usual networks of pods, and those in
+# global.trustedProxies. The NetworkPolicy allows only the gateway's pods.
 trustedProxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, "fc00::/7", 127.0.0.0/8]
 
 # Other settings by their names in docs/reference/settings.md, such as LOG_LEVEL: DEBUG or

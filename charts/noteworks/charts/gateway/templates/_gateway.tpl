@@ -9,7 +9,7 @@ WEB_DIR: /web
 USER_HTTP_URL: {{ .Values.upstreams.user | default (printf "http://%s:8081" (include "kit.peer" (list . "user"))) | quote }}
 USER_RPC_URL: {{ .Values.upstreams.userRpc | default (printf "http://%s:8082" (include "kit.peer" (list . "user"))) | quote }}
 NOTE_HTTP_URL: {{ .Values.upstreams.note | default (printf "http://%s:8081" (include "kit.peer" (list . "note"))) | quote }}
-TRUSTED_PROXIES: {{ include "kit.trustedProxies" . | quote }}
+TRUSTED_PROXIES: {{ .Values.trustedProxies | default (.Values.global).trustedProxies | default list | join "," | quote }}
 {{ include "kit.natsEnvironment" . }}
 SHUTDOWN_GRACE: {{ printf "%ds" (int .Values.drain.graceSeconds) }}
 {{- end -}}

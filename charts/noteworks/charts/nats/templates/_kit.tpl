@@ -281,12 +281,6 @@ OTEL_RESOURCE_ATTRIBUTES: {{ printf "k8s.namespace.name=%s,k8s.deployment.name=%
 {{- $nats.url | default (printf "nats://%s:4222" (include "kit.peer" (list . "nats"))) -}}
 {{- end -}}
 
-{{/* The proxies' networks whose X-Forwarded-* headers a service trusts. */}}
-{{- define "kit.trustedProxies" -}}
-{{- $global := .Values.global | default dict -}}
-{{- .Values.trustedProxies | default $global.trustedProxies | default list | join "," -}}
-{{- end -}}
-
 {{- define "kit.baseDomain" -}}
 {{- $global := .Values.global | default dict -}}
 {{- $global.baseDomain | default "localhost" -}}

@@ -4,7 +4,7 @@
 {{- if and $name (not (get .Values.webhooks "existingSecret")) }}
 - name: {{ $name }}
   labels: {{ include "kit.labels" . | fromYaml | toJson }}
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: Prune=false}
   data:
     secret: {{ include "kit.secretValue" (list . $name "secret") | quote }}
 {{- end }}

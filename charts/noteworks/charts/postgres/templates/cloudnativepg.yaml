@@ -34,6 +34,7 @@ metadata:
   annotations:
     # Deleting the Cluster would delete its volumes.
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
 spec:
   {{- include "postgres.cluster" . | nindent 2 }}
 {{- end }}

@@ -5,7 +5,7 @@
 {{- if and (eq .Values.mode "single") (not .Values.superuser.existingSecret) }}
 - name: {{ $name }}
   labels: {{ toJson $labels }}
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: Prune=false}
   data:
     password: {{ include "kit.secretValue" (list . $name "password") | quote }}
 {{- end }}
@@ -16,7 +16,7 @@
 {{- $owner := include "kit.secretValue" (list $ $secret "owner-password") }}
 - name: {{ $secret }}
   labels: {{ toJson $labels }}
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: Prune=false}
   data:
     password: {{ quote $app }}
     owner-password: {{ quote $owner }}
@@ -29,7 +29,7 @@
 - name: {{ $name }}-{{ $service }}-{{ $role }}
   type: kubernetes.io/basic-auth
   labels: {{ merge (dict "cnpg.io/reload" "true") $labels | toJson }}
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: Prune=false}
   data:
     username: {{ $service }}_{{ $role }}
     password: {{ include "kit.requiredPassword" (list $ $of $secret $key) | quote }}

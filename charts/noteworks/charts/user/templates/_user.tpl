@@ -4,7 +4,8 @@ HTTP_ADDR: ":8081"
 RPC_ADDR: ":8082"
 OPS_ADDR: ":8083"
 BASE_DOMAIN: {{ include "kit.baseDomain" . | quote }}
-TRUSTED_PROXIES: {{ include "kit.trustedProxies" . | quote }}
+{{- $proxies := concat (.Values.trustedProxies | default list) ((.Values.global).trustedProxies | default list) }}
+TRUSTED_PROXIES: {{ $proxies | uniq | join "," | quote }}
 DATABASE_URL_FILE: /var/run/noteworks/database/url
 {{ include "kit.natsEnvironment" . }}
 NATS_STREAM_REPLICAS: {{ include "kit.streamReplicas" . | quote }}
@@ -26,6 +27,11 @@ SMTP_FROM: {{ .from | quote }}
 {{- if eq .tls "none" }}{{ fail "smtp.user needs smtp.tls starttls or implicit, because the password is sent only inside TLS" }}{{ end }}
 SMTP_USER: {{ .user | quote }}
 SMTP_PASSWORD_FILE: /var/run/noteworks/smtp/password
+{{- if (.oauth).tokenUrl }}
+SMTP_OAUTH_TOKEN_URL: {{ .oauth.tokenUrl | quote }}
+SMTP_OAUTH_CLIENT_ID: {{ .oauth.clientId | quote }}
+SMTP_OAUTH_SCOPE: {{ .oauth.scope | quote }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -38,6 +38,9 @@ spec:
     # The mail server.
     - ports:
         - {port: {{ .Values.smtp.port }}, protocol: TCP}
+    {{- with (.Values.smtp.oauth).tokenUrl }}
+    {{- include "kit.toURL" . | nindent 4 }}
+    {{- end }}
     {{- end }}
     {{- if or .Values.webPush.enabled (.Values.oauth).clientDocuments }}
     # The push services of browsers, and the documents of OAuth clients.

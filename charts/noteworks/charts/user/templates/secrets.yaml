@@ -6,7 +6,7 @@
 {{- $name := include "user.ownerSecret" (list $ .) }}
 - name: {{ $name }}
   labels: {{ $labels }}
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: Prune=false}
   data:
     email: {{ .owner.email | quote }}
     password: {{ include "kit.secretValue" (list $ $name "password") | quote }}
@@ -16,7 +16,7 @@
 {{- if and $name (not .Values.signingKeys.existingSecret) }}
 - name: {{ $name }}
   labels: {{ $labels }}
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: Prune=false}
   data:
     secret: {{ include "kit.secretValue" (list . $name "secret") | quote }}
 {{- end }}
