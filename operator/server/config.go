@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/caarlos0/env/v11"
+	"github.com/robfig/cron/v3"
 	corev1 "k8s.io/api/core/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
@@ -62,6 +63,10 @@ type Config struct {
 	BackupTemplate string `env:"BACKUP_TEMPLATE" envDefault:"noteworks-operator-backup" should:"the name of the CronJob that describes the pods of backups"`
 	BackupStore    string `env:"BACKUP_STORE" should:"the URL of a bucket or folder, such as s3://backups?region=eu-central-1 or file:///backups"`
 	BackupAtOnce   int    `env:"BACKUP_AT_ONCE" envDefault:"2" should:"a whole number, at least 1"`
+
+	// For workspaces whose objects say nothing.
+	DefaultSignUp   string `env:"DEFAULT_SIGN_UP" should:"Open, Invite or Closed"`
+	DefaultSchedule string `env:"DEFAULT_BACKUP_SCHEDULE" should:"a schedule as in a crontab, such as 0 3 * * *"`
 
 	UsageInterval   time.Duration `env:"USAGE_INTERVAL" envDefault:"1m" should:"a duration of at least 1s, such as 1m"`
 	Resync          time.Duration `env:"RESYNC" envDefault:"10h" should:"a duration of at least 1m, such as 10h"`
@@ -144,6 +149,9 @@ func (c *Config) validate() []error {
 	check(c.UpgradeAtOnce >= 1, "UPGRADE_AT_ONCE")
 	check(c.UpgradeTimeout > 0, "UPGRADE_TIMEOUT")
 	check(c.BackupStore == "" || strings.HasPrefix(c.BackupStore, "s3://") || strings.HasPrefix(c.BackupStore, "file:///"), "BACKUP_STORE")
+	check(slices.Contains([]string{"", "Open", "Invite", "Closed"}, c.DefaultSignUp), "DEFAULT_SIGN_UP")
+	_, notASchedule := cron.ParseStandard(c.DefaultSchedule)
+	check(c.DefaultSchedule == "" || notASchedule == nil, "DEFAULT_BACKUP_SCHEDULE")
 	check(c.BackupAtOnce >= 1, "BACKUP_AT_ONCE")
 	check(c.UsageInterval >= time.Second, "USAGE_INTERVAL")
 	check(c.Resync >= time.Minute, "RESYNC")

@@ -160,3 +160,15 @@ func TestKeepSparesOtherDataDamagedFilesAndTheArchiveBeforeALoss(t *testing.T) {
 	}
 	requireSaid(w.world, w.command("archive", "ls", at(24)), `"dataId": "first"`, "heldUntil")
 }
+
+func TestAStoreListsItsWorkspacesAndRemembersADeletion(t *testing.T) {
+	t.Parallel()
+	w, store := startIdentified(t), t.TempDir()
+	archive := filepath.Join(store, "team", "acme", "20261224T030000Z.zip")
+	w.must(os.MkdirAll(filepath.Dir(archive), 0o700))
+	w.command("backup", archive)
+	requireSaid(w.world, w.command("archive", "mark-deleted", filepath.Join(store, "team", "none", "a.zip")), "{}")
+	requireSaid(w.world, w.command("archive", "folders", filepath.Join(store, "a.zip")), `"team/acme"`)
+	w.command("archive", "mark-deleted", archive)
+	requireSaid(w.world, w.command("archive", "ls", archive), "deletedAt", filepath.Base(archive))
+}

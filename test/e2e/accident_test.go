@@ -135,3 +135,70 @@ func TestAccidentsOfARecreatedObject(t *testing.T) {
 		recreate(t, v1alpha1.IsolationShared, nil)
 	})
 }
+
+func (a *accident) request(t *testing.T, id, archive string) {
+	t.Helper()
+	a.change(t, a.w, fmt.Sprintf(`{"spec":{"recover":{"requestID":%q,"archive":%q}}}`, id, archive))
+}
+
+func TestAccidentsOfASharedWorkspaceInGit(t *testing.T) {
+	a := beforeAccident(t, "shared.yaml")
+	a.change(t, a.w, `{"spec":{"backup":{"schedule":"@monthly","keep":1}}}`)
+	archive := a.backedUp(t, a.w)
+
+	t.Run("a revert brings a cancelled recovery back", func(t *testing.T) {
+		a.request(t, "r1", archive)
+		a.becomes(t, a.w, time.Minute, v1alpha1.ConditionRecovered, metav1.ConditionFalse, "Recovering")
+		a.request(t, "r2", archive)
+		a.works(t) // and writes
+		a.request(t, "r1", archive)
+		a.becomes(t, a.w, time.Minute, v1alpha1.ConditionRecovered, metav1.ConditionTrue, "NotRecovered")
+		a.works(t)
+	})
+	t.Run("Git has more backup objects than keep", func(t *testing.T) {
+		term := a.terminal(t)
+		for _, name := range []string{"first", "second"} {
+			b := &v1alpha1.NoteWorkspaceBackup{Spec: v1alpha1.NoteWorkspaceBackupSpec{Workspace: a.w.Name}}
+			b.Namespace, b.Name = a.ns, name
+			must(t, a.api.Create(t.Context(), b))
+			term.expect("kubectl wait --for condition=Complete --timeout 2m nwb/"+name+" --namespace "+a.ns, 0)
+		}
+		a.change(t, a.w, `{"spec":{"title":"Seen"}}`)
+		a.ready(t, a.w, time.Minute)
+		term.expect("kubectl get nwb first second --namespace "+a.ns, 0)
+	})
+	t.Run("a move cannot start its target", func(t *testing.T) {
+		const tooLarge = `{"profile":"dev","resources":{"note":{"requests":{"cpu":"999"},"limits":{"cpu":"999"}}}}`
+		a.change(t, a.w, `{"spec":{"isolation":"Dedicated","dedicated":`+tooLarge+`}}`)
+		a.becomes(t, a.w, time.Minute, v1alpha1.ConditionReady, metav1.ConditionFalse, "MovePreparing")
+		before := a.w.Status.Backup.Archive
+		a.change(t, a.w, `{"spec":{"backup":{"schedule":"* * * * *"}}}`)
+		eventually(t, 3*time.Minute, "a scheduled backup has run", func(ctx context.Context) error {
+			err := a.api.Get(ctx, ctrl.ObjectKeyFromObject(a.w), a.w)
+			if err != nil || a.w.Status.Backup.Archive != before {
+				return err
+			}
+			return fmt.Errorf("the conditions are %+v", a.w.Status.Conditions)
+		})
+		a.change(t, a.w, `{"spec":{"isolation":"Shared","dedicated":null,"backup":null}}`)
+		a.works(t)
+	})
+}
+
+func TestAccidentsOfASuspendedDedicatedWorkspace(t *testing.T) {
+	a := beforeAccident(t, "dedicated.yaml")
+	a.change(t, a.w, `{"spec":{"backup":{"schedule":"@monthly"},"deletionPolicy":"BackUpAndDelete"}}`)
+	archive := a.backedUp(t, a.w)
+	suspends := func() {
+		a.becomes(t, a.w, 2*time.Minute, v1alpha1.ConditionStackReady, metav1.ConditionFalse, "Suspended")
+	}
+	a.change(t, a.w, `{"spec":{"suspended":true}}`)
+	suspends()
+	a.request(t, "r1", archive)
+	a.becomes(t, a.w, 4*time.Minute, v1alpha1.ConditionRecovered, metav1.ConditionTrue, "Recovered")
+	suspends()
+
+	last := a.gone(t, a.w, 5*time.Minute)
+	a.terminal(t).expect("kubectl get events --namespace "+a.ns, 0, "-last.zip")
+	t.Logf("the last backup and the deletion took %v", last.Round(time.Second))
+}

@@ -92,9 +92,9 @@ func loseAClusterWithCloudNativePG(t *testing.T) {
 	here := strings.NewReplacer(
 		"https://s3.eu-central-1.amazonaws.com", "http://bucket.cnpg-system:6443",
 		"=id=…", "=id=test", "=secret=…", "=secret=test-secret",
-		"$CHART", "$CHART --set noteworks.postgres.mode=cloudnativepg",
 	)
-	lost.shell(t, folder, here.Replace("helm install noteworks $CHART --wait"))
+	lost.shell(t, folder, "echo 'noteworks: {postgres: {mode: cloudnativepg}}' >values.yaml")
+	lost.shell(t, folder, "helm install noteworks $CHART --wait --values values.yaml")
 	lost.shell(t, folder, here.Replace(way.save))
 	both := lost.pair(t)
 	lost.shell(t, folder, way.keys+archiveTheLastChanges)

@@ -12,6 +12,7 @@ func TestNothingIsLostWhenEverythingIsDeleted(t *testing.T) {
 }
 
 func TestTheManualRecoversALostCluster(t *testing.T) {
+	t.Run("from archives", loseAClusterWithArchives)
 	t.Run("with a single server", loseACluster)
 	t.Run("with CloudNativePG", loseAClusterWithCloudNativePG)
 }

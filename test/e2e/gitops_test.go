@@ -5,7 +5,6 @@ package e2e
 import (
 	"fmt"
 	"maps"
-	"path"
 	"strings"
 	"testing"
 
@@ -54,17 +53,20 @@ func TestTheStackRunsWithTheIDsThatAClusterAssigns(t *testing.T) {
 	s.pair(t).continues(t, s)
 }
 
-// loadLastRelease builds the images of the last release, loads them, and returns the folder of its charts.
-func (s *stack) loadLastRelease(t *testing.T) string {
+// release050 is the commit of the last release.
+const release050 = "d4dede8f"
+
+// loadRelease builds the images of a release, loads them, and returns the folder of its charts.
+func (s *stack) loadRelease(t *testing.T, commit string) string {
 	t.Helper()
-	const folder = "dist/released/fb75aaf0"
-	s.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", s.root, path.Base(folder)))
-	return folder + "/charts"
+	s.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", s.root, commit))
+	return "dist/released/" + commit + "/charts"
 }
 
 func TestAReleasedInstallationKeepsItsPasswordsAndNotesWithHelmAndWithout(t *testing.T) {
 	s := ownStack(t)
-	_, err := s.helm(append([]string{"install", release, s.loadLastRelease(t) + "/noteworks", "--wait"}, values()...)...)
+	chart := s.loadRelease(t, release050) + "/noteworks"
+	_, err := s.helm(append([]string{"install", release, chart, "--wait"}, values()...)...)
 	must(t, err)
 	first, second := s.pair(t), s.pair(t)
 

@@ -19,14 +19,16 @@ import (
 
 func loseACluster(t *testing.T) {
 	lost := ownPlatform(t)
-	lost.shell(t, t.TempDir(), "helm install noteworks $CHART --wait")
 	way, folder := guide(t, lost.root, "A single PostgreSQL server"), t.TempDir()
+	lost.shell(t, folder, "echo 'noteworks: {user: {replicas: 2}, note: {replicas: 2}}' >values.yaml")
+	lost.shell(t, folder, "helm install noteworks $CHART --wait --values values.yaml")
 	both := lost.pair(t)
 	lost.shell(t, folder, way.keys+way.save)
 	must(t, lost.remove())
 
 	s := ownPlatform(t).stack
 	s.shell(t, folder, way.restore)
+	s.shell(t, folder, "kubectl wait deploy/noteworks-note --for jsonpath='{.status.readyReplicas}'=2 --timeout 2m")
 	both.continues(t, s)
 }
 
@@ -110,9 +112,10 @@ func guide(t *testing.T, root, way string) recovery {
 	must(t, err)
 	_, section, _ := strings.Cut(string(guide), "\n## Recover from the loss of a cluster\n")
 	section, _, _ = strings.Cut(section, "\n## ")
-	general, _, _ := strings.Cut(section, "\n### ")
-	_, section, _ = strings.Cut(section, "\n### "+way+"\n")
-	section, _, _ = strings.Cut(section, "\n### ")
+	_, section, _ = strings.Cut(section, "\n### From copies of the databases\n")
+	general, _, _ := strings.Cut(section, "\n#### ")
+	_, section, _ = strings.Cut(section, "\n#### "+way+"\n")
+	section, _, _ = strings.Cut(section, "\n#### ")
 	before, after, found := strings.Cut(section, "n the new cluster, ")
 	if !found {
 		t.Fatalf("the guide has no commands for the new cluster of %q", way)

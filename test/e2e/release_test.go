@@ -20,7 +20,7 @@ import (
 // It installs an operator, so it needs a cluster without another one: see e2e-upgrade in tools/make/cluster.mk.
 func TestTheLastReleaseIsUpgradedByTheManualWhilePeopleType(t *testing.T) {
 	p := ownPlatform(t)
-	charts := p.loadLastRelease(t)
+	charts := p.loadRelease(t, "fb75aaf0") // 0.4.0, whose data has no identity
 	operator := p.namespace + "/" + operatorRelease
 	p.shell(t, t.TempDir(), fmt.Sprintf(`helm install noteworks-crds %[1]s/noteworks-crds
 helm install noteworks %[1]s/noteworks --wait --values %[1]s/noteworks/values-dev.yaml --set user.rpc.callers.operator=%[2]s,note.rpc.callers.operator=%[2]s

@@ -26,8 +26,7 @@ func List(
 	if last != nil && last.Listing == id && (last.Error == "" || !retry) {
 		return last, false, nil
 	}
-	task := transfer.Task{Kind: transfer.List, ID: id, Workspace: ws, Archive: ws.Name + "/any.zip", Bucket: bucket}
-	state, err := tasks.Run(ctx, task)
+	state, err := tasks.Run(ctx, listTask(ws, id))
 	if err != nil {
 		return nil, false, fmt.Errorf("list the archives: %w", err)
 	}
@@ -41,6 +40,11 @@ func List(
 	}
 	list.Listing = id
 	return list, false, nil
+}
+
+func listTask(ws *v1alpha1.NoteWorkspace, id string) transfer.Task {
+	bucket := ws.Spec.Backup.BucketOrNil()
+	return transfer.Task{Kind: transfer.List, ID: id, Workspace: ws, Archive: transfer.AnyArchive(ws), Bucket: bucket}
 }
 
 func archivesIn(ws *v1alpha1.NoteWorkspace, result transfer.Result) *v1alpha1.Archives {

@@ -127,7 +127,7 @@ func (r *Reconciler) run(
 	case err != nil:
 		return transfer.State{}, err
 	// One that has begun goes on. After a pause, it could overwrite its archive with other data.
-	case status.Archive == "" && !meta.IsStatusConditionTrue(ws.Status.Conditions, v1alpha1.ConditionRegistered):
+	case status.Archive == "" && !isServed(ws):
 		return transfer.State{Blocked: true, Message: "the workspace is not registered: see its status"}, nil
 	}
 	if !transfer.IsArchiveName(ws, status.Archive) { // users can write the annotation that it comes from
@@ -140,11 +140,24 @@ func (r *Reconciler) run(
 	}
 	task := r.Sites.In(ws, ws.RunsIn()).Task(transfer.Backup, string(b.UID), status.Archive)
 	task.Keep, task.DataID = ws.Spec.Backup.KeepOrDefault(), ws.Status.DataID
+	recovered := condition.Of(ws, v1alpha1.ConditionRecovered)
+	isRecovering := ws.Spec.Recover != nil && !condition.Settled(ws, v1alpha1.ConditionRecovered) &&
+		recovered.Reason != condition.ReasonRecoveryFailed
+	if isRecovering || ws.Status.Move.IsRunning() {
+		task.Keep = 0 // they need their archive
+	}
 	state, err := r.Tasks.Run(ctx, task)
 	if err != nil || len(state.Result.Archives) == 0 {
 		return state, err
 	}
 	return state, r.reportArchives(ctx, ws, state.Result)
+}
+
+// isServed reports whether the user service has the workspace. It keeps the earlier spec if it rejects a change.
+func isServed(ws *v1alpha1.NoteWorkspace) bool {
+	registered := condition.Of(ws, v1alpha1.ConditionRegistered)
+	isRejected := registered.Reason == condition.ReasonInvalidSpec || registered.Reason == condition.ReasonSecretMissing
+	return condition.IsTrue(registered) || isRejected && ws.Status.DataID != ""
 }
 
 func failed(message string) transfer.State {

@@ -59,6 +59,6 @@ func recall(b *v1alpha1.NoteWorkspaceBackup) (status v1alpha1.NoteWorkspaceBacku
 func looksRestored(b *v1alpha1.NoteWorkspaceBackup) bool {
 	const clockSkew = 10 * time.Minute
 	scheduled, err := time.Parse(timeInName, strings.TrimPrefix(b.Name, b.Spec.Workspace+"-"))
-	late := err == nil && b.Labels[labelScheduled] != "" && b.CreationTimestamp.Sub(scheduled) > clockSkew
+	late := err == nil && isScheduled(b) && b.CreationTimestamp.Sub(scheduled) > clockSkew
 	return late || b.Labels["velero.io/restore-name"] != ""
 }

@@ -37,6 +37,8 @@ type Schedule struct {
 	Client    client.Client
 	Workspace *v1alpha1.NoteWorkspace
 	Now       time.Time
+	// ScheduledAt is when the schedule last began a backup; zero if that is not recorded.
+	ScheduledAt time.Time
 	// Paused means that no backup may begin.
 	Paused bool
 }
@@ -116,11 +118,19 @@ func (s Schedule) last(all []*v1alpha1.NoteWorkspaceBackup) (last v1alpha1.LastB
 	if s.Workspace.Status.Backup != nil {
 		last = *s.Workspace.Status.Backup
 	}
+	last.ScheduledAt = nil
+	if !s.ScheduledAt.IsZero() {
+		last.ScheduledAt = new(metav1.NewTime(s.ScheduledAt))
+	} else if i := slices.IndexFunc(all, isScheduled); i >= 0 { // records of release 0.5.0 lack it
+		last.ScheduledAt = new(requestedAt(all[i]))
+	}
 	if i := slices.IndexFunc(all, (*v1alpha1.NoteWorkspaceBackup).Complete); i >= 0 {
 		last.Archive, last.Bytes, last.Time = all[i].Status.Archive, all[i].Status.Bytes, all[i].Status.Time
 	}
 	return last
 }
+
+func isScheduled(b *v1alpha1.NoteWorkspaceBackup) bool { return b.Labels[labelScheduled] != "" }
 
 // isDue reports whether the schedule asks for a backup now. Those that were missed count as one.
 func (s Schedule) isDue(times cron.Schedule, newest *v1alpha1.NoteWorkspaceBackup, last *metav1.Time) bool {
@@ -150,14 +160,16 @@ func (s Schedule) create(ctx context.Context) (*v1alpha1.NoteWorkspaceBackup, er
 }
 
 // prune deletes the objects beyond keep, and scheduled ones that failed before another. It touches no archive.
+// An object whose name somebody has chosen stays: it may be in Git, and the next sync would run it again.
 func (s Schedule) prune(ctx context.Context, all []*v1alpha1.NoteWorkspaceBackup) error {
 	complete := int32(0)
 	for i, b := range all {
 		if b.Complete() {
 			complete++
 		}
-		old := b.Complete() && complete > s.Workspace.Spec.Backup.KeepOrDefault()
-		if !old && (i == 0 || !b.Failed() || b.Labels[labelScheduled] == "") {
+		isOurs := isScheduled(b) || b.GenerateName != ""
+		old := isOurs && b.Complete() && complete > s.Workspace.Spec.Backup.KeepOrDefault()
+		if !old && (i == 0 || !b.Failed() || !isScheduled(b)) {
 			continue
 		}
 		err := s.Client.Delete(report.Changing(ctx), b, client.Preconditions{UID: &b.UID})

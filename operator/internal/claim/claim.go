@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"noteworks.dev/operator/api/v1alpha1"
-	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/health"
 	"noteworks.dev/operator/internal/plan"
 	"noteworks.dev/operator/internal/record"
@@ -22,7 +22,6 @@ import (
 	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/site"
 	"noteworks.dev/operator/internal/stack"
-	"noteworks.dev/operator/internal/transfer"
 	"noteworks.dev/operator/internal/workflow"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
@@ -34,6 +33,7 @@ type Claims struct {
 	Sites  site.Sites
 	Stacks workflow.Stacks
 	Router route.Router
+	Now    time.Time
 }
 
 // ErrOwned means that another object with the same slug has the record.
@@ -57,13 +57,12 @@ func (c Claims) Take(
 			return err
 		}
 	} else if !rec.Moving() {
-		rec.Move = nil // its failure belongs to a generation of the earlier object
+		rec.EndMove() // its failure belongs to a generation of the earlier object
 	} else if !rec.Switched() {
-		rec.Move.Step = v1alpha1.MoveCancelling // a dedicated stack lost its pods with that object; it begins again
+		// A dedicated stack lost its pods with that object, so the move begins again.
+		rec.AdvanceMove(v1alpha1.MoveCancelling, c.Now)
 	}
-	rec.LastBackupDone = condition.Of(ws, v1alpha1.ConditionBackedUp).Reason == condition.ReasonLastBackup &&
-		ws.DeletionTimestamp != nil
-	rec.Owner = record.Owner{Name: ws.Name, UID: ws.UID}
+	rec.Take(ws)
 	return nil
 }
 
@@ -102,9 +101,9 @@ func IsReleased(ws *v1alpha1.NoteWorkspace) bool {
 }
 
 func (c Claims) locate(ctx context.Context, ws *v1alpha1.NoteWorkspace, rec *record.Record, h health.Health) error {
-	rec.Dedicated = cmp.Or(ws.Spec.Dedicated, rec.Dedicated)
+	rec.UseStack(cmp.Or(ws.Spec.Dedicated, rec.Dedicated))
 	if ws.Status.WorkspaceID != "" || ws.DeletionTimestamp != nil {
-		fromStatus(ws, rec)
+		rec.FillFromStatus(ws)
 		return nil
 	}
 	stackExists, err := c.Stacks.Exists(ctx, ws)
@@ -121,27 +120,9 @@ func (c Claims) locate(ctx context.Context, ws *v1alpha1.NoteWorkspace, rec *rec
 	if err != nil && !noPlatform {
 		return err
 	}
-	rec.Isolation = plan.Locate(ws.Spec.Isolation, inPlatform, stackExists)
+	rec.Locate(plan.Locate(ws.Spec.Isolation, inPlatform, stackExists))
 	if rec.IsDedicated() && rec.Isolation != ws.Spec.Isolation && !rec.Exists() {
-		rec.WorkspaceID = stack.WorkspaceID(ws) // its settings are unknown, so an empty database is not a new one
+		rec.Identify(stack.WorkspaceID(ws), "") // its settings are unknown, so an empty database is not a new one
 	}
 	return nil
-}
-
-// fromStatus is for an upgrade from a release before 0.5.0, and for a record that was deleted. The identity is not
-// taken over: the databases report it.
-func fromStatus(ws *v1alpha1.NoteWorkspace, rec *record.Record) {
-	rec.Isolation, rec.WorkspaceID = ws.RunsIn(), ws.Status.WorkspaceID
-	if from := ws.Spec.RestoreFrom; from != nil {
-		rec.Restore, rec.RestoredFrom = condition.Of(ws, v1alpha1.ConditionRestored).Reason, from.Archive
-	}
-	if ws.Spec.Recover != nil && condition.Settled(ws, v1alpha1.ConditionRecovered) {
-		rec.AddRecoveries(ws.Spec.Recover.RequestID)
-	}
-	if m := ws.Status.Move; m != nil {
-		rec.Move = &record.Move{
-			Move: *m, Archive: transfer.ArchiveName(ws, m.StartedAt.Time),
-			Usage: *cmp.Or(ws.Status.Usage, &v1alpha1.Usage{}),
-		}
-	}
 }

@@ -78,12 +78,21 @@ const (
 
 	// DataMissing: a database lacks the data that the workspace is known to have.
 	ReasonDataMissing = "DataMissing"
+	// ListingArchives: a new workspace waits until it is known whether the backup storage has it.
+	ReasonListingArchives = "ListingArchives"
+	// StorageUnreadable: that cannot be found out; the message names the reason.
+	ReasonStorageUnreadable = "StorageUnreadable"
 	// Recovering: the request in spec.recover runs, or waits.
 	ReasonRecovering = "Recovering"
 	// RecoveryFailed: the message names the reason. The operator tries again for another request id.
 	ReasonRecoveryFailed = "RecoveryFailed"
 	// Recovered: the request in spec.recover is done, and never runs again.
 	ReasonRecovered = "Recovered"
+	// NotRecovered: that request was cancelled or has failed earlier, and never runs again.
+	ReasonNotRecovered = "NotRecovered"
+	// RecoveryStalled and MoveStalled: a step has waited for long; the message says for what.
+	ReasonRecoveryStalled = "RecoveryStalled"
+	ReasonMoveStalled     = "MoveStalled"
 
 	// The steps of a move to the other isolation.
 	ReasonMovePreparing  = "MovePreparing"
@@ -124,7 +133,7 @@ func IsStalled(reason string) bool {
 	case stack.Invalid, stack.PodsFailing, ReasonSecretMissing, ReasonStackRefused, ReasonSlugTaken, ReasonHostTaken,
 		ReasonInvalidSpec, ReasonOwnerSecretTaken, ReasonOwnerSecretRefused, ReasonNotPermitted, ReasonRestoreFailed,
 		ReasonRouteNotAccepted, ReasonRouteRefused, ReasonDeletionBlocked, ReasonMoveFailed,
-		ReasonDataMissing, ReasonRecoveryFailed:
+		ReasonDataMissing, ReasonRecoveryFailed, ReasonStorageUnreadable, ReasonRecoveryStalled, ReasonMoveStalled:
 		return true
 	}
 	return false
@@ -135,7 +144,7 @@ func IsExpected(reason string) bool {
 	switch reason {
 	case ReasonReady, ReasonSuspended, ReasonDeleting, ReasonWaitingForStack, ReasonRestoring, ReasonRecovering,
 		ReasonRoutePending, ReasonMovePreparing, ReasonMoveChecking, ReasonMovePausing, ReasonMoveCopying,
-		ReasonMoveSwitching, ReasonMoveCleaningUp,
+		ReasonMoveSwitching, ReasonMoveCleaningUp, ReasonListingArchives,
 		stack.Progressing, stack.Suspending, stack.Upgrading, stack.UpgradeQueued:
 		return true
 	}

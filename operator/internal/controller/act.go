@@ -3,14 +3,17 @@ package controller
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/backup"
+	"noteworks.dev/operator/internal/claim"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/registration"
 	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/workflow"
@@ -21,7 +24,9 @@ type outcome struct {
 	// status is the new one, without its conditions.
 	status                                 v1alpha1.NoteWorkspaceStatus
 	registered, restored, routed, backedUp metav1.Condition
-	progress                               workflow.Progress
+	// waiting is the condition Ready of a deletion that has not ended.
+	waiting  metav1.Condition
+	progress workflow.Progress
 	// frozen means that a database refuses writes, and listing that a Job lists the archives.
 	frozen, listing bool
 }
@@ -38,41 +43,80 @@ func unchanged(o *observation) outcome {
 	}
 }
 
-// act carries the plan out, and saves the record.
-func (r *Reconciler) act(ctx context.Context, o *observation, p plan.Plan) (done outcome, err error) {
-	done = unchanged(o)
-	if p, done.registered, err = r.register(ctx, o, p); err != nil {
-		return done, err
+// act carries the plan out. again means that it has changed the facts, and that the rest needs another plan.
+func (r *Reconciler) act(ctx context.Context, o *observation, p plan.Plan, done *outcome) (again bool, err error) {
+	switch {
+	case p.Claim:
+		return true, r.claim(ctx, o)
+	case p.Prepare != nil:
+		return true, r.prepare(ctx, o, p.Prepare)
+	case o.deleted():
+		return r.remove(ctx, o, p, done)
+	}
+	if again, err = r.register(ctx, o, p, done); again || err != nil {
+		return again, err
 	}
 	done.frozen = o.Frozen() && !p.Thaw
-	if done.routed, err = r.route(ctx, o, done); err != nil {
-		return done, err
+	if done.routed, err = r.route(ctx, o, *done); err != nil {
+		return false, err
 	}
-	if err := r.runAction(ctx, o, p.Action, &done); err != nil {
-		return done, err
+	if again, err = r.runAction(ctx, o, p.Action, done); again || err != nil {
+		return again, err
 	}
-	if o.ownsRecord() {
-		if err := r.records().Save(ctx, o.Record); err != nil {
-			return done, err
-		}
+	if err := r.describe(ctx, o, done); err != nil {
+		return false, err
 	}
-	if err := r.describe(ctx, o, &done); err != nil {
-		return done, err
+	if err := r.listArchives(ctx, o, p.State, done); err != nil {
+		return false, err
 	}
-	if err := r.listArchives(ctx, o, p.State, &done); err != nil {
-		return done, err
-	}
-	err = r.scheduleBackups(ctx, o, &done)
-	return done, err
+	return false, r.scheduleBackups(ctx, o, p.Backups, done)
 }
 
-func (r *Reconciler) register(ctx context.Context, o *observation, p plan.Plan) (plan.Plan, metav1.Condition, error) {
-	if !o.Reached {
-		return p, o.unreached, nil
+// claim takes the record. Before the operator's first one, it orders a survey of the backup storage.
+func (r *Reconciler) claim(ctx context.Context, o *observation) error {
+	o.Unclaimed = false
+	err := r.claims().Take(ctx, o.Workspace, o.Record, o.platform)
+	if errors.Is(err, claim.ErrOwned) {
+		o.unreached = condition.Taken(o.Workspace, condition.ReasonSlugTaken)
+		return nil
 	}
-	return registration.Registration{
-		Facts: &o.Facts, Site: o.site, Health: o.health, Operator: r.Config.Operator, Now: r.Now(),
+	if err != nil {
+		shared := r.Sites().In(o.Workspace, v1alpha1.IsolationShared)
+		o.unreached, err = shared.Explain(err, o.platform, r.Config.Operator)
+		return err
+	}
+	o.ownsRecord = true
+	isFirst, err := r.records().IsEmpty(ctx)
+	if err == nil && isFirst {
+		err = r.surveyor().Save(ctx, backup.Survey{Began: r.Now(), Pending: r.Config.BackupStore != ""})
+	}
+	return wrap("order a survey of the backup storage", err)
+}
+
+func (r *Reconciler) prepare(ctx context.Context, o *observation, p *plan.Preparation) (err error) {
+	o.Unprepared, o.stackRuns = false, p.RunStack
+	o.Record.SeeRequest(o.Workspace.Spec.Recover)
+	if !o.deleted() { // objects without it, and their namespaces, can be deleted without an operator
+		err = r.setFinalizer(ctx, o.Workspace, p.Finalizer)
+	}
+	if err == nil && p.ApplyStack && o.unreached.Status == "" {
+		o.applied, err = r.applyStack(ctx, o)
+	}
+	return err
+}
+
+func (r *Reconciler) register(ctx context.Context, o *observation, p plan.Plan, done *outcome) (again bool, err error) {
+	if !o.Reached {
+		done.registered = o.unreached
+		return false, nil
+	}
+	done.registered, err = registration.Registration{
+		Facts: &o.Facts, Found: o.found, Applied: o.registered, Site: o.site, Health: o.health,
+		Operator: r.Config.Operator, Now: r.Now(),
 	}.Run(ctx, p)
+	again = err == nil && done.registered.Status == ""
+	o.registered = o.registered || again
+	return again, err
 }
 
 func (r *Reconciler) workflow(o *observation) workflow.Workflow {
@@ -82,33 +126,39 @@ func (r *Reconciler) workflow(o *observation) workflow.Workflow {
 	}
 }
 
-func (r *Reconciler) runAction(ctx context.Context, o *observation, action plan.Action, done *outcome) (err error) {
+func (r *Reconciler) runAction(
+	ctx context.Context, o *observation, action plan.Action, done *outcome,
+) (again bool, err error) {
 	w := r.workflow(o)
 	w.Routed = done.routed
 	if !o.Record.Moving() && !o.MoveFailed() {
-		o.Record.Move = nil
+		o.Record.EndMove()
 	}
 	switch {
 	case (action == plan.Restore || action == plan.BeginMove) && !condition.IsTrue(done.registered):
+	case action == plan.FindArchives:
+		var found record.Archives
+		found, done.registered, err = r.surveyor().Find(ctx, o.survey, o.Workspace)
+		o.Record.SetArchives(found)
+		again = found != ""
 	case action == plan.SkipRestore:
 		done.restored = w.SkipRestore(ctx)
 	case action == plan.Restore:
-		if done.restored, err = w.Restore(ctx); condition.IsTrue(done.restored) {
-			_, done.registered, err = r.register(ctx, o, plan.Decide(o.Facts)) // which opens it
-		}
+		done.restored, err = w.Restore(ctx)
+		again, o.registered = condition.IsTrue(done.restored), false // to open it
 	default:
 		done.progress = w.Do(ctx, action)
 	}
 	if o.Record.IsDedicated() != o.site.Dedicated {
 		done.routed = condition.Unknown(condition.ReasonRoutePending, "the route follows the workspace")
 	}
-	return err
+	return again, err
 }
 
 // route returns the condition Routed. Only hosts that the user service has accepted get a route.
 func (r *Reconciler) route(ctx context.Context, o *observation, done outcome) (metav1.Condition, error) {
 	keepsAddress := o.Have.GetPolicy().GetUnavailable() && o.Have.GetHost() == o.Workspace.Spec.Host
-	if !condition.IsTrue(done.registered) && !keepsAddress {
+	if !o.Reached || !condition.IsTrue(done.registered) && !keepsAddress {
 		const message = "the route is created as soon as the workspace is registered"
 		return cmp.Or(done.routed, condition.False(condition.ReasonWaitingForRegistration, message)), nil
 	}
@@ -144,7 +194,7 @@ func (r *Reconciler) listArchives(ctx context.Context, o *observation, state pla
 	return nil
 }
 
-func (r *Reconciler) scheduleBackups(ctx context.Context, o *observation, done *outcome) error {
+func (r *Reconciler) scheduleBackups(ctx context.Context, o *observation, allowed bool, done *outcome) error {
 	if !r.Config.Backups {
 		done.backedUp = metav1.Condition{}
 		if o.Workspace.Spec.Backup != nil {
@@ -153,8 +203,12 @@ func (r *Reconciler) scheduleBackups(ctx context.Context, o *observation, done *
 		}
 		return nil
 	}
-	paused := !condition.IsTrue(done.registered) || o.Closed() || o.Record.Moving() || o.Record.Recovering()
-	result, err := backup.Schedule{Client: r.Client, Workspace: o.Workspace, Now: r.Now(), Paused: paused}.Run(ctx)
+	result, err := backup.Schedule{
+		Client: r.Client, Workspace: o.Workspace, Now: r.Now(), ScheduledAt: o.Record.ScheduledAt, Paused: !allowed,
+	}.Run(ctx)
+	if at := result.Last.ScheduledAt; at != nil {
+		o.Record.ScheduleBackup(at.UTC())
+	}
 	done.backedUp = result.BackedUp
 	if result.Last != (v1alpha1.LastBackup{}) {
 		done.status.Backup = &result.Last

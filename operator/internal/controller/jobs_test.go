@@ -22,6 +22,8 @@ type transfers struct {
 	last      transfer.Task
 	err       error
 	cancelled []string
+	// folderFault makes the tasks fail that only concern folders.
+	folderFault string
 	// work, if set, runs the tasks that succeed.
 	work func(transfer.Task) transfer.State
 }
@@ -42,13 +44,19 @@ func (f *transfers) Run(_ context.Context, t transfer.Task) (transfer.State, err
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	state := complete()
-	if t.Kind != transfer.List {
+	if touchesData(t) {
 		f.last, state = t, f.state
+	} else if f.folderFault != "" {
+		state = transfer.State{Done: true, Failed: true, Message: f.folderFault}
 	}
 	if f.work != nil && state.Done && !state.Failed {
 		state = f.work(t)
 	}
 	return state, f.err
+}
+
+func touchesData(t transfer.Task) bool {
+	return !slices.Contains([]transfer.Kind{transfer.List, transfer.Folders, transfer.MarkDeleted}, t.Kind)
 }
 
 func (f *transfers) Cancel(_ context.Context, ids ...string) error {
@@ -65,10 +73,11 @@ func complete() transfer.State {
 
 // storage does what the Jobs' commands do, with the real rules of retention. Package systemtest tests the commands.
 type storage struct {
-	m        *mover
-	archives []retention.Archive // the newest first
-	texts    map[string]string   // the notes of each archive that was ever written
-	ended    map[string]transfer.State
+	m         *mover
+	archives  []retention.Archive // the newest first
+	texts     map[string]string   // the notes of each archive that was ever written
+	ended     map[string]transfer.State
+	deletedAt time.Time
 }
 
 func (s *storage) run(t transfer.Task) transfer.State {
@@ -76,7 +85,7 @@ func (s *storage) run(t transfer.Task) transfer.State {
 		state := complete()
 		state.Message = s.command(t, &state.Result)
 		state.Failed = state.Message != ""
-		state.Result.Archives = slices.Clone(s.archives)
+		state.Result.Archives, state.Result.DeletedAt = slices.Clone(s.archives), s.deletedAt
 		s.ended[t.ID] = state
 	}
 	return s.ended[t.ID]
@@ -84,7 +93,13 @@ func (s *storage) run(t transfer.Task) transfer.State {
 
 func (s *storage) command(t transfer.Task, result *transfer.Result) (failure string) {
 	moves := t.ToUser.URL != ""
-	if t.Kind == transfer.List || moves && t.CheckBytes > 0 {
+	if t.Kind == transfer.MarkDeleted {
+		s.deletedAt = s.m.reconciler.Now()
+	}
+	if t.Kind == transfer.Folders && len(s.archives) > 0 {
+		result.Folders = []string{s.m.namespace + "/acme"}
+	}
+	if !touchesData(t) || moves && t.CheckBytes > 0 {
 		return ""
 	}
 	if t.Kind == transfer.Backup || moves {

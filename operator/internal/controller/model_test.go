@@ -20,6 +20,7 @@ import (
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/route"
+	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/services/noteworks/retention"
 )
 
@@ -31,6 +32,8 @@ type model struct {
 	notes string
 	// requests has the notes for each recovery that has not run.
 	requests map[string]string
+	// earlier are all requests so far.
+	earlier []v1alpha1.Recover
 	// lastGood has the newest archive of each identity that had all notes.
 	lastGood map[string]string
 	steps    int
@@ -48,6 +51,7 @@ func TestNoSequenceOfAccidentsPassesOffOtherNotesOrLosesTheLastArchive(t *testin
 				random: rand.New(rand.NewPCG(seed, 1)), requests: map[string]string{}, lastGood: map[string]string{},
 			}
 			m.change(m.ws, nightly)
+			m.reconciler.Config.BackupStore = "s3://backups"
 			accidents := m.accidents()
 			names := slices.Sorted(maps.Keys(accidents))
 			for range 40 {
@@ -56,6 +60,9 @@ func TestNoSequenceOfAccidentsPassesOffOtherNotesOrLosesTheLastArchive(t *testin
 				accidents[name]()
 				m.check()
 				m.run(m.random.IntN(6))
+			}
+			if m.run(20); m.write("") && m.stacks.state.Ready == (m.get(m.ws).Status.Isolation == own) {
+				m.backsUp() // also while a move waits for its pods
 			}
 			m.settle()
 		})
@@ -95,7 +102,15 @@ func (m *model) accidents() map[string]func() {
 			}
 		},
 		"recover": m.requestRecovery,
-		"wait":    func() { m.run(6) },
+		"revert the request": func() {
+			if len(m.earlier) > 0 {
+				old := m.earlier[m.random.IntN(len(m.earlier))]
+				m.recover(old.RequestID, old.Archive)
+			}
+		},
+		"pods fail or start": func() { m.stacks.set([]stack.State{unschedulable(), readyStack()}[m.random.IntN(2)]) },
+		"lose the cluster":   m.loseEverything,
+		"wait":               func() { m.run(6) },
 	}
 }
 
@@ -130,6 +145,17 @@ func (m *model) requestRecovery() {
 	}
 	m.requests[id] = m.storage.texts[archive]
 	m.recover(id, archive)
+	m.earlier = append(m.earlier, *m.get(m.ws).Spec.Recover)
+}
+
+// loseEverything waits for an archive: without one, nothing outside the cluster says that the workspace existed.
+func (m *model) loseEverything() {
+	isLive := func(a retention.Archive) bool { return a.Time.After(m.storage.deletedAt) }
+	if !slices.ContainsFunc(m.storage.archives, isLive) {
+		return
+	}
+	m.loseCluster()
+	m.earlier = nil // only the records knew those that did not succeed
 }
 
 // run reconciles n times, while people try to write.
@@ -160,10 +186,10 @@ func (m *model) check() {
 	rec, err := record.Store{Live: m.Client, Namespace: m.releasedIn}.Get(m.Context(), m.namespace, m.slug())
 	m.must(err)
 	for _, id := range rec.Recoveries {
-		if notes, pending := m.requests[id]; pending {
+		if notes, pending := m.requests[id]; pending && !slices.Contains(rec.Abandoned, id) {
 			m.notes = notes
-			delete(m.requests, id)
 		}
+		delete(m.requests, id)
 	}
 	if m.in[shared].Writable() && m.in[own].Writable() {
 		m.Fatal("two copies accept writes")
@@ -176,8 +202,10 @@ func (m *model) check() {
 	}
 }
 
-// settle requires that at most one recovery makes the workspace ready.
+// settle ends the faults. Then every request finishes or asks for a person, at most one recovery makes the workspace
+// ready, and backups go on.
 func (m *model) settle() {
+	m.stacks.set(readyStack())
 	m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Suspended = false })
 	m.run(20)
 	switch reason := condition.Of(m.get(m.ws), v1alpha1.ConditionReady).Reason; reason {
@@ -186,4 +214,19 @@ func (m *model) settle() {
 		m.run(20)
 	}
 	m.serves(m.notes)
+	m.backsUp()
+}
+
+// backsUp requires a scheduled archive of the notes within a day.
+func (m *model) backsUp() {
+	m.Helper()
+	for range 2 { // the first may end one from before
+		m.ahead.Add(int64(25 * time.Hour))
+		m.reconcile(m.ws)
+		m.backUp(m.ws)
+	}
+	all := m.storage.archives
+	if len(all) == 0 || m.reconciler.Now().Sub(all[0].Time) > time.Hour {
+		m.Fatalf("people can write, but no backup runs: %+v", m.get(m.ws).Status)
+	}
 }

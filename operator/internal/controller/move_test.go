@@ -39,7 +39,7 @@ func startMover(t *testing.T, routeKind string, from v1alpha1.Isolation) *mover 
 	m.ws = w.apply("acme", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Isolation = from })
 	m.in = map[v1alpha1.Isolation]*platformtest.Platform{shared: w.platform, own: platformtest.Start(w, w.Client, stack.Audience(m.ws), stack.NoteAudience(m.ws))}
 	w.faults.dedicated = strings.TrimPrefix(m.in[own].URL, "http://")
-	w.stacks.set(stack.State{Ready: true, Reason: stack.Ready, Message: stack.ReadyMessage, Version: "1"})
+	w.stacks.set(readyStack())
 	w.stacks.removal = stack.State{Gone: true}
 	w.stacks.erase = m.in[own].Erase
 	w.transfers.set(complete())
@@ -50,7 +50,9 @@ func startMover(t *testing.T, routeKind string, from v1alpha1.Isolation) *mover 
 }
 
 func (m *mover) restart() {
+	config := m.reconciler.Config
 	m.reconciler = m.start(m.routeKind)
+	m.reconciler.Config = config
 }
 
 func (m *mover) wants(to v1alpha1.Isolation) {

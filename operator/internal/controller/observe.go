@@ -2,13 +2,13 @@ package controller
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/claim"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/health"
@@ -17,18 +17,28 @@ import (
 	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/site"
+	"noteworks.dev/operator/internal/stack"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
 // observation is what a reconcile finds before it decides.
 type observation struct {
 	plan.Facts
-	site site.Site // the recorded place
+	// ownsRecord means that this reconcile saves the record.
+	ownsRecord bool
+	// observed means that the stack has been asked, and registered that it has got the spec since.
+	observed, registered bool
+	site                 site.Site              // the recorded place
+	found                *workspacev1.Workspace // Have, before this reconcile has changed it
+	survey               backup.Survey
 	// health is that of the workspace's stack.
 	health, platform health.Health
 
 	// stack is the condition StackReady.
-	stack        metav1.Condition
-	stackVersion string
+	stack metav1.Condition
+	// applied is the result of applying a dedicated stack, which has pods if stackRuns.
+	applied   stack.State
+	stackRuns bool
 	// unreached is the condition Registered unless Reached. unanswered is the user service's error.
 	unreached  metav1.Condition
 	unanswered error
@@ -43,76 +53,69 @@ func (r *Reconciler) begin(ws *v1alpha1.NoteWorkspace) *observation {
 	}
 }
 
-func (o *observation) deleted() bool    { return o.Workspace.DeletionTimestamp != nil }
-func (o *observation) ownsRecord() bool { return o.Record.Owner.UID == o.Workspace.UID }
+func (o *observation) deleted() bool { return o.Workspace.DeletionTimestamp != nil }
 
-// observe finds the workspace's place and asks its services. For that, it takes the record and keeps a dedicated
-// stack running. It changes no data.
-func (r *Reconciler) observe(ctx context.Context, o *observation) (err error) {
-	maxAge := health.Interval
+// observeRecord reads the record, and finds out whether the workspace can have its address.
+func (r *Reconciler) observeRecord(ctx context.Context, o *observation) (err error) {
+	ws, maxAge := o.Workspace, health.Interval
 	if o.deleted() {
 		maxAge = time.Second // somebody is waiting
 	}
 	if o.platform, err = r.platformHealth(ctx, maxAge); err != nil {
 		return err
 	}
-	if o.Record, err = r.records().Get(ctx, o.Workspace.Namespace, o.Workspace.SlugOrName()); err != nil {
+	if o.Record, err = r.records().Get(ctx, ws.Namespace, ws.SlugOrName()); err != nil {
 		return err
 	}
 	o.report.WorkspaceID, o.report.TraceParent = o.Record.WorkspaceID, o.Record.TraceParent()
-	if o.unreached, err = r.claim(ctx, o); err != nil {
-		return err
-	}
-	if !o.ownsRecord() {
-		o.Record = &record.Record{Isolation: o.Workspace.RunsIn()} // never saved
-	}
-	if err := r.ensureFinalizer(ctx, o); err != nil {
-		return err
-	}
-	o.site = r.Sites().In(o.Workspace, o.Record.Isolation)
-	if err := r.observeStack(ctx, o); err != nil {
-		return err
-	}
-	if o.unreached.Status != "" {
-		return nil
-	}
-	return r.observeData(ctx, o)
-}
-
-// claim takes the record. It returns the condition Registered if the workspace cannot have its address.
-func (r *Reconciler) claim(ctx context.Context, o *observation) (refusal metav1.Condition, err error) {
 	var all v1alpha1.NoteWorkspaceList
 	err = r.Client.List(ctx, &all, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
-		return refusal, wrap("list workspaces", err)
+		return wrap("list workspaces", err)
 	}
-	reason := claim.Conflict(o.Workspace, o.Record, all.Items, r.Config.BaseDomain)
+	reason := claim.Conflict(ws, o.Record, all.Items, r.Config.BaseDomain)
 	if reason != "" && !o.deleted() {
-		refusal = condition.Taken(o.Workspace, reason)
+		o.unreached = condition.Taken(ws, reason)
 	}
-	if o.ownsRecord() || reason != "" && o.Workspace.Status.WorkspaceID == "" {
-		return refusal, nil
+	o.ownsRecord = o.Record.Owner.UID == ws.UID
+	o.Unclaimed = !o.ownsRecord && (reason == "" || ws.Status.WorkspaceID != "")
+	o.Unprepared = true
+	return nil
+}
+
+// observe reads what can be known by now, and each part once. It changes nothing.
+func (r *Reconciler) observe(ctx context.Context, o *observation) (err error) {
+	if o.Unclaimed || o.observed {
+		return nil
 	}
-	err = r.claims().Take(ctx, o.Workspace, o.Record, o.platform)
-	if errors.Is(err, claim.ErrOwned) {
-		return condition.Taken(o.Workspace, condition.ReasonSlugTaken), nil
+	if !o.ownsRecord {
+		o.Record = &record.Record{Isolation: o.Workspace.RunsIn()} // never saved
 	}
-	if err != nil {
-		return r.Sites().In(o.Workspace, v1alpha1.IsolationShared).Explain(err, o.platform, r.Config.Operator)
+	o.site = r.Sites().In(o.Workspace, o.Record.Isolation)
+	if o.Unprepared {
+		return nil
 	}
-	return refusal, r.records().Save(ctx, o.Record)
+	o.observed = true
+	if err := r.observeStack(ctx, o); err != nil || o.unreached.Status != "" {
+		return err
+	}
+	if err := r.observeData(ctx, o); err != nil || !o.Reached || o.Have != nil || o.Record.Known() {
+		return err
+	}
+	o.survey, err = r.surveyor().Get(ctx)
+	o.MayHaveArchives = o.survey.Covers(o.Workspace)
+	return wrap("read the survey of the backup storage", err)
 }
 
 // observeData asks the user service, which asks the note service.
 func (r *Reconciler) observeData(ctx context.Context, o *observation) (err error) {
-	needsData := o.Record.Moving() || o.Record.Recovering() ||
-		o.Workspace.Spec.DeletionPolicy == v1alpha1.DeletionBackUpAndDelete && !o.Record.LastBackupDone
+	needsData := o.Record.Moving() || o.Record.Recovering() || o.NeedsLastBackup()
 	if o.deleted() && o.site.Dedicated && !needsData {
 		return nil
 	}
 	if err = o.health.UserServiceDown(); err == nil {
 		o.Have, err = o.site.Get(ctx)
-		o.unanswered = err
+		o.found, o.unanswered = o.Have, err
 	}
 	switch {
 	case err == nil:

@@ -61,13 +61,11 @@ func (r *Reconciler) cleanUp(ctx context.Context, listed *record.Record) (again 
 	}
 	ws.DeletionTimestamp = new(metav1.NewTime(r.Now()))
 	o := r.begin(ws)
-	o.Record, o.site = rec, r.Sites().In(ws, rec.Isolation)
+	o.Record, o.ownsRecord = rec, true
 	ctx = o.report.Into(ctx)
 	defer func() { o.report.End(ctx, err, r.Now()) }()
-	if err := r.observeData(ctx, o); err != nil {
-		return false, err
-	}
-	waiting, err := r.remove(ctx, o)
+	done, err := r.settle(ctx, o)
+	waiting := done.waiting
 	if waiting.Reason == condition.ReasonDeletionBlocked {
 		report.Log(ctx).WarnContext(ctx, "a deleted workspace is not closed yet", "because", waiting.Message)
 	}

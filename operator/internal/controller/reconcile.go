@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/claim"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/health"
@@ -62,6 +63,11 @@ type Config struct {
 
 	// Backups is false if the cluster has no NoteWorkspaceBackup.
 	Backups bool
+	// BackupStore is the URL of the platform's place for archives, or empty.
+	BackupStore string
+	// DefaultSignUp and DefaultSchedule are for objects that say nothing about who can join, or about backups.
+	DefaultSignUp   v1alpha1.SignUp
+	DefaultSchedule string
 	// UsageInterval is the time between two reconciles of a workspace without changes.
 	UsageInterval time.Duration
 	// DeletionTimeout is how long the blocked deletion of an object with a finalizer waits before it
@@ -110,7 +116,21 @@ func (r *Reconciler) records() record.Store {
 }
 
 func (r *Reconciler) claims() claim.Claims {
-	return claim.Claims{Live: r.Live, Sites: r.Sites(), Stacks: r.Stacks, Router: r.router()}
+	return claim.Claims{Live: r.Live, Sites: r.Sites(), Stacks: r.Stacks, Router: r.router(), Now: r.Now()}
+}
+
+func (r *Reconciler) surveyor() backup.Surveyor {
+	return backup.Surveyor{Client: r.Client, Live: r.Live, Tasks: r.Transfers, Namespace: r.Config.Namespace}
+}
+
+// applyDefaults changes only the copy in memory.
+func (c *Config) applyDefaults(spec *v1alpha1.NoteWorkspaceSpec) {
+	if len(spec.Access.EmailDomains) == 0 {
+		spec.Access.SignUp = cmp.Or(spec.Access.SignUp, c.DefaultSignUp)
+	}
+	if spec.Backup == nil && c.DefaultSchedule != "" {
+		spec.Backup = &v1alpha1.Backup{Schedule: c.DefaultSchedule}
+	}
 }
 
 // url is below the platform's domain, because spec.host may have no DNS record yet.
@@ -155,6 +175,7 @@ func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, wrap("read "+req.String(), err)
 	}
+	r.Config.applyDefaults(&ws.Spec)
 	defer r.lock(ws)()
 	o := r.begin(ws)
 	ctx = o.report.Into(ctx)
@@ -165,18 +186,34 @@ func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 // converge returns the time until the next reconcile.
 func (r *Reconciler) converge(ctx context.Context, o *observation) (time.Duration, error) {
-	if err := r.observe(ctx, o); err != nil {
+	if err := r.observeRecord(ctx, o); err != nil {
 		return 0, err
 	}
-	if o.deleted() {
-		return r.finalize(ctx, o)
-	}
-	done, err := r.act(ctx, o, plan.Decide(o.Facts))
+	done, err := r.settle(ctx, o)
 	if err != nil {
 		return 0, err
 	}
+	if o.deleted() {
+		return r.finalize(ctx, o, done.waiting)
+	}
 	ready := o.ready(done, r.Now())
 	return r.requeueAfter(o, done, ready), r.writeStatus(ctx, o, done, ready)
+}
+
+// settle observes, decides, acts and saves the record. An act that changes the facts asks for another pass, and
+// does so at most once in a reconcile.
+func (r *Reconciler) settle(ctx context.Context, o *observation) (done outcome, err error) {
+	for again := true; again && err == nil; {
+		if err = r.observe(ctx, o); err != nil {
+			break
+		}
+		done = unchanged(o)
+		again, err = r.act(ctx, o, plan.Decide(o.Facts), &done)
+		if err == nil && o.ownsRecord {
+			err = r.records().Save(ctx, o.Record)
+		}
+	}
+	return done, err
 }
 
 // lock keeps the cleanup of an earlier object away from the record of ws, until its result is called.
@@ -192,6 +229,7 @@ func (r *Reconciler) requeueAfter(o *observation, done outcome, ready metav1.Con
 	switch rec := o.Record; {
 	case done.progress.Advanced:
 		return soon
+	case done.progress.Stalled:
 	case o.Reached && rec.Recovering(), rec.Moving() && rec.Move.Step != v1alpha1.MovePreparing && !done.dataMissing():
 		return time.Second // people may be waiting to write
 	}

@@ -15,41 +15,30 @@ import (
 	"noteworks.dev/operator/internal/claim"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/plan"
-	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/workflow"
 )
 
-// ensureFinalizer makes a deletion wait for the operator if it removes data, or has to end a move. Other objects
-// and their namespaces can be deleted without an operator; see cleanUpOrphans.
-func (r *Reconciler) ensureFinalizer(ctx context.Context, o *observation) error {
-	if o.deleted() {
-		return nil
-	}
-	return r.setFinalizer(ctx, o.Workspace, o.Workspace.Spec.DeletionPolicy.RemovesData() || o.Record.Moving())
-}
+// markTimeout is how long after its start a deletion still waits for the Job that notes it in the backup storage.
+const markTimeout = 2 * time.Minute
 
+// setFinalizer patches a copy, because the response has no defaults.
 func (r *Reconciler) setFinalizer(ctx context.Context, ws *v1alpha1.NoteWorkspace, wanted bool) error {
-	change, before := controllerutil.RemoveFinalizer, ws.DeepCopy()
+	change, next := controllerutil.RemoveFinalizer, ws.DeepCopy()
 	if wanted {
 		change = controllerutil.AddFinalizer
 	}
-	if !change(ws, claim.Finalizer) {
+	if !change(next, claim.Finalizer) {
 		return nil
 	}
-	return wrap("change the finalizer", vanished(r.Client.Patch(report.Changing(ctx), ws, lockedTo(before))))
+	err := r.Client.Patch(report.Changing(ctx), next, lockedTo(ws))
+	ws.ObjectMeta = next.ObjectMeta
+	return wrap("change the finalizer", vanished(err))
 }
 
-// finalize cleans up after a deleted object, and lets it go. It returns the time until the next attempt.
-func (r *Reconciler) finalize(ctx context.Context, o *observation) (time.Duration, error) {
+// finalize lets a deleted object go, or reports what it is waiting for. It returns the time until the next attempt.
+func (r *Reconciler) finalize(ctx context.Context, o *observation, waiting metav1.Condition) (time.Duration, error) {
 	ws := o.Workspace
-	if !o.ownsRecord() {
-		return 0, r.setFinalizer(ctx, ws, false)
-	}
-	waiting, err := r.remove(ctx, o)
-	if err != nil {
-		return 0, err
-	}
 	if waiting.Status == "" {
 		return 0, r.setFinalizer(ctx, ws, false)
 	}
@@ -94,39 +83,46 @@ func (r *Reconciler) giveUp(ctx context.Context, o *observation, cause string) (
 	return true, r.setFinalizer(ctx, ws, false)
 }
 
-// remove takes the next step of a deletion, and saves or deletes the record. It returns the condition Ready, or the
-// zero value at the end.
-func (r *Reconciler) remove(ctx context.Context, o *observation) (waiting metav1.Condition, err error) {
+// remove takes the next step of a deletion. At its end, done.waiting is zero.
+func (r *Reconciler) remove(ctx context.Context, o *observation, p plan.Plan, done *outcome) (again bool, err error) {
+	if !o.ownsRecord {
+		return false, nil
+	}
 	// People lose access before their data.
 	if err := r.router().Remove(ctx, o.Workspace, o.site.Dedicated); err != nil {
-		return waiting, err
+		return false, err
 	}
-	switch p := plan.Decide(o.Facts); p.Action {
+	switch p.Action {
 	case plan.Retain, plan.Delete:
-		if waiting, err = r.release(ctx, o, p.Action == plan.Retain); err != nil || waiting.Status != "" {
-			return waiting, err
+		done.waiting, err = r.release(ctx, o, p.Action == plan.Retain)
+		if err == nil && done.waiting.Status == "" {
+			done.waiting, err = r.closeRecord(ctx, o, p.Action == plan.Retain)
 		}
-		return waiting, r.closeRecord(ctx, o, p.Action == plan.Retain)
 	case plan.BackUpLast:
-		if waiting, err = r.backUpLast(ctx, o, p); err != nil {
-			return waiting, err
+		if again, err = r.register(ctx, o, p, done); !again && err == nil {
+			done.waiting, err = r.backUpLast(ctx, o, p.State, done.registered)
 		}
 	default:
 		detail := cmp.Or(r.workflow(o).Do(ctx, p.Action).Detail, "its next step follows")
-		waiting = condition.False(condition.ReasonDeleting, "a move or a recovery must end first: "+detail)
+		done.waiting = condition.False(condition.ReasonDeleting, "a move or a recovery must end first: "+detail)
 	}
-	return waiting, r.records().Save(ctx, o.Record)
+	return again, err
 }
 
-func (r *Reconciler) backUpLast(ctx context.Context, o *observation, p plan.Plan) (metav1.Condition, error) {
-	if p.State.IsMissing() {
-		return condition.False(condition.ReasonDeletionBlocked, "there can be no last backup, because "+string(p.State)+
+func (r *Reconciler) backUpLast(
+	ctx context.Context, o *observation, state plan.State, closed metav1.Condition,
+) (metav1.Condition, error) {
+	const needs = "the last backup needs the workspace's services: "
+	switch starting := o.site.Dedicated && !o.Reached && !o.applied.Ready && o.applied.Reason != ""; {
+	case state.IsMissing():
+		return condition.False(condition.ReasonDeletionBlocked, "there can be no last backup, because "+string(state)+
 			"; to do without it, set spec.deletionPolicy to Delete"), nil
-	}
-	_, closed, err := r.register(ctx, o, p)
-	if err != nil || !condition.IsTrue(closed) {
-		const message = "the last backup needs the workspace's services: "
-		return condition.False(condition.ReasonDeletionBlocked, message+closed.Message), err
+	case starting && !condition.IsStalled(o.applied.Reason):
+		return condition.False(condition.ReasonDeleting, needs+o.applied.Message), nil
+	case starting:
+		return condition.False(condition.ReasonDeletionBlocked, needs+o.applied.Message), nil
+	case !condition.IsTrue(closed):
+		return condition.False(condition.ReasonDeletionBlocked, needs+closed.Message), nil
 	}
 	return r.workflow(o).BackUpLast(ctx)
 }
@@ -175,25 +171,29 @@ func (r *Reconciler) removeStack(ctx context.Context, ws *v1alpha1.NoteWorkspace
 	return condition.False(condition.ReasonDeleting, state.Message), nil
 }
 
-// closeRecord keeps the record of retained data for the next object, and deletes any other.
-func (r *Reconciler) closeRecord(ctx context.Context, o *observation, keepData bool) error {
+// closeRecord ends a deletion whose data is closed or deleted. It returns the condition Ready while it waits.
+func (r *Reconciler) closeRecord(ctx context.Context, o *observation, keep bool) (waiting metav1.Condition, err error) {
 	rec := o.Record
-	if keepData {
+	if keep {
 		report.Event(ctx, condition.EventDataKept, fmt.Sprintf("The data is kept. "+
 			"To get it back, apply a NoteWorkspace with the slug %s in namespace %s.", rec.Slug, rec.Namespace))
-		rec.Owner = record.Owner{}
-		if rec.IsLegacy() || !rec.Known() && !rec.IsDedicated() {
-			return r.records().Delete(ctx, rec)
-		}
-		return r.records().Save(ctx, rec)
+		rec.Release(true)
+		return waiting, nil
+	}
+	if rec.Known() {
+		waiting, err = r.workflow(o).MarkDeleted(ctx)
+	}
+	if err != nil || waiting.Status != "" && r.Now().Sub(o.Workspace.DeletionTimestamp.Time) < markTimeout {
+		return waiting, err
 	}
 	if err := o.site.DeleteOwnerSecret(ctx); err != nil {
-		return err
+		return waiting, err
 	}
 	message := "The workspace and all its data are deleted."
 	if rec.IsDedicated() {
 		message += workflow.ExternalData(rec.Dedicated)
 	}
 	report.Event(ctx, condition.EventDataDeleted, message)
-	return r.records().Delete(ctx, rec)
+	rec.Release(false)
+	return metav1.Condition{}, nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -15,6 +16,7 @@ import (
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/outage"
 	"noteworks.dev/operator/internal/report"
+	"noteworks.dev/operator/internal/site"
 	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/operator/internal/workflow"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
@@ -24,10 +26,13 @@ import (
 // URL of its last registration, because the one that its spec asks for can belong to another.
 func (r *Reconciler) describe(ctx context.Context, o *observation, done *outcome) (err error) {
 	status := &done.status
+	status.BackupSchedule = cmp.Or(o.Workspace.Spec.Backup, &v1alpha1.Backup{}).Schedule
+	status.BackupsInCluster = strings.HasPrefix(r.Config.BackupStore, "file:") &&
+		o.Workspace.Spec.Backup.BucketOrNil() == nil
 	if o.Reached {
 		status.WorkspaceID, status.DataID = o.Record.WorkspaceID, o.Record.DataID
 	}
-	status.StackVersion = cmp.Or(o.stackVersion, status.StackVersion)
+	status.StackVersion = cmp.Or(o.applied.Version, status.StackVersion)
 	if !o.Record.IsDedicated() {
 		status.StackVersion = ""
 	}
@@ -35,6 +40,7 @@ func (r *Reconciler) describe(ctx context.Context, o *observation, done *outcome
 		return nil
 	}
 	status.URL = r.Config.url(o.Workspace)
+	status.SignUp = site.SignUpOf(o.Have.GetPolicy())
 	status.Usage = usageOf(o.Have.GetUsage(), status.Usage)
 	if !condition.IsTrue(condition.Of(o.Workspace, v1alpha1.ConditionReady)) {
 		status.OwnerSecret, err = o.site.OwnerSecret(ctx)
@@ -54,11 +60,11 @@ func usageOf(u *workspacev1.Usage, before *v1alpha1.Usage) *v1alpha1.Usage {
 
 // ready is the one place that decides the condition Ready: an outage, or else the first part that is not true.
 func (o *observation) ready(done outcome, now time.Time) metav1.Condition {
-	if o.Workspace.Spec.Suspended && o.Reached && condition.IsTrue(done.registered) {
+	if o.Workspace.Spec.Suspended && !o.Record.Recovering() && o.Reached && condition.IsTrue(done.registered) {
 		return condition.False(condition.ReasonSuspended,
 			"the workspace is closed and its data is kept; set spec.suspended to false to resume")
 	}
-	recovered, moved := workflow.Recovered(o.Facts, done.progress.Detail), workflow.Moved(o.Facts, done.progress.Detail)
+	recovered, moved := workflow.Recovered(o.Facts, done.progress), workflow.Moved(o.Facts, done.progress)
 	parts := []metav1.Condition{o.stack, done.registered, recovered, done.restored, moved, done.routed}
 	stalled := func(c metav1.Condition) bool { return condition.IsStalled(c.Reason) && c.Reason != stack.PodsFailing }
 	switch {
@@ -153,7 +159,7 @@ func (o *observation) setConditions(all *[]metav1.Condition, done outcome, ready
 	set(v1alpha1.ConditionRegistered, cmp.Or(done.registered, unchecked))
 	set(v1alpha1.ConditionRouted, cmp.Or(done.routed, unchecked))
 	set(v1alpha1.ConditionRestored, done.restored)
-	set(v1alpha1.ConditionRecovered, workflow.Recovered(o.Facts, done.progress.Detail))
+	set(v1alpha1.ConditionRecovered, workflow.Recovered(o.Facts, done.progress))
 	set(v1alpha1.ConditionBackedUp, done.backedUp)
 	set(v1alpha1.ConditionDegraded, degraded)
 	set(v1alpha1.ConditionStalled, stalled)

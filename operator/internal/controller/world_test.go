@@ -234,13 +234,14 @@ func (w *world) heard(reason string) bool {
 // stacks replaces the real engine, which has its own tests: without a kubelet, its stacks never
 // become ready.
 type stacks struct {
-	mu      sync.Mutex
-	state   stack.State
-	removal stack.State
-	applied int
-	kept    []bool
-	exists  bool
-	erase   func() // called when the volumes are removed
+	mu        sync.Mutex
+	state     stack.State
+	removal   stack.State
+	applied   int
+	kept      []bool
+	exists    bool
+	suspended bool
+	erase     func() // called when the volumes are removed
 }
 
 func (s *stacks) set(state stack.State) {
@@ -249,12 +250,23 @@ func (s *stacks) set(state stack.State) {
 	s.state = state
 }
 
-func (s *stacks) Apply(context.Context, *v1alpha1.NoteWorkspace) (stack.State, error) {
+func (s *stacks) Apply(_ context.Context, ws *v1alpha1.NoteWorkspace) (stack.State, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.applied++
-	s.exists = true
+	s.exists, s.suspended = true, ws.Spec.Suspended
+	if s.suspended && s.state.Ready {
+		return stack.State{Reason: stack.Suspended, Version: s.state.Version}, nil
+	}
 	return s.state, nil
+}
+
+func readyStack() stack.State {
+	return stack.State{Ready: true, Reason: stack.Ready, Message: stack.ReadyMessage, Version: "1"}
+}
+
+func unschedulable() stack.State {
+	return stack.State{Reason: stack.Progressing, Message: "0/1 nodes are available: Insufficient cpu", Version: "1"}
 }
 
 func (s *stacks) Remove(_ context.Context, _ *v1alpha1.NoteWorkspace, keepData bool) (stack.State, error) {

@@ -15,18 +15,39 @@ import (
 type Facts struct {
 	Workspace *v1alpha1.NoteWorkspace
 	Record    *record.Record
+	// Unclaimed means that the object may take the record, and has not tried yet. Unprepared means that this
+	// reconcile has not applied the finalizer and the stack yet. Nothing below is known before that.
+	Unclaimed, Unprepared bool
+	// Serving means that people can use a dedicated stack, although it is not as the spec wants it.
+	Serving bool
+	// MayHaveArchives means that the backup storage may know a workspace that the record does not.
+	MayHaveArchives bool
 	// Reached means that the user service at the recorded place has responded. Have is its workspace, or nil.
 	Reached bool
 	Have    *workspacev1.Workspace
 }
 
-// Plan is what a reconcile does, in the order of its fields.
+// Plan is what one pass of a reconcile does, in the order of its fields.
 type Plan struct {
+	Claim bool
+	// Prepare is nil once it is done.
+	Prepare *Preparation
+
 	State    State
 	Register Registration
 	// Thaw means that the workspace is frozen, and no move or recovery needs that.
 	Thaw   bool
 	Action Action
+	// Backups means that the schedule may begin one.
+	Backups bool
+}
+
+// Preparation is what must be in place before the data is observed.
+type Preparation struct {
+	// Finalizer makes a deletion wait for the operator, because it removes data or has to end a move.
+	Finalizer bool
+	// ApplyStack is for a dedicated stack. Without RunStack, it has no pods.
+	ApplyStack, RunStack bool
 }
 
 // Registration is what the user service gets. The zero value leaves it as it is.
@@ -50,6 +71,8 @@ type Action string
 
 // Values of Action.
 const (
+	FindArchives Action = "look for earlier archives"
+
 	Restore     Action = "restore"
 	SkipRestore Action = "skip the restore"
 
@@ -68,6 +91,12 @@ const (
 
 // Decide returns the plan for these facts.
 func Decide(f Facts) Plan {
+	switch {
+	case f.Unclaimed:
+		return Plan{Claim: true}
+	case f.Unprepared:
+		return Plan{Prepare: f.preparation()}
+	}
 	p := Plan{State: f.state()}
 	if f.deleted() {
 		p.Action = f.deletion(p.State)
@@ -79,25 +108,43 @@ func Decide(f Facts) Plan {
 	p.Register = f.registration(p.State)
 	p.Action = f.action(p.State)
 	p.Thaw = f.Frozen() && p.State == Present && !f.pausedByMove() && !f.closedByRecovery()
+	hasData := p.State == Present || p.State == Unreachable && f.Serving && f.Record.Known()
+	p.Backups = hasData && !f.Closed() && !f.pausedByMove() && !f.closedByRecovery()
 	return p
 }
 
+// preparation starts a suspended stack while there is work on its data.
+func (f Facts) preparation() *Preparation {
+	spec, rec := &f.Workspace.Spec, f.Record
+	awaitsLastBackup := f.NeedsLastBackup() && rec.Known()
+	return &Preparation{
+		Finalizer:  spec.DeletionPolicy.RemovesData() || rec.Moving(),
+		ApplyStack: rec.IsDedicated() && (!f.deleted() || awaitsLastBackup),
+		RunStack:   !spec.Suspended || rec.Moving() || rec.Recovering() || f.isRequested() || awaitsLastBackup,
+	}
+}
+
 func (f Facts) state() State {
-	request := f.Workspace.Spec.Recover
+	request, archives := f.Workspace.Spec.Recover, f.Record.Archives
 	switch {
 	case !f.Reached:
 		return Unreachable
 	case f.Have != nil || f.Record.Known():
 		return Compare(f.Have, f.Record.DataID)
-	case request != nil && !request.Empty:
+	case request != nil && (!request.Empty || archives == record.EarlierArchives):
 		return Unrecorded
+	case f.Workspace.Spec.RestoreFrom != nil:
+	case archives == record.EarlierArchives:
+		return Archived
+	case archives == "" && f.MayHaveArchives:
+		return Unlisted
 	}
 	return New
 }
 
 func (f Facts) registration(state State) Registration {
 	switch {
-	case state == Unreachable, state == Unrecorded, f.closedByRecovery():
+	case state == Unreachable, state == Unlisted, state == Unrecorded, f.closedByRecovery():
 		return ""
 	case state == New:
 		return Create
@@ -114,6 +161,8 @@ func (f Facts) registration(state State) Registration {
 func (f Facts) action(state State) Action {
 	spec, rec := &f.Workspace.Spec, f.Record
 	switch {
+	case state == Unlisted:
+		return FindArchives
 	case rec.Recovering():
 		return f.recovery()
 	case rec.Moving() && !rec.Switched():
@@ -163,7 +212,7 @@ func (f Facts) deletion(state State) Action {
 		return f.moveBeforeSwitch(state)
 	case rec.Moving() && state == Present:
 		return ContinueMove
-	case policy == v1alpha1.DeletionBackUpAndDelete && (rec.Known() || f.Have != nil) && !rec.LastBackupDone:
+	case f.NeedsLastBackup() && (rec.Known() || f.Have != nil):
 		return BackUpLast
 	case policy.RemovesData():
 		return Delete
@@ -176,10 +225,20 @@ func (f Facts) wantsRecovery(state State) bool {
 	if state == Unrecorded && len(f.Record.Recoveries) == 0 {
 		return false
 	}
+	return f.isRequested()
+}
+
+func (f Facts) isRequested() bool {
 	return f.Workspace.Spec.Recover != nil && !f.Recovered() && !f.RecoveryFailed()
 }
 
-// Recovered reports whether the record or the data has the request in spec.recover.
+// NeedsLastBackup reports whether a deletion waits for a backup.
+func (f Facts) NeedsLastBackup() bool {
+	policy := f.Workspace.Spec.DeletionPolicy
+	return f.deleted() && policy == v1alpha1.DeletionBackUpAndDelete && !f.Record.LastBackupDone
+}
+
+// Recovered reports whether the record or the data has the request in spec.recover, so that it does not run again.
 func (f Facts) Recovered() bool {
 	done := slices.Concat(f.Record.Recoveries, f.Have.GetUserData().GetIdentity().GetRecoveries())
 	request := f.Workspace.Spec.Recover

@@ -40,6 +40,7 @@ func changes() map[string]func(*Facts) {
 			f.Record.Move = &record.Move{Move: v1alpha1.Move{To: dedicated, Step: step, PausedAt: &metav1.Time{}}}
 		}
 	}
+	preparing := &record.Move{Move: v1alpha1.Move{To: dedicated, Step: v1alpha1.MovePreparing}}
 	recovery := func(step record.RecoveryStep) func(*Facts) {
 		return func(f *Facts) { f.Record.Recovery = &record.Recovery{Recover: request, Step: step} }
 	}
@@ -49,6 +50,12 @@ func changes() map[string]func(*Facts) {
 		}
 	}
 	return map[string]func(*Facts){
+		"unprepared":      func(f *Facts) { f.Unprepared = true },
+		"serving":         func(f *Facts) { f.Serving = true },
+		"surveyed":        func(f *Facts) { f.MayHaveArchives = true },
+		"archives":        func(f *Facts) { f.Record.Archives = record.EarlierArchives },
+		"no archives":     func(f *Facts) { f.Record.Archives = record.NoArchives },
+		"preparing":       func(f *Facts) { f.Record.Move = preparing },
 		"no record":       func(f *Facts) { f.Record = &record.Record{Isolation: shared} },
 		"user down":       func(f *Facts) { f.Reached, f.Have = false, nil },
 		"note down":       func(f *Facts) { f.Have.NoteData, f.Have.Usage.AsOf = nil, nil },
@@ -85,7 +92,20 @@ func changes() map[string]func(*Facts) {
 
 func TestWhatHappensNext(t *testing.T) {
 	t.Parallel()
-	for facts, want := range map[string]Plan{
+	type next struct {
+		State    State
+		Register Registration
+		Thaw     bool
+		Action   Action
+	}
+	for facts, want := range map[string]next{
+		// a lost cluster
+		"no record, absent, surveyed":                        {Unlisted, "", false, FindArchives},
+		"no record, absent, surveyed, no archives":           {New, Create, false, ""},
+		"no record, absent, surveyed, archives":              {Archived, MarkUnavailable, false, ""},
+		"no record, absent, surveyed, archives, restoreFrom": {New, Create, false, ""},
+		"no record, surveyed":                                {Present, Open, false, ""},
+
 		// create
 		"no record, absent":    {New, Create, false, ""},
 		"no record, user down": {Unreachable, "", false, ""},
@@ -151,12 +171,42 @@ func TestWhatHappensNext(t *testing.T) {
 		"BackUpAndDelete, no notes":           {NoNotes, "", false, BackUpLast},
 		"BackUpAndDelete, backed up":          {Present, "", false, Delete},
 	} {
-		f := healthy()
-		for word := range strings.SplitSeq(facts, ", ") {
-			changes()[word](&f)
-		}
-		if got := Decide(f); got != want {
+		p := decide(facts)
+		if got := (next{p.State, p.Register, p.Thaw, p.Action}); got != want {
 			t.Errorf("%s: got %+v, want %+v", facts, got, want)
+		}
+	}
+}
+
+func decide(facts string) Plan {
+	f := healthy()
+	for word := range strings.SplitSeq(facts, ", ") {
+		changes()[word](&f)
+	}
+	return Decide(f)
+}
+
+func TestBackupsRunWheneverPeopleCanWrite(t *testing.T) {
+	t.Parallel()
+	for facts, want := range map[string]bool{
+		"Dedicated, preparing": true, "recover, checking": true, "user down, serving": true,
+		"Dedicated, moving": false, "recover, loading": false, "suspended": false, "no notes": false,
+		"user down": false, "restoreFrom": false,
+	} {
+		if got := decide(facts).Backups; got != want {
+			t.Errorf("%s: %t", facts, got)
+		}
+	}
+}
+
+func TestASuspendedStackRunsForWorkOnItsData(t *testing.T) {
+	t.Parallel()
+	for facts, want := range map[string]bool{
+		"recover": true, "loading": true, "moving": true, "BackUpAndDelete": true,
+		"Dedicated": false, "recover, id in record": false, "BackUpAndDelete, backed up": false, "Delete": false,
+	} {
+		if p := decide("unprepared, switched, suspended, " + facts).Prepare; (p.ApplyStack && p.RunStack) != want {
+			t.Errorf("%s: %+v", facts, p)
 		}
 	}
 }

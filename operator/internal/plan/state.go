@@ -14,6 +14,8 @@ const (
 	Unreachable State = "unreachable"
 	// New: there is no data, and there never was any.
 	New State = "new"
+	// Unlisted: there is no data, and only the backup storage can say whether there ever was any.
+	Unlisted State = "unlisted"
 	// Unconfirmed: the user service has the data, and the note service has not responded.
 	Unconfirmed State = "unconfirmed"
 	// Unidentified: an earlier release created the data after the migration, so it has no identity yet.
@@ -24,6 +26,7 @@ const (
 	NoPeople  State = "the database users does not have the workspace's data"
 	NoNotes   State = "the database notes does not have the workspace's data"
 	OtherData State = "the databases have other data than the workspace had"
+	Archived  State = "the workspace has no data, but its backup storage has archives"
 	// Unrecorded: the request in spec.recover may have run long ago, and its archive may be outdated.
 	Unrecorded State = "the workspace has no data, and spec.recover shows that it once had some " +
 		"(for a new workspace, remove that field)"
@@ -31,7 +34,7 @@ const (
 
 // IsMissing reports whether the data is known to be absent.
 func (s State) IsMissing() bool {
-	return s == NoPeople || s == NoNotes || s == OtherData || s == Unrecorded
+	return s == NoPeople || s == NoNotes || s == OtherData || s == Archived || s == Unrecorded
 }
 
 // Compare returns the state of a workspace that should exist with the identity dataID, or with any if that is

@@ -6,7 +6,6 @@
 package record
 
 import (
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,7 +15,7 @@ import (
 	"noteworks.dev/operator/api/v1alpha1"
 )
 
-// Record is what the operator knows about one slug in one namespace.
+// Record is what the operator knows about one slug in one namespace. Only the methods in change.go change it.
 type Record struct {
 	Namespace string `json:"namespace"`
 	Slug      string `json:"slug"`
@@ -30,8 +29,15 @@ type Record struct {
 	WorkspaceID string `json:"workspaceID,omitempty"`
 	// DataID is empty until services of release 0.5.0 or later have reported it.
 	DataID string `json:"dataID,omitempty"`
-	// Recoveries are the request ids that must not run again.
+	// Archives says what the backup storage had before the workspace existed; empty if nobody has looked.
+	Archives Archives `json:"archives,omitempty"`
+	// Recoveries are the request ids that must not run again. Abandoned are those among them that did not succeed.
 	Recoveries []string `json:"recoveries,omitempty"`
+	Abandoned  []string `json:"abandoned,omitempty"`
+	// Requested is the id that spec.recover had at the last reconcile.
+	Requested string `json:"requested,omitempty"`
+	// ScheduledAt is when the schedule last began a backup.
+	ScheduledAt time.Time `json:"scheduledAt,omitzero"`
 
 	// Restore is the outcome of spec.restoreFrom so far, as a reason of the condition Restored.
 	Restore      string `json:"restore,omitempty"`
@@ -42,7 +48,14 @@ type Record struct {
 	Recovery       *Recovery `json:"recovery,omitempty"`
 
 	stored *corev1.ConfigMap // nil before the first write
+	ended  bool              // Save deletes it
 }
+
+// Archives is the result of a look into the backup storage.
+type Archives string
+
+// Values of Archives.
+const NoArchives, EarlierArchives Archives = "none", "found"
 
 // Owner is a NoteWorkspace in the record's namespace.
 type Owner struct {
@@ -102,15 +115,6 @@ func (r *Record) Switched() bool { return r.Moving() && r.Move.To == r.Isolation
 
 // Recovering reports whether a recovery runs.
 func (r *Record) Recovering() bool { return r.Recovery != nil && r.Recovery.Step != Failed }
-
-// AddRecoveries remembers request ids.
-func (r *Record) AddRecoveries(ids ...string) {
-	for _, id := range ids {
-		if !slices.Contains(r.Recoveries, id) {
-			r.Recoveries = append(r.Recoveries, id)
-		}
-	}
-}
 
 // TraceParent returns the trace of a running recovery or move, or "".
 func (r *Record) TraceParent() string {

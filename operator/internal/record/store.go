@@ -75,6 +75,13 @@ func (s Store) List(ctx context.Context, owner client.ObjectKey) ([]*Record, err
 	return all, failed
 }
 
+// IsEmpty reports whether there is no record at all.
+func (s Store) IsEmpty(ctx context.Context) (bool, error) {
+	var list corev1.ConfigMapList
+	err := s.Live.List(ctx, &list, client.InNamespace(s.Namespace), client.HasLabels{labelRecord}, client.Limit(1))
+	return len(list.Items) == 0 && list.Continue == "", err
+}
+
 func parse(stored *corev1.ConfigMap) (r *Record, err error) {
 	r = &Record{stored: stored}
 	if r.IsLegacy() {
@@ -97,8 +104,12 @@ func (r *Record) Exists() bool { return r.stored != nil }
 // IsLegacy reports whether a release before 0.5.0 wrote r. It knows only an object, and is never saved again.
 func (r *Record) IsLegacy() bool { return r.Exists() && r.stored.Data[legacyKey] != "" }
 
-// Save writes r if it has changed. If somebody else has changed it since it was read, the error is a conflict.
+// Save writes r if it has changed, or deletes it if it has ended. If somebody else has changed it since it was read,
+// the error is a conflict.
 func (s Store) Save(ctx context.Context, r *Record) error {
+	if r.ended {
+		return s.Delete(ctx, r)
+	}
 	text, err := json.Marshal(r)
 	if err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/google/uuid"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"noteworks.dev/operator/api/v1alpha1"
@@ -25,36 +26,40 @@ import (
 type Registration struct {
 	// Facts get the service's response, which is a newer observation.
 	*plan.Facts
-	Site   site.Site
-	Health health.Health
+	// Found is the workspace before this reconcile. Applied means that it has been registered since.
+	Found   *workspacev1.Workspace
+	Applied bool
+	Site    site.Site
+	Health  health.Health
 	// Operator is the operator's service account, for messages.
 	Operator string
 	Now      time.Time
 }
 
-// Run carries out the plan's registration and thaw. It returns the plan for the new facts, and the condition
-// Registered.
-func (r Registration) Run(ctx context.Context, p plan.Plan) (plan.Plan, metav1.Condition, error) {
-	before := r.Have
-	got, err := r.apply(ctx, p.Register)
-	if err == nil && got != before {
-		r.Have = got
-		r.announceChange(ctx, before)
-		p = plan.Decide(*r.Facts)
+// Run carries out the plan's registration and thaw, and returns the condition Registered. That is zero if the
+// facts have changed, and need another plan.
+func (r Registration) Run(ctx context.Context, p plan.Plan) (_ metav1.Condition, err error) {
+	if !r.Applied {
+		var got *workspacev1.Workspace
+		if got, err = r.apply(ctx, p.Register); err == nil && got != r.Have {
+			r.Have = got
+			r.announceChange(ctx, r.Found)
+			return metav1.Condition{}, nil
+		}
 	}
 	remember(*r.Facts, p)
 	if err == nil && p.Thaw {
-		err = r.thaw(ctx, before)
+		err = r.thaw(ctx, r.Found)
 	}
 	if err == nil {
-		return p, r.registered(p), nil
+		return r.registered(p), nil
 	}
 	problem, err := r.Site.Explain(err, r.Health, r.Operator)
 	if p.State.IsMissing() {
 		problem = condition.False(condition.ReasonDataMissing,
 			string(p.State)+", and its address could not be closed: "+problem.Message)
 	}
-	return p, problem, err
+	return problem, err
 }
 
 func (r Registration) apply(ctx context.Context, what plan.Registration) (*workspacev1.Workspace, error) {
@@ -66,7 +71,7 @@ func (r Registration) apply(ctx context.Context, what plan.Registration) (*works
 	case "":
 		return r.Have, nil
 	case plan.MarkUnavailable:
-		return r.Site.MarkUnavailable(ctx, r.Have, r.Record.WorkspaceID)
+		return r.Site.MarkUnavailable(ctx, r.Have, cmp.Or(r.Record.WorkspaceID, uuid.NewString()))
 	case plan.Identify:
 		options.Identity = &workspacev1.DataIdentity{Id: retention.LegacyPrefix + r.Have.GetWorkspaceId()}
 	case plan.Create:
@@ -79,19 +84,17 @@ func (r Registration) apply(ctx context.Context, what plan.Registration) (*works
 	return r.Site.Apply(ctx, r.Have, options)
 }
 
-// remember adds what the databases have shown to the record. It never replaces an identity.
+// remember adds what the databases have shown to the record.
 func remember(f plan.Facts, p plan.Plan) {
 	rec, identity := f.Record, f.Have.GetUserData().GetIdentity()
 	switch {
 	case p.State == plan.Unrecorded && len(rec.Recoveries) == 0:
-		rec.AddRecoveries(f.Workspace.Spec.Recover.RequestID)
+		rec.Abandon(f.Workspace.Spec.Recover.RequestID)
 	case rec.Recovering():
 	case p.State == plan.NoPeople || p.State == plan.OtherData:
-		rec.WorkspaceID = cmp.Or(rec.WorkspaceID, f.Have.GetWorkspaceId())
+		rec.Identify(cmp.Or(rec.WorkspaceID, f.Have.GetWorkspaceId()), "")
 	case f.Have != nil:
-		rec.WorkspaceID = f.Have.GetWorkspaceId()
-		rec.DataID = cmp.Or(rec.DataID, identity.GetId())
-		rec.AddRecoveries(identity.GetRecoveries()...)
+		rec.Identify(f.Have.GetWorkspaceId(), identity.GetId(), identity.GetRecoveries()...)
 	}
 }
 
@@ -109,9 +112,11 @@ func (r Registration) registered(p plan.Plan) metav1.Condition {
 	switch {
 	case p.Register == "" && r.Record.Recovering():
 		return condition.False(condition.ReasonRecovering, "the workspace opens when the recovery has ended")
+	case p.State == plan.Unlisted:
+		return condition.False(condition.ReasonListingArchives, "the backup storage may have this workspace")
 	case p.State.IsMissing() && r.RecoveryFailed():
 		return condition.False(condition.ReasonDataMissing,
-			string(p.State)+"; "+workflow.Recovered(*r.Facts, "").Message)
+			string(p.State)+"; "+workflow.Recovered(*r.Facts, workflow.Progress{}).Message)
 	case p.State.IsMissing():
 		return condition.False(condition.ReasonDataMissing, string(p.State))
 	case p.State == plan.Unconfirmed || r.Have.GetPolicy().GetUnavailable():

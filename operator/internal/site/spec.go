@@ -55,6 +55,17 @@ func policyOf(spec *v1alpha1.NoteWorkspaceSpec) *workspacev1.Policy {
 	return policy
 }
 
+// SignUpOf returns who can join by a policy. With domains, everybody else needs an invitation.
+func SignUpOf(policy *workspacev1.Policy) v1alpha1.SignUp {
+	switch {
+	case policy.GetSignUp() == workspacev1.SignUp_SIGN_UP_CLOSED:
+		return v1alpha1.SignUpClosed
+	case policy.GetSignUp() == workspacev1.SignUp_SIGN_UP_INVITATION, len(policy.GetEmailDomains()) > 0:
+		return v1alpha1.SignUpInvite
+	}
+	return v1alpha1.SignUpOpen
+}
+
 func orZero(n *int32) int32 {
 	if n == nil {
 		return 0

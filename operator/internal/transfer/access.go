@@ -33,7 +33,7 @@ func (j *Jobs) grant(ctx context.Context, t Task, job *batchv1.Job) error {
 	if t.ToUser.URL != "" {
 		audiences["to-user"], audiences["to-note"] = t.ToUser.Audience, t.ToNote.Audience
 	}
-	if t.Kind == List {
+	if !t.Kind.needsStack() {
 		clear(audiences)
 	}
 	for name, audience := range audiences {

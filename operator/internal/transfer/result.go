@@ -26,6 +26,10 @@ type Result struct {
 	Omitted  int32               `json:"omitted"`
 	// Held are the archives that this backup has held.
 	Held []retention.Archive `json:"held"`
+	// DeletedAt is when the folder's workspace was last deleted on purpose.
+	DeletedAt time.Time `json:"deletedAt,omitzero"`
+	// Folders are those of the store, as namespace/name, without the number Omitted.
+	Folders []string `json:"folders,omitempty"`
 }
 
 // maxMessage is what Kubernetes keeps of a termination message in a pod with up to four containers.
@@ -43,12 +47,12 @@ func TerminationMessage(output []byte) string {
 		w := gzip.NewWriter(&packed)
 		_ = errors.Join(json.NewEncoder(w).Encode(r), w.Close()) // a buffer takes everything
 		message := base64.StdEncoding.EncodeToString(packed.Bytes())
-		if len(message) <= maxMessage || len(r.Archives) == 0 {
+		if len(message) <= maxMessage || len(r.Archives)+len(r.Folders) == 0 {
 			return message
 		}
-		cut := 1 + len(r.Archives)/20
-		r.Archives = r.Archives[:len(r.Archives)-cut]
-		r.Omitted += int32(cut)
+		had := len(r.Archives) + len(r.Folders)
+		r.Archives, r.Folders = r.Archives[:len(r.Archives)*19/20], r.Folders[:len(r.Folders)*19/20]
+		r.Omitted += int32(had - len(r.Archives) - len(r.Folders))
 	}
 }
 

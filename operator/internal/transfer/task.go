@@ -28,8 +28,15 @@ const (
 	// Copy fills the frozen target of a move or a recovery, by way of the archive.
 	Copy Kind = "copy"
 	// List lists the archive's folder.
-	List Kind = "list"
+	List Kind = "ls"
+	// MarkDeleted notes in that folder that its workspace was deleted on purpose.
+	MarkDeleted Kind = "mark-deleted"
+	// Folders lists the workspaces that have a folder in the platform's store.
+	Folders Kind = "folders"
 )
+
+// needsStack reports whether the command calls a workspace's services.
+func (k Kind) needsStack() bool { return k == Backup || k == Restore || k == Copy }
 
 // Task is the work of one Job.
 type Task struct {
@@ -68,6 +75,9 @@ func ArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time) string {
 	return ws.Name + "/" + at.UTC().Format(timeInName) + ".zip"
 }
 
+// AnyArchive returns the name for a task that concerns the whole folder.
+func AnyArchive(ws *v1alpha1.NoteWorkspace) string { return ws.Name + "/any.zip" }
+
 // IsArchiveName reports whether ArchiveName can return name for ws.
 func IsArchiveName(ws *v1alpha1.NoteWorkspace, name string) bool {
 	at, err := time.Parse(timeInName+".zip", strings.TrimPrefix(name, ws.Name+"/"))
@@ -80,8 +90,8 @@ func KeptArchiveName(ws *v1alpha1.NoteWorkspace, at time.Time, purpose string) s
 }
 
 func arguments(t Task, archive string) []string {
-	if t.Kind == List {
-		return []string{"archive", "ls", archive}
+	if !t.Kind.needsStack() {
+		return []string{"archive", string(t.Kind), archive}
 	}
 	args := []string{
 		string(t.Kind), archive, "--workspace", t.Workspace.SlugOrName(), "-o", "json",

@@ -191,6 +191,9 @@ func (j *Jobs) build(template *batchv1.CronJob, t Task) (*batchv1.Job, error) {
 // address returns the archive's URL.
 func (j *Jobs) address(t Task) (string, error) {
 	store, name := j.Config.Store, t.Workspace.Namespace+"/"+t.Archive
+	if t.Kind == Folders {
+		name = t.Archive
+	}
 	if t.Bucket != nil {
 		store, name = t.Bucket.URL, t.Archive
 	}

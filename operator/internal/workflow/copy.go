@@ -94,6 +94,8 @@ func (w Workflow) run(ctx context.Context, task transfer.Task) (transfer.State, 
 		return transfer.State{}, err
 	case state.Blocked || state.Failed:
 		return state, failure(state.Message)
+	case state.Running && !state.Done:
+		return state, working(state.Message)
 	case !state.Done:
 		return state, errors.New(state.Message)
 	}

@@ -25,7 +25,7 @@ func (w Workflow) BackUpLast(ctx context.Context) (metav1.Condition, error) {
 	case !state.Done:
 		return condition.False(condition.ReasonDeleting, "the last backup is being written: "+state.Message), nil
 	}
-	w.Record.LastBackupDone = true
+	w.Record.EndLastBackup()
 	report.Event(ctx, condition.ReasonLastBackup,
 		"The archive "+task.Archive+" has everything. A new NoteWorkspace in this namespace can restore it.")
 	return condition.False(condition.ReasonDeleting, "the last backup is complete"), nil
@@ -38,4 +38,16 @@ func LastBackup(ws *v1alpha1.NoteWorkspace) metav1.Condition {
 
 func lastArchive(ws *v1alpha1.NoteWorkspace) string {
 	return transfer.KeptArchiveName(ws, ws.DeletionTimestamp.Time, "last")
+}
+
+// MarkDeleted notes in the backup storage that the archives there belong to a workspace that was deleted on purpose.
+// It returns the condition Ready while it waits. A failure does not hold the deletion up.
+func (w Workflow) MarkDeleted(ctx context.Context) (waiting metav1.Condition, _ error) {
+	task := w.Site.Task(transfer.MarkDeleted, "deleted-"+string(w.Workspace.UID), transfer.AnyArchive(w.Workspace))
+	task.Urgent = true
+	state, err := w.Tasks.Run(ctx, task)
+	if err == nil && !state.Done && !state.Blocked {
+		waiting = condition.False(condition.ReasonDeleting, "noting the deletion beside its archives: "+state.Message)
+	}
+	return waiting, err
 }

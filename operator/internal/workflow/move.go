@@ -2,9 +2,7 @@ package workflow
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/google/uuid"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,28 +18,24 @@ import (
 // The target of a move is frozen from its creation, and the source from Pausing on. One write of the record changes
 // its isolation: before it, only the source is ever thawed, and after it, only the target.
 
-// moveStep is a step of a move, with its words for the condition Ready.
-type moveStep struct {
-	name    v1alpha1.MoveStep
-	run     func(Workflow, context.Context) error
-	message string
-}
-
-// moveSteps returns the steps of a move that succeeds, in their order.
-func moveSteps() []moveStep {
-	return []moveStep{
-		{v1alpha1.MovePreparing, Workflow.prepareTarget, "starting the target; people work as usual"},
-		{v1alpha1.MoveChecking, Workflow.checkMove, "checking both stacks and the storage; people work as usual"},
-		{v1alpha1.MovePausing, Workflow.pauseSource, "pausing writes"},
-		{v1alpha1.MoveCopying, Workflow.copySource, "copying and comparing; writes are paused"},
-		{v1alpha1.MoveSwitching, Workflow.openTarget, "opening the target"},
-		{v1alpha1.MoveCleaningUp, Workflow.removeSource, "removing the source; people work as usual"},
+// move returns the recorded move.
+func (w Workflow) move() procedure[v1alpha1.MoveStep] {
+	m := w.Record.Move
+	return procedure[v1alpha1.MoveStep]{
+		steps: []step[v1alpha1.MoveStep]{
+			{v1alpha1.MovePreparing, Workflow.prepareTarget, "starting the target; people work as usual"},
+			{v1alpha1.MoveChecking, Workflow.checkMove, "checking both stacks and the storage; people work as usual"},
+			{v1alpha1.MovePausing, Workflow.pauseSource, "pausing writes"},
+			{v1alpha1.MoveCopying, Workflow.copySource, "copying and comparing; writes are paused"},
+			{v1alpha1.MoveSwitching, Workflow.openTarget, "opening the target"},
+			{v1alpha1.MoveCleaningUp, Workflow.finishMove, "removing the source; people work as usual"},
+		},
+		undo: step[v1alpha1.MoveStep]{
+			v1alpha1.MoveCancelling, Workflow.undoMove, "undoing the move to " + string(m.To),
+		},
+		at: m.Step, since: m.StepStartedAt.Time, advance: w.Record.AdvanceMove,
+		fail: func(why string) { w.Record.FailMove(why, w.Workspace.Generation) },
 	}
-}
-
-// moveIndex returns the position of a running move in moveSteps, or -1 while it is being cancelled.
-func moveIndex(m *record.Move) int {
-	return slices.IndexFunc(moveSteps(), func(s moveStep) bool { return s.name == m.Step })
 }
 
 func (w Workflow) beginMove(ctx context.Context) Progress {
@@ -50,52 +44,38 @@ func (w Workflow) beginMove(ctx context.Context) Progress {
 	if err != nil {
 		return Progress{Detail: err.Error()}
 	}
-	m := &record.Move{
+	w.Record.BeginMove(&record.Move{
 		Move: v1alpha1.Move{
 			To: ws.Spec.Isolation, StartedAt: metav1.NewTime(w.Now).Rfc3339Copy(), WorkspaceID: uuid.NewString(),
 			TraceParent: report.TraceParent(ctx),
 		},
 		Archive: transfer.ArchiveName(ws, w.Now),
 		Usage:   v1alpha1.Usage{Notes: used.GetNotes(), Bytes: used.GetBytes()},
+	}, w.Now)
+	switch {
+	case w.Site.Dedicated:
+	case retained: // a cancelled move would delete it
+		w.Record.FailMove("the namespace has the retained stack of an earlier workspace with this slug: "+
+			"delete its volumes, Secrets and ConfigMap", ws.Generation)
+		w.Record.AdvanceMove(v1alpha1.MoveFailed, w.Now)
+	default:
+		w.Record.UseStack(ws.Spec.Dedicated)
 	}
-	w.Record.Move = m
-	if w.Site.Dedicated {
-		return w.moveTo(v1alpha1.MovePreparing)
-	}
-	if retained { // a cancelled move would delete it
-		m.FailedGeneration = ws.Generation
-		m.Failure = "the namespace has the retained stack of an earlier workspace with this slug: " +
-			"delete its volumes, Secrets and ConfigMap"
-		return w.moveTo(v1alpha1.MoveFailed)
-	}
-	w.Record.Dedicated = ws.Spec.Dedicated
-	return w.moveTo(v1alpha1.MovePreparing)
+	return Progress{Advanced: true}
 }
 
-func (w Workflow) continueMove(ctx context.Context) Progress {
-	m, steps := w.Record.Move, moveSteps()
-	i := moveIndex(m)
-	if i < 0 {
-		return w.cancelMove(ctx)
+func (w Workflow) finishMove(ctx context.Context) error {
+	if err := w.removeSource(ctx); err != nil {
+		return err
 	}
-	err := steps[i].run(w, ctx)
-	if f, failed := errors.AsType[failure](err); failed {
-		m.Failure, m.FailedGeneration = string(f), w.Workspace.Generation
-		return w.moveTo(v1alpha1.MoveCancelling)
-	}
-	if err != nil {
-		return Progress{Detail: err.Error()}
-	}
-	if i+1 < len(steps) {
-		return w.moveTo(steps[i+1].name)
-	}
+	m := w.Record.Move
 	message := fmt.Sprintf("The workspace is %s now. The archive %s has it as it was before.", m.To, m.Archive)
 	if !w.Site.Dedicated {
 		message += ExternalData(w.Record.Dedicated)
 	}
 	report.Event(ctx, condition.EventMoved, message)
-	w.Record.Move = nil
-	return Progress{Advanced: true}
+	w.Record.EndMove()
+	return nil
 }
 
 // ExternalData returns a sentence about the data of a removed stack that the operator does not delete, or "".
@@ -106,51 +86,38 @@ func ExternalData(d *v1alpha1.Dedicated) string {
 	return " Delete the data in your own PostgreSQL or NATS yourself."
 }
 
-func (w Workflow) cancelMove(ctx context.Context) Progress {
+func (w Workflow) undoMove(ctx context.Context) error {
 	if err := w.reopenSource(ctx); err != nil {
-		return Progress{Detail: err.Error()}
+		return err
 	}
 	if w.Record.Move.Failure != "" {
-		return w.moveTo(v1alpha1.MoveFailed)
+		w.Record.AdvanceMove(v1alpha1.MoveFailed, w.Now)
+		return nil
 	}
 	report.Event(ctx, condition.EventMoveCancelled, "The workspace stays where it was.")
-	w.Record.Move = nil
-	return Progress{Advanced: true}
-}
-
-// moveTo records a step. The next reconcile runs it.
-func (w Workflow) moveTo(step v1alpha1.MoveStep) Progress {
-	m := w.Record.Move
-	m.Step = step
-	m.StepStartedAt = metav1.NewMicroTime(w.after(m.StepStartedAt.Time))
-	switch step {
-	case v1alpha1.MovePausing:
-		m.PausedAt = new(metav1.NewTime(w.Now).Rfc3339Copy())
-	case v1alpha1.MoveSwitching:
-		w.Record.Isolation, w.Record.WorkspaceID = m.To, m.WorkspaceID
-	}
-	return Progress{Advanced: true}
+	w.Record.EndMove()
+	return nil
 }
 
 // Moved returns the condition Ready while the workspace is not settled where its spec says, and otherwise the zero
 // value.
-func Moved(f plan.Facts, detail string) metav1.Condition {
+func Moved(f plan.Facts, progress Progress) metav1.Condition {
 	m, spec := f.Record.Move, &f.Workspace.Spec
 	switch {
 	case f.MoveFailed():
 		return condition.False(condition.ReasonMoveFailed, fmt.Sprintf(
 			"the workspace is still %s and accepts writes, because its move has failed: %s; "+
 				"set spec.isolation back, and change it again to retry", f.Record.Isolation, m.Failure))
-	case f.Record.Moving() && moveIndex(m) < 0:
-		message := "undoing the move to " + string(m.To)
-		return condition.False(condition.ReasonMoveCancelling, joined(message, joined(m.Failure, detail)))
 	case f.Record.Moving():
-		i, steps := moveIndex(m), moveSteps()
-		message := fmt.Sprintf("moving %d notes and %d MB to %s, step %d of %d: %s",
-			m.Usage.Notes, m.Usage.Bytes>>20, m.To, i+1, len(steps), steps[i].message)
-		return condition.False("Move"+string(m.Step), joined(message, detail))
+		message := Workflow{Facts: f}.move().describe(m.Failure)
+		if m.Step != v1alpha1.MoveCancelling {
+			message = fmt.Sprintf("moving %d notes and %d MB to %s, %s",
+				m.Usage.Notes, m.Usage.Bytes>>20, m.To, message)
+		}
+		const giveUp = "before step 5, set spec.isolation back"
+		return progress.condition("Move"+string(m.Step), message, condition.ReasonMoveStalled, giveUp)
 	case spec.Isolation != f.Record.Isolation && !spec.Suspended:
-		return condition.False(condition.ReasonMovePreparing, joined("a move is about to begin", detail))
+		return condition.False(condition.ReasonMovePreparing, joined("a move is about to begin", progress.Detail))
 	}
 	return metav1.Condition{}
 }

@@ -12,6 +12,7 @@ import (
 
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/plan"
+	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/site"
 	"noteworks.dev/operator/internal/stack"
@@ -118,7 +119,9 @@ func (w Workflow) copySource(ctx context.Context) error {
 	if err == nil {
 		err = to.verify(ctx)
 	}
-	m.CopyStarted = m.CopyStarted || state.Running || state.Done
+	if state.Running || state.Done {
+		w.Record.StartCopy()
+	}
 	limit := copyTimeout + time.Duration(m.Usage.Bytes>>20+int64(m.Usage.Notes)/100)*time.Second
 	if !m.CopyStarted && state.Message != "" { // without a message, the Job could not be read
 		limit = startTimeout
@@ -140,7 +143,7 @@ func (w Workflow) openTarget(ctx context.Context) error {
 	if err != nil && w.Site.Dedicated {
 		return fmt.Errorf("the platform: %w", err)
 	}
-	if err := w.Site.Thaw(ctx, w.Record.WorkspaceID, w.after(m.StepStartedAt.Time)); err != nil {
+	if err := w.Site.Thaw(ctx, w.Record.WorkspaceID, record.After(m.StepStartedAt.Time, w.Now)); err != nil {
 		return err
 	}
 	paused := w.Now.Sub(cmp.Or(m.PausedAt, &m.StartedAt).Time).Round(time.Second)
@@ -212,7 +215,7 @@ func (w Workflow) reopenSource(ctx context.Context) error {
 	m, to := w.Record.Move, w.moveTarget()
 	if m.PausedAt != nil {
 		// If this fails, the controller thaws the source after the move has ended.
-		_ = w.Site.Thaw(ctx, w.Record.WorkspaceID, w.after(m.StepStartedAt.Time))
+		_ = w.Site.Thaw(ctx, w.Record.WorkspaceID, record.After(m.StepStartedAt.Time, w.Now))
 	}
 	if err := w.Tasks.Cancel(ctx, to.checkID(), to.copyID()); err != nil {
 		return err

@@ -20,71 +20,35 @@ import (
 	"noteworks.dev/services/noteworks/retention"
 )
 
-// recoveryStep is a step of a recovery, with its words for the condition Recovered.
-type recoveryStep struct {
-	name    record.RecoveryStep
-	run     func(Workflow, context.Context) error
-	message string
-}
-
-// recoverySteps returns the steps of a recovery that succeeds, in their order.
-func recoverySteps() []recoveryStep {
-	return []recoveryStep{
-		{record.Checking, Workflow.checkArchive, "checking the archive; nothing has changed yet"},
-		{record.Pausing, Workflow.closePresent, "closing the workspace"},
-		{record.BackingUp, Workflow.backUpPresent, "backing up the present notes"},
-		{record.Replacing, Workflow.replacePresent, "emptying the workspace"},
-		{record.Copying, Workflow.fillRecovered, "loading and comparing"},
+// recovery returns the recorded recovery.
+func (w Workflow) recovery() procedure[record.RecoveryStep] {
+	r := w.Record.Recovery
+	return procedure[record.RecoveryStep]{
+		steps: []step[record.RecoveryStep]{
+			{record.Checking, Workflow.checkArchive, "checking the archive; nothing has changed yet"},
+			{record.Pausing, Workflow.closePresent, "closing the workspace"},
+			{record.BackingUp, Workflow.backUpPresent, "backing up the present notes"},
+			{record.Replacing, Workflow.replacePresent, "emptying the workspace"},
+			{record.Copying, Workflow.finishRecovery, "loading and comparing"},
+		},
+		undo: step[record.RecoveryStep]{record.Cancelling, Workflow.undoRecovery, "ending the recovery"},
+		at:   r.Step, since: r.StepStartedAt, advance: w.Record.AdvanceRecovery, fail: w.Record.FailRecovery,
 	}
 }
 
-// recoveryIndex returns the position of a running recovery in recoverySteps, or -1 while it is being cancelled.
-func recoveryIndex(r *record.Recovery) int {
-	return slices.IndexFunc(recoverySteps(), func(s recoveryStep) bool { return s.name == r.Step })
-}
-
-// errNotBackedUp means that a database has come back during the recovery.
-var errNotBackedUp = errors.New("the workspace has notes that are not backed up")
-
-func (w Workflow) beginRecovery(ctx context.Context) Progress {
-	w.Record.WorkspaceID = cmp.Or(w.Record.WorkspaceID, uuid.NewString())
-	w.Record.Recovery = &record.Recovery{
+func (w Workflow) beginRecovery(ctx context.Context) {
+	w.Record.Identify(cmp.Or(w.Record.WorkspaceID, uuid.NewString()), "")
+	w.Record.BeginRecovery(&record.Recovery{
 		Recover: *w.Workspace.Spec.Recover, WorkspaceID: uuid.NewString(), DataID: uuid.NewString(),
 		TraceParent: report.TraceParent(ctx),
-	}
-	return w.recoveryTo(record.Checking)
+	}, w.Now)
 }
 
 func (w Workflow) continueRecovery(ctx context.Context) Progress {
-	r, steps := w.Record.Recovery, recoverySteps()
-	i := recoveryIndex(r)
 	if !w.Reached {
-		return Progress{Detail: "the user service does not respond"}
+		return w.recovery().waiting(errors.New("the user service does not respond"), w.Now)
 	}
-	if i < 0 {
-		return w.cancelRecovery(ctx)
-	}
-	err := steps[i].run(w, ctx)
-	f, failed := errors.AsType[failure](err)
-	switch {
-	case failed:
-		r.Failure = string(f)
-		return w.recoveryTo(record.Cancelling)
-	case errors.Is(err, errNotBackedUp):
-		return w.recoveryTo(record.Pausing)
-	case err != nil:
-		return Progress{Detail: err.Error()}
-	case i+1 < len(steps):
-		return w.recoveryTo(steps[i+1].name)
-	}
-	return w.finishRecovery(ctx)
-}
-
-func (w Workflow) recoveryTo(step record.RecoveryStep) Progress {
-	r := w.Record.Recovery
-	r.Step = step
-	r.StepStartedAt = w.after(r.StepStartedAt)
-	return Progress{Advanced: true}
+	return w.recovery().run(ctx, w)
 }
 
 func (w Workflow) recoveryTarget() target {
@@ -110,7 +74,7 @@ func (w Workflow) checkArchive(ctx context.Context) error {
 	if retention.SameData(id, w.Record.DataID) {
 		id = w.Record.DataID
 	}
-	r.DataID = cmp.Or(id, r.DataID)
+	w.Record.RecoverAs(cmp.Or(id, r.DataID))
 	return nil
 }
 
@@ -142,7 +106,7 @@ func (w Workflow) backUpPresent(ctx context.Context) error {
 	if _, err := w.run(ctx, task); err != nil {
 		return err
 	}
-	r.Backup = archive
+	w.Record.SavePresent(archive)
 	return nil
 }
 
@@ -154,13 +118,14 @@ func (w Workflow) replacePresent(ctx context.Context) error {
 		switch {
 		case w.Have.GetNoteData() == nil:
 			return errNoteService
-		case w.hasNotes() && (r.Backup == "" || !frozen):
-			return errNotBackedUp
+		case w.hasNotes() && (r.Backup == "" || !frozen): // a database has come back meanwhile
+			w.Record.AdvanceRecovery(record.Pausing, w.Now)
+			return errRepeat
 		}
 		if err := w.Site.Delete(ctx, w.Have); err != nil {
 			return err
 		}
-		w.Record.WorkspaceID = uuid.NewString() // a deleted id is never used again, not even after a failure
+		w.Record.Identify(uuid.NewString(), "") // a deleted id is never used again, not even after a failure
 	}
 	return w.recoveryTarget().create(ctx, site.Unavailable, r.StepStartedAt)
 }
@@ -182,9 +147,12 @@ func (w Workflow) fillRecovered(ctx context.Context) (err error) {
 	return to.verify(ctx)
 }
 
-// finishRecovery records the new data. The next reconcile opens and thaws it.
-func (w Workflow) finishRecovery(ctx context.Context) Progress {
-	rec, r := w.Record, w.Record.Recovery
+// finishRecovery loads and records the new data. The next reconcile opens and thaws it.
+func (w Workflow) finishRecovery(ctx context.Context) error {
+	if err := w.fillRecovered(ctx); err != nil {
+		return err
+	}
+	r := w.Record.Recovery
 	message := "The workspace has the data of " + r.Archive + ". People sign in with their passwords from then."
 	if r.Empty {
 		message = "The workspace starts again with only its owner."
@@ -194,44 +162,40 @@ func (w Workflow) finishRecovery(ctx context.Context) Progress {
 	}
 	report.Event(ctx, condition.ReasonRecovered, message)
 	if w.Restoring() {
-		rec.Restore = condition.ReasonNotRestored
+		w.Record.EndRestore(condition.ReasonNotRestored, "")
 	}
-	rec.WorkspaceID, rec.DataID = r.WorkspaceID, r.DataID
-	rec.AddRecoveries(r.RequestID)
-	rec.Recovery = nil
-	return Progress{Advanced: true}
+	w.Record.FinishRecovery()
+	return nil
 }
 
-// cancelRecovery discards an unfinished copy. The workspace then has its old data, or none.
-func (w Workflow) cancelRecovery(ctx context.Context) Progress {
+// undoRecovery discards an unfinished copy. The workspace then has its old data, or none.
+func (w Workflow) undoRecovery(ctx context.Context) error {
 	to := w.recoveryTarget()
 	if err := w.Tasks.Cancel(ctx, to.checkID(), to.copyID()); err != nil {
-		return Progress{Detail: err.Error()}
+		return err
 	}
 	if err := to.discard(ctx); err != nil {
-		return Progress{Detail: err.Error()}
+		return err
 	}
-	if w.Record.Recovery.Failure != "" {
-		return w.recoveryTo(record.Failed)
-	}
-	w.Record.Recovery = nil
-	return Progress{Advanced: true}
+	w.Record.EndRecovery(w.Now)
+	return nil
 }
 
 // Recovered returns that condition, or the zero value if there is no recovery to report.
-func Recovered(f plan.Facts, detail string) metav1.Condition {
+func Recovered(f plan.Facts, progress Progress) metav1.Condition {
 	r, request := f.Record.Recovery, f.Workspace.Spec.Recover
 	switch {
-	case f.Record.Recovering() && recoveryIndex(r) < 0:
-		return condition.False(condition.ReasonRecovering, joined("ending the recovery", joined(r.Failure, detail)))
 	case f.Record.Recovering():
-		i, steps := recoveryIndex(r), recoverySteps()
-		message := fmt.Sprintf("step %d of %d: %s", i+1, len(steps), steps[i].message)
-		return condition.False(condition.ReasonRecovering, joined(message, detail))
+		message := Workflow{Facts: f}.recovery().describe(r.Failure)
+		const giveUp = "remove spec.recover"
+		return progress.condition(condition.ReasonRecovering, message, condition.ReasonRecoveryStalled, giveUp)
 	case f.RecoveryFailed():
 		return condition.False(condition.ReasonRecoveryFailed, "the recovery "+r.RequestID+" has failed: "+r.Failure)
 	case request == nil || !f.Record.Known():
 		return metav1.Condition{}
+	case slices.Contains(f.Record.Abandoned, request.RequestID):
+		return condition.True(condition.ReasonNotRecovered,
+			"the request "+request.RequestID+" has ended earlier without success, and does not run again")
 	case f.Recovered():
 		return condition.True(condition.ReasonRecovered, "the request "+request.RequestID+" is done")
 	}

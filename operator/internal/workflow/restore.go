@@ -26,7 +26,7 @@ func (w Workflow) Restore(ctx context.Context) (metav1.Condition, error) {
 	case state.Blocked:
 		return condition.False(condition.ReasonRestoreFailed, state.Message), nil
 	case state.Failed:
-		w.Record.Restore = condition.ReasonRestoreFailed
+		w.Record.EndRestore(condition.ReasonRestoreFailed, "")
 		return condition.False(condition.ReasonRestoreFailed, state.Message), nil
 	case !state.Done:
 		return condition.False(condition.ReasonRestoring, from.Archive+" is being restored: "+state.Message), nil
@@ -39,14 +39,14 @@ func (w Workflow) Restore(ctx context.Context) (metav1.Condition, error) {
 	if err := w.Site.DeleteOwnerSecret(ctx); err != nil { // its password is of no use any more
 		return metav1.Condition{}, err
 	}
-	w.Record.Restore, w.Record.RestoredFrom = condition.ReasonRestored, from.Archive
+	w.Record.EndRestore(condition.ReasonRestored, from.Archive)
 	report.Event(ctx, condition.ReasonRestored, "People sign in with their passwords from "+from.Archive+".")
 	return Restored(w.Facts), nil
 }
 
 // SkipRestore is Restore for a workspace that has data already.
 func (w Workflow) SkipRestore(ctx context.Context) metav1.Condition {
-	w.Record.Restore = condition.ReasonNotRestored
+	w.Record.EndRestore(condition.ReasonNotRestored, "")
 	report.Warning(ctx, condition.ReasonNotRestored,
 		w.Workspace.Spec.RestoreFrom.Archive+" was not restored, because the workspace had data already.")
 	return Restored(w.Facts)

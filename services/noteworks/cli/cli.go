@@ -22,7 +22,12 @@ import (
 )
 
 // Commands that only the operator's Jobs run. The help does not list them.
-const copyCommand, listCommand = "copy", "archive ls"
+const (
+	copyCommand    = "copy"
+	listCommand    = "archive ls"
+	foldersCommand = "archive folders"
+	markCommand    = "archive mark-deleted"
+)
 
 // definition describes a command, whose name has one or two words.
 type definition struct {
@@ -47,6 +52,8 @@ func definitions() []definition {
 		{"restore", "FILE", "restore an archive into a new workspace", restoreFlags, restore},
 		{copyCommand, "FILE", "fill an empty workspace from a frozen one or an archive", copyFlags, copyWorkspace},
 		{listCommand, "FILE", "list the archives in the folder of a file", nil, listArchives},
+		{foldersCommand, "FILE", "list the workspaces in the store that a file is in", nil, listFolders},
+		{markCommand, "FILE", "note in the folder of a file that its workspace was deleted", nil, markDeleted},
 		{"archive verify", "FILE", "verify an archive; needs no running server", nil, verify},
 	}
 }
@@ -75,7 +82,7 @@ func Commands() []*cobra.Command {
 func (d definition) command() *cobra.Command {
 	o := &options{program: "noteworks"}
 	c := &cobra.Command{Use: strings.TrimSpace(d.name[strings.IndexByte(d.name, ' ')+1:] + " " + d.args), Short: d.does}
-	c.Hidden = d.name == copyCommand || d.name == listCommand
+	c.Hidden = slices.Contains([]string{copyCommand, listCommand, foldersCommand, markCommand}, d.name)
 	c.RunE = func(c *cobra.Command, args []string) error {
 		o.words = args
 		if err := d.check(o); err != nil {

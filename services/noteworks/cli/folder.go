@@ -23,16 +23,23 @@ import (
 // holdSuffix names the file beside a held archive. It contains the time until which the archive stays.
 const holdSuffix = ".hold"
 
+// deletedName is the file with the time at which a folder's workspace was deleted on purpose.
+const deletedName = "deleted"
+
 // listing is what a command reports about a folder of archives.
 type listing struct {
 	// Archives are those that can be restored, the newest first.
 	Archives []retention.Archive `json:"archives,omitempty"`
 	// Held are those that this command has held.
 	Held []retention.Archive `json:"held,omitempty"`
+	// DeletedAt is when the workspace was last deleted on purpose.
+	DeletedAt time.Time `json:"deletedAt,omitzero"`
+	// Folders are those two levels below, which are the workspaces of an operator's store.
+	Folders []string `json:"folders,omitempty"`
 }
 
-// listArchives prints the archives in the folder of a file, which need not exist.
-func listArchives(ctx context.Context, s *session) error {
+// withFolder prints what do finds in the folder of a file. Neither has to exist.
+func withFolder(ctx context.Context, s *session, do func(*blob.Bucket) (listing, error)) error {
 	path, err := s.file()
 	if err != nil {
 		return err
@@ -46,12 +53,52 @@ func listArchives(ctx context.Context, s *session) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = folder.Close() }() // it was only read
-	all, err := archivesIn(ctx, folder)
+	defer func() { _ = folder.Close() }() // everything is done
+	found, err := do(folder)
 	if err != nil {
 		return err
 	}
-	return indented(s.out, listing{Archives: all})
+	return indented(s.out, found)
+}
+
+func listArchives(ctx context.Context, s *session) error {
+	return withFolder(ctx, s, func(folder *blob.Bucket) (found listing, err error) {
+		if found.Archives, err = archivesIn(ctx, folder); err != nil {
+			return found, err
+		}
+		found.DeletedAt, err = timeIn(ctx, folder, deletedName)
+		return found, err
+	})
+}
+
+// markDeleted leaves an empty folder alone.
+func markDeleted(ctx context.Context, s *session) error {
+	return withFolder(ctx, s, func(folder *blob.Bucket) (listing, error) {
+		files, _, err := folder.ListPage(ctx, blob.FirstPageToken, 1, nil)
+		if err != nil || len(files) == 0 {
+			return listing{}, err
+		}
+		now := time.Now().UTC()
+		return listing{DeletedAt: now}, folder.WriteAll(ctx, deletedName, []byte(now.Format(time.RFC3339Nano)), nil)
+	})
+}
+
+func listFolders(ctx context.Context, s *session) error {
+	return withFolder(ctx, s, func(store *blob.Bucket) (found listing, _ error) {
+		for list := store.List(nil); ; {
+			file, err := list.Next(ctx)
+			if errors.Is(err, io.EOF) {
+				slices.Sort(found.Folders)
+				return listing{Folders: slices.Compact(found.Folders)}, nil
+			}
+			if err != nil {
+				return found, fmt.Errorf("list the folders: %w", err)
+			}
+			if parts := strings.Split(file.Key, "/"); len(parts) == 3 && strings.HasSuffix(file.Key, ".zip") {
+				found.Folders = append(found.Folders, parts[0]+"/"+parts[1])
+			}
+		}
+	})
 }
 
 // prune deletes older archives beside the one at path, by the rules of package retention.
@@ -114,7 +161,7 @@ func archivesIn(ctx context.Context, folder *blob.Bucket) ([]retention.Archive, 
 		if !usable {
 			continue
 		}
-		if a.HeldUntil, err = heldUntil(ctx, folder, a.Name); err != nil {
+		if a.HeldUntil, err = timeIn(ctx, folder, a.Name+holdSuffix); err != nil {
 			return nil, fmt.Errorf("read %s: %w", a.Name+holdSuffix, err)
 		}
 		all = append(all, a)
@@ -141,8 +188,9 @@ func readArchive(ctx context.Context, folder *blob.Bucket, file *blob.ListObject
 	}, m.Counts["people"] > 0
 }
 
-func heldUntil(ctx context.Context, folder *blob.Bucket, name string) (time.Time, error) {
-	text, err := folder.ReadAll(ctx, name+holdSuffix)
+// timeIn returns the time in a file, or zero if there is no such file.
+func timeIn(ctx context.Context, folder *blob.Bucket, name string) (time.Time, error) {
+	text, err := folder.ReadAll(ctx, name)
 	if gcerrors.Code(err) == gcerrors.NotFound {
 		return time.Time{}, nil
 	}

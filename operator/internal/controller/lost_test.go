@@ -1,0 +1,202 @@
+package controller_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
+	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/route"
+	"noteworks.dev/operator/internal/transfer"
+)
+
+// loseCluster leaves only the archives, and the object as Git has it.
+func (m *mover) loseCluster() {
+	m.Helper()
+	m.in[shared].Erase()
+	m.in[own].Erase()
+	m.stacks.exists = false
+	m.replace()
+	m.loseRecords()
+	m.must(m.Client.DeleteAllOf(m.Context(), &v1alpha1.NoteWorkspaceBackup{}, client.InNamespace(m.namespace)))
+	m.must(m.Client.DeleteAllOf(m.Context(), &corev1.Secret{}, client.InNamespace(m.namespace)))
+	clear(m.storage.ended)
+	m.restart()
+	m.reconciler.Config.BackupStore = "s3://backups"
+}
+
+func TestAWorkspaceOfALostClusterIsMissingUntilItIsRecovered(t *testing.T) {
+	t.Parallel()
+	for _, isolation := range []v1alpha1.Isolation{shared, own} {
+		t.Run(string(isolation), func(t *testing.T) {
+			t.Parallel()
+			m := startMover(t, route.None, isolation)
+			m.write("ab")
+			archive := m.backUpNow()
+
+			m.loseCluster()
+			for range 3 {
+				m.reconcile(m.ws)
+				c := m.notReady(m.ws, condition.ReasonDataMissing)
+				if !strings.Contains(c.Message, archive) || m.write("c") {
+					t.Fatalf("people can write, or the archive is not in: %s", c.Message)
+				}
+			}
+			m.recover("first", backup.Newest(&m.get(m.ws).Status).Name)
+			m.serves("ab")
+		})
+	}
+}
+
+func TestAWorkspaceThatWasDeletedOnPurposeBeginsAnewInAnotherCluster(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.write("a")
+	m.backUpNow()
+	m.change(m.ws, deleting)
+	m.reconcile(m.ws)
+	m.must(m.Client.Delete(t.Context(), m.ws))
+	m.until("")
+
+	m.ws = m.apply("acme")
+	m.loseCluster()
+	m.serves("")
+}
+
+func TestTheStorageIsListedOnceAndAnUnreadableOneSaysHowToGoOn(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.loseCluster()
+	m.transfers.folderFault = "the bucket does not exist"
+	m.reconcile(m.ws)
+	message := m.condition(m.ws, v1alpha1.ConditionStalled, "True", condition.ReasonStorageUnreadable).Message
+	for _, want := range []string{"the bucket does not exist", "kubectl delete configmap noteworks-archives"} {
+		if !strings.Contains(message, want) || m.write("") {
+			t.Errorf("the workspace exists, or %q is missing in: %s", want, message)
+		}
+	}
+	m.transfers.folderFault = ""
+	m.serves("")
+
+	m.transfers.folderFault = "the bucket is gone again"
+	later := m.apply("later", func(ws *v1alpha1.NoteWorkspace) { ws.Spec.Slug += "-later" })
+	m.reconcile(later)
+	m.ready(later)
+
+	m.must(m.Client.Delete(t.Context(), later))
+	m.loseCluster()
+	m.until(condition.ReasonStorageUnreadable)
+	survey := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: m.releasedIn, Name: "noteworks-archives"}}
+	m.must(m.Client.Delete(t.Context(), survey))
+	m.serves("")
+}
+
+func TestTheOperatorsDefaultsAreForObjectsThatSayNothing(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	effective := func() string {
+		m.reconcile(m.ws)
+		status := m.get(m.ws).Status
+		return string(status.SignUp) + " " + status.BackupSchedule
+	}
+	if got := effective(); got != "Open " {
+		t.Errorf("without defaults: %q", got)
+	}
+	m.reconciler.Config.DefaultSignUp, m.reconciler.Config.DefaultSchedule = v1alpha1.SignUpInvite, "@daily"
+	got, spec := effective(), m.get(m.ws).Spec
+	if got != "Invite @daily" || spec.Backup != nil || spec.Access.SignUp != "" {
+		t.Errorf("with defaults: %q, and the spec is %+v", got, spec)
+	}
+	m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) {
+		ws.Spec.Access.SignUp, ws.Spec.Backup = v1alpha1.SignUpOpen, &v1alpha1.Backup{Schedule: "@weekly"}
+	})
+	if got := effective(); got != "Open @weekly" {
+		t.Errorf("with its own settings: %q", got)
+	}
+}
+
+func TestARecoveryThatWasCancelledNeverRunsAgain(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.write("a")
+	archive := m.backUpNow()
+	m.transfers.set(transfer.State{Running: true})
+	m.recover("r1", archive)
+	m.until(condition.ReasonRecovering)
+	m.transfers.set(complete())
+	m.recover("r2", archive)
+	m.serves("a")
+	m.write("b")
+
+	m.recover("r1", archive) // as by a revert in Git
+	m.serves("ab")
+	m.condition(m.ws, v1alpha1.ConditionRecovered, metav1.ConditionTrue, condition.ReasonNotRecovered)
+}
+
+func TestAMoveWhoseTargetCannotStartIsStalledAndBackupsGoOn(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.stacks.set(unschedulable())
+	m.wants(own)
+	m.until(condition.ReasonMovePreparing)
+	m.change(m.ws, nightly)
+	m.ahead.Add(int64(11 * time.Minute))
+	m.reconcile(m.ws)
+	message := m.condition(m.ws, v1alpha1.ConditionStalled, "True", condition.ReasonMoveStalled).Message
+	if !strings.Contains(message, "Insufficient cpu") || !strings.Contains(message, "set spec.isolation back") {
+		t.Errorf("it says: %s", message)
+	}
+	m.write("a")
+	m.backUp(m.ws)
+	if len(m.storage.archives) != 1 {
+		t.Errorf("the archives are %v", m.storage.archives)
+	}
+	m.stacks.set(readyStack())
+	m.serves("a")
+}
+
+func TestASuspendedStackStartsForARecoveryAndForItsLastBackup(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, own)
+	m.write("a")
+	archive := m.backUpNow()
+	m.write("b")
+	m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) {
+		ws.Spec.Suspended, ws.Spec.DeletionPolicy = true, v1alpha1.DeletionBackUpAndDelete
+	})
+	m.until(condition.ReasonSuspended)
+
+	m.recover("first", archive)
+	m.until(condition.ReasonRecovering)
+	m.until(condition.ReasonSuspended)
+	m.reconcile(m.ws)
+	if _, text := m.in[own].Only(); text != "a" || m.write("") || !m.stacks.suspended {
+		t.Errorf("the notes are %q; the stack is suspended: %t", text, m.stacks.suspended)
+	}
+
+	m.must(m.Client.Delete(t.Context(), m.ws))
+	m.until("")
+	if last := m.storage.archives[0].Name; !strings.Contains(last, "last") || m.storage.texts["acme/"+last] != "a" {
+		t.Errorf("the newest archive is %s", last)
+	}
+}
+
+func TestKeepDeletesNoBackupObjectThatSomebodyHasNamed(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) {
+		ws.Spec.Backup = &v1alpha1.Backup{Schedule: "@monthly", Keep: new(int32(1))}
+	})
+	m.backUpNow()
+	m.backUpNow()
+	m.reconcile(m.ws)
+	if left := m.backups(); len(left) != 2 {
+		t.Errorf("%d objects are left", len(left))
+	}
+}
