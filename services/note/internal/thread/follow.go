@@ -1,6 +1,7 @@
 package thread
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -40,7 +41,11 @@ func (a *Anchor) follow(c edit.Change, quote string) {
 		return
 	}
 	vacant := (a.Vacant || !a.Gone) && (over < 0 || parts[over].To-parts[over].From <= a.To-a.From+slack)
-	if a.find(parts, quote) {
+	var deleted *edit.Part
+	if !a.Gone {
+		deleted = &parts[over]
+	}
+	if a.find(parts, quote, deleted) {
 		return
 	}
 	if vacant && over >= 0 {
@@ -91,8 +96,9 @@ func (a *Anchor) edit(c edit.Change, parts []edit.Part, quote string) {
 }
 
 // find moves the anchor to its words or its quote in inserted text, whichever is longer. What is left of
-// words that were deleted letter by letter is too little to be recognised.
-func (a *Anchor) find(parts []edit.Part, quote string) bool {
+// words that were deleted letter by letter is too little to be recognised. deleted is the part that has
+// just removed the words, or nil.
+func (a *Anchor) find(parts []edit.Part, quote string, deleted *edit.Part) bool {
 	wanted := []string{a.Words, quote}
 	switch words, whole := edit.Length(a.Words), edit.Length(quote); {
 	case 2*words < whole:
@@ -101,15 +107,41 @@ func (a *Anchor) find(parts []edit.Part, quote string) bool {
 		wanted = []string{quote, a.Words}
 	}
 	for _, words := range wanted {
-		for _, p := range parts {
-			if before, _, found := strings.Cut(p.Text, words); found && words != "" {
-				a.place(p.At+edit.Length(before), words)
-				return true
-			}
+		if at := a.likeliest(parts, words, deleted); at >= 0 {
+			a.place(at, words)
+			return true
 		}
 	}
 	return false
 }
+
+// likeliest returns where the words are in inserted text, or -1. Moved text keeps about its length, and
+// the words keep their place in it. Without a deleted part, it takes the first occurrence.
+func (a *Anchor) likeliest(parts []edit.Part, words string, deleted *edit.Part) int {
+	best, least := -1, math.MaxInt
+	for _, p := range parts {
+		length, offset, rest := edit.Length(p.Text), 0, p.Text
+		for words != "" {
+			before, after, found := strings.Cut(rest, words)
+			if !found {
+				break
+			}
+			offset += edit.Length(before)
+			if deleted == nil {
+				return p.At + offset
+			}
+			had := max(1, deleted.To-deleted.From)
+			distance := abs(length-had) + abs(offset-(a.From-deleted.From)*length/had)
+			if distance < least {
+				best, least = p.At+offset, distance
+			}
+			offset, rest = offset+edit.Length(words), after
+		}
+	}
+	return best
+}
+
+func abs(n int) int { return max(n, -n) }
 
 // place makes these the words of the anchor.
 func (a *Anchor) place(from int, words string) {

@@ -82,7 +82,7 @@ func (t *Thread) Follow(versions history.Versions) {
 func (t *Thread) Search(n *note.Note) {
 	t.Anchor = &Anchor{Version: n.Version, Gone: true}
 	if t.Suggestion == nil {
-		t.Anchor.find([]edit.Part{{Text: n.Body}}, t.Quote)
+		t.Anchor.find([]edit.Part{{Text: n.Body}}, t.Quote, nil)
 		return
 	}
 	t.Anchor.at(t.Anchor.passage(t.Suggestion.Words).Follow(edit.Replace(0, 0, 0, n.Body)))

@@ -56,7 +56,7 @@ export function followed(before: Anchor, change: ChangeSet): Anchor {
   if (anchor.exact) return followedExactly(anchor, change)
   const over = partsOf(change).find((part) => part.from <= from && part.to >= to)
   if (!gone && !over) return edited(anchor, change)
-  const back = found(anchor, partsOf(change))
+  const back = found(anchor, partsOf(change), gone ? undefined : over)
   if (back) return back
   const vacant = (anchor.vacant || !gone) && (!over || over.to - over.from <= to - from + slack)
   const line = vacant && over ? firstLine(over.text) : ''
@@ -100,12 +100,30 @@ function edited(anchor: Anchor, change: ChangeSet): Anchor {
 }
 
 /** What is left of words that were deleted letter by letter is too little to be recognised. */
-function found(anchor: Anchor, inserted: Part[]): Anchor | undefined {
+function found(anchor: Anchor, inserted: Part[], deleted?: Part): Anchor | undefined {
   const { text, quote } = anchor
   const wanted = 2 * text.length < quote.length ? [quote] : text.length < quote.length ? [quote, text] : [text, quote]
   for (const words of wanted) {
-    const part = words && inserted.find((one) => one.text.includes(words))
-    if (part) return jumped(anchor, part.at + part.text.indexOf(words), words)
+    const at = words ? likeliest(anchor, words, inserted, deleted) : -1
+    if (at >= 0) return jumped(anchor, at, words)
   }
   return undefined
+}
+
+/**
+ * Where the words are in inserted text, or -1. Moved text keeps about its length, and the words keep
+ * their place in it. Without a deleted part, it takes the first occurrence.
+ */
+function likeliest(anchor: Anchor, words: string, inserted: Part[], deleted?: Part): number {
+  let best = { at: -1, distance: Infinity }
+  for (const { at, text } of inserted) {
+    for (let offset = text.indexOf(words); offset >= 0; offset = text.indexOf(words, offset + words.length)) {
+      if (!deleted) return at + offset
+      const had = Math.max(1, deleted.to - deleted.from)
+      const expected = Math.floor(((anchor.from - deleted.from) * text.length) / had)
+      const distance = Math.abs(text.length - had) + Math.abs(offset - expected)
+      if (distance < best.distance) best = { at: at + offset, distance }
+    }
+  }
+  return best.at
 }
