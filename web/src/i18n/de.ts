@@ -153,6 +153,8 @@ const de: typeof en = {
       hint: 'Biete eine Notiz in ihrem Menü als Vorlage an. {date} und {name} darin werden ausgefüllt.',
     },
     add: 'Notiz darunter anlegen',
+    rename: 'Umbenennen',
+    public: 'Alle mit einem Link können das lesen',
     children: 'Notizen darunter',
     path: 'Notizen darüber',
     wholePath: 'Den ganzen Pfad zeigen',

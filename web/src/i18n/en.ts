@@ -151,6 +151,8 @@ export default {
       hint: 'Offer a note as a template in its menu. {date} and {name} in it are filled in.',
     },
     add: 'Add a note below',
+    rename: 'Rename',
+    public: 'Anybody with a link can read this',
     children: 'Notes below',
     path: 'Notes above',
     wholePath: 'Show the whole path',

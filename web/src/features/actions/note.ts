@@ -39,7 +39,7 @@ export function useNoteActions() {
     })
   }
 
-  async function trash(note: Note): Promise<void> {
+  async function trash(note: Pick<Note, 'id' | 'parentId' | 'hasChildren'>): Promise<void> {
     await editing.find(note.id)?.flush()
     if (!(await attempt(() => notes.trash(note.id)))) return
     cache.trash(note.id)
@@ -62,7 +62,7 @@ export function useNoteActions() {
     if (done.length) notices.show(t('note.trashedDone'), { label: t('note.undo'), run: undo })
   }
 
-  async function restore(note: Note): Promise<void> {
+  async function restore(note: Pick<Note, 'id'>): Promise<void> {
     const done = await attempt(async () => {
       const back = await notes.restore(note.id)
       client.setQueryData(keys.note(note.id), back)
@@ -81,7 +81,7 @@ export function useNoteActions() {
     notices.show(t('note.deleted'))
   }
 
-  async function copyLink(note: Note): Promise<void> {
+  async function copyLink(note: Pick<Note, 'id'>): Promise<void> {
     const address = new URL(router.resolve({ name: 'note', params: { id: note.id } }).href, location.origin)
     if (await copyText(address.href)) notices.show(t('note.linkCopied'))
   }

@@ -4,7 +4,7 @@ import { ArrowLeft } from '@lucide/vue'
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, type Ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Note, Revision, RevisionItem } from '@/api/gen/note'
+import type { Note, RevisionItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -19,10 +19,12 @@ import { useNoteCache } from '@/data/cache/cache'
 import { keys } from '@/data/runtime/keys'
 import { useWriterName } from '@/data/people/writer'
 import { useRuntime } from '@/data/runtime'
-import MarkdownView from '../reader/MarkdownView.vue'
 import { restoreRevision } from './restore'
+import VersionView from './VersionView.vue'
 
-const props = defineProps<{ note: Note; session: EditSession }>()
+/** `stage` is where a version is shown. Without it, it stays in the panel. */
+const props = defineProps<{ note: Note; session: EditSession; stage?: HTMLElement | null }>()
+const versionView = useTemplateRef('versionView')
 const { notes } = useRuntime()
 const client = useQueryClient()
 const cache = useNoteCache()
@@ -87,7 +89,6 @@ watch(
 function authorsOf({ author, coAuthors }: RevisionItem): string {
   return new Intl.ListFormat(locale.value).format([...coAuthors, author].map(nameOf))
 }
-const tagsOf = ({ tags }: Revision) => t('history.tags', { tags: tags.join(', ') })
 const canRestore = computed(() => ['owner', 'editor'].includes(props.note.role) && chosen.value !== props.note.version)
 
 async function restore(version: number) {
@@ -132,17 +133,18 @@ async function restore(version: number) {
       </label>
     </template>
     <template v-if="shown">
-      <div class="prose">
-        <h3 dir="auto">
-          <template v-if="shown.earlier && shown.earlier.title !== shown.later.title"><del>{{ shown.earlier.title }}</del> <ins>{{ shown.later.title }}</ins></template>
-          <template v-else>{{ shown.later.title || $t('common.untitled') }}</template>
-        </h3>
-        <p v-if="shown.later.tags.length || shown.earlier?.tags.length" class="mt-1! font-sans text-s">
-          <template v-if="shown.earlier && tagsOf(shown.earlier) !== tagsOf(shown.later)"><del>{{ tagsOf(shown.earlier) }}</del> <ins>{{ tagsOf(shown.later) }}</ins></template>
-          <template v-else>{{ tagsOf(shown.later) }}</template>
-        </p>
-      </div>
-      <MarkdownView :key="`${chosen} ${other}`" class="text-m!" :source="shown.later.body" :earlier="shown.earlier?.body" :label="$t('history.version', { n: chosen })" />
+      <AppButton v-if="shown.earlier" @click="versionView?.showNextChange()">
+        {{ $t('history.next') }}
+      </AppButton>
+      <Teleport :to="stage" :disabled="!stage">
+        <VersionView
+          ref="versionView"
+          :key="`${chosen} ${other}`"
+          v-bind="shown"
+          :label="$t('history.version', { n: chosen })"
+          :class="stage && 'mx-auto max-w-[44rem] px-8 py-10'"
+        />
+      </Teleport>
     </template>
     <SkeletonLines v-else-if="!detailError" :rows="2" />
   </div>

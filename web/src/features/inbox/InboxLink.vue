@@ -6,7 +6,8 @@ import { RouterLink } from 'vue-router'
 import { useNotices } from '@/ui/notices'
 import { useNotifications } from './queries'
 
-/** Leads to the notifications, and says how many are unread. */
+/** Leads to the notifications, and says how many are unread. `compact` shows only the icon and the number. */
+defineProps<{ compact?: boolean }>()
 const { unread } = useNotifications()
 const notices = useNotices()
 const { t } = useI18n()
@@ -20,9 +21,14 @@ watch(unread, (now, before) => {
 </script>
 
 <template>
-  <RouterLink :to="{ name: 'inbox' }" class="row" active-class="bg-accent-soft font-medium">
+  <RouterLink
+    :to="{ name: 'inbox' }"
+    class="row"
+    :class="compact && 'touch-square justify-center gap-1!'"
+    active-class="bg-accent-soft font-medium"
+  >
     <Bell class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
-    <span class="flex-1">{{ $t('inbox.title') }}</span>
+    <span :class="compact ? 'sr-only' : 'flex-1'">{{ $t('inbox.title') }}</span>
     <span v-if="unread" class="rounded-full bg-accent px-1.5 text-s text-accent-text tabular-nums" data-test="unread">
       {{ unread < most ? unread : `${most - 1}+` }}<span class="sr-only"> {{ $t('inbox.unread') }}</span>
     </span>

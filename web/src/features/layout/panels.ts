@@ -1,7 +1,11 @@
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import { useNarrow } from '@/ui/media'
+import { useNarrow, useWindowWidth } from '@/ui/media'
+import { useModes } from './modes'
 import { useSettings } from './settings'
+
+/** Pixels: a text of 480 with its margins, and the panel beside it. */
+const [leastNoteWidth, rightRailWidth] = [544, 368]
 
 /** Which panels beside the note are open. */
 export const useShell = defineStore('shell', () => {
@@ -16,13 +20,25 @@ export const useShell = defineStore('shell', () => {
 
   const railVisible = computed(() => !narrow.value && settings.saved.railOpen)
 
-  /** Without the rail, the list is the way to other notes. */
-  const listBeside = computed(() => settings.saved.listBeside || !railVisible.value)
+  const windowWidth = useWindowWidth()
+  const modes = useModes()
+  const spareWidth = computed(
+    () => windowWidth.value - leastNoteWidth - (railVisible.value ? settings.saved.railWidth : 0),
+  )
+  /** Otherwise the right rail lies over the note. */
+  const rightRailFits = computed(() => spareWidth.value >= rightRailWidth)
+  const listWidth = computed(() => Math.min(360, Math.max(300, 0.24 * windowWidth.value)))
+
+  /** Without the rail, the list is the way to other notes. It gives way before the note does. */
+  const listBeside = computed(() => {
+    const taken = modes.rightRail && rightRailFits.value ? rightRailWidth : 0
+    return (settings.saved.listBeside || !railVisible.value) && spareWidth.value - taken >= listWidth.value
+  })
 
   function toggleRail(): void {
     if (narrow.value) drawer.value = !drawer.value
     else settings.saved.railOpen = !settings.saved.railOpen
   }
 
-  return { narrow, drawer, palette, shortcuts, signingOut, railVisible, listBeside, toggleRail }
+  return { narrow, drawer, palette, shortcuts, signingOut, railVisible, rightRailFits, listWidth, listBeside, toggleRail }
 })

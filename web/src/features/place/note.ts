@@ -3,6 +3,7 @@ import { useRoute } from 'vue-router'
 import { changes, moved } from '@/lib/merging/diff'
 import type { EditSession } from '@/data/saving/session'
 import { historyEntry } from './entry'
+import { holdPlace } from './hold'
 import { type NotePlace, usePlaces } from './store'
 
 /** The editor or the reader. Positions count in the Markdown; heights are pixels in the window. */
@@ -51,14 +52,23 @@ export function useNotePlace({ session, pane, view, writing }: NotePlaceOptions)
     notes.set(session.id ?? session.key, { ...place, editorHadFocus: false }, size)
   }
 
+  type Anchor = NonNullable<NotePlace['anchor']>
+  const positionOf = (anchor: Anchor) => moved(anchor.position, changes(anchor.text, session.mine.body))
+
+  function align(anchor: Anchor) {
+    if (!pane.value) return
+    const wanted = pane.value.getBoundingClientRect().top + anchor.offset
+    pane.value.scrollTop += (view()?.heightOf(positionOf(anchor)) ?? wanted) - wanted
+  }
+
+  let release = () => {}
   function restore({ scrollTop, anchor, editorHadFocus }: NotePlace) {
     if (!pane.value) return
     pane.value.scrollTop = scrollTop
     if (anchor) {
-      const position = moved(anchor.position, changes(anchor.text, session.mine.body))
-      view()?.drawAt?.(position)
-      const wanted = pane.value.getBoundingClientRect().top + anchor.offset
-      pane.value.scrollTop += (view()?.heightOf(position) ?? wanted) - wanted
+      view()?.drawAt?.(positionOf(anchor))
+      align(anchor)
+      release = holdPlace(pane.value, () => align(anchor))
     }
     if (editorHadFocus) view()?.focus?.()
   }
@@ -78,6 +88,7 @@ export function useNotePlace({ session, pane, view, writing }: NotePlaceOptions)
   })
   watch(() => route.fullPath, () => {
     if (route.params.id !== session.id) return // the pane is about to unmount
+    release()
     save()
     entry = historyEntry()
   })
@@ -86,6 +97,7 @@ export function useNotePlace({ session, pane, view, writing }: NotePlaceOptions)
   addEventListener('hashchange', onHashChange)
   onBeforeUnmount(() => {
     removeEventListener('hashchange', onHashChange)
+    release()
     save()
   })
 }

@@ -1,6 +1,7 @@
 import { onMounted, onScopeDispose, type Ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { historyEntry } from './entry'
+import { holdPlace } from './hold'
 import { type PagePlace, usePlaces } from './store'
 
 /** Restores a page's scroll position and its focused link after Back and Forward. */
@@ -30,17 +31,15 @@ export function usePagePlace(pane: Readonly<Ref<HTMLElement | null>>): void {
 
 /** Retries while the content loads, until the person acts or the result is called. */
 function restore(pane: HTMLElement, { scrollTop, link }: PagePlace): () => void {
-  const listeners = new AbortController()
-  const observer = new ResizeObserver(() => {
+  const release = holdPlace(pane, align)
+  function align() {
     pane.scrollTop = scrollTop
     if (link) pane.querySelector<HTMLElement>(`a[href="${CSS.escape(link)}"]`)?.focus({ preventScroll: true })
-    if (pane.scrollTop > scrollTop - 1) cancel()
-  })
-  function cancel() {
-    observer.disconnect()
-    listeners.abort()
+    if (pane.scrollTop > scrollTop - 1) release()
   }
-  observer.observe(pane.firstElementChild!)
-  for (const type of ['keydown', 'pointerdown', 'wheel']) addEventListener(type, cancel, { signal: listeners.signal })
-  return cancel
+  const frame = requestAnimationFrame(align)
+  return () => {
+    cancelAnimationFrame(frame)
+    release()
+  }
 }

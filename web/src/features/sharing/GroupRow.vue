@@ -15,7 +15,10 @@ const groupName = useGroupName()
   <li class="flex items-center gap-3 py-1.5" data-test="group-share">
     <span class="inline-flex size-8 shrink-0 items-center justify-center rounded-full bg-hover text-muted"><Users class="size-4" aria-hidden="true" /></span>
     <div class="min-w-24 flex-1">
-      <p class="truncate font-medium"><bdi>{{ groupName(share) }}</bdi> <span class="font-normal text-muted">· {{ $t('groups.count', share.members) }}</span></p>
+      <p class="font-medium [overflow-wrap:anywhere]">
+        <bdi>{{ groupName(share) }}</bdi>{{ ' ' }}
+        <span class="font-normal whitespace-nowrap text-muted">· {{ $t('groups.count', share.members) }}</span>
+      </p>
       <ShareReason :share="share" />
     </div>
     <div class="flex items-center gap-1">

@@ -57,9 +57,14 @@ export function useLinks(note: () => Note) {
 }
 
 /** Whether the public link of a note above shows this one. */
-export function usePublicAbove(note: () => Note) {
+export function usePublicAbove(note: () => Note, enabled = () => true) {
   const { notes } = useRuntime()
-  return useQuery({ queryKey: computed(() => keys.publicAbove(note().id)), queryFn: ({ signal }) => notes.publicAbove(note().id, signal), staleTime: 0 })
+  return useQuery({
+    queryKey: computed(() => [...keys.publicAbove(note().id), note().parentId]),
+    queryFn: ({ signal }) => notes.publicAbove(note().id, signal),
+    enabled: computed(enabled),
+    staleTime: 0,
+  })
 }
 
 /** All who can see a note, without its owner, page by page. */

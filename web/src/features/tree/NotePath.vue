@@ -1,14 +1,16 @@
 <script setup lang="ts">
-import { Lock } from '@lucide/vue'
+import { Globe, Lock } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import { RouterLink } from 'vue-router'
 import type { Note } from '@/api/gen/note'
 import { usePhone } from '@/ui/media'
+import { usePublicAbove } from '../sharing/queries'
 import { useExpanded } from './expanded'
 import { usePath } from './queries'
 
 const props = defineProps<{ note: Note }>()
 const path = usePath(() => props.note)
+const isPublic = usePublicAbove(() => props.note, () => !!props.note.parentId && !props.note.trashedAt).data
 const expanded = useExpanded()
 const phone = usePhone()
 const whole = ref(false)
@@ -37,5 +39,8 @@ watch(() => path.value.map(({ id }) => id).join(), () => path.value.forEach(({ i
       </li>
     </ol>
     <span v-if="note.restricted" class="flex items-center gap-1"><Lock class="size-3.5" aria-hidden="true" />{{ $t('tree.restricted') }}</span>
+    <span v-if="isPublic && note.parentId" class="flex items-center gap-1 text-warn" data-test="public">
+      <Globe class="size-3.5" aria-hidden="true" />{{ $t('tree.public') }}
+    </span>
   </nav>
 </template>

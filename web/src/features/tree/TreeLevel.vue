@@ -1,16 +1,33 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef, watchEffect } from 'vue'
+import { entryOf, useNoteCache } from '@/data/cache/cache'
 import { useTree } from './context'
-import { useLevel } from './queries'
+import { useCachedNote, useLevel } from './queries'
 import TreeRow from './TreeRow.vue'
 
 /** A section, or the children of a note. */
 const props = defineProps<{ of: string; depth: number; labelledBy?: string }>()
 const emit = defineEmits<{ empty: [is: boolean] }>()
 const tree = useTree()
+const cache = useNoteCache()
 const { query, items, error } = useLevel(() => props.of)
 const shown = computed(() => items.value.filter(({ id }) => !tree.hidden?.includes(id)))
 const more = computed(() => query.hasNextPage.value || !!error.value)
+
+/** The open note, or the one above it, has a row also if it is on a page that was not read yet. */
+const unread = computed(() => {
+  const trail = tree.trail?.value ?? []
+  const isMissing = (id: string) => !items.value.some((item) => item.id === id) && !cache.tree.known(id)
+  const id = props.depth ? trail[props.depth - 1] === props.of && trail[props.depth] : trail[0]
+  return id && query.hasNextPage.value && isMissing(id) ? id : undefined
+})
+const unreadNote = useCachedNote(() => unread.value, true)
+const ahead = computed(() => {
+  const note = unreadNote.value
+  const belongs = note && (props.depth || props.of === (note.role === 'owner' ? 'private' : 'shared'))
+  return belongs ? { ...entryOf(note), shared: false } : undefined
+})
+
 const list = useTemplateRef('list')
 watchEffect(() => emit('empty', query.isSuccess.value && !shown.value.length && !more.value))
 
@@ -39,5 +56,6 @@ async function read() {
     >
       {{ error ? `${$t('error.title.load')}. ${$t('common.retry')}` : $t(query.isFetchingNextPage.value ? 'common.loading' : 'common.more') }}
     </li>
+    <TreeRow v-if="ahead" :key="ahead.id" :item="ahead" :depth="depth" :before="shown.at(-1)?.id" :stop="false" />
   </ul>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight, FileText, Lock, Plus } from '@lucide/vue'
+import { ChevronRight, Ellipsis, FileText, Lock, Plus } from '@lucide/vue'
 import { computed, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
@@ -39,6 +39,16 @@ function choose(event: MouseEvent | KeyboardEvent) {
   if (!disabled.value) tree.choose(props.item)
 }
 
+/** From the keyboard, the menu opens at the row. */
+function openMenu(event: MouseEvent) {
+  if (!tree.menu) return
+  event.preventDefault()
+  event.stopPropagation()
+  const { left, bottom } = row.value!.getBoundingClientRect()
+  const byPointer = row.value!.contains(event.target as Node)
+  tree.menu(props.item, byPointer ? event.clientX : left, byPointer ? event.clientY : bottom)
+}
+
 function onKey(event: KeyboardEvent) {
   const key = sideways(event)
   if (key === 'Enter' || key === ' ') return choose(event)
@@ -58,6 +68,7 @@ function onKey(event: KeyboardEvent) {
     :aria-selected="current"
     :aria-disabled="disabled || undefined"
     @keydown.self="onKey"
+    @contextmenu="openMenu"
   >
     <div
       ref="row"
@@ -83,7 +94,16 @@ function onKey(event: KeyboardEvent) {
         ><bdi>{{ title }}</bdi></a
       >
       <Lock v-if="item.restricted" class="mx-1 size-3.5 shrink-0 text-muted" aria-hidden="true" />
-      <!-- For the pointer. The keyboard has the same below the note's text. -->
+      <!-- For the pointer. The keyboard has the menu key, or Shift F10. -->
+      <span
+        v-if="tree.menu"
+        class="touch-square hidden size-8 shrink-0 place-items-center text-muted group-hover:grid pointer-coarse:grid"
+        :title="$t('note.menu')"
+        data-test="row-menu"
+        @click="openMenu"
+      >
+        <Ellipsis class="size-4" aria-hidden="true" />
+      </span>
       <span
         v-if="tree.rail && canEdit(item)"
         class="hidden size-8 shrink-0 place-items-center rounded-md text-muted group-hover:grid hover:text-text"

@@ -10,6 +10,10 @@ export interface TreeUse {
   choose(item: NoteItem): void
   /** Rows are links that can be dragged, and have a button for a new note. */
   rail?: boolean
+  /** Opens the menu of a row at a point in the window. */
+  menu?(item: NoteItem, x: number, y: number): void
+  /** The ids of the open note and of those above it, the highest first. */
+  trail?: Readonly<Ref<string[]>>
   disabled?(item: NoteItem): boolean
   /** Notes that are not shown, nor those below them. */
   hidden?: string[]

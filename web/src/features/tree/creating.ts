@@ -53,7 +53,11 @@ export const useCreating = defineStore('creating', () => {
   const below = (parent?: { id: string }, template?: string) =>
     attempt(async () => show(await (template ? fromTemplate(template, parent?.id) : notes.create({ parentId: parent?.id }))))
 
-  const duplicate = (note: Note, withChildren: boolean) =>
+  /** Creates the note that a new link leads to, and stays where the person is writing. */
+  const linked = (draft: { id: string; title: string; parentId?: string }) =>
+    attempt(async () => cache.add(await notes.create(draft)))
+
+  const duplicate = (note: Pick<Note, 'id' | 'title'>, withChildren: boolean) =>
     attempt(async () => {
       await editing.find(note.id)?.flush()
       const title = [...t('tree.copyOf', { title: note.title || t('common.untitled') })].slice(0, 300).join('')
@@ -63,5 +67,5 @@ export const useCreating = defineStore('creating', () => {
       notices.show(t('tree.duplicated'))
     })
 
-  return { below, duplicate }
+  return { below, linked, duplicate }
 })

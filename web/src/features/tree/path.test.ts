@@ -6,6 +6,7 @@ import { i18n } from '@/i18n'
 import NotePath from './NotePath.vue'
 
 vi.mock('@/ui/media', () => ({ usePhone: () => ref(true) }))
+vi.mock('../sharing/queries', () => ({ usePublicAbove: () => ({ data: ref(false) }) }))
 vi.mock('./expanded', () => ({ useExpanded: () => ({ setOpen: () => undefined }) }))
 vi.mock('./queries', () => ({ usePath: () => ref([...'abcdefghi'].map((id) => ({ id, title: id }))) }))
 

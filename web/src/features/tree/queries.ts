@@ -1,9 +1,9 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/vue-query'
-import { computed, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import type { ListNotesData, NoteItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import { itemsOf, pageSize } from '@/data/cache/lists'
-import { unique } from '@/data/cache/queries'
+import { unique, useNote } from '@/data/cache/queries'
 import type { Section } from '@/data/cache/tree'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
@@ -28,6 +28,12 @@ export function useLevel(of: () => string, enabled: () => boolean = () => true) 
   const lost = computed(() => error.value?.status === 404)
   const items = computed<NoteItem[]>(() => (query.data.value && enabled() && !lost.value ? unique(itemsOf(query.data.value)) : []))
   return { query, items, error: computed(() => (lost.value ? undefined : error.value)) }
+}
+
+/** A note from the cache. With `fetches`, it is read if it is missing. */
+export function useCachedNote(id: () => string | null | undefined, fetches: boolean) {
+  const enabled = computed(() => fetches && !!id())
+  return useNote(computed(() => id() ?? ''), { trashed: ref(false), enabled }).data
 }
 
 /** The notes above one, the highest first. */

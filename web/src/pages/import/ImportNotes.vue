@@ -8,6 +8,7 @@ import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
 import { useRuntime } from '@/data/runtime'
+import { useSteps } from '@/features/layout/steps'
 import { useSession } from '@/data/session/store'
 import NotePicker from '@/features/tree/NotePicker.vue'
 import { stopConverting } from '@/features/import/convert'
@@ -26,6 +27,7 @@ const router = useRouter()
 
 type State = 'choosing' | 'reading' | 'ready' | 'importing' | 'stopped' | 'done' | 'undoing' | 'undone'
 const state = ref<State>('choosing')
+const steps = useSteps()
 const done = ref(0)
 /** In steps that one can see: drawing each of 10,000 notes would take longer than reading it. */
 const progress = (share: number) => (done.value = Math.round(share * 200) / 200)
@@ -70,6 +72,7 @@ async function start() {
   try {
     await run.run()
     state.value = stopping.signal.aborted ? 'stopped' : 'done'
+    steps.dismiss('import')
   } catch (err) {
     stopping.abort()
     failure.value = apiErrorOf(err)

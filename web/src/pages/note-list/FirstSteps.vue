@@ -1,9 +1,13 @@
 <script setup lang="ts">
 import { FolderPlus, Import, UserPlus, X } from '@lucide/vue'
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { storeToRefs } from 'pinia'
+import { computed, defineAsyncComponent, ref, watchEffect } from 'vue'
 import { useRouter } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
+import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
+import { type Step, useSteps } from '@/features/layout/steps'
+import { useLevel } from '@/features/tree/queries'
 
 const SpaceDialog = defineAsyncComponent(() => import('@/features/tree/SpaceDialog.vue'))
 
@@ -17,16 +21,28 @@ const steps = [
   { name: 'invite', icon: UserPlus, run: () => router.push('/people/invitations') },
   { name: 'space', icon: FolderPlus, run: () => (naming.value = true) },
   { name: 'import', icon: Import, run: () => router.push({ name: 'moving' }) },
-]
+] as const
 
-const key = `nw-first-steps-${user?.id}`
-const dismissed = ref(localStorage.getItem(key)?.split(' ') ?? [])
+const { dismiss } = useSteps()
+const { dismissed } = storeToRefs(useSteps())
 const isNew = Date.now() - Date.parse(user?.createdAt ?? '') < firstMonth
-const left = computed(() => steps.filter(({ name }) => isNew && !dismissed.value.includes(name)))
+const isLeft = (step: Step) => isNew && !dismissed.value.includes(step)
+const left = computed(() => steps.filter(({ name }) => isLeft(name)))
 
-function dismiss(name: string) {
-  dismissed.value.push(name)
-  localStorage.setItem(key, dismissed.value.join(' '))
+// A step may have been done elsewhere.
+const spaces = useLevel(() => 'spaces', () => isLeft('space')).items
+watchEffect(() => spaces.value.length && dismiss('space'))
+const { people } = useRuntime()
+async function hasInvited(): Promise<boolean> {
+  const [members, invitations, links] = await Promise.all([
+    people.list({ q: '' }),
+    people.invitations(),
+    people.joinLinks(),
+  ])
+  return members.items.length > 1 || invitations.length > 0 || links.length > 0
+}
+if (isLeft('invite')) {
+  hasInvited().then((has) => has && dismiss('invite'), () => undefined) // without the server, the step stays
 }
 </script>
 

@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { ListChecks, Menu, Pencil, SquarePen } from '@lucide/vue'
+import { ListChecks, Menu, Pencil, Search, SquarePen } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
 import { useNewNote } from '@/features/actions/newNote'
+import InboxLink from '@/features/inbox/InboxLink.vue'
 import { useShell } from '@/features/layout/panels'
 import { useSettings } from '@/features/layout/settings'
 import { useSession } from '@/data/session/store'
@@ -39,7 +40,11 @@ const showNote = computed(() => !phone.value || !!id.value)
 
 <template>
   <div class="flex min-w-0 flex-1">
-    <div v-if="showList" class="flex w-full flex-col border-line md:w-[clamp(18.75rem,24vw,22.5rem)] md:shrink-0 md:border-e">
+    <div
+      v-if="showList"
+      class="flex w-full flex-col border-line md:w-(--width) md:shrink-0 md:border-e"
+      :style="{ '--width': `${shell.listWidth}px` }"
+    >
       <header class="flex h-14 shrink-0 items-center gap-1 ps-5 pe-2">
         <IconButton v-if="!shell.railVisible" :label="$t('rail.open')" class="-ms-3" @click="shell.toggleRail">
           <Menu class="size-5" aria-hidden="true" />
@@ -47,6 +52,12 @@ const showNote = computed(() => !phone.value || !!id.value)
         <h1 class="min-w-0 flex-1 truncate font-semibold">
           <bdi>{{ currentList.title }}</bdi>
         </h1>
+        <template v-if="!shell.railVisible">
+          <IconButton :label="$t('rail.search')" @click="shell.palette = true">
+            <Search class="size-4.5" aria-hidden="true" />
+          </IconButton>
+          <InboxLink compact />
+        </template>
         <IconButton v-if="currentList.filter.tag" :label="$t('tags.rename')" @click="renaming = true">
           <Pencil class="size-4.5" aria-hidden="true" />
         </IconButton>

@@ -80,37 +80,41 @@ function write() {
       </div>
     </div>
 
-    <nav class="scroll min-h-0 flex-1 px-2 pb-4" :aria-label="$t('views.label')">
-      <ul class="flex flex-col gap-px">
+    <nav class="flex min-h-0 flex-1 flex-col" :aria-label="$t('views.label')">
+      <ul class="flex shrink-0 flex-col gap-px px-2 pb-px">
         <li><InboxLink /></li>
         <li>
           <RouterLink :to="{ name: 'tasks' }" class="row" :active-class="current">
             <ListTodo class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t('views.tasks') }}
           </RouterLink>
         </li>
-        <li v-for="{ view, icon } in views" :key="view">
-          <RouterLink :to="{ name: view }" class="row" :class="isCurrent(view) && current" :aria-current="isCurrent(view) ? 'page' : undefined">
-            <component :is="icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t(`views.${view}`) }}
-          </RouterLink>
-        </li>
       </ul>
-      <RailTrees />
-      <template v-if="tags.data.value?.length || tags.isLoadingError.value">
-        <h2 class="mt-5 mb-1 px-2.5 text-s font-medium text-muted">{{ $t('views.tags') }}</h2>
-        <p v-if="tags.isLoadingError.value" class="px-2.5 text-s">
-          {{ $t('error.title.load') }}.
-          <button type="button" class="touch font-medium underline underline-offset-2" @click="tags.refetch()">{{ $t('common.retry') }}</button>
-        </p>
-        <TagRows :tags="tagTree" :current="inNotes ? currentList.filter.tag : undefined" />
-      </template>
-      <!-- Shown only after the tags have loaded, so that they do not push it down. -->
-      <ul v-if="!tags.isPending.value" class="mt-5 flex flex-col gap-px">
-        <li v-for="{ view, icon } in later" :key="view">
-          <RouterLink :to="{ name: view }" class="row" :class="isCurrent(view) && current" :aria-current="isCurrent(view) ? 'page' : undefined">
-            <component :is="icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t(`views.${view}`) }}
-          </RouterLink>
-        </li>
-      </ul>
+      <div class="scroll min-h-0 flex-1 px-2 pb-4">
+        <ul class="flex flex-col gap-px">
+          <li v-for="{ view, icon } in views" :key="view">
+            <RouterLink :to="{ name: view }" class="row" :class="isCurrent(view) && current" :aria-current="isCurrent(view) ? 'page' : undefined">
+              <component :is="icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t(`views.${view}`) }}
+            </RouterLink>
+          </li>
+        </ul>
+        <RailTrees />
+        <template v-if="tags.data.value?.length || tags.isLoadingError.value">
+          <h2 class="mt-5 mb-1 px-2.5 text-s font-medium text-muted">{{ $t('views.tags') }}</h2>
+          <p v-if="tags.isLoadingError.value" class="px-2.5 text-s">
+            {{ $t('error.title.load') }}.
+            <button type="button" class="touch font-medium underline underline-offset-2" @click="tags.refetch()">{{ $t('common.retry') }}</button>
+          </p>
+          <TagRows :tags="tagTree" :current="inNotes ? currentList.filter.tag : undefined" />
+        </template>
+        <!-- Shown only after the tags have loaded, so that they do not push it down. -->
+        <ul v-if="!tags.isPending.value" class="mt-5 flex flex-col gap-px">
+          <li v-for="{ view, icon } in later" :key="view">
+            <RouterLink :to="{ name: view }" class="row" :class="isCurrent(view) && current" :aria-current="isCurrent(view) ? 'page' : undefined">
+              <component :is="icon" class="size-4.5 shrink-0 text-muted" aria-hidden="true" />{{ $t(`views.${view}`) }}
+            </RouterLink>
+          </li>
+        </ul>
+      </div>
     </nav>
 
     <RouterLink

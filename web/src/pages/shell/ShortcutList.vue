@@ -29,6 +29,8 @@ const groups = [
       ['task', withCommand(isApple ? '↩' : 'Enter')],
       ['indent', isApple ? '⇥ ⇧⇥' : 'Tab, Shift Tab'],
       ['blocks', '/'],
+      ['moveBlock', isApple ? '⌥↑ ⌥↓' : 'Alt ↑, Alt ↓'],
+      ['blockMenu', withCommand('/')],
       ['find', withCommand('F')],
       ['comment', isApple ? '⌥↩' : 'Alt Enter'],
       ['suggest', isApple ? '⇧⌥↩' : 'Alt Shift Enter'],
