@@ -45,7 +45,10 @@ export default defineConfig({
       output: {
         codeSplitting: { groups },
         // The service worker fetches the files in assets ahead, but not those in folders below it.
-        chunkFileNames: ({ facadeModuleId }) => (/@codemirror\/(?:lang-|legacy-modes)|drawFormulas/.test(facadeModuleId ?? '') ? 'assets/code/[name]-[hash].js' : 'assets/[name]-[hash].js'),
+        chunkFileNames: ({ facadeModuleId }) =>
+          /@codemirror\/(?:lang-|legacy-modes)|drawFormulas|gemoji/.test(facadeModuleId ?? '')
+            ? 'assets/code/[name]-[hash].js'
+            : 'assets/[name]-[hash].js',
       },
     },
     // The content security policy allows data: URLs only for images.

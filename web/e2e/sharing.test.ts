@@ -249,7 +249,7 @@ describe('the main job', () => {
     const versions = ann.page.getByRole('tabpanel').getByRole('listitem')
     await eventually(async () => expect(await versions.count()).toBeGreaterThan(1))
     await versions.nth(1).getByRole('button').click()
-    await ann.page.getByRole('tabpanel').getByText('The first words.').waitFor()
+    await ann.page.getByRole('article', { name: /^Version/ }).getByText('The first words.').waitFor()
     await ann.page.getByRole('button', { name: 'Restore this version' }).click()
     await eventually(async () => expect(await ann.text()).toBe(first))
   })

@@ -22,8 +22,7 @@ export function useMentionable(noteId: () => string | undefined) {
   const { t } = useI18n()
   const noteOf = (id: string) => client.getQueryData<Note>(keys.note(id))
 
-  /** A task can also be assigned to oneself. */
-  async function find(begin: string, assigns = false): Promise<Mentionable[]> {
+  async function find(begin: string): Promise<Mentionable[]> {
     const id = noteId()
     if (!id) return []
     const [shares, groupShares] = await Promise.all([
@@ -39,7 +38,7 @@ export function useMentionable(noteId: () => string | undefined) {
       ...groupShares.map((one) => ({ id: one.groupId, name: nameOfGroup(one), group: true })),
     ]
     const known = new Set(readers.map((one) => one.id)).add(session.user?.id ?? '')
-    const me = assigns && session.user ? [{ id: session.user.id, name: session.user.name }] : []
+    const me = session.user ? [{ id: session.user.id, name: session.user.name }] : []
     const found: Mentionable[] = matching([...readers.filter((one) => one.id !== session.user?.id), ...me], begin, most)
     if (!begin || found.length >= most || !['owner', 'editor'].includes(role)) return found
     const [others, groups] = await Promise.all([people.find(begin), client.fetchQuery({ queryKey: keys.groups, queryFn: ({ signal }) => people.groups(signal) })])

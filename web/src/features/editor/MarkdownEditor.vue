@@ -28,6 +28,7 @@ import { usePrint } from '../reader/print'
 import { useSettings } from '../layout/settings'
 import { usePlaces } from '../place/store'
 import DueDialog from '../tasks/DueDialog.vue'
+import { useCreating } from '../tree/creating'
 import { createBars } from './bars/bars'
 import EditorBars from './bars/EditorBars.vue'
 import { blockCompletion } from './blocks'
@@ -37,10 +38,15 @@ import { duePicker, setDue } from './due'
 import { pasteNoteAddress } from './paste'
 import { createEditor, revealLine, showMarkdown } from './editor'
 import { CursorExchange } from './exchange'
+import BlockHandle from './move/BlockHandle.vue'
+import { onBusy } from './move/busy'
+import { moveSection } from './move/commands'
+import { createHandle } from './move/handle'
 import { showHeading, usePage } from './page'
 import { showPassage } from './passage'
 import { SharedText } from './shared'
 import { resume, snapshotOf } from './snapshot'
+import { tableBorders } from './table/borders'
 import { onUndoStop } from './undo'
 import { drawAt, focusOnScreen, heightOf, positionAt } from './viewport'
 import { readerWords, showing, words } from './words'
@@ -60,7 +66,9 @@ const own = editorWords[locale.value as Language]
 let view: EditorView | undefined
 let close = () => {}
 
+const creating = useCreating()
 const bars = createBars()
+const handle = createHandle()
 usePage(() => view)
 usePrint(() => props.session.mine)
 
@@ -132,6 +140,9 @@ onMounted(() => {
       readerWords.of(t),
       EditorState.phrases.of(own.phrases),
       bars.extension,
+      handle.extension,
+      onBusy.of((name) => notices.show(own.move.busy.replace('{name}', () => name))),
+      tableBorders,
       pasteNoteAddress(titleAt),
       comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }),
       duePicker((day) => (due.value = { day, open: true })),
@@ -140,6 +151,7 @@ onMounted(() => {
         mentioned: mentionable.offerShare,
         outside: t('comments.noAccess'),
         notes: notesWith,
+        create: (id, title) => void creating.linked({ id, title, parentId: props.noteId }),
         blocks: blockCompletion({ words: own, language: locale.value, chooseFiles: () => attach.value?.open() }),
       }),
     ],
@@ -182,6 +194,7 @@ defineExpose({
   heightOf: (position: number) => view && heightOf(view, position),
   drawAt: (position: number) => view && drawAt(view, position),
   revealLine: (line: number) => view && revealLine(view, line),
+  moveSection: (line: number, beforeLine?: number) => view && moveSection(view, line, beforeLine),
   showPassage: (line: number) => view && showPassage(view, line),
 })
 </script>
@@ -189,6 +202,7 @@ defineExpose({
 <template>
   <div ref="host" class="editor" />
   <EditorBars :bars="bars" :words="own" :plain="settings.saved.markdown" />
+  <BlockHandle v-if="!settings.saved.markdown" :handle="handle" :words="own" />
   <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <DueDialog v-if="due.day" v-model:open="due.open" :day="due.day" @chosen="chooseDue" @closed="returnFocus" />

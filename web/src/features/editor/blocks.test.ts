@@ -1,5 +1,6 @@
 // @vitest-environment jsdom
 import { CompletionContext } from '@codemirror/autocomplete'
+import { EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { expect, it, vi } from 'vitest'
 import words from '@/i18n/editor/en'
@@ -35,4 +36,21 @@ it('asks for files to upload, and removes the slash', () => {
   const chooseFiles = vi.fn()
   expect(chosen('/', 'Upload a picture or file', chooseFiles)).toBe('')
   expect(chooseFiles).toHaveBeenCalledOnce()
+})
+
+it.each([
+  ['/todo', 'Task'],
+  ['/to-do', 'Task'],
+  ['/h1', 'Large heading'],
+  ['/heading 3', 'Small heading'],
+  ['/head', 'Heading'],
+  ['/image', 'Upload a picture or file'],
+  ['/bullet', 'List'],
+  ['/list', 'List'],
+  ['/toggle', 'Foldable section'],
+  ['/uberschrift', 'Heading'],
+  ['/tabelle', 'Table'],
+])('offers for %s first: %s', (doc, label) => {
+  const context = new CompletionContext(EditorState.create({ doc }), doc.length, true)
+  expect(blockCompletion({ words, language: 'en', chooseFiles() {} })(context)!.options[0]!.label).toBe(label)
 })

@@ -1,8 +1,31 @@
 import { type Completion, type CompletionContext, type CompletionResult, pickedCompletion, startCompletion } from '@codemirror/autocomplete'
 import type { EditorView } from '@codemirror/view'
-import { AtSign, Calendar, Code, Heading2, Heading3, Highlighter, Image, Info, Link, List, ListCollapse, ListOrdered, ListTodo, Minus, Paperclip, Quote, Scaling, Sigma, Superscript, Table, Workflow } from '@lucide/vue'
+import {
+  AtSign,
+  Calendar,
+  Code,
+  Heading1,
+  Heading2,
+  Heading3,
+  Highlighter,
+  Image,
+  Info,
+  Link,
+  List,
+  ListCollapse,
+  ListOrdered,
+  ListTodo,
+  Minus,
+  Paperclip,
+  Quote,
+  Sigma,
+  Superscript,
+  Table,
+  Type,
+  Workflow,
+} from '@lucide/vue'
 import type { Component } from 'vue'
-import type { EditorWords } from '@/i18n/editor'
+import { type EditorWords, editorWords } from '@/i18n/editor'
 import type { Illustrated } from './optionParts'
 import { emptyTable } from './table/commands'
 
@@ -23,20 +46,31 @@ export interface BlockOptions {
   chooseFiles(): void
 }
 
+export const kindIcons = {
+  text: Type,
+  title: Heading1,
+  heading: Heading2,
+  subheading: Heading3,
+  list: List,
+  numbers: ListOrdered,
+  task: ListTodo,
+  quote: Quote,
+}
+
 function blocks({ words, language, chooseFiles }: BlockOptions, footnote: string): Record<keyof EditorWords['blockGroups'], Block[]> {
   return {
     text: [
       { name: 'heading', icon: Heading2, shortcut: '##', text: '## ‸' },
+      { name: 'title', icon: Heading1, shortcut: '#', text: '# ‸' },
       { name: 'subheading', icon: Heading3, shortcut: '###', text: '### ‸' },
       { name: 'list', icon: List, shortcut: '-', text: '- ‸' },
       { name: 'numbers', icon: ListOrdered, shortcut: '1.', text: '1. ‸' },
-      { name: 'task', icon: ListTodo, shortcut: '- [ ]', text: '- [ ] ‸' },
+      { name: 'task', icon: ListTodo, shortcut: '[]', text: '- [ ] ‸' },
       { name: 'quote', icon: Quote, shortcut: '>', text: '> ‸' },
     ],
     files: [
       { name: 'upload', icon: Paperclip, text: '‸', then: chooseFiles },
       { name: 'picture', icon: Image, shortcut: '![]()', text: '![](‸https://‸)' },
-      { name: 'sizedPicture', icon: Scaling, shortcut: '<img>', text: '<img src="‸https://‸" width="300">' },
     ],
     blocks: [
       { name: 'table', icon: Table, shortcut: '| |', text: emptyTable().replace('|  |', '| ‸ |') + '\n' },
@@ -64,18 +98,33 @@ function freeFootnote(text: string): string {
   return `[^${number}]`
 }
 
+const folded = (text: string) => text.toLowerCase().normalize('NFD').replace(/[^\p{L}\d]/gu, '')
+
+/** 2 if a name or keyword of the block is what was typed, 1 if one begins so, and else 0. All languages count. */
+function matchOf(name: Block['name'], typed: string): number {
+  const names = Object.values(editorWords).flatMap(({ blocks, keywords }) => {
+    const words = blocks[name].split(' ')
+    return [...words.map((_, index) => words.slice(index).join('')), ...keywords[name].split(', ')].map(folded)
+  })
+  const wanted = folded(typed)
+  return Number(names.includes(wanted)) + Number(names.some((one) => one.startsWith(wanted)))
+}
+
 /** Offers blocks after a slash on an empty line. */
 export function blockCompletion(given: BlockOptions) {
   return (context: CompletionContext): CompletionResult | null => {
     const { from, text } = context.state.doc.lineAt(context.pos)
-    if (!/^\/[\p{L}\s]*$/u.test(text.slice(0, context.pos - from)) || text.length > context.pos - from) return null
+    if (!/^\/[\p{L}\d\s-]*$/u.test(text) || text.length > context.pos - from) return null
+    const typed = text.slice(1)
     const { words } = given
+    const groups = Object.keys(words.blockGroups)
     const options = Object.entries(blocks(given, freeFootnote(context.state.doc.toString())))
       .flatMap(([group, all]) => all.map((block) => ({ ...block, group: group as keyof typeof words.blockGroups })))
-      .map(({ group, name, icon, shortcut, text, then }, index): Illustrated => ({
+      .filter(({ name }) => matchOf(name, typed) > 0)
+      .sort((a, b) => matchOf(b.name, typed) - matchOf(a.name, typed))
+      .map(({ group, name, icon, shortcut, text, then }): Illustrated => ({
         label: words.blocks[name],
-        section: { name: words.blockGroups[group], rank: 'dynamic' }, // the group of the best match comes first
-        boost: -index,
+        section: typed ? undefined : { name: words.blockGroups[group], rank: groups.indexOf(group) },
         icon,
         shortcut,
         apply(view, completion, start, end) {
@@ -83,7 +132,7 @@ export function blockCompletion(given: BlockOptions) {
           then?.(view)
         },
       }))
-    return { from: from + 1, options, validFor: /^[\p{L}\s]*$/u }
+    return { from: from + 1, options, filter: false }
   }
 }
 

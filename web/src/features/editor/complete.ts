@@ -2,30 +2,44 @@ import { autocompletion, type Completion, type CompletionContext, type Completio
 import { syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
+import { randomUUID } from '@/api/random'
 import { mentionAddress, mentionLink, noteLink } from '@/lib/markdown/links'
 import type { Mentionable } from '../comments/mentions'
 import { dueCompletion, taskAt } from './due'
+import { emojiCompletion } from './emoji'
 import { optionParts } from './optionParts'
+import { words } from './words'
 
 export interface Sources {
-  /** People and groups of whose name a part begins so. `assigns` means that the mention is in a task. */
-  people(begin: string, assigns: boolean): Promise<Mentionable[]>
-  /** Somebody was mentioned. */
+  /** People and groups of whose name a part begins so. */
+  people(begin: string): Promise<Mentionable[]>
+  /** Somebody was mentioned. `assigns` means that the mention is in a task. */
   mentioned(one: Mentionable, assigns: boolean): void
   /** What to say of those who do not see the note. */
   outside: string
   /** Notes that contain these words; without words the latest. */
   notes(words: string): Promise<{ id: string; title: string }[]>
+  /** Creates a note below this one. */
+  create?(id: string, title: string): void
   blocks?: CompletionSource
 }
 
-/** Offers people after an @, notes after two opening brackets, and a date after /due. */
+/** An @ behind these characters is that of an e-mail address. */
+const ofAddress = /[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\d_/]$/u
+
 export function linkCompletion(sources: Sources): Extension {
+  const override = completionSources(sources)
+  return autocompletion({ override, icons: false, addToOptions: optionParts, activateOnTypingDelay: 150 })
+}
+
+/** Offers people after an @, notes after two opening brackets, emoji after a colon, and a date after /due. */
+export function completionSources(sources: Sources): CompletionSource[] {
   async function people(context: CompletionContext): Promise<CompletionResult | null> {
-    const typed = context.matchBefore(/@[^\s@]*$/)
-    if (!typed || /[^\s(]$/.test(context.state.sliceDoc(Math.max(0, typed.from - 1), typed.from)) || isCode(context)) return null
+    const typed = context.matchBefore(/[@＠][^\s@＠]*$/)
+    if (!typed || isCode(context)) return null
+    if (ofAddress.test(context.state.sliceDoc(Math.max(0, typed.from - 1), typed.from))) return null
     const assigns = taskAt(context.state, context.pos) !== undefined
-    const found = await sources.people(typed.text.slice(1), assigns)
+    const found = await sources.people(typed.text.slice(1))
     const options = found.map((one) => ({
       ...option(`@${one.name}`, mentionLink(one.name, mentionAddress(one)), () => sources.mentioned(one, assigns)),
       detail: one.outside ? sources.outside : undefined,
@@ -35,11 +49,19 @@ export function linkCompletion(sources: Sources): Extension {
   async function notes(context: CompletionContext): Promise<CompletionResult | null> {
     const typed = context.matchBefore(/\[\[[^[\]]*$/)
     if (!typed || isCode(context)) return null
-    const found = await sources.notes(typed.text.slice(2).trim())
-    return { from: typed.from, options: found.map(({ id, title }) => option(title, noteLink(id, title))), filter: false }
+    const wanted = typed.text.slice(2).trim()
+    const found = await sources.notes(wanted)
+    const options = found.map(({ id, title }) => option(title, noteLink(id, title)))
+    const { create } = sources
+    if (create && wanted && !found.some(({ title }) => title.toLowerCase() === wanted.toLowerCase())) {
+      const id = randomUUID()
+      const label = context.state.facet(words).createNote.replace('{title}', () => wanted)
+      options.push(option(label, noteLink(id, wanted), () => create(id, wanted)))
+    }
+    return { from: typed.from, options, filter: false }
   }
-  const override = [people, notes, dueCompletion, ...(sources.blocks ? [sources.blocks] : [])]
-  return autocompletion({ override, icons: false, addToOptions: optionParts, activateOnTypingDelay: 150 })
+  const emoji = (context: CompletionContext) => (isCode(context) ? null : emojiCompletion(context))
+  return [people, notes, emoji, dueCompletion, ...(sources.blocks ? [sources.blocks] : [])]
 }
 
 /** Replaces what was typed, and closing brackets that the person has typed already. */
@@ -58,5 +80,5 @@ function option(label: string, link: string, done = () => {}): Completion {
 }
 
 function isCode({ state, pos }: CompletionContext): boolean {
-  return /Code/.test(syntaxTree(state).resolveInner(pos, -1).name)
+  return /Code|URL/.test(syntaxTree(state).resolveInner(pos, -1).name)
 }

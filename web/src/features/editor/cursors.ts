@@ -66,6 +66,12 @@ const cursors = StateField.define<ReadonlyMap<string, Cursor>>({
 /** The people whose cursors are shown. */
 export const peopleWithCursors = (state: EditorState): string[] => [...state.field(cursors).keys()]
 
+/** The name of somebody who has just typed or moved their cursor in a range. */
+export function activeIn(state: EditorState, { from, to }: { from: number; to: number }): string | undefined {
+  const all = state.field(cursors, false)?.values() ?? []
+  return [...all].find(({ named, head }) => named && head >= from && head <= to)?.name
+}
+
 function drawn(all: ReadonlyMap<string, Cursor>): DecorationSet {
   const ranges: Range<Decoration>[] = []
   for (const cursor of all.values()) {

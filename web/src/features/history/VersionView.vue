@@ -17,7 +17,8 @@ let shownChanges = 0
 /** Goes to the next block with a difference, and from the last one to the first. */
 function showNextChange() {
   const blocks = [...(root.value?.querySelectorAll('.prose > *') ?? [])]
-  const changes = blocks.flatMap((block) => (block.matches('ins, del') ? block : (block.querySelector('ins, del') ?? [])))
+  const changed = 'ins, del'
+  const changes = blocks.flatMap((block) => (block.matches(changed) ? block : (block.querySelector(changed) ?? [])))
   reveal(changes[shownChanges++ % changes.length], 'center')
 }
 

@@ -40,5 +40,16 @@ export const useShell = defineStore('shell', () => {
     else settings.saved.railOpen = !settings.saved.railOpen
   }
 
-  return { narrow, drawer, palette, shortcuts, signingOut, railVisible, rightRailFits, listWidth, listBeside, toggleRail }
+  return {
+    narrow,
+    drawer,
+    palette,
+    shortcuts,
+    signingOut,
+    railVisible,
+    rightRailFits,
+    listWidth,
+    listBeside,
+    toggleRail,
+  }
 })

@@ -13,6 +13,7 @@ import { useCurrentList } from '@/data/cache/currentList'
 import RequestCount from '@/features/sharing/RequestCount.vue'
 import { useEditorFocus } from '@/features/layout/focus'
 import { useModes } from '@/features/layout/modes'
+import { useShell } from '@/features/layout/panels'
 import NoteMenu from './NoteMenu.vue'
 import SaveState from './SaveState.vue'
 import { useSessionView } from './view'
@@ -21,12 +22,15 @@ import WhoIsHere from './WhoIsHere.vue'
 const CommentsButton = defineAsyncComponent(() => import('@/features/comments/CommentsButton.vue'))
 const ShareDialog = defineAsyncComponent(() => import('@/features/sharing/ShareDialog.vue'))
 
-const props = defineProps<{ session: EditSession; note?: Note; canEdit: boolean }>()
+const props = defineProps<{ session: EditSession; note?: Note; canEdit: boolean; showsTitle?: boolean }>()
 const router = useRouter()
 const currentList = useCurrentList()
 const modes = useModes()
 const editorFocus = useEditorFocus()
 const phone = usePhone()
+const shell = useShell()
+/** Nothing else leads to other notes. */
+const isAlone = computed(() => phone.value || !(shell.railVisible || shell.listBeside))
 const view = useSessionView(shallowRef(props.session))
 const notices = useNotices()
 const { t } = useI18n()
@@ -66,10 +70,13 @@ watch(
 
 <template>
   <header ref="header" class="flex h-14 shrink-0 items-center gap-1 border-b border-line ps-5 pe-3 max-md:ps-2 max-md:pe-1">
-    <IconButton v-if="phone" :label="$t('common.back')" @click="router.push(currentList.location)">
+    <IconButton v-if="isAlone" :label="$t('common.back')" @click="router.push(currentList.location)">
       <ArrowLeft class="size-5 rtl:-scale-x-100" aria-hidden="true" />
     </IconButton>
-    <div class="flex min-w-0 flex-1 items-center">
+    <div class="flex min-w-0 flex-1 items-center gap-x-3 max-md:flex-col max-md:items-stretch">
+      <bdi v-if="showsTitle" class="min-w-0 truncate font-medium max-md:text-s" data-test="header-title">
+        {{ view?.mine.title || $t('common.untitled') }}
+      </bdi>
       <SaveState v-if="view && (canEdit || view.unsent) && (note || view.unsent)" :state="view.state" />
     </div>
     <WhoIsHere v-if="note" :note-id="note.id" />

@@ -16,6 +16,7 @@ import { useModes } from '@/features/layout/modes'
 import { useNotePlace } from '@/features/place/note'
 import { useLatePart } from './latePart'
 import NoteHeader from './NoteHeader.vue'
+import { useScrolledAway, useWidth } from './pane'
 import { CommentedView, ConflictNotice, MarkdownEditor, RecoveryNotice, RightRail } from './parts'
 import { usePassage } from './passage'
 import RefusalNotice from './RefusalNotice.vue'
@@ -37,6 +38,12 @@ const editor = useLatePart<InstanceType<typeof import('@/features/editor/Markdow
 const reader = useLatePart<InstanceType<typeof import('@/features/comments/CommentedView.vue').default>>('reader')
 const pane = useTemplateRef<HTMLElement>('pane')
 const titleField = useTemplateRef('titleField')
+const paneWidth = useWidth(() => pane.value)
+const titleIsAway = useScrolledAway(() => titleField.value?.$el)
+/** Where the history shows a version, in place of the note. */
+const stage = useTemplateRef<HTMLElement>('stage')
+const paneStyle = computed(() => ({ '--free-width': `${paneWidth.value - 64}px` }))
+const stageStyle = computed(() => ({ ...paneStyle.value, width: `${pane.value?.offsetWidth}px` }))
 const role = computed(() => props.note?.role ?? 'owner')
 const canEdit = computed(() => role.value === 'owner' || role.value === 'editor')
 const writing = computed(() => canEdit.value && modes.mode === 'write')
@@ -94,7 +101,7 @@ watch(editor, async (arrived) => {
 watch(() => focus.wanted, focusEditor)
 watch(titleField, (field) => isNew && field?.focus(), { once: true })
 
-usePassage(() => (writing.value ? editor.value : reader.value))
+usePassage(pane, () => (writing.value ? editor.value : reader.value))
 
 async function reveal(heading: { line: number; index: number }) {
   await new Promise(requestAnimationFrame) // the address changes first, which saves the place for Back
@@ -105,9 +112,15 @@ async function reveal(heading: { line: number; index: number }) {
 
 <template>
   <div v-if="view" class="flex min-w-0 flex-1 flex-col">
-    <NoteHeader :session="session" :note="note" :can-edit="canEdit" />
+    <NoteHeader :session="session" :note="note" :can-edit="canEdit" :shows-title="titleIsAway" />
     <div class="relative flex min-h-0 flex-1">
-      <div ref="pane" class="scroll min-w-0 flex-1" data-test="note-scroll">
+      <div
+        ref="stage"
+        class="stage scroll absolute z-20 h-full bg-surface empty:hidden"
+        :style="stageStyle"
+        data-test="version"
+      />
+      <div ref="pane" class="pane scroll min-w-0 flex-1" :style="paneStyle" data-test="note-scroll">
         <div class="mx-auto max-w-[44rem] px-5 pt-6 pb-[30vh] md:px-8 md:pt-10">
           <ConflictNotice v-if="note && conflict" :note-id="note.id" :session="session" v-bind="conflict" class="sticky top-2 z-10 mb-6" />
           <RecoveryNotice
@@ -152,7 +165,36 @@ async function reveal(heading: { line: number; index: number }) {
           <NoteChildren v-if="note" :note="note" class="relative" />
         </div>
       </div>
-      <RightRail v-if="modes.rightRail && note" :note="note" :session="session" @reveal="reveal" />
+      <RightRail
+        v-if="modes.rightRail && note"
+        :note="note"
+        :session="session"
+        :stage="stage"
+        :move-section="editor?.moveSection"
+        @reveal="reveal"
+      />
     </div>
   </div>
 </template>
+
+<style scoped>
+/* The note stays in its place behind a version, but takes no focus. */
+.stage:not(:empty) + .pane {
+  visibility: hidden;
+}
+/* A table that is wider than the text uses the free width on both sides. */
+@media screen and (width >= 48rem) {
+  :is(.pane, .stage) :deep(:is(.prose > table, .nw-table-in-0)) {
+    position: relative;
+    left: 50%;
+    translate: -50%;
+    width: max-content;
+    min-width: 100%;
+    max-width: max(100%, var(--free-width));
+    contain: none;
+  }
+  .pane :deep(.cm-content) {
+    min-width: 0;
+  }
+}
+</style>

@@ -5,20 +5,25 @@ import { computed, nextTick, onMounted, useTemplateRef } from 'vue'
 import type { Note } from '@/api/gen/note'
 import IconButton from '@/ui/IconButton.vue'
 import CommentsPanel from '@/features/comments/CommentsPanel.vue'
-import { namesOf, outlineOf } from '@/lib/markdown/headings'
 import type { EditSession } from '@/data/saving/session'
 import HistoryPanel from '@/features/history/HistoryPanel.vue'
 import AccessList from '@/features/sharing/AccessList.vue'
 import { useModes, type RightTab } from '@/features/layout/modes'
+import { useShell } from '@/features/layout/panels'
 import LinkedFrom from './LinkedFrom.vue'
+import NoteOutline from './NoteOutline.vue'
 import { useSessionView } from './view'
 
-const props = defineProps<{ note: Note; session: EditSession }>()
+const props = defineProps<{
+  note: Note
+  session: EditSession
+  stage: HTMLElement | null
+  moveSection?: (line: number, beforeLine?: number) => void
+}>()
 const emit = defineEmits<{ reveal: [heading: { line: number; index: number }] }>()
 const modes = useModes()
 const view = useSessionView(computed(() => props.session))
-const headings = computed(() => outlineOf(view.value?.mine.body ?? ''))
-const names = computed(() => namesOf(headings.value))
+const shell = useShell()
 const tabs: RightTab[] = ['outline', 'comments', 'history', 'access']
 const root = useTemplateRef('root')
 
@@ -30,7 +35,13 @@ onMounted(async () => {
 </script>
 
 <template>
-  <aside ref="root" class="right-rail flex flex-col bg-surface" :aria-label="$t('rightRail.label')" @keydown.esc.stop="modes.rightRail = undefined">
+  <aside
+    ref="root"
+    class="right-rail flex flex-col bg-surface"
+    :class="{ covers: !shell.rightRailFits }"
+    :aria-label="$t('rightRail.label')"
+    @keydown.esc.stop="modes.rightRail = undefined"
+  >
     <TabsRoot v-model="modes.rightRail" class="flex min-h-0 flex-1 flex-col">
       <div class="flex h-12 shrink-0 items-center border-b border-line ps-2 pe-2">
         <TabsList class="flex min-w-0 flex-1 gap-0.5" :aria-label="$t('rightRail.label')">
@@ -45,23 +56,13 @@ onMounted(async () => {
         <IconButton :label="$t('rightRail.close')" @click="modes.rightRail = undefined"><X class="size-4.5" aria-hidden="true" /></IconButton>
       </div>
       <TabsContent value="outline" class="scroll min-h-0 flex-1 p-3 -outline-offset-2">
-        <p v-if="!headings.length" class="px-2 py-3 text-s text-muted">{{ $t('outline.empty') }}</p>
-        <ul v-else class="flex flex-col text-s">
-          <li v-for="(heading, index) in headings" :key="index">
-            <a
-              :href="`#${encodeURIComponent(names[index]!)}`"
-              class="row w-full"
-              :style="{ paddingInlineStart: `${0.5 + (heading.level - 1) * 0.75}rem` }"
-              @click="emit('reveal', { line: heading.line, index })"
-            >
-              <bdi class="[overflow-wrap:anywhere]">{{ heading.text }}</bdi>
-            </a>
-          </li>
-        </ul>
+        <NoteOutline :body="view?.mine.body ?? ''" :move-section="moveSection" @reveal="emit('reveal', $event)" />
         <LinkedFrom :note-id="note.id" />
       </TabsContent>
       <TabsContent value="comments" class="scroll min-h-0 flex-1 -outline-offset-2"><CommentsPanel :note="note" :session="session" /></TabsContent>
-      <TabsContent value="history" class="scroll min-h-0 flex-1 -outline-offset-2"><HistoryPanel :note="note" :session="session" /></TabsContent>
+      <TabsContent value="history" class="scroll min-h-0 flex-1 -outline-offset-2">
+        <HistoryPanel :note="note" :session="session" :stage="shell.rightRailFits ? stage : null" />
+      </TabsContent>
       <TabsContent value="access" class="scroll min-h-0 flex-1 p-4 -outline-offset-2"><AccessList :note="note" /></TabsContent>
     </TabsRoot>
   </aside>
@@ -73,15 +74,13 @@ onMounted(async () => {
   flex-shrink: 0;
   border-inline-start: 1px solid var(--line);
 }
-@media (max-width: 1279px) {
-  .right-rail {
-    position: absolute;
-    z-index: 30;
-    inset-block: 0;
-    inset-inline-end: 0;
-    width: min(24rem, 90%);
-    box-shadow: 0 0 40px rgb(0 0 0 / 0.18);
-  }
+.covers {
+  position: absolute;
+  z-index: 30;
+  inset-block: 0;
+  inset-inline-end: 0;
+  width: min(24rem, 90%);
+  box-shadow: 0 0 40px rgb(0 0 0 / 0.18);
 }
 @media (max-width: 767px) {
   .right-rail {

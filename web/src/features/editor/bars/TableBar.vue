@@ -1,14 +1,16 @@
 <script setup lang="ts">
 import type { StateCommand } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
-import { ArrowDown, ArrowLeft, ArrowRight, ArrowUp, Minus, Plus, Trash2 } from '@lucide/vue'
+import { ArrowDown, ArrowDownAZ, ArrowDownZA, ArrowLeft, ArrowRight, ArrowUp, Minus, Plus, Trash2 } from '@lucide/vue'
 import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
 import { isApple } from '@/ui/platform'
-import * as commands from '../table/commands'
+import * as editing from '../table/commands'
+import * as sorting from '../table/sort'
 
 /** Buttons for the rows and columns of a table. */
 const props = defineProps<{ editor: EditorView; words: EditorWords['table'] }>()
+const commands = { ...editing, ...sorting }
 const alt = isApple ? '⌥' : 'Alt '
 const altShift = isApple ? '⌥⇧' : 'Alt Shift '
 
@@ -28,6 +30,8 @@ const groups = [
       ['addColumn', Plus, `${altShift}→`],
       ['moveColumnLeft', ArrowLeft, `${alt}←`],
       ['moveColumnRight', ArrowRight, `${alt}→`],
+      ['sortAscending', ArrowDownAZ, undefined],
+      ['sortDescending', ArrowDownZA, undefined],
       ['removeColumn', Minus, `${altShift}${isApple ? '⌦' : 'Delete'}`],
     ],
   },
