@@ -141,7 +141,11 @@ func (w *world) requireSame(slug string, want archive.Manifest) {
 
 func TestAnArchiveIsTheWholeWorkspace(t *testing.T) {
 	t.Parallel()
-	from, to := live(startWorld(t, nil)), startWorld(t, (*world).inThisProcess)
+	s := &settings{of: map[string]map[string]string{}}
+	from := live(startWorld(t, func(w *world) launcher { return s.around(w.withFilesInAFolder()) }))
+	to := startWorld(t, (*world).inThisProcess)
+	identified{operate(from.world), s}.exec("note", `insert into note_edit_keys (workspace_id, note_id, person_id, keys)
+select workspace_id, id, owner_id, '{old,older}' from notes where id = '`+from.plan.ID+`'`) // as after a day
 	requireSaid(from.world, from.command("files", "move"), "iles")
 	if stored, err := os.ReadDir(from.filesDir()); err != nil || len(stored) != 1 {
 		t.Errorf("the files of one workspace are in %d folders (%v)", len(stored), err)

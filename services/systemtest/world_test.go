@@ -178,6 +178,16 @@ func (w *world) inThisProcess() launcher {
 	}
 }
 
+// withFilesInAFolder is inThisProcess with the files in filesDir.
+func (w *world) withFilesInAFolder() launcher {
+	return func(
+		ctx context.Context, service string, settings map[string]string,
+	) (func(context.Context) error, error) {
+		settings["FILES_URL"] = "file://" + w.filesDir()
+		return w.stack.LaunchInProcess(ctx, service, settings)
+	}
+}
+
 // filesDir returns the folder where one process stores files. Three processes have them in the database.
 func (w *world) filesDir() string {
 	w.t.Helper()
