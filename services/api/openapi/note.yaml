@@ -1119,7 +1119,7 @@ components:
       required: [title, tags]
       additionalProperties: false
       properties:
-        title: { type: string, maxLength: 300 }
+        title: { type: string, maxLength: 300, x-go-type: "*string" }
         tags: { $ref: "#/components/schemas/TagNames" }
     TagNames:
       type: array

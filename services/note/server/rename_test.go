@@ -42,3 +42,13 @@ func TestANewTextNeedsAVersionAlsoWithThePreviousTitle(t *testing.T) {
 	ann.do("PATCH", path, map[string]any{"previous": previous("Plan")}).
 		Problem(http.StatusBadRequest, "nothing-to-change")
 }
+
+func TestThePreviousTitleAndTagsAreGivenTogether(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	path := notes + "/" + ann.writes("", "one").Id
+	for _, half := range []map[string]any{{}, {"title": ""}, {"tags": []string{}}} {
+		rename := map[string]any{"title": "Bid", "previous": half}
+		ann.do("PATCH", path, rename).Problem(http.StatusBadRequest, "invalid-json")
+	}
+}

@@ -167,7 +167,10 @@ func (a *API) UpdateNote(ctx context.Context, r noterest.UpdateNoteRequestObject
 	}
 	e := note.Edit{Title: r.Body.Title, Body: r.Body.Body, Tags: r.Body.Tags}
 	if previous := r.Body.Previous; previous != nil {
-		e.Previous = &note.Fields{Title: previous.Title, Tags: previous.Tags}
+		if previous.Title == nil || previous.Tags == nil {
+			return nil, errs.Invalid("invalid-json", "Give the previous title and tags.").WithField("previous")
+		}
+		e.Previous = &note.Fields{Title: *previous.Title, Tags: previous.Tags}
 	}
 	parseBase := param.RequiredBase
 	if e.Previous != nil && e.Body == nil {

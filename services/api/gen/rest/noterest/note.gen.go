@@ -912,7 +912,7 @@ type TimeZone struct {
 // TitleAndTags What a change starts from. If the note has another title or other tags, the response is 412.
 type TitleAndTags struct {
 	Tags  TagNames `json:"tags"`
-	Title string   `json:"title"`
+	Title *string  `json:"title"`
 }
 
 // TitleList defines model for TitleList.
