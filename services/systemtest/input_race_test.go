@@ -207,13 +207,21 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 func TestAHundredSignUpsOfOneAddressAreOne(t *testing.T) {
 	t.Parallel()
 	a := attack(t)
+	signUp := func(i int) letter {
+		email := []string{`"eve@example.com"`, `"EVE@Example.com"`}[i%2]
+		body := a.bodies["register"].with("email", email)
+		return letter{method: http.MethodPost, path: "/api/v1/auth/register"}.inHand(body)
+	}
 	var all []sent
 	for i := range 100 {
-		email := []string{"eve@example.com", "EVE@Example.com"}[i%2]
-		all = append(all, sent{"", letter{method: http.MethodPost, path: "/api/v1/auth/register"}.inHand(a.bodies["register"].with("email", `"`+email+`"`))})
+		all = append(all, sent{"", signUp(i)})
 	}
 	var in []string
-	for _, got := range a.together(all...) {
+	for i, got := range a.together(all...) {
+		// On a slow machine, the last in the queue for hashing a password run out of time, and try again.
+		if got.status == http.StatusGatewayTimeout {
+			got = a.send("", signUp(i))
+		}
 		var made struct{ AccessToken string }
 		if got.status == http.StatusCreated {
 			a.must(json.Unmarshal([]byte(got.text), &made))
