@@ -58,7 +58,7 @@ func live(w *world) *lived {
 		"body": "Why?", "id": "0190aaaa-0000-7000-8000-000000000007", "anchor": map[string]int{"version": l.plan.Version + 1, "from": 0, "to": 5},
 	})
 	w.do(l.ann, http.MethodPost, at+"/threads/"+l.thread+"/comments", map[string]string{"body": "Because.", "id": threadID})
-	w.tell(l.ann, http.MethodPut, at+"/notifications", map[string]string{"level": "everything"})
+	w.tell(l.ann, http.MethodPut, at+"/notifications", map[string]any{"level": "everything", "changes": true})
 	w.tell(l.ann, http.MethodPut, "/api/v1/notifications/time-zone", map[string]string{"timeZone": "Asia/Tokyo"})
 	w.tell(l.ann, http.MethodPut, at+"/pin", nil)
 	w.tell(l.bob, http.MethodPut, at+"/archive", nil)

@@ -40,12 +40,7 @@ func newParser(p paragraphs, more ...parser.InlineParser) parser.Parser {
 // walk parses a text, and calls visit for each node, and for its children if visit returns true. Offsets in
 // source are those in the text.
 func walk(p parser.Parser, markdown string, visit func(n ast.Node, source []byte) bool) {
-	source := []byte(markdown)
-	for i, c := range source {
-		if c == '\r' && (i+1 == len(source) || source[i+1] != '\n') {
-			source[i] = '\n' // goldmark does not take it for a line break
-		}
-	}
+	source := sourceOf(markdown)
 	root := p.Parse(text.NewReader(source), parser.WithContext(definitions{parser.NewContext()}))
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) { // it returns only the errors of this function
 		if entering && !visit(n, source) {
@@ -53,6 +48,17 @@ func walk(p parser.Parser, markdown string, visit func(n ast.Node, source []byte
 		}
 		return ast.WalkContinue, nil
 	})
+}
+
+// sourceOf replaces each "\r" that stands alone, which goldmark does not take for a line break.
+func sourceOf(markdown string) []byte {
+	source := []byte(markdown)
+	for i, c := range source {
+		if c == '\r' && (i+1 == len(source) || source[i+1] != '\n') {
+			source[i] = '\n'
+		}
+	}
+	return source
 }
 
 // linkAddress matches the addresses that make a link. With others, the reader shows the source.

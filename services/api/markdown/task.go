@@ -16,11 +16,14 @@ type Span struct{ From, To int }
 // Task is a list item that begins with a box. The mentions and dates of the items below it are not its own.
 type Task struct {
 	Line int // counted from 1
-	Done bool
+	// Done is also set if it is Cancelled. A task in progress, "[/]", is open.
+	Done, Cancelled bool
 	// Words is the Markdown of its first paragraph in one line, without the box and the date.
 	Words string
 	// Heading is the Markdown of the nearest heading above it, if any.
 	Heading string
+	// Parent is like Words for the item that it is in, if any.
+	Parent string
 	// Due is its first possible date as YYYY-MM-DD, if any.
 	Due string
 	// People has the ids of those whom it mentions, sorted.
@@ -33,8 +36,16 @@ type Task struct {
 // DueSign precedes a task's date.
 const DueSign = "📅"
 
-// dueDate has the rules of the reader's due.ts.
-var dueDate = regexp.MustCompile(DueSign + `\x{FE0F}? *([[:alnum:]-]+)|\[due:: *([\d-]+) *\]`)
+// dueDate has the spellings of Obsidian Tasks and Dataview, as the reader's due.ts does.
+var dueDate = regexp.MustCompile(dueEmoji + `|\[` + dueField + `\]|\(` + dueField + `\)`)
+
+const (
+	spaces   = `[\t\p{Zs}]*`
+	dueEmoji = `[📅📆🗓]\x{FE0F}?` + spaces + `([[:alnum:]-]+)`
+	dueField = spaces + `due::` + spaces + `(?:([\d-]+)|\[\[([\d-]+)\]\])` + spaces
+)
+
+var anyBox = regexp.MustCompile(box)
 
 // IsDay reports whether a text is a possible date from the year 1000, as YYYY-MM-DD.
 func IsDay(text string) bool {
@@ -44,10 +55,11 @@ func IsDay(text string) bool {
 
 // Tasks returns the tasks that the reader shows, in their order. It does not parse a text without a box.
 func Tasks(text string) (all []Task) {
-	if !strings.Contains(text, "[ ]") && !strings.Contains(text, "[x]") && !strings.Contains(text, "[X]") {
+	if !anyBox.MatchString(text) {
 		return nil
 	}
 	heading, line, counted := "", 1, 0
+	items := itemWords{}
 	walk(structure, text, func(n ast.Node, source []byte) bool {
 		if n.Kind() == ast.KindHeading {
 			heading = wordsOf(n, source, Span{})
@@ -57,11 +69,28 @@ func Tasks(text string) (all []Task) {
 			line += bytes.Count(source[counted:t.Paragraph.From], []byte("\n"))
 			counted = t.Paragraph.From
 			t.Line, t.Heading = line, heading
+			t.Parent = items.around(n, source)
+			items[n] = t.Words
 			all = append(all, t)
 		}
 		return n.Type() != ast.TypeInline
 	})
 	return all
+}
+
+// itemWords caches the words of list items.
+type itemWords map[ast.Node]string
+
+// around returns the words of the item that a node is in.
+func (known itemWords) around(n ast.Node, source []byte) string {
+	item := n.Parent()
+	for item != nil && item.Kind() != ast.KindListItem {
+		item = item.Parent()
+	}
+	if _, read := known[item]; !read && item != nil {
+		known[item] = wordsOf(item.FirstChild(), source, Span{})
+	}
+	return known[item]
 }
 
 func isTask(n ast.Node, source []byte) bool {
@@ -80,7 +109,9 @@ func readTask(item ast.Node, source []byte) (t Task) {
 	lines := item.FirstChild().Lines()
 	first, last := lines.At(0), lines.At(lines.Len()-1)
 	t.Paragraph = Span{first.Start + bytes.IndexByte(source[first.Start:], '['), last.TrimRightSpace(source).Stop}
-	t.Done = source[t.Paragraph.From+1] != ' '
+	state := source[t.Paragraph.From+1]
+	t.Done = state != ' ' && state != '/'
+	t.Cancelled = state == '-'
 	t.readBlock(item, source)
 	slices.Sort(t.People)
 	t.People = slices.Compact(t.People)
@@ -121,8 +152,9 @@ func (t *Task) readDate(plain Span, source []byte) {
 	}
 	text := source[plain.From:plain.To]
 	for _, found := range dueDate.FindAllSubmatchIndex(text, -1) {
-		day := string(dueDate.Expand(nil, []byte("$1$2"), text, found))
-		escaped := bytes.HasSuffix(text[:found[0]+1], []byte(`\[`))
+		day := string(dueDate.Expand(nil, []byte("$1$2$3$4$5"), text, found))
+		isField := found[2] < 0
+		escaped := isField && bytes.HasSuffix(text[:found[0]], []byte(`\`))
 		if IsDay(day) && !escaped {
 			t.Due, t.Date = day, Span{plain.From + found[0], plain.From + found[1]}
 			return

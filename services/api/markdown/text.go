@@ -33,8 +33,10 @@ func Headings(text string) (all []Heading) {
 
 var (
 	formatted = newParser(paragraphs{allCells: true}, parser.NewEmphasisParser(), extension.NewStrikethroughParser()) //nolint:gochecknoglobals // a constant
-	taskBox   = regexp.MustCompile(`^\[[ xX]\][ \t]`)
+	taskBox   = regexp.MustCompile(`^` + box + `[ \t]`)
 )
+
+const box = `\[[ xX/-]\]`
 
 // maxBeginning is how many bytes Beginning reads. The work for emphasis is not linear.
 const maxBeginning = 4_000

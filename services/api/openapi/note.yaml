@@ -711,7 +711,7 @@ paths:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     get:
       operationId: getNotificationLevel
-      summary: Of which comments on the note one is notified
+      summary: Of which comments and changes of the note one is notified
       responses:
         "200":
           description: The level.
@@ -719,7 +719,7 @@ paths:
         default: { $ref: "common.yaml#/components/responses/Problem" }
     put:
       operationId: setNotificationLevel
-      summary: Choose of which comments on the note one is notified
+      summary: Choose of which comments and changes of the note one is notified
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/NotificationLevel" } } }
@@ -772,7 +772,7 @@ paths:
           in: query
           description: >-
             The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks
-            in one's private notes.
+            in one's private notes, and no task of a note that one has archived.
           schema: { type: string, default: me }
         - name: below
           in: query
@@ -781,6 +781,22 @@ paths:
         - name: done
           in: query
           description: The done tasks in place of the open ones.
+          schema: { type: boolean, default: false }
+        - name: dueFrom
+          in: query
+          description: Only tasks that are due on this day (YYYY-MM-DD) or later.
+          schema: { type: string, maxLength: 10 }
+        - name: dueTo
+          in: query
+          description: Only tasks that are due on this day or earlier.
+          schema: { type: string, maxLength: 10 }
+        - name: undated
+          in: query
+          description: Only tasks without a date.
+          schema: { type: boolean, default: false }
+        - name: count
+          in: query
+          description: Adds `count` to the page.
           schema: { type: boolean, default: false }
         - { $ref: "common.yaml#/components/parameters/Cursor" }
         - { $ref: "common.yaml#/components/parameters/Limit" }
@@ -1093,6 +1109,16 @@ components:
       required: [ids]
       properties:
         ids: { type: array, items: { type: string } }
+        belowTrashed:
+          description: Those of such notes whose parent is in the trash. They can be restored only with it.
+          type: array
+          items: { $ref: "#/components/schemas/TrashedChild" }
+    TrashedChild:
+      type: object
+      required: [id, parentId]
+      properties:
+        id: { type: string }
+        parentId: { type: string }
     ImportedNotes:
       type: object
       required: [items]
@@ -1299,6 +1325,40 @@ components:
             Only in a reminder: the day (YYYY-MM-DD) on which tasks in the note are due. Its kind is `mention`, and
             its actor is the person who gets it.
           type: string
+        quote:
+          description: >-
+            The Markdown of the words that it is about: the line with the mention as it is now, or the words of the
+            thread. Missing if the line is deleted.
+          type: string
+        line: { type: integer, format: int32, description: "Where that line is now, counted from 1." }
+        assigned: { type: boolean, description: Present and true if that line is a task of the person. }
+        tasks:
+          description: >-
+            Up to 5 of the person's tasks: the assigned one, those of a reminder, or the open ones in a shared note.
+            They follow the text after a few seconds.
+          type: array
+          items: { $ref: "#/components/schemas/Task" }
+        replacement: { type: string, description: What a suggestion puts in the place of `quote`. }
+        outcome:
+          description: "For the author of a suggestion: `accepted` or `rejected`. Its kind is `reply`."
+          type: string
+        changes:
+          description: >-
+            For a follower of the note: up to 100 notes in its tree that others have changed. Its kind is `comment`.
+            It gets further changes until it is read.
+          type: array
+          items: { $ref: "#/components/schemas/ChangedNote" }
+    ChangedNote:
+      type: object
+      required: [noteId, title, authors]
+      properties:
+        noteId: { type: string }
+        title: { type: string }
+        authors: { type: array, items: { $ref: "common.yaml#/components/schemas/Who" } }
+        since:
+          description: The last revision before the first of these changes. Missing for a new note.
+          type: integer
+          format: int32
     NotificationList:
       type: object
       required: [items, unread, nextCursor]
@@ -1315,6 +1375,11 @@ components:
           description: "All comments, those that concern the person (usual), or only those that mention them. It holds for the notes below too, and the nearest choice counts."
           type: string
           enum: [everything, usual, mentions]
+        changes:
+          description: >-
+            Whether the person follows the changes of the note and those below it. The nearest choice counts.
+            A request without it leaves it as it is.
+          type: boolean
     ReadNotifications:
       description: "Either `ids` or `until`."
       type: object
@@ -1338,7 +1403,10 @@ components:
         version: { type: integer, format: int32, description: The version of the note from which it was read. }
         line: { type: integer, format: int32, description: Counted from 1. }
         text: { type: string, description: "Up to 300 characters of plain text, without the date." }
+        markdown: { type: string, description: "The same as it is written, up to 1,500 characters." }
+        parent: { type: string, description: "The list item that it is in, as plain text; missing if there is none." }
         done: { type: boolean }
+        cancelled: { type: boolean, description: "Present and true for `[-]`. Such a task is done." }
         due: { type: string, description: YYYY-MM-DD; missing if it has no date. }
         assigneeIds: { type: array, items: { type: string }, description: The people whom it mentions. }
         canEdit: { type: boolean, description: Whether one's role allows to change it. }
@@ -1352,6 +1420,7 @@ components:
           description: Up to 10 notes with more than 5,000 tasks, of which only the first 5,000 are listed.
           type: array
           items: { $ref: "#/components/schemas/TruncatedNote" }
+        count: { type: integer, description: The tasks on this page and the following ones; 500 if there are more. }
         nextCursor: { type: [string, "null"] }
     TruncatedNote:
       type: object

@@ -117,5 +117,8 @@ func Repeat(ctx context.Context, batch func() (more bool, err error)) error {
 	}
 }
 
+// Postpone returns an error that makes the job run again after a delay, without counting as a failure.
+func Postpone(delay time.Duration) error { return river.JobSnooze(delay) }
+
 // runningKey marks the context of a job. Its value returns an error if the job must wait.
 type runningKey struct{}

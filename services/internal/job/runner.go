@@ -230,7 +230,8 @@ func (w *worker[J]) Work(ctx context.Context, j *river.Job[J]) error {
 	switch _, goesOn := errors.AsType[*rivertype.JobSnoozeError](err); {
 	case err == nil:
 		w.runner.meter.count(ctx, j.Kind, done)
-	case goesOn, errors.Is(ctx.Err(), context.Canceled): // the runner stops
+	case goesOn:
+	case errors.Is(ctx.Err(), context.Canceled): // the runner stops
 		return river.JobSnooze(0)
 	default:
 		span.SetStatus(codes.Error, err.Error())

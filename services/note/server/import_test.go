@@ -55,3 +55,19 @@ func TestImportedNotesAtTheTopKeepTheirOrder(t *testing.T) {
 		t.Errorf("the order is %v", got)
 	}
 }
+
+func TestAnImporterLearnsWhichOfItsNotesAreBelowOneInTheTrash(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann, bob := w.person("Ann"), w.person("Bob")
+	top, id := ann.writes("Top", ""), "0190aaaa-0000-8000-a000-000000000001"
+	ann.writesBelow(top, "Written", "")
+	ann.do("POST", notes, map[string]any{"id": id, "parentId": top.Id}).Want(http.StatusCreated)
+	ann.trashes(top.Id)
+	for p, want := range map[*person][]noterest.TrashedChild{ann: {{Id: id, ParentId: top.Id}}, bob: nil} {
+		got := read[noterest.DeletedImports](p.do("GET", "/api/v1/import/deleted", nil).Want(http.StatusOK))
+		if !slices.Equal(*got.BelowTrashed, want) {
+			t.Errorf("%s gets %v, want %v", p.name, *got.BelowTrashed, want)
+		}
+	}
+}

@@ -371,12 +371,13 @@ func TestNotesAreQuotedOutsideOnlyWhereTheWorkspaceAllowsIt(t *testing.T) {
 	n := ann.writes("Launch  plan", "text")
 	ann.shares(n.Id, bob, "viewer")
 	ann.discusses(n, "text", "Is that sure,\n"+mentioning(bob)+"?")
+	g.indexed(ann.retypes(n.Id, "text", "text\n- [ ] Call "+mentioning(bob)+" 📅 2031-01-15"))
 	client := notev1connect.NewNotificationServiceClient(http.DefaultClient, "http://"+g.srv.RPCAddr())
 	quotes := func() []string {
 		ask := connect.NewRequest(&notev1.CountUnreadNotificationsRequest{WorkspaceId: g.workspace, PersonId: bob.id})
 		ask.Header().Set("Authorization", "Bearer "+operatorToken)
 		res, err := client.CountUnreadNotifications(t.Context(), ask)
-		if err != nil || res.Msg.GetCount() != 2 {
+		if err != nil || res.Msg.GetCount() != 3 {
 			t.Fatalf("%v, %v", res, err)
 		}
 		return res.Msg.GetQuotes()
@@ -385,7 +386,8 @@ func TestNotesAreQuotedOutsideOnlyWhereTheWorkspaceAllowsIt(t *testing.T) {
 		t.Errorf("by default: %q", got)
 	}
 	g.applies(&workspacev1.Policy{NotificationText: true})
-	if got, want := quotes(), []string{"Launch plan: Is that sure, @Bob?", "Launch plan"}; !slices.Equal(got, want) {
+	const task = "Launch plan: Call @Bob (2031-01-15)"
+	if got, want := quotes(), []string{task, "Launch plan: Is that sure, @Bob?", task}; !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
 }

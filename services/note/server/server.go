@@ -149,6 +149,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 
 	job.Handle(s.jobs, job.Short, notifications.NotifyGroups)
 	job.Handle(s.jobs, job.Short, notifications.Remind)
+	job.Handle(s.jobs, job.Short, notifications.NotifyFollowers)
 	job.Handle(s.jobs, job.Short, task.Tasks{DB: db}.Remind)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.HandOver)
 	job.Handle(s.jobs, job.Short, share.Shares{DB: db}.Apply)
@@ -165,6 +166,7 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	s.jobs.SetWorkers(webhook.Send{}.Queue(), webhook.AtOnce)
 
 	s.jobs.InEach(time.Minute, notification.Remind{}, notifications.ToRemind)
+	s.jobs.InEach(time.Minute, notification.NotifyFollowers{}, notifications.WithChanges)
 	s.jobs.InEach(time.Minute, task.Remind{}, task.Tasks{DB: db}.ToRemind)
 	workspaces := func(ctx context.Context) ([]string, error) { return directory.Workspaces(ctx, db) }
 	s.jobs.InEach(time.Hour, cleanup.DeleteOld{}, workspaces)
@@ -205,7 +207,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	rpc.MountData(inner, api.Identities)
 	rpc.MountLinks(inner, admit, api.Notes, api.Trees, api.Threads, files)
 	rpc.MountGuests(inner, api.Notes)
-	rpc.MountNotifications(inner, api.Notifications)
+	rpc.MountNotifications(inner, api.Notifications, api.Tasks)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{s.people.Consumer(), s.groups.Consumer(), s.search.Consumer()}}, s.tel)
 	rpc.MountLoad(inner, admit, db)
 	rpc.MountFiles(inner, contents, s.tel)

@@ -70,6 +70,55 @@ func TestMyTasksAreThoseAssignedToMeAndTheUnassignedOnesInMyPrivateNotes(t *test
 	bob.do("GET", tasks+"?person=Ann", nil).Problem(http.StatusBadRequest, "invalid-person")
 }
 
+func TestEachGroupOfDatesIsAListWithItsCount(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.person("Ann")
+	late := strings.Repeat("- [ ] Late 📅 2031-01-01\n", task.MaxCount+1)
+	w.indexed(ann.writes("Plan", late+"- [ ] Now 📅 2031-01-15\n- [ ] Soon 📅 2031-01-16\n- [ ] Any\n- [/] Other"))
+	ann.requireTasks("dueFrom=2031-01-15&dueTo=2031-01-15", "Now")
+	ann.requireTasks("dueFrom=2031-01-16", "Soon")
+	ann.requireTasks("undated=true", "Any", "Other")
+	for query, want := range map[string]int{"dueTo=2031-01-14": task.MaxCount, "dueFrom=2031-01-15": 2} {
+		page := ann.tasks("count=true&limit=1&" + query)
+		if *page.Count != want || len(page.Items) != 1 || page.NextCursor == nil {
+			t.Errorf("%s: %d of %d, want 1 of %d", query, len(page.Items), *page.Count, want)
+		}
+	}
+	for _, query := range []string{"dueFrom=today", "dueTo=2031-02-30", "undated=true&dueTo=2031-01-15"} {
+		ann.do("GET", tasks+"?"+query, nil).Problem(http.StatusBadRequest, "invalid-due")
+	}
+}
+
+func TestATaskHasItsMarkdownItsParentAndWhetherItIsCancelled(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.person("Ann")
+	n := w.indexed(ann.writes("Trips", "- *Rome*\n  - [-] **Book**\n  - [/] Pack"))
+	w.indexed(ann.retypes(n.Id, "Rome", "Oslo"))
+	cancelled := ann.tasks("done=true").Items[0]
+	if *cancelled.Markdown != "**Book**" || *cancelled.Parent != "Oslo" || !*cancelled.Cancelled {
+		t.Errorf("the task is %+v", cancelled)
+	}
+	ann.changesTask(ann.tasks("").Items[0], tick()).Want(http.StatusOK)
+	ann.changesTask(cancelled, noterest.TaskChange{Done: new(false)}).Want(http.StatusOK)
+	if got := ann.reads(n.Id).Body; got != "- *Oslo*\n  - [ ] **Book**\n  - [x] Pack" {
+		t.Errorf("the text is %q", got)
+	}
+}
+
+func TestANoteThatIHaveArchivedIsNotInMyList(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann, bob := w.person("Ann"), w.person("Bob")
+	n := w.indexed(ann.writes("Old", "- [ ] Both "+mentioning(ann)+mentioning(bob)))
+	ann.shares(n.Id, bob, "viewer")
+	ann.do("PUT", notes+"/"+n.Id+"/archive", nil).Want(http.StatusNoContent)
+	ann.requireTasks("")
+	ann.requireTasks("person=anybody", "Both")
+	bob.requireTasks("", "Both")
+}
+
 func TestTemplatesAndTheTrashHaveNoTasks(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

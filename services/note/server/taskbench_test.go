@@ -55,6 +55,7 @@ func BenchmarkTasks(b *testing.B) {
 	}{
 		{"mine", ann, ""},
 		{"mine, done", ann, "done=true"},
+		{"mine without a date, counted", ann, "undated=true&count=true"},
 		{"a colleague's", ann, "person=" + people[1].id},
 		{"anybody's", ann, "person=anybody"},
 		{"mine in a tree", ann, "below=" + tree},

@@ -69,6 +69,7 @@ func TestPeopleAreRemindedOnceForEachNoteFromEightInTheirTimeZone(t *testing.T) 
 	w.indexed(ann.writes("Template", due, "template"))
 	w.indexed(ann.changes(w.indexed(ann.writes("Deleted", due)), map[string]any{"body": ""}))
 	ann.do("DELETE", notes+"/"+w.indexed(ann.writes("Trashed", due)).Id, nil).Want(http.StatusNoContent)
+	ann.do("PUT", notes+"/"+w.indexed(ann.writes("Archived", due)).Id+"/archive", nil).Want(http.StatusNoContent)
 
 	w.remindsAt(day.Add(-6 * time.Hour))
 	bob.requireReminders("Meeting")
@@ -78,6 +79,9 @@ func TestPeopleAreRemindedOnceForEachNoteFromEightInTheirTimeZone(t *testing.T) 
 	ann.requireReminders("Private", "Own")
 	bob.requireReminders("Meeting")
 	eve.requireReminders()
+	if due := *bob.notified()[0].Tasks; len(due) != 2 || due[0].Line != 3 || due[0].Text != "Call @Bob" {
+		t.Errorf("Bob's reminder has the tasks %+v", due)
+	}
 	if mail, _ := about[*notev1.NotificationsMissed](w.heard, ann.id); !mail.GetTasksDue() || mail.GetCount() != 2 {
 		t.Errorf("the event for Ann's e-mail is %v", mail)
 	}

@@ -157,12 +157,12 @@ func TestRowsOfAnotherWorkspaceDoNotExist(t *testing.T) {
 	ann.sharesWithGroup(n.Id, w.group("Design", bob).GetGroupId(), "viewer")
 	ann.do("PUT", notes+"/"+n.Id+"/pin", nil).Want(http.StatusNoContent)
 	ann.discusses(n, "text", "Secret")
-	ann.do("PUT", notes+"/"+n.Id+"/notifications", map[string]any{"level": "everything"}).Want(http.StatusNoContent)
-	w.indexed(n)
+	ann.follows(n, true)
+	w.changed(w.indexed(bob.retypes(n.Id, "text", "text "+mentioning(ann))))
 	ann.attaches(n, "a.txt", []byte("text"))
 
 	tables := []string{"notes", "grants", "places", "scope_roles", "note_marks", "memberships", "groups", "note_threads", "notifications", "notification_levels", "note_files", "file_pieces", "file_objects", "note_revisions", "note_edits", "note_tags", "note_search", "note_usage", "idempotency_keys", "people", "workspaces", "river_job"}
-	tables = append(tables, "note_search_queue")
+	tables = append(tables, "note_search_queue", "note_mentions", "follows", "followed_changes")
 	w.db.Exec(t, `insert into note_search_queue (workspace_id, note_id, due_at) values ($1, $2, 'infinity')`,
 		w.workspace, n.Id)
 	elsewhere := newID()

@@ -3,6 +3,7 @@ package server_test
 import (
 	"context"
 
+	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/note/internal/postgres"
 )
 
@@ -27,6 +28,15 @@ const rowOf = "select from notes where id = $1 for update"
 
 // laneClass is the first number of the advisory lock on a lane of the outbox.
 const laneClass = 0x6e77_01
+
+// done waits until the workspace's jobs of a kind are done.
+func (w *world) done(kind string) {
+	w.t.Helper()
+	servicetest.Eventually(w.t, "the end of "+kind, func() bool {
+		return w.db.Count(w.t, `select count(*) from river_job
+			where kind = $1 and workspace_id = $2 and finalized_at is null`, kind, w.workspace) == 0
+	})
+}
 
 // locks executes statement in another transaction and keeps its locks until release, which commits.
 func (w *world) locks(statement string, args ...any) (release func()) {

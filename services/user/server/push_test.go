@@ -399,3 +399,38 @@ func TestAReminderOfTasksHasItsOwnWordsInPushAndMail(t *testing.T) {
 		t.Errorf("mail: %+v", got)
 	}
 }
+
+func TestAFollowersEmailLeadsToTheChangesAlsoAfterSigningOut(t *testing.T) {
+	t.Parallel()
+	office := startPostOffice(t, "127.0.0.1:0")
+	w := startWorld(t, office.settings)
+	ann, id := w.signUp("Ann"), newID(t)
+	w.db.Exec(t, "delete from sessions")
+	w.notes()(&notev1.NotificationsMissed{PersonId: ann.user.ID, Count: 1, ChangesId: id})
+	got := office.next()
+	if got.subject != "Changes in Noteworks" || !strings.Contains(got.text, "http://localhost:8080/inbox/"+id+"\n") {
+		t.Errorf("mail: %+v", got)
+	}
+}
+
+func TestASuspendedOrReleasedWorkspaceSendsNoMailAndNoPush(t *testing.T) {
+	t.Parallel()
+	for name, closed := range map[string]string{
+		"suspended": `policy = '{"suspended": true}'`,
+		"released":  "released_at = now()",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			office := startPostOffice(t, "127.0.0.1:0")
+			w := startWithNotifications(t, office.settings)
+			w.db.Exec(t, "update workspaces set "+closed)
+			w.tell("mention", w.last)
+			w.say(&notev1.NotificationsMissed{PersonId: w.last.user.ID, Count: 1})
+			const done = "select count(*) from river_job where kind in ('push', 'send-mail') and state = 'completed'"
+			w.db.Await(t, done, 2)
+			if mails, pushes := len(office.letters)+w.waitingMail(), len(w.device.messages); mails+pushes > 0 {
+				t.Errorf("%d e-mails, %d pushes", mails, pushes)
+			}
+		})
+	}
+}

@@ -42,6 +42,7 @@ import type {
 
 export type View = NonNullable<NonNullable<ListNotesData['query']>['view']>
 export type TaskFilter = Pick<NonNullable<ListTasksData['query']>, 'person' | 'below' | 'done'>
+export type TaskDays = Pick<NonNullable<ListTasksData['query']>, 'dueFrom' | 'dueTo' | 'undated'>
 
 const at = (id: string) => `/api/v1/notes/${encodeURIComponent(id)}`
 const ifMatch = (version: number) => ({ 'If-Match': `"${version}"` })
@@ -161,13 +162,16 @@ export function notesApi(send: Send) {
       send<Thread>(`${at(id)}/threads/${thread}/comments/${comment}/reactions`, { method: 'PUT', body: { emojis } }),
     notifications: (cursor?: string, signal?: AbortSignal) =>
       send<NotificationList>('/api/v1/notifications', { query: { cursor, limit: 30 }, signal }),
-    notificationLevel: (id: string, signal?: AbortSignal) => send<NotificationLevel>(`${at(id)}/notifications`, { signal }).then(({ level }) => level),
-    setNotificationLevel: (id: string, level: NotificationLevel['level']) => send<void>(`${at(id)}/notifications`, { method: 'PUT', body: { level } }),
+    notificationLevel: (id: string, signal?: AbortSignal) =>
+      send<NotificationLevel>(`${at(id)}/notifications`, { signal }),
+    setNotificationLevel: (id: string, body: NotificationLevel) =>
+      send<void>(`${at(id)}/notifications`, { method: 'PUT', body }),
     readNotifications: (which: ReadNotifications) => send<void>('/api/v1/notifications/read', { method: 'POST', body: which }),
     setTimeZone: (timeZone: string) =>
       send<void>('/api/v1/notifications/time-zone', { method: 'PUT', body: { timeZone } }),
-    tasks: (filter: TaskFilter, cursor?: string, signal?: AbortSignal) =>
-      send<TaskList>('/api/v1/tasks', { query: { ...filter, cursor }, signal }),
+    /** The first page has the count. */
+    tasks: (filter: TaskFilter & TaskDays & { limit: number }, cursor?: string, signal?: AbortSignal) =>
+      send<TaskList>('/api/v1/tasks', { query: { ...filter, cursor, count: !cursor }, signal }),
     changeTask: (id: string, body: TaskChange) => send<Task>(`${at(id)}/tasks`, { method: 'PATCH', body }),
     revisions: (id: string, cursor?: string, signal?: AbortSignal) =>
       send<RevisionList>(`${at(id)}/revisions`, { query: { cursor, limit: 50 }, signal }),

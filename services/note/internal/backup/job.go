@@ -102,6 +102,7 @@ func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 			cause.Note = l.Notes[0]
 		}
 		err := args(&cause)
+		cause.Version = 0 // the archive has no index of mentions
 		for i := range cause.Groups {
 			cause.Groups[i] = cmp.Or(cause.Groups[i], note.Everybody(in))
 		}

@@ -19,6 +19,7 @@ func Moved() []pgcopy.Table {
 		pgcopy.Table{Name: "idempotency_keys", Order: `person_id, key collate "C"`}.Whole(),
 		pgcopy.Table{Name: "notifications", Columns: []string{"person_id", "id", "told"}, Where: "not told", Order: "person_id, id"}.
 			Updating("person_id", "id"),
+		pgcopy.Table{Name: "followed_changes", Order: "note_id, person_id"}.Whole(),
 		pgcopy.Jobs(webhook.Send{}.Kind()),
 	}
 }

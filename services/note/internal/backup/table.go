@@ -37,11 +37,12 @@ func Archived() []pgcopy.Table {
 		{
 			Name: "notifications", Columns: []string{
 				"person_id", "id", "kind", "note_id", "thread_id", "comment_id", "actor_id", "actor_name",
-				"created_at", "read_at", "due",
+				"created_at", "read_at", "due", "outcome", "changes",
 			}, Order: "person_id, id",
 			In: map[string]string{"told": "true"}, // no e-mail repeats them
 		},
 		{Name: "notification_levels", Columns: []string{"note_id", "person_id", "level"}, Order: "note_id, person_id"},
+		{Name: "follows", Columns: []string{"note_id", "person_id", "follows", "since"}, Order: "note_id, person_id"},
 		{Name: "time_zones", Columns: []string{"person_id", "name"}, Order: "person_id"},
 		{Name: "access_requests", Columns: []string{"note_id", "person_id", "requested_at"}, Order: "note_id, person_id"},
 		{

@@ -27,6 +27,8 @@ type Changed struct {
 	Title *string
 	Body  *string
 	Tags  *[]string
+	// Before is the body that Edits began with.
+	Before string
 	// Edits are what changed the body, in order; each starts from the text after the one before.
 	Edits []edit.Edit
 	// Typed means that people typed the body. Such versions become one revision.
@@ -140,7 +142,7 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, happ
 		var m *notev1.NoteChanged
 		m, err = changed(n, f)
 		o.events = to(holders, m)
-		o.notices = notification.OfEdits(in, &n.Note, f.Edits, f.Roles)
+		o.notices = notification.OfEdits(in, &n.Note, f.Before, f.Edits, f.Roles)
 	case Trashed:
 		o.events = to(holders, &notev1.NoteTrashed{NoteId: id, Version: version, ActorId: actor})
 		o.audit = &notev1.NoteAudited{Action: "note.trashed"}

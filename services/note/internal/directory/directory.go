@@ -40,7 +40,12 @@ type Workspace struct {
 	NotificationText bool
 	// SearchLanguages are codes with commas between them; empty for the default.
 	SearchLanguages string
+	// Suspended means that it is closed, for another reason than a move.
+	Suspended bool
 }
+
+// IsSilent reports whether the workspace must send no reminders and webhooks.
+func (w Workspace) IsSilent() bool { return w.Suspended || w.Deleted }
 
 // ErrNoPerson is the error for a person who does not exist, belongs to another workspace or is
 // deactivated.

@@ -24,6 +24,7 @@ import (
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
+	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/typing"
 	"noteworks.dev/services/note/internal/webhook"
 )
@@ -72,7 +73,7 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		}
 		return revoke(tx, db, e.GetUserId())
 	})
-	registerWorkspaces(in)
+	registerWorkspaces(in, db)
 }
 
 func save(tx inbox.Tx, id string, p directory.Person) error {
@@ -100,7 +101,7 @@ func registered(tx inbox.Tx, db *postgres.DB, e *userv1.UserRegistered) error {
 	return then.gather(tx, db, err)
 }
 
-func registerWorkspaces(in *inbox.Inbox) {
+func registerWorkspaces(in *inbox.Inbox, db *postgres.DB) {
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *workspacev1.WorkspaceApplied) error {
 		limits, retention := e.GetPolicy().GetLimits(), e.GetPolicy().GetRetention() // a missing or invalid value is no limit
 		was, err := directory.ThisWorkspace(tx.DB)
@@ -113,11 +114,17 @@ func registerWorkspaces(in *inbox.Inbox) {
 				return err
 			}
 		}
+		suspended := e.GetPolicy().GetSuspended() && !e.GetPolicy().GetMoving()
+		if was.Suspended && !suspended {
+			if err := task.Resumed(tx.DB, db.Now()); err != nil {
+				return err
+			}
+		}
 		return directory.SaveWorkspace(tx.DB, directory.Workspace{
 			WorkspaceID: workspaceOf(tx), Slug: e.GetSlug(), Title: e.GetTitle(), Version: e.GetVersion(),
 			LimitNotes: max(0, limits.GetNotes()), LimitBytes: max(0, limits.GetBytes()),
 			TrashDays: max(0, retention.GetTrashDays()), RevisionDays: max(0, retention.GetRevisionDays()),
-			NotificationText: e.GetPolicy().GetNotificationText(), SearchLanguages: languages,
+			NotificationText: e.GetPolicy().GetNotificationText(), SearchLanguages: languages, Suspended: suspended,
 		})
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, _ *workspacev1.WorkspaceDeleted) error {
@@ -153,7 +160,7 @@ func updateGroup(tx inbox.Tx, db *postgres.DB, u access.GroupUpdate) error {
 func forget(tx *gorm.DB, j share.HandOver) error {
 	for _, table := range []string{
 		"memberships", "note_marks", "access_requests", "notifications", "notification_levels", "webhooks",
-		"time_zones",
+		"time_zones", "follows", "followed_changes",
 	} {
 		if err := tx.Table(table).Where("person_id = ?", j.Person).Delete(nil).Error; err != nil {
 			return err

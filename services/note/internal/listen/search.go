@@ -7,6 +7,7 @@ import (
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/inbox"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/webhook"
 )
@@ -15,7 +16,7 @@ import (
 const indexEvery = 3 * time.Second
 
 // RegisterSearch marks notes for the indexer from the note service's own events, and passes these on to
-// webhooks. A consumer of their own would read every key press once more.
+// webhooks and followers. A consumer of their own would read every key press once more.
 func RegisterSearch(in *inbox.Inbox, indexer *search.Indexer, hooks webhook.Webhooks) {
 	dispatch := dispatcher(hooks)
 	mark := func(ctx context.Context, tx inbox.Tx, e noteChange, version int32) error {
@@ -25,10 +26,12 @@ func RegisterSearch(in *inbox.Inbox, indexer *search.Indexer, hooks webhook.Webh
 	}
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteCreated) error {
 		dispatch(ctx, tx, e, webhook.Event{Type: webhook.Created, Version: e.GetVersion()})
+		recordChange(tx, e, e.GetVersion(), tx.Event.Time) // an imported note has an earlier time
 		return mark(ctx, tx, e, e.GetVersion())
 	})
 	inbox.OnLatest(in, indexEvery, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteChanged) error {
 		dispatch(ctx, tx, e, webhook.Event{Type: webhook.Changed, Version: e.GetVersion()})
+		recordChange(tx, e, e.GetVersion(), e.GetUpdatedAt().AsTime())
 		return mark(ctx, tx, e, e.GetVersion())
 	})
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.ThreadChanged) error {
@@ -72,6 +75,14 @@ func RegisterSearch(in *inbox.Inbox, indexer *search.Indexer, hooks webhook.Webh
 	inbox.Ignore[*notev1.NotificationsAdded](in)
 	inbox.Ignore[*notev1.NotificationsMissed](in)
 	inbox.Ignore[*notev1.TasksChanged](in)
+}
+
+// recordChange passes a version on to the followers of its note, at the end of the transaction.
+func recordChange(tx inbox.Tx, e noteChange, version int32, at time.Time) {
+	c := notification.Change{Note: note.ID(e.GetNoteId()), Version: version, By: note.PersonID(e.GetActorId()), At: at}
+	inbox.Gather(tx, c, func(tx inbox.Tx, all []notification.Change) error {
+		return notification.RecordChanges(tx.DB, workspaceOf(tx), all)
+	})
 }
 
 // noteChange is an event that changes what the search finds.

@@ -24,6 +24,7 @@ type taskList struct {
 type listedTask struct {
 	Text      string   `json:"text"`
 	Due       string   `json:"due,omitempty"`
+	Cancelled bool     `json:"cancelled,omitempty"`
 	Assignees []string `json:"assignees,omitempty"`
 	Note      note.ID  `json:"note"`
 	Title     string   `json:"title"`
@@ -43,6 +44,7 @@ func (t *Tools) listTasks(ctx context.Context, actor note.Actor, in tasksInput) 
 	for _, i := range list.Items {
 		out.Tasks = append(out.Tasks, listedTask{
 			Text: i.Text, Due: i.Due, Assignees: i.Assignees, Note: i.Note, Title: i.NoteTitle, Section: i.Heading,
+			Cancelled: i.Cancelled,
 		})
 	}
 	for _, n := range list.Truncated {

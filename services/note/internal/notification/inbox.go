@@ -3,13 +3,11 @@ package notification
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"gorm.io/gorm"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
-	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/note/internal/access"
@@ -43,6 +41,32 @@ type Notification struct {
 	At        time.Time
 	ReadAt    *time.Time // nil if the person has not read it
 	Due       *string    // YYYY-MM-DD, in a reminder of tasks
+	// Quote is the Markdown of the words that it is about: the present line with a mention, or the words
+	// of a thread. Line is only set for a mention.
+	Quote string
+	Line  int32
+	// Assigned means that the line is a task of the person.
+	Assigned bool
+	// Replacement is what a suggestion puts in the place of Quote.
+	Replacement *string
+	Outcome     Outcome
+	// Changes is only set for a follower.
+	Changes []ChangedNote `gorm:"serializer:json"`
+}
+
+// ChangedNote is a followed note that others have changed.
+type ChangedNote struct {
+	Note  note.ID
+	Title string
+	// Since is the last revision before the first of the changes; 0 if the note is new.
+	Since   int32
+	Authors []Author
+}
+
+// Author is somebody who has changed a note.
+type Author struct {
+	ID   note.PersonID
+	Name string
 }
 
 // row has the columns of a stored notification that change. Notice.insert adds them, many at once.
@@ -66,17 +90,52 @@ type Inbox struct {
 // visible selects a person's notifications i about the notes n that they still see.
 func visible(tx *gorm.DB, who note.PersonID) *gorm.DB {
 	return tx.Table("notifications i").Joins("join notes n on n.workspace_id = i.workspace_id and n.id = i.note_id and n.trashed_at is null").
-		Where("i.person_id = ?", who).Where(access.Sees("i.note_id", "?"), who)
+		Where("i.person_id = ?", who).Where(access.Sees("i.note_id", "?"), who).
+		Where("i.changes is null or exists (select " + visibleChanges() + ")")
 }
+
+// visibleChanges selects the changed notes c of the notification i that its person sees.
+func visibleChanges() string {
+	return `from jsonb_to_recordset(i.changes) c (note uuid, since int, authors uuid[]),
+		lateral (select title, trashed_at from notes where own(workspace_id) and id = c.note offset 0) changed
+	where changed.trashed_at is null and ` + access.Sees("c.note", "i.person_id")
+}
+
+// changesColumn selects Notification.Changes.
+func changesColumn() string {
+	return `(select jsonb_agg(jsonb_build_object('note', c.note, 'title', changed.title,
+		'since', (select coalesce(max(r.version) filter (where r.version <= c.since), min(r.version), 0)
+			from note_revisions r where own(r.workspace_id) and r.note_id = c.note and c.since > 0),
+		'authors', (select jsonb_agg(jsonb_build_object('id', a.id, 'name', ` + directory.Name("a.id") + `))
+			from unnest(c.authors) a (id))))
+	` + visibleChanges() + `) as changes`
+}
+
+// joinQuoted adds the thread or the mention of the notification i. One without a version is from 0.5.0
+// or from an archive, and gets the first line that mentions its person.
+const joinQuoted = `
+left join lateral (
+	select quote, suggestion::jsonb ->> 'replacement' as replacement from note_threads
+	where own(workspace_id) and note_id = i.note_id and id = i.thread_id offset 0) thread on true
+left join lateral (
+	select line, words, task and not is_group as assigned from note_mentions m
+	where own(m.workspace_id) and m.note_id = i.note_id and m.gone_at is null
+		and i.kind = 'mention' and i.thread_id is null and i.due is null
+		and (m.principal_id = i.person_id and coalesce(m.version = i.version, true)
+			or m.is_group and m.version = i.version)
+	order by m.is_group, m.task desc, m.line limit 1) mention on true`
 
 // columns selects a Notification.
 func columns(query *gorm.DB) *gorm.DB {
-	return query.Select(`i.id, i.kind, i.note_id as note, n.title as note_title, i.thread_id as thread, i.comment_id as comment, (
+	return query.Joins(joinQuoted).Select(`i.id, i.kind, i.note_id as note, n.title as note_title,
+	i.thread_id as thread, i.comment_id as comment, (
 		select left(c ->> 'body', ?) from note_threads t, jsonb_array_elements(t.comments::jsonb) c
 		where own(t.workspace_id) and t.note_id = i.note_id and t.id = i.thread_id
-			and c ->> 'id' = i.comment_id::text) as excerpt,
+			and c ->> 'id' = i.comment_id::text and i.outcome is null) as excerpt,
 	i.actor_id as by, coalesce(nullif(i.actor_name, ''), `+directory.Name("i.actor_id")+`) as by_name, i.actor_name <> '' as guest,
-	i.created_at as at, i.read_at, to_char(i.due, 'YYYY-MM-DD') as due`, note.ExcerptLength)
+	i.created_at as at, i.read_at, to_char(i.due, 'YYYY-MM-DD') as due, i.outcome, thread.replacement,
+	coalesce(mention.words, thread.quote) as quote, mention.line, mention.assigned,
+	`+changesColumn(), note.ExcerptLength)
 }
 
 // List returns a page of the actor's notifications.
@@ -108,21 +167,10 @@ func (s Notifications) Unread(ctx context.Context, actor note.Actor, id string) 
 	})
 }
 
-// Quotes returns what these notifications are about, in one line each, to be sent to the person
-// outside the workspace. It returns none if the workspace does not allow that.
-func (s Notifications) Quotes(ctx context.Context, in note.WorkspaceID, about ...Notification) ([]string, error) {
+// MayQuote reports whether the workspace allows to send the words of notes by e-mail and push.
+func (s Notifications) MayQuote(ctx context.Context, in note.WorkspaceID) (bool, error) {
 	w, err := postgres.Get(ctx, s.DB, in, directory.ThisWorkspace)
-	if err != nil || !w.NotificationText {
-		return nil, err
-	}
-	quotes := make([]string, len(about))
-	for i, a := range about {
-		quotes[i] = strings.Join(strings.Fields(a.NoteTitle), " ")
-		if a.Excerpt != "" {
-			quotes[i] += ": " + markdown.Beginning(a.Excerpt)
-		}
-	}
-	return quotes, nil
+	return w.NotificationText, err
 }
 
 // Read marks some of the actor's notifications as read, or all up to one of them.
@@ -151,7 +199,10 @@ func ForgetComments(tx *gorm.DB, id note.ID, thread string, left []string) error
 		Where("comment_id <> all(?::uuid[])", postgres.Array(left)).Delete(&row{}).Error
 }
 
-// ForgetOld deletes old notifications.
+// ForgetOld deletes old notifications, and the mentions that the indexer wrote while their note was being deleted.
 func (s Notifications) ForgetOld(ctx context.Context, in note.WorkspaceID) error {
+	if err := s.DB.DeleteInBatches(ctx, in, "note_mentions", postgres.OfDeletedNote); err != nil {
+		return err
+	}
 	return s.DB.DeleteInBatches(ctx, in, row{}.TableName(), "created_at < ?", s.DB.Now().Add(-keepFor))
 }

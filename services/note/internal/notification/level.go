@@ -37,49 +37,68 @@ type choice struct {
 // TableName implements gorm's interface.
 func (choice) TableName() string { return "notification_levels" }
 
-// nearestChoices selects the choice of each person that holds in a note. With skip 1, it leaves out
+// nearest selects the choice or the follow of each person that holds in a note. With skip 1, it leaves out
 // those made in the note itself.
-func nearestChoices(tx *gorm.DB, id note.ID, skip int) *gorm.DB {
-	chosen := tx.Model(&choice{}).Where("note_id = above.note_id")
+func nearest[T choice | follow](tx *gorm.DB, id note.ID, skip int) *gorm.DB {
+	chosen := tx.Model(new(T)).Where("note_id = above.note_id")
 	return tx.Table("("+access.Ancestors("?")+") above, lateral (? offset 0) l", id, chosen).
 		Select("distinct on (l.person_id) l.*").Where("above.steps >= ?", skip).Order("l.person_id, above.steps")
 }
 
-// levelIn returns a person's level in a note; see nearestChoices.
+// levelIn returns a person's level in a note; see nearest.
 func levelIn(tx *gorm.DB, person note.PersonID, id note.ID, skip int) (Level, error) {
-	chosen, _, err := postgres.Take[choice](nearestChoices(tx, id, skip).Where("l.person_id = ?", person))
+	chosen, _, err := postgres.Take[choice](nearest[choice](tx, id, skip).Where("l.person_id = ?", person))
 	return cmp.Or(chosen.Level, LevelUsual), err
 }
 
-// Level returns of which comments on a note the actor is notified.
-func (s Notifications) Level(ctx context.Context, actor note.Actor, id note.ID) (Level, error) {
-	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Level, error) {
+// Settings say of what a person is notified in a note.
+type Settings struct {
+	Level Level
+	// Follows means that they are notified of changes. In SetSettings, nil leaves that as it is.
+	Follows *bool
+}
+
+// Settings returns those of the actor.
+func (s Notifications) Settings(ctx context.Context, actor note.Actor, id note.ID) (Settings, error) {
+	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (Settings, error) {
 		if err := access.Check(tx, actor, id, note.ToRead); err != nil {
-			return "", err
+			return Settings{}, err
 		}
-		return levelIn(tx, actor.Person, id, 0)
+		level, err := levelIn(tx, actor.Person, id, 0)
+		if err != nil {
+			return Settings{}, err
+		}
+		follows, err := followsIn(tx, actor.Person, id, 0)
+		return Settings{Level: level, Follows: &follows}, err
 	})
 }
 
-// SetLevel changes it. After choosing the level of the parent, the note follows the parent again.
-func (s Notifications) SetLevel(ctx context.Context, actor note.Actor, id note.ID, level Level) error {
-	if !slices.Contains([]Level{LevelAll, LevelUsual, LevelMentions}, level) {
+// SetSettings changes them. After choosing those of the parent, the note inherits them again.
+func (s Notifications) SetSettings(ctx context.Context, actor note.Actor, id note.ID, to Settings) error {
+	if !slices.Contains([]Level{LevelAll, LevelUsual, LevelMentions}, to.Level) {
 		return errs.Invalid("invalid-level", "A level is everything, usual or mentions.").WithField("level")
 	}
 	return s.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
 		if err := access.Check(tx, actor, id, note.ToRead); err != nil {
 			return err
 		}
-		inherited, err := levelIn(tx, actor.Person, id, 1)
-		if err != nil {
+		if err := setLevel(tx, actor, id, to.Level); err != nil || to.Follows == nil {
 			return err
 		}
-		chosen := &choice{WorkspaceID: actor.Workspace, NoteID: id, PersonID: actor.Person, Level: level}
-		if level == inherited {
-			return tx.Delete(chosen).Error
-		}
-		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(chosen).Error
+		return setFollow(tx, follow{actor.Workspace, id, actor.Person, *to.Follows, s.DB.Now()})
 	})
+}
+
+func setLevel(tx *gorm.DB, actor note.Actor, id note.ID, level Level) error {
+	inherited, err := levelIn(tx, actor.Person, id, 1)
+	if err != nil {
+		return err
+	}
+	chosen := &choice{WorkspaceID: actor.Workspace, NoteID: id, PersonID: actor.Person, Level: level}
+	if level == inherited {
+		return tx.Delete(chosen).Error
+	}
+	return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(chosen).Error
 }
 
 // OfComment completes the notice of a new comment. It concerns those whom it mentions, those who have
@@ -89,7 +108,7 @@ func (s Notifications) SetLevel(ctx context.Context, actor note.Actor, id note.I
 // the note.
 func OfComment(tx *gorm.DB, in note.WorkspaceID, n Notice, text string, on *note.Note, before []note.PersonID) (Notice, error) {
 	var chosen []choice
-	if err := nearestChoices(tx, n.Note, 0).Find(&chosen).Error; err != nil {
+	if err := nearest[choice](tx, n.Note, 0).Find(&chosen).Error; err != nil {
 		return n, fmt.Errorf("read the notification levels of note %s: %w", n.Note, err)
 	}
 	n.Why, n.People = KindMention, map[note.PersonID]Kind{on.Owner: KindComment, on.CreatedBy: KindComment}

@@ -1,4 +1,5 @@
-// Package notification tells people what concerns them: shares, comments, mentions, requests and due tasks.
+// Package notification tells people what concerns them: shares, comments, mentions, requests, due tasks,
+// and changes of the notes that they follow.
 //
 // It guarantees:
 //   - A notification is written in the transaction of its cause. For large groups, and for groups that
@@ -50,6 +51,8 @@ type Cause struct {
 	// in no other way.
 	Why    Kind           `json:"kind"`
 	Groups []note.GroupID `json:"groups"`
+	// Version is set for mentions in the text. Only those that are new in this version notify.
+	Version int32 `json:"version,omitempty"`
 }
 
 // Kind implements job.Job: a Cause is the job that notifies the members of its groups.
@@ -63,7 +66,20 @@ type Notice struct {
 	Cause
 	Guest  string // the name, if By has no account
 	People map[note.PersonID]Kind
+	// Outcome is set for the author of a suggestion.
+	Outcome Outcome
+
+	mentions []mention
 }
+
+// Outcome is what became of a suggestion.
+type Outcome string
+
+// The outcomes.
+const (
+	Accepted Outcome = "accepted"
+	Rejected Outcome = "rejected"
+)
 
 // atOnce limits the people of one statement and one event. Groups with more members get a job, so that
 // the note is not locked for long.
@@ -71,6 +87,12 @@ const atOnce = 1_000
 
 // Send notifies people in tx. The caller appends the returned events.
 func Send(tx *gorm.DB, in note.WorkspaceID, n Notice) ([]event.Event, error) {
+	if len(n.mentions) > 0 {
+		insert := n.insertMentions(in)
+		if _, err := postgres.Exec(tx, insert.SQL, insert.Args...); err != nil {
+			return nil, fmt.Errorf("save the mentions of note %s: %w", n.Note, err)
+		}
+	}
 	members, err := n.members(tx, in, atOnce+1)
 	if err != nil {
 		return nil, err
@@ -86,6 +108,9 @@ func Send(tx *gorm.DB, in note.WorkspaceID, n Notice) ([]event.Event, error) {
 
 // Plan is Send for a batch. All of n.People must see the note.
 func Plan(ctx context.Context, in note.WorkspaceID, n Notice) (all []postgres.Statement, events []event.Event, err error) {
+	if len(n.mentions) > 0 {
+		all = append(all, n.insertMentions(in))
+	}
 	if len(n.Groups) > 0 {
 		statement, args := job.Statement(ctx, n.Cause)
 		all = append(all, postgres.NewStatement(statement, args...))
@@ -189,7 +214,7 @@ func scanAdded(s postgres.Scanner) (*notev1.NotificationsAdded_Added, error) {
 
 // insert returns the statement that notifies people, and their notifications. It leaves out those who do
 // not see the note, and those who have been notified of this cause. So it does with those who have not
-// read yet that this person mentioned them in the note: text can be cut and pasted.
+// read yet that this person mentioned them in the note, unless they get a task now.
 func (n Notice) insert(in note.WorkspaceID, people []note.PersonID) (s postgres.Statement, added []*notev1.NotificationsAdded_Added, err error) {
 	var ids, kinds []string
 	for _, person := range people {
@@ -201,18 +226,27 @@ func (n Notice) insert(in note.WorkspaceID, people []note.PersonID) (s postgres.
 		added = append(added, &notev1.NotificationsAdded_Added{NotificationId: id.String(), PersonId: string(person)})
 	}
 	args := postgres.Args{in, n.Note, postgres.NullID(n.Thread), postgres.NullID(n.Comment), n.By, n.Guest, n.At, postgres.IDs(people), ids, kinds, n.Why}
+	args = append(args, n.Version, n.Outcome, postgres.IDs(n.Groups))
 	concerned := access.Sees("$2", "t.person")
 	if n.Why == KindShare && len(n.Groups) > 0 {
 		concerned += ` and (select count(*) from roles_in($2, t.person) where principal_id <> ` + args.Add(n.Groups[0]) + `) = 0`
 	}
 	return postgres.NewStatement(`
-insert into notifications (workspace_id, note_id, thread_id, comment_id, actor_id, actor_name, created_at, person_id, id, kind)
-select $1, $2::uuid, $3::uuid, $4::uuid, $5::uuid, $6, $7::timestamptz, t.person, t.id, t.kind
+with added as materialized (
+	select principal_id, task from note_mentions where own(workspace_id) and note_id = $2 and version = $12 and $12 > 0
+)
+insert into notifications (workspace_id, note_id, thread_id, comment_id, actor_id, actor_name, created_at,
+	person_id, id, kind, version, outcome)
+select $1, $2::uuid, $3::uuid, $4::uuid, $5::uuid, $6, $7::timestamptz, t.person, t.id, t.kind,
+	nullif($12::int, 0), nullif($13::text, '')
 from unnest($8::uuid[], $9::uuid[], $10::text[]) as t (person, id, kind)
-where `+concerned+` and t.person not in (
+where `+concerned+` and ($12 = 0 or exists (select from added where principal_id = any($14::uuid[] || t.person)))
+and t.person not in (
 	select i.person_id from notifications i where own(i.workspace_id) and i.note_id = $2 and i.actor_id = $5 and (
-		i.thread_id = $3 and i.comment_id = $4
-		or $3 is null and i.thread_id is null and i.kind = $11 and (i.created_at = $7 or i.kind = 'mention' and i.read_at is null)))
+		i.thread_id = $3 and i.comment_id = $4 and coalesce(i.outcome, '') = $13
+		or $3 is null and i.thread_id is null and i.kind = $11 and (i.created_at = $7
+			or i.kind = 'mention' and i.read_at is null
+			and i.person_id not in (select principal_id from added where task))))
 and ($4 is null or exists (select from note_threads d
 	where own(d.workspace_id) and d.note_id = $2 and d.id = $3 and strpos(d.comments, $4::text) > 0))
 returning person_id, id`, args...), added, nil

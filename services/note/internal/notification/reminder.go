@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -43,6 +44,9 @@ func (s Notifications) Remind(ctx context.Context, in note.WorkspaceID, _ Remind
 // remindSome marks all unread notifications of some people who have an old one, so that each counts once.
 // It counts those about notes that the person still sees, and reports whether there may be more people.
 func (s Notifications) remindSome(tx *gorm.DB, in note.WorkspaceID) (bool, error) {
+	if w, err := directory.ThisWorkspace(tx); err != nil || w.IsSilent() {
+		return false, err
+	}
 	people, err := postgres.Rows(tx, func(r postgres.Scanner) (*notev1.NotificationsMissed, error) {
 		m := &notev1.NotificationsMissed{}
 		return m, r.Scan(&m.PersonId, &m.Count)

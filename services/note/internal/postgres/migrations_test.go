@@ -215,3 +215,18 @@ func TestMigrationGivesAnIdentityOnlyToWorkspacesWithData(t *testing.T) {
 		t.Error("acme has no identity, or another workspace has one")
 	}
 }
+
+func TestMigrationIndexesTasksAgainAndLimitsTheRemindersOfThatDay(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, job.Migrations, before(t, "00157_task_details.sql"))
+	id := uuid.NewString()
+	w.Exec(t, `insert into workspaces (workspace_id, slug, title, version) values ($1, '', '', 1)`, id)
+	w.Exec(t, `insert into task_notes values ($1, $1, 1, '', false, '2020-01-01')`, id)
+	earlier{World: w}.migrate(t)
+	if n := w.Count(t, `select count(*) from river_job where kind = 'reindex-3' and workspace_id = $1`, id); n != 2 {
+		t.Errorf("%d jobs index the notes again", n)
+	}
+	if w.Count(t, `select count(*) from task_notes where listed_at > '2021-01-01'`) != 1 {
+		t.Error("the note does not count as one that has arrived today")
+	}
+}

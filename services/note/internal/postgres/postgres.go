@@ -75,6 +75,9 @@ func (db *DB) Repeat(ctx context.Context, workspace note.WorkspaceID, statement 
 	})
 }
 
+// OfDeletedNote is the condition that a row belongs to a note that is deleted for good.
+const OfDeletedNote = "note_id in (select d.id from deleted_notes d where own(d.workspace_id))"
+
 // DeleteInBatches deletes the workspace's rows of a table that meet a condition, Batch in each transaction.
 func (db *DB) DeleteInBatches(ctx context.Context, in note.WorkspaceID, table, condition string, args ...any) error {
 	return job.Repeat(ctx, func() (bool, error) {

@@ -6,6 +6,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/trash"
 )
 
 // maxImported is the number of notes that one request can write.
@@ -49,6 +50,9 @@ func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.Ne
 // ListDeletedImports is GET /api/v1/import/deleted.
 func (a *API) ListDeletedImports(ctx context.Context, _ noterest.ListDeletedImportsRequestObject) (noterest.ListDeletedImportsResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
-	ids, err := a.Trash.DeletedImports(ctx, actor)
-	return noterest.ListDeletedImports200JSONResponse{Ids: notNull(ids)}, err
+	all, err := a.Trash.DeletedImports(ctx, actor)
+	below := each(all.BelowTrashed, func(c trash.Child) noterest.TrashedChild {
+		return noterest.TrashedChild{Id: c.ID, ParentId: c.ParentID}
+	})
+	return noterest.ListDeletedImports200JSONResponse{Ids: notNull(all.Deleted), BelowTrashed: &below}, err
 }

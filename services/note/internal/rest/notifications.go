@@ -21,7 +21,18 @@ func (a *API) ListNotifications(ctx context.Context, r noterest.ListNotification
 	if err != nil {
 		return nil, err
 	}
-	return noterest.ListNotifications200JSONResponse{Items: each(inbox.Items, notificationJSON), Unread: inbox.Unread, NextCursor: l.Cursor(inbox.Next)}, nil
+	tasks, err := a.Tasks.Of(ctx, actor, inbox.Items...)
+	if err != nil {
+		return nil, err
+	}
+	items := each(inbox.Items, notificationJSON)
+	for i, some := range tasks {
+		if len(some) > 0 {
+			items[i].Tasks = new(each(some, taskJSON))
+		}
+	}
+	next := l.Cursor(inbox.Next)
+	return noterest.ListNotifications200JSONResponse{Items: items, Unread: inbox.Unread, NextCursor: next}, nil
 }
 
 // ReadNotifications is POST /api/v1/notifications/read.
@@ -55,6 +66,8 @@ func notificationJSON(n notification.Notification) noterest.Notification {
 	one := noterest.Notification{
 		Id: n.ID, Kind: noterest.NotificationKind(n.Kind), NoteId: string(n.Note), NoteTitle: n.NoteTitle, Excerpt: n.Excerpt,
 		Actor: who(n.By, n.ByName), CreatedAt: n.At, ReadAt: n.ReadAt, Due: n.Due,
+		Quote: unlessZero(n.Quote), Line: unlessZero(n.Line), Assigned: unlessZero(n.Assigned),
+		Replacement: n.Replacement, Outcome: unlessZero(string(n.Outcome)),
 	}
 	if n.Guest {
 		one.Guest = new(true)
@@ -62,7 +75,19 @@ func notificationJSON(n notification.Notification) noterest.Notification {
 	if n.Thread != "" {
 		one.ThreadId, one.CommentId = &n.Thread, &n.Comment
 	}
+	if len(n.Changes) > 0 {
+		one.Changes = new(each(n.Changes, changedNoteJSON))
+		one.Actor = (*one.Changes)[0].Authors[0]
+	}
 	return one
+}
+
+func changedNoteJSON(c notification.ChangedNote) noterest.ChangedNote {
+	changed := noterest.ChangedNote{NoteId: string(c.Note), Title: c.Title, Since: unlessZero(c.Since)}
+	for _, a := range c.Authors {
+		changed.Authors = append(changed.Authors, who(a.ID, a.Name))
+	}
+	return changed
 }
 
 // GetNotificationLevel is GET /api/v1/notes/{id}/notifications.
@@ -72,11 +97,12 @@ func (a *API) GetNotificationLevel(ctx context.Context, r noterest.GetNotificati
 	if err != nil {
 		return nil, err
 	}
-	level, err := a.Notifications.Level(ctx, actor, id)
+	settings, err := a.Notifications.Settings(ctx, actor, id)
 	if err != nil {
 		return nil, err
 	}
-	return noterest.GetNotificationLevel200JSONResponse{Level: noterest.NotificationLevelLevel(level)}, nil
+	level := noterest.NotificationLevelLevel(settings.Level)
+	return noterest.GetNotificationLevel200JSONResponse{Level: level, Changes: settings.Follows}, nil
 }
 
 // SetNotificationLevel is PUT /api/v1/notes/{id}/notifications.
@@ -86,5 +112,6 @@ func (a *API) SetNotificationLevel(ctx context.Context, r noterest.SetNotificati
 	if err != nil {
 		return nil, err
 	}
-	return noterest.SetNotificationLevel204Response{}, a.Notifications.SetLevel(ctx, actor, id, notification.Level(r.Body.Level))
+	settings := notification.Settings{Level: notification.Level(r.Body.Level), Follows: r.Body.Changes}
+	return noterest.SetNotificationLevel204Response{}, a.Notifications.SetSettings(ctx, actor, id, settings)
 }

@@ -25,9 +25,13 @@ func (a *API) ListTasks(
 	truncated := each(list.Truncated, func(n access.Title) noterest.TruncatedNote {
 		return noterest.TruncatedNote{Id: string(n.ID), Title: n.Title}
 	})
-	return noterest.ListTasks200JSONResponse{
+	page := noterest.ListTasks200JSONResponse{
 		Items: each(list.Items, taskJSON), TruncatedNotes: truncated, NextCursor: l.Cursor(list.Next),
-	}, nil
+	}
+	if selection.Counted {
+		page.Count = &list.Count
+	}
+	return page, nil
 }
 
 // UpdateTask is PATCH /api/v1/notes/{id}/tasks.
@@ -59,13 +63,20 @@ func (a *API) SetTimeZone(
 }
 
 func taskJSON(t task.Task) noterest.Task {
-	one := noterest.Task{
+	return noterest.Task{
 		NoteId: string(t.Note), NoteTitle: t.NoteTitle, Heading: t.Heading, Version: t.Version, Line: t.Line,
 		Text: t.Text, Done: t.Done, AssigneeIds: append([]string{}, t.Assignees...),
 		CanEdit: t.CanEdit, Ref: t.Encode(),
+		Due: unlessZero(t.Due), Cancelled: unlessZero(t.Cancelled),
+		Markdown: unlessZero(t.Markdown), Parent: unlessZero(t.Parent),
 	}
-	if t.Due != "" {
-		one.Due = &t.Due
+}
+
+// unlessZero returns nil for the zero value, which leaves an optional field out.
+func unlessZero[T comparable](v T) *T {
+	var zero T
+	if v == zero {
+		return nil
 	}
-	return one
+	return &v
 }

@@ -8,6 +8,7 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/task"
 )
@@ -47,8 +48,8 @@ func readIndexed(s postgres.Scanner) (n indexed, err error) {
 	return n, err
 }
 
-// Update indexes the words and tasks of notes as they are now, and removes those that are deleted. It holds all their
-// texts in memory. The caller appends the returned events last.
+// Update indexes the words, tasks and mentions of notes as they are now, and removes those that are deleted.
+// It holds all their texts in memory. The caller appends the returned events last.
 func (i Index) Update(ids []note.ID) ([]event.Event, error) {
 	notes, err := postgres.Rows(i.tx, readIndexed, selectIndexed, postgres.IDs(ids))
 	if err != nil {
@@ -64,11 +65,14 @@ func (i Index) Update(ids []note.ID) ([]event.Event, error) {
 			return nil, err
 		}
 	}
-	sources := make([]task.Source, len(notes))
+	texts := make([]note.Text, len(notes))
 	for at, n := range notes {
-		sources[at] = task.Source{Note: n.id, Version: n.version, Body: n.body}
+		texts[at] = note.Text{Note: n.id, Version: n.version, At: n.at, Body: n.body}
 	}
-	return task.Index(i.tx, i.workspace, sources)
+	if err := notification.IndexMentions(i.tx, i.workspace, texts); err != nil {
+		return nil, err
+	}
+	return task.Index(i.tx, i.workspace, texts)
 }
 
 // put indexes one note.
@@ -89,12 +93,12 @@ func (i Index) remove(id note.ID) error {
 	return i.tx.Table("note_search").Where("note_id = ?", id).Delete(nil).Error
 }
 
-// Clear deletes all documents and tasks of the workspace, after the indexer's current turn in it.
+// Clear deletes all documents, tasks and mentions of the workspace, after the indexer's current turn in it.
 func (i Index) Clear() error {
 	if _, err := postgres.Exec(i.tx, `select pg_advisory_xact_lock(`+indexLock+`)`); err != nil {
 		return err
 	}
-	for _, table := range append(task.Tables(), "note_search") {
+	for _, table := range append(task.Tables(), "note_search", "note_mentions") {
 		if err := postgres.AllRows(i.tx).Table(table).Delete(nil).Error; err != nil {
 			return err
 		}

@@ -70,6 +70,8 @@ order by bulk, workspace_id, person_id, due_at limit 1`, behindAfter.Seconds(), 
 type Reindex struct {
 	// After is the last note that is done; empty at first.
 	After note.ID `json:"after,omitempty"`
+	// OnlyTasks leaves out the notes that can have neither a task nor a mention.
+	OnlyTasks bool `json:"onlyTasks,omitempty"`
 }
 
 // Kind implements job.Job. It changes with the rules, so that a replica of the release before, which
@@ -89,13 +91,17 @@ const marksPerJob = 5_000
 func (x *Indexer) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) error {
 	return x.db.In(ctx, in, func(tx *gorm.DB) error {
 		ids, err := postgres.Rows(tx, postgres.Value[note.ID], `-- INSERT note_search_queue
-insert into note_search_queue (workspace_id, note_id, bulk)
-select workspace_id, id, true from notes where own(workspace_id) and id > $1 order by id limit $2
-returning note_id`, cmp.Or(string(j.After), uuid.Nil.String()), marksPerJob)
+with batch as (
+	select workspace_id, id, not $3 or body ~ '\[[ xX/-]\]|/(people|groups)/' as wanted
+	from notes where own(workspace_id) and id > $1 order by id limit $2
+), marked as (
+	insert into note_search_queue (workspace_id, note_id, bulk) select workspace_id, id, true from batch where wanted
+)
+select id from batch order by id`, cmp.Or(string(j.After), uuid.Nil.String()), marksPerJob, j.OnlyTasks)
 		if err != nil || len(ids) < marksPerJob {
 			return err
 		}
-		return job.Add(tx, Reindex{After: ids[len(ids)-1]})
+		return job.Add(tx, Reindex{After: ids[len(ids)-1], OnlyTasks: j.OnlyTasks})
 	})
 }
 

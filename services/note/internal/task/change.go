@@ -116,7 +116,8 @@ func taskAt(n *note.Access, box int) (Task, error) {
 	return Task{
 		Note: n.ID, NoteTitle: n.Title,
 		Ref:     Ref{Version: n.Version, Line: line, Latest: n.Version, Checksum: checksum(all)},
-		Heading: plain(t.Heading, maxHeading), Text: plain(t.Words, maxText),
-		Done: t.Done, Due: t.Due, Assignees: t.People, CanEdit: true,
+		Heading: plain(t.Heading, maxHeading), Parent: plain(t.Parent, maxHeading),
+		Text: plain(t.Words, maxText), Markdown: note.Beginning(t.Words, maxMarkdown),
+		Done: t.Done, Cancelled: t.Cancelled, Due: t.Due, Assignees: t.People, CanEdit: true,
 	}, err
 }

@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"slices"
 
 	"noteworks.dev/services/note/internal/access"
@@ -76,6 +77,13 @@ func (l lister) candidates(args *postgres.Args, assignee note.PersonID, from str
 		query += ` and t.due > '-infinity'` // the condition of the index
 	} else {
 		query += ` and t.person_id = ` + args.Add(assignee)
+	}
+	switch {
+	case l.Undated:
+		query += ` and t.due = 'infinity'`
+	case l.DueFrom != "" || l.DueTo != "":
+		first, last := args.Add(cmp.Or(l.DueFrom, "1000-01-01")), args.Add(cmp.Or(l.DueTo, "9999-12-31"))
+		query += ` and t.due between ` + first + `::date and ` + last + `::date`
 	}
 	if p := l.After; p != nil {
 		due, id, line := args.Add(dayAt(*p)), args.Add(p.ID), args.Add(p.Version)

@@ -23,18 +23,12 @@ const noDate, nobody = "infinity", "00000000-0000-0000-0000-000000000000"
 // Tables returns the tables of the index. Each has a note_id.
 func Tables() []string { return []string{"task_notes", "tasks", "task_assignees"} }
 
-// Source is the text of a note's version.
-type Source struct {
-	Note    note.ID
-	Version int32
-	Body    string
-}
-
 // indexedNote is a note that has tasks.
 type indexedNote struct {
 	WorkspaceID note.WorkspaceID `gorm:"primaryKey"`
 	NoteID      note.ID          `gorm:"primaryKey"`
 	Checksum    string
+	Details     string
 }
 
 // TableName implements gorm's interface.
@@ -44,15 +38,15 @@ func (indexedNote) TableName() string { return "task_notes" }
 // changed, which the caller appends last. For the other notes, it only runs one query.
 //
 // The caller makes sure that a note is in one such transaction at a time, and that its versions never go back.
-func Index(tx *gorm.DB, in note.WorkspaceID, sources []Source) (events []event.Event, _ error) {
+func Index(tx *gorm.DB, in note.WorkspaceID, sources []note.Text) (events []event.Event, _ error) {
 	known, err := checksums(tx, sources)
 	if err != nil {
 		return nil, fmt.Errorf("read the checksums of tasks: %w", err)
 	}
 	for _, s := range sources {
 		found := markdown.Tasks(s.Body)
-		sum := checksum(found)
-		if sum == known[s.Note] {
+		sum, details := checksum(found), detailsChecksum(found)
+		if sum == known[s.Note].Checksum && details == known[s.Note].Details {
 			continue
 		}
 		holders, err := access.ReadHolders(tx, s.Note)
@@ -63,7 +57,7 @@ func Index(tx *gorm.DB, in note.WorkspaceID, sources []Source) (events []event.E
 			continue // deleted meanwhile
 		}
 		rows := postgres.JSON(rowsOf(found))
-		_, err = postgres.Exec(tx, replaceTasks, in, s.Note, s.Version, sum, len(found) > MaxPerNote, rows)
+		_, err = postgres.Exec(tx, replaceTasks, in, s.Note, s.Version, sum, len(found) > MaxPerNote, rows, details)
 		if err != nil {
 			return nil, fmt.Errorf("index the tasks of note %s: %w", s.Note, err)
 		}
@@ -77,16 +71,16 @@ func Index(tx *gorm.DB, in note.WorkspaceID, sources []Source) (events []event.E
 	return events, nil
 }
 
-func checksums(tx *gorm.DB, sources []Source) (map[note.ID]string, error) {
+func checksums(tx *gorm.DB, sources []note.Text) (map[note.ID]indexedNote, error) {
 	ids := make([]string, len(sources))
 	for i, s := range sources {
 		ids[i] = string(s.Note)
 	}
 	var rows []indexedNote
 	err := tx.Where("note_id = any(?::uuid[])", postgres.Array(ids)).Find(&rows).Error
-	sums := make(map[note.ID]string, len(rows))
+	sums := make(map[note.ID]indexedNote, len(rows))
 	for _, r := range rows {
-		sums[r.NoteID] = r.Checksum
+		sums[r.NoteID] = r
 	}
 	return sums, err
 }
@@ -99,20 +93,31 @@ type row struct {
 	Text    string   `json:"text"`
 	Heading string   `json:"heading"`
 	People  []string `json:"people"`
+
+	Cancelled bool   `json:"cancelled"`
+	Markdown  string `json:"markdown"`
+	Parent    string `json:"parent"`
 }
 
 func rowsOf(found []markdown.Task) []row {
 	rows := make([]row, min(len(found), MaxPerNote))
-	var heading string
+	var heading, parent string
 	for i := range rows {
 		t := found[i]
 		if i == 0 || t.Heading != found[i-1].Heading {
 			heading = plain(t.Heading, maxHeading)
 		}
+		if i == 0 || t.Parent != found[i-1].Parent {
+			parent = plain(t.Parent, maxHeading)
+		}
 		if len(t.People) == 0 {
 			t.People = []string{nobody}
 		}
-		rows[i] = row{t.Line, t.Done, cmp.Or(t.Due, noDate), plain(t.Words, maxText), heading, t.People}
+		rows[i] = row{
+			Line: t.Line, Done: t.Done, Cancelled: t.Cancelled, Due: cmp.Or(t.Due, noDate), People: t.People,
+			Text: plain(t.Words, maxText), Markdown: note.Beginning(t.Words, maxMarkdown),
+			Heading: heading, Parent: parent,
+		}
 	}
 	return rows
 }
@@ -121,18 +126,21 @@ func rowsOf(found []markdown.Task) []row {
 const replaceTasks = `-- INSERT tasks
 with found as (
 	select * from json_to_recordset($6::text::json)
-		as (line int, done boolean, due date, text text, heading text, people uuid[])
+		as (line int, done boolean, due date, text text, heading text, people uuid[],
+			cancelled boolean, markdown text, parent text)
 ), assigned as (
 	select line, unnest(people) as person_id, done, due from found
 ), old_tasks as (
 	delete from tasks where own(workspace_id) and note_id = $2 and line not in (select line from found)
 ), new_tasks as (
-	insert into tasks (workspace_id, note_id, line, done, due, text, heading)
+	insert into tasks (workspace_id, note_id, line, done, due, text, heading, cancelled, markdown, parent)
 	select $1::uuid, $2, * from (
-		select line, done, due, text, heading from found
-		except select line, done, due, text, heading from tasks where own(workspace_id) and note_id = $2) changed
+		select line, done, due, text, heading, cancelled, markdown, parent from found
+		except select line, done, due, text, heading, cancelled, markdown, parent
+		from tasks where own(workspace_id) and note_id = $2) changed
 	on conflict (workspace_id, note_id, line) do update
-		set done = excluded.done, due = excluded.due, text = excluded.text, heading = excluded.heading
+		set done = excluded.done, due = excluded.due, text = excluded.text, heading = excluded.heading,
+			cancelled = excluded.cancelled, markdown = excluded.markdown, parent = excluded.parent
 ), old_assignees as (
 	delete from task_assignees
 	where own(workspace_id) and note_id = $2 and (line, person_id) not in (select line, person_id from assigned)
@@ -145,8 +153,9 @@ with found as (
 ), emptied as (
 	delete from task_notes where own(workspace_id) and note_id = $2 and $4 = ''
 )
-insert into task_notes (workspace_id, note_id, version, checksum, truncated) select $1, $2, $3, $4, $5 where $4 <> ''
-on conflict (workspace_id, note_id) do update set version = $3, checksum = $4, truncated = $5`
+insert into task_notes (workspace_id, note_id, version, checksum, truncated, details)
+select $1, $2, $3, $4, $5, $7 where $4 <> ''
+on conflict (workspace_id, note_id) do update set version = $3, checksum = $4, truncated = $5, details = $7`
 
 // Restored records that notes have come out of the trash, which limits their reminders on that day.
 func Restored(tx *gorm.DB, ids []string, now time.Time) error {
@@ -154,11 +163,18 @@ func Restored(tx *gorm.DB, ids []string, now time.Time) error {
 		Update("listed_at", now).Error
 }
 
+// Resumed records that the workspace is no longer suspended, which limits its reminders on that day.
+func Resumed(tx *gorm.DB, now time.Time) error {
+	day := now.Format(time.DateOnly)
+	due := tx.Model(&assignment{}).Select("note_id").
+		Where("not done and due between ?::date - 1 and ?::date + 1", day, day)
+	return tx.Model(&indexedNote{}).Where("note_id in (?)", due).Update("listed_at", now).Error
+}
+
 // ForgetDeleted deletes the rows that the indexer wrote while their note was being deleted. No list shows them.
 func (s Tasks) ForgetDeleted(ctx context.Context, in note.WorkspaceID) error {
-	const deleted = "note_id in (select d.id from deleted_notes d where own(d.workspace_id))"
 	for _, table := range Tables() {
-		if err := s.DB.DeleteInBatches(ctx, in, table, deleted); err != nil {
+		if err := s.DB.DeleteInBatches(ctx, in, table, postgres.OfDeletedNote); err != nil {
 			return fmt.Errorf("clear %s: %w", table, err)
 		}
 	}

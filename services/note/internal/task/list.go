@@ -18,6 +18,12 @@ type Selection struct {
 	// Below is the top of a branch; empty for all notes.
 	Below note.ID
 	Done  bool
+	// DueFrom and DueTo are the first and the last day, as YYYY-MM-DD. With either, a task needs a date.
+	DueFrom, DueTo string
+	// Undated selects the tasks without a date.
+	Undated bool
+	// Counted asks for List.Count.
+	Counted bool
 	note.Window
 }
 
@@ -26,7 +32,12 @@ type List struct {
 	note.Page[Task]
 	// Truncated has up to maxTruncated notes with more than MaxPerNote tasks.
 	Truncated []access.Title
+	// Count is the number of tasks on this page and the following ones, up to MaxCount.
+	Count int
 }
+
+// MaxCount is up to where tasks are counted. Each needs a check of access.
+const MaxCount = 500
 
 const maxTruncated = 10
 
@@ -39,11 +50,15 @@ func (s Tasks) List(ctx context.Context, actor note.Actor, selection Selection) 
 			}
 		}
 		l := lister{tx, actor, selection}
+		if selection.Counted {
+			l.Limit = MaxCount
+		}
 		found, err := l.find()
 		if err != nil {
 			return list, fmt.Errorf("list tasks: %w", err)
 		}
-		list.Page = note.PageOf(found, l.Limit, func(t Task) (Task, note.Position) { return t, positionOf(t) })
+		list.Count = min(len(found), MaxCount)
+		list.Page = note.PageOf(found, selection.Limit, func(t Task) (Task, note.Position) { return t, positionOf(t) })
 		list.Truncated, err = l.truncated()
 		return list, err
 	})
@@ -67,7 +82,16 @@ func (l lister) listed(args *postgres.Args, role func(id, person string) string)
 	if top := l.actor.Restrictions.Below; top != "" {
 		condition += ` when not ` + access.Within("c.note_id", args.Add(top)) + ` then false`
 	}
+	if l.Person == l.actor.Person {
+		condition += ` when ` + isArchived("c.note_id", person) + ` then false`
+	}
 	return condition + ` else ` + inUse("c.note_id") + ` end`
+}
+
+// isArchived returns the condition that a person has archived a note.
+func isArchived(id, person string) string {
+	return `coalesce((select mark.archived from note_marks mark
+		where own(mark.workspace_id) and mark.note_id = ` + id + ` and mark.person_id = ` + person + `), false)`
 }
 
 // inUse returns the condition that a note is not in the trash, and neither a template nor below one.
@@ -81,6 +105,7 @@ func inUse(id string) string {
 func (l lister) read(args *postgres.Args, candidates string, role func(id, person string) string) ([]Task, error) {
 	query := `-- SELECT tasks
 select c.note_id, n.title, n.version, i.version, c.line, i.checksum, t.heading, t.text, t.done,
+	t.cancelled, t.markdown, t.parent,
 	coalesce(to_char(c.due, 'YYYY-MM-DD'), ''), ` + access.Role("c.note_id", args.Add(l.actor.Person)) + `,
 	to_jsonb(array_remove(array(select a.person_id from task_assignees a
 		where own(a.workspace_id) and a.note_id = c.note_id and a.line = c.line order by 1), '` + nobody + `'))
@@ -96,7 +121,7 @@ order by c.due, c.note_id, c.line`
 func (l lister) scan(s postgres.Scanner) (t Task, err error) {
 	var role note.Role
 	err = s.Scan(&t.Note, &t.NoteTitle, &t.Latest, &t.Version, &t.Line, &t.Checksum, &t.Heading, &t.Text, &t.Done,
-		&t.Due, &role, (*postgres.Texts)(&t.Assignees))
+		&t.Cancelled, &t.Markdown, &t.Parent, &t.Due, &role, (*postgres.Texts)(&t.Assignees))
 	t.CanEdit = role >= note.RoleEditor && l.actor.Restrictions.Permit(note.ToEdit) == nil
 	return t, err
 }

@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
@@ -49,6 +50,9 @@ func (s Tasks) Remind(ctx context.Context, in note.WorkspaceID, _ Remind) error 
 
 // remindSome reports whether there may be more people.
 func (s Tasks) remindSome(tx *gorm.DB, in note.WorkspaceID) (bool, error) {
+	if w, err := directory.ThisWorkspace(tx); err != nil || w.IsSilent() {
+		return false, err
+	}
 	now := s.DB.Now()
 	people, err := pending(tx, now)
 	if err != nil {
@@ -97,6 +101,7 @@ with morning as (
 	from recipient r, unnest(r.ids) c (note_id)
 	where cardinality(r.sent) < $2 and c.note_id <> all(r.sent)
 		and `+access.Sees("c.note_id", "r.person")+` and `+inUse("c.note_id")+`
+		and not `+isArchived("c.note_id", "r.person")+`
 )
 select person, to_char(due, 'YYYY-MM-DD'), jsonb_agg(note_id)
 from (select *, sent + row_number() over (partition by person order by late, note_id) as number from unsent) numbered

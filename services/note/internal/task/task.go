@@ -17,14 +17,16 @@ import (
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 )
 
 // MaxPerNote is how many tasks of a note are listed.
 const MaxPerNote = 5_000
 
-// The lengths of a listed text and heading, and of the Markdown that is read for them, in characters.
-const maxText, maxHeading, maxMarkdown = 300, 100, 1_500
+// The lengths of a listed text, of its heading and parent, and of the Markdown that is read for them,
+// in characters.
+const maxText, maxHeading, maxMarkdown = 300, 100, notification.MaxQuote
 
 // Tasks has the use cases.
 type Tasks struct{ DB *postgres.DB }
@@ -34,11 +36,12 @@ type Task struct {
 	Note      note.ID
 	NoteTitle string
 	Ref
-	Heading, Text string // plain text
-	Done          bool
-	Due           string // YYYY-MM-DD, or empty
-	Assignees     []string
-	CanEdit       bool
+	Heading, Parent, Text string // plain text
+	Markdown              string // of Text
+	Done, Cancelled       bool
+	Due                   string // YYYY-MM-DD, or empty
+	Assignees             []string
+	CanEdit               bool
 }
 
 // Ref names a line in a version of a note.
@@ -78,6 +81,19 @@ func checksum(all []markdown.Task) string {
 	for _, t := range all[:min(len(all), MaxPerNote+1)] {
 		heading := note.Beginning(t.Heading, maxMarkdown)
 		sum.Write(fmt.Appendf(nil, "%d %t %s %s\n%s\n%s\n", t.Line, t.Done, t.Due, t.People, t.Words, heading))
+	}
+	return hex.EncodeToString(sum.Sum(nil)[:8])
+}
+
+// detailsChecksum also covers what does not tell a task from another one.
+func detailsChecksum(all []markdown.Task) string {
+	if len(all) == 0 {
+		return ""
+	}
+	sum := sha256.New()
+	sum.Write([]byte(checksum(all)))
+	for _, t := range all[:min(len(all), MaxPerNote)] {
+		sum.Write(fmt.Appendf(nil, "%t %s\n", t.Cancelled, note.Beginning(t.Parent, maxMarkdown)))
 	}
 	return hex.EncodeToString(sum.Sum(nil)[:8])
 }

@@ -165,13 +165,17 @@ func (s Threads) update(ctx context.Context, actor note.Actor, id note.ID, threa
 		if actor.Guest != nil && !t.IsPublic() {
 			return nil, ErrNoThread()
 		}
-		before := slices.Clone(t.Comments)
+		before, wasOpen := slices.Clone(t.Comments), t.ResolvedAt.IsZero()
 		if changed, err := decide(n, &t); err != nil || !changed {
 			return nil, err
 		}
 		t.Revision++
 		t.Names[n.Viewer] = n.ViewerName
-		return save(tx, actor.Workspace, n, before, &t)
+		happened, err := save(tx, actor.Workspace, n, before, &t)
+		if wasOpen && !t.ResolvedAt.IsZero() && t.Suggestion != nil {
+			happened.Notices = t.outcome(n.ID, notification.Rejected)
+		}
+		return happened, err
 	})
 	return t, err
 }

@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/merge"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/typing"
 )
 
@@ -191,10 +192,24 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 			return nil, err
 		}
 		t.ResolvedAt = s.DB.Now()
-		a.Also, err = save(tx, actor.Workspace, n, slices.Clone(t.Comments), &t)
+		resolved, err := save(tx, actor.Workspace, n, slices.Clone(t.Comments), &t)
+		resolved.Notices = t.outcome(n.ID, notification.Accepted)
+		a.Also = resolved
 		return a, err
 	})
 	return t, err
+}
+
+// outcome returns the notice for the author of a suggestion that has just been resolved.
+func (t *Thread) outcome(in note.ID, is notification.Outcome) []notification.Notice {
+	first := t.Comments[0]
+	return []notification.Notice{{
+		Cause: notification.Cause{
+			Note: in, Thread: string(t.ID), Comment: string(first.ID), By: t.ResolvedBy, At: t.ResolvedAt,
+		},
+		People:  map[note.PersonID]notification.Kind{first.Author: notification.KindReply},
+		Outcome: is,
+	}}
 }
 
 // accepted gives the thread the new words, in the version that the viewer is about to make.

@@ -167,22 +167,10 @@ on conflict (workspace_id, shard) do update set notes = c.notes + excluded.notes
 	return file.NotesDeleted(tx, b.IDs())
 }
 
-// DeletedImports returns the ids of the actor's deleted notes that are UUIDs of version 8. An importer
-// derives such ids from names, and has to derive others for these.
-func (t Trash) DeletedImports(ctx context.Context, actor note.Actor) ([]string, error) {
-	if actor.Restrictions.Below != "" { // they may have been outside
-		return nil, nil
-	}
-	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (ids []string, err error) {
-		err = tx.Table("deleted_notes").Where("created_by = ? and substr(id::text, 15, 1) = '8'", actor.Person).Order("id").Pluck("id", &ids).Error
-		return ids, err
-	})
-}
-
 // OfNotes returns the tables whose rows belong to a note, except those of the packages access and file.
 func OfNotes() []string {
 	return append(task.Tables(),
 		"note_marks", "note_revisions", "note_edits", "note_edit_keys", "note_tags", "access_requests", "note_threads",
-		"notifications", "notification_levels", "note_search",
+		"notifications", "notification_levels", "note_search", "note_mentions", "follows", "followed_changes",
 	)
 }

@@ -58,8 +58,11 @@ func Amend(ctx context.Context, db *postgres.DB, actor note.Actor, id note.ID, d
 		a.Credit.Assistant = actor.Assistant
 		p.credit(got, a.Credit)
 		if a.Also != nil {
-			events, _, err := change.EventsFor(actor, &got.Access, got.holders, a.Also)
+			events, notices, err := change.EventsFor(actor, &got.Access, got.holders, a.Also)
 			if err != nil {
+				return nil, err
+			}
+			if err := p.notify(notices); err != nil {
 				return nil, err
 			}
 			p.events = append(p.events, events...)
@@ -84,7 +87,7 @@ func (l *locked) amend(tx *gorm.DB, actor note.Actor, a *Amendment) (happened ch
 	if len(l.Body) > note.MaxBody {
 		return happened, errs.TooLarge("body-too-long", "A body has at most %d bytes.", note.MaxBody)
 	}
-	happened = change.Changed{Body: &l.Body, Roles: map[note.PersonID]note.Role{}}
+	happened = change.Changed{Body: &l.Body, Before: l.before.body, Roles: map[note.PersonID]note.Role{}}
 	author, nothing := string(actor.Person), edit.Replace(a.Change.Len(), 0, 0, "")
 	for _, key := range a.Includes {
 		happened.Edits = append(happened.Edits, edit.Edit{Key: key, ActorID: author, Change: nothing})

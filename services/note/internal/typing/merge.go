@@ -162,7 +162,10 @@ func (m *merger) Finish() (merged, error) {
 	const much = 10 // UTF-16 units
 	body := m.Note.Body
 	return merged{
-		Event:    change.Changed{Body: &body, Roles: m.Roles, Edits: m.edits, Typed: true, Cleared: m.deleted >= much && 2*m.deleted >= m.length},
+		Event: change.Changed{
+			Body: &body, Before: m.body, Roles: m.Roles, Edits: m.edits, Typed: true,
+			Cleared: m.deleted >= much && 2*m.deleted >= m.length,
+		},
 		first:    m.first,
 		versions: append(m.Versions[:len(m.Versions):len(m.Versions)], made),
 	}, nil

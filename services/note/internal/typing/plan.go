@@ -55,6 +55,15 @@ func (p *plan) add(actor note.Actor, got *locked, happened change.Event) error {
 	if err != nil {
 		return err
 	}
+	if err := p.notify(notices); err != nil {
+		return err
+	}
+	p.events = append(p.events, events...)
+	return nil
+}
+
+// notify adds the rows and events of notifications.
+func (p *plan) notify(notices []notification.Notice) error {
 	for _, n := range notices {
 		rows, told, err := notification.Plan(p.cause, p.workspace, n)
 		if err != nil {
@@ -62,7 +71,6 @@ func (p *plan) add(actor note.Actor, got *locked, happened change.Event) error {
 		}
 		p.rows, p.events = append(p.rows, rows...), append(p.events, told...)
 	}
-	p.events = append(p.events, events...)
 	return nil
 }
 

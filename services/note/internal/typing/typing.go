@@ -100,7 +100,7 @@ func (q *Queue) Change(ctx context.Context, actor note.Actor, id note.ID, base n
 
 // apply applies a clean edit and returns the changed values; nil if there are none.
 func (a *locked) apply(e note.Edit, now time.Time) change.Event {
-	c := change.Changed{Roles: a.roles}
+	c := change.Changed{Before: a.Body, Roles: a.roles}
 	if e.Title != nil && *e.Title != a.Title {
 		a.Title, c.Title = *e.Title, e.Title
 	}

@@ -99,7 +99,7 @@ func (s Sender) next(tx *gorm.DB, j Send) (all []due, more bool, _ error) {
 	if claimed.Error != nil || claimed.RowsAffected == 0 {
 		return nil, false, claimed.Error
 	}
-	all, err := waiting(tx, deliveries(tx, j.Webhook).Where("due_at is not null").Limit(1))
+	all, err := s.firstWaiting(tx, j.Webhook)
 	if err != nil {
 		return nil, false, err
 	}
@@ -117,6 +117,26 @@ func (s Sender) next(tx *gorm.DB, j Send) (all []due, more bool, _ error) {
 	}
 	all, err = s.dropForbidden(tx, all)
 	return all, true, err
+}
+
+// firstWaiting returns the delivery that is due first, if any. While the workspace is suspended, none is due,
+// and those that have waited for a day are dropped, so that they do not all go when it resumes.
+func (s Sender) firstWaiting(tx *gorm.DB, hook string) ([]due, error) {
+	w, err := directory.ThisWorkspace(tx)
+	if err != nil {
+		return nil, err
+	}
+	if w.IsSilent() {
+		old := deliveries(tx, hook).Where("due_at is not null and at < ?", s.DB.Now().Add(-tryFor))
+		if err := old.Delete(nil).Error; err != nil {
+			return nil, err
+		}
+	}
+	all, err := waiting(tx, deliveries(tx, hook).Where("due_at is not null").Limit(1))
+	if len(all) > 0 && w.IsSilent() {
+		all[0].at = s.DB.Now().Add(time.Minute)
+	}
+	return all, err
 }
 
 // waiting returns the deliveries that a query selects, the one that is due first at the beginning.

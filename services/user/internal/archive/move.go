@@ -14,7 +14,10 @@ func Moved() []pgcopy.Table {
 			WorkspaceColumn: "id",
 		}.Updating(),
 		pgcopy.Table{
-			Name: "people", Columns: []string{"id", "reset_hash", "reset_until", "next_email", "next_email_hash", "next_email_until", "sealed_until"}, Order: "id",
+			Name: "people", Columns: []string{
+				"id", "reset_hash", "reset_until", "next_email", "next_email_hash", "next_email_until", "sealed_until",
+				"mail_origin", "mail_language",
+			}, Order: "id",
 		}.Updating("id"),
 		pgcopy.Table{
 			Name: "factors", Columns: []string{"id", "secret"}, Where: "secret is not null", Order: "id",

@@ -44,8 +44,11 @@ func RegisterUnread(in *inbox.Inbox, db *postgres.DB, sendsMail bool) {
 			return nil
 		}
 		wording := mail.Post.Unread
-		if e.GetTasksDue() {
+		switch {
+		case e.GetTasksDue():
 			wording = mail.Post.TasksDue
+		case e.GetChangesId() != "":
+			wording = mail.Changed(e.GetChangesId())
 		}
 		workspace, who := tenant.ID(tx.Event.WorkspaceID), person.ID(e.GetPersonId())
 		return mail.Remind(tx.DB, db, workspace, who, int(e.GetCount()), wording)

@@ -150,3 +150,22 @@ func (p Post) TasksDue(n int) (subject, text string) {
 	}
 	return subject, fmt.Sprintf(text, notes, p.Origin+"/tasks", p.Settings())
 }
+
+// Changed returns the wording for a person whose followed notes have changed. If that is one notification,
+// with this id, the link shows its changes.
+func Changed(id string) Wording {
+	return func(p Post, n int) (subject, text string) {
+		link := p.Origin + "/inbox"
+		if n == 1 {
+			link += "/" + id
+		}
+		subject = "Changes in Noteworks"
+		text = "Notes that you follow have changed:\n\n%s\n\nYou can stop these e-mails in the settings:\n%s\n"
+		if p.Language == German {
+			subject = "Änderungen in Noteworks"
+			text = "Notizen, denen du folgst, wurden geändert:\n\n%s\n\n" +
+				"In den Einstellungen kannst du diese E-Mails abbestellen:\n%s\n"
+		}
+		return subject, fmt.Sprintf(text, link, p.Settings())
+	}
+}

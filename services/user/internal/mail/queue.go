@@ -51,20 +51,32 @@ func Add(tx *gorm.DB, db *postgres.DB, in tenant.ID, m Message) error {
 	return job.Add(tx, Send{Mail: r.ID})
 }
 
-// Wording is Post.Unread or Post.TasksDue.
+// Remember stores how to write to a person when they have no session any more.
+func Remember(tx *gorm.DB, who person.ID, p Post) error {
+	if p.Origin == "" {
+		return nil
+	}
+	return tx.Table("people").
+		Where("id = ? and (mail_origin, mail_language) is distinct from (?, ?)", who, p.Origin, p.Language).
+		Updates(map[string]any{"mail_origin": p.Origin, "mail_language": p.Language}).Error
+}
+
+// Wording is Post.Unread, Post.TasksDue, or what Changed returns.
 type Wording func(p Post, n int) (subject, text string)
 
 // Remind adds a message for a person who has n unread notifications, with the address and the
-// language of their latest session. Without one, or if the person wants no such messages, it does
-// nothing.
+// language of their latest session, also if that has ended. If the person has never signed in here, or
+// wants no such messages, it does nothing.
 func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int, wording Wording) error {
 	var to []struct {
 		Email person.Email
 		Post
 	}
-	err := tx.Table("people p").Select("p.email, s.origin, s.language").
-		Joins("join sessions s on own(s.workspace_id) and s.person_id = p.id").
-		Where("p.id = ? and p.active and not p.mail_muted and s.origin <> '' and s.expires_at > ?", who, db.Now()).
+	err := tx.Table("people p").
+		Select("p.email", "coalesce(s.origin, p.mail_origin) as origin",
+			"coalesce(s.language, p.mail_language) as language").
+		Joins("left join sessions s on own(s.workspace_id) and s.person_id = p.id and s.origin <> ''").
+		Where("p.id = ? and p.active and not p.mail_muted and coalesce(s.origin, p.mail_origin) is not null", who).
 		Order("s.created_at desc").Limit(1).Find(&to).Error
 	if err != nil || len(to) == 0 {
 		return err

@@ -46,6 +46,8 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"people.next_email":       "a link to a new address leads to the old installation, and is soon invalid",
 		"people.next_email_hash":  "likewise",
 		"people.next_email_until": "likewise",
+		"people.mail_origin":      "it is the old address",
+		"people.mail_language":    "it belongs to that",
 		"people.reset_hash":       "a link for a forgotten password leads to the old address, and is soon invalid",
 		"people.reset_until":      "likewise",
 		"identities.link_hash":    "an account that waits for a password is left out",

@@ -48,13 +48,13 @@ func (Notification) Queue() string { return "push" }
 
 // Content is what a notification is about.
 type Content struct {
-	Kind string // as in the note service's API
+	// Kind is as in the note service's API, or one that says more: "due" for a reminder of tasks, "task" for an
+	// assigned one, "accepted" or "rejected" for a suggestion, and "changes" for a follower.
+	Kind string
 	By   string // a person's name; it may be empty
-	// Quote is the note's title and the beginning of the comment. It is empty unless the workspace allows
+	// Quote is the note's title and the words that it is about. It is empty unless the workspace allows
 	// to send them.
 	Quote string
-	// TasksDue means that it is a reminder of tasks, whatever its kind.
-	TasksDue bool
 }
 
 // Device is a browser in which the person of a notification is signed in.

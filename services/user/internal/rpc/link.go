@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -125,9 +126,20 @@ func (n *Notes) Unread(ctx context.Context, about push.Notification) (push.Conte
 	if err != nil {
 		return push.Content{}, err
 	}
-	return push.Content{
-		Kind: res.Msg.GetKind(), By: res.Msg.GetActorName(), Quote: res.Msg.GetQuote(), TasksDue: res.Msg.GetTasksDue(),
-	}, nil
+	return push.Content{Kind: kindOf(res.Msg), By: res.Msg.GetActorName(), Quote: res.Msg.GetQuote()}, nil
+}
+
+// kindOf returns push.Content.Kind.
+func kindOf(n *notev1.Notification) string {
+	switch {
+	case n.GetTasksDue():
+		return "due"
+	case n.GetAssigned():
+		return "task"
+	case n.GetChanges():
+		return "changes"
+	}
+	return cmp.Or(n.GetOutcome(), n.GetKind())
 }
 
 // CountUnread implements smtp.Unread.

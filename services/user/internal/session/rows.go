@@ -10,6 +10,7 @@ import (
 
 	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/identity"
+	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
@@ -88,6 +89,10 @@ func (s *Sessions) update(ctx context.Context, in tenant.ID, id ID, do func(*Ses
 func (s *Sessions) add(tx *gorm.DB, on Session) ([]change.Event, error) {
 	oldest := tx.Model(&row{}).Select("id").Where("person_id = ?", on.Person).Order("created_at desc, id").Offset(maxSessions - 1)
 	if err := tx.Where("person_id = ? and (expires_at <= ? or id in (?))", on.Person, on.CreatedAt, oldest).Delete(&row{}).Error; err != nil {
+		return nil, err
+	}
+	post := mail.Post{Origin: on.Client.Origin, Language: mail.Language(on.Client.Language)}
+	if err := mail.Remember(tx, on.Person, post); err != nil {
 		return nil, err
 	}
 	r, err := s.rowOf(on)

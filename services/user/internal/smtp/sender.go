@@ -9,11 +9,13 @@ import (
 	gomail "github.com/wneessen/go-mail"
 	"go.opentelemetry.io/otel/metric"
 
+	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 // keepFor is how long a message that cannot be sent is kept.
@@ -44,13 +46,20 @@ func NewSender(cfg Config, db *postgres.DB, unread Unread, tel *telemetry.Teleme
 	return s
 }
 
-// Send runs the job. It gives a message up after a day, or when the server refuses the recipient.
+// Send runs the job. It gives a message up after a day, or when the server refuses the recipient. While
+// the workspace is suspended, a message waits, and a reminder is dropped.
 func (s *Sender) Send(ctx context.Context, in tenant.ID, j mail.Send) error {
 	m, found, err := mail.Find(ctx, s.db, in, j.Mail)
 	if !found {
 		return err
 	}
-	if err == nil && m.To != "" {
+	silent, unknown := workspace.IsSilent(ctx, s.db, in)
+	switch {
+	case unknown != nil:
+		return unknown
+	case silent && m.Reminds == "" && s.db.Now().Sub(m.CreatedAt) < keepFor:
+		return job.Postpone(time.Minute)
+	case !silent && err == nil && m.To != "":
 		err = s.deliver(ctx, in, m)
 	}
 	if err != nil {

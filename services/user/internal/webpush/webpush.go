@@ -1,6 +1,6 @@
 // Package webpush tells people's browsers of new notifications through the push services of the
 // browsers' makers (RFC 8030, 8291 and 8292). Imports webpush-go, OpenTelemetry, internal packages and
-// package push.
+// the packages push and workspace.
 package webpush
 
 import (
@@ -25,6 +25,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/user/internal/push"
 	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
 )
 
 const (
@@ -91,6 +92,9 @@ func (s *Sender) Tell(ctx context.Context, in tenant.ID, n push.Notification) er
 }
 
 func (s *Sender) tellAll(ctx context.Context, n push.Notification) error {
+	if silent, err := workspace.IsSilent(ctx, s.cfg.Devices.DB, n.Workspace); err != nil || silent {
+		return err
+	}
 	about, err := s.notes.Unread(ctx, n)
 	if errs.KindOf(err) == errs.KindNotFound {
 		return nil

@@ -1,6 +1,7 @@
 package workspace
 
 import (
+	"context"
 	"database/sql"
 	"database/sql/driver"
 
@@ -12,6 +13,7 @@ import (
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/tenant"
 )
 
 // policyColumn is a policy in a jsonb column, in the events' format, whose meaning never changes.
@@ -59,4 +61,20 @@ func (p Policy) MemberLimit(tx *gorm.DB) (person.MemberLimit, error) {
 	}
 	active, err := postgres.Count(tx.Model(&person.Person{}).Where("active"))
 	return person.MemberLimit{Max: p.Limits.Members, Active: int32(active)}, err
+}
+
+// IsSilent reports whether a workspace must send no e-mail and push: it is suspended for another reason than
+// a move, released or deleted.
+func IsSilent(ctx context.Context, db *postgres.DB, in tenant.ID) (bool, error) {
+	type state struct {
+		Policy   policyColumn
+		Released bool
+	}
+	found, err := postgres.List[state](ctx, db, in, func(tx *gorm.DB) *gorm.DB {
+		return postgres.ThisWorkspace(tx).Select("policy, released_at is not null as released")
+	})
+	if err != nil || len(found) == 0 {
+		return true, err
+	}
+	return found[0].Released || found[0].Policy.Suspended && !found[0].Policy.Moving, nil
 }

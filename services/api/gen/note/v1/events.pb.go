@@ -1714,7 +1714,9 @@ type NotificationsMissed struct {
 	PersonId string                 `protobuf:"bytes,1,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
 	Count    int32                  `protobuf:"varint,2,opt,name=count,proto3" json:"count,omitempty"`
 	// They are reminders of tasks that are due today. Those do not wait for ten minutes.
-	TasksDue      bool `protobuf:"varint,3,opt,name=tasks_due,json=tasksDue,proto3" json:"tasks_due,omitempty"`
+	TasksDue bool `protobuf:"varint,3,opt,name=tasks_due,json=tasksDue,proto3" json:"tasks_due,omitempty"`
+	// They are about changes of followed notes, and this is the id of the first. Those do not wait, either.
+	ChangesId     string `protobuf:"bytes,4,opt,name=changes_id,json=changesId,proto3" json:"changes_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1768,6 +1770,13 @@ func (x *NotificationsMissed) GetTasksDue() bool {
 		return x.TasksDue
 	}
 	return false
+}
+
+func (x *NotificationsMissed) GetChangesId() string {
+	if x != nil {
+		return x.ChangesId
+	}
+	return ""
 }
 
 // People can see other notes than before, because they joined or left groups, or because a note was
@@ -2499,11 +2508,13 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\x05added\x18\x01 \x03(\v2!.note.v1.NotificationsAdded.AddedR\x05added\x1aM\n" +
 	"\x05Added\x12'\n" +
 	"\x0fnotification_id\x18\x01 \x01(\tR\x0enotificationId\x12\x1b\n" +
-	"\tperson_id\x18\x02 \x01(\tR\bpersonId\"e\n" +
+	"\tperson_id\x18\x02 \x01(\tR\bpersonId\"\x84\x01\n" +
 	"\x13NotificationsMissed\x12\x1b\n" +
 	"\tperson_id\x18\x01 \x01(\tR\bpersonId\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\x05R\x05count\x12\x1b\n" +
-	"\ttasks_due\x18\x03 \x01(\bR\btasksDue\"2\n" +
+	"\ttasks_due\x18\x03 \x01(\bR\btasksDue\x12\x1d\n" +
+	"\n" +
+	"changes_id\x18\x04 \x01(\tR\tchangesId\"2\n" +
 	"\rAccessChanged\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x81\x01\n" +
 	"\x0eMembersChanged\x12\x1a\n" +

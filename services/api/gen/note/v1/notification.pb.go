@@ -195,10 +195,16 @@ type Notification struct {
 	// Empty if it is not about a comment.
 	ThreadId  string `protobuf:"bytes,3,opt,name=thread_id,json=threadId,proto3" json:"thread_id,omitempty"`
 	ActorName string `protobuf:"bytes,4,opt,name=actor_name,json=actorName,proto3" json:"actor_name,omitempty"`
-	// The note's title and the beginning of the comment, if the workspace allows to send them.
+	// The note's title and the words that it is about, if the workspace allows to send them.
 	Quote string `protobuf:"bytes,5,opt,name=quote,proto3" json:"quote,omitempty"`
 	// It is a reminder of tasks in the note.
-	TasksDue      bool `protobuf:"varint,6,opt,name=tasks_due,json=tasksDue,proto3" json:"tasks_due,omitempty"`
+	TasksDue bool `protobuf:"varint,6,opt,name=tasks_due,json=tasksDue,proto3" json:"tasks_due,omitempty"`
+	// The mention is in a task.
+	Assigned bool `protobuf:"varint,7,opt,name=assigned,proto3" json:"assigned,omitempty"`
+	// As in the REST API.
+	Outcome string `protobuf:"bytes,8,opt,name=outcome,proto3" json:"outcome,omitempty"`
+	// It is about changes of followed notes.
+	Changes       bool `protobuf:"varint,9,opt,name=changes,proto3" json:"changes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -275,6 +281,27 @@ func (x *Notification) GetTasksDue() bool {
 	return false
 }
 
+func (x *Notification) GetAssigned() bool {
+	if x != nil {
+		return x.Assigned
+	}
+	return false
+}
+
+func (x *Notification) GetOutcome() string {
+	if x != nil {
+		return x.Outcome
+	}
+	return ""
+}
+
+func (x *Notification) GetChanges() bool {
+	if x != nil {
+		return x.Changes
+	}
+	return false
+}
+
 var File_note_v1_notification_proto protoreflect.FileDescriptor
 
 const file_note_v1_notification_proto_rawDesc = "" +
@@ -289,7 +316,7 @@ const file_note_v1_notification_proto_rawDesc = "" +
 	"\x1cGetUnreadNotificationRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x1b\n" +
 	"\tperson_id\x18\x02 \x01(\tR\bpersonId\x12'\n" +
-	"\x0fnotification_id\x18\x03 \x01(\tR\x0enotificationId\"\xaa\x01\n" +
+	"\x0fnotification_id\x18\x03 \x01(\tR\x0enotificationId\"\xfa\x01\n" +
 	"\fNotification\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
@@ -297,7 +324,10 @@ const file_note_v1_notification_proto_rawDesc = "" +
 	"\n" +
 	"actor_name\x18\x04 \x01(\tR\tactorName\x12\x14\n" +
 	"\x05quote\x18\x05 \x01(\tR\x05quote\x12\x1b\n" +
-	"\ttasks_due\x18\x06 \x01(\bR\btasksDue2\xda\x01\n" +
+	"\ttasks_due\x18\x06 \x01(\bR\btasksDue\x12\x1a\n" +
+	"\bassigned\x18\a \x01(\bR\bassigned\x12\x18\n" +
+	"\aoutcome\x18\b \x01(\tR\aoutcome\x12\x18\n" +
+	"\achanges\x18\t \x01(\bR\achanges2\xda\x01\n" +
 	"\x13NotificationService\x12Z\n" +
 	"\x15GetUnreadNotification\x12%.note.v1.GetUnreadNotificationRequest\x1a\x15.note.v1.Notification\"\x03\x90\x02\x01\x12g\n" +
 	"\x18CountUnreadNotifications\x12(.note.v1.CountUnreadNotificationsRequest\x1a\x1c.note.v1.UnreadNotifications\"\x03\x90\x02\x01B/Z-noteworks.dev/services/api/gen/note/v1;notev1b\x06proto3"

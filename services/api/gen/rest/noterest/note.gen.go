@@ -198,6 +198,16 @@ type AccessRequestList struct {
 	Items []AccessRequest `json:"items"`
 }
 
+// ChangedNote defines model for ChangedNote.
+type ChangedNote struct {
+	Authors []externalRef0.Who `json:"authors"`
+	NoteId  string             `json:"noteId"`
+
+	// Since The last revision before the first of these changes. Missing for a new note.
+	Since *int32 `json:"since,omitempty"`
+	Title string `json:"title"`
+}
+
 // Changes defines model for Changes.
 type Changes struct {
 	// Version The last one of the list.
@@ -249,7 +259,9 @@ type Correction struct {
 
 // DeletedImports defines model for DeletedImports.
 type DeletedImports struct {
-	Ids []string `json:"ids"`
+	// BelowTrashed Those of such notes whose parent is in the trash. They can be restored only with it.
+	BelowTrashed *[]TrashedChild `json:"belowTrashed,omitempty"`
+	Ids          []string        `json:"ids"`
 }
 
 // Delivery defines model for Delivery.
@@ -607,9 +619,15 @@ type NoteTitle struct {
 // Notification defines model for Notification.
 type Notification struct {
 	// Actor A person as others see them.
-	Actor     externalRef0.Who `json:"actor"`
-	CommentId *string          `json:"commentId,omitempty"`
-	CreatedAt time.Time        `json:"createdAt"`
+	Actor externalRef0.Who `json:"actor"`
+
+	// Assigned Present and true if that line is a task of the person.
+	Assigned *bool `json:"assigned,omitempty"`
+
+	// Changes For a follower of the note: up to 100 notes in its tree that others have changed. Its kind is `comment`. It gets further changes until it is read.
+	Changes   *[]ChangedNote `json:"changes,omitempty"`
+	CommentId *string        `json:"commentId,omitempty"`
+	CreatedAt time.Time      `json:"createdAt"`
 
 	// Due Only in a reminder: the day (YYYY-MM-DD) on which tasks in the note are due. Its kind is `mention`, and its actor is the person who gets it.
 	Due *string `json:"due,omitempty"`
@@ -622,12 +640,27 @@ type Notification struct {
 	Id    string `json:"id"`
 
 	// Kind Why the person is notified: somebody mentioned them, answered in a thread in which they have commented, commented on their note, shared a note with them, or asks for a note that they can share.
-	Kind      NotificationKind `json:"kind"`
-	NoteId    string           `json:"noteId"`
-	NoteTitle string           `json:"noteTitle"`
+	Kind NotificationKind `json:"kind"`
+
+	// Line Where that line is now, counted from 1.
+	Line      *int32 `json:"line,omitempty"`
+	NoteId    string `json:"noteId"`
+	NoteTitle string `json:"noteTitle"`
+
+	// Outcome For the author of a suggestion: `accepted` or `rejected`. Its kind is `reply`.
+	Outcome *string `json:"outcome,omitempty"`
+
+	// Quote The Markdown of the words that it is about: the line with the mention as it is now, or the words of the thread. Missing if the line is deleted.
+	Quote *string `json:"quote,omitempty"`
 
 	// ReadAt Missing if the person has not read it.
 	ReadAt *time.Time `json:"readAt,omitempty"`
+
+	// Replacement What a suggestion puts in the place of `quote`.
+	Replacement *string `json:"replacement,omitempty"`
+
+	// Tasks Up to 5 of the person's tasks: the assigned one, those of a reminder, or the open ones in a shared note. They follow the text after a few seconds.
+	Tasks *[]Task `json:"tasks,omitempty"`
 
 	// ThreadId Missing, like commentId, if it is not about a comment.
 	ThreadId *string `json:"threadId,omitempty"`
@@ -638,6 +671,9 @@ type NotificationKind string
 
 // NotificationLevel defines model for NotificationLevel.
 type NotificationLevel struct {
+	// Changes Whether the person follows the changes of the note and those below it. The nearest choice counts. A request without it leaves it as it is.
+	Changes *bool `json:"changes,omitempty"`
+
 	// Level All comments, those that concern the person (usual), or only those that mention them. It holds for the notes below too, and the nearest choice counts.
 	Level NotificationLevelLevel `json:"level"`
 }
@@ -804,7 +840,10 @@ type Task struct {
 
 	// CanEdit Whether one's role allows to change it.
 	CanEdit bool `json:"canEdit"`
-	Done    bool `json:"done"`
+
+	// Cancelled Present and true for `[-]`. Such a task is done.
+	Cancelled *bool `json:"cancelled,omitempty"`
+	Done      bool  `json:"done"`
 
 	// Due YYYY-MM-DD; missing if it has no date.
 	Due *string `json:"due,omitempty"`
@@ -813,9 +852,15 @@ type Task struct {
 	Heading string `json:"heading"`
 
 	// Line Counted from 1.
-	Line      int32  `json:"line"`
-	NoteId    string `json:"noteId"`
-	NoteTitle string `json:"noteTitle"`
+	Line int32 `json:"line"`
+
+	// Markdown The same as it is written, up to 1,500 characters.
+	Markdown  *string `json:"markdown,omitempty"`
+	NoteId    string  `json:"noteId"`
+	NoteTitle string  `json:"noteTitle"`
+
+	// Parent The list item that it is in, as plain text; missing if there is none.
+	Parent *string `json:"parent,omitempty"`
 
 	// Ref Names this line of this version, for a change. It is no lasting id.
 	Ref string `json:"ref"`
@@ -840,6 +885,8 @@ type TaskChange struct {
 
 // TaskList defines model for TaskList.
 type TaskList struct {
+	// Count The tasks on this page and the following ones; 500 if there are more.
+	Count      *int    `json:"count,omitempty"`
 	Items      []Task  `json:"items"`
 	NextCursor *string `json:"nextCursor"`
 
@@ -918,6 +965,12 @@ type TitleAndTags struct {
 // TitleList defines model for TitleList.
 type TitleList struct {
 	Items []NoteTitle `json:"items"`
+}
+
+// TrashedChild defines model for TrashedChild.
+type TrashedChild struct {
+	Id       string `json:"id"`
+	ParentId string `json:"parentId"`
 }
 
 // TruncatedNote defines model for TruncatedNote.
@@ -1200,7 +1253,7 @@ type ListTagsParams struct {
 
 // ListTasksParams defines parameters for ListTasks.
 type ListTasksParams struct {
-	// Person The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks in one's private notes.
+	// Person The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks in one's private notes, and no task of a note that one has archived.
 	Person *string `form:"person,omitempty" json:"person,omitempty"`
 
 	// Below Only this note and those below it.
@@ -1208,6 +1261,18 @@ type ListTasksParams struct {
 
 	// Done The done tasks in place of the open ones.
 	Done *bool `form:"done,omitempty" json:"done,omitempty"`
+
+	// DueFrom Only tasks that are due on this day (YYYY-MM-DD) or later.
+	DueFrom *string `form:"dueFrom,omitempty" json:"dueFrom,omitempty"`
+
+	// DueTo Only tasks that are due on this day or earlier.
+	DueTo *string `form:"dueTo,omitempty" json:"dueTo,omitempty"`
+
+	// Undated Only tasks without a date.
+	Undated *bool `form:"undated,omitempty" json:"undated,omitempty"`
+
+	// Count Adds `count` to the page.
+	Count *bool `form:"count,omitempty" json:"count,omitempty"`
 
 	// Cursor nextCursor of the page before. Opaque.
 	Cursor *externalRef0.Cursor `form:"cursor,omitempty" json:"cursor,omitempty"`
@@ -1421,10 +1486,10 @@ type ServerInterface interface {
 	// MoveNote Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
 	// (POST /api/v1/notes/{id}/move)
 	MoveNote(c *gin.Context, id NoteId, params MoveNoteParams)
-	// GetNotificationLevel Of which comments on the note one is notified
+	// GetNotificationLevel Of which comments and changes of the note one is notified
 	// (GET /api/v1/notes/{id}/notifications)
 	GetNotificationLevel(c *gin.Context, id NoteId)
-	// SetNotificationLevel Choose of which comments on the note one is notified
+	// SetNotificationLevel Choose of which comments and changes of the note one is notified
 	// (PUT /api/v1/notes/{id}/notifications)
 	SetNotificationLevel(c *gin.Context, id NoteId)
 	// SetOwner Give a note at the top with all below it to another person, and stay an editor of all of it (owner)
@@ -3663,6 +3728,38 @@ func (siw *ServerInterfaceWrapper) ListTasks(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "done", c.Request.URL.Query(), &params.Done, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter done: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "dueFrom" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "dueFrom", c.Request.URL.Query(), &params.DueFrom, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter dueFrom: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "dueTo" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "dueTo", c.Request.URL.Query(), &params.DueTo, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter dueTo: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "undated" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "undated", c.Request.URL.Query(), &params.Undated, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter undated: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "count" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "count", c.Request.URL.Query(), &params.Count, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter count: %w", err), http.StatusBadRequest)
 		return
 	}
 
@@ -6571,10 +6668,10 @@ type StrictServerInterface interface {
 	// MoveNote Move a note with all below it (editor of it and of the new parent; to the top or into another tree, owner)
 	// (POST /api/v1/notes/{id}/move)
 	MoveNote(ctx context.Context, request MoveNoteRequestObject) (MoveNoteResponseObject, error)
-	// GetNotificationLevel Of which comments on the note one is notified
+	// GetNotificationLevel Of which comments and changes of the note one is notified
 	// (GET /api/v1/notes/{id}/notifications)
 	GetNotificationLevel(ctx context.Context, request GetNotificationLevelRequestObject) (GetNotificationLevelResponseObject, error)
-	// SetNotificationLevel Choose of which comments on the note one is notified
+	// SetNotificationLevel Choose of which comments and changes of the note one is notified
 	// (PUT /api/v1/notes/{id}/notifications)
 	SetNotificationLevel(ctx context.Context, request SetNotificationLevelRequestObject) (SetNotificationLevelResponseObject, error)
 	// SetOwner Give a note at the top with all below it to another person, and stay an editor of all of it (owner)

@@ -20,7 +20,7 @@ export interface LiveData {
   'note.v1.ThreadDeleted': { noteId: string; actorId?: string; threadId?: string }
   'note.v1.TasksChanged': { noteId: string }
   'note.v1.NotificationsChanged': { workspaceId: string }
-  'note.v1.NotificationsMissed': { personId: string; count?: number; tasksDue?: boolean }
+  'note.v1.NotificationsMissed': { personId: string; count?: number; tasksDue?: boolean; changesId?: string }
   'note.v1.AccessChanged': { workspaceId: string }
   'note.v1.NoteAudited': { noteId: string; action?: string; actorId?: string; sessionId?: string; personId?: string; groupId?: string; role?: string; assistant?: boolean; host?: string }
   'note.v1.WorkspaceCleared': { workspaceId: string }

@@ -241,6 +241,15 @@ export type NewNotes = {
 
 export type DeletedImports = {
     ids: Array<string>;
+    /**
+     * Those of such notes whose parent is in the trash. They can be restored only with it.
+     */
+    belowTrashed?: Array<TrashedChild>;
+};
+
+export type TrashedChild = {
+    id: string;
+    parentId: string;
 };
 
 export type ImportedNotes = {
@@ -506,6 +515,44 @@ export type Notification = {
      * Only in a reminder: the day (YYYY-MM-DD) on which tasks in the note are due. Its kind is `mention`, and its actor is the person who gets it.
      */
     due?: string;
+    /**
+     * The Markdown of the words that it is about: the line with the mention as it is now, or the words of the thread. Missing if the line is deleted.
+     */
+    quote?: string;
+    /**
+     * Where that line is now, counted from 1.
+     */
+    line?: number;
+    /**
+     * Present and true if that line is a task of the person.
+     */
+    assigned?: boolean;
+    /**
+     * Up to 5 of the person's tasks: the assigned one, those of a reminder, or the open ones in a shared note. They follow the text after a few seconds.
+     */
+    tasks?: Array<Task>;
+    /**
+     * What a suggestion puts in the place of `quote`.
+     */
+    replacement?: string;
+    /**
+     * For the author of a suggestion: `accepted` or `rejected`. Its kind is `reply`.
+     */
+    outcome?: string;
+    /**
+     * For a follower of the note: up to 100 notes in its tree that others have changed. Its kind is `comment`. It gets further changes until it is read.
+     */
+    changes?: Array<ChangedNote>;
+};
+
+export type ChangedNote = {
+    noteId: string;
+    title: string;
+    authors: Array<Who>;
+    /**
+     * The last revision before the first of these changes. Missing for a new note.
+     */
+    since?: number;
 };
 
 export type NotificationList = {
@@ -522,6 +569,10 @@ export type NotificationLevel = {
      * All comments, those that concern the person (usual), or only those that mention them. It holds for the notes below too, and the nearest choice counts.
      */
     level: 'everything' | 'usual' | 'mentions';
+    /**
+     * Whether the person follows the changes of the note and those below it. The nearest choice counts. A request without it leaves it as it is.
+     */
+    changes?: boolean;
 };
 
 /**
@@ -561,7 +612,19 @@ export type Task = {
      * Up to 300 characters of plain text, without the date.
      */
     text: string;
+    /**
+     * The same as it is written, up to 1,500 characters.
+     */
+    markdown?: string;
+    /**
+     * The list item that it is in, as plain text; missing if there is none.
+     */
+    parent?: string;
     done: boolean;
+    /**
+     * Present and true for `[-]`. Such a task is done.
+     */
+    cancelled?: boolean;
     /**
      * YYYY-MM-DD; missing if it has no date.
      */
@@ -586,6 +649,10 @@ export type TaskList = {
      * Up to 10 notes with more than 5,000 tasks, of which only the first 5,000 are listed.
      */
     truncatedNotes: Array<TruncatedNote>;
+    /**
+     * The tasks on this page and the following ones; 500 if there are more.
+     */
+    count?: number;
     nextCursor: string | null;
 };
 
@@ -2646,7 +2713,7 @@ export type ListTasksData = {
     path?: never;
     query?: {
         /**
-         * The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks in one's private notes.
+         * The assignee: `me`, a person's id, or `anybody` for all tasks. One's own include the unassigned tasks in one's private notes, and no task of a note that one has archived.
          */
         person?: string;
         /**
@@ -2657,6 +2724,22 @@ export type ListTasksData = {
          * The done tasks in place of the open ones.
          */
         done?: boolean;
+        /**
+         * Only tasks that are due on this day (YYYY-MM-DD) or later.
+         */
+        dueFrom?: string;
+        /**
+         * Only tasks that are due on this day or earlier.
+         */
+        dueTo?: string;
+        /**
+         * Only tasks without a date.
+         */
+        undated?: boolean;
+        /**
+         * Adds `count` to the page.
+         */
+        count?: boolean;
         /**
          * nextCursor of the page before. Opaque.
          */

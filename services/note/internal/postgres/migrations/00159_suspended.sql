@@ -1,0 +1,2 @@
+-- +goose Up
+alter table workspaces add column suspended boolean not null default false; -- but not for a move
