@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { api } from './api'
+import { boxOf, dragsByFinger, handleAt, hasText, lineOf, startsDragging } from './editing'
 import { eventually, newAccount, type Person, sharedBrowser } from './world'
 
 const { at, signedUp } = sharedBrowser({ worker: false })
@@ -20,32 +21,7 @@ async function opensNew(person: Person, body: string): Promise<string> {
   return id
 }
 
-const lineOf = ({ page }: Person, text: string) => page.locator('.cm-line', { hasText: text })
-const boxOf = async (element: Locator) => (await element.boundingBox())!
-const hasText = (person: Person, text: string) => eventually(async () => expect(await person.text()).toBe(text))
 const chooses = ({ page }: Person, name: string) => page.getByRole('menuitem', { name, exact: true }).click()
-
-/** The middle of the handle, once it is beside that line. */
-async function handleAt(person: Person, text: string): Promise<{ x: number; y: number }> {
-  const handle = person.page.locator('[data-test=block-handle]')
-  let point = { x: 0, y: 0 }
-  await eventually(async () => {
-    const [box, line] = [await boxOf(handle), await boxOf(lineOf(person, text))]
-    point = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
-    expect(point.y > line.y && point.y < line.y + line.height).toBe(true)
-  })
-  return point
-}
-
-async function startsDragging(person: Person, text: string, above: string): Promise<void> {
-  const { mouse } = person.page
-  await lineOf(person, text).hover()
-  const { x, y } = await handleAt(person, text)
-  await mouse.move(x, y, { steps: 5 })
-  await mouse.down()
-  await mouse.move(x + 40, (await boxOf(lineOf(person, above))).y + 3, { steps: 5 })
-  await person.page.locator('.drop-line').waitFor()
-}
 
 it('drags a section with its comment while a colleague types elsewhere, and not while they type in it', async () => {
   const [ann, ben] = [await signedUp('Ann'), await signedUp('Ben')]
@@ -121,15 +97,7 @@ it('drags a block by finger on a phone, whose first screen has the search and th
   await page.getByRole('link', { name: 'Inbox' }).waitFor()
   await ann.screenshot('blocks-phone-list')
   await opensNew(ann, '## Plan\n\nFirst\n\n## Food\n\nTea')
-  await lineOf(ann, 'Food').tap()
-  const from = await handleAt(ann, 'Food')
-  const to = { x: from.x, y: (await boxOf(lineOf(ann, 'Plan'))).y + 2 }
-  const device = await page.context().newCDPSession(page)
-  await device.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] })
-  await device.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [to] })
-  await page.locator('.drop-line').waitFor()
-  await ann.screenshot('blocks-phone')
-  await device.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+  await dragsByFinger(ann, 'Food', 'Plan')
   await hasText(ann, '## Food\n\nTea\n\n## Plan\n\nFirst')
 })
 

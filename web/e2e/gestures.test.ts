@@ -1,36 +1,11 @@
 // What you see is what you edit, with the browser's own keys, clipboard, pointer and input method.
 // The rules are tested in src/features/editor/marks.
-import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
+import { hasText, lineOf, press, watchMarks } from './editing'
 import { picture } from './picture'
-import { eventually, newAccount, type Person, sharedBrowser } from './world'
+import { eventually, newAccount, sharedBrowser } from './world'
 
 const { at, signedUp } = sharedBrowser({ worker: false })
-
-const hasText = (person: Person, text: string) => eventually(async () => expect(await person.text()).toBe(text))
-const line = ({ page }: Person, words: string) => page.locator('.cm-line', { hasText: words })
-
-async function press({ page }: Person, ...keys: string[]): Promise<void> {
-  for (const key of keys) await page.keyboard.press(key)
-}
-
-/** Returns a function that lists the lines that have shown a sign of Markdown since now. */
-async function watchMarks(page: Page): Promise<() => Promise<string[]>> {
-  const seen = await page.evaluateHandle(() => {
-    const lines = new Set<string>()
-    const content = document.querySelector('.cm-content')!
-    const look = () => {
-      for (const each of content.querySelectorAll('.cm-line')) {
-        const copy = each.cloneNode(true) as Element
-        copy.querySelector('.nw-code-tools')?.remove()
-        if (/[*#`[\]<>|~=\\]|^\s*-/.test(copy.textContent)) lines.add(copy.textContent)
-      }
-    }
-    new MutationObserver(look).observe(content, { subtree: true, childList: true, characterData: true })
-    return lines
-  })
-  return () => seen.evaluate((lines) => [...lines])
-}
 
 it('the notes of a meeting are written and reordered, and no mark ever shows', async () => {
   const ann = await signedUp('Ann')
@@ -151,7 +126,7 @@ it('on a phone, the first tap lands where it is, and the bar has what the keyboa
   const above = 'One\n\nTwo\n\nThree\n\nFour\n\n'
   await ann.writes('Errands', `${above}Five\n\nSix`)
   await page.reload()
-  await line(ann, 'Five').tap()
+  await lineOf(ann, 'Five').tap()
   await page.keyboard.type('!')
   await hasText(ann, `${above}Five!\n\nSix`)
 
@@ -165,7 +140,7 @@ it('on a phone, the first tap lands where it is, and the bar has what the keyboa
   await page.getByRole('option', { name: ann.account.name }).tap()
   await tap('Due date')
   await page.getByRole('button', { name: 'Tomorrow' }).tap()
-  await eventually(async () => expect(await ann.text()).toMatch(/- \[ \] Call \[@.*\) 📅 [\d-]{10} \n/))
+  await eventually(async () => expect(await ann.text()).toMatch(/- \[ \] Call \[@.*\) 📅 [\d-]{10}\n/))
   await page.getByRole('dialog').waitFor({ state: 'detached' })
   await ann.expectAccessibleInLightAndDark('gestures-phone')
 })

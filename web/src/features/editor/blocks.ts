@@ -26,6 +26,7 @@ import {
 } from '@lucide/vue'
 import type { Component } from 'vue'
 import { type EditorWords, editorWords } from '@/i18n/editor'
+import { nodeAround } from './format/blocks'
 import type { Illustrated } from './optionParts'
 import { emptyTable } from './table/commands'
 
@@ -150,12 +151,19 @@ function insertBlock(view: EditorView, completion: Completion, from: number, to:
   })
 }
 
-/** Opens the list of blocks at the cursor, as the slash does. */
+/** Opens the list of blocks at the cursor, as the slash does. In a table or in code, it opens below that. */
 export function offerBlocks(view: EditorView): void {
-  const { from, text } = view.state.doc.lineAt(view.state.selection.main.head)
+  const { head } = view.state.selection.main
+  const block = nodeAround(view.state, head, /^(?:Table|FencedCode)$/)
+  const { from, text } = view.state.doc.lineAt(block?.to ?? head)
   const at = text.trim() ? from + text.length : from
   const insert = text.trim() ? '\n\n/' : '/'
-  view.dispatch({ changes: { from: at, to: from + text.length, insert }, selection: { anchor: at + insert.length }, userEvent: 'input.type' })
+  view.dispatch({
+    changes: { from: at, to: from + text.length, insert },
+    selection: { anchor: at + insert.length },
+    scrollIntoView: true,
+    userEvent: block ? 'input.block' : 'input.type',
+  })
   view.focus()
   startCompletion(view)
 }

@@ -17,6 +17,7 @@ class Diagram extends WidgetType {
     const [block, code] = [document.createElement('pre'), document.createElement('code')]
     code.textContent = this.source
     block.append(code)
+    block.tabIndex = 0 // a wide diagram scrolls sideways
     holder.append(block)
     if (!showDiagram(code)) void drawDiagrams([code]).then(() => view.requestMeasure())
     return holder

@@ -1,7 +1,7 @@
 import { indentLess, indentMore } from '@codemirror/commands'
 import type { Extension } from '@codemirror/state'
 import { type Command, keymap } from '@codemirror/view'
-import { moveSideways, step, type Unit } from './cursor'
+import { moveSideways, placeAt, step, type Unit } from './cursor'
 import { newline } from './newline'
 import { prefixAt } from './read'
 
@@ -27,6 +27,19 @@ const inCode =
     return true
   }
 
+/** Below code, a diagram or a fold that ends the note, there is no line to go to. So ↓ adds one. */
+const addLineBelow: Command = (view) => {
+  const { state } = view
+  const { main } = state.selection
+  const end = state.doc.length
+  const isNearEnd = state.doc.lineAt(main.head).number >= state.doc.lines - 1
+  if (!main.empty || state.readOnly || !isNearEnd || prefixAt(state, end).block !== 'wall') return false
+  if (placeAt(state, view.moveVertically(main, true).head, 1) !== end) return false
+  const changes = { from: end, insert: '\n' }
+  view.dispatch({ changes, selection: { anchor: end + 1 }, scrollIntoView: true, userEvent: 'input.block' })
+  return true
+}
+
 const sideways = (side: 'left' | 'right', unit: Unit) => ({
   run: moveSideways(side, unit),
   shift: moveSideways(side, unit, true),
@@ -36,6 +49,7 @@ const sideways = (side: 'left' | 'right', unit: Unit) => ({
 export const writeKeys: Extension = keymap.of([
   { key: 'ArrowLeft', ...sideways('left', 'moveByChar') },
   { key: 'ArrowRight', ...sideways('right', 'moveByChar') },
+  { key: 'ArrowDown', run: addLineBelow },
   { mac: 'Ctrl-b', ...sideways('left', 'moveByChar') },
   { mac: 'Ctrl-f', ...sideways('right', 'moveByChar') },
   { key: 'Mod-ArrowLeft', mac: 'Alt-ArrowLeft', ...sideways('left', 'moveByGroup') },
