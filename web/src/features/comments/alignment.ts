@@ -7,7 +7,7 @@ interface Word {
 }
 
 /** Addresses of links, numbers of list items and boxes of tasks are not in the rendered text. */
-const pattern = /\]\([^()\s]{0,2000}\)|^[ \t>]*\d+[.)][ \t]|\[[ xX]\][ \t]|([^\s!-/:-@[-`{-~]+)/gm
+const pattern = /\]\([^()\s]{0,2000}\)|^[ \t>]*\d+[.)][ \t]|\[[ xX/-]\][ \t]|([^\s!-/:-@[-`{-~]+)/gm
 
 const wordsOf = (text: string): Word[] =>
   [...text.matchAll(pattern)].filter(([, word]) => word).map((match) => ({ text: match[1]!, at: match.index }))

@@ -8,7 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { addDays, formatDay, today } from '@/lib/markdown/day'
 import { furnish } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
-import { dueCompletion, duePicker, setDue } from './due'
+import { dueCompletion, duePicker, pickDue, setDue } from './due'
 import { createEditor } from './editor'
 
 function editor(text: string, open = vi.fn()): EditorView {
@@ -21,18 +21,37 @@ function editor(text: string, open = vi.fn()): EditorView {
 
 const chipsIn = (page: ParentNode): HTMLElement[] => [...page.querySelectorAll<HTMLElement>('.due')]
 const texts = (chips: HTMLElement[]): string[] => chips.map((chip) => chip.textContent)
+const stateOfBox = (box: Element) => ['cancelled', 'done'].find((state) => box.matches(`.box-${state}`)) ?? 'open'
 const offered = ({ state }: EditorView) => dueCompletion(new CompletionContext(state, state.doc.length, false))
 
 const file = join(import.meta.dirname, '../../../../services/api/markdown/testdata/tasks.json')
 const cases = JSON.parse(readFileSync(file, 'utf8')) as [string, string[]][]
 
-it.each(cases)('Read and Write show the dates that the server finds in %j', (text, days) => {
+it.each(cases)('Read and Write show the tasks and dates that the server finds in %j', (text, tasks) => {
   const page = renderMarkdown(text)
   furnish(page, (key) => key, new Set())
-  const wanted = days.filter(Boolean).map((day) => formatDay(day))
-  expect(page.querySelectorAll('.task')).toHaveLength(days.length)
-  expect(texts(chipsIn(page))).toEqual(wanted)
-  expect(texts(chipsIn(editor(text).dom))).toEqual(wanted)
+  const wanted = tasks.map((task) => task.split(' '))
+  for (const shown of [page, editor(text).dom]) {
+    expect([...shown.querySelectorAll('.box')].map(stateOfBox)).toEqual(wanted.map(([state]) => state))
+    expect(texts(chipsIn(shown))).toEqual(wanted.flatMap(([, day]) => (day ? formatDay(day) : [])))
+  }
+})
+
+it('Read and Write show the date of an open task as overdue once its day has passed', () => {
+  const past = addDays(today(), -1)
+  const text = `- [x] a 📅 ${past}\n  - [/] b 📅 ${past}\n- [-] c 📅 ${past}\n- [ ] d 📅 ${today()}`
+  const page = renderMarkdown(text)
+  furnish(page, (key) => key, new Set())
+  for (const shown of [page, editor(text).dom]) {
+    expect(chipsIn(shown).map((chip) => chip.matches('.due-overdue'))).toEqual([false, true, false, false])
+  }
+})
+
+it('puts a new date at the end of its task', () => {
+  const view = editor('- [ ] a b\n  - c')
+  view.dispatch({ effects: pickDue.of(7) })
+  setDue(view, '2031-01-15')
+  expect(view.state.doc.toString()).toBe('- [ ] a b 📅 2031-01-15\n  - c')
 })
 
 it('writes a date in the language of the page', () => {
@@ -56,8 +75,8 @@ it('changes the clicked date and no equal one while others edit', () => {
 const tomorrow = addDays(today(), 1)
 
 it.each([
-  ['- [ ] a /due', tomorrow, '- [ ] a ', '- [ ] a 📅 2031-01-15 '],
-  ['/due', tomorrow, '- [ ] ', '- [ ] 📅 2031-01-15 '],
+  ['- [ ] a /due', tomorrow, '- [ ] a ', '- [ ] a 📅 2031-01-15'],
+  ['/due', tomorrow, '- [ ] ', '- [ ] 📅 2031-01-15'],
   ['- [ ] a 📅 2020-01-15 /d', '2020-01-15', '- [ ] a 📅 2020-01-15 ', '- [ ] a 📅 2031-01-15 '],
 ])('opens the picker for %j, and sets one date only when it is chosen', (text, day, waiting, chosen) => {
   const open = vi.fn()

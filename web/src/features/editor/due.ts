@@ -4,6 +4,7 @@ import { type EditorState, type Extension, MapMode, StateEffect, StateField } fr
 import { EditorView } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
 import { CalendarClock } from '@lucide/vue'
+import { isClosed, stateOf } from '@/lib/markdown/box'
 import { addDays, today } from '@/lib/markdown/day'
 import { datesIn, type Due } from '@/lib/markdown/due'
 import { nodeAround } from './format/blocks'
@@ -20,6 +21,11 @@ export function taskAt(state: EditorState, at: number): SyntaxNode | undefined {
   return item && isTask(item) ? item : undefined
 }
 
+export function isOpenTask(state: EditorState, at: number): boolean {
+  const text = taskAt(state, at)?.getChild('Task')
+  return !!text && !isClosed(stateOf(state.sliceDoc(text.from, text.from + 3)))
+}
+
 /** The date of an item, if it is a task with one. */
 export function dueOf(state: EditorState, item: SyntaxNode | undefined): Due | undefined {
   if (!item || !isTask(item)) return undefined
@@ -32,7 +38,7 @@ export function dueOf(state: EditorState, item: SyntaxNode | undefined): Due | u
   return undefined
 }
 
-/** Opens the picker for the task at a position. A new date goes there. */
+/** Opens the picker for the task at a position. */
 export const pickDue = StateEffect.define<number>({ map: (at, changes) => changes.mapPos(at) })
 
 /** Null once somebody has deleted the text around the position. */
@@ -51,7 +57,10 @@ export function duePicker(open: (day: string) => void): Extension {
   return [picked, listener]
 }
 
-/** Sets the date of the picked task, unless somebody has deleted it. An empty day removes the date. */
+/**
+ * Sets the date of the picked task, unless somebody has deleted it. A new one goes to the end of its text,
+ * where Obsidian looks for it. An empty day removes the date.
+ */
 export function setDue(view: EditorView, day: string): void {
   const { state } = view
   const at = state.field(picked)
@@ -59,8 +68,9 @@ export function setDue(view: EditorView, day: string): void {
   if (!at || !task) return
   const due = dueOf(state, task)
   if (!due && day) {
-    const space = /\S/.test(state.sliceDoc(at - 1, at)) ? ' ' : ''
-    const changes = state.changes({ from: at, insert: `${space}📅 ${day} ` })
+    const end = state.doc.lineAt(task.getChild('Task')!.to).to
+    const space = /\S/.test(state.sliceDoc(end - 1, end)) ? ' ' : ''
+    const changes = state.changes({ from: end, insert: `${space}📅 ${day}` })
     view.dispatch({ changes, selection: state.selection.map(changes, 1), userEvent: 'input.due' })
   }
   if (!due || due.day === day) return

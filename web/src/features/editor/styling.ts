@@ -3,6 +3,7 @@ import { type Extension, RangeSetBuilder } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
 import { IterMode } from '@lezer/common'
 import { classHighlighter, tags as t } from '@lezer/highlight'
+import { isClosed, stateOf } from '@/lib/markdown/box'
 import { directionOf, directionReach } from '@/lib/markdown/direction'
 
 const theme = EditorView.theme({
@@ -101,7 +102,8 @@ function decorate(view: EditorView): DecorationSet {
           add(Math.max(node.from, from), Math.min(node.to, to), `nw-quote-${directionAt(node.from, node.to)}`)
           quoteEnd = node.to
         }
-        if (node.name === 'TaskMarker' && /x/i.test(view.state.sliceDoc(node.from, node.to))) add(node.from, node.to, 'nw-done')
+        const isDone = node.name === 'TaskMarker' && isClosed(stateOf(view.state.sliceDoc(node.from, node.to)))
+        if (isDone) add(node.from, node.to, 'nw-done')
       },
     })
   }

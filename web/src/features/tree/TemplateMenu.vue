@@ -6,7 +6,7 @@ import { computed, ref } from 'vue'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { useCreating } from './creating'
-import { templateTag } from './template'
+import { templateTag } from './templateTag'
 
 /** Offers the templates that the person sees, for a new note below `parent` or at the top. */
 defineProps<{ parent?: { id: string } }>()

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { today } from '@/lib/markdown/day'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
 import { useNoteCache } from '@/data/cache/cache'
@@ -35,7 +36,8 @@ export const useCreating = defineStore('creating', () => {
 
   async function fromTemplate(template: string, parentId?: string): Promise<Note> {
     const date = new Intl.DateTimeFormat(locale.value, { dateStyle: 'long' }).format()
-    const copies = await (await import('./fromTemplate')).copiesOf(notes, template, { date, name: session.user?.name ?? '' })
+    const fields = { date, day: today(), name: session.user?.name ?? '' }
+    const copies = await (await import('./fromTemplate')).copiesOf(notes, template, fields)
     // A note can be restricted only once it exists, so such a tree is built in private and then moved.
     const moves = !!parentId && copies.some(({ restricted }) => restricted)
     const made: Note[] = []

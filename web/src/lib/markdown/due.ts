@@ -1,4 +1,5 @@
 import type { MarkdownIt, StateCore, Token } from 'markdown-it'
+import { leadingBox } from './box'
 import { isDay } from './day'
 
 /** A date of a task. `from` and `to` include its sign or brackets. */
@@ -8,16 +9,18 @@ export interface Due {
   day: string
 }
 
-/** The rules are those of the server's markdown/task.go. */
-const pattern = /📅\ufe0f? *([a-zA-Z\d-]+)|(?<!\\)\[due:: *([\d-]+) *\]/gu
+const spaces = String.raw`[\t\p{Zs}]*`
+const field = String.raw`${spaces}due::${spaces}(?:([\d-]+)|\[\[([\d-]+)\]\])${spaces}`
+/** The spellings of Obsidian Tasks and Dataview, as in the server's markdown/task.go. */
+const pattern = new RegExp(String.raw`[📅📆🗓]\ufe0f?${spaces}([a-zA-Z\d-]+)|(?<!\\)(?:\[${field}\]|\(${field}\))`, 'gu')
 
 /** The possible dates in a text that begins at `offset`. */
 export function datesIn(text: string, offset = 0): Due[] {
   return [...text.matchAll(pattern)]
-    .map(({ 0: all, 1: signed, 2: bracketed, index }) => ({
-      from: offset + index,
-      to: offset + index + all.length,
-      day: signed ?? bracketed!,
+    .map((found) => ({
+      from: offset + found.index,
+      to: offset + found.index + found[0].length,
+      day: found.slice(1).find(Boolean)!,
     }))
     .filter(({ day }) => isDay(day))
 }
@@ -33,7 +36,7 @@ function markDates(state: StateCore): void {
   const undated: boolean[] = []
   for (const [index, { type, children }] of tokens.entries()) {
     if (type === 'list_item_open') {
-      undated.push(tokens[index + 1]?.type === 'paragraph_open' && /^\[[ xX]\][ \t]/.test(tokens[index + 2]!.content))
+      undated.push(tokens[index + 1]?.type === 'paragraph_open' && leadingBox.test(tokens[index + 2]!.content))
     } else if (type === 'list_item_close') undated.pop()
     else if (children && undated.at(-1)) undated[undated.length - 1] = !markFirst(state, children)
   }

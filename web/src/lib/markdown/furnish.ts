@@ -1,5 +1,5 @@
 import { base } from '@/api/base'
-import { formatDay } from './day'
+import { formatDay, today } from './day'
 import { noteAt } from './named'
 
 /** Returns a text of the interface. */
@@ -29,6 +29,7 @@ export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick
   for (const task of content.querySelectorAll<HTMLElement>('li.task')) markBox(task, t, tick)
   for (const chip of content.querySelectorAll<HTMLElement>('.due[title]')) {
     if (!chip.firstElementChild) chip.textContent = formatDay(chip.title) // a comparison may have marks in it
+    chip.classList.toggle('due-overdue', chip.title < today() && !chip.closest('li')?.classList.contains('task-done'))
   }
   // Elements that scroll sideways must be reachable by keyboard.
   for (const wide of content.querySelectorAll<HTMLElement>('pre, table')) wide.tabIndex = 0
@@ -81,7 +82,7 @@ function offerImage(holder: HTMLElement, t: Words, wanted: Set<string>): void {
 function markBox(task: HTMLElement, t: Words, tick?: (task: HTMLElement) => void): void {
   const done = task.classList.contains('task-done')
   const box = document.createElement('span')
-  box.className = done ? 'box box-done' : 'box'
+  box.className = task.className.replaceAll('task', 'box')
   box.setAttribute('role', tick ? 'checkbox' : 'img')
   box.setAttribute('aria-label', tick ? nameOf(task) : t(done ? 'reader.done' : 'reader.open'))
   if (tick) {

@@ -27,7 +27,7 @@ export function oneLine(text: string): string {
       .replace(/^=+[ \t]*$/gm, '') // ... and below a heading
       .replace(/^(?:…|[ \t]*\|).*$/gm, (row) => row.replaceAll('|', ' ')) // after …, a row may have lost its beginning
       .replace(/^[ \t]*(?:>[ \t]*)+(?:\[![\w-]+\][+-]?)?/gm, '')
-      .replace(/^\s*(#{1,6}|[-*+]|\d+[.)])\s+(\[[ xX]\]\s+)?/gm, '')
+      .replace(/^\s*(#{1,6}|[-*+]|\d+[.)])\s+(\[[ xX/-]\]\s+)?/gm, '')
       .split(/(`[^`\n]+`)/) // code stays as it is
       .map((part, i) => (i % 2 ? part : withoutDrawn(part)))
       .join('')

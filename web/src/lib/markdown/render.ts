@@ -2,6 +2,7 @@ import DOMPurify, { type Config } from 'dompurify'
 import createMarkdownIt, { type MarkdownIt, type StateCore, type Token } from 'markdown-it'
 import cjkFriendly from 'markdown-it-cjk-friendly'
 import { addresses } from './addresses'
+import { classesOf, leadingBox, stateOf } from './box'
 import { callouts } from './callouts'
 import { directionOf } from './direction'
 import { dueDates } from './due'
@@ -18,6 +19,11 @@ import { tags } from './tags'
  */
 export function renderMarkdown(source: string): DocumentFragment {
   return sanitize(withoutOverrides(markdown.render(withoutOverrides(source))))
+}
+
+/** The same for the words of one line, in which no block begins. */
+export function renderWords(source: string): DocumentFragment {
+  return sanitize(withoutOverrides(markdown.renderInline(withoutOverrides(source))))
 }
 
 /**
@@ -100,10 +106,10 @@ function alignByClass(token: Token): void {
 function markTask(item: Token, paragraph: Token | undefined, inline: Token | undefined): void {
   if (paragraph?.type !== 'paragraph_open' || inline?.type !== 'inline') return
   const first = inline.children?.[0]
-  const box = /^\[([ xX])\][ \t]/.exec(inline.content) // its first child has lost the backslash of \[
+  const box = leadingBox.exec(inline.content) // its first child has lost the backslash of \[
   if (!first || first.type !== 'text' || !box) return
   first.content = first.content.slice(box[0].length)
-  item.attrSet('class', box[1] === ' ' ? 'task' : 'task task-done')
+  item.attrSet('class', classesOf('task', stateOf(box[0])))
 }
 
 function image(md: MarkdownIt, token: Token, name: string): string {

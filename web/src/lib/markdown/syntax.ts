@@ -1,5 +1,13 @@
 import { commonmarkLanguage, markdown } from '@codemirror/lang-markdown'
-import { type BlockParser, type DelimiterType, GFM, InlineContext, type InlineParser } from '@lezer/markdown'
+import {
+  type BlockParser,
+  type DelimiterType,
+  GFM,
+  InlineContext,
+  type InlineParser,
+  type LeafBlockParser,
+} from '@lezer/markdown'
+import { leadingBox } from './box'
 import type { StateInline } from 'markdown-it'
 import { formulaAt } from './formulas'
 import { plainSignsAt } from './highlights'
@@ -199,6 +207,22 @@ const emptyItem: BlockParser = {
   endLeaf: (_, line) => /^(?:[-*+]|1[.)]) +$/.test(line.text.slice(line.pos)),
 }
 
+/** In place of GFM's tasks, which lack `[/]` and `[-]`. */
+const task: BlockParser = {
+  name: 'TaskList',
+  leaf: (cx, { content }) => (leadingBox.test(content) && cx.parentType().name === 'ListItem' ? taskText : null),
+}
+
+const taskText: LeafBlockParser = {
+  nextLine: () => false,
+  finish(cx, leaf) {
+    const { start, content } = leaf
+    const parts = [cx.elt('TaskMarker', start, start + 3), ...cx.parser.parseInline(content.slice(3), start + 3)]
+    cx.addLeafElement(leaf, cx.elt('Task', start, start + content.length, parts))
+    return true
+  },
+}
+
 /** Markdown as the reader understands it, so that writing looks like reading. */
 export const noteLanguage = markdown({
   base: commonmarkLanguage,
@@ -206,7 +230,7 @@ export const noteLanguage = markdown({
     GFM,
     {
       defineNodes: ['Formula', 'FormulaMark', 'Highlight', 'HighlightMark', { name: 'Fold', block: true }, 'FoldMark', 'FoldTitle', 'FoldText'],
-      parseBlock: [fold, emptyItem],
+      parseBlock: [fold, emptyItem, task],
       parseInline: [inlineCode, formula, emphasis, strikethrough, highlight, link, image, bracket, autolink, noTags],
       remove: ['HTMLBlock'],
     },

@@ -15,6 +15,8 @@ it.each([
   ['- [ ] [ ] a', 0, '- [x] [ ] a'],
   ['```\n- [ ] a\n```\n- [ ] b', 0, '```\n- [ ] a\n```\n- [x] b'],
   ['- \\[ ] a\n- [ ] b', 0, '- \\[ ] a\n- [x] b'],
+  ['- [/] a', 0, '- [x] a'],
+  ['- [-] a', 0, '- [ ] a'],
   ['- [ ] a', 3, '- [ ] a'],
 ])('ticks in %j task %i', (before, index, after) => {
   expect(ticked(before, index)).toBe(after)

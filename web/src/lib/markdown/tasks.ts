@@ -1,4 +1,5 @@
 import type { Text } from '@codemirror/state'
+import { toggled } from './box'
 import { markdown } from './render'
 
 export interface Tick {
@@ -15,5 +16,5 @@ export function tickOf(text: Text, index: number): Tick | undefined {
   if (!task?.map) return undefined
   const line = text.line(task.map[0]! + 1)
   const from = line.from + line.text.indexOf(task.content.slice(0, 4)) + 1
-  return { from, to: from + 1, insert: task.content[1] === ' ' ? 'x' : ' ' }
+  return { from, to: from + 1, insert: toggled(task.content) }
 }

@@ -310,7 +310,7 @@ export class TextClient {
     const mine = this.pending[0]?.change
     if (!mine || mine.length !== mine.newLength || JSON.stringify(mine) !== JSON.stringify(theirs)) return false
     let isBox = true
-    mine.iterChangedRanges((from, to) => (isBox &&= /^\[[ xX]\]$/.test(this.saved.sliceString(from - 1, to + 1))))
+    mine.iterChangedRanges((from, to) => (isBox &&= /^\[[ xX/-]\]$/.test(this.saved.sliceString(from - 1, to + 1))))
     return isBox
   }
 

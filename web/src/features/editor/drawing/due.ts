@@ -5,15 +5,18 @@ import { words } from '../words'
 
 /** The date of a task. A click opens the picker. */
 export class Chip extends WidgetType {
-  constructor(private readonly day: string) {
+  constructor(
+    private readonly day: string,
+    private readonly isOverdue: boolean,
+  ) {
     super()
   }
-  override eq({ day }: Chip): boolean {
-    return day === this.day
+  override eq({ day, isOverdue }: Chip): boolean {
+    return day === this.day && isOverdue === this.isOverdue
   }
   override toDOM(view: EditorView): HTMLElement {
     const chip = document.createElement('span')
-    chip.className = 'due'
+    chip.className = this.isOverdue ? 'due due-overdue' : 'due'
     chip.role = 'button'
     chip.textContent = formatDay(this.day)
     chip.ariaLabel = `${view.state.facet(words).due}: ${chip.textContent}`

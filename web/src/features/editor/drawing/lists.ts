@@ -1,6 +1,7 @@
 import type { EditorState } from '@codemirror/state'
 import type { WidgetType } from '@codemirror/view'
 import type { SyntaxNode } from '@lezer/common'
+import { stateOf } from '@/lib/markdown/box'
 import type { Prefix, PrefixPart } from '../marks/read'
 import { Box, bullet, Shown } from './widgets'
 
@@ -33,7 +34,7 @@ export function markerWidget(
   { parts, containers }: Prefix,
 ): WidgetType | undefined {
   const source = state.sliceDoc(part.from, part.to)
-  if (part.kind === 'task') return new Box(/x/i.test(source))
+  if (part.kind === 'task') return new Box(stateOf(source))
   if (parts[parts.indexOf(part) + 1]?.kind === 'task') return undefined
   const item = containers.findLast(({ name, from }) => name === 'ListItem' && from <= part.from)!
   return /\d/.test(source) ? new Shown(`${numberOnPage(item, state)}. `, 'nw-item-mark') : bullet

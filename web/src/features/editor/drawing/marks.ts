@@ -1,7 +1,9 @@
 // Draws the marks that `readMarks` finds. They stay hidden, also at the cursor.
 import { calloutIn } from '@/lib/markdown/callouts'
+import { today } from '@/lib/markdown/day'
 import { datesIn } from '@/lib/markdown/due'
 import { markdown } from '@/lib/markdown/render'
+import { isOpenTask } from '../due'
 import { nodeAround } from '../format/blocks'
 import { definitionFor } from '../marks/definitions'
 import { footnoteNumbers } from '../marks/footnotes'
@@ -108,8 +110,10 @@ function drawAtom(atom: Atom, canvas: Canvas): void {
       return canvas.replace(from, to, new Rendered(source, 'nw-named'))
     case 'EmptyLink':
       return canvas.replace(from, to, new Shown(/\]\(<?([^\s>]+?)>?(?: .*)?\)$/.exec(source)?.[1] ?? source, 'nw-link'))
-    case 'Date':
-      return canvas.replace(from, to, new Chip(datesIn(source)[0]!.day))
+    case 'Date': {
+      const { day } = datesIn(source)[0]!
+      return canvas.replace(from, to, new Chip(day, day < today() && isOpenTask(state, from + 1)))
+    }
     case 'Footnote':
       return canvas.replace(from, to, new Shown(String(numberOf(state, atom)), 'nw-footnote-mark'))
     case 'Entity':

@@ -1,4 +1,5 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
+import { classesOf, isClosed, type TaskState, toggled } from '@/lib/markdown/box'
 import { words } from '../words'
 
 /** What the page shows for some characters, such as `©` for `&copy;`. */
@@ -54,17 +55,17 @@ export const newLine = new NewLine()
 
 /** The box of a task. A click ticks it, which is an edit like any other. */
 export class Box extends WidgetType {
-  constructor(private readonly done: boolean) {
+  constructor(private readonly state: TaskState) {
     super()
   }
-  override eq({ done }: Box) {
-    return done === this.done
+  override eq({ state }: Box) {
+    return state === this.state
   }
   override toDOM(view: EditorView) {
     const box = document.createElement('span')
-    box.className = this.done ? 'box box-done' : 'box'
+    box.className = classesOf('box', this.state)
     box.role = 'checkbox'
-    box.ariaChecked = String(this.done)
+    box.ariaChecked = String(isClosed(this.state))
     box.ariaLabel = view.state.facet(words).done
     const holder = document.createElement('span')
     holder.className = 'nw-item-mark'
@@ -80,9 +81,9 @@ export class Box extends WidgetType {
 
 function tick(view: EditorView, at: number): void {
   const { text, from } = view.state.doc.lineAt(at)
-  const mark = text.slice(at - from).search(/\[[ xX]\]/)
+  const mark = text.slice(at - from).search(/\[[ xX/-]\]/)
   if (mark < 0 || view.state.readOnly) return
   const place = at + mark + 1
-  const insert = view.state.sliceDoc(place, place + 1) === ' ' ? 'x' : ' '
+  const insert = toggled(view.state.sliceDoc(place - 1, place + 2))
   view.dispatch({ changes: { from: place, to: place + 1, insert }, userEvent: 'input.tick' })
 }

@@ -1,5 +1,6 @@
 // Commands that change the kind of the selected lines.
 import type { ChangeSpec, EditorState, StateCommand } from '@codemirror/state'
+import { toggled } from '@/lib/markdown/box'
 import { change } from '../marks/edit'
 import { keepLinesBelow } from '../marks/lines'
 import { isEmpty, partOf } from '../marks/prefix'
@@ -71,6 +72,6 @@ export const tick = command((state, lines) =>
     const item = partOf(prefix, 'item')
     if (!box) return item ? { from: item.to, to: prefix.to, insert: '[ ] ' } : { ...ownMarks(prefix), insert: '- [ ] ' }
     const from = box.from + 1
-    return { from, to: from + 1, insert: state.sliceDoc(from, from + 1) === ' ' ? 'x' : ' ' }
+    return { from, to: from + 1, insert: toggled(state.sliceDoc(from - 1, from + 2)) }
   }),
 )

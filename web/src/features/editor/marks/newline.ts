@@ -2,6 +2,7 @@ import type { EditorState, StateCommand } from '@codemirror/state'
 import { nodeAround } from '../format/blocks'
 import { moveItemOut } from '../lists/indent'
 import { marksOfPairs, placeAt, skip } from './cursor'
+import { isBeforeDate } from './date'
 import { change, type Repair } from './edit'
 import { keepLinesBelow } from './lines'
 import { continuation, indentAt, isEmpty, itemOf, partOf, successor } from './prefix'
@@ -26,14 +27,18 @@ export const newline =
       dispatch(state.update({ changes, selection: { anchor: cursor }, scrollIntoView: true, userEvent: 'input.block' }))
       return true
     }
-    const hasText = !!state
-      .sliceDoc(skip(marksOfPairs(marks.pairs), placeAt(state, to), 1), state.doc.lineAt(to).to)
-      .trim()
+    const rest = skip(marksOfPairs(marks.pairs), placeAt(state, to), 1)
+    const hasText = !!state.sliceDoc(rest, state.doc.lineAt(to).to).trim()
     const staysInside =
       (inBlock && !nodeAround(state, prefix.line.to, /Heading\d$/)) || !!nodeAround(state, at, /^Formula$/, 0)
     let next = staysInside ? continuation(state, prefix) : successor(state, prefix, hasText)
     if (prefix.block === 'code') next = continuation(state, prefix) + /^[ \t]*/.exec(state.sliceDoc(prefix.to, at))![0]
-    dispatch(state.update(state.replaceSelection(`\n${next}`), { scrollIntoView: true, userEvent: 'input.newline' }))
+    const end = prefix.line.to
+    const lineBreak =
+      empty && !inBlock && isBeforeDate(state, rest)
+        ? { changes: { from: end, insert: `\n${next}` }, selection: { anchor: end + 1 + next.length } }
+        : state.replaceSelection(`\n${next}`)
+    dispatch(state.update(lineBreak, { scrollIntoView: true, userEvent: 'input.newline' }))
     return true
   }
 

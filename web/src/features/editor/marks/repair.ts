@@ -2,6 +2,7 @@
 import type { EditorState } from '@codemirror/state'
 import { nodeAround } from '../format/blocks'
 import { isSamePlace, placeAt } from './cursor'
+import { placeBeforeDate } from './date'
 import { andThen, change, type Edit, type Repair } from './edit'
 import { keepHeadingEnd, plainHeadings } from './headings'
 import { insertAt, keepFences } from './insert'
@@ -51,6 +52,8 @@ export function repair(state: EditorState, edit: Edit): Repair {
 }
 
 function insertText(state: EditorState, edit: Edit): Repair {
+  const beforeDate = placeBeforeDate(state, edit)
+  if (beforeDate) return andThen(state, beforeDate, (next, at) => insertText(next, { ...edit, from: at, to: at }))
   const shortcut = typeShortcut(state, edit)
   // A task, a divider or the end of code is complete as it is.
   if (shortcut && shortcut.changes.newLength !== state.doc.length) return keepLinesBelow(state, shortcut)

@@ -1,0 +1,2 @@
+/** A template is a note with this tag. */
+export const templateTag = 'template'
