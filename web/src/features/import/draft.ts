@@ -8,7 +8,7 @@ import { sizeInWords } from '../files/size'
 import { hasScheme, needsTarget } from './addresses'
 import { exactLinksIn, relinkExact } from './exact'
 import { anchorFor } from './formats/attributes'
-import { type Attachment, endingOf, type Found, nameOf, paragraphs, placeOf, plainly, stemOf } from './found'
+import { type Attachment, endingOf, type Found, type Loss, nameOf, paragraphs, placeOf, plainly, stemOf } from './found'
 import { idFor } from './id'
 import { isTooLong } from './limits'
 import { type Link, linksIn, relink } from './links'
@@ -25,6 +25,8 @@ interface Attached extends Attachment {
 
 /** How deep a quoted paragraph may quote others. */
 const deepestQuote = 2
+
+const needsOriginal = ({ why, isInText }: Loss) => ['partly', 'damaged', 'unreadable'].includes(why) && !isInText
 
 /** The final text of a note: its links lead to the ids of notes and files. */
 export class Draft {
@@ -49,7 +51,7 @@ export class Draft {
     const text = (found.isExact ? relinkExact : relink)(found.body, (link) => this.relinked(link, found.path, used, 0))
     const isWhole = !isTooLong(text)
     if (!isWhole) this.problems.push({ path: placeOf(found), why: 'asFile' })
-    if (source && (!isWhole || found.losses?.some(({ why, cause }) => ['partly', 'damaged', 'unreadable'].includes(why) && cause !== 'marks'))) {
+    if (source && (!isWhole || found.losses?.some(needsOriginal))) {
       await this.attach('original', found.original?.() ?? { name: nameOf(source.path), content: await source.read() })
     }
     const unshown = [...this.files.values()].filter((file) => !isWhole || !used.has(file)).map(({ id, name, shown }) => markdownFor(id, name, shown))

@@ -4,6 +4,8 @@ import type { Problem } from './problem'
 export interface Loss extends Omit<Problem, 'path'> {
   /** Its name, if it has one. */
   what?: string
+  /** The note has all of it as text, so it needs no original. */
+  isInText?: boolean
 }
 
 /** A file that a note contains. */
@@ -73,6 +75,8 @@ export interface Found {
   pinned?: boolean
   archived?: boolean
   attachments?: Attachment[]
+  /** The names that its tasks have behind an `@`. */
+  assignees?: string[]
   /** The names of its headings, by the ids that links of the source use, or by `plainly` of their words. */
   anchors?: Record<string, string>
   /** The Markdown of the paragraphs that other notes can quote, by their ids. */

@@ -1,6 +1,6 @@
 import { type Found, plainly } from './found'
 import { idFor } from './id'
-import type { Known } from './known'
+import type { Deleted, Known } from './known'
 import { datesOf, isTooLong } from './limits'
 
 /**
@@ -21,7 +21,7 @@ export class Identities {
   constructor(
     private readonly user: string,
     private readonly known: Known,
-    private readonly deleted: ReadonlySet<string>,
+    private readonly deleted: Deleted,
   ) {}
 
   of(found: Found): Identity {
@@ -36,10 +36,30 @@ export class Identities {
     return this.identityOf(idFor(`${this.user} ${path}`))
   }
 
+  /**
+   * Gives other ids to the notes that are in the trash below one that this import does not bring back.
+   * Each note comes before those below it.
+   */
+  leaveInTrash(notes: Identity[]): void {
+    const coming = new Set<string>()
+    const staysThere = (id: string) => {
+      const parent = this.deleted.trashedParents.get(id)
+      return !!parent && !coming.has(parent)
+    }
+    for (const note of notes) {
+      while ([note.flatId, note.treeId].some(staysThere)) Object.assign(note, this.successorOf(note.flatId))
+      coming.add(note.flatId).add(note.treeId)
+    }
+  }
+
+  private successorOf(flatId: string): Identity {
+    return this.identityOf(idFor(`${flatId} again`))
+  }
+
   private identityOf(flatId: string): Identity {
     const treeId = idFor(`${flatId} in a tree`)
     const known = [flatId, treeId].find((id) => this.known.has(id))
-    if (!known && (this.deleted.has(flatId) || this.deleted.has(treeId))) return this.identityOf(idFor(`${flatId} again`))
+    if (!known && [flatId, treeId].some((id) => this.deleted.ids.has(id))) return this.successorOf(flatId)
     return { flatId: known ?? flatId, treeId: known ?? treeId, isKnown: !!known }
   }
 
@@ -68,7 +88,7 @@ export class Identities {
 
 /** Only letters and digits count, because earlier versions wrote other marks. Links and files change the text. */
 function beginsAlike(excerpt: string, body: string): boolean {
-  const [there, found] = [excerpt, body].map((text) => text.slice(0, 200).split(/!?\[(?![ x]\])|\(\(|[<`^%]/))
+  const [there, found] = [excerpt, body].map((text) => text.slice(0, 200).split(/!?\[(?![ x]\])|\(\(|[<`^%@]/))
   const [a, b] = [plainly(there![0]!), plainly(found![0]!)]
   const isCut = found!.length > 1 || body.length > 190
   return isCut ? a.startsWith(b) || (b.startsWith(a) && (there!.length > 1 || excerpt.length > 190)) : a === b

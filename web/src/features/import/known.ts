@@ -11,5 +11,15 @@ export async function knownIn(notes: NotesApi): Promise<Known> {
   return new Map(views.flat().map(({ id, createdAt, excerpt }) => [id, { createdAt, excerpt }]))
 }
 
-/** The ids of imported notes that are deleted for good. The server never uses them again. */
-export const deletedIn = async (send: Send): Promise<ReadonlySet<string>> => new Set((await send<DeletedImports>('/api/v1/import/deleted')).ids)
+/** Imported notes whose ids an import cannot simply use again. */
+export interface Deleted {
+  /** These are deleted for good. */
+  ids: ReadonlySet<string>
+  /** These come back only with their parent, which is in the trash. */
+  trashedParents: ReadonlyMap<string, string>
+}
+
+export async function deletedIn(send: Send): Promise<Deleted> {
+  const { ids, belowTrashed = [] } = await send<DeletedImports>('/api/v1/import/deleted')
+  return { ids: new Set(ids), trashedParents: new Map(belowTrashed.map(({ id, parentId }) => [id, parentId])) }
+}

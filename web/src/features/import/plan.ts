@@ -7,7 +7,7 @@ import { Folders } from './folders'
 import { folderOf, type Found, type Loss, nameOf, placeOf, Rank, resolved } from './found'
 import { Identities, type Identity } from './identity'
 import { unknownKind } from './kinds'
-import type { Known } from './known'
+import type { Deleted, Known } from './known'
 import { type Link, linksIn, listedIn } from './links'
 import { pause } from './pause'
 import { type Problem, someOf, whyOf } from './problem'
@@ -55,7 +55,14 @@ interface Read extends Planned, Pick<Found, 'rank' | 'aliases' | 'typedDates' | 
 const mostHeld = 32 << 20
 
 /** Looks through all files. Throws the reason of `signal` when it aborts. */
-export async function planFor({ sources, problems }: Opened, user: string, known: Known, deleted: ReadonlySet<string>, progress: (share: number) => void, signal?: AbortSignal): Promise<Plan> {
+export async function planFor(
+  { sources, problems }: Opened,
+  user: string,
+  known: Known,
+  deleted: Deleted,
+  progress: (share: number) => void,
+  signal?: AbortSignal,
+): Promise<Plan> {
   const folders = new Folders(sources)
   const identities = new Identities(user, known, deleted)
   const held = new Map<string, Found>()
@@ -102,6 +109,7 @@ export async function planFor({ sources, problems }: Opened, user: string, known
 
   const asNote = (folder: Placed): Planned => ({ ...folder, ...identities.ofFolder(folder.path) })
   const tree = arranged<Planned>([...all, ...contents.sections.map(asNote)], (folder) => asNote(contents.described(folder)), contents.wrappers)
+  identities.leaveInTrash(tree.map(({ note }) => note))
   const orders = new Set(all.flatMap(({ typedDates = {} }) => Object.values(typedDates).flatMap((text) => orderOf(text) ?? [])))
   const plan: Plan = {
     folders,
@@ -157,7 +165,7 @@ function blocksOf(notes: Read[]): Plan['blocks'] {
 }
 
 function problemsOf(note: Read, { finder, blocks, order }: Plan): Problem[] {
-  const losses = [...note.losses]
+  const losses = note.losses.filter(({ why }) => !note.isKnown || why === 'differs')
   if (!note.isKnown) {
     const isDead = (link: Link) => needsTarget(link) && (link.to || !link.byName ? !finder.find(link, note.path) : !blocks.has(link.part) && !blocks.has(note.path + link.part))
     const dead = note.links.filter(isDead)

@@ -13,9 +13,11 @@ import { isLogseq, isLogseqSetting, logseqNote } from './formats/logseq'
 import { markdownNote } from './formats/markdown'
 import { isMemosRecord, memoNote } from './formats/memos'
 import { asNotionPage, isNotionContents, isNotionCopy, isNotionHtml, notionHtmlNote, notionTableNote } from './formats/notion'
+import { withTemplateTag } from './formats/obsidian'
 import { withOutlineFields } from './formats/outline'
 import { pageNote, wikiJsHtmlNote } from './formats/page'
 import { tableNote } from './formats/table'
+import { withTaskLosses } from './formats/tasks'
 import { wordNote } from './formats/word'
 import { endingOf, type Found, notionIdOf, Rank } from './found'
 import { unknownKind } from './kinds'
@@ -47,16 +49,19 @@ export async function isCompanion(source: Source, folders: Folders): Promise<boo
 /** The notes in a file, each compared with its source. Throws if it cannot be read, or only a part of it. */
 export async function* notesIn(source: Source, folders: Folders): AsyncGenerator<Found> {
   if (endingOf(source.path) === 'enex') {
-    for await (const note of evernoteNotes(source.path, await source.read())) yield checked(fitted(note))
+    for await (const note of evernoteNotes(source.path, await source.read())) yield finished(note)
     return
   }
-  const read = await noteIn(source, folders)
-  if (!read) return
+  const found = await noteIn(source, folders)
+  if (!found) return
+  const read = await withTemplateTag(found, folders)
   const note = withOutlineFields(await withDocmostFields(notionIdOf(source.path) ? asNotionPage(read) : read, folders), source, folders)
   // The date of a copied file may be older than the one written in it.
   const changedAt = note.createdAt && source.changedAt && note.createdAt > source.changedAt ? note.createdAt : source.changedAt
-  yield checked(fitted({ ...note, updatedAt: note.updatedAt ?? changedAt }))
+  yield finished({ ...note, updatedAt: note.updatedAt ?? changedAt })
 }
+
+const finished = (note: Found): Found => withTaskLosses(checked(fitted(note)))
 
 async function noteIn({ path, bytes }: Source, folders: Folders): Promise<Found | undefined> {
   if (endingOf(path) === 'docx') return wordNote(path, await bytes())

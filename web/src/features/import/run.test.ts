@@ -13,10 +13,12 @@ const source = (path: string, text: string): Source => ({
   bytes: () => Promise.resolve(new TextEncoder().encode(text)),
 })
 
+const nothingDeleted = { ids: new Set<string>(), trashedParents: new Map<string, string>() }
+
 it('a refused note costs those beside it in a request neither their files nor their undoing', async () => {
   const paths = ['V/Plan.md']
   const sources = [source('V/Large.md', 'much'), source('V/Plan.md', '[it](plan.bin)'), source('V/plan.bin', 'a plan')]
-  const plan = await planFor({ sources, problems: [] }, 'ann', new Map(), new Set(), () => undefined)
+  const plan = await planFor({ sources, problems: [] }, 'ann', new Map(), nothingDeleted, () => undefined)
   const small = paths.map((path) => plan.notes.get(path)!.flatId)
   const withFile: string[] = []
   const answer = (path: string, body: unknown) => {
@@ -36,5 +38,6 @@ it('a refused note costs those beside it in a request neither their files nor th
 it('looking through files ends when it is cancelled', async () => {
   const cancel = new AbortController()
   const sources = [source('a.md', 'a'), source('b.md', 'b')]
-  await expect(planFor({ sources, problems: [] }, 'ann', new Map(), new Set(), () => cancel.abort(), cancel.signal)).rejects.toMatchObject({ name: 'AbortError' })
+  const plan = planFor({ sources, problems: [] }, 'ann', new Map(), nothingDeleted, () => cancel.abort(), cancel.signal)
+  await expect(plan).rejects.toMatchObject({ name: 'AbortError' })
 })

@@ -1,11 +1,14 @@
 import type { ImportedNote, ImportedNotes, NewNote, Note } from '@/api/gen/note'
+import type { UserList } from '@/api/gen/user'
 import type { Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { explain } from '@/ui/failure'
 import { markdownOfText } from '@/lib/paste/convert'
 import { upload } from '../files/api'
+import { Assignees } from './assignees'
 import { withDates } from './dates'
 import { Draft } from './draft'
+import { counted } from './formats/tasks'
 import { type Discussion, type Found, placeOf, Rank } from './found'
 import { idFor } from './id'
 import { datesOf, fitted } from './limits'
@@ -50,6 +53,9 @@ export class Import {
   readonly outcome: Outcome = { made: 0, parents: new Map(), problems: [] }
   /** The notes that were refused, with the parents that their children get instead. */
   private readonly gaps = new Map<string | undefined, string | undefined>()
+  private readonly assignees = new Assignees((q) =>
+    this.patiently(() => this.send<UserList>('/api/v1/users', { query: { q, limit: 100 } })),
+  )
   private reading?: { source: Source; notes: AsyncGenerator<Found> }
 
   constructor(
@@ -114,6 +120,9 @@ export class Import {
     for (let at = this.place.isFlat ? above : undefined; at; at = at.above) if (!at.note.isNoTag) folders.unshift(at.note.title)
     const found = fitted(withDates({ ...read, title: note.title, tags: [...read.tags, ...folders] }, read.typedDates?.createdAt, read.typedDates?.updatedAt, this.plan.order))
     const draft = await new Draft(found, this.idOf(note), this.plan, this.idOf).write(note.source)
+    const { body, unassigned } = await this.assignees.mention(draft.body, found.assignees ?? [])
+    draft.body = body
+    draft.problems.push(...counted('assignees', unassigned).map((loss) => ({ ...loss, path: placeOf(found) })))
     // A second conversion can differ from the first, if one of them took too long.
     const fresh = (found.losses ?? []).filter(({ why, cause }) => !note.losses?.some((told) => told.why === why && told.cause === cause))
     this.outcome.problems.push(...fresh.map(({ what, ...loss }) => ({ ...loss, path: placeOf(found, what) })), ...draft.problems)

@@ -1,10 +1,11 @@
+import { isDay } from '@/lib/markdown/day'
 import { rename, unwrap } from '@/lib/paste/dom'
 import { seenIn } from '../seen'
 import { dateOf, hasOrder } from '../dates'
 import type { Folders } from '../folders'
 import { decoded, folderOf, type Found, nameOf, plainly, Rank } from '../found'
 import { asCallout, bodyOf } from './html'
-import { boxIn } from './tasks'
+import { boxIn, counted, moveToEnd, partsOfTask, taskLines } from './tasks'
 
 export const isConfluence = (page: Document): boolean => !!page.querySelector('#main-header #title-text') && !!page.querySelector('#content #main-content')
 
@@ -32,10 +33,14 @@ export async function confluenceNote(path: string, page: Document, folders: Fold
   if (byline) content.append(byline)
   page.body.replaceChildren(content)
   for (const icon of page.querySelectorAll('img[src*="images/icons/"], img.emoticon')) icon.replaceWith(signOf(icon))
+  const tasks = [...page.querySelectorAll('.inline-task-list > li')].filter(({ textContent }) => textContent.trim())
+  const assignees = readTasks(tasks)
   withoutServer(page)
   for (const table of page.querySelectorAll('table.confluenceTable')) table.setAttribute('role', 'table')
   const seen = seenIn(page.body)
   normalize(page)
+  const text = await bodyOf(page, seen)
+  const inTables = Math.max(0, tasks.length - (text.body.match(taskLines)?.length ?? 0))
   return {
     path,
     rank: Rank.exported,
@@ -47,8 +52,26 @@ export async function confluenceNote(path: string, page: Document, folders: Fold
     tags: [],
     updatedAt: dateOf(day),
     typedDates: day && (hasOrder(day) || !dateOf(day)) ? { updatedAt: day } : undefined,
-    ...(await bodyOf(page, seen)),
+    assignees,
+    ...text,
+    losses: [...(text.losses ?? []), ...counted('tasksInTables', inTables)],
   }
+}
+
+/** The first date of a task is its due date, and the first person its assignee. Returns the assignees. */
+function readTasks(tasks: Element[]): string[] {
+  const assignees: string[] = []
+  for (const task of tasks) {
+    const [date] = partsOfTask(task, 'time[datetime]')
+    const due = date?.getAttribute('datetime') ?? ''
+    if (isDay(due)) moveToEnd(date!, { due })
+    const [person] = partsOfTask(task, 'a.confluence-userlink, a.user-mention')
+    const name = person?.textContent.trim().replace(/^@/, '')
+    if (!name) continue
+    person!.replaceWith(`@${name}`)
+    assignees.push(name)
+  }
+  return assignees
 }
 
 /** Confluence's own emoticons, by their names. */

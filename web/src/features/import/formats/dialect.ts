@@ -11,6 +11,7 @@ import { type Handbook, withJoinedLines } from './handbook'
 import { attached } from './html'
 import { jsxAttributes } from './mdx'
 import { addressesIn, leftTags, withoutTags, withoutTheirMarks } from './tags'
+import { withEmptyItemsApart, withoutTasks } from './tasks'
 
 interface Read {
   body: string
@@ -26,18 +27,21 @@ interface Read {
 /** Obsidian's name of a paragraph, at its end or on a line of its own. `x ^2` is none. */
 const blockId = /(?:^|[ \t])\^((?=[\d-]*[a-z]|\d{6})[a-z\d-]{3,})[ \t]*$/gim
 const hidden = /%%([^]*?)%%|<!--((?:(?!<!--)[^])*?)-->/g
+/** As a link to a daily note, it would be no date. */
+const linkedDue = /([[(] *due::\s*|[📅📆🗓]\ufe0f?\s*)\[\[(\d{4}-\d\d-\d\d)\]\]/gu
 const dataAddress = /(?<=\]\(|src=")data:image\/[^\s")]+/g
 const inlineNote = /(?<![\\[])\^\[((?:[^[\]\n]|\[[^[\]\n]*\])+)\](?![(\]])/g
 
 /** Rewrites what other programs add to Markdown as this app has it. Links are rewritten later. */
 export function commonMarkdown(source: string, handbook?: Handbook): Read {
-  const text = new Masked(withoutIndentedBoxes(withoutGitBookTags(source)))
+  const text = new Masked(withoutIndentedBoxes(withoutGitBookTags(withEmptyItemsApart(source))))
+  text.replace(linkedDue, (_, field, day) => field + day)
   const attachments: Attachment[] = []
   text.replace(dataAddress, (address) => attached(address, undefined, attachments) ?? address)
   const comments: string[] = []
   text.replace(hidden, (_, obsidian?: string, html?: string) => {
     const comment = (obsidian ?? html!).trim()
-    if (obsidian || !isSwitch(comment)) comments.push(comment)
+    if (obsidian || !isSwitch(comment)) comments.push(withoutTasks(comment))
     return ''
   })
   const footnotes: string[] = []
@@ -97,7 +101,8 @@ function leftMarks(body: string, handbook?: Handbook): Loss[] {
     ...((handbook && text.match(handbookMark)) || []),
     ...((handbook === 'Docusaurus' && text.match(component)) || []),
   ]
-  return marks.length ? [{ why: 'partly', cause: 'marks', detail: someOf(marks.map((mark) => mark.replace(/[\s\ufdd2\ufdd3]+/g, ' ').trim())) }] : []
+  const detail = someOf(marks.map((mark) => mark.replace(/[\s\ufdd2\ufdd3]+/g, ' ').trim()))
+  return marks.length ? [{ why: 'partly', cause: 'marks', isInText: true, detail }] : []
 }
 
 /** Removes the names of paragraphs, and returns their texts by these names. */

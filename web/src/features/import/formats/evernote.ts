@@ -6,7 +6,7 @@ import { dateOf } from '../dates'
 import { type Attachment, type Found, type Loss, paragraphs, plainly, Rank } from '../found'
 import { type NoteElement, noteElements } from './enex'
 import { bodyOf, parsed } from './html'
-import { asTask, boxIn } from './tasks'
+import { asTask, boxIn, type Details, endOfTask } from './tasks'
 
 /** Reads an Evernote file note by note. Throws after the last one if its end is missing. */
 export async function* evernoteNotes(file: string, content: Blob): AsyncGenerator<Found> {
@@ -24,6 +24,7 @@ export async function* evernoteNotes(file: string, content: Blob): AsyncGenerato
       position: count,
       title,
       tags: [...xml.querySelectorAll('note > tag')].map((tag) => tag.textContent),
+      assignees: [...xml.querySelectorAll('note > task')].flatMap((task) => assigneeOf(task) || []),
       createdAt: timeOf(created),
       updatedAt: timeOf(textIn(xml, 'note > updated')) ?? timeOf(created),
       original: () => ({ name: `${title || 'note'}.enex`, content: new Blob([`<?xml version="1.0" encoding="UTF-8"?>\n<en-export>${source}</en-export>\n`]) }),
@@ -115,8 +116,33 @@ function placeTasks(page: Document, xml: Document): void {
   }
   for (const task of xml.querySelectorAll('note > task')) {
     const list = groups.get(textIn(task, 'taskGroupNoteLevelID').toLowerCase()) ?? page.body
-    const due = textIn(task, 'dueDate').replace(/^(\d{4})(\d\d)(\d\d).*/, ' ($1-$2-$3)')
-    list.appendChild(page.createElement('li')).append(boxIn(page, textIn(task, 'taskStatus') === 'completed'), textIn(task, 'title') + due)
+    const box = boxIn(page, textIn(task, 'taskStatus') === 'completed')
+    list.appendChild(page.createElement('li')).append(box, wordsOf(task))
+  }
+}
+
+const assigneeOf = (task: Element) => textIn(task, 'assignee > displayName') || textIn(task, 'assignee > email')
+
+function wordsOf(task: Element): string {
+  const assignee = assigneeOf(task) && ` @${assigneeOf(task)}`
+  const flag = textIn(task, 'taskFlag') === 'true' ? ' 🚩' : ''
+  const repeats = textIn(task, 'recurrence').replace('RRULE:', '')
+  return textIn(task, 'title') + assignee + flag + endOfTask({ ...dueOf(task), repeats })
+}
+
+/** The day in the time zone of the task's author. A date without a time is the last second of its day. */
+function dueOf(task: Element): Details {
+  const [date, timeZone] = [timeOf(textIn(task, 'dueDate')), textIn(task, 'timeZone') || undefined]
+  if (!date) return {}
+  const hasTime = textIn(task, 'dueDateUIOption') === 'date_time'
+  try {
+    // Swedish has the order of ISO 8601.
+    const local = new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short', timeStyle: 'short' }).format(date)
+    return { due: local.slice(0, 10), time: hasTime ? local.slice(11) : undefined }
+  } catch {
+    // The built-in engine knows no time zones. Ten hours earlier, it is the same day from Hawaii to New Zealand.
+    const utc = new Date(date.getTime() - (hasTime ? 0 : 10 * 3_600_000)).toISOString()
+    return { due: utc.slice(0, 10), time: hasTime ? `${utc.slice(11, 16)} UTC` : undefined }
   }
 }
 

@@ -1,11 +1,12 @@
 import { markdownOfText } from '@/lib/paste/convert'
 import { seenIn } from '../seen'
-import { withDates } from '../dates'
+import { dateOf, withDates } from '../dates'
 import { type Folders, tryRead } from '../folders'
 import { folderOf, type Found, nameOf, paragraphs, Rank, stemOf } from '../found'
 import { LeftOut } from '../problem'
 import { bodyOf, parsed } from './html'
 import { commonMarkdown } from './dialect'
+import { todoOf } from './tasks'
 
 /** A file of a `.jex` archive: a title, a text and fields, with empty lines between them. */
 interface Item {
@@ -55,7 +56,8 @@ export async function joplinNote(path: string, all: string, folders: Folders): P
   const text = item.text.replace(/(?<=[("' ]):\/([0-9a-f]{32})/g, (_, id: string) => files.get(id) ?? `${id}.md`)
   const page = fields.markup_language === '2' && (await parsed(text))
   const read = page ? await bodyOf(page, seenIn(page.body), { base: fields.source_url }) : commonMarkdown(text)
-  const task = Number(fields.is_todo) > 0 && `- [${Number(fields.todo_completed) ? 'x' : ' '}] ${markdownOfText(title)}`
+  const due = dateOf(Number(fields.todo_due) || undefined)
+  const task = Number(fields.is_todo) > 0 && todoOf(title, !!Number(fields.todo_completed), due)
   const found = {
     ...read,
     path,

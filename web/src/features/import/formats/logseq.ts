@@ -1,5 +1,6 @@
 import { calloutOf, quoted } from '@/lib/paste/blocks'
 import { fenced } from '@/lib/paste/code'
+import { leadingBox } from '@/lib/markdown/box'
 import { Masked } from '@/lib/markdown/masked'
 import { dayAlias } from '../addresses'
 import { dateOf } from '../dates'
@@ -8,6 +9,7 @@ import { around, decoded, folderOf, type Found, paragraphs, stemOf } from '../fo
 import { FrontMatter } from './frontMatter'
 import { markdownNote } from './markdown'
 import { withoutTheirMarks } from './tags'
+import { endOfTask, withoutTasks } from './tasks'
 
 const inGraph = (path: string, folders: Folders) => !!folders.above(path, 'logseq/config.edn')
 
@@ -17,9 +19,28 @@ export const isLogseq = (path: string, text: string, folders: Folders): boolean 
 
 export const isLogseqSetting = (path: string, folders: Folders): boolean => /(?:^|\/)logseq\/[^/]+$/.test(path) && inGraph(path, folders)
 
+/** The words that begin a task, and their boxes. Those that say more than the box stay. */
+const boxes: Record<string, string> = {
+  TODO: '[ ]', LATER: '[ ]', WAIT: '[ ] WAIT', WAITING: '[ ] WAITING',
+  DOING: '[/]', NOW: '[/]', 'IN-PROGRESS': '[/]',
+  DONE: '[x]', CANCELED: '[-]', CANCELLED: '[-]',
+}
+const marker = `(${Object.keys(boxes).join('|')})`
+const taskStart = new RegExp(`^(#+ )?${marker} +(.*)`)
+/** `DEADLINE: <2031-01-15 Wed 10:00 .+1w>` */
+const planning = /\s*(DEADLINE|SCHEDULED): <(\d{4}-\d\d-\d\d)(?: [^\s\d.+>]+)?(?: ([\d:-]+))?(?: ([.+]+\d+\w))?>/g
+
 /** What only says how Logseq shows a block, and the marks of its parts. */
 const settings = /^[ \t]*(?:- )?(?:(?:id|collapsed|heading|background-color|(?:created|updated)[-_]at|(?:card|query)-[\w-]+|logseq\.[\w.-]+):: .*|:LOGBOOK:|:END:)$/
-const marks = new RegExp(`${settings.source}|#\\+(?:BEGIN|END)_\\w+|\\{:height \\d+, :width \\d+\\}|\\{\\{(?:embed|video|youtube|vimeo|bilibili|tweet|twitter|cloze) |- (?:TODO|LATER|DONE) |^(?:title|tags):: `, 'gim')
+const marks = new RegExp(
+  [
+    settings.source,
+    planning.source,
+    String.raw`(?:^|- )(?:#+ )?${marker} |^(?:title|tags):: |#\+(?:BEGIN|END)_\w+|\{:height \d+, :width \d+\}`,
+    String.raw`\{\{(?:embed|video|youtube|vimeo|bilibili|tweet|twitter|cloze) `,
+  ].join('|'),
+  'gim',
+)
 
 /** Reads a page or a day of Logseq. Its first lines may be properties: `title:: Plan`. */
 export function logseqNote(path: string, text: string, folders: Folders): Found {
@@ -77,7 +98,7 @@ function blocksIn(text: string): Block[] {
 /** Writes the outline as lists. Returns the first line of each block that has an id, too. */
 function outlineOf(text: string): { body: string; blocks: Record<string, string> } {
   const blocks: Record<string, string> = {}
-  const open: { indent: number; margin: string; count: number }[] = []
+  const open: { indent: number; margin: string; count: number; isTemplate: boolean }[] = []
   const written = blocksIn(text).map(({ indent, lines }) => {
     let before
     while (open.length && open.at(-1)!.indent >= indent) before = open.pop()
@@ -85,10 +106,12 @@ function outlineOf(text: string): { body: string; blocks: Record<string, string>
     const count = lines.some((line) => line.includes('logseq.order-list-type:: number')) ? (before?.count ?? 0) + 1 : 0
     const content = contentOf(lines)
     if (id) blocks[id] = /^(?:#+ |\[.\] )?((?!```|>|\|).*)/.exec(content)?.[1] ?? ''
-    if (indent < 0) return `\n${content}\n`
+    if (indent < 0) return `\n${leadingBox.test(content) ? '- ' : ''}${content}\n`
+    const isTemplate = !!open.at(-1)?.isTemplate || lines.some((line) => /^\s*template:: /.test(line))
     const [margin, bullet] = [open.at(-1)?.margin ?? '', count ? `${count}. ` : '- ']
-    open.push({ indent, count, margin: margin + ' '.repeat(bullet.length) })
-    return (margin + bullet + content.replace(/\n(?!\n)/g, `\n${open.at(-1)!.margin}`)).trimEnd()
+    open.push({ indent, count, isTemplate, margin: margin + ' '.repeat(bullet.length) })
+    const item = (margin + bullet + content.replace(/\n(?!\n)/g, `\n${open.at(-1)!.margin}`)).trimEnd()
+    return isTemplate ? withoutTasks(item) : item
   })
   return { body: written.join('\n').trim(), blocks }
 }
@@ -97,13 +120,30 @@ function contentOf(lines: string[]): string {
   const source = lines.join('\n').replace(/^ *#\+BEGIN_(\w+)(.*)\n([^]*?)\n? *#\+END_\1/gim, (_, kind: string, more: string, inside: string) => partOf(kind.toLowerCase(), more.trim(), inside))
   const text = new Masked(source)
   text.text = text.text.split('\n').filter((line) => !settings.test(line)).join('\n').trim()
-  text.replace(/^(?:(TODO|LATER)|(DONE)) |^(?=(?:DOING|NOW|WAITING|WAIT|IN-PROGRESS) )/, (_, _open, done) => (done ? '[x] ' : '[ ] '))
+  text.text = asTask(text.text)
   text.replace(/\{:height \d+, :width \d+\}/g, () => '')
   text.replace(/\{{2,3}(?:embed|video|youtube|vimeo|bilibili|tweet|twitter|cloze) ([^{}\n]*)\}{2,3}/g, (_, inside) => inside.trim())
   text.replace(/\{\{[^{}`\n]+\}\}/g, (macro) => text.hide(`\`${macro}\``)) // nothing here runs queries
   text.replace(/\[([^[\]\n]+)\]\((?:\[\[([^[\]\n]+)\]\]|\(\(([0-9a-f-]{36})\)\))\)/g, (_, words, page, block) => `[[${page ?? `#^${block}`}|${words}]]`)
   text.replace(/\^\^([^^\n]+)\^\^/g, (_, words) => `==${words}==`)
   return text.shown()
+}
+
+/** Gives a task its box and its date. That is its deadline, or else the day for which it is scheduled. */
+function asTask(block: string): string {
+  if (!taskStart.test(block)) return block
+  const planned = [...block.matchAll(planning)]
+  const scheduled = planned.find(([, kind]) => kind === 'SCHEDULED')
+  const due = planned.find(([, kind]) => kind === 'DEADLINE') ?? scheduled
+  const end = endOfTask({
+    due: due?.[2],
+    time: due?.[3],
+    scheduled: scheduled === due ? undefined : scheduled?.[2],
+    repeats: due?.[4] ?? scheduled?.[4],
+  })
+  const line = (_: string, heading: string | undefined, state: string, words: string) =>
+    `${boxes[state]} ${heading ? `**${words.trim()}**` : words.trim()}${end}`
+  return block.replace(planning, '').replace(taskStart, line)
 }
 
 /** What stands between `#+BEGIN_…` and `#+END_…`. */

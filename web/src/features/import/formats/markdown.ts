@@ -7,6 +7,7 @@ import { FrontMatter, textsOf } from './frontMatter'
 import { type Handbook, handbookMarkdown, settings, withoutNumber } from './handbook'
 import { plainText } from './navigation'
 import { notionMarkdown } from './notion'
+import { todoOf } from './tasks'
 
 /** HedgeDoc's line of tags. */
 const tagLine = /^###### tags:((?: *`[^`\n]+`,?)+) *$\n*/m
@@ -51,6 +52,7 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
   const title = given || (isTitle ? words : name)
   const source = (isTitle ? below : rest).replace(/^\n+/, '')
   const read = commonMarkdown(isNotion ? notionMarkdown(source) : description ? paragraphs(markdownOfText(description), source) : source, handbook)
+  const todo = todoIn(front, title)
   const others = front.others()
   return {
     ...read,
@@ -63,10 +65,16 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
     isOfSite: !!handbook,
     isUntitled: !given && !isTitle,
     start: front.rest.slice(0, 400),
-    body: others ? paragraphs(read.body, others) : read.body,
+    body: todo || others ? paragraphs(todo, read.body, others) : read.body,
     tags: [...fields.tags, ...(handbook ? [] : tagsInLine.split('`').filter((_, at) => at % 2)), ...(isNotion || handbook ? [] : read.tags)],
     seen: { ...read.seen, aside: paragraphs(read.seen.aside, front.left()) },
   }
+}
+
+/** Takes the fields of a note that is a to-do in Joplin. */
+function todoIn(front: FrontMatter, title: string): string | undefined {
+  const isDone = front.take((value) => /^(?:yes|true)$/i.test(String(value)), 'completed?')
+  return isDone === undefined ? undefined : todoOf(title, isDone, front.take((value) => dateOf(value), 'due'))
 }
 
 /** Takes the fields of a handbook's page. Its description comes before its text. */

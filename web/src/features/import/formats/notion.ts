@@ -10,6 +10,7 @@ import { linkToFile } from '../links'
 import type { Source } from '../source'
 import { isIndex } from './handbook'
 import { asCallout, bodyOf, parsed } from './html'
+import { readToDos, withDueDates } from './notionTasks'
 import { rowsOf, tableOf } from './table'
 import { boxIn } from './tasks'
 
@@ -38,11 +39,12 @@ export async function notionHtmlNote(path: string, page: Document, folders: Fold
   // Pictures that only decorate, and are on the web.
   for (const icon of page.querySelectorAll('.property-icon, img.icon[src^="http"], .bookmark-image')) icon.remove()
   for (const value of page.querySelectorAll('.selected-value')) if (value.previousElementSibling?.classList.contains('selected-value')) value.before(', ')
+  const assignees = readToDos(page)
   const seen = seenIn(page.body)
   const heading = page.querySelector('h1.page-title')
   heading?.remove()
   normalize(page)
-  const text = await bodyOf(page, seen)
+  const text = { ...(await bodyOf(page, seen)), assignees }
   const rows = beside(path, folders, '_all.csv') ?? beside(path, folders, '.csv')
   return { path, rank: Rank.page, isIndex: isIndex(path), title: heading?.textContent.trim() || nameIn(stemOf(path)), tags: [], ...text, body: paragraphs(text.body, rows && linkToFile(nameOf(rows.path))) }
 }
@@ -111,7 +113,8 @@ export function notionMarkdown(body: string): string {
       const [, icon = '', words = ''] = /^(?:<img src="http[^>]*>|(\p{Extended_Pictographic}\S*))?\s*([^]*)$/u.exec(inside.replace(new RegExp(`^${indent}`, 'gm'), '').trim())!
       return calloutOf('note', icon, words).replace(/^/gm, indent)
     })
-  return callouts(callouts(withPairedMarks(body))).replace(/^(?:.+: .+\n?)+/, (properties) => properties.replace(relation, '[$1]($2)'))
+  const converted = withDueDates(callouts(callouts(withPairedMarks(body))))
+  return converted.replace(/^(?:.+: .+\n?)+/, (properties) => properties.replace(relation, '[$1]($2)'))
 }
 
 /** Reads a database: a table whose rows link to their pages. Beside its page as HTML, it is only a file. */

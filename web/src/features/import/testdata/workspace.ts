@@ -13,19 +13,24 @@ vi.stubGlobal('Blob', FullBlob)
 vi.stubGlobal('File', FullFile)
 vi.stubGlobal('createImageBitmap', () => Promise.resolve({ width: 1, height: 1, close: () => undefined }))
 
+const people = [{ id: 'ben', name: 'Ben Lee', email: 'ben@example.org', active: true }]
+
 type Stored = Omit<Required<NewNote>, 'parentId' | 'templateId'> & { parentId?: string; pin?: boolean; archive?: boolean }
 
 /** Stands for the server, in tests of whole imports. */
 export class Workspace {
   readonly stored = new Map<string, Stored>()
   readonly deleted = new Set<string>()
+  /** The notes below one in the trash, with their parents. */
+  readonly trashedParents = new Map<string, string>()
   private readonly files = new Map<string, string>()
 
   /** Imports files by their paths. Returns the number of new notes, and the report as `path: why`, with the cause and what it names. */
   async imports(files: Record<string, string | Uint8Array> | File[], place: Place = {}): Promise<{ made: number; report: string[] }> {
     const chosen = Array.isArray(files) ? files : Object.entries(files).map(([path, content]) => new File([content as BlobPart], path, { lastModified: changed.getTime() }))
     const known = new Map([...this.stored].map(([id, { createdAt, body }]) => [id, { createdAt, excerpt: body.slice(0, 200) }]))
-    const plan = await planFor(await openSources(chosen), 'ann', known, this.deleted, () => undefined)
+    const deleted = { ids: this.deleted, trashedParents: this.trashedParents }
+    const plan = await planFor(await openSources(chosen), 'ann', known, deleted, () => undefined)
     const run = new Import(plan, place, this.send, () => undefined)
     await run.run()
     return { made: run.outcome.made, report: [...plan.problems, ...run.outcome.problems].map(({ path, why, cause, detail }) => [`${path}: ${why}`, cause, detail].filter(Boolean).join(' ')) }
@@ -56,6 +61,7 @@ export class Workspace {
 
   private answer(path: string, { body, query }: Request) {
     if (path === '/api/v1/import') return { items: (body as NewNotes).items.flatMap((note) => (this.refusalOf(note) ? [] : this.store(note))) }
+    if (path === '/api/v1/users') return { items: people }
     if (path === '/api/v1/notes') return this.store(body as NewNote)
     const [id, mark] = path.split('/').slice(-2)
     if (mark === 'pin' || mark === 'archive') return (this.stored.get(id!)![mark] = true)
@@ -65,6 +71,7 @@ export class Workspace {
 
   private refusalOf({ id, parentId }: NewNote): ApiError | undefined {
     if (this.deleted.has(id!)) return new ApiError(409, 'id-taken', '', '')
+    if (this.trashedParents.has(id!)) return new ApiError(409, 'parent-trashed', '', '')
     if (parentId && !this.stored.has(parentId)) return new ApiError(404, 'note-not-found', '', '')
     return this.pathOf(parentId).length < 32 ? undefined : new ApiError(409, 'too-deep', '', '')
   }
