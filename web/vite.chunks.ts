@@ -7,7 +7,14 @@ import type { Plugin } from 'vite'
  * The page for public links uses the first four, so they must not import the app.
  */
 const chunks: Record<string, string[]> = {
-  base: ['api/http.ts', 'i18n/language.ts', 'i18n/reader/en.ts', 'ui/clipboard.ts', 'lib/markdown/named.ts'],
+  base: [
+    'api/http.ts',
+    'i18n/language.ts',
+    'i18n/reader/en.ts',
+    'lib/markdown/day.ts',
+    'lib/markdown/named.ts',
+    'ui/clipboard.ts',
+  ],
   markdown: ['lib/markdown/render.ts', 'lib/markdown/anchors.ts', 'lib/markdown/late.ts'],
   media: [
     'features/files/address.ts',

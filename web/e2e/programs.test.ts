@@ -158,3 +158,48 @@ it('Mailpit gets a reminder of tasks once, although the program is killed', { ti
   const reminders = ben.page.getByRole('link', { name: 'Your tasks in “Offer” are due on' })
   await eventually(async () => expect(await reminders.count()).toBe(1))
 })
+
+it('Ben follows a tree, and gets one e-mail whose link shows the changes', { timeout: 900_000 }, async () => {
+  const mailpit = await startMailpit('starttls')
+  const own = await startStack(mailpit.settings)
+  onTestFinished(() => own.stop())
+  const there = { baseURL: own.stack.url }
+  const [ann, ben] = [await at(newAccount('Ann'), there), await at(newAccount('Ben'), there)]
+  await Promise.all([ann.signsUp(), ben.signsUp()])
+  const { email, password } = ann.account
+  const login = await ann.page.request.post('/api/v1/auth/login', { data: { email, password } })
+  const headers = { Authorization: `Bearer ${((await login.json()) as { accessToken: string }).accessToken}` }
+  async function creates(data: object): Promise<string> {
+    return ((await (await ann.page.request.post('/api/v1/notes', { headers, data })).json()) as { id: string }).id
+  }
+  const top = await creates({ title: 'Handbook' })
+  const titles = ['Travel', 'Leave', 'Desks']
+  const ids: string[] = []
+  for (const title of titles) ids.push(await creates({ title, body: 'As always.\n\nAsk the office', parentId: top }))
+  await ann.page.request.put(`/api/v1/notes/${top}/groups/everybody`, { headers, data: { role: 'viewer' } })
+
+  await ben.page.goto(`./n/${top}`)
+  await ben.page.getByRole('button', { name: 'More about this note' }).last().click()
+  await ben.page.getByRole('menuitem', { name: 'Notify me of' }).click()
+  const follows = ben.page.getByRole('menuitemradio', { name: 'All changes' }).click()
+  await Promise.all([follows, ben.page.waitForResponse((response) => response.request().method() === 'PUT')])
+  for (const id of ids) {
+    await ann.page.goto(`./n/${id}`)
+    await ann.cursorAfter('office')
+    await ann.types(' first')
+    await ann.sees('Saved')
+  }
+
+  const subjects = () => mailpit.subjectsTo(ben.account.email)
+  await eventually(async () => expect(await subjects()).toEqual(['Changes in Noteworks']), 780_000) // ten minutes
+  await ben.page.goto('./inbox')
+  await ben.page.getByRole('link', { name: /made changes in “Handbook” Travel, Leave, and Desks/ }).waitFor()
+  await ben.page.goto(/http\S+/.exec((await mailpit.latest()).Text)![0])
+  for (const name of titles) {
+    const changes = ben.page.getByRole('region', { name })
+    expect((await changes.locator('ins').innerText()).trim()).toBe('first')
+    expect(await changes.innerText()).not.toContain('As always')
+  }
+  await ben.expectAccessibleInLightAndDark('changes')
+  expect(await subjects()).toHaveLength(1)
+})

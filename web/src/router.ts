@@ -16,6 +16,7 @@ const inside: RouteRecordRaw[] = [
   { path: 'n/:id', name: 'note', component: notes },
   { path: 'search', name: 'search', component: () => import('./pages/search/SearchPage.vue') },
   { path: 'inbox', name: 'inbox', component: () => import('./pages/inbox/InboxPage.vue') },
+  { path: 'inbox/:id', name: 'changes', component: () => import('./pages/inbox/ChangesPage.vue') },
   { path: 'tasks', name: 'tasks', component: () => import('./pages/tasks/TasksPage.vue') },
   { path: 'settings/:area(account|workspace)?/:section?', name: 'settings', component: () => import('./pages/settings/SettingsPage.vue') },
   { path: 'move', name: 'moving', component: () => import('./pages/import/ImportPage.vue') },

@@ -2,6 +2,7 @@ import { notifyManager, useQueryClient, type Query } from '@tanstack/vue-query'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { NotificationList } from '@/api/gen/note'
 import { base } from '@/api/base'
 import { LiveClient, type LiveState } from '@/api/live/client'
 import type { LiveEvent, PersonSelection, Selection } from '@/api/live/events'
@@ -18,7 +19,7 @@ import { useSession } from '../session/store'
 import { useSuspension } from '../session/suspension'
 import { applyEvent, type Audience, type News } from './apply'
 import { inBatches } from './batches'
-import { changesTasks } from './tasks'
+import { changesNotifiedTasks, changesTasks } from './tasks'
 import { useRefresh } from '../cache/refresh'
 
 /** Milliseconds without a connection before the app shows it. */
@@ -100,6 +101,8 @@ export const useLive = defineStore('live', () => {
     }
     names.hear(events)
     if (events.some(changesTasks)) refresh.stale(keys.tasks, spread.note)
+    const inbox = client.getQueryData<{ pages: NotificationList[] }>(keys.notifications)?.pages
+    if (events.some((event) => changesNotifiedTasks(event, inbox))) refresh.stale(keys.notifications, spread.note)
     notifyManager.batch(() => {
       for (const event of events) {
         try {

@@ -1,3 +1,4 @@
+import type { NotificationList } from '@/api/gen/note'
 import type { LiveEvent } from '@/api/live/events'
 
 /** Whether the list of tasks may differ after an event. Access, places, titles and tags count besides the index. */
@@ -12,10 +13,18 @@ export function changesTasks(event: LiveEvent): boolean {
     case 'note.v1.NoteOwnerChanged':
     case 'note.v1.NoteMoved':
     case 'note.v1.NoteRestricted':
+    case 'note.v1.NoteArchived':
     case 'note.v1.NoteTrashed':
     case 'note.v1.NoteRestored':
       return true
     default:
       return false
   }
+}
+
+/** Whether an event is about tasks that the loaded notifications may show. */
+export function changesNotifiedTasks(event: LiveEvent, pages: NotificationList[] = []): boolean {
+  if (event.type !== 'note.v1.TasksChanged') return false
+  const notifications = pages.flatMap(({ items }) => items)
+  return notifications.some(({ noteId, line, tasks }) => noteId === event.data.noteId && (line || tasks))
 }

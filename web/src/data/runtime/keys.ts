@@ -40,6 +40,7 @@ export const keys = {
   revisions: (id: string) => ['revisions', id] as const,
   revision: (id: string, version: number) => ['revision', id, version] as const,
   tags: ['tags'] as const,
+  changesSince: (id: string, version = 0) => ['changesSince', id, version] as const,
   tasks: ['tasks'] as const,
   notifications: ['notifications'] as const,
   notificationLevel: (id: string) => ['notificationLevel', id] as const,

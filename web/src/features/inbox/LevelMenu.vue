@@ -10,21 +10,29 @@ import {
   DropdownMenuSubContent,
   DropdownMenuSubTrigger,
 } from 'reka-ui'
+import { computed } from 'vue'
 import type { NotificationLevel } from '@/api/gen/note'
 import { useAttempt } from '@/ui/attempt'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 
-/** The part of a note's menu that chooses of which comments one is notified. */
+/** The part of a note's menu that chooses of which comments and changes one is notified. */
 const props = defineProps<{ noteId: string }>()
 const { notes } = useRuntime()
 const client = useQueryClient()
 const attempt = useAttempt()
-const levels = ['everything', 'usual', 'mentions'] as const
+const levels = {
+  changes: { level: 'everything', changes: true },
+  everything: { level: 'everything', changes: false },
+  usual: { level: 'usual', changes: false },
+  mentions: { level: 'mentions', changes: false },
+} satisfies Record<string, NotificationLevel>
 const level = useQuery({ queryKey: keys.notificationLevel(props.noteId), queryFn: ({ signal }) => notes.notificationLevel(props.noteId, signal), staleTime: 0 })
 
+const current = computed(() => (level.data.value?.changes ? 'changes' : level.data.value?.level))
+
 async function choose(chosen: unknown) {
-  const now = chosen as NotificationLevel['level']
+  const now = levels[chosen as keyof typeof levels]
   if (await attempt(() => notes.setNotificationLevel(props.noteId, now))) client.setQueryData(keys.notificationLevel(props.noteId), now)
 }
 </script>
@@ -37,8 +45,8 @@ async function choose(chosen: unknown) {
     </DropdownMenuSubTrigger>
     <DropdownMenuPortal>
       <DropdownMenuSubContent class="float z-60 w-60 rounded-lg bg-raised p-1 shadow-float outline-none">
-        <DropdownMenuRadioGroup :model-value="level.data.value" @update:model-value="choose">
-          <DropdownMenuRadioItem v-for="one in levels" :key="one" :value="one" class="row menu-item">
+        <DropdownMenuRadioGroup :model-value="current" @update:model-value="choose">
+          <DropdownMenuRadioItem v-for="(_, one) in levels" :key="one" :value="one" class="row menu-item">
             <span class="size-4 shrink-0"><DropdownMenuItemIndicator><Check class="size-4" aria-hidden="true" /></DropdownMenuItemIndicator></span>{{ $t(`inbox.level.${one}`) }}
           </DropdownMenuRadioItem>
         </DropdownMenuRadioGroup>

@@ -10,6 +10,8 @@ export default {
     none: 'Keine Aufgabe passt.',
     truncated: '„{title}“ hat mehr als 5.000 Aufgaben. Nur die ersten stehen in der Liste.',
     readOnly: 'nur lesen',
+    offline: 'hier nicht änderbar, solange du offline bist',
+    cancelled: 'verworfen',
     ticked: 'Erledigt: {text}',
     reopened: 'Wieder offen: {text}',
     due: 'Fälligkeit',
@@ -18,5 +20,14 @@ export default {
     tomorrow: 'Morgen',
     previousMonth: 'Voriger Monat',
     nextMonth: 'Nächster Monat',
+  },
+  changes: {
+    title: 'Änderungen',
+    gone: 'Diese Benachrichtigung gibt es nicht mehr, oder du kannst ihre Notizen nicht sehen.',
+    added: 'Angelegt von {names}',
+    changed: 'Geändert von {names}',
+    same: 'Der Text ist wieder wie zuvor.',
+    others: '{n} weitere',
+    most: 'Das sind die ersten 100 geänderten Notizen. Es kann weitere geben.',
   },
 } satisfies typeof en

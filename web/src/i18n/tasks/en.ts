@@ -1,4 +1,4 @@
-/** The texts of the list of tasks and of the date picker. They load with these. */
+/** The texts of the list of tasks, the date picker and the inbox's changes. They load with these. */
 export default {
   tasks: {
     group: { overdue: 'Overdue', today: 'Today', upcoming: 'Upcoming', undated: 'Without a date', done: 'Done' },
@@ -9,6 +9,8 @@ export default {
     none: 'No task matches.',
     truncated: '“{title}” has more than 5,000 tasks. Only the first ones are listed.',
     readOnly: 'read only',
+    offline: 'cannot be changed here while you are offline',
+    cancelled: 'cancelled',
     ticked: 'Done: {text}',
     reopened: 'Open again: {text}',
     due: 'Due date',
@@ -17,5 +19,14 @@ export default {
     tomorrow: 'Tomorrow',
     previousMonth: 'Previous month',
     nextMonth: 'Next month',
+  },
+  changes: {
+    title: 'Changes',
+    gone: 'This notification no longer exists, or you cannot see its notes.',
+    added: 'Created by {names}',
+    changed: 'Changed by {names}',
+    same: 'The text is as it was before.',
+    others: '{n} more',
+    most: 'These are the first 100 changed notes. There may be more.',
   },
 }

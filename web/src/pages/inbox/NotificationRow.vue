@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { I18nT } from 'vue-i18n'
+import { I18nT, useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import type { Notification } from '@/api/gen/note'
 import PersonBadge from '@/ui/PersonBadge.vue'
@@ -8,30 +8,74 @@ import TimeAgo from '@/ui/TimeAgo.vue'
 import { formatDay } from '@/lib/markdown/day'
 import { oneLine } from '@/lib/markdown/plain'
 import { usePeople } from '@/data/people/store'
+import MarkdownWords from '@/features/reader/MarkdownWords.vue'
+import { placeOf } from './place'
 
 const props = defineProps<{ notification: Notification }>()
 const emit = defineEmits<{ open: [] }>()
 const people = usePeople()
-const name = computed(() => people.label(props.notification.actor))
-const keypath = computed(() => `inbox.kind.${props.notification.due ? 'due' : props.notification.kind}`)
+const { t, locale } = useI18n()
+
+/** The first few, and the number of the others. */
+function listOf(all: string[], shown = 3): string {
+  const others = all.length > shown ? [t('changes.others', { n: all.length - shown })] : []
+  return new Intl.ListFormat(locale.value).format([...all.slice(0, shown), ...others])
+}
+
+const names = computed(() => {
+  const { actor, changes } = props.notification
+  const authors = changes?.flatMap((change) => change.authors) ?? [actor]
+  return listOf([...new Map(authors.map((author) => [author.id, people.label(author)])).values()])
+})
+const kind = computed(() => {
+  const { kind, due, assigned, outcome, changes, replacement, threadId, commentId } = props.notification
+  if (due) return 'due'
+  if (assigned) return 'task'
+  if (changes) return 'changes'
+  const suggests = replacement !== undefined && commentId === threadId && kind === 'comment'
+  return outcome ?? (suggests ? 'suggestion' : kind)
+})
+/** The titles of the changed notes, unless it is only the followed one. */
+const changed = computed(() => {
+  const { changes = [], noteId } = props.notification
+  if (changes.every((change) => change.noteId === noteId)) return ''
+  return listOf(changes.map(({ title }) => title || t('common.untitled')))
+})
+/** A task has a row of its own. */
+const quote = computed(() => (props.notification.tasks ? undefined : props.notification.quote))
+const quoted = 'my-1 line-clamp-3 border-s-2 border-line ps-2 text-muted'
 </script>
 
 <template>
-  <RouterLink
-    :to="{ name: 'note', params: { id: notification.noteId } }"
-    class="flex items-start gap-3 rounded-lg px-3 py-3 hover:bg-hover"
-    @click="emit('open')"
-  >
-    <PersonBadge :id="notification.actor.id" :name="name" />
+  <RouterLink :to="placeOf(notification)" class="flex items-start gap-3 px-3 py-3" @click="emit('open')">
+    <PersonBadge :id="notification.actor.id" :name="people.label(notification.actor)" />
     <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
-      <I18nT scope="global" tag="span" class="block" :class="!notification.readAt && 'font-medium'" :keypath="keypath">
-        <template #name><bdi>{{ name }}</bdi></template>
+      <I18nT
+        scope="global"
+        tag="span"
+        class="block"
+        :class="!notification.readAt && 'font-medium'"
+        :keypath="`inbox.kind.${kind}`"
+      >
+        <template #name><bdi>{{ names }}</bdi></template>
         <template #title><bdi>{{ notification.noteTitle || $t('common.untitled') }}</bdi></template>
         <template #day>{{ notification.due && formatDay(notification.due) }}</template>
       </I18nT>
-      <span v-if="notification.excerpt" class="line-clamp-2 text-muted" dir="auto">{{ oneLine(notification.excerpt) }}</span>
+      <span v-if="notification.replacement !== undefined" :class="quoted" dir="auto">
+        <del v-if="quote" class="me-1">{{ oneLine(quote) }}</del>
+        <ins v-if="notification.replacement" class="text-text">{{ oneLine(notification.replacement) }}</ins>
+      </span>
+      <span v-else-if="quote" :class="quoted"><MarkdownWords :source="quote" /></span>
+      <span v-if="notification.excerpt || changed" class="line-clamp-2 text-muted" dir="auto">
+        {{ changed || oneLine(notification.excerpt) }}
+      </span>
       <TimeAgo :date="notification.createdAt" class="text-s text-muted" />
     </span>
-    <span v-if="!notification.readAt" class="mt-2 size-2 shrink-0 rounded-full bg-accent" role="img" :aria-label="$t('inbox.unread')" />
+    <span
+      v-if="!notification.readAt"
+      class="mt-2 size-2 shrink-0 rounded-full bg-accent"
+      role="img"
+      :aria-label="$t('inbox.unread')"
+    />
   </RouterLink>
 </template>

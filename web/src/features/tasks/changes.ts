@@ -1,6 +1,8 @@
 import { shallowReactive } from 'vue'
+import { useI18n } from 'vue-i18n'
 import type { Task, TaskChange } from '@/api/gen/note'
 import { useAttempt } from '@/ui/attempt'
+import { useNotices } from '@/ui/notices'
 import { useRefresh } from '@/data/cache/refresh'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
@@ -12,6 +14,12 @@ export interface Changes {
   shown(listed: Task): Task
   /** Returns whether it was saved. If not, a notice says why. */
   change(listed: Task, values: Values): Promise<boolean>
+  /** Ticks a task or opens it again, and offers to undo that. */
+  tick(listed: Task): Promise<void>
+  /** Opens the picker for the date of a task. */
+  pick(listed: Task): void
+  /** The state of that picker. */
+  picker: { task?: Task; isOpen: boolean }
 }
 
 const keyOf = ({ noteId, line, text }: Task): string => `${noteId} ${line} ${text}`
@@ -20,6 +28,9 @@ export function useChanges(): Changes {
   const { notes } = useRuntime()
   const attempt = useAttempt()
   const refresh = useRefresh()
+  const notices = useNotices()
+  const { t } = useI18n()
+  const picker = shallowReactive<Changes['picker']>({ isOpen: false })
   const saved = shallowReactive(new Map<string, { from: Task; to: Task }>())
   const unsaved = shallowReactive(new Map<string, Values>())
   /** Each change needs the ref from the one before. */
@@ -51,9 +62,23 @@ export function useChanges(): Changes {
     if (!isSaved) {
       saved.delete(key)
       refresh.stale(keys.tasks)
+      refresh.stale(keys.notifications)
     }
     return isSaved
   }
 
-  return { shown, change }
+  async function tick(listed: Task): Promise<void> {
+    const done = !shown(listed).done
+    const isSaved = await change(listed, { done })
+    if (!isSaved) return
+    const undo = { label: t('note.undo'), run: () => change(listed, { done: !done }) }
+    notices.show(t(done ? 'tasks.ticked' : 'tasks.reopened', { text: listed.text }), undo)
+  }
+
+  function pick(listed: Task): void {
+    picker.task = listed
+    picker.isOpen = true
+  }
+
+  return { shown, change, tick, pick, picker }
 }

@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import { useQuery } from '@tanstack/vue-query'
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { RouterLink } from 'vue-router'
+import type { ChangedNote } from '@/api/gen/note'
+import { ApiError } from '@/api/problem'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import SkeletonLines from '@/ui/SkeletonLines.vue'
+import { usePeople } from '@/data/people/store'
+import { useRuntime } from '@/data/runtime'
+import { keys } from '@/data/runtime/keys'
+import MarkdownView from '@/features/reader/MarkdownView.vue'
+
+/** The blocks of a note that differ from the version before a follower's first unread change. */
+const props = defineProps<{ change: ChangedNote }>()
+const { notes } = useRuntime()
+const people = usePeople()
+const { t, locale } = useI18n()
+
+const { data, error, refetch } = useQuery({
+  queryKey: keys.changesSince(props.change.noteId, props.change.since),
+  async queryFn({ signal }) {
+    const { noteId, since } = props.change
+    const before = since ? notes.revision(noteId, since, signal) : undefined
+    const [now, earlier] = await Promise.all([notes.read(noteId, { signal }), before])
+    return { now, earlier }
+  },
+  gcTime: 0,
+})
+const failure = computed(() => (error.value instanceof ApiError ? error.value : undefined))
+const title = computed(() => props.change.title || t('common.untitled'))
+const names = computed(() => new Intl.ListFormat(locale.value).format(props.change.authors.map(people.label)))
+const formerTitle = computed(() => data.value?.earlier?.title !== props.change.title && data.value?.earlier?.title)
+</script>
+
+<template>
+  <section class="mb-8 border-b border-line pb-6 [overflow-wrap:anywhere]" :aria-label="title">
+    <h2 class="text-l font-semibold" dir="auto">
+      <del v-if="formerTitle" class="me-2 font-normal text-muted">{{ formerTitle }}</del>
+      <RouterLink :to="{ name: 'note', params: { id: change.noteId } }" class="text-accent hover:underline">
+        {{ title }}
+      </RouterLink>
+    </h2>
+    <p class="mb-3 text-s text-muted">{{ $t(change.since ? 'changes.changed' : 'changes.added', { names }) }}</p>
+    <ErrorNote v-if="failure" :error="failure" :title="$t('error.title.load')" :retry="refetch" />
+    <SkeletonLines v-else-if="!data" :rows="2" />
+    <p v-else-if="data.now.body === data.earlier?.body" class="text-muted">{{ $t('changes.same') }}</p>
+    <MarkdownView
+      v-else
+      :class="data.earlier && 'only-changes'"
+      :source="data.now.body"
+      :earlier="data.earlier?.body"
+      :label="title"
+    />
+  </section>
+</template>
+
+<style scoped>
+.only-changes :deep(> :not(ins, del, :has(ins, del))) {
+  display: none;
+}
+</style>
