@@ -110,7 +110,7 @@ func takeDigests(tx *gorm.DB, now time.Time) ([]digest, error) {
 with due as (
 	select person_id, top_id, max(last_at) as last_at, dense_rank() over (order by person_id) as number
 	from followed_changes where own(workspace_id)
-	group by person_id, top_id having max(last_at) <= $1 or min(first_at) <= $2
+	group by person_id, top_id having (max(last_at) <= $1 or min(first_at) <= $2)
 ), taken as (
 	delete from followed_changes c using due
 	where own(c.workspace_id) and c.person_id = due.person_id and c.top_id = due.top_id and due.number <= $4
