@@ -181,8 +181,10 @@ it('Ben follows a tree, and gets one e-mail whose link shows the changes', { tim
   await ben.page.goto(`./n/${top}`)
   await ben.page.getByRole('button', { name: 'More about this note' }).last().click()
   await ben.page.getByRole('menuitem', { name: 'Notify me of' }).click()
-  const follows = ben.page.getByRole('menuitemradio', { name: 'All changes' }).click()
-  await Promise.all([follows, ben.page.waitForResponse((response) => response.request().method() === 'PUT')])
+  const follows = ben.page.getByRole('menuitemradio', { name: 'All changes' })
+  const { x, y } = (await follows.boundingBox())!
+  await ben.page.mouse.move(x + 20, y + 10, { steps: 20 }) // a submenu closes if the pointer jumps to it
+  await Promise.all([follows.click(), ben.page.waitForResponse((response) => response.request().method() === 'PUT')])
   for (const id of ids) {
     await ann.page.goto(`./n/${id}`)
     await ann.cursorAfter('office')
