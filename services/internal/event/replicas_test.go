@@ -73,6 +73,40 @@ func TestAFencedChainLeavesAReplicatedStreamWorking(t *testing.T) {
 	}
 }
 
+// A new replica copies the messages, and does not learn the id of the last.
+func TestAChainGoesOnAfterItsStreamHasGrownToThreeReplicas(t *testing.T) {
+	t.Parallel()
+	servers := startCluster(t, 3)
+	b := clusterBus(t, servers, 1)
+	ensure(t, b)
+	chain, err := b.Chain(event.StreamNote, available(t, b))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer chain.Close()
+	store := func(position int64) error {
+		if err := chain.Publish(t.Context(), noteEvent(t, 1, position, event.Cursor{}), func(error) {}); err != nil {
+			return err
+		}
+		return chain.Drain(t.Context())
+	}
+	if err := store(1); err != nil {
+		t.Fatal(err)
+	}
+	grown := clusterBus(t, servers, 3)
+	servicetest.Eventually(t, "three replicas", func() bool {
+		ensure(t, grown)
+		return replicas(t, servers) == 3
+	})
+
+	_ = store(2) // it may meet an election, after which the relay opens a new chain
+	within(t, func(ctx context.Context) error { return tryPublish(ctx, t, b, 1) })
+	for _, s := range servers {
+		servicetest.Eventually(t, s.Name()+" is healthy", func() bool { return s.Healthz(nil).Error == "" })
+	}
+	replicas(t, servers)
+}
+
 func BenchmarkAChainOnThreeServers(b *testing.B) {
 	servers := startCluster(b, 3)
 	bus := clusterBus(b, servers, 3)

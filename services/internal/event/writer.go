@@ -48,8 +48,8 @@ type End struct {
 	// Missing is the number of messages that were forgotten or lost between the oldest and the
 	// newest, the newest included.
 	Missing uint64
-	// Replicated reports whether several servers keep the stream.
-	Replicated bool
+	// Clustered reports whether the stream is in a cluster, where it can get replicas at any time.
+	Clustered bool
 }
 
 // EndOf creates or corrects the stream, and returns the state of its end. It asks the stream's
@@ -103,7 +103,8 @@ var errOldestGone = errors.New("the oldest message is gone")
 
 func readEnd(ctx context.Context, s jetstream.Stream, state jetstream.StreamState) (End, error) {
 	end := End{Last: state.LastSeq, First: state.FirstSeq, Messages: state.Msgs, Bytes: state.Bytes}
-	end.Replicated = s.CachedInfo().Config.Replicas > 1
+	cluster := s.CachedInfo().Cluster
+	end.Clustered = cluster != nil && cluster.Name != ""
 	if state.Msgs == 0 {
 		return end, nil
 	}
@@ -184,8 +185,8 @@ func (b *Bus) PurgeStream(ctx context.Context, stream string) error {
 // sequence that it expects. Hence each publish also names its predecessor's message id. Ids are
 // unique for each chain and attempt, so the server's duplicate window never drops one.
 //
-// A replica of NATS 2.15 takes a wrong predecessor's id for a write error, and stops working. So a
-// chain of a replicated stream names none, and waits for each acknowledgement before the next publish.
+// A replica of NATS 2.15 takes a wrong predecessor's id for a write error, and stops working; a new replica
+// knows no id at all. So a chain in a cluster names none, and waits for each acknowledgement before the next publish.
 type Chain struct {
 	bus        *Bus
 	stream     string
@@ -220,7 +221,7 @@ func (b *Bus) Chain(stream string, end End) (*Chain, error) {
 	}
 	id := nats.NewInbox()[len(nats.InboxPrefix):]
 	window := Window
-	if end.Replicated {
+	if end.Clustered {
 		window = 1
 	}
 	c := &Chain{
