@@ -47,7 +47,7 @@ func (j *Jobs) grant(ctx context.Context, t Task, job *batchv1.Job) error {
 	if err := controllerutil.SetOwnerReference(job, secret, j.Client.Scheme()); err != nil {
 		return err
 	}
-	return j.Client.Create(ctx, secret)
+	return client.IgnoreAlreadyExists(j.Client.Create(ctx, secret))
 }
 
 // credentials returns those for the task's own bucket.

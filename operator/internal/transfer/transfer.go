@@ -137,8 +137,11 @@ func (j *Jobs) start(ctx context.Context, t Task) (*batchv1.Job, error) {
 		return nil, err
 	}
 	err = j.Client.Create(ctx, job)
-	if apierrors.IsForbidden(err) { // such as by a quota
+	switch {
+	case apierrors.IsForbidden(err): // such as by a quota
 		return nil, problem(err.Error())
+	case apierrors.IsAlreadyExists(err): // another workspace has started the same task meanwhile
+		err = j.Client.Get(ctx, client.ObjectKeyFromObject(job), job)
 	}
 	return job, err
 }

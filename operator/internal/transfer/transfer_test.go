@@ -2,9 +2,11 @@ package transfer_test
 
 import (
 	"bytes"
+	"errors"
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -194,6 +196,21 @@ func TestOthersWaitWhileTooManyRun(t *testing.T) {
 	w.end("a", batchv1.JobFailed, "")
 	w.run(w.task("c"))
 	w.job("c")
+}
+
+// All new workspaces of a cluster wait for the same listing of the storage.
+func TestSeveralCallersCanStartOneTaskAtTheSameTime(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	errs := make([]error, 8)
+	var all sync.WaitGroup
+	for i := range errs {
+		task := w.task("shared")
+		all.Go(func() { _, errs[i] = w.jobs.Run(t.Context(), task) })
+	}
+	all.Wait()
+	w.must(errors.Join(errs...))
+	w.job("shared")
 }
 
 func TestWhatIsMissingForABackupIsNamed(t *testing.T) {
