@@ -79,20 +79,20 @@ func TestAChainGoesOnAfterItsStreamHasGrownToThreeReplicas(t *testing.T) {
 	servers := startCluster(t, 3)
 	b := clusterBus(t, servers, 1)
 	ensure(t, b)
-	chain, err := b.Chain(event.StreamNote, available(t, b))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer chain.Close()
+	var chain *event.Chain
 	store := func(position int64) error {
 		if err := chain.Publish(t.Context(), noteEvent(t, 1, position, event.Cursor{}), func(error) {}); err != nil {
 			return err
 		}
 		return chain.Drain(t.Context())
 	}
-	if err := store(1); err != nil {
-		t.Fatal(err)
-	}
+	within(t, func(context.Context) (err error) { // the other servers learn of a new stream's subjects a little later
+		if chain, err = b.Chain(event.StreamNote, available(t, b)); err != nil {
+			return err
+		}
+		t.Cleanup(chain.Close)
+		return store(1)
+	})
 	grown := clusterBus(t, servers, 3)
 	servicetest.Eventually(t, "three replicas", func() bool {
 		ensure(t, grown)
