@@ -48,7 +48,8 @@ async function open(person: Person): Promise<number> {
   return person.row('Long').evaluate(async (row) => {
     const start = performance.now()
     ;(row as HTMLElement).click()
-    while (!/Part \d/.test(document.querySelector('.cm-content')?.textContent ?? '')) await new Promise(requestAnimationFrame)
+    const shown = () => document.querySelector('.cm-content')?.textContent ?? ''
+    while (!/Some words/.test(shown())) await new Promise(requestAnimationFrame)
     await new Promise(requestAnimationFrame)
     return performance.now() - start
   })
