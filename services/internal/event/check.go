@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net"
 	"strings"
@@ -35,7 +34,7 @@ func Check(ctx context.Context, cfg Config) preflight.Results {
 
 	results := preflight.Results{
 		preflight.Pass(name, c.nc.ConnectedAddr()),
-		checkVersion(c.nc.ConnectedServerVersion()),
+		checkVersion(c.nc.ConnectedServerVersion(), c.nc.ConnectedClusterName() != ""),
 		c.checkPermissions(ctx),
 	}
 	if results.Err() != nil {
@@ -138,14 +137,17 @@ func unlessDenied[T any](ctx context.Context, c *checker, request func(context.C
 }
 
 // checkVersion requires 2.10, the first version whose streams have metadata.
-func checkVersion(version string) preflight.Result {
-	const name, cure = "NATS version", "use NATS 2.10 or later"
-	var major, minor int
-	if _, err := fmt.Sscanf(version, "%d.%d", &major, &minor); err != nil {
-		return preflight.Warn(name, fmt.Sprintf("%q is not a version", version), cure)
-	}
-	if major < 2 || major == 2 && minor < 10 {
-		return preflight.Fail(name, "NATS "+version+" is too old", cure)
+func checkVersion(version string, clustered bool) preflight.Result {
+	const name, fix = "NATS version", "use NATS 2.10 or later"
+	supported, err := versionAtLeast(version, 2, 10)
+	switch {
+	case err != nil:
+		return preflight.Warn(name, err.Error(), fix)
+	case !supported:
+		return preflight.Fail(name, "NATS "+version+" is too old", fix)
+	case clustered && !supportsBatches(version):
+		return preflight.Warn(name, "a cluster of NATS "+version+" takes one event for each round trip: "+
+			"about 200 a second across zones", "use NATS 2.14 or later, which takes atomic batches")
 	}
 	return preflight.Pass(name, version)
 }

@@ -98,7 +98,18 @@ func TestAServerBefore210IsRefused(t *testing.T) {
 	for version, want := range map[string]preflight.Status{
 		"2.9.25": preflight.Failed, "2.10.0": preflight.Passed, "3.0.0-beta": preflight.Passed, "": preflight.Warning,
 	} {
-		if got := event.CheckVersion(version); got.Status != want {
+		if got := event.CheckVersion(version, false); got.Status != want {
+			t.Errorf("%q: %+v", version, got)
+		}
+	}
+}
+
+func TestAClusterWithoutAtomicBatchesGetsAWarning(t *testing.T) {
+	t.Parallel()
+	for version, want := range map[string]preflight.Status{
+		"2.10.29": preflight.Warning, "2.12.4": preflight.Warning, "2.14.0": preflight.Passed,
+	} {
+		if got := event.CheckVersion(version, true); got.Status != want {
 			t.Errorf("%q: %+v", version, got)
 		}
 	}

@@ -26,8 +26,12 @@ const (
 	headerOvertaken   = "nw-overtaken"
 )
 
+func messageOf(e Event) *nats.Msg {
+	return &nats.Msg{Subject: e.Subject(), Header: headersOf(e), Data: e.Data}
+}
+
 // headersOf returns e's attributes as headers. Keys are written and read as they are, not in MIME's
-// canonical form. With the headers of a Chain there are at most 14, or 15 with a trace state: with
+// canonical form. With the three headers of a Chain or a batch there are at most 14, or 15 with a trace state: with
 // more, as while catching up, Go's map grows a second time for every reader of the message.
 func headersOf(e Event) nats.Header {
 	values := make([]string, 0, 13) // one allocation for all values

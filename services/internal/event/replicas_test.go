@@ -3,18 +3,10 @@ package event_test
 import (
 	"context"
 	"fmt"
-	"net/url"
 	"testing"
-	"time"
-
-	"github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
-	"noteworks.dev/test/port"
 )
 
 // Without a setting, a manual choice remains.
@@ -105,128 +97,4 @@ func TestAChainGoesOnAfterItsStreamHasGrownToThreeReplicas(t *testing.T) {
 		servicetest.Eventually(t, s.Name()+" is healthy", func() bool { return s.Healthz(nil).Error == "" })
 	}
 	replicas(t, servers)
-}
-
-func BenchmarkAChainOnThreeServers(b *testing.B) {
-	servers := startCluster(b, 3)
-	bus := clusterBus(b, servers, 3)
-	ensure(b, bus)
-	replicas(b, servers)
-	const events = 1000
-	for b.Loop() {
-		publish(b, bus, events)
-	}
-	b.ReportMetric(float64(b.N*events)/b.Elapsed().Seconds(), "events/s")
-}
-
-func clusterBus(t testing.TB, servers []*server.Server, replicas int) *event.Bus {
-	t.Helper()
-	b, err := event.Connect(t.Context(), event.Config{URL: servers[0].ClientURL(), Name: "note", StreamReplicas: replicas}, telemetry.Discard())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(b.Close)
-	connected(t, b)
-	return b
-}
-
-// ensure retries for a while: a cluster that has just started or lost a server must first elect a
-// leader.
-func ensure(t testing.TB, b *event.Bus) {
-	t.Helper()
-	within(t, func(ctx context.Context) error { return b.EnsureStream(ctx, event.StreamNote) })
-}
-
-// replicas returns the number of replicas once all of them are up to date. NATS lists them already
-// while it still moves the stream to the desired servers.
-func replicas(t testing.TB, servers []*server.Server) (n int) {
-	t.Helper()
-	nc, err := nats.Connect(servers[0].ClientURL())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer nc.Close()
-	js, err := jetstream.New(nc)
-	if err != nil {
-		t.Fatal(err)
-	}
-	within(t, func(ctx context.Context) error {
-		stream, err := js.Stream(ctx, event.StreamNote)
-		if err != nil {
-			return err
-		}
-		info := stream.CachedInfo()
-		n = info.Config.Replicas
-		if info.Cluster == nil || info.Cluster.Leader == "" || info.Cluster.Desired != nil || len(info.Cluster.Replicas) != n-1 {
-			return fmt.Errorf("%d replicas are not there yet", n)
-		}
-		for _, r := range info.Cluster.Replicas {
-			if !r.Current {
-				return fmt.Errorf("replica %s is behind", r.Name)
-			}
-		}
-		return nil
-	})
-	return n
-}
-
-// within retries for a minute. A request during an election is never answered, so each attempt has
-// its own timeout.
-func within(t testing.TB, do func(context.Context) error) {
-	t.Helper()
-	const each = 2 * time.Second
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	again := time.NewTicker(50 * time.Millisecond)
-	defer again.Stop()
-	for {
-		try, cancel := context.WithTimeout(ctx, each)
-		err := do(try)
-		cancel()
-		if err == nil {
-			return
-		}
-		select {
-		case <-again.C:
-		case <-ctx.Done():
-			t.Fatalf("not within a minute: %v", err)
-		}
-	}
-}
-
-// startCluster starts a cluster of servers with JetStream.
-func startCluster(t testing.TB, n int) []*server.Server {
-	t.Helper()
-	ports := make([]int, n)
-	var routes []*url.URL
-	for i := range ports {
-		ports[i] = servicetest.ReservePort(t)
-		routes = append(routes, &url.URL{Scheme: "nats", Host: port.Address(ports[i])})
-	}
-	servers := make([]*server.Server, n)
-	for i := range servers {
-		s, err := server.NewServer(&server.Options{
-			ServerName: fmt.Sprintf("nats-%d", i), Host: "127.0.0.1", Port: server.RANDOM_PORT, NoSigs: true, NoLog: true,
-			JetStream: true, StoreDir: t.TempDir(), JetStreamMaxStore: 1 << 40, JetStreamMaxMemory: 64 << 20,
-			Cluster: server.ClusterOpts{Name: "test", Host: "127.0.0.1", Port: ports[i]}, Routes: routes,
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.Start()
-		t.Cleanup(func() {
-			s.Shutdown()
-			s.WaitForShutdown()
-		})
-		servers[i] = s
-	}
-	within(t, func(context.Context) error {
-		for _, s := range servers {
-			if listens := s.ReadyForConnections(time.Second); !listens || !s.JetStreamIsCurrent() {
-				return fmt.Errorf("%s has not found the others: it listens: %v, and has %d routes", s.Name(), listens, s.NumRoutes())
-			}
-		}
-		return nil
-	})
-	return servers
 }

@@ -102,6 +102,7 @@ func (b *Bus) EnsureStream(ctx context.Context, name string) error {
 		return err
 	}
 	want.Replicas = b.cfg.StreamReplicas
+	want.AllowAtomicPublish = b.nc.ConnectedClusterName() != "" && supportsBatches(b.nc.ConnectedServerVersion())
 	if b.cfg.Installation != "" {
 		want.Metadata = map[string]string{installationKey: b.cfg.Installation}
 	}
@@ -124,6 +125,7 @@ func (b *Bus) EnsureStream(ctx context.Context, name string) error {
 
 	// The other corrections need no resources, so NATS may accept them alone.
 	want.MaxBytes, want.Replicas = have.MaxBytes, have.Replicas
+	want.AllowAtomicPublish = have.AllowAtomicPublish
 	if err := b.updateStream(ctx, have, want); !isAPIError(err) {
 		return err
 	}
@@ -200,6 +202,7 @@ func drift(have, want jetstream.StreamConfig) []string {
 	differ("subject_transform", have.SubjectTransform != nil)
 	differ("republish", have.RePublish != nil)
 	differ("replicas", want.Replicas > 0 && have.Replicas != want.Replicas)
+	differ("allow_atomic", want.AllowAtomicPublish && !have.AllowAtomicPublish)
 	differ("sources", have.Mirror != nil || len(have.Sources) > 0)
 	differ("installation", have.Metadata[installationKey] != want.Metadata[installationKey])
 	return names
@@ -216,6 +219,7 @@ func corrected(have, want jetstream.StreamConfig) jetstream.StreamConfig {
 	want.Description, want.Compression = have.Description, have.Compression
 	want.AllowDirect, want.DenyDelete, want.DenyPurge, want.AllowRollup = have.AllowDirect, have.DenyDelete, have.DenyPurge, have.AllowRollup
 	want.FirstSeq = have.FirstSeq
+	want.AllowAtomicPublish = want.AllowAtomicPublish || have.AllowAtomicPublish
 	want.AllowMsgTTL = have.AllowMsgTTL
 	want.AllowMsgSchedules, want.PersistMode = have.AllowMsgSchedules, have.PersistMode
 	return want

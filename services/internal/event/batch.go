@@ -1,0 +1,57 @@
+package event
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/nats-io/nats.go"
+)
+
+// The headers of an atomic batch, which a stream stores completely or not at all (NATS ADR-50).
+const (
+	headerBatchID       = "Nats-Batch-Id"
+	headerBatchSequence = "Nats-Batch-Sequence"
+	headerBatchCommit   = "Nats-Batch-Commit"
+)
+
+// maxBatchBytes limits the bodies of a batch, which the stream's leader holds in memory.
+const maxBatchBytes = 1 << 20
+
+// leaderVersionKey is the metadata in which a stream's leader reports its version.
+const leaderVersionKey = "_nats.ver"
+
+// supportsBatches requires NATS 2.14. Version 2.10 would store the messages of a batch unchecked,
+// and early releases of 2.12 lose messages when the leader changes (nats-server issue 7460).
+func supportsBatches(version string) bool {
+	atLeast, err := versionAtLeast(version, 2, 14)
+	return err == nil && atLeast
+}
+
+func versionAtLeast(version string, wantMajor, wantMinor int) (bool, error) {
+	var major, minor int
+	if _, err := fmt.Sscanf(version, "%d.%d", &major, &minor); err != nil {
+		return false, fmt.Errorf("%q is not a version", version)
+	}
+	return major > wantMajor || major == wantMajor && minor >= wantMinor, nil
+}
+
+// batchLength returns how many of the publishes fit into one batch; at least one.
+func batchLength(unsent []pending) int {
+	bytes := 0
+	for i, p := range unsent {
+		if i == Window || bytes >= maxBatchBytes {
+			return i
+		}
+		bytes += len(p.msg.Data)
+	}
+	return len(unsent)
+}
+
+// markAtomic makes the messages one batch.
+func markAtomic(batch []*nats.Msg, id string) {
+	for i, msg := range batch {
+		msg.Header[headerBatchID] = []string{id}
+		msg.Header[headerBatchSequence] = []string{strconv.Itoa(i + 1)}
+	}
+	batch[len(batch)-1].Header[headerBatchCommit] = []string{"1"}
+}
