@@ -23,12 +23,6 @@ const (
 	maxNotes = 256
 	// maxWriters is how many writes wait for their transaction.
 	maxWriters = 2048
-	// After a transaction of at least busyWrites, the next one begins writeDelay later, so that it
-	// has more to share.
-	busyWrites, writeDelay = 12, 2 * time.Millisecond
-	// If at least busyTypists typed, it begins typingDelay later. Their own letters are on their screens
-	// already, a transaction costs as much as several edits in it, and each version goes to every screen.
-	busyTypists, typingDelay = 16, 25 * time.Millisecond
 	// writeTimeout limits a transaction, so that a server that hangs does not hold the queue.
 	writeTimeout = 5 * time.Second
 	// splitFor is how long the lanes have their own queues after a group was blocked.
@@ -85,35 +79,21 @@ func (w *write) types() bool { return w.decide == nil }
 
 func newWrites(db *postgres.DB) *writes {
 	w := &writes{db: db}
-	cfg := groupcommit.Config[*write]{
-		MaxKeys: maxNotes, MaxWaiting: maxWriters, Timeout: db.AcquireTimeout(), Pause: pause,
-		Key:      func(one *write) string { return one.subject },
-		Together: func(a, b *write) bool { return a.types() && b.types() },
-	}
 	for _, kind := range []*queues{&w.keystrokes, &w.largeNotes, &w.wholeTexts} {
-		kind.shared = groupcommit.New(cfg, w.run)
+		kind.shared = w.newQueue()
 		for lane := range kind.byLane {
-			kind.byLane[lane] = groupcommit.New(cfg, w.run)
+			kind.byLane[lane] = w.newQueue()
 		}
 	}
 	return w
 }
 
-// pause returns the least time between the start of this transaction and that of the next.
-func pause(group []*entry) time.Duration {
-	typists := 0
-	for _, one := range group {
-		if one.Value.types() {
-			typists++
-		}
-	}
-	switch {
-	case typists >= busyTypists:
-		return typingDelay
-	case len(group) >= busyWrites:
-		return writeDelay
-	}
-	return 0
+func (w *writes) newQueue() *groupcommit.Queue[*write] {
+	return groupcommit.New(groupcommit.Config[*write]{
+		MaxKeys: maxNotes, MaxWaiting: maxWriters, Timeout: w.db.AcquireTimeout(), Pause: newPacer().pause,
+		Key:      func(one *write) string { return one.subject },
+		Together: func(a, b *write) bool { return a.types() && b.types() },
+	}, w.run)
 }
 
 // do runs a write with others if it can. After an error, its functions may still be running.

@@ -1,0 +1,45 @@
+package typing
+
+import (
+	"strconv"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"noteworks.dev/services/note/internal/note"
+)
+
+// sendFor gives the pacer single writes of people in turn for two seconds, and returns its last pause.
+func sendFor(p *pacer, people, perSecond int, decide func(*locked, *plan) error) (pause time.Duration) {
+	for i := range 2 * perSecond {
+		<-time.After(time.Second / time.Duration(perSecond))
+		actor := note.Actor{Person: note.PersonID(strconv.Itoa(i % people))}
+		pause = p.pause([]*entry{{Value: &write{actor: actor, decide: decide}}})
+	}
+	return pause
+}
+
+func TestTransactionsArePacedOnlyWhileATeamTypes(t *testing.T) {
+	t.Parallel()
+	replace := func(*locked, *plan) error { return nil }
+	for name, c := range map[string]struct {
+		people, perSecond int
+		decide            func(*locked, *plan) error
+		want              time.Duration
+	}{
+		"twenty people type":       {people: 20, perSecond: 100, want: typingDelay},
+		"five people type":         {people: 5, perSecond: 25},
+		"a pair holds keys down":   {people: 2, perSecond: 60},
+		"scripts save whole texts": {people: 20, perSecond: 500, decide: replace},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			p := newPacer()
+			if got := sendFor(p, c.people, c.perSecond, c.decide); got != c.want {
+				t.Errorf("%s: the pause is %v, want %v", name, got, c.want)
+			}
+			if got := sendFor(p, 2, 10, nil); got != 0 {
+				t.Errorf("%s: a pair that stays waits for %v", name, got)
+			}
+		})
+	}
+}
