@@ -17,8 +17,9 @@ import (
 // Work says how many bytes of memory each byte of a text needs at worst.
 type Work int
 
-// Parsing covers decoding and saving, and Merging covers Parsing.
+// Copying is reading a text and saving or sending it. Parsing covers that, and Merging covers Parsing.
 const (
+	Copying Work = 8
 	Parsing Work = 50
 	Merging Work = 75
 )
@@ -53,6 +54,14 @@ func (c *Controller) ReserveForNote(
 		return nil, fmt.Errorf("read the size of note %s: %w", id, err)
 	}
 	return c.Reserve(ctx, Merging, max(bytes, stored))
+}
+
+// ReserveForCopies is Reserve for holding texts of total bytes, which are parsed one at a time.
+func (c *Controller) ReserveForCopies(ctx context.Context, total, largest int) (release func(), err error) {
+	if total < note.LargeBody {
+		return func() {}, nil
+	}
+	return c.memory.Acquire(ctx, int(Copying)*total+int(Parsing)*largest)
 }
 
 // LinkedIDs is markdown.IDs within a reservation.

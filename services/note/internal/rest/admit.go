@@ -92,8 +92,12 @@ func (a *API) reserveMemory(c *gin.Context, kind admission.Kind) (release func()
 		if id := c.Param("id"); param.Canonical(id) {
 			return a.Admission.ReserveForNote(ctx, actor, note.ID(id), min(len(body), note.MaxBody))
 		}
-	case "POST notes/:id/duplicate": // with any number of children
-		return a.Admission.Reserve(ctx, admission.Merging, note.MaxBody)
+	case "POST notes/:id/duplicate": // DuplicateNote reserves
+		return func() {}, nil
+	case "GET notes/:id/threads":
+		if id := c.Param("id"); param.Canonical(id) {
+			return a.Threads.Reserve(ctx, a.Admission, actor, note.ID(id))
+		}
 	case "POST notes/:id/revisions/:version/restore":
 		return a.Admission.Reserve(ctx, admission.Parsing, note.MaxBody)
 	}

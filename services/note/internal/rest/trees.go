@@ -117,6 +117,15 @@ func (a *API) DuplicateNote(ctx context.Context, r noterest.DuplicateNoteRequest
 	if how.ID, err = newNoteID(r.Body.Id); err != nil {
 		return nil, err
 	}
+	total, largest, err := a.Typing.SizeOfCopy(ctx, actor, id, how)
+	if err != nil {
+		return nil, err
+	}
+	release, err := a.Admission.ReserveForCopies(ctx, total, largest)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	n, err := a.Typing.Duplicate(ctx, actor, id, how)
 	return noterest.DuplicateNote201JSONResponse{
 		Body: noteJSON(&n), Headers: noterest.DuplicateNote201ResponseHeaders{Location: new(notesPath + "/" + string(n.ID))},

@@ -76,7 +76,7 @@ type linkRequest interface {
 	GetTopId() string
 }
 
-// admit makes one flow of the visitors of a workspace's links.
+// admit makes two flows of the visitors of a workspace's links, so that files do not delay pages.
 func (l links) admit(next connect.UnaryFunc) connect.UnaryFunc {
 	return func(ctx context.Context, req connect.AnyRequest) (connect.AnyResponse, error) {
 		visit, ok := req.Any().(linkRequest)
@@ -84,7 +84,11 @@ func (l links) admit(next connect.UnaryFunc) connect.UnaryFunc {
 			return next(ctx, req)
 		}
 		visitors := note.Actor{Workspace: note.WorkspaceID(visit.GetWorkspaceId())}
-		ctx, done, err := l.admission.Admit(ctx, visitors, admission.Ordinary, 0)
+		kind := admission.Ordinary
+		if req.Spec().Procedure == notev1connect.LinkServiceGetSharedPieceProcedure {
+			kind = admission.Download
+		}
+		ctx, done, err := l.admission.Admit(ctx, visitors, kind, 0)
 		if err != nil {
 			return nil, err
 		}
@@ -93,13 +97,23 @@ func (l links) admit(next connect.UnaryFunc) connect.UnaryFunc {
 	}
 }
 
+// linkOf returns who has made the link, and the link's own note.
+func linkOf(m linkRequest) (creator note.Actor, top note.ID, err error) {
+	creator = note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}
+	top = note.ID(cmp.Or(m.GetTopId(), m.GetNoteId()))
+	if !canonical(m.GetNoteId()) || !canonical(string(top)) || !canonical(m.GetPersonId()) {
+		return creator, top, note.ErrNotFound()
+	}
+	return creator, top, nil
+}
+
 // open returns who has made the link, and the note if the link shows it.
 func (l links) open(ctx context.Context, m linkRequest) (note.Actor, note.Access, error) {
-	actor, top := note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}, cmp.Or(m.GetTopId(), m.GetNoteId())
-	if !canonical(m.GetNoteId()) || !canonical(top) || !canonical(m.GetPersonId()) {
-		return actor, note.Access{}, note.ErrNotFound()
+	actor, top, err := linkOf(m)
+	if err != nil {
+		return actor, note.Access{}, err
 	}
-	found, err := l.trees.Published(ctx, actor, note.ID(top), note.ID(m.GetNoteId()))
+	found, err := l.trees.Published(ctx, actor, top, note.ID(m.GetNoteId()))
 	return actor, found, err
 }
 
@@ -119,12 +133,11 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 	}
 	shared := &notev1.SharedNote{Title: found.Title, Body: found.Body, UpdatedAt: timestamppb.New(found.UpdatedAt)}
 	if m.GetTopId() != "" {
-		release, err := l.admission.Reserve(ctx, admission.Parsing, len(found.Body))
+		linked, err := l.admission.LinkedIDs(ctx, found.Body, markdown.Note)
 		if err != nil {
 			return nil, err
 		}
-		defer release()
-		ways, err := l.trees.Ways(ctx, actor, note.ID(m.GetTopId()), &found)
+		ways, err := l.trees.Ways(ctx, actor, note.ID(m.GetTopId()), found.ID, linked)
 		if err != nil {
 			return nil, err
 		}
@@ -133,6 +146,11 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 	if !m.GetWithThreads() {
 		return connect.NewResponse(shared), nil
 	}
+	release, err := l.threads.Reserve(ctx, l.admission, actor, found.ID)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	threads, err := l.threads.List(ctx, actor, found.ID)
 	if err != nil {
 		return nil, err
@@ -151,16 +169,20 @@ func (l links) GetSharedPiece(ctx context.Context, req *connect.Request[notev1.G
 	if !canonical(m.GetFileId()) {
 		return nil, file.ErrNotFound()
 	}
-	actor, shared, err := l.open(ctx, m)
+	actor, top, err := linkOf(m)
 	if err != nil {
 		return nil, err
 	}
-	if has, err := l.files.Has(ctx, actor.Workspace, shared.ID, file.ID(m.GetFileId())); err != nil || !has {
+	if err := l.trees.CheckPublished(ctx, actor, top, note.ID(m.GetNoteId())); err != nil {
+		return nil, err
+	}
+	if has, err := l.files.Has(ctx, actor.Workspace, note.ID(m.GetNoteId()), file.ID(m.GetFileId())); err != nil || !has {
 		return nil, cmp.Or(err, file.ErrNotFound())
 	}
-	shown, err := l.admission.LinkedIDs(ctx, shared.Body, markdown.File)
-	if err != nil || !slices.Contains(shown, m.GetFileId()) {
-		return nil, cmp.Or(err, file.ErrNotFound())
+	if m.GetNumber() == 0 { // every download begins with it
+		if err := l.requireShown(ctx, m); err != nil {
+			return nil, err
+		}
 	}
 	f, content, err := l.files.Open(ctx, actor, file.ID(m.GetFileId()))
 	if err != nil {
@@ -171,6 +193,19 @@ func (l links) GetSharedPiece(ctx context.Context, req *connect.Request[notev1.G
 	}
 	data, err := io.ReadAll(io.LimitReader(content, file.PieceSize))
 	return connect.NewResponse(&notev1.SharedPiece{Name: f.Name, Type: f.Type, Size: f.Size, Data: data}), err
+}
+
+// requireShown returns an error unless the note's text shows the file.
+func (l links) requireShown(ctx context.Context, m *notev1.GetSharedPieceRequest) error {
+	_, shared, err := l.open(ctx, m)
+	if err != nil {
+		return err
+	}
+	shown, err := l.admission.LinkedIDs(ctx, shared.Body, markdown.File)
+	if err != nil || !slices.Contains(shown, m.GetFileId()) {
+		return cmp.Or(err, file.ErrNotFound())
+	}
+	return nil
 }
 
 // AddGuestComment implements the RPC.

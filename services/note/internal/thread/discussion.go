@@ -11,6 +11,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
@@ -30,6 +31,19 @@ func (s Threads) List(ctx context.Context, actor note.Actor, id note.ID) ([]Thre
 		}
 		return read(tx, &n.Note, "")
 	})
+}
+
+// Reserve waits for the memory to list the threads of a note. Call release when they are encoded.
+func (s Threads) Reserve(
+	ctx context.Context, memory *admission.Controller, actor note.Actor, id note.ID,
+) (release func(), err error) {
+	used, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (usage, error) {
+		return usageOf(tx.Where("note_id = ?", id))
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the size of the threads of note %s: %w", id, err)
+	}
+	return memory.Reserve(ctx, admission.Copying, int(used.Bytes))
 }
 
 // Get returns one of them.

@@ -107,14 +107,22 @@ func readOne(tx *gorm.DB, n *note.Note, thread ID) (Thread, error) {
 	return all[0], nil
 }
 
+// usage is what threads count towards the limits of their note.
+type usage struct {
+	Threads int
+	Bytes   int64
+}
+
+// usageOf sums the threads that a query selects.
+func usageOf(threads *gorm.DB) (u usage, err error) {
+	const bytes = "coalesce(sum(octet_length(comments) + coalesce(octet_length(suggestion), 0)), 0)"
+	err = threads.Model(&row{}).Select("count(*) as threads, " + bytes + " as bytes").Scan(&u).Error
+	return u, err
+}
+
 // checkRoom checks the limits of the note with this thread.
 func (r *row) checkRoom(tx *gorm.DB) error {
-	var others struct {
-		Threads int
-		Bytes   int64
-	}
-	err := tx.Model(&row{}).Select("count(*) as threads, coalesce(sum(octet_length(comments) + coalesce(octet_length(suggestion), 0)), 0) as bytes").
-		Where("note_id = ? and id <> ?", r.NoteID, r.ID).Scan(&others).Error
+	others, err := usageOf(tx.Where("note_id = ? and id <> ?", r.NoteID, r.ID))
 	if err != nil {
 		return err
 	}

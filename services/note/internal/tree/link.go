@@ -8,7 +8,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -69,25 +68,38 @@ const maxTitles = 1_000
 // they may share its note, and ends at restricted notes.
 func (t Trees) Published(ctx context.Context, actor note.Actor, top, id note.ID) (note.Access, error) {
 	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (note.Access, error) {
-		if id != top {
-			path, err := access.ReadPath(tx, id)
-			if err != nil || !path.Open().Has(top) {
-				return note.Access{}, cmp.Or(err, note.ErrNotFound())
-			}
-			if err := access.Check(tx, actor, top, note.ToShare); err != nil {
-				return note.Access{}, err
-			}
+		if err := requireBelowLink(tx, actor, top, id); err != nil {
+			return note.Access{}, err
 		}
 		return access.Read(tx, actor, id, note.ToShare)
 	})
 }
 
-// Ways returns those from a note that Published has returned.
-func (t Trees) Ways(ctx context.Context, actor note.Actor, top note.ID, from *note.Access) (Ways, error) {
-	linked := markdown.IDs(from.Body, markdown.Note)
+// CheckPublished returns the error of Published without reading the text.
+func (t Trees) CheckPublished(ctx context.Context, actor note.Actor, top, id note.ID) error {
+	return t.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
+		if err := requireBelowLink(tx, actor, top, id); err != nil {
+			return err
+		}
+		return access.Check(tx, actor, id, note.ToShare)
+	})
+}
+
+func requireBelowLink(tx *gorm.DB, actor note.Actor, top, id note.ID) error {
+	if id == top {
+		return nil
+	}
+	path, err := access.ReadPath(tx, id)
+	if err != nil || !path.Open().Has(top) {
+		return cmp.Or(err, note.ErrNotFound())
+	}
+	return access.Check(tx, actor, top, note.ToShare)
+}
+
+// Ways returns those from a note that Published has returned. linked are the notes that its text links to.
+func (t Trees) Ways(ctx context.Context, actor note.Actor, top, id note.ID, linked []string) (Ways, error) {
 	linked = linked[:min(len(linked), maxTitles)]
 	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (p Ways, err error) {
-		id := from.ID
 		above, err := access.Titles(tx, actor.Person, string(id))
 		if err != nil {
 			return p, err

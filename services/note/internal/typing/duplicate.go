@@ -41,6 +41,18 @@ func (q *Queue) Duplicate(ctx context.Context, actor note.Actor, id note.ID, how
 	return n, err
 }
 
+// SizeOfCopy returns the bytes of all texts that Duplicate would read, and of the largest.
+func (q *Queue) SizeOfCopy(ctx context.Context, actor note.Actor, id note.ID, how Copy) (total, largest int, err error) {
+	err = q.db.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
+		return postgres.Each(tx, func(s postgres.Scanner) error { return s.Scan(&total, &largest) }, `
+select coalesce(sum(n.bytes), 0), coalesce(max(n.bytes), 0)
+from (`+access.Below("$1", "$2")+` limit case when $3 then $4 else 1 end) p,
+	lateral (select octet_length(body) as bytes from notes where own(workspace_id) and id = p.note_id offset 0) n`,
+			id, actor.Person, how.Below, maxCopies)
+	})
+	return min(total, maxCopiedBytes), largest, err
+}
+
 // writeCopies writes first as the copy of the note id, and the others. It returns nil if first was created before.
 func (q *Queue) writeCopies(ctx context.Context, tx *gorm.DB, first *creation, id note.ID, how Copy) (*locked, error) {
 	paths, err := access.LockTrees(tx, first.actor, id)

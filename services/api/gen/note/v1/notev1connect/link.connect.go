@@ -53,7 +53,8 @@ type LinkServiceClient interface {
 	ListReaders(context.Context, *connect.Request[v1.ListReadersRequest]) (*connect.Response[v1.Readers], error)
 	// Returns the note if the person may share it. NOT_FOUND or PERMISSION_DENIED otherwise.
 	GetSharedNote(context.Context, *connect.Request[v1.GetSharedNoteRequest]) (*connect.Response[v1.SharedNote], error)
-	// Returns a piece of a file that the note's text shows, if the person may share the note.
+	// Returns a piece of a file of the note, if the person may share the note. Every download must begin
+	// with piece 0, because only that one checks that the text shows the file.
 	GetSharedPiece(context.Context, *connect.Request[v1.GetSharedPieceRequest]) (*connect.Response[v1.SharedPiece], error)
 	// Adds a comment of somebody without an account, if the person may share the note. A second call with
 	// the same ids changes nothing.
@@ -136,7 +137,8 @@ type LinkServiceHandler interface {
 	ListReaders(context.Context, *connect.Request[v1.ListReadersRequest]) (*connect.Response[v1.Readers], error)
 	// Returns the note if the person may share it. NOT_FOUND or PERMISSION_DENIED otherwise.
 	GetSharedNote(context.Context, *connect.Request[v1.GetSharedNoteRequest]) (*connect.Response[v1.SharedNote], error)
-	// Returns a piece of a file that the note's text shows, if the person may share the note.
+	// Returns a piece of a file of the note, if the person may share the note. Every download must begin
+	// with piece 0, because only that one checks that the text shows the file.
 	GetSharedPiece(context.Context, *connect.Request[v1.GetSharedPieceRequest]) (*connect.Response[v1.SharedPiece], error)
 	// Adds a comment of somebody without an account, if the person may share the note. A second call with
 	// the same ids changes nothing.
