@@ -184,6 +184,34 @@ func (c *Client) Change(ctx context.Context, id string, version int, body string
 	return n, err
 }
 
+// Publish creates a public link with these settings, and returns its secret.
+func (c *Client) Publish(ctx context.Context, id string, settings map[string]any) (secret string, err error) {
+	var link struct{ URL string }
+	if _, err := c.Do(ctx, http.MethodPost, "/api/v1/notes/"+id+"/links", nil, settings, &link); err != nil {
+		return "", err
+	}
+	return link.URL[strings.LastIndexAny(link.URL, "/#")+1:], nil
+}
+
+// Upload adds a file to a note in parts, and returns its id.
+func (c *Client) Upload(ctx context.Context, note, name string, content []byte) (id string, err error) {
+	const most = 1 << 20
+	header := http.Header{"Content-Type": {"application/octet-stream"}}
+	method, path := http.MethodPost, fmt.Sprintf("/api/v1/notes/%s/files?name=%s&size=%d", note, name, len(content))
+	var file struct {
+		ID       string
+		Received int
+	}
+	for file.Received < len(content) {
+		part := content[file.Received:min(file.Received+most, len(content))]
+		if _, err := c.Do(ctx, method, path, header, part, &file); err != nil {
+			return "", err
+		}
+		method, path = http.MethodPatch, fmt.Sprintf("/api/v1/files/%s?offset=%d", file.ID, file.Received)
+	}
+	return file.ID, nil
+}
+
 // Share gives a person a role in a note.
 func (c *Client) Share(ctx context.Context, id, personID, role string) error {
 	_, err := c.Do(ctx, http.MethodPut, "/api/v1/notes/"+url.PathEscape(id)+"/shares/"+url.PathEscape(personID), nil, map[string]string{"role": role}, nil)

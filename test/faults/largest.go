@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -93,6 +94,35 @@ func largeRequests(n client.Note, linked string) []largeRequest {
 	}
 }
 
+// publicRequests publishes a large note with a file and as many comments as it may have.
+func publicRequests(ctx context.Context, owner *client.Client, linked string) ([]largeRequest, error) {
+	n, err := owner.Create(ctx, "Discussed", "")
+	if err != nil {
+		return nil, err
+	}
+	file, err := owner.Upload(ctx, n.ID, "a.bin", make([]byte, 4<<20))
+	if err != nil {
+		return nil, err
+	}
+	body := fmt.Sprintf("[File](/api/v1/files/%s)\n\n%s", file, largeText(1, linked))
+	if _, err := owner.Change(ctx, n.ID, n.Version, body); err != nil {
+		return nil, err
+	}
+	threads := "/api/v1/notes/" + n.ID + "/threads"
+	for err == nil {
+		_, err = owner.Do(ctx, http.MethodPost, threads, nil, object{"body": strings.Repeat("So it is. ", 999)}, nil)
+	}
+	if client.StatusOf(err) != http.StatusConflict {
+		return nil, err
+	}
+	secret, err := owner.Publish(ctx, n.ID, object{"role": "commenter", "below": true})
+	return []largeRequest{
+		{"list huge threads", http.MethodGet, threads, nil},
+		{"open a public link", http.MethodPost, "/api/v1/links/open", object{"secret": secret}},
+		{"download a public file", http.MethodPost, "/api/v1/links/file", object{"secret": secret, "id": file}},
+	}, err
+}
+
 // sendLargest lets a colleague of the crew send the requests, one kind after the other.
 func sendLargest(ctx context.Context, r *round) error {
 	member := client.New(r.URL(), nil)
@@ -118,6 +148,13 @@ func sendLargest(ctx context.Context, r *round) error {
 		for kind, request := range largeRequests(n, linked.ID) {
 			byKind[kind] = append(byKind[kind], request)
 		}
+	}
+	public, err := publicRequests(ctx, member, linked.ID)
+	if err != nil {
+		return err
+	}
+	for _, request := range public {
+		byKind = append(byKind, slices.Repeat([]largeRequest{request}, largeAtOnce))
 	}
 	for _, requests := range byKind {
 		succeeded, err := sendAtOnce(ctx, member, requests)

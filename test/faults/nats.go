@@ -64,17 +64,6 @@ func natsFaults() []scenario {
 			lasts: 5 * time.Second, breaks: func(_ context.Context, r *round) error { return r.RotateNATS(true) }, holds: writesWentOn,
 		},
 		{
-			name: "one of three NATS servers killed", row: "NATS killed: one of three servers", own: true, pace: replayable(),
-			shape: func(_ *world, o *local.SpreadOptions) error {
-				o.NATS = 3
-				o.Settings["NATS_STREAM_REPLICAS"] = "3"
-				return nil
-			},
-			lasts: 20 * time.Second, lastsShort: 5 * time.Second,
-			breaks: func(_ context.Context, r *round) error { r.Process(r.pick("nats")).Kill(); return nil },
-			heals:  startAll, holds: writesWentOn,
-		},
-		{
 			name: "a consumer slower than the producer", needsLoad: true, row: "a consumer slower than the producer for over 10 min",
 			// A minute longer than "NATS down", which runs beside it: their backlogs would share the processors.
 			lasts: 11 * time.Minute, lastsShort: 15 * time.Second,

@@ -60,7 +60,8 @@ func (s *scenario) number() uint64 {
 func scenarios(jaeger string) []scenario {
 	var all []scenario
 	for _, some := range [][]scenario{
-		processes(), migrations(), natsFaults(), databaseFaults(), networkFaults(), backlogFaults(), eventFaults(), peopleFaults(), accessFaults(), diskFaults(), collectorFaults(), jaegerFaults(jaeger),
+		processes(), migrations(), natsFaults(), clusterFaults(),
+		databaseFaults(), networkFaults(), backlogFaults(), eventFaults(), peopleFaults(), accessFaults(), diskFaults(), collectorFaults(), jaegerFaults(jaeger),
 		roleFaults(), allinoneFaults(),
 	} {
 		all = append(all, some...)

@@ -39,6 +39,8 @@ type neighbourhood struct {
 	team     world.Team // its owner runs the script
 	stranger world.Person
 	text     world.Text
+	original string // the path of a note to duplicate
+	public
 }
 
 // neighbours measures two people who type and search, beside the script of a third.
@@ -54,12 +56,14 @@ func neighbours(ctx context.Context, s *suite) (*measure.Result, error) {
 	}
 	r := &measure.Result{
 		Title: "Beside a busy neighbour: a member of another workspace, and a colleague",
-		Text:  "Saved is the p95 of a keystroke, and found the longest time until the search has a new note.",
+		Text: "Saved is the p95 of a keystroke, and found the longest time until the search has a new note. " +
+			"The public page is in the script's workspace (p95).",
 		Columns: []measure.Column{
 			{Key: "saved 0", Title: "other: saved (ms)", Format: "%.1f"},
 			{Key: "found 0", Title: "found (s)", Format: "%.1f"},
 			{Key: "saved 1", Title: "colleague: saved (ms)", Format: "%.1f"},
 			{Key: "found 1", Title: "found (s)", Format: "%.1f"},
+			{Key: "page", Title: "public page (ms)", Format: "%.1f"},
 			{Key: "beside", Title: "script: calls a second", Format: "%.0f"},
 			{Key: "alone", Title: "if nobody types", Format: "%.0f"},
 		},
@@ -101,6 +105,15 @@ func (n *neighbourhood) prepare(ctx context.Context) (err error) {
 	if err := n.suite.backUp(ctx, n.World, n.team); err != nil {
 		return err
 	}
+	owner := n.client(n.team.Owner)
+	original, err := owner.Create(ctx, "Original", n.prose(6_000))
+	if err != nil {
+		return err
+	}
+	n.original = "/api/v1/notes/" + original.ID
+	if err := n.publish(ctx, owner); err != nil {
+		return err
+	}
 	create := n.creating(6_000)
 	for range equalNotes {
 		if err := create(ctx); err != nil {
@@ -130,15 +143,19 @@ func (n *neighbourhood) scripts() []script {
 		{"uploads files of 1 MB, 16 at a time", 16, func(ctx context.Context) error {
 			return n.Attach(ctx, n.team.Owner, 1, file)
 		}},
+		{"shows a public video to 50 people", 50, n.watchVideo},
 		{"restores a workspace of " + many, 0, n.restore},
 		{"deletes that workspace", 0, func(ctx context.Context) error { return n.DeleteNotesOf(ctx, restoredSlug) }},
+		{"duplicates a note of 6 kB, 16 at a time", 16, n.sending(http.MethodPost, n.original+"/duplicate", object{})},
 		{"creates notes of 6 kB, 16 at a time", 16, n.creating(6_000)},
 		{"creates notes of 300 kB, 16 at a time", 16, n.creating(300_000)},
 	}
 }
 
+func (n *neighbourhood) prose(size int) string { return strings.Join(n.text, "\n\n")[:size] }
+
 func (n *neighbourhood) creating(size int) func(context.Context) error {
-	body := fmt.Appendf(nil, `{"title": "Equal", "body": %q}`, strings.Join(n.text, "\n\n")[:size])
+	body := fmt.Appendf(nil, `{"title": "Equal", "body": %q}`, n.prose(size))
 	return n.sending(http.MethodPost, "/api/v1/notes", body)
 }
 
@@ -187,6 +204,8 @@ func (n *neighbourhood) measure(ctx context.Context, one script) (values map[str
 		people = append(people, b)
 		all.Go(func() error { return b.work(ctx, done) })
 	}
+	pages := measure.NewLatencies()
+	all.Go(func() error { return n.keepVisiting(ctx, pages, done) })
 	all.Go(func() (err error) {
 		defer close(done)
 		if one.atOnce == 0 {
@@ -196,6 +215,7 @@ func (n *neighbourhood) measure(ctx context.Context, one script) (values map[str
 		return err
 	})
 	err = all.Wait()
+	values["page"] = measure.Millis(pages.At(95))
 	for i, b := range people {
 		values[fmt.Sprint("saved ", i)] = measure.Millis(b.saved.At(95))
 		values[fmt.Sprint("found ", i)] = b.found.Seconds()

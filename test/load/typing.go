@@ -5,8 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"noteworks.dev/test/load/measure"
 	"noteworks.dev/test/load/world"
@@ -56,16 +57,8 @@ func typing(ctx context.Context, s *suite) (*measure.Result, error) {
 func typed(ctx context.Context, s *suite, w *world.World, people []world.Person, notes, each int, body string) (measure.Row, error) {
 	screens := measure.NewLatencies()
 	owner, people := people[0], people[1:]
-	var open []*world.Shared
-	closeAll := func() error {
-		var errs []error
-		for _, one := range open {
-			errs = append(errs, one.Close())
-		}
-		open = nil
-		return errors.Join(errs...)
-	}
-	defer func() { _ = closeAll() }() // after another error
+	var open openNotes
+	defer func() { _ = open.close() }() // after another error
 	for i := range notes {
 		n, err := w.Write(owner, "Typed", body)
 		if err != nil {
@@ -75,7 +68,7 @@ func typed(ctx context.Context, s *suite, w *world.World, people []world.Person,
 		if err := w.ShareWithAll(ctx, owner, n.ID, some, "editor"); err != nil {
 			return measure.Row{}, err
 		}
-		one, err := w.Open(ctx, n, body, some, screens)
+		one, err := world.Open(ctx, w.Addr(), n, body, some, screens)
 		open = append(open, one)
 		if err != nil {
 			return measure.Row{}, err
@@ -84,25 +77,49 @@ func typed(ctx context.Context, s *suite, w *world.World, people []world.Person,
 	if err := w.AwaitIdle(ctx); err != nil {
 		return measure.Row{}, err
 	}
-	before, errs := w.Usage(), make([]error, notes)
-	var all sync.WaitGroup
-	presses := measure.Rate(time.Now(), float64(lettersPerSecond*notes*each), s.duration)
-	for i, one := range open {
-		all.Go(func() { errs[i] = one.Type(ctx, presses.Share(i, notes)) })
-	}
-	all.Wait()
-	used := w.Usage().Sub(before)
-	if err := errors.Join(errs...); err != nil {
+	before := w.Usage()
+	if err := open.typeFor(ctx, notes*each, s.duration); err != nil {
 		return measure.Row{}, err
 	}
-	var letters int64
-	for _, one := range open {
-		if err := one.Check(len(body)); err != nil {
-			return measure.Row{}, err
-		}
-		letters += one.Letters()
+	used := w.Usage().Sub(before)
+	letters, err := open.check(len(body))
+	if err != nil {
+		return measure.Row{}, err
 	}
 	v := quantiles(screens)
 	v["cpu"] = used.Program.PerOperation(letters) + used.Database.PerOperation(letters)
-	return measure.Row{Values: v}, closeAll()
+	return measure.Row{Values: v}, open.close()
+}
+
+// openNotes are notes with their typists.
+type openNotes []*world.Shared
+
+// typeFor returns when all keystrokes of so many people are saved.
+func (open openNotes) typeFor(ctx context.Context, people int, during time.Duration) error {
+	presses := measure.Rate(time.Now(), float64(lettersPerSecond*people), during)
+	var all errgroup.Group
+	for i, one := range open {
+		all.Go(func() error { return one.Type(ctx, presses.Share(i, len(open))) })
+	}
+	return all.Wait()
+}
+
+// check compares all texts, which had the length before, and returns the number of keystrokes.
+func (open openNotes) check(before int) (keystrokes int64, err error) {
+	for _, one := range open {
+		if err := one.Check(before); err != nil {
+			return 0, err
+		}
+		keystrokes += one.Letters()
+	}
+	return keystrokes, nil
+}
+
+func (open *openNotes) close() error {
+	var errs []error
+	for _, one := range *open {
+		errs = append(errs, one.Close())
+	}
+	*open = nil
+	return errors.Join(errs...)
 }

@@ -15,13 +15,14 @@ type workload struct {
 	run         func(ctx context.Context, s *suite) (*measure.Result, error)
 }
 
-// documented returns the workloads that have a table in the document. Together they may take 20
+// documented returns the workloads that have a table in the document. Together they may take 25
 // minutes on 2 cores.
 func documented() []workload {
 	return []workload{
 		{"budget", "edits while people sign in, share a note, back up or upload", budget},
 		{"typing", "people who type into the same notes", typing},
 		{"distant", "typing with 2 ms to the database", distant},
+		{"replicated", "how many people can type, with single servers and with replicas in other zones", replicated},
 		{"neighbours", "typing and searching beside another person's script", neighbours},
 		{"sizes", "reading, listing and searching a small and a large workspace", sizes},
 		{"reconnect", "10,000 sockets that come back at once, without a gap", reconnect},

@@ -29,6 +29,7 @@ type rights struct {
 // natsServer is a server of the cluster, with its addresses and its directory.
 type natsServer struct {
 	name, client, cluster, http, dir, file string
+	route                                  string // where the other servers reach cluster
 }
 
 // NATSPassword returns the current password of a NATS user.
@@ -118,9 +119,9 @@ func (s *Spread) natsConfig(n natsServer, users map[string]rights) string {
 	line("max_payload: 1MB\nmax_pending: 16MB\nping_interval: 10s")
 	line("jetstream {store_dir: %q, max_memory_store: 64MB, max_file_store: 64GB, sync_interval: 2s}", n.dir)
 	if len(s.nats) > 1 {
-		line("cluster {name: noteworks, listen: %q, routes: [", n.cluster)
+		line("cluster {name: noteworks, listen: %q, advertise: %q, routes: [", n.cluster, n.route)
 		for _, other := range s.nats {
-			line("  %q", "nats://"+other.cluster)
+			line("  %q", "nats://"+other.route)
 		}
 		line("]}")
 	}

@@ -30,6 +30,8 @@ type SpreadOptions struct {
 	Of       map[string]map[string]string
 	// Postgres are settings of PostgreSQL.
 	Postgres map[string]string
+	// Standby adds a synchronous standby, behind the link "standby to postgres".
+	Standby bool
 	// NATSCommand returns a command that runs a NATS server; the program's path is appended. Nil:
 	// the server runs directly.
 	NATSCommand func(name, dir string) []string
@@ -49,6 +51,7 @@ type Spread struct {
 	options   SpreadOptions
 	programs  Programs
 	nats      []natsServer
+	standby   *Postgres
 	processes map[string]*Process
 	order     []string
 	links     map[string]string
@@ -96,20 +99,6 @@ func (p Programs) New(o SpreadOptions) (*Spread, error) {
 	return s, nil
 }
 
-func (s *Spread) preparePostgres() error {
-	args := []string{"-data", filepath.Join(s.options.Dir, "postgres")}
-	for role, password := range s.database {
-		args = append(args, "-role", role+"="+password)
-	}
-	for name, value := range s.options.Postgres {
-		args = append(args, "-set", name+"="+value)
-	}
-	args = append(args, "-database", "users=user_owner,user_app", "-database", "notes=note_owner,note_app")
-	var err error
-	s.Postgres, err = startPostgres(s.programs.path("postgres"), s.options.Log("postgres"), args...)
-	return err
-}
-
 func (s *Spread) prepareNATS() error {
 	for i := range s.options.NATS {
 		n := natsServer{name: "nats-" + strconv.Itoa(i+1)}
@@ -120,6 +109,13 @@ func (s *Spread) prepareNATS() error {
 				return err
 			}
 			*addr = free
+		}
+		n.route = n.cluster
+		if s.options.NATS > 1 {
+			var err error
+			if n.route, err = s.via("cluster", n.name, n.cluster); err != nil {
+				return err
+			}
 		}
 		s.nats = append(s.nats, n)
 		command := []string{s.programs.path("nats"), "-c", n.file}
@@ -271,5 +267,8 @@ func (s *Spread) Stop() {
 	}
 	if s.Postgres != nil {
 		s.Postgres.Stop()
+	}
+	if s.standby != nil {
+		s.standby.Stop()
 	}
 }

@@ -25,13 +25,14 @@ import (
 type Shared struct {
 	Note string
 	// Screens are the times from a letter's intended time to another person's socket.
-	Screens *measure.Latencies
+	Screens atomic.Pointer[measure.Latencies]
 
-	addr    string
-	reads   *wire.HTTP // of the reader of the text
-	people  []*typist
-	pressed sync.Map // intended times of the letters of an edit, by its key
-	letters atomic.Int64
+	addr      string
+	reads     *wire.HTTP // of the reader of the text
+	people    []*typist
+	pressed   sync.Map // intended times of the letters of an edit, by its key
+	letters   atomic.Int64
+	delivered atomic.Int64 // letters that the first person's socket has received
 
 	mu   sync.Mutex
 	text *edit.Client
@@ -49,9 +50,12 @@ type typist struct {
 // listeners is how many people of a note decode what they receive. The others only receive it.
 const listeners = 8
 
-// Open opens a note for people who may edit it. body is its text.
-func (w *World) Open(ctx context.Context, n Note, body string, people []Person, screens *measure.Latencies) (*Shared, error) {
-	s := &Shared{Note: n.ID, Screens: screens, addr: w.Addr(), text: edit.NewClient(body, n.Version, uuid.NewString)}
+// Open opens a note for people who may edit it, at the gateway with this address. body is its text.
+func Open(
+	ctx context.Context, addr string, n Note, body string, people []Person, screens *measure.Latencies,
+) (*Shared, error) {
+	s := &Shared{Note: n.ID, addr: addr, text: edit.NewClient(body, n.Version, uuid.NewString)}
+	s.Screens.Store(screens)
 	s.reads = wire.NewHTTP(s.addr, people[0].Host, people[0].Token)
 	for i, p := range people {
 		t := &typist{shared: s, http: wire.NewHTTP(s.addr, p.Host, p.Token), random: rand.New(rand.NewPCG(1, uint64(i))), ended: make(chan struct{})} //nolint:gosec // it is to be repeated
@@ -97,8 +101,9 @@ func (t *typist) read(keeps, decodes bool) {
 		if f.Event != "note.v1.NoteChanged" || f.Data.NoteID != t.shared.Note {
 			continue
 		}
-		t.shared.seen(f.Data.Edits)
+		letters := t.shared.seen(f.Data.Edits)
 		if keeps {
+			t.shared.delivered.Add(letters)
 			if t.err = t.shared.receive(f.Data.Version); t.err != nil {
 				return
 			}
@@ -106,15 +111,18 @@ func (t *typist) read(keeps, decodes bool) {
 	}
 }
 
-func (s *Shared) seen(edits []edit.Edit) {
+// seen records the times of the edits' letters, and returns their number.
+func (s *Shared) seen(edits []edit.Edit) (letters int64) {
 	now := time.Now()
 	for _, e := range edits {
 		if times, ok := s.pressed.Load(e.Key); ok {
 			for _, at := range times.([]time.Time) { //nolint:forcetypeassert,errcheck // only such values are stored
-				s.Screens.Record(now.Sub(at))
+				s.Screens.Load().Record(now.Sub(at))
+				letters++
 			}
 		}
 	}
+	return letters
 }
 
 // receive adds a version to the text. It asks for missing ones.
@@ -201,6 +209,20 @@ func (t *typist) send(times []time.Time) error {
 		err = fmt.Errorf("type: %d %s", a.Status, a.Body)
 	}
 	return err
+}
+
+// AwaitScreens waits until the live socket has delivered every keystroke, so that late ones count, too.
+func (s *Shared) AwaitScreens(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	for s.delivered.Load() < s.letters.Load() {
+		select {
+		case <-time.After(20 * time.Millisecond):
+		case <-ctx.Done():
+			return fmt.Errorf("%d of %d keystrokes were delivered: %w", s.delivered.Load(), s.letters.Load(), ctx.Err())
+		}
+	}
+	return nil
 }
 
 // Letters returns the number of letters typed.
