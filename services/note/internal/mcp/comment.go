@@ -41,11 +41,6 @@ func (t *Tools) listComments(ctx context.Context, actor note.Actor, in commentsI
 	if err != nil {
 		return threadList{}, err
 	}
-	release, err := t.Threads.Reserve(ctx, t.Admission, actor, id)
-	if err != nil {
-		return threadList{}, err
-	}
-	defer release()
 	all, err := t.Threads.List(ctx, actor, id)
 	if err != nil {
 		return threadList{}, err

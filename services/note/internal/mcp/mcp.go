@@ -55,7 +55,7 @@ const callTimeout = 30 * time.Second
 
 // Handler returns the endpoint. Its requests must have a verified auth.Actor.
 func (t *Tools) Handler() http.Handler {
-	s := &server{admission: t.Admission, tel: t.Telemetry, needs: map[string]need{}}
+	s := &server{admission: t.Admission, threads: t.Threads, tel: t.Telemetry, needs: map[string]need{}}
 	s.Server = sdk.NewServer(&sdk.Implementation{Name: "noteworks", Title: "Noteworks", Version: version.Of()}, &sdk.ServerOptions{
 		Instructions: instructions, Capabilities: &sdk.ServerCapabilities{Tools: &sdk.ToolCapabilities{}},
 		SetCacheable: func(_ context.Context, _ sdk.Request, c *sdk.Cacheable) { c.CacheScope = "private" }, // the tools depend on the token
@@ -86,6 +86,7 @@ func (t *Tools) Handler() http.Handler {
 type server struct {
 	*sdk.Server
 	admission *admission.Controller
+	threads   thread.Threads
 	tel       *telemetry.Telemetry
 	needs     map[string]need // by tool
 }
@@ -148,7 +149,7 @@ func add[In, Out any](s *server, n need, name, description string, run func(cont
 			if err != nil {
 				return nil, out, err
 			}
-			release, err := s.reserveMemory(ctx, actor, req.Params.Arguments)
+			release, err := s.reserveMemory(ctx, actor, req.Params)
 			if err != nil {
 				return nil, out, err
 			}
@@ -171,13 +172,17 @@ func assistant(ctx context.Context, n need) (note.Actor, error) {
 }
 
 // reserveMemory reserves enough for the arguments of a call, and for the note that they name.
-func (s *server) reserveMemory(ctx context.Context, actor note.Actor, arguments []byte) (release func(), err error) {
+func (s *server) reserveMemory(ctx context.Context, actor note.Actor, call *sdk.CallToolParamsRaw) (release func(), err error) {
 	var about struct {
 		ID string `json:"id"`
 	}
-	_ = json.Unmarshal(arguments, &about) // the library has checked them
-	if id := bareID(about.ID); param.Canonical(id) {
-		return s.admission.ReserveForNote(ctx, actor, note.ID(id), len(arguments))
+	_ = json.Unmarshal(call.Arguments, &about) // the library has checked them
+	id := bareID(about.ID)
+	switch {
+	case !param.Canonical(id):
+		return s.admission.Reserve(ctx, admission.Parsing, len(call.Arguments))
+	case call.Name == "list_comments":
+		return s.threads.Reserve(ctx, s.admission, actor, note.ID(id))
 	}
-	return s.admission.Reserve(ctx, admission.Parsing, len(arguments))
+	return s.admission.ReserveForNote(ctx, actor, note.ID(id), len(call.Arguments))
 }
