@@ -84,6 +84,7 @@ linters:
           allow:
             - $gostd
             - noteworks.dev/services/api/edit
+            - noteworks.dev/services/api/frontmatter
             - noteworks.dev/services/internal/errs
             - noteworks.dev/services/internal/background
         # In both services, a package keeps its own rows and knows no transport.

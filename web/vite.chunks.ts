@@ -13,6 +13,7 @@ const chunks: Record<string, string[]> = {
     'i18n/reader/en.ts',
     'lib/markdown/day.ts',
     'lib/markdown/named.ts',
+    'lib/properties/block.ts',
     'ui/clipboard.ts',
   ],
   markdown: ['lib/markdown/render.ts', 'lib/markdown/anchors.ts', 'lib/markdown/late.ts'],
@@ -38,6 +39,8 @@ const chunks: Record<string, string[]> = {
     'pages/shell/longPaste.ts',
   ],
   editor: ['data/saving/session.ts', 'features/comments/CommentedView.vue', 'features/editor/MarkdownEditor.vue'],
+  yaml: ['lib/properties/read.ts', 'lib/properties/set.ts'],
+  properties: ['features/properties/PropertyForm.vue', 'features/views/NoteView.vue'],
 }
 
 export const groups = Object.entries(chunks).map(([name, modules]) => ({

@@ -258,7 +258,7 @@ func TestAnAssistantHasItsPersonsRightsAndGivesNobodyAccess(t *testing.T) {
 	reader.isRefused("add_comment", args{"id": secret, "text": "Hm"}, "insufficient-scope")
 	reading, writing := a.tools()
 	offered, others := reader.tools()
-	if len(reading) != 6 || len(writing) != 7 || !slices.Equal(offered, reading) || others != nil {
+	if len(reading) != 7 || len(writing) != 8 || !slices.Equal(offered, reading) || others != nil {
 		t.Errorf("the tools are %v and %v, and a reader's %v and %v", reading, writing, offered, others)
 	}
 }
@@ -317,4 +317,18 @@ func TestAnAssistantListsAndSearchesBelowTheAddressOfANote(t *testing.T) {
 	servicetest.Eventually(t, "the search to find the note", func() bool {
 		return strings.Contains(a.calls("search_notes", args{"query": "zebra", "below": address}).text, child)
 	})
+}
+
+func TestAnAssistantListsAndSetsProperties(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	a := w.assistant(w.apiToken(w.signUp("Ann"), "write").Token)
+	board := a.calls("create_note", args{"title": "Roadmap"}).ID
+	card := a.calls("create_note", args{"title": "Search", "parent": board}).ID
+	a.calls("create_note", args{"title": "Export", "parent": board})
+	a.calls("set_property", args{"id": card, "name": "Status", "values": []string{"Doing"}})
+	a.isRefused("set_property", args{"id": card, "name": "Status", "values": []string{"Done"}}, "property-changed")
+	doing := []args{{"property": "Status", "operator": "equals", "value": "Doing"}}
+	requireSaid(w, a.calls("list_properties", args{"parent": board, "filter": doing}).text, `"count":1`,
+		`"Status":["Doing"]`)
 }

@@ -224,3 +224,25 @@ func TestTheEditorInventsNoWordAndReportsConflicts(t *testing.T) {
 		}
 	}
 }
+
+func TestAPersonListsAndSetsPropertiesFromTheTerminal(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	s := w.shell(w.signUp("Ann"))
+	s.runs("Plans", "new", "Roadmap")
+	for _, title := range []string{"Search", "Export"} {
+		s.runs("Text", "new", title, "--below", "Roadmap")
+	}
+	s.runs("", "set", "Search", "Status", "Done")
+	s.runs("", "set", "Search", "Teams", "Web", "Server")
+	got := s.runs("", "ls", "Roadmap", "--where", "Teams=Web")
+	if strings.Count(got, "\n") != 1 || !strings.HasSuffix(got, "  Search  [Status: Done]  [Teams: Web, Server]\n") {
+		t.Errorf("the list is %q", got)
+	}
+	s.runs("", "set", "Search", "Teams", "--remove")
+	if got := s.runs("", "cat", "Search"); got != "---\nStatus: Done\n---\nText" {
+		t.Errorf("the note is %q", got)
+	}
+	s.fails(2, "a value or --remove", "", "set", "Search", "Status")
+	s.fails(2, "NAME=VALUE", "", "ls", "Roadmap", "--where", "Done")
+}

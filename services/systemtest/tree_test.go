@@ -127,7 +127,7 @@ func (g *garden) create(c *client.Client, parent *node) {
 	who := c.User().ID
 	p := &node{name: fmt.Sprint("page", g.made), owner: who, author: who, given: map[string]int{}, file: uuid.NewString()}
 	p.files, p.addresses = []string{p.file}, []string{p.file}
-	text := "garden [to](/n/" + g.linked + ") ![](/files/" + p.file + ")" + g.twoTasks()
+	text := "---\nname: " + p.name + "\n---\ngarden [to](/n/" + g.linked + ") ![](/files/" + p.file + ")" + g.twoTasks()
 	body, want := map[string]any{"title": p.name, "tags": []string{p.name}, "body": text}, ""
 	if parent != nil && g.random.IntN(8) > 0 {
 		p.parent, body["parentId"], want = parent, parent.id, g.refusal(who, parent, editor)

@@ -277,6 +277,7 @@ func (c *company) compareAccess() {
 		c.compareTasksOf(by, notes)
 		for _, p := range notes {
 			require(by, p.name, noteAt(p.id, "?trashed=true"), c.opens(by.who, p) && p.within(by.top))
+			c.compareRowsOf(by, p)
 		}
 		for _, file := range c.files {
 			require(by, "a file", "/api/v1/files/"+file, c.readsFile(by.who, by.top, file))
@@ -303,6 +304,21 @@ func (c *company) compareTasksOf(by credential, notes []*node) {
 	}
 	servicetest.Eventually(c.t, "the index of tasks", func() bool { return len(c.list(by.Client, path)) >= len(want) })
 	c.same("the tasks that "+by.who+" lists", sorted(c.list(by.Client, path)), want)
+}
+
+func (c *company) compareRowsOf(by credential, parent *node) {
+	if len(parent.children) == 0 {
+		return
+	}
+	path := noteAt(parent.id, "/rows?limit=7")
+	sees := func(p *node) bool { return c.sees(by.who, p) && p.within(by.top) }
+	if code := c.code(by.Client, http.MethodGet, path, nil, nil); (code == "") != sees(parent) {
+		c.t.Fatalf("%s is answered %q for the rows of %s", by.who, code, parent.name)
+	}
+	if sees(parent) {
+		c.same("the rows of "+parent.name+" for "+by.who, sorted(c.list(by.Client, path)),
+			sorted(names(parent.children, sees)))
+	}
 }
 
 // comparePublic asks a link for each text, and for the files whose addresses are in it.

@@ -60,6 +60,8 @@ func (g *garden) compare() {
 	for _, c := range g.gardeners() {
 		g.compareLists(c)
 		g.compareTasks(c)
+		atTop := func(p *node) bool { return g.sees(c.User().ID, p) && !g.sees(c.User().ID, p.parent) }
+		g.compareOffers(c, "", names(g.pages, atTop))
 		g.compareInbox(c)
 		g.compareExport(c)
 		for _, p := range g.pages {
@@ -116,10 +118,39 @@ func (g *garden) compareTasks(c *client.Client) {
 	}
 }
 
+// compareRows reads the children as a table and as a board. Each has its name as a property.
+func (g *garden) compareRows(c *client.Client, parent *node, want []string) {
+	about := c.User().Name + " and " + parent.name
+	g.same(about+": the rows", g.list(c, noteAt(parent.id, "/rows?limit=2")), want)
+	var board struct {
+		Count  int
+		Groups []struct{ Value string }
+	}
+	g.tries(c, "", http.MethodGet, noteAt(parent.id, "/rows?groupBy=name"), nil, &board)
+	columns := []string{}
+	for _, group := range board.Groups {
+		columns = append(columns, group.Value)
+	}
+	if g.same(about+": the columns", sorted(columns), sorted(want)); board.Count != len(want) {
+		g.t.Fatalf("%s: %d rows are counted, and the rules say %v", about, board.Count, want)
+	}
+	g.compareOffers(c, "?parent="+parent.id, want)
+}
+
+func (g *garden) compareOffers(c *client.Client, query string, want []string) {
+	var offers struct{ Items []struct{ Values []string } }
+	g.tries(c, "", http.MethodGet, "/api/v1/properties"+query, nil, &offers)
+	values := []string{}
+	for _, offer := range offers.Items {
+		values = append(values, offer.Values...)
+	}
+	g.same(c.User().Name+": the offered values"+query, sorted(values), sorted(want))
+}
+
 func (g *garden) compareNote(c *client.Client, p *node) {
 	who, about := c.User().ID, c.User().Name+" and "+p.name
 	sees, hidden := func(p *node) bool { return g.sees(who, p) }, g.refusal(who, p, viewer)
-	for _, more := range []string{"/threads", "/revisions", "/changes?since=1"} {
+	for _, more := range []string{"/threads", "/revisions", "/changes?since=1", "/properties"} {
 		g.tries(c, hidden, http.MethodGet, noteAt(p.id, more), nil, nil)
 	}
 	if got := g.code(c, http.MethodGet, "/api/v1/files/"+p.file, nil, nil); (got == "") != (sees(p) || g.seesTrashed(who, p)) {
@@ -127,6 +158,8 @@ func (g *garden) compareNote(c *client.Client, p *node) {
 	}
 	var got shownNote
 	if !g.tries(c, hidden, http.MethodGet, noteAt(p.id), nil, &got) {
+		g.tries(c, hidden, http.MethodGet, noteAt(p.id, "/rows"), nil, nil)
+		g.tries(c, hidden, http.MethodGet, "/api/v1/properties?parent="+p.id, nil, nil)
 		for _, path := range []string{"/api/v1/notes?parent=", "/api/v1/notes?q=garden&below=", "/api/v1/notes?match=best&q=gadren&below=", "/api/v1/export?note="} {
 			g.tries(c, hidden, http.MethodGet, path+p.id, nil, nil)
 		}
@@ -144,6 +177,7 @@ func (g *garden) compareNote(c *client.Client, p *node) {
 	g.same(about+": the path", g.list(c, noteAt(p.id, "/path")), g.path(who, p))
 	if len(p.children) > 0 {
 		g.same(about+": the children", g.list(c, "/api/v1/notes?limit=2&parent="+p.id), names(p.children, sees))
+		g.compareRows(c, p, names(p.children, sees))
 		g.same(about+": the search below", sorted(g.list(c, "/api/v1/notes?q=garden&below="+p.id)), sorted(names(g.pages, func(below *node) bool { return g.reaches(who, p, below) })))
 	}
 	g.compareShares(c, p)

@@ -16,14 +16,16 @@ import (
 func clusterFaults() []scenario {
 	return []scenario{
 		{
-			name: "one of three NATS servers killed", row: "NATS killed: one of three servers", own: true, pace: replayable(),
+			name: "one of three NATS servers killed", row: "NATS killed: one of three servers", own: true,
+			pace:  replayable(),
 			shape: threeServers, lasts: 20 * time.Second, lastsShort: 5 * time.Second,
 			breaks: func(_ context.Context, r *round) error { r.Process(r.pick("nats")).Kill(); return nil },
 			heals:  startAll, holds: writesWentOn,
 		},
 		{
-			name: "NATS's leader killed during batches", row: "NATS killed: the stream's leader", own: true, needsLoad: true,
-			shape: threeServers, lasts: 15 * time.Second, mayResync: true, within: time.Minute,
+			name: "NATS's leader killed during batches", row: "NATS killed: the stream's leader", own: true,
+			needsLoad: true,
+			shape:     threeServers, lasts: 15 * time.Second, mayResync: true, within: time.Minute,
 			breaks: startBatches, during: killLeader, heals: startAll, holds: clusterIsHealthy,
 		},
 		{
@@ -32,7 +34,8 @@ func clusterFaults() []scenario {
 			breaks: startBatches, during: restartInTurn, holds: clusterIsHealthy,
 		},
 		{
-			name: "NATS's stream grown during batches", row: "a stream grows from one replica to three", own: true, needsLoad: true,
+			name: "NATS's stream grown during batches", row: "a stream grows from one replica to three", own: true,
+			needsLoad: true,
 			shape: func(_ *world, o *local.SpreadOptions) error {
 				o.NATS = 3
 				return nil

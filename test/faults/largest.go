@@ -104,7 +104,7 @@ func publicRequests(ctx context.Context, owner *client.Client, linked string) ([
 	if err != nil {
 		return nil, err
 	}
-	body := fmt.Sprintf("[File](/api/v1/files/%s)\n\n%s", file, largeText(1, linked))
+	body := fmt.Sprintf("[File](/files/%s)\n\n%s", file, largeText(1, linked))
 	if _, err := owner.Change(ctx, n.ID, n.Version, body); err != nil {
 		return nil, err
 	}

@@ -61,7 +61,8 @@ func scenarios(jaeger string) []scenario {
 	var all []scenario
 	for _, some := range [][]scenario{
 		processes(), migrations(), natsFaults(), clusterFaults(),
-		databaseFaults(), networkFaults(), backlogFaults(), eventFaults(), peopleFaults(), accessFaults(), diskFaults(), collectorFaults(), jaegerFaults(jaeger),
+		databaseFaults(), networkFaults(), backlogFaults(), eventFaults(), peopleFaults(), accessFaults(), diskFaults(),
+		collectorFaults(), jaegerFaults(jaeger),
 		roleFaults(), allinoneFaults(),
 	} {
 		all = append(all, some...)

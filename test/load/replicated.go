@@ -23,8 +23,10 @@ const (
 // replicated finds how many people can type within the budget, with single servers and as in the profile ha.
 func replicated(ctx context.Context, s *suite) (*measure.Result, error) {
 	r := &measure.Result{
-		Title: fmt.Sprintf("How many people can type while 95 %% of keystrokes reach the other screens within %d ms", screenBudget),
-		Text: fmt.Sprintf("They work in teams of %d, and their number grows in steps of %d. The services are separate processes.",
+		Title: fmt.Sprintf("How many people can type while 95 %% of keystrokes reach the other screens within %d ms",
+			screenBudget),
+		Text: fmt.Sprintf("They work in teams of %d, and their number grows in steps of %d. "+
+			"The services are separate processes.",
 			teamSize, stepSize),
 		Columns: []measure.Column{
 			{Key: "people", Title: "people", Format: "%.0f"},

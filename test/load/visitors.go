@@ -35,7 +35,7 @@ func (n *neighbourhood) publish(ctx context.Context, owner *client.Client) error
 	if n.video, err = owner.Upload(ctx, talk.ID, "talk.bin", noise(4<<20)); err != nil {
 		return err
 	}
-	body := fmt.Sprintf("[Talk](/api/v1/files/%s)\n\n%s", n.video, n.prose(100_000))
+	body := fmt.Sprintf("[Talk](/files/%s)\n\n%s", n.video, n.prose(100_000))
 	if _, err := owner.Change(ctx, talk.ID, talk.Version, body); err != nil {
 		return err
 	}
@@ -44,7 +44,8 @@ func (n *neighbourhood) publish(ctx context.Context, owner *client.Client) error
 }
 
 func (p *public) watchVideo(ctx context.Context) error {
-	_, err := p.visitor.Do(ctx, http.MethodPost, "/api/v1/links/file", nil, object{"secret": p.videoSecret, "id": p.video}, nil)
+	_, err := p.visitor.Do(ctx, http.MethodPost, "/api/v1/links/file", nil,
+		object{"secret": p.videoSecret, "id": p.video}, nil)
 	return err
 }
 

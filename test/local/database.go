@@ -16,7 +16,8 @@ func (s *Spread) preparePostgres() (err error) {
 		settings = append(settings, "-set", name+"="+value)
 	}
 	if s.options.Standby {
-		settings = append(settings, "-set", "wal_level=replica", "-set", "max_wal_senders=4", "-set", "wal_keep_size=128MB")
+		settings = append(settings, "-set", "wal_level=replica", "-set", "max_wal_senders=4", "-set",
+			"wal_keep_size=128MB")
 	}
 	for role, password := range s.database {
 		contents = append(contents, "-role", role+"="+password)

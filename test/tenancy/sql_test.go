@@ -31,7 +31,7 @@ func crossing() map[string][]string {
 		"note/internal/postgres/postgres.go": {"AcrossWorkspaces"},
 		"user/internal/postgres/postgres.go": {"AcrossWorkspaces"},
 		// The indexer finds the workspace of its next turn, and its metric counts all marks.
-		"note/internal/search/indexer.go": {"from note_search_queue", "from note_search_queue"},
+		"note/internal/index/indexer.go": slices.Repeat([]string{"from note_search_queue"}, 3),
 		// The check of row-level security counts the workspaces.
 		"note/internal/postgres/schema.go": {"from workspaces"},
 		"user/internal/postgres/schema.go": {"from slugs"},

@@ -41,6 +41,14 @@ bench-trees: $(POSTGRES) ## Measure moving, sharing, restricting and trashing 10
 bench-tasks: $(POSTGRES) ## Measure a page of the list of tasks, with 100,000 notes and 200,000 tasks
 	@go test -run '^$$' -bench Tasks -benchtime 100x ./services/note/server
 
+.PHONY: bench-rows
+bench-rows: $(POSTGRES) ## Measure a page of a table and of a board with 10,000 children
+	@go test -run '^$$' -bench Rows -benchtime 100x ./services/note/server
+
+.PHONY: bench-events
+bench-events: ## Measure publishing to three NATS servers with 2 ms on every link, in batches and one at a time
+	@go test -run '^$$' -bench AcrossZones -benchtime 3s ./services/internal/event
+
 .PHONY: bench-relevance
 bench-relevance: $(POSTGRES) test/peers/node_modules ## Compare what the search finds with a BM25 library: COLLECTION=a folder with CISI or Cranfield
 	@COLLECTION='$(abspath $(COLLECTION))' go test -v -run '^$$' -bench Relevance -benchtime 1x ./services/note/server

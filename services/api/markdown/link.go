@@ -8,6 +8,8 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/util"
+
+	"noteworks.dev/services/api/frontmatter"
 )
 
 // Link is a link or a picture.
@@ -23,49 +25,75 @@ type Link struct {
 	definition bool
 }
 
-// Links returns the links and pictures that the reader shows, in their order.
+// Links returns the links and pictures that the reader shows, in their order, also in properties.
 func Links(text string) []Link {
 	return slices.DeleteFunc(addresses(text), func(l Link) bool { return l.definition })
 }
 
-// addresses returns the links, the pictures and the link definitions.
-func addresses(text string) (all []Link) {
-	add := func(l Link, written, source []byte) bool {
-		if l.Address, l.Written = unescape(written), string(written); !linkAddress.MatchString(l.Address) {
-			return false
-		}
-		l.from, l.to = placeOf(written, source)
-		if !l.Picture || pictureAddress.MatchString(l.Address) {
-			all = append(all, l)
-		}
-		return true
+// addresses returns the links, the pictures and the link definitions, first those of the properties.
+func addresses(text string) []Link {
+	r := newLinkReader()
+	walk(structure, frontmatter.Blank(text), r.visit)
+	return append(inProperties(text), r.all...)
+}
+
+// inProperties reads the front matter as one line. A bare address is only text there.
+func inProperties(text string) []Link {
+	r := newLinkReader()
+	if block := frontmatter.Find(text).Text; block != "" {
+		walk(structure, strings.NewReplacer("\n", " ", "\r", " ").Replace(block), r.visit)
 	}
-	defined := map[string]bool{}
-	var link ast.Node // the latest one, whose words make no bare address
-	walk(structure, text, func(n ast.Node, source []byte) bool {
-		switch n := n.(type) {
-		case *ast.Link:
-			if add(Link{}, n.Destination, source) {
-				link = n
-			}
-		case *ast.Image:
-			return !add(Link{Picture: true}, n.Destination, source) // its words are only text
-		case *ast.LinkReferenceDefinition:
-			if label := util.ToLinkReference(n.Label); !defined[label] { // the first one counts
-				defined[label] = add(Link{definition: true}, n.Destination, source)
-			}
-		case *ast.AutoLink:
-			if address := string(n.URL(source)); linkAddress.MatchString(address) && n.AutoLinkType == ast.AutoLinkURL {
-				all = append(all, Link{Address: address, Written: address, Bare: true, from: n.Pos(), to: n.Pos() + len("<>") + len(address)})
-			}
-		case *bare:
-			if n.Parent() != link {
-				all = append(all, Link{Address: text[n.from:n.to], Written: text[n.from:n.to], Bare: true, from: n.from, to: n.to})
-			}
+	return slices.DeleteFunc(r.all, func(l Link) bool { return l.Bare })
+}
+
+// linkReader collects addresses during a walk.
+type linkReader struct {
+	all     []Link
+	defined map[string]bool
+	link    ast.Node // the latest one, whose words make no bare address
+}
+
+func newLinkReader() *linkReader { return &linkReader{defined: map[string]bool{}} }
+
+func (r *linkReader) visit(n ast.Node, source []byte) bool {
+	switch n := n.(type) {
+	case *ast.Link:
+		if r.add(Link{}, n.Destination, source) {
+			r.link = n
 		}
-		return true
-	})
-	return all
+	case *ast.Image:
+		return !r.add(Link{Picture: true}, n.Destination, source) // its words are only text
+	case *ast.LinkReferenceDefinition:
+		if label := util.ToLinkReference(n.Label); !r.defined[label] { // the first one counts
+			r.defined[label] = r.add(Link{definition: true}, n.Destination, source)
+		}
+	case *ast.AutoLink:
+		if address := string(n.URL(source)); linkAddress.MatchString(address) && n.AutoLinkType == ast.AutoLinkURL {
+			r.addBare(address, n.Pos(), n.Pos()+len("<>")+len(address))
+		}
+	case *bare:
+		if n.Parent() != r.link {
+			r.addBare(string(source[n.from:n.to]), n.from, n.to)
+		}
+	}
+	return true
+}
+
+// add reports whether the address makes a link.
+func (r *linkReader) add(l Link, written, source []byte) bool {
+	l.Address, l.Written = unescape(written), string(written)
+	if !linkAddress.MatchString(l.Address) {
+		return false
+	}
+	l.from, l.to = placeOf(written, source)
+	if !l.Picture || pictureAddress.MatchString(l.Address) {
+		r.all = append(r.all, l)
+	}
+	return true
+}
+
+func (r *linkReader) addBare(address string, from, to int) {
+	r.all = append(r.all, Link{Address: address, Written: address, Bare: true, from: from, to: to})
 }
 
 // placeOf returns where an address is, or zeros. goldmark has no position for it, but returns a slice of the source.

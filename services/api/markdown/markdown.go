@@ -5,7 +5,7 @@
 // footnotes, formulas, <img>, <details> and bare addresses. Other HTML is text. Whatever a text holds, the
 // time is about linear in its length, and the memory is limited.
 //
-// Imports goldmark and the standard library. Knows nothing of storage or the network.
+// Imports goldmark, package frontmatter and the standard library. Knows nothing of storage or the network.
 package markdown
 
 import (

@@ -5,6 +5,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"noteworks.dev/services/api/frontmatter"
 )
 
 // Mention is a line that links to a person or a group.
@@ -24,12 +28,45 @@ const wordsBefore, wordsAfter = 200, 600
 
 var blockMarks = regexp.MustCompile(`^(?:[\s>|]|[-*+]\s|\d+[.)]\s|#{1,6}\s)*`)
 
+// Parsed has the tasks and mentions of a text, from one parse. A person in a property is not mentioned.
+type Parsed struct {
+	Tasks  []Task
+	source []byte
+	links  []Link
+}
+
+// Parse does not parse a text that has neither a box nor the address of a person or a group.
+func Parse(text string) Parsed {
+	if !mayMention(text) {
+		return Parsed{Tasks: Tasks(text)}
+	}
+	var p Parsed
+	links, tasks := newLinkReader(), newTaskReader()
+	walk(structure, frontmatter.Blank(text), func(n ast.Node, source []byte) bool {
+		p.source = source
+		tasks.visit(n, source)
+		return links.visit(n, source)
+	})
+	p.Tasks = tasks.all
+	p.links = slices.DeleteFunc(links.all, func(l Link) bool { return l.definition })
+	return p
+}
+
+func mayMention(text string) bool {
+	return strings.Contains(text, Person.path()) || strings.Contains(text, Group.path())
+}
+
 // Mentions returns up to limit mentions in their order. It does not parse a text without such an address.
-func Mentions(text string, limit int) (all []Mention) {
-	if !strings.Contains(text, Person.path()) && !strings.Contains(text, Group.path()) {
+func Mentions(text string, limit int) []Mention {
+	if !mayMention(text) {
 		return nil
 	}
-	links, tasks, source := Links(text), Tasks(text), sourceOf(text)
+	return Parse(text).Mentions(limit)
+}
+
+// Mentions returns up to limit mentions in their order.
+func (p Parsed) Mentions(limit int) (all []Mention) {
+	links, tasks, source := p.links, p.Tasks, p.source
 	slices.SortStableFunc(links, func(a, b Link) int { return a.from - b.from }) // references lead to their definition
 	seen := map[Mention]bool{}
 	line, counted := 1, 0

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/yuin/goldmark/ast"
+
+	"noteworks.dev/services/api/frontmatter"
 )
 
 // Span is the bytes [From:To] of a text.
@@ -54,28 +56,39 @@ func IsDay(text string) bool {
 }
 
 // Tasks returns the tasks that the reader shows, in their order. It does not parse a text without a box.
-func Tasks(text string) (all []Task) {
+func Tasks(text string) []Task {
 	if !anyBox.MatchString(text) {
 		return nil
 	}
-	heading, line, counted := "", 1, 0
-	items := itemWords{}
-	walk(structure, text, func(n ast.Node, source []byte) bool {
-		if n.Kind() == ast.KindHeading {
-			heading = wordsOf(n, source, Span{})
-		}
-		if isTask(n, source) {
-			t := readTask(n, source)
-			line += bytes.Count(source[counted:t.Paragraph.From], []byte("\n"))
-			counted = t.Paragraph.From
-			t.Line, t.Heading = line, heading
-			t.Parent = items.around(n, source)
-			items[n] = t.Words
-			all = append(all, t)
-		}
-		return n.Type() != ast.TypeInline
-	})
-	return all
+	r := newTaskReader()
+	walk(structure, frontmatter.Blank(text), r.visit)
+	return r.all
+}
+
+// taskReader collects tasks during a walk.
+type taskReader struct {
+	all           []Task
+	items         itemWords
+	heading       string
+	line, counted int // the line at that offset
+}
+
+func newTaskReader() *taskReader { return &taskReader{items: itemWords{}, line: 1} }
+
+func (r *taskReader) visit(n ast.Node, source []byte) bool {
+	if n.Kind() == ast.KindHeading {
+		r.heading = wordsOf(n, source, Span{})
+	}
+	if isTask(n, source) {
+		t := readTask(n, source)
+		r.line += bytes.Count(source[r.counted:t.Paragraph.From], []byte("\n"))
+		r.counted = t.Paragraph.From
+		t.Line, t.Heading = r.line, r.heading
+		t.Parent = r.items.around(n, source)
+		r.items[n] = t.Words
+		r.all = append(r.all, t)
+	}
+	return n.Type() != ast.TypeInline
 }
 
 // itemWords caches the words of list items.

@@ -8,6 +8,8 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
+
+	"noteworks.dev/services/api/frontmatter"
 )
 
 // Heading is a heading of a text.
@@ -21,7 +23,7 @@ type Heading struct {
 
 // Headings returns the headings that the reader shows.
 func Headings(text string) (all []Heading) {
-	walk(structure, text, func(n ast.Node, source []byte) bool {
+	walk(structure, frontmatter.Blank(text), func(n ast.Node, source []byte) bool {
 		if h, is := n.(*ast.Heading); is {
 			words := strings.Join(strings.Fields(string(h.Lines().Value(source))), " ")
 			all = append(all, Heading{Level: h.Level, Words: words, Offset: bytes.LastIndexByte(source[:h.Pos()], '\n') + 1})

@@ -821,6 +821,77 @@ paths:
           description: The task as it is now.
           content: { application/json: { schema: { $ref: "#/components/schemas/Task" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/properties:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: getProperties
+      summary: The properties of a note, which are its front matter
+      responses:
+        "200":
+          description: Those with a text or a list of texts.
+          content: { application/json: { schema: { $ref: "#/components/schemas/NoteProperties" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+    patch:
+      operationId: setProperty
+      summary: Set or remove one property (editor)
+      description: >-
+        An edit of the note that keeps the rest of its front matter. If the property no longer has the previous
+        value, the response is 409 `property-changed`. The same request again changes nothing.
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/PropertyChange" } } }
+      responses:
+        "200":
+          description: The properties as they are now.
+          content: { application/json: { schema: { $ref: "#/components/schemas/NoteProperties" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/rows:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listRows
+      summary: The children that one sees, with their properties, for a table or board
+      description: >-
+        `file.name`, `file.ctime` and `file.mtime` stand for the title and the times of creation and last change.
+        The rows follow a change of a text after a few seconds; the event `note.v1.PropertiesChanged` says when.
+      parameters:
+        - name: filter
+          in: query
+          description: >-
+            A JSON list of up to 10 conditions that must all hold, such as
+            `[{"property":"status","operator":"equals","value":"Done","not":true}]`. The other operators are
+            `contains` and `empty`.
+          schema: { type: string }
+        - name: sort
+          in: query
+          description: >-
+            A JSON list of up to 3 orders, such as `[{"property":"due","descending":true}]`. The order of the tree
+            decides last.
+          schema: { type: string }
+        - name: groupBy
+          in: query
+          description: A property. The response has its `groups`, and `limit` counts for each. There is no next page.
+          schema: { type: string }
+        - { $ref: "common.yaml#/components/parameters/Cursor" }
+        - { $ref: "common.yaml#/components/parameters/Limit" }
+      responses:
+        "200":
+          description: One page.
+          content: { application/json: { schema: { $ref: "#/components/schemas/RowList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/properties:
+    get:
+      operationId: listPropertyOffers
+      summary: The names and values of the properties of siblings that one sees, the most frequent first
+      parameters:
+        - name: parent
+          in: query
+          description: The note above them. Without it, they are the notes at the top.
+          schema: { type: string }
+      responses:
+        "200":
+          description: Up to 100 names with up to 50 values each, from the last 1,000 siblings with properties.
+          content: { application/json: { schema: { $ref: "#/components/schemas/PropertyOfferList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/webhooks:
     get:
       operationId: listWebhooks
@@ -1436,6 +1507,72 @@ components:
         ref: { type: string, maxLength: 64, description: As in the task. }
         done: { type: boolean }
         due: { type: string, maxLength: 10, description: "YYYY-MM-DD, or empty to remove the date." }
+    PropertyValue:
+      description: A text, or a list of texts.
+      oneOf: [{ type: string }, { type: array, items: { type: string } }]
+      x-go-type: frontmatter.Value
+      x-go-type-import: { path: noteworks.dev/services/api/frontmatter }
+    PropertyValues:
+      type: object
+      additionalProperties: { $ref: "#/components/schemas/PropertyValue" }
+    NoteProperties:
+      type: object
+      required: [version, properties]
+      properties:
+        version: { type: integer, format: int32, description: The version of the note that has them. }
+        properties: { $ref: "#/components/schemas/PropertyValues" }
+    PropertyChange:
+      type: object
+      description: It has either `value` or `remove`. `previous` is the present value, and is missing if there is none.
+      required: [name]
+      additionalProperties: false
+      properties:
+        name: { type: string, minLength: 1, maxLength: 100 }
+        value: { $ref: "#/components/schemas/PropertyValue" }
+        remove: { type: boolean }
+        previous: { $ref: "#/components/schemas/PropertyValue" }
+    Row:
+      type: object
+      required: [id, title, createdAt, updatedAt, version, properties, canEdit]
+      properties:
+        id: { type: string }
+        title: { type: string }
+        createdAt: { type: string, format: date-time }
+        updatedAt: { type: string, format: date-time }
+        version: { type: integer, format: int32, description: "The version that got these properties; 0 if none did." }
+        properties: { $ref: "#/components/schemas/PropertyValues" }
+        canEdit: { type: boolean, description: Whether one's role allows to change it. }
+    RowGroup:
+      type: object
+      required: [value, count, ids]
+      properties:
+        value: { type: string, description: Empty for the rows without one. A row with a list is in several groups. }
+        count: { type: integer }
+        ids: { type: array, items: { type: string }, description: "Its first rows, in order." }
+    RowList:
+      type: object
+      required: [items, count, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/Row" } }
+        count: { type: integer, description: The rows on all pages. }
+        groups:
+          description: With `groupBy`, up to 50, sorted by their values. Together they have up to 500 rows.
+          type: array
+          items: { $ref: "#/components/schemas/RowGroup" }
+        moreGroups: { type: boolean, description: Present and true if there are more than 50. }
+        nextCursor: { type: [string, "null"] }
+    PropertyOffer:
+      type: object
+      required: [name, list, values]
+      properties:
+        name: { type: string }
+        list: { type: boolean, description: Whether most of the siblings have a list. }
+        values: { type: array, items: { type: string } }
+    PropertyOfferList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/PropertyOffer" } }
     RevisionList:
       type: object
       required: [items, nextCursor]

@@ -24,7 +24,8 @@ func clusterBus(t testing.TB, servers []*server.Server, replicas int) *event.Bus
 
 func busAt(t testing.TB, address string, replicas int) *event.Bus {
 	t.Helper()
-	b, err := event.Connect(t.Context(), event.Config{URL: address, Name: "note", StreamReplicas: replicas}, telemetry.Discard())
+	b, err := event.Connect(t.Context(), event.Config{URL: address, Name: "note", StreamReplicas: replicas},
+		telemetry.Discard())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +61,8 @@ func replicas(t testing.TB, servers []*server.Server) (n int) {
 		}
 		info := stream.CachedInfo()
 		n = info.Config.Replicas
-		if info.Cluster == nil || info.Cluster.Leader == "" || info.Cluster.Desired != nil || len(info.Cluster.Replicas) != n-1 {
+		if info.Cluster == nil || info.Cluster.Leader == "" || info.Cluster.Desired != nil ||
+			len(info.Cluster.Replicas) != n-1 {
 			return fmt.Errorf("%d replicas are not there yet", n)
 		}
 		for _, r := range info.Cluster.Replicas {
@@ -115,7 +117,8 @@ func startClusterVia(t testing.TB, n int, via func(address string) string) []*se
 	servers := make([]*server.Server, n)
 	for i := range servers {
 		s, err := server.NewServer(&server.Options{
-			ServerName: fmt.Sprintf("nats-%d", i), Host: "127.0.0.1", Port: server.RANDOM_PORT, NoSigs: true, NoLog: true,
+			ServerName: fmt.Sprintf("nats-%d", i), Host: "127.0.0.1", Port: server.RANDOM_PORT, NoSigs: true,
+			NoLog:     true,
 			JetStream: true, StoreDir: t.TempDir(), JetStreamMaxStore: 1 << 40, JetStreamMaxMemory: 64 << 20,
 			Cluster: server.ClusterOpts{Name: "test", Host: "127.0.0.1", Port: ports[i], Advertise: routes[i].Host},
 			Routes:  routes,
@@ -133,7 +136,8 @@ func startClusterVia(t testing.TB, n int, via func(address string) string) []*se
 	within(t, func(context.Context) error {
 		for _, s := range servers {
 			if listens := s.ReadyForConnections(time.Second); !listens || !s.JetStreamIsCurrent() {
-				return fmt.Errorf("%s has not found the others: it listens: %v, and has %d routes", s.Name(), listens, s.NumRoutes())
+				return fmt.Errorf("%s has not found the others: it listens: %v, and has %d routes", s.Name(), listens,
+					s.NumRoutes())
 			}
 		}
 		return nil

@@ -118,6 +118,13 @@ type transport struct {
 
 func (t transport) CloseIdleConnections() { t.upstream.CloseIdleConnections() }
 
+type timeoutKey struct{}
+
+// WithLongerTimeout gives the calls with this context at least so much time, whatever Config.Timeout is.
+func WithLongerTimeout(ctx context.Context, atLeast time.Duration) context.Context {
+	return context.WithValue(ctx, timeoutKey{}, atLeast)
+}
+
 // calling adds to each call the token, the timeout, the retries and the translation of errors.
 type calling struct {
 	cfg       Config
@@ -128,7 +135,8 @@ type calling struct {
 func (c calling) WrapUnary(next connect.UnaryFunc) connect.UnaryFunc {
 	return func(ctx context.Context, req connect.AnyRequest) (connect.AnyResponse, error) {
 		c.authenticatedClient(req.Header())
-		limited, cancel := context.WithTimeout(ctx, c.cfg.Timeout)
+		atLeast, _ := ctx.Value(timeoutKey{}).(time.Duration)
+		limited, cancel := context.WithTimeout(ctx, max(c.cfg.Timeout, atLeast))
 		defer cancel()
 		hurried := sameDeadline(ctx, limited)
 		for try := 1; ; try++ {

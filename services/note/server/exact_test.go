@@ -12,6 +12,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/search"
 )
@@ -188,7 +189,7 @@ func TestASearchStopsWhenItsCallerHasGone(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() {
 		actor := note.Actor{Workspace: note.WorkspaceID(w.workspace), Person: note.PersonID(ann.id)}
-		slow := search.Selection{Words: `"often"`, Best: true, Window: note.Window{Limit: 50}}
+		slow := listing.Selection{Words: `"often"`, Best: true, Window: note.Window{Limit: 50}}
 		_, err := search.Notes{DB: w.database()}.List(ctx, actor, slow)
 		ended <- err
 	}()

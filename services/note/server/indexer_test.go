@@ -12,8 +12,10 @@ import (
 
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/note/internal/admission"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
-	"noteworks.dev/services/note/internal/search"
+	"noteworks.dev/services/note/server"
 )
 
 const countMarks = "select count(*) from note_search_queue"
@@ -27,6 +29,10 @@ func (w *world) pauseIndexing(of ...*person) (resume func()) {
 	}
 	return w.locks(`select pg_advisory_xact_lock(hashtextextended('index:' || w, 0)) from unnest($1::text[]) w`,
 		workspaces)
+}
+
+func (w *world) newIndexer() *index.Indexer {
+	return index.NewIndexer(w.database(), admission.New(w.database()), telemetry.Discard(), server.Extractors())
 }
 
 // turnsBefore counts the transactions that have written documents before that of a note.
@@ -99,7 +105,7 @@ func TestOtherReplicasIndexTheMarksOfOneThatIsGoneAlsoInAFrozenWorkspace(t *test
 	servicetest.Stop(t, w.srv)
 	w.db.Exec(t, "insert into freezes values ($1, true, 1)", w.workspace)
 	for range 2 {
-		servicetest.Start(t, search.NewIndexer(w.database(), telemetry.Discard()))
+		servicetest.Start(t, w.newIndexer())
 	}
 
 	resume()
@@ -182,8 +188,8 @@ func TestReindexingMarksAllNotesOfALargeWorkspace(t *testing.T) {
 	ann := w.person("Ann")
 	w.seeds(ann, 5_001)
 	w.pauseIndexing(ann)
-	indexer := search.NewIndexer(w.database(), telemetry.Discard())
-	if err := indexer.Reindex(t.Context(), note.WorkspaceID(w.workspace), search.Reindex{}); err != nil {
+	indexer := w.newIndexer()
+	if err := indexer.Reindex(t.Context(), note.WorkspaceID(w.workspace), index.Reindex{}); err != nil {
 		t.Fatal(err)
 	}
 	w.db.Await(t, "select count(distinct note_id) from note_search_queue", 5_001)

@@ -15,8 +15,8 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
-	"noteworks.dev/services/note/internal/search"
 )
 
 // indexed waits until the search index contains this version of the note.
@@ -230,7 +230,8 @@ func TestNotesAreIndexedAgainAfterAChangeOfTheRules(t *testing.T) {
 	if got := ann.finds("notizen"); len(got) > 0 {
 		t.Fatalf("the old index finds %q", got)
 	}
-	if err := w.database().In(t.Context(), note.WorkspaceID(w.workspace), func(tx *gorm.DB) error { return job.Add(tx, search.Reindex{}) }); err != nil {
+	reindex := func(tx *gorm.DB) error { return job.Add(tx, index.Reindex{}) }
+	if err := w.database().In(t.Context(), note.WorkspaceID(w.workspace), reindex); err != nil {
 		t.Fatal(err)
 	}
 	w.noJobs()

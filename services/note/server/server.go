@@ -39,12 +39,14 @@ import (
 	"noteworks.dev/services/note/internal/export"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/listen"
 	"noteworks.dev/services/note/internal/mark"
 	"noteworks.dev/services/note/internal/mcp"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/property"
 	"noteworks.dev/services/note/internal/rest"
 	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/rpc"
@@ -65,23 +67,24 @@ const name = "note"
 // Server is the service. Its lifecycle is New, Start once, Stop.
 type Server struct {
 	*program.Parts
-	cfg      Config
-	tel      *telemetry.Telemetry
-	db       *pg.DB
-	bus      *event.Bus
-	client   *http.Client
-	outbound *http.Client
-	keys     *auth.JWKS
-	outbox   *outbox.Outbox
-	people   *inbox.Inbox
-	search   *inbox.Inbox
-	groups   *inbox.Inbox
-	indexer  *search.Indexer
-	jobs     *job.Runner
-	public   *httpserver.Server
-	inner    *httpserver.Server
-	ops      *httpserver.Server
-	waiting  *program.Waiting
+	cfg       Config
+	tel       *telemetry.Telemetry
+	db        *pg.DB
+	bus       *event.Bus
+	client    *http.Client
+	outbound  *http.Client
+	keys      *auth.JWKS
+	outbox    *outbox.Outbox
+	people    *inbox.Inbox
+	search    *inbox.Inbox
+	groups    *inbox.Inbox
+	indexer   *index.Indexer
+	admission *admission.Controller
+	jobs      *job.Runner
+	public    *httpserver.Server
+	inner     *httpserver.Server
+	ops       *httpserver.Server
+	waiting   *program.Waiting
 }
 
 // Migrations returns the migrations of the service's database.
@@ -132,8 +135,14 @@ func (s *Server) listen(db *postgres.DB) {
 		Consumer: "note-search", Stream: event.StreamNote, Linger: searchLinger, Batch: searchBatch,
 		Idempotent: true, // handlers only mark notes, so repeating them is safe
 	}, s.tel)
-	s.indexer = search.NewIndexer(db, s.tel)
+	s.admission = admission.New(db)
+	s.indexer = index.NewIndexer(db, s.admission, s.tel, Extractors())
 	listen.RegisterSearch(s.search, s.indexer, s.webhooks(db))
+}
+
+// Extractors returns all that is indexed.
+func Extractors() index.Extractors {
+	return index.Extractors{search.Extractor(), notification.Extractor(), task.Extractor(), property.Extractor()}
 }
 
 func (s *Server) webhooks(db *postgres.DB) webhook.Webhooks {
@@ -145,7 +154,9 @@ func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	s.jobs = job.NewRunner(s.db, s.tel)
 	s.jobs.Hold = backup.Holds
 	notifications := notification.Notifications{DB: db}
-	old := cleanup.Cleanup{DB: db, Storage: contents, TrashRetention: s.cfg.TrashRetention, Log: s.tel.Log}
+	old := cleanup.Cleanup{
+		DB: db, Storage: contents, Indexes: Extractors(), TrashRetention: s.cfg.TrashRetention, Log: s.tel.Log,
+	}
 
 	job.Handle(s.jobs, job.Short, notifications.NotifyGroups)
 	job.Handle(s.jobs, job.Short, notifications.Remind)
@@ -180,7 +191,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	cfg := s.cfg
 	s.keys = auth.NewJWKS(strings.TrimSuffix(cfg.User.URL, "/")+"/.well-known/jwks.json", s.client, cfg.Now)
 	files, trees := file.Store{DB: db, Storage: contents}, tree.Trees{DB: db, Links: users}
-	admit := admission.New(db)
+	admit := s.admission
 	api := rest.API{
 		Notes: access.Notes{DB: db}, Typing: typing.NewQueue(db), Rewrite: rewrite.Notes{DB: db}, Search: search.Notes{DB: db}, History: history.History{DB: db},
 		Shares: share.Shares{DB: db, Users: users}, Marks: mark.Marks{DB: db}, Trash: trash.Trash{DB: db, Trees: trees},
@@ -189,10 +200,12 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Admission: admit, Export: &export.Exporter{DB: db, Files: files, Admission: admit},
 		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 		Identities: &dataid.Store{DB: s.db}, Now: db.Now, Tasks: task.Tasks{DB: db},
+		Properties: property.Properties{DB: db, Admission: admit},
 	}
 	api.MCP = (&mcp.Tools{
 		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,
-		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Tasks: api.Tasks, Admission: admit, Telemetry: s.tel,
+		Trash: api.Trash, Trees: api.Trees, Threads: api.Threads, Tasks: api.Tasks, Properties: api.Properties,
+		Admission: admit, Telemetry: s.tel,
 	}).Handler()
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),

@@ -9,6 +9,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/task"
 )
@@ -152,7 +153,8 @@ func TestADeletedNoteLeavesNoTasksBehind(t *testing.T) {
 	requireNoRows()
 
 	w.db.Exec(t, `insert into tasks values ($1, $2, 1, false, 'infinity', 'Late', '')`, w.workspace, gone.Id)
-	if err := (task.Tasks{DB: w.database()}).ForgetDeleted(t.Context(), note.WorkspaceID(w.workspace)); err != nil {
+	indexes := index.Extractors{task.Extractor()}
+	if err := indexes.ForgetDeleted(t.Context(), w.database(), note.WorkspaceID(w.workspace)); err != nil {
 		t.Fatal(err)
 	}
 	requireNoRows()

@@ -63,6 +63,8 @@ func (o operation) body() any {
 		return map[string]any{"parentId": nil}
 	case o.method == "PATCH" && strings.HasSuffix(o.path, "/tasks"):
 		return map[string]any{"ref": "1.1.1.0000000000000000", "done": true}
+	case o.method == "PATCH" && strings.HasSuffix(o.path, "/properties"):
+		return map[string]any{"name": "status", "value": "Done"}
 	case strings.HasSuffix(o.path, "/time-zone"):
 		return map[string]any{"timeZone": "Europe/Berlin"}
 	case strings.HasSuffix(o.path, "/owner"):

@@ -26,14 +26,18 @@ func (l *listing) flags(c *cobra.Command) {
 
 func (s *session) ls() *cobra.Command {
 	var (
-		l   listing
-		top bool
+		l               listing
+		top, properties bool
+		where           []string
 	)
 	c := &cobra.Command{
 		Use: "ls [NOTE]", Short: "list the latest notes, or those below a note", Args: cobra.MaximumNArgs(1), ValidArgsFunction: s.completeNote,
 		RunE: s.signedIn(func(ctx context.Context, a *api, args []string) (err error) {
 			var parent string
+			withRows := properties || len(where) > 0
 			switch {
+			case withRows && (len(args) == 0 || l.tag != ""):
+				return command.Misused("--properties and --where need a note, and take no --tag")
 			case top && len(args) > 0:
 				return command.Misused("give --top or a note, not both")
 			case top:
@@ -43,11 +47,16 @@ func (s *session) ls() *cobra.Command {
 					return err
 				}
 			}
+			if withRows {
+				return s.listRows(ctx, a, parent, where, l.limit)
+			}
 			return s.list(ctx, a, url.Values{"parent": {parent}}, l)
 		}),
 	}
 	l.flags(c)
 	c.Flags().BoolVar(&top, "top", false, "list the notes at the top of your trees")
+	c.Flags().BoolVar(&properties, "properties", false, "also print the properties of the notes below NOTE")
+	c.Flags().StringArrayVar(&where, "where", nil, "only the notes below NOTE with this `NAME=VALUE`; can be repeated")
 	return c
 }
 

@@ -32,7 +32,7 @@ func Commands(env Env) []*cobra.Command {
 	s := &session{Env: env}
 	all := []*cobra.Command{
 		s.login(), s.logout(), s.ls(), s.search(), s.tasks(), s.cat(),
-		s.create(), s.append(), s.edit(), s.pull(), s.importNotes(),
+		s.create(), s.append(), s.edit(), s.set(), s.pull(), s.importNotes(),
 	}
 	for _, c := range all {
 		c.GroupID = command.ForWriters

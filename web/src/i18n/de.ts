@@ -198,6 +198,7 @@ const de: typeof en = {
     body: 'Text der Notiz',
     nothing: 'Diese Notiz ist leer.',
     tags: 'Schlagwörter',
+    addProperty: 'Eigenschaft hinzufügen',
     addTag: 'Schlagwort',
     removeTag: 'Schlagwort {tag} entfernen',
     tooManyTags: 'Eine Notiz hat höchstens 32 Schlagwörter.',

@@ -196,6 +196,7 @@ export default {
     body: 'Text of the note',
     nothing: 'This note is empty.',
     tags: 'Tags',
+    addProperty: 'Add a property',
     addTag: 'Add a tag',
     removeTag: 'Remove tag {tag}',
     tooManyTags: 'A note has at most 32 tags.',

@@ -11,14 +11,17 @@ import linkDe from './link/de'
 import linkEn from './link/en'
 import pagesDe from './pages/de'
 import pagesEn from './pages/en'
+import propertiesDe from './properties/de'
+import propertiesEn from './properties/en'
 import tasksDe from './tasks/de'
 import tasksEn from './tasks/en'
 
 type Tree = { [key: string]: string | Tree }
 
 /** All texts, also those that load with a part of the app or with the page for public links. */
-const all = { ...en, ...pagesEn, ...tasksEn, reader: { ...en.reader, ...linkEn }, editor: editorEn }
-const allGerman = { ...de, ...pagesDe, ...tasksDe, reader: { ...de.reader, ...linkDe }, editor: editorDe }
+const all = { ...en, ...pagesEn, ...tasksEn, ...propertiesEn, reader: { ...en.reader, ...linkEn }, editor: editorEn }
+const allGerman = { ...de, ...pagesDe, ...tasksDe, ...propertiesDe, reader: { ...de.reader, ...linkDe },
+  editor: editorDe }
 
 const flat = (tree: Tree, path = ''): [string, string][] =>
   Object.entries(tree).flatMap(([key, value]) =>

@@ -41,11 +41,11 @@ func knowsLimits(route string) bool {
 		part, _, _ := strings.Cut(rest, "/")
 		return slices.Contains([]string{
 			"restore", "move", "restricted", "path", "public", "duplicate", "pin", "archive", "shares", "groups", "revisions", "changes", "threads", "files",
-			"tasks",
+			"tasks", "properties", "rows",
 		}, part)
 	}
 	return slices.Contains([]string{
 		"/api/v1/notes", "/api/v1/notes/{id}", "/api/v1/files/{fileId}", "/api/v1/export", "/api/v1/import", "/api/v1/import/deleted", "/api/v1/titles", "/api/v1/tags",
-		"/api/v1/tasks",
+		"/api/v1/tasks", "/api/v1/properties",
 	}, route)
 }

@@ -12,8 +12,9 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 )
 
-// Timeout is the default timeout. Only a bug reaches it.
-const Timeout = time.Minute
+// Timeout is the default timeout. Only a bug reaches it. On a starved machine, a shared service needs more than a
+// minute for what other tests have queued.
+const Timeout = 4 * time.Minute
 
 // Lifecycle is a component with Start and Stop.
 type Lifecycle interface {

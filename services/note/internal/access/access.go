@@ -9,8 +9,8 @@
 //   - Reading needs no recursion. Each note names its scope, and scope_roles has all roles that hold
 //     there. Only a Branch changes them, under the lock of its tree.
 //
-// The migration access_functions has the SQL functions, such as roles_in and notes_of. The Go functions
-// that return SQL take SQL, too: a placeholder or a column, never input.
+// The migrations access_functions and query_functions have the SQL functions, such as roles_in and notes_of. The
+// Go functions that return SQL take SQL, too: a placeholder or a column, never input.
 package access
 
 // Role returns SQL for the role of a person in a note, as a note.Role. It ignores the trash.
@@ -22,21 +22,9 @@ func Role(id, person string) string {
 func Sees(id, person string) string { return Role(id, person) + ` > 0` }
 
 // IsShared returns the condition that others than the owner have a role in a note.
-func IsShared(id string) string { return holds(id, "held.role < 4") }
-
-// IsPrivate returns the condition that a person is the only one with a role in a note.
-func IsPrivate(id, person string) string { return isAlone(scopeOf(id), person) }
-
-// PrivateNotes returns a query for the ids of the notes that meet IsPrivate.
-func PrivateNotes(person string) string {
-	return `select place.note_id from scopes_of(` + person + `, true) mine,
-		lateral (select note_id from places where own(workspace_id) and scope_id = mine.scope_id offset 0) place
-	where ` + isAlone("mine.scope_id", person)
-}
-
-func isAlone(scope, person string) string {
-	return `coalesce((select bool_and(held.principal_id = ` + person + `) from scope_roles held
-		where own(held.workspace_id) and held.scope_id = ` + scope + `), false)`
+func IsShared(id string) string {
+	return `coalesce((select true from scope_roles held where own(held.workspace_id) and held.role < 4
+		and held.scope_id = ` + scopeOf(id) + ` limit 1), false)`
 }
 
 // SeenByOthers returns the condition that an active person other than the owner sees a note now. In the
@@ -46,14 +34,6 @@ func SeenByOthers(id string) string {
 	where own(seen.workspace_id) and seen.id = ` + id + ` and reader.id <> seen.owner_id
 		and (seen.trashed_at is null or reader.id = seen.trashed_by)
 		and (select who.active from people who where own(who.workspace_id) and who.id = reader.id))`
-}
-
-// IsForGroup returns the condition that a group or everybody has a role in a note.
-func IsForGroup(id string) string { return holds(id, "held.is_group") }
-
-func holds(id, condition string) string {
-	return `coalesce((select true from scope_roles held
-		where own(held.workspace_id) and held.scope_id = ` + scopeOf(id) + ` and ` + condition + ` limit 1), false)`
 }
 
 func scopeOf(id string) string {

@@ -49,7 +49,7 @@ func walk(id, step string) string {
 const up, down = `next.note_id = walked.parent_id`, `next.parent_id = walked.note_id`
 
 // Ancestors returns a query for a note and all notes above it (note_id, steps).
-func Ancestors(id string) string { return walk(id, up) }
+func Ancestors(id string) string { return `select * from ancestors_of(` + id + `)` }
 
 // Sources returns a query for the notes (note_id, steps) whose grants hold in a note: itself and those above it,
 // up to a restricted one.
@@ -57,15 +57,7 @@ func Sources(id string) string { return walk(id, up+` and not walked.restricted`
 
 // Below returns a query for a note and the notes below it (note_id, parent_id), as far as a person sees them. A note
 // whose parent they do not see is not among them.
-func Below(id, person string) string {
-	return walk(id, down+` and (next.scope_id = walked.scope_id or `+Sees("next.note_id", person)+`)`)
-}
-
-// IsBelow returns the condition that a note, which the person sees, is among those of Below for top.
-func IsBelow(id, top, person string) string {
-	step := up + ` and (next.scope_id = walked.scope_id or ` + Sees("next.note_id", person) + `)`
-	return `exists (select from (` + walk(id, step) + `) above where above.note_id = ` + top + `)`
-}
+func Below(id, person string) string { return `select * from branch_of(` + id + `, ` + person + `)` }
 
 func readPlaces(tx *gorm.DB, query string, args ...any) ([]Place, error) {
 	all, err := postgres.Rows(tx, func(s postgres.Scanner) (p Place, err error) {

@@ -46,16 +46,8 @@ func ViewColumns(person string) string {
 	` + directory.Name("n.owner_id") + `, ` + directory.Name("n.updated_by") + `, ` + directory.Name(person) + `, ` + directory.Name(author) + `,
 	` + place(`here.parent_id is not null`) + `, ` + place(`here.restricted`) + `,
 	` + place(`case when here.parent_id is not null and `+Shown("here.parent_id", person)+` then here.parent_id end`) + `,
-	` + HasChildren(person) + `,
+	(select * from has_children(n.id, n.trashed_at is not null, ` + person + `)),
 	coalesce(n.credit -> 'assistant' = 'true' and (n.credit ->> 'version')::int = n.version, false)`
-}
-
-// HasChildren returns the condition that a person sees a child of the note n.
-func HasChildren(person string) string {
-	return `coalesce((select true from places child
-		where own(child.workspace_id) and child.parent_id = n.id and ` + Shown("child.note_id", person) + ` and (
-		select it.trashed_at is null or n.trashed_at is not null and it.trashed_with is not null from notes it
-		where own(it.workspace_id) and it.id = child.note_id) limit 1), false)`
 }
 
 // ViewFields returns where to scan ViewColumns.

@@ -11,7 +11,7 @@ import (
 
 // Within returns the condition that a note is top or below it.
 func Within(id, top string) string {
-	return `exists (select from (` + walk(id, up) + `) above where above.note_id = ` + top + `)`
+	return `exists (select from ancestors_of(` + id + `) above where above.note_id = ` + top + `)`
 }
 
 // narrow applies an actor's restrictions to a note in which they have a role.

@@ -27,7 +27,7 @@ const (
 // maxMemory applies to a process without a memory limit.
 const maxMemory = 512 << 20
 
-// newMemory leaves three fifths to the indexer, to requests without a reservation, and to garbage.
+// newMemory leaves three fifths to work without a reservation, and to garbage.
 func newMemory() *fairqueue.Queue {
 	limit := debug.SetMemoryLimit(-1) // a negative value only reads it
 	return fairqueue.New(fairqueue.Config{Name: "memory", Capacity: int(min(limit/5*2, maxMemory))})
@@ -42,9 +42,9 @@ func (c *Controller) Reserve(ctx context.Context, work Work, bytes int) (release
 	return c.memory.Acquire(ctx, int(work)*bytes)
 }
 
-// ReserveForNote is Reserve for merging a text of so many bytes with a note, whichever is larger.
+// ReserveForNote is Reserve for a note or a text of so many bytes, whichever is larger.
 func (c *Controller) ReserveForNote(
-	ctx context.Context, actor note.Actor, id note.ID, bytes int,
+	ctx context.Context, work Work, actor note.Actor, id note.ID, bytes int,
 ) (release func(), err error) {
 	stored, err := postgres.Get(ctx, c.db, actor.Workspace, func(tx *gorm.DB) (size int, err error) {
 		err = access.VisibleNote(tx, actor, id).Select("octet_length(body)").Scan(&size).Error
@@ -53,7 +53,7 @@ func (c *Controller) ReserveForNote(
 	if err != nil {
 		return nil, fmt.Errorf("read the size of note %s: %w", id, err)
 	}
-	return c.Reserve(ctx, Merging, max(bytes, stored))
+	return c.Reserve(ctx, work, max(bytes, stored))
 }
 
 // ReserveForCopies is Reserve for holding texts of total bytes, which are parsed one at a time.

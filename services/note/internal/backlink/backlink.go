@@ -11,9 +11,9 @@ import (
 
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/admission"
+	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
-	"noteworks.dev/services/note/internal/search"
 )
 
 // Query returns the words that find the candidates.
@@ -22,8 +22,8 @@ func Query(to note.ID) string { return "n/" + string(to) }
 // Filter returns those of the hits for Query that link to the note. It holds one text in memory at a time.
 func Filter(
 	ctx context.Context, db *postgres.DB, memory *admission.Controller,
-	actor note.Actor, to note.ID, hits []search.Item,
-) (linking []search.Item, _ error) {
+	actor note.Actor, to note.ID, hits []listing.Item,
+) (linking []listing.Item, _ error) {
 	for _, hit := range hits {
 		body, err := postgres.Get(ctx, db, actor.Workspace, func(tx *gorm.DB) (string, error) {
 			n, _, err := postgres.Take[postgres.Note](tx.Select("body").Where("id = ?", hit.ID))

@@ -37,6 +37,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"task_notes":               "indexed again",
 		"tasks":                    "likewise",
 		"task_assignees":           "likewise",
+		"note_properties":          "likewise",
 		"note_mentions":            "likewise",
 		"notifications.version":    "it leads to a row of note_mentions",
 		"followed_changes":         "a restore sends no notifications",

@@ -19,9 +19,9 @@ import (
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/export"
 	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
-	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/storage"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/webhook"
@@ -52,7 +52,7 @@ func (a Archive) Describe(ctx context.Context, _, workspace string) (d transfer.
 		if d.Data, err = dataid.Read(tx, workspace); err != nil {
 			return err
 		}
-		if d.Indexing, err = search.IsRestoring(tx); err != nil {
+		if d.Indexing, err = index.IsRestoring(tx); err != nil {
 			return err
 		}
 		d.HasWebhooks, err = webhook.Any(tx)

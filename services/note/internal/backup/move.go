@@ -7,7 +7,7 @@ import (
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/pgcopy"
 	"noteworks.dev/services/note/internal/directory"
-	"noteworks.dev/services/note/internal/search"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/webhook"
 )
 
@@ -27,7 +27,7 @@ func Moved() []pgcopy.Table {
 // Holds is for job.Runner.Hold. The target of a move builds its search index before it opens, and the source
 // stays frozen while it is deleted.
 func Holds(tx *gorm.DB, j job.Job) (bool, error) {
-	if _, indexes := j.(search.Reindex); indexes {
+	if _, indexes := j.(index.Reindex); indexes {
 		return false, nil
 	}
 	if frozen, err := freeze.Is(tx); err != nil || !frozen {

@@ -19,9 +19,9 @@ import (
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
-	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/storage"
 	"noteworks.dev/services/note/internal/usage"
 )
@@ -69,7 +69,7 @@ func derive(tx *gorm.DB, workspace note.WorkspaceID, hasUses bool) error {
 	if _, err := postgres.Exec(tx, `select repair_deleted_notes()`); err != nil {
 		return fmt.Errorf("retire the ids of deleted notes: %w", err)
 	}
-	if err := search.Restored(tx); err != nil {
+	if err := index.Restored(tx); err != nil {
 		return fmt.Errorf("index the notes: %w", err)
 	}
 	if _, err := usage.Correct(tx, workspace); err != nil {

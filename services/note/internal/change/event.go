@@ -98,6 +98,9 @@ type Discussed struct {
 	Notices  []notification.Notice
 }
 
+// PropertiesSet means that the index has other properties for the note. It accompanies a Changed.
+type PropertiesSet struct{}
+
 func (Created) isEvent()              {}
 func (Changed) isEvent()              {}
 func (Trashed) isEvent()              {}
@@ -113,6 +116,7 @@ func (OwnershipTransferred) isEvent() {}
 func (OwnerRemoved) isEvent()         {}
 func (AccessRequested) isEvent()      {}
 func (Discussed) isEvent()            {}
+func (PropertiesSet) isEvent()        {}
 
 // outcome is what follows from a domain event.
 type outcome struct {
@@ -193,6 +197,8 @@ func outcomeOf(in note.WorkspaceID, n *note.Access, holders access.Holders, happ
 			o.events = append(o.events, to(holders, m)...)
 		}
 		o.notices = f.Notices
+	case PropertiesSet:
+		o.events = to(holders, &notev1.PropertiesChanged{NoteId: id})
 	}
 	return o, err
 }

@@ -32,7 +32,7 @@ func created(a *note.Access) *notev1.NoteCreated {
 		UpdatedAt: timestamppb.New(a.UpdatedAt), ParentId: string(a.Parent),
 	}
 	if m.BodyOmitted = len(a.Body) > MaxEventBody; m.BodyOmitted {
-		m.Excerpt = excerpt(a.Body)
+		m.Excerpt = note.Excerpt(a.Body)
 	} else {
 		m.Body = a.Body
 	}
@@ -45,7 +45,7 @@ func changed(a *note.Access, c Changed) (*notev1.NoteChanged, error) {
 	}
 	if c.Body != nil {
 		if m.BodyOmitted = c.Typed || len(*c.Body) > MaxEventBody; m.BodyOmitted {
-			m.Excerpt = excerpt(*c.Body)
+			m.Excerpt = note.Excerpt(*c.Body)
 		} else {
 			m.Body = c.Body
 		}
@@ -79,10 +79,8 @@ func editsForEvent(edits []edit.Edit) ([]*notev1.TextEdit, error) {
 
 func entryOf(a *note.Access) *notev1.Entry {
 	return &notev1.Entry{
-		Title: a.Title, Excerpt: excerpt(a.Body), Tags: a.Tags, OwnerId: string(a.Owner), OwnerName: a.OwnerName,
+		Title: a.Title, Excerpt: note.Excerpt(a.Body), Tags: a.Tags, OwnerId: string(a.Owner), OwnerName: a.OwnerName,
 		CreatedAt: timestamppb.New(a.CreatedAt), UpdatedAt: timestamppb.New(a.UpdatedAt),
 		UpdatedBy: string(a.UpdatedBy), UpdatedByName: a.UpdatedByName, CreatedBy: string(a.CreatedBy), CreatedByName: a.CreatedByName,
 	}
 }
-
-func excerpt(body string) string { return note.Beginning(body, note.ExcerptLength) }

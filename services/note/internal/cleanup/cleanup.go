@@ -21,11 +21,11 @@ import (
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/storage"
-	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 	"noteworks.dev/services/note/internal/typing"
@@ -35,6 +35,7 @@ import (
 
 // Cleanup runs the jobs.
 type Cleanup struct {
+	Indexes index.Extractors
 	DB      *postgres.DB
 	Storage *storage.Storage
 	// TrashRetention is how long notes stay in the trash of a workspace whose policy does not set it.
@@ -63,7 +64,7 @@ func (c Cleanup) DeleteOld(ctx context.Context, in note.WorkspaceID, _ DeleteOld
 		typing.ForgetKeys(ctx, c.DB, in),
 		notification.Notifications{DB: c.DB}.ForgetOld(ctx, in),
 		thread.Threads{DB: c.DB}.MoveAnchors(ctx, in),
-		task.Tasks{DB: c.DB}.ForgetDeleted(ctx, in),
+		c.Indexes.ForgetDeleted(ctx, c.DB, in),
 		past.ForgetEdits(ctx, in),
 		webhook.Webhooks{DB: c.DB}.ForgetOld(ctx, in),
 		file.Store{DB: c.DB}.ForgetUnused(ctx, in),

@@ -3,8 +3,8 @@
 //
 // It guarantees:
 //   - It holds one note and one piece of a file in memory, however many there are.
-//   - Each note begins with its title, tags, dates, id, position, marks and comments, from which an import
-//     restores them. Its children are in a folder of its name.
+//   - Each note begins with its title, tags, dates, id, position, marks, comments and properties, from which
+//     an import restores them. Its children are in a folder of its name.
 //   - An export is in the workspace's audit log before its first byte is written.
 //   - Only what does not exist for the person is left out. After any other error the zip file has no end.
 //   - Every system can unpack the names, and no two of them are equal.
@@ -106,7 +106,7 @@ func (a *Archive) writeNote(ctx context.Context, z *zip.Writer, n *note.Access) 
 	if err != nil {
 		return err
 	}
-	if _, err := io.WriteString(w, frontMatter(n, a.positions[n.ID], threads)+body); err != nil {
+	if _, err := io.WriteString(w, withFrontMatter(n, a.positions[n.ID], threads, body)); err != nil {
 		return err
 	}
 	for _, f := range files {

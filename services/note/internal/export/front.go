@@ -3,9 +3,13 @@ package export
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 
+	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/thread"
 )
@@ -24,10 +28,37 @@ type comment struct {
 	Text string    `json:"text"`
 }
 
-// frontMatter is a block of YAML. Its texts and comments are JSON, which is also YAML.
-func frontMatter(n *note.Access, position int, threads []thread.Thread) string {
+// prefix keeps a property apart from the export's own key of that name. An import removes it again.
+const prefix = "property_"
+
+var ownKey = regexp.MustCompile(`(?i)^(?:` + prefix + `)*` +
+	`(?:id|title|tags|position|owner|pinned|archived|created|updated|comments)$`)
+
+// withFrontMatter returns a body with one block: the export's own keys, and then the note's.
+func withFrontMatter(n *note.Access, position int, threads []thread.Thread, body string) string {
+	block := frontmatter.Find(body)
+	return "---\n" + ownKeys(n, position, threads) + prefixed(block) + "---\n\n" + body[len(block.Text):]
+}
+
+// prefixed returns the lines between the fences of a block, with a prefix for each ownKey.
+func prefixed(block frontmatter.Block) string {
+	if block.Text == "" {
+		return ""
+	}
+	lines := block.Text[:block.End()]
+	for _, e := range slices.Backward(block.Entries) {
+		if ownKey.MatchString(e.Name) {
+			at := e.From + strings.Index(lines[e.From:], e.Name) // behind a quote
+			lines = lines[:at] + prefix + lines[at:]
+		}
+	}
+	_, lines, _ = strings.Cut(edit.PlainBreaks(lines), "\n")
+	return lines
+}
+
+// ownKeys writes texts and comments as JSON, which is also YAML.
+func ownKeys(n *note.Access, position int, threads []thread.Thread) string {
 	var b strings.Builder
-	b.WriteString("---\n")
 	fmt.Fprintf(&b, "id: %s\n", n.ID)
 	fmt.Fprintf(&b, "title: %s\n", asJSON(n.Title))
 	if len(n.Tags) > 0 {
@@ -60,7 +91,6 @@ func frontMatter(n *note.Access, position int, threads []thread.Thread) string {
 		}
 		fmt.Fprintf(&b, "  - %s\n", asJSON(one))
 	}
-	b.WriteString("---\n\n")
 	return b.String()
 }
 

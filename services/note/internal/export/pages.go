@@ -32,5 +32,5 @@ func (p *Pages) Share(id file.ID, path string) { p.files[string(id)] = path }
 // working links.
 func (p *Pages) Write(n *note.Access, threads []thread.Thread) (path, text string) {
 	path = p.paths[n.ID]
-	return path, frontMatter(n, p.positions[n.ID], threads) + p.relink(path, n.Body, func(string) {})
+	return path, withFrontMatter(n, p.positions[n.ID], threads, p.relink(path, n.Body, func(string) {}))
 }

@@ -19,10 +19,10 @@ import (
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
-	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
 	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/typing"
@@ -110,7 +110,7 @@ func registerWorkspaces(in *inbox.Inbox, db *postgres.DB) {
 		}
 		languages := strings.Join(e.GetPolicy().GetSearchLanguages(), ",")
 		if languages != was.SearchLanguages && e.GetVersion() > was.Version {
-			if err := job.Add(tx.DB, search.Reindex{}); err != nil {
+			if err := job.Add(tx.DB, index.Reindex{}); err != nil {
 				return err
 			}
 		}

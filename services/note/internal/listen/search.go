@@ -6,9 +6,9 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/inbox"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
-	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/webhook"
 )
 
@@ -17,11 +17,11 @@ const indexEvery = 3 * time.Second
 
 // RegisterSearch marks notes for the indexer from the note service's own events, and passes these on to
 // webhooks and followers. A consumer of their own would read every key press once more.
-func RegisterSearch(in *inbox.Inbox, indexer *search.Indexer, hooks webhook.Webhooks) {
+func RegisterSearch(in *inbox.Inbox, indexer *index.Indexer, hooks webhook.Webhooks) {
 	dispatch := dispatcher(hooks)
 	mark := func(ctx context.Context, tx inbox.Tx, e noteChange, version int32) error {
-		m := search.NewMark(ctx, note.ID(e.GetNoteId()), note.PersonID(e.GetActorId()), version)
-		inbox.Gather(tx, m, func(tx inbox.Tx, all []search.Mark) error { return indexer.Enqueue(tx.DB, all) })
+		m := index.NewMark(ctx, note.ID(e.GetNoteId()), note.PersonID(e.GetActorId()), version)
+		inbox.Gather(tx, m, func(tx inbox.Tx, all []index.Mark) error { return indexer.Enqueue(tx.DB, all) })
 		return nil
 	}
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteCreated) error {
@@ -48,7 +48,7 @@ func RegisterSearch(in *inbox.Inbox, indexer *search.Indexer, hooks webhook.Webh
 	})
 	// Removes entries that were added while the workspace was being deleted.
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, _ *notev1.WorkspaceCleared) error {
-		return search.IndexIn(tx.DB, workspaceOf(tx)).Clear()
+		return indexer.Clear(tx.DB)
 	})
 	// These events do not change the index: it contains no permissions, places, marks or trash.
 	inbox.On(in, func(ctx context.Context, tx inbox.Tx, e *notev1.NoteTrashed) error {
@@ -75,6 +75,7 @@ func RegisterSearch(in *inbox.Inbox, indexer *search.Indexer, hooks webhook.Webh
 	inbox.Ignore[*notev1.NotificationsAdded](in)
 	inbox.Ignore[*notev1.NotificationsMissed](in)
 	inbox.Ignore[*notev1.TasksChanged](in)
+	inbox.Ignore[*notev1.PropertiesChanged](in)
 }
 
 // recordChange passes a version on to the followers of its note, at the end of the transaction.

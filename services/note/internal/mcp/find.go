@@ -84,8 +84,8 @@ func (t *Tools) list(ctx context.Context, actor note.Actor, params noterest.List
 			ID: i.ID, Title: i.Title, Excerpt: i.Excerpt, UpdatedAt: stamp(i.UpdatedAt), Tags: i.Tags, Parent: i.Parent, HasChildren: i.HasChildren,
 			Archived: i.Marks.Archived,
 		}
-		if i.Hit != nil {
-			n.Section, n.MissingWords = i.Hit.Heading, i.Hit.Missing
+		if match := page.Matches[i.ID]; match != nil {
+			n.Section, n.MissingWords = match.Heading, match.Missing
 		}
 		out.Notes = append(out.Notes, n)
 	}

@@ -23,6 +23,7 @@ import (
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
+	"noteworks.dev/services/note/internal/property"
 	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/task"
@@ -34,17 +35,18 @@ import (
 
 // Tools has what the tools use. All fields must be set.
 type Tools struct {
-	Admission *admission.Controller
-	Notes     access.Notes
-	Typing    *typing.Queue
-	Rewrite   rewrite.Notes
-	Search    search.Notes
-	History   history.History
-	Trash     trash.Trash
-	Trees     tree.Trees
-	Threads   thread.Threads
-	Tasks     task.Tasks
-	Telemetry *telemetry.Telemetry
+	Admission  *admission.Controller
+	Notes      access.Notes
+	Typing     *typing.Queue
+	Rewrite    rewrite.Notes
+	Search     search.Notes
+	Properties property.Properties
+	History    history.History
+	Trash      trash.Trash
+	Trees      tree.Trees
+	Threads    thread.Threads
+	Tasks      task.Tasks
+	Telemetry  *telemetry.Telemetry
 }
 
 const instructions = `Notes are Markdown, in trees. People may type in a note while you work: read it, then name the words to change, with the version that you read. ` +
@@ -67,6 +69,8 @@ func (t *Tools) Handler() http.Handler {
 	add(s, toRead, "read_note", "Read a note. Of a long one you get the beginning and an outline; then ask for a section.", t.readNote)
 	add(s, toRead, "list_comments", "List the open comments and suggestions on a note.", t.listComments)
 	add(s, toRead, "list_tasks", "List tasks from all notes, earliest date (YYYY-MM-DD) first.", t.listTasks)
+	add(s, toRead, "list_properties", "List the children of a note with their properties, as its table or board does.",
+		t.listProperties)
 	add(s, toRead, "note_history", "List who changed a note and when, newest first. read_note reads one of these versions.", t.noteHistory)
 	add(s, toComment, "add_comment", "Comment on words of a note or on the whole note, or reply in a thread.", t.addComment)
 	add(s, toComment, "suggest_edit", "Like edit_note, but the text stays as it is until a person accepts each edit.", t.suggestEdit, idempotent)
@@ -74,6 +78,8 @@ func (t *Tools) Handler() http.Handler {
 	add(s, toWrite, "edit_note", "Replace words in a note. All edits apply or none, merged with what others typed since your version. "+
 		"If somebody changed the same words, the error shows them.", t.editNote, idempotent, destructive)
 	add(s, toWrite, "append_to_note", "Add text to the end of a note.", t.appendToNote)
+	add(s, toWrite, "set_property", "Set or remove one property of a note. Refused if it has changed meanwhile.",
+		t.setProperty, idempotent, destructive)
 	add(s, toWrite, "move_note", "Move a note with all below it. Refused if more people could then see or change it.", t.moveNote, idempotent, destructive)
 	add(s, toWrite, "trash_note", "Move a note with all below it to the trash, from where a person can restore it.", t.trashNote, idempotent, destructive)
 
@@ -172,7 +178,9 @@ func assistant(ctx context.Context, n need) (note.Actor, error) {
 }
 
 // reserveMemory reserves enough for the arguments of a call, and for the note that they name.
-func (s *server) reserveMemory(ctx context.Context, actor note.Actor, call *sdk.CallToolParamsRaw) (release func(), err error) {
+func (s *server) reserveMemory(
+	ctx context.Context, actor note.Actor, call *sdk.CallToolParamsRaw,
+) (release func(), err error) {
 	var about struct {
 		ID string `json:"id"`
 	}
@@ -184,5 +192,5 @@ func (s *server) reserveMemory(ctx context.Context, actor note.Actor, call *sdk.
 	case call.Name == "list_comments":
 		return s.threads.Reserve(ctx, s.admission, actor, note.ID(id))
 	}
-	return s.admission.ReserveForNote(ctx, actor, note.ID(id), len(call.Arguments))
+	return s.admission.ReserveForNote(ctx, admission.Merging, actor, note.ID(id), len(call.Arguments))
 }

@@ -3,6 +3,7 @@
 // It guarantees:
 //   - Every unit of the result is one that somebody saw. A unit is a sentence, a heading, a table's cell or a
 //     line of code. One of more than 1,000 characters is compared by words.
+//   - Each key of the front matter is a unit, with its whole value.
 //   - A line with a label such as "Ben:" in all three texts begins a unit.
 //   - A task's box, date and assignees merge with each other, but not with a change of its words.
 //   - Changes to different units merge, and the same change on both sides counts once.
@@ -15,7 +16,7 @@
 // tree of them, and write turns it into text. A block that both sides have changed takes the same steps with its
 // sentences or lines.
 //
-// Imports the packages edit and markdown, and Unicode's segmentation. Knows nothing of notes or
+// Imports the packages edit, frontmatter and markdown, and Unicode's segmentation. Knows nothing of notes or
 // storage.
 package merge
 
@@ -25,6 +26,7 @@ import (
 	"unicode/utf8"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/api/frontmatter"
 )
 
 const (
@@ -42,7 +44,17 @@ func Merge(ctx context.Context, baseText, lateText, savedText string) (Result, e
 	if text, ok := t.agree(); ok {
 		return Result{Text: text}, nil
 	}
-	pieces := mergeParts(t, parseBlocks, run{ctx: ctx})
+	var blocks [3]frontmatter.Block
+	for s, text := range t {
+		blocks[s] = frontmatter.Find(text)
+		t[s] = text[len(blocks[s].Text):]
+	}
+	pieces := mergeProperties(blocks)
+	if text, ok := t.agree(); ok {
+		pieces = append(pieces, agreed(text))
+	} else {
+		pieces = append(pieces, mergeParts(t, parseBlocks, run{ctx: ctx})...)
+	}
 	if err := ctx.Err(); err != nil {
 		return Result{}, err
 	}

@@ -184,11 +184,3 @@ func (a *Access) Touch(now time.Time) {
 
 // LargeBody is the size in bytes from which work on a text takes turns, because it would delay others.
 const LargeBody = 32 << 10
-
-// Text is the body of a version of a note.
-type Text struct {
-	Note    ID
-	Version int32
-	At      time.Time
-	Body    string
-}

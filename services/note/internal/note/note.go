@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/internal/errs"
 )
 
@@ -155,6 +156,9 @@ func (b Base) Check(a *Access) error {
 
 // ExcerptLength is the length of an excerpt in a list or an event, in characters.
 const ExcerptLength = 200
+
+// Excerpt returns the beginning of a body's text, without its properties.
+func Excerpt(body string) string { return Beginning(frontmatter.Cut(body), ExcerptLength) }
 
 // Beginning returns the first n characters of a text.
 func Beginning(text string, n int) string {

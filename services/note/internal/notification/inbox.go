@@ -199,10 +199,7 @@ func ForgetComments(tx *gorm.DB, id note.ID, thread string, left []string) error
 		Where("comment_id <> all(?::uuid[])", postgres.Array(left)).Delete(&row{}).Error
 }
 
-// ForgetOld deletes old notifications, and the mentions that the indexer wrote while their note was being deleted.
+// ForgetOld deletes old notifications.
 func (s Notifications) ForgetOld(ctx context.Context, in note.WorkspaceID) error {
-	if err := s.DB.DeleteInBatches(ctx, in, "note_mentions", postgres.OfDeletedNote); err != nil {
-		return err
-	}
 	return s.DB.DeleteInBatches(ctx, in, row{}.TableName(), "created_at < ?", s.DB.Now().Add(-keepFor))
 }

@@ -8,6 +8,8 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -52,9 +54,13 @@ type indexedMention struct {
 	GoneAt  *time.Time `json:"gone_at"`
 }
 
-func mentionsIn(in note.WorkspaceID, text string) (all []mention) {
+func mentionsIn(in note.WorkspaceID, text string) []mention {
+	return mentionsOf(in, markdown.Mentions(text, maxMentions))
+}
+
+func mentionsOf(in note.WorkspaceID, found []markdown.Mention) (all []mention) {
 	counts := map[content]int{}
-	for _, m := range markdown.Mentions(text, maxMentions) {
+	for _, m := range found {
 		c := content{principalOf(in, m.ID), m.Kind == markdown.Group, m.Task, note.Beginning(m.Words, MaxQuote)}
 		counts[c]++
 		all = append(all, mention{content: c, Line: m.Line, Ordinal: counts[c]})
@@ -76,24 +82,29 @@ left join (
 where m.ordinal > coalesce(known.count, 0)`, in, n.Note, n.Version, postgres.JSON(n.mentions), n.At.Add(-rememberFor))
 }
 
-// IndexMentions updates the mentions of notes in tx. If none has changed, it only runs one query.
-func IndexMentions(tx *gorm.DB, in note.WorkspaceID, texts []note.Text) error {
+// Extractor returns the index of mentions.
+func Extractor() index.Extractor {
+	return index.Extractor{Tables: []string{"note_mentions"}, Update: indexMentions}
+}
+
+// indexMentions runs only one query if no mention has changed.
+func indexMentions(tx *gorm.DB, in note.WorkspaceID, texts []*index.Note) ([]event.Event, error) {
 	known, err := readMentions(tx, texts)
 	if err != nil {
-		return fmt.Errorf("read mentions: %w", err)
+		return nil, fmt.Errorf("read mentions: %w", err)
 	}
 	for _, text := range texts {
-		rows := slices.DeleteFunc(known[text.Note], func(m indexedMention) bool { return m.Version > text.Version })
-		changed := reindex(rows, mentionsIn(in, text.Body), text.At)
+		rows := slices.DeleteFunc(known[text.ID], func(m indexedMention) bool { return m.Version > text.Version })
+		changed := reindex(rows, mentionsOf(in, text.Parsed().Mentions(maxMentions)), text.At)
 		if len(changed) == 0 {
 			continue
 		}
-		_, err := postgres.Exec(tx, saveMentions, in, text.Note, postgres.JSON(changed), text.At.Add(-rememberFor))
+		_, err := postgres.Exec(tx, saveMentions, in, text.ID, postgres.JSON(changed), text.At.Add(-rememberFor))
 		if err != nil {
-			return fmt.Errorf("index the mentions of note %s: %w", text.Note, err)
+			return nil, fmt.Errorf("index the mentions of note %s: %w", text.ID, err)
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 const saveMentions = `-- INSERT note_mentions
@@ -111,11 +122,7 @@ on conflict (workspace_id, note_id, id) do update
 	set line = excluded.line, task = excluded.task, words = excluded.words, gone_at = excluded.gone_at`
 
 // readMentions returns those that are in their text first, and then those that were deleted last.
-func readMentions(tx *gorm.DB, texts []note.Text) (map[note.ID][]indexedMention, error) {
-	ids := make([]string, len(texts))
-	for i, text := range texts {
-		ids[i] = string(text.Note)
-	}
+func readMentions(tx *gorm.DB, texts []*index.Note) (map[note.ID][]indexedMention, error) {
 	all := map[note.ID][]indexedMention{}
 	err := postgres.Each(tx, func(s postgres.Scanner) error {
 		var m indexedMention
@@ -124,7 +131,7 @@ func readMentions(tx *gorm.DB, texts []note.Text) (map[note.ID][]indexedMention,
 		return err
 	}, `-- SELECT note_mentions
 select note_id, id, version, principal_id, is_group, line, task, words, gone_at from note_mentions
-where own(workspace_id) and note_id = any($1::uuid[]) order by gone_at desc nulls first, line, id`, ids)
+where own(workspace_id) and note_id = any($1::uuid[]) order by gone_at desc nulls first, line, id`, index.IDs(texts))
 	return all, err
 }
 

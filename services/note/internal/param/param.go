@@ -17,8 +17,8 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
-	"noteworks.dev/services/note/internal/search"
 )
 
 // MaxQuery is the length of a search in characters, and MaxLimit the size of a page.
@@ -103,8 +103,8 @@ func Window(cursor *string, limit *int, l List) (w note.Window, err error) {
 }
 
 // Selection parses the list's parameters, and returns the query and the list's identity for cursors.
-func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, List, error) {
-	var q search.Selection
+func Selection(actor note.Actor, p noterest.ListNotesParams) (listing.Selection, List, error) {
+	var q listing.Selection
 	if p.Q != nil {
 		q.Words = *p.Q
 	}
@@ -112,10 +112,11 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, 
 		q.Tag = *p.Tag
 	}
 	if utf8.RuneCountInString(q.Words) > MaxQuery {
-		return search.Selection{}, List{}, errs.Invalid("invalid-q", "A search has at most %d characters.", MaxQuery).WithField("q")
+		return listing.Selection{}, List{},
+			errs.Invalid("invalid-q", "A search has at most %d characters.", MaxQuery).WithField("q")
 	}
 	if utf8.RuneCountInString(q.Tag) > note.MaxTag || strings.ContainsFunc(q.Tag, unicode.IsControl) {
-		return search.Selection{}, List{}, errs.Invalid("invalid-tag", "This is not a valid tag.").WithField("tag")
+		return listing.Selection{}, List{}, errs.Invalid("invalid-tag", "This is not a valid tag.").WithField("tag")
 	}
 	name := string(noterest.All)
 	if p.View != nil {
@@ -123,7 +124,8 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, 
 	}
 	view, known := viewNamed(name)
 	if !known {
-		return search.Selection{}, List{}, errs.Invalid("invalid-view", "A view is all, mine, shared, pinned, archived or trash.").WithField("view")
+		return listing.Selection{}, List{},
+			errs.Invalid("invalid-view", "A view is all, mine, shared, pinned, archived or trash.").WithField("view")
 	}
 	q.View = view
 	l := List{Name: "notes", Actor: actor, Of: []string{name, note.TagKey(q.Tag), q.Words}}
@@ -139,7 +141,7 @@ func Selection(actor note.Actor, p noterest.ListNotesParams) (search.Selection, 
 }
 
 // includes reads the parameters that add notes to a list.
-func includes(q *search.Selection, l *List, p noterest.ListNotesParams) {
+func includes(q *listing.Selection, l *List, p noterest.ListNotesParams) {
 	if p.IncludeSubtags != nil && *p.IncludeSubtags {
 		q.IncludeSubtags = true
 		l.Of = append(l.Of, "subtags")
@@ -151,7 +153,7 @@ func includes(q *search.Selection, l *List, p noterest.ListNotesParams) {
 }
 
 // inTree reads the parameters that select a part of a tree.
-func inTree(q *search.Selection, l *List, p noterest.ListNotesParams) (err error) {
+func inTree(q *listing.Selection, l *List, p noterest.ListNotesParams) (err error) {
 	if p.Parent != nil {
 		if l.Of, q.Top = append(l.Of, "parent", *p.Parent), *p.Parent == "none"; !q.Top {
 			q.Parent, err = NoteID(*p.Parent)
@@ -172,7 +174,7 @@ func inTree(q *search.Selection, l *List, p noterest.ListNotesParams) (err error
 }
 
 // filters reads how words must match, and who changed the notes when.
-func filters(q *search.Selection, l *List, p noterest.ListNotesParams) error {
+func filters(q *listing.Selection, l *List, p noterest.ListNotesParams) error {
 	if p.Match != nil && *p.Match != noterest.MatchAll {
 		if *p.Match != noterest.MatchBest {
 			return errs.Invalid("invalid-match", "A match is all or best.").WithField("match")
@@ -194,20 +196,20 @@ func filters(q *search.Selection, l *List, p noterest.ListNotesParams) error {
 	return nil
 }
 
-func viewNamed(name string) (search.View, bool) {
+func viewNamed(name string) (listing.View, bool) {
 	switch noterest.ListNotesParamsView(name) {
 	case noterest.All:
-		return search.ViewAll, true
+		return listing.ViewAll, true
 	case noterest.Mine:
-		return search.ViewMine, true
+		return listing.ViewMine, true
 	case noterest.Shared:
-		return search.ViewShared, true
+		return listing.ViewShared, true
 	case noterest.Pinned:
-		return search.ViewPinned, true
+		return listing.ViewPinned, true
 	case noterest.Archived:
-		return search.ViewArchived, true
+		return listing.ViewArchived, true
 	case noterest.Trash:
-		return search.ViewTrash, true
+		return listing.ViewTrash, true
 	}
 	return 0, false
 }

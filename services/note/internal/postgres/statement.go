@@ -29,6 +29,7 @@ func NewStatement(sql string, args ...any) Statement { return Statement{sql, arg
 
 // Exec runs a statement and returns how many rows it has changed.
 func Exec(tx *gorm.DB, statement string, args ...any) (int64, error) {
+	statement, args = bind(statement, args)
 	res, err := tx.Statement.ConnPool.ExecContext(tx.Statement.Context, statement, args...)
 	if err != nil {
 		return 0, err
@@ -52,6 +53,7 @@ func Waiting(tx *gorm.DB, timeout time.Duration, run func() error) error {
 
 // Row reads the only row of a result. It returns false if there is none.
 func Row[T any](tx *gorm.DB, read func(Scanner) (T, error), statement string, args ...any) (T, bool, error) {
+	statement, args = bind(statement, args)
 	got, err := read(tx.Statement.ConnPool.QueryRowContext(tx.Statement.Context, statement, args...))
 	if errors.Is(err, sql.ErrNoRows) {
 		return got, false, nil
@@ -71,6 +73,7 @@ func Rows[T any](tx *gorm.DB, read func(Scanner) (T, error), statement string, a
 
 // Each calls read for each row of a result, which may be large.
 func Each(tx *gorm.DB, read func(Scanner) error, statement string, args ...any) error {
+	statement, args = bind(statement, args)
 	found, err := tx.Statement.ConnPool.QueryContext(tx.Statement.Context, statement, args...)
 	if err != nil {
 		return err

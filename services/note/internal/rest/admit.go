@@ -90,7 +90,11 @@ func (a *API) reserveMemory(c *gin.Context, kind admission.Kind) (release func()
 	switch operationOf(c) {
 	case "POST notes/:id/changes/merge", "POST notes/:id/threads/:threadId/accept", "PATCH notes/:id/tasks":
 		if id := c.Param("id"); param.Canonical(id) {
-			return a.Admission.ReserveForNote(ctx, actor, note.ID(id), min(len(body), note.MaxBody))
+			return a.Admission.ReserveForNote(ctx, admission.Merging, actor, note.ID(id), min(len(body), note.MaxBody))
+		}
+	case "PATCH notes/:id/properties": // it copies the text, and parses only the block
+		if id := c.Param("id"); param.Canonical(id) {
+			return a.Admission.ReserveForNote(ctx, admission.Copying, actor, note.ID(id), len(body))
 		}
 	case "POST notes/:id/duplicate": // DuplicateNote reserves
 		return func() {}, nil

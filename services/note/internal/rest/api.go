@@ -30,6 +30,7 @@ import (
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/param"
+	"noteworks.dev/services/note/internal/property"
 	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
@@ -55,6 +56,7 @@ type API struct {
 	Trees         tree.Trees
 	Threads       thread.Threads
 	Tasks         task.Tasks
+	Properties    property.Properties
 	Notifications notification.Notifications
 	Files         file.Store
 	Uploads       *file.Receiver

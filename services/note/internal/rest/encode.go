@@ -7,6 +7,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/history"
+	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
@@ -22,7 +23,7 @@ func noteJSON(a *note.Access) noterest.Note {
 	}
 }
 
-func itemJSON(i search.Item) noterest.NoteItem {
+func itemJSON(i listing.Item, h *search.Match) noterest.NoteItem {
 	item := noterest.NoteItem{
 		Id: string(i.ID), Title: i.Title, Excerpt: i.Excerpt, Tags: notNull(i.Tags), Version: i.Version,
 		Owner: who(i.Owner, i.OwnerName), Role: noterest.Role(i.Role.String()),
@@ -33,7 +34,7 @@ func itemJSON(i search.Item) noterest.NoteItem {
 	if len(i.Path) > 0 {
 		item.Path = new(each(i.Path, titleJSON))
 	}
-	if h := i.Hit; h != nil {
+	if h != nil {
 		item.Hit = &noterest.Hit{Words: notNull(h.Words), MissingWords: notNull(h.Missing), Heading: present(h.Heading)}
 		if h.Line > 0 {
 			item.Hit.Line = &h.Line

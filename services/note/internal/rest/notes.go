@@ -11,6 +11,7 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/backlink"
+	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/param"
 	"noteworks.dev/services/note/internal/search"
@@ -34,7 +35,8 @@ func (a *API) ListNotes(ctx context.Context, r noterest.ListNotesRequestObject) 
 	if err != nil {
 		return nil, err
 	}
-	list := noterest.ListNotes200JSONResponse{Items: each(page.Items, itemJSON), NextCursor: l.Cursor(page.Next)}
+	items := each(page.Items, func(i listing.Item) noterest.NoteItem { return itemJSON(i, page.Matches[i.ID]) })
+	list := noterest.ListNotes200JSONResponse{Items: items, NextCursor: l.Cursor(page.Next)}
 	if len(page.Corrections) > 0 {
 		list.Corrections = new(each(page.Corrections, func(c search.Correction) noterest.Correction { return noterest.Correction(c) }))
 	}
@@ -258,12 +260,12 @@ func (a *API) mark(ctx context.Context, id string, set func(context.Context, not
 // ListTags is GET /api/v1/tags.
 func (a *API) ListTags(ctx context.Context, r noterest.ListTagsRequestObject) (noterest.ListTagsResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
-	tags, err := a.Search.Tags(ctx, actor, isTrue(r.Params.Quick))
+	tags, err := listing.Tags(ctx, a.Search.DB, actor, isTrue(r.Params.Quick))
 	if err != nil {
 		return nil, err
 	}
 	answer := noterest.ListTags200JSONResponse{}
-	answer.Items = each(tags, func(t search.TagCount) (item struct {
+	answer.Items = each(tags, func(t listing.TagCount) (item struct {
 		Notes int    `json:"notes"`
 		Tag   string `json:"tag"`
 	},

@@ -37,6 +37,7 @@ const (
 //	GET  /api/v1/notes/{id}/files     POST                              GET | PATCH /api/v1/files/{fileId}
 //	GET  /api/v1/export               POST /api/v1/import, GET …/deleted   GET /api/v1/titles
 //	GET  /api/v1/tasks                PATCH /api/v1/notes/{id}/tasks    PUT /api/v1/notifications/time-zone
+//	GET  /api/v1/properties           GET | PATCH /api/v1/notes/{id}/properties   GET …/rows
 //	GET  /api/v1/webhooks             POST, DELETE …/{webhookId}        GET …/deliveries, POST …/{deliveryId}/send
 //	GET  /api/v1/notes/{id}/revisions        GET …/{version}            POST …/{version}/restore
 func (a *API) Handler() http.Handler {

@@ -107,14 +107,23 @@ func linkOf(m linkRequest) (creator note.Actor, top note.ID, err error) {
 	return creator, top, nil
 }
 
-// open returns who has made the link, and the note if the link shows it.
+// open returns who has made the link, and the note as the link shows it.
 func (l links) open(ctx context.Context, m linkRequest) (note.Actor, note.Access, error) {
 	actor, top, err := linkOf(m)
 	if err != nil {
 		return actor, note.Access{}, err
 	}
 	found, err := l.trees.Published(ctx, actor, top, note.ID(m.GetNoteId()))
-	return actor, found, err
+	if err != nil || !markdown.MayHaveView(found.Body) {
+		return actor, found, err
+	}
+	release, err := l.admission.Reserve(ctx, admission.Parsing, len(found.Body))
+	if err != nil {
+		return actor, note.Access{}, err
+	}
+	defer release()
+	found.Body = markdown.EmptyViews(found.Body)
+	return actor, found, nil
 }
 
 func titleMessages(titles []access.Title) (all []*notev1.SharedTitle) {
@@ -176,7 +185,8 @@ func (l links) GetSharedPiece(ctx context.Context, req *connect.Request[notev1.G
 	if err := l.trees.CheckPublished(ctx, actor, top, note.ID(m.GetNoteId())); err != nil {
 		return nil, err
 	}
-	if has, err := l.files.Has(ctx, actor.Workspace, note.ID(m.GetNoteId()), file.ID(m.GetFileId())); err != nil || !has {
+	has, err := l.files.Has(ctx, actor.Workspace, note.ID(m.GetNoteId()), file.ID(m.GetFileId()))
+	if err != nil || !has {
 		return nil, cmp.Or(err, file.ErrNotFound())
 	}
 	if m.GetNumber() == 0 { // every download begins with it

@@ -3,9 +3,6 @@ package search
 import (
 	"cmp"
 	"slices"
-
-	"noteworks.dev/services/note/internal/access"
-	"noteworks.dev/services/note/internal/postgres"
 )
 
 const (
@@ -25,7 +22,7 @@ func (q Query) maxHits() int {
 // topCandidates returns the notes of a large collection that are worth ranking: those with the rarest
 // words in their titles, and those with them anywhere. Access, filters and operators apply before each
 // limit. So the candidates are all matching notes, or more than the search returns.
-func (l lister) topCandidates(s sample) ([]string, error) {
+func (l searcher) topCandidates(s sample) ([]string, error) {
 	q := l.query
 	byPrefix, err := l.topWithPhrases(maxTitlePrefixes, l.byTitlePrefix)
 	if err != nil {
@@ -73,7 +70,7 @@ func (s sample) clauses(q Query, terms func(word) string, has func(posting) bool
 
 // byClauses returns the best matches of the rare clauses. While these are too few, it adds the newest
 // matches of the common ones, whose postings would take long to read.
-func (l lister) byClauses(all []clause) ([]string, error) {
+func (l searcher) byClauses(all []clause) ([]string, error) {
 	limit := l.query.maxHits() + 1
 	rare := slices.DeleteFunc(slices.Clone(all), func(c clause) bool { return c.common })
 	ids, err := l.topWithPhrases(limit, func(n int) ([]string, error) { return l.byPostings(rare, n) })
@@ -95,7 +92,7 @@ func (l lister) byClauses(all []clause) ([]string, error) {
 
 // byPostings returns the selected notes whose clauses have the most weight, and among equals the newest.
 // The migrations say why the index is read by a function.
-func (l lister) byPostings(clauses []clause, limit int) ([]string, error) {
+func (l searcher) byPostings(clauses []clause, limit int) ([]string, error) {
 	if len(clauses) == 0 {
 		return nil, nil
 	}
@@ -103,20 +100,30 @@ func (l lister) byPostings(clauses []clause, limit int) ([]string, error) {
 	for i, c := range clauses {
 		terms[i], weights[i] = c.terms, c.weight
 	}
-	args := postgres.Args{terms, weights, limit}
-	wanted := l.wanted(&args)
-	return l.ids(`select s.note_id from (
-	select note_id, at, sum(clause.weight) as weight
-	from unnest($1::text[]::tsquery[], $2::float8[]) clause (terms, weight), note_search_matches(clause.terms)
-	group by at, note_id order by weight desc, at desc, note_id desc offset 0
-) s where `+wanted+` order by weight desc, at desc, note_id desc limit $3`, args)
+	args := l.Args()
+	args["clauses"], args["weights"], args["limit"] = terms, weights, limit
+	return l.ids(selectByPostings, args)
 }
 
+// Access comes first, because for most notes it fails.
+const selectByPostings = `-- SELECT note_search
+select s.note_id from (
+	select note_id, at, sum(clause.weight) as weight
+	from unnest(:'clauses'::text[]::tsquery[], :'weights'::float8[]) clause (terms, weight),
+		note_search_matches(clause.terms)
+	group by at, note_id order by weight desc, at desc, note_id desc offset 0) s
+where case when (select max(role) from roles_in(s.note_id, :'person')) > 0 then (
+	select case when (select * from is_selected(n.id, n.owner_id, n.created_by, :'person', :'selection'))
+		then (select * from has_terms(n.id, :'terms')) end
+	from notes n where own(n.workspace_id) and n.id = s.note_id and updated_at >= :'since' and updated_at < :'before'
+		and fits_trash(trashed_at, trashed_with, owner_id, trashed_by, :'person', :'selection')) end
+order by weight desc, at desc, note_id desc limit :'limit'`
+
 // newestWith returns the newest selected notes that match a tsquery.
-func (l lister) newestWith(terms string, limit int) ([]string, error) {
-	l.terms = terms
-	l.Limit = limit - 1 // byTime returns one more
-	newest, err := l.byTime()
+func (l searcher) newestWith(terms string, limit int) ([]string, error) {
+	l.Terms = terms
+	l.Limit = limit - 1 // ByTime returns one more
+	newest, err := l.ByTime()
 	ids := make([]string, len(newest))
 	for i, p := range newest {
 		ids[i] = p.ID
@@ -125,27 +132,18 @@ func (l lister) newestWith(terms string, limit int) ([]string, error) {
 }
 
 // byTitlePrefix returns the selected notes whose titles begin with the query, in alphabetical order.
-func (l lister) byTitlePrefix(limit int) ([]string, error) {
-	args := postgres.Args{l.query.text, limit}
-	l.terms = l.query.withOperators(l.query.anyWord())
-	wanted := l.wanted(&args)
-	return l.ids(`select note_id from (select note_search_by_title($1) as note_id offset 0) s
-where `+wanted+` limit $2`, args)
+func (l searcher) byTitlePrefix(limit int) ([]string, error) {
+	l.Terms = l.query.withOperators(l.query.anyWord())
+	args := l.Args()
+	args["prefix"], args["limit"] = l.query.text, limit
+	return l.ids(selectByTitle, args)
 }
 
-// wanted returns the condition that the note of a document s is selected. Access comes first, because for
-// most notes it fails.
-func (l lister) wanted(args *postgres.Args) string {
-	return `case when ` + access.Sees("s.note_id", args.Add(l.person)) + ` then (select true from notes n
-	where own(n.workspace_id) and n.id = s.note_id and ` + l.listed(args) + `
-		and ` + l.withTerms(l.filtered(args), args) + `) end`
-}
-
-// withTerms adds to a condition on a note n that its document matches l.terms. It is read last.
-func (l lister) withTerms(condition string, args *postgres.Args) string {
-	if l.terms == "" {
-		return condition
-	}
-	return `case when ` + condition + ` then (select d.doc @@ (select ` + args.Add(l.terms) + `::text::tsquery)
-	from note_search d where own(d.workspace_id) and d.note_id = n.id) end`
-}
+const selectByTitle = `-- SELECT note_search
+select note_id from (select note_search_by_title(:'prefix') as note_id offset 0) s
+where case when (select max(role) from roles_in(s.note_id, :'person')) > 0 then (
+	select case when (select * from is_selected(n.id, n.owner_id, n.created_by, :'person', :'selection'))
+		then (select * from has_terms(n.id, :'terms')) end
+	from notes n where own(n.workspace_id) and n.id = s.note_id and updated_at >= :'since' and updated_at < :'before'
+		and fits_trash(trashed_at, trashed_with, owner_id, trashed_by, :'person', :'selection')) end
+limit :'limit'`

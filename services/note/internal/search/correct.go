@@ -22,7 +22,7 @@ type Correction struct{ Typed, Used string }
 
 // correct replaces the words that no hit has by similar ones. Those come only from the selected notes, so
 // a correction tells nothing about others.
-func (l lister) correct(hits []hit) (q Query, made []Correction, err error) {
+func (l searcher) correct(hits []hit) (q Query, made []Correction, err error) {
 	q = l.query
 	q.words = slices.Clone(q.words)
 	tried := 0
@@ -50,7 +50,7 @@ func (l lister) correct(hits []hit) (q Query, made []Correction, err error) {
 
 // nearest returns the word with the fewest differences, and then the most usual one, of the notes that terms
 // finds. It returns "" if all have more than so many.
-func (l lister) nearest(typed []rune, terms string, mistakes int) (string, error) {
+func (l searcher) nearest(typed []rune, terms string, mistakes int) (string, error) {
 	ids, err := l.byPostings([]clause{{terms: terms}}, notesForCorrection)
 	if err != nil || len(ids) == 0 {
 		return "", err
@@ -62,13 +62,17 @@ func (l lister) nearest(typed []rune, terms string, mistakes int) (string, error
 			best, least = word, d
 		}
 		return err
-	}, `-- SELECT note_search
-select word from unnest($1::uuid[]) hit (id), lateral (select doc from note_search
-	where own(workspace_id) and note_id = hit.id offset 0) s, unnest(tsvector_to_array(s.doc)) word
-where octet_length(word) between $2::int - 4 and $2::int + 4 and ascii(word) <> ascii('`+inner+`') and ascii(word) >= ascii('a')
-group by word order by count(*) desc, word`, ids, len(string(typed)))
+	}, selectWords, postgres.Named{"ids": ids, "bytes": len(string(typed)), "inner": inner})
 	return best, err
 }
+
+const selectWords = `-- SELECT note_search
+select word from unnest(:'ids'::uuid[]) hit (id),
+	lateral (select doc from note_search where own(workspace_id) and note_id = hit.id offset 0) s,
+	unnest(tsvector_to_array(s.doc)) word
+where octet_length(word) between :'bytes'::int - 4 and :'bytes'::int + 4
+	and ascii(word) <> ascii(:'inner') and ascii(word) >= ascii('a')
+group by word order by count(*) desc, word`
 
 // anyVariant returns a tsquery for a word and all that differ from it by one mistake. Each term ends with suffix.
 func anyVariant(word []rune, suffix string) string {

@@ -1,9 +1,6 @@
 package search
 
 import (
-	"slices"
-
-	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/postgres"
 )
 
@@ -43,18 +40,8 @@ func (s sample) frequency(matches func(hit) bool) (notes int) {
 	return notes
 }
 
-func (l lister) collection() (collection, error) {
-	from, isVisible := l.ofView, slices.Contains([]View{ViewAll, ViewMine, ViewShared}, l.View)
-	if narrower := append(l.ofTree(), l.ofTag()...); len(narrower) > 0 {
-		from, isVisible = narrower[0], false
-	}
-	var args postgres.Args
-	statement := `select id from (select id from (` + from(&args) + `) c offset 0) c`
-	if !isVisible {
-		statement += ` where ` + access.Sees("c.id", args.Add(l.person))
-	}
-	statement += ` limit ` + args.Add(maxWhole+1)
-	ids, err := l.ids(statement, args)
+func (l searcher) collection() (collection, error) {
+	ids, err := l.Collection(maxWhole + 1)
 	if len(ids) > maxWhole {
 		return collection{ids: distinct(ids[:sampleSize])}, err
 	}
@@ -62,7 +49,7 @@ func (l lister) collection() (collection, error) {
 }
 
 // find returns the hits to rank, and the sample that gives their idf.
-func (l lister) find(c collection) ([]hit, sample, error) {
+func (l searcher) find(c collection) ([]hit, sample, error) {
 	ids := c.ids
 	if !c.whole && len(l.query.words) == 1 { // the idf of a single word does not change the order
 		ids = ids[:min(len(ids), probeSize)]
@@ -80,8 +67,11 @@ func (l lister) find(c collection) ([]hit, sample, error) {
 	return hits, s, err
 }
 
+const selectMatching = `-- SELECT note_search
+select unnest(:'ids'::uuid[]) intersect select note_id from note_search_matches(:'terms'::text::tsquery)`
+
 // hitsAmong is readHits for notes of which few may be hits. The postings then tell which documents to read.
-func (l lister) hitsAmong(ids []string) ([]hit, error) {
+func (l searcher) hitsAmong(ids []string) ([]hit, error) {
 	if len(ids) <= fewDocuments {
 		return l.readHits(ids)
 	}
@@ -91,8 +81,7 @@ func (l lister) hitsAmong(ids []string) ([]hit, error) {
 		return nil, err
 	}
 	if len(hits)*commonOneIn < probeSize {
-		rest, err = l.ids(`select unnest($1::uuid[])
-intersect select note_id from note_search_matches($2::text::tsquery)`, postgres.Args{rest, l.query.anyWord()})
+		rest, err = l.ids(selectMatching, postgres.Named{"ids": rest, "terms": l.query.anyWord()})
 		if err != nil {
 			return nil, err
 		}
@@ -101,8 +90,8 @@ intersect select note_id from note_search_matches($2::text::tsquery)`, postgres.
 	return append(hits, more...), err
 }
 
-func (l lister) ids(statement string, args postgres.Args) ([]string, error) {
-	return postgres.Rows(l.tx, postgres.Value[string], "-- SELECT note_search\n"+statement, args...)
+func (l searcher) ids(statement string, args postgres.Named) ([]string, error) {
+	return postgres.Rows(l.tx, postgres.Value[string], statement, args)
 }
 
 // distinct returns each text once, in the order of their first occurrences.

@@ -1,4 +1,4 @@
-// Package search lists and finds the notes that a person sees, and keeps the index for it. It turns text,
+// Package search finds the notes that a person sees by their words. It turns text,
 // and what people type to find it, into terms for PostgreSQL.
 //
 // It guarantees:

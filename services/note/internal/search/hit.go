@@ -50,11 +50,24 @@ func (h hit) missing(q Query) (words []word) {
 	return words
 }
 
-// readHits reads the documents of notes that the person sees, and returns those with one of the words.
-//
 // Each function would fetch a stored document again: appending nothing does it once. PostgreSQL can
 // select terms only by their weight, so the words get a weight that no other term has.
-func (l lister) readHits(ids []string) ([]hit, error) {
+const selectHits = `-- SELECT note_search
+select n.id, s.at, s.title, length(s.doc), n.id in (select id from archived_by(:'person')),
+	n.updated_at >= :'since' and n.updated_at < :'before'
+		and (select * from is_selected(n.id, n.owner_id, n.created_by, :'person', :'selection')),
+	s.doc @@ (select :'with_operators'::text::tsquery),
+	array_to_string(array(select s.doc @@ test from unnest((select :'tests'::text[]::tsquery[])) test), ''),
+	ts_filter(setweight(setweight(s.doc, 'D'), 'A', :'words'::text[]), '{A}')::text
+from unnest(:'ids'::uuid[]) c (id),
+	lateral (select note_id, at, title, doc || '' as doc from note_search
+		where own(workspace_id) and note_id = c.id offset 0) s,
+	lateral (select * from notes n where own(n.workspace_id) and n.id = s.note_id
+		and fits_trash(trashed_at, trashed_with, owner_id, trashed_by, :'person', :'selection') offset 0) n
+where s.doc @@ (select :'any_word'::text::tsquery)`
+
+// readHits reads the documents of notes that the person sees, and returns those with one of the words.
+func (l searcher) readHits(ids []string) ([]hit, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
@@ -64,18 +77,9 @@ func (l lister) readHits(ids []string) ([]hit, error) {
 		terms = append(terms, w.terms()...)
 		tests = append(tests, q.inText(w), q.inTitle(w), quoted(w.text), w.anyForm())
 	}
-	args := postgres.Args{ids, q.anyWord(), q.withOperators(q.anyWord()), tests, terms, l.person}
-	statement := `-- SELECT note_search
-select n.id, s.at, s.title, length(s.doc), n.id in (` + marked("$6", "archived") + `),
-	(` + l.listed(&args) + ` and ` + l.filtered(&args) + `) is true, s.doc @@ (select $3::text::tsquery),
-	array_to_string(array(select s.doc @@ test from unnest((select $4::text[]::tsquery[])) test), ''),
-	ts_filter(setweight(setweight(s.doc, 'D'), 'A', $5::text[]), '{A}')::text
-from unnest($1::uuid[]) c (id),
-	lateral (select note_id, at, title, doc || '' as doc from note_search
-		where own(workspace_id) and note_id = c.id offset 0) s,
-	lateral (select * from notes n
-		where own(n.workspace_id) and n.id = s.note_id and ` + l.byTrash(&args) + ` offset 0) n
-where s.doc @@ (select $2::text::tsquery)`
+	args := l.Args()
+	args["ids"], args["tests"], args["words"] = ids, tests, terms
+	args["any_word"], args["with_operators"] = q.anyWord(), q.withOperators(q.anyWord())
 	return postgres.Rows(l.tx, func(s postgres.Scanner) (h hit, err error) {
 		var results, vector string
 		err = s.Scan(&h.id, &h.at, &h.title, &h.length, &h.archived, &h.selected, &h.allowed, &results, &vector)
@@ -87,7 +91,7 @@ where s.doc @@ (select $2::text::tsquery)`
 			h.postings = append(h.postings, postingOf(w, results[i*testsPerWord:], vector))
 		}
 		return h, nil
-	}, statement, args...)
+	}, selectHits, args)
 }
 
 // postingOf reads the results of a word's tests, such as "tftt", and its positions in a tsvector, such

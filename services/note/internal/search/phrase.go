@@ -7,7 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/api/frontmatter"
+	"noteworks.dev/services/note/internal/index"
 )
 
 const (
@@ -70,7 +71,7 @@ func (q Query) withOperators(terms string) string {
 
 // topWithPhrases returns the first notes of a ranking that meet the phrases, up to limit. top returns
 // the first n of the ranking.
-func (l lister) topWithPhrases(limit int, top func(n int) ([]string, error)) ([]string, error) {
+func (l searcher) topWithPhrases(limit int, top func(n int) ([]string, error)) ([]string, error) {
 	for n := limit; ; n *= limitGrowth {
 		candidates, err := top(n)
 		if err != nil {
@@ -84,7 +85,7 @@ func (l lister) topWithPhrases(limit int, top func(n int) ([]string, error)) ([]
 }
 
 // idsWithPhrases returns the first notes whose texts meet the phrases of the query, up to limit.
-func (l lister) idsWithPhrases(ids []string, limit int) ([]string, error) {
+func (l searcher) idsWithPhrases(ids []string, limit int) ([]string, error) {
 	if !l.query.needsTexts() {
 		return ids[:min(len(ids), limit)], nil
 	}
@@ -106,7 +107,7 @@ func (l lister) idsWithPhrases(ids []string, limit int) ([]string, error) {
 }
 
 // matchPhrases adds the notes that phraseMatches lacks.
-func (l lister) matchPhrases(ids []string) error {
+func (l searcher) matchPhrases(ids []string) error {
 	unread := slices.DeleteFunc(slices.Clone(ids), func(id string) bool {
 		_, cached := l.phraseMatches[id]
 		return cached
@@ -114,9 +115,8 @@ func (l lister) matchPhrases(ids []string) error {
 	if len(unread) == 0 {
 		return nil
 	}
-	return postgres.Each(l.tx, func(s postgres.Scanner) error {
-		n, err := readIndexed(s)
-		l.phraseMatches[string(n.id)] = l.query.hasPhrases(phraseTexts(n.title, n.tags, n.body, n.comments))
-		return err
-	}, selectIndexed, unread)
+	return index.Each(l.tx, unread, func(n *index.Note) {
+		texts := phraseTexts(n.Title, n.Tags, frontmatter.AsProse(n.Body), n.Comments)
+		l.phraseMatches[string(n.ID)] = l.query.hasPhrases(texts)
+	})
 }

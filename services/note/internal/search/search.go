@@ -1,21 +1,72 @@
 package search
 
 import (
+	"context"
+	"fmt"
 	"slices"
 
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/note/internal/directory"
+	"noteworks.dev/services/note/internal/index"
+	"noteworks.dev/services/note/internal/listing"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
 )
 
+// Notes lists and finds notes.
+type Notes struct{ DB *postgres.DB }
+
+// Page is a part of a list, or of the hits of a search.
+type Page struct {
+	note.Page[listing.Item]
+	// Matches has what was found in each item of a search.
+	Matches     map[note.ID]*Match
+	Corrections []Correction
+	// Truncated means that more notes match than all pages of the search have.
+	Truncated bool
+	// IndexBehind means that the search may miss changes that are older than some seconds.
+	IndexBehind bool
+}
+
+// List returns a page of the selected notes that the actor sees. With words, the best come first.
+func (s Notes) List(ctx context.Context, actor note.Actor, selection listing.Selection) (Page, error) {
+	page, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (page Page, err error) {
+		l, err := listing.New(tx, actor, selection)
+		if err != nil {
+			return page, err
+		}
+		if selection.Words != "" {
+			return searcher{Lister: l, tx: tx}.search()
+		}
+		page.Page, err = l.List()
+		return page, err
+	})
+	if err != nil {
+		return page, fmt.Errorf("list notes: %w", err)
+	}
+	return page, nil
+}
+
+// searcher runs one search.
+type searcher struct {
+	listing.Lister
+	tx    *gorm.DB
+	query Query
+	// phraseMatches caches, by id, whether a note's text meets the phrases of the query.
+	phraseMatches map[string]bool
+}
+
 // search returns a page of the hits of the query.
-func (l lister) search() (page Page, err error) {
+func (l searcher) search() (page Page, err error) {
 	l.query, err = l.parse()
 	if err != nil || l.query.Empty() { // spaces only
 		return page, err
 	}
 	l.phraseMatches = map[string]bool{}
 	// Before the documents are read, so that a result without the flag has the notes that waited.
-	if page.IndexBehind, err = isBehind(l.tx); err != nil {
+	if page.IndexBehind, err = index.IsBehind(l.tx); err != nil {
 		return page, err
 	}
 	notes, err := l.collection()
@@ -41,11 +92,12 @@ func (l lister) search() (page Page, err error) {
 			return page, err
 		}
 	}
-	page.Page, err = l.pageOf(hits, idf)
+	page.Matches = map[note.ID]*Match{}
+	page.Page, err = l.pageOf(hits, idf, page.Matches)
 	return page, err
 }
 
-func (l lister) parse() (Query, error) {
+func (l searcher) parse() (Query, error) {
 	w, err := directory.ThisWorkspace(l.tx)
 	if l.Best {
 		return ParseLanguages(w.SearchLanguages).ParseBest(l.Words), err
@@ -54,7 +106,7 @@ func (l lister) parse() (Query, error) {
 }
 
 // truncate returns the ranked hits up to the last that a search may have, and whether more meet the phrases.
-func (l lister) truncate(ranked []hit) ([]hit, bool, error) {
+func (l searcher) truncate(ranked []hit) ([]hit, bool, error) {
 	limit := l.query.maxHits()
 	if len(ranked) <= limit {
 		return ranked, false, nil
@@ -66,8 +118,10 @@ func (l lister) truncate(ranked []hit) ([]hit, bool, error) {
 	return ranked[:indexOf(ranked, ids[limit])], true, err
 }
 
-// pageOf returns the ranked hits after the cursor that meet the phrases, with their best passages.
-func (l lister) pageOf(ranked []hit, idf []float64) (page note.Page[Item], err error) {
+// pageOf returns the ranked hits after the cursor that meet the phrases, and adds their best passages to matches.
+func (l searcher) pageOf(
+	ranked []hit, idf []float64, matches map[note.ID]*Match,
+) (page note.Page[listing.Item], err error) {
 	ids, err := l.idsWithPhrases(idsOf(behind(ranked, l.After)), l.Limit+1)
 	if err != nil {
 		return page, err
@@ -78,17 +132,21 @@ func (l lister) pageOf(ranked []hit, idf []float64) (page note.Page[Item], err e
 		page.Next = &note.Position{ID: last, Rank: float32(indexOf(ranked, last))}
 	}
 	r := reader{Query: l.query, idf: idf, stems: map[string]stems{}}
-	page.Items, err = l.read(ids, note.MaxBody, func(i *Item) {
-		i.Hit = &Match{}
-		*i.Hit, i.Excerpt = r.passage(i.Title, i.Body, note.ExcerptLength)
-		for _, w := range ranked[indexOf(ranked, string(i.ID))].missing(l.query) {
-			i.Hit.Missing = append(i.Hit.Missing, w.text)
+	page.Items, err = l.Read(ids, note.MaxBody, func(i *listing.Item) {
+		var match Match
+		match, i.Excerpt = r.passage(i.Title, frontmatter.AsProse(i.Body), note.ExcerptLength)
+		if match.Line == 0 && frontmatter.Cut(i.Body) != i.Body {
+			i.Excerpt = note.Excerpt(i.Body)
 		}
+		for _, w := range ranked[indexOf(ranked, string(i.ID))].missing(l.query) {
+			match.Missing = append(match.Missing, w.text)
+		}
+		matches[i.ID] = &match
 	})
 	if err != nil {
 		return page, err
 	}
-	return page, l.addPaths(page.Items)
+	return page, l.AddPaths(page.Items)
 }
 
 // behind returns the hits after the last one of a page. All scores change a little whenever a note does,

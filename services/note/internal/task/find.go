@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -16,78 +15,99 @@ const probe = 1_500
 // find returns the tasks of the page in their order, and more if there is a next page.
 func (l lister) find() ([]Task, error) {
 	if l.Person == "" {
-		return l.fromEitherEnd("", access.Sees)
+		return l.fromEitherEnd("", allByDate, allBeyondProbe, allByNotes)
 	}
-	var args postgres.Args
-	assigned, err := l.read(&args, l.byDate(&args, l.Person), access.Sees)
+	args := l.args(l.Person)
+	args["probe"] = nil // no limit
+	assigned, err := l.read(assignedByDate, args)
 	if err != nil || l.Person != l.actor.Person {
 		return assigned, err
 	}
-	private, err := l.fromEitherEnd(nobody, access.IsPrivate)
+	private, err := l.fromEitherEnd(nobody, assignedByDate, assignedBeyondProbe, assignedByNotes)
 	return slices.SortedFunc(slices.Values(append(assigned, private...)), compare), err
 }
 
 // fromEitherEnd reads by date, and by notes if the probe is not enough.
-func (l lister) fromEitherEnd(assignee note.PersonID, role func(id, person string) string) ([]Task, error) {
-	var args postgres.Args
-	found, err := l.read(&args, l.byDate(&args, assignee)+` limit `+args.Add(probe), role)
+func (l lister) fromEitherEnd(assignee note.PersonID, byDate, beyondProbe, byNotes string) ([]Task, error) {
+	args := l.args(assignee)
+	args["probe"] = probe
+	found, err := l.read(byDate, args)
 	if err != nil || len(found) > l.Limit {
 		return found, err
 	}
-	args = nil
-	beyond := `select true from (` + l.byDate(&args, assignee) + ` limit 1 offset ` + args.Add(probe) + `) beyond`
-	_, more, err := postgres.Row(l.tx, postgres.Value[bool], beyond, args...)
+	_, more, err := postgres.Row(l.tx, postgres.Value[bool], beyondProbe, args)
 	if err != nil || !more {
 		return found, err
 	}
-	args = nil
-	return l.read(&args, l.byNotes(&args, assignee), role)
+	return l.read(byNotes, args)
 }
 
-// byDate returns a query for the candidates that reads an index in their order.
-func (l lister) byDate(args *postgres.Args, assignee note.PersonID) string {
-	return l.candidates(args, assignee, `(`+tableOf(assignee)+`) t`)
-}
-
-// byNotes returns a query for the candidates that reads the tasks of each note, and sorts them.
-func (l lister) byNotes(args *postgres.Args, assignee note.PersonID) string {
-	person := args.Add(l.actor.Person)
-	notes := `notes_of(` + person + `)`
-	switch {
-	case l.Below != "":
-		notes = `(` + access.Below(args.Add(l.Below), person) + `)`
-	case assignee == nobody:
-		notes = `(` + access.PrivateNotes(person) + `)`
-	}
-	return l.candidates(args, assignee, `(select distinct id from `+notes+` n (id)) n,
-	lateral (`+tableOf(assignee)+` and note_id = n.id offset 0) t`)
-}
-
-func tableOf(assignee note.PersonID) string {
-	if assignee == "" {
-		return `select * from tasks where own(workspace_id)`
-	}
-	return `select * from task_assignees where own(workspace_id)`
-}
-
-// candidates selects those of the tasks t that the page may have, whatever their note.
-func (l lister) candidates(args *postgres.Args, assignee note.PersonID, from string) string {
-	query := `select t.due, t.note_id, t.line from ` + from + ` where t.done = ` + args.Add(l.Done)
-	if assignee == "" {
-		query += ` and t.due > '-infinity'` // the condition of the index
-	} else {
-		query += ` and t.person_id = ` + args.Add(assignee)
-	}
+// days returns the arguments for the range of a page. The first day and the cursor are one lower bound.
+func (l lister) days() postgres.Named {
+	first, last := "1000-01-01", noDate
 	switch {
 	case l.Undated:
-		query += ` and t.due = 'infinity'`
+		first = noDate
 	case l.DueFrom != "" || l.DueTo != "":
-		first, last := args.Add(cmp.Or(l.DueFrom, "1000-01-01")), args.Add(cmp.Or(l.DueTo, "9999-12-31"))
-		query += ` and t.due between ` + first + `::date and ` + last + `::date`
+		first, last = cmp.Or(l.DueFrom, first), cmp.Or(l.DueTo, "9999-12-31")
 	}
-	if p := l.After; p != nil {
-		due, id, line := args.Add(dayAt(*p)), args.Add(p.ID), args.Add(p.Version)
-		query += ` and (t.due, t.note_id, t.line) > (` + due + `::date, ` + id + `::uuid, ` + line + `::int)`
+	if p := l.After; p != nil && dayAt(*p) >= first {
+		return postgres.Named{"after_due": dayAt(*p), "after_note": p.ID, "after_line": p.Version, "last_due": last}
 	}
-	return query + ` order by t.due, t.note_id, t.line`
+	return postgres.Named{"after_due": first, "after_note": nobody, "after_line": 0, "last_due": last}
 }
+
+// "due > '-infinity'" is the condition of the index tasks_by_date.
+const allByDate = `-- SELECT tasks
+select t.* from (
+	select * from (select due, note_id, line from tasks
+		where own(workspace_id) and done = :'done' and due > '-infinity'
+			and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
+			and due <= :'last_due'
+		order by due, note_id, line limit :'probe') c
+	where (select * from lists_tasks_of(c.note_id, :'person', :'selection')) order by due, note_id, line limit :'limit'
+) c, task_at(c.note_id, c.line, :'person') t order by c.due, c.note_id, c.line`
+
+const allBeyondProbe = `-- SELECT tasks
+select true from tasks where own(workspace_id) and done = :'done' and due > '-infinity'
+	and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
+			and due <= :'last_due'
+order by due, note_id, line limit 1 offset :'probe'`
+
+const allByNotes = `-- SELECT tasks
+select t.* from (
+	select * from (select due, note_id, line from notes_with_tasks(:'person', :'selection') n,
+		lateral (select * from tasks where own(workspace_id) and note_id = n.id offset 0) t
+		where done = :'done'
+			and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
+			and due <= :'last_due'
+		order by due, note_id, line offset 0) c
+	where (select * from lists_tasks_of(c.note_id, :'person', :'selection')) order by due, note_id, line limit :'limit'
+) c, task_at(c.note_id, c.line, :'person') t order by c.due, c.note_id, c.line`
+
+const assignedByDate = `-- SELECT tasks
+select t.* from (
+	select * from (select due, note_id, line from task_assignees
+		where own(workspace_id) and person_id = :'assignee' and done = :'done'
+			and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
+			and due <= :'last_due'
+		order by due, note_id, line limit :'probe') c
+	where (select * from lists_tasks_of(c.note_id, :'person', :'selection')) order by due, note_id, line limit :'limit'
+) c, task_at(c.note_id, c.line, :'person') t order by c.due, c.note_id, c.line`
+
+const assignedBeyondProbe = `-- SELECT task_assignees
+select true from task_assignees where own(workspace_id) and person_id = :'assignee' and done = :'done'
+	and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
+			and due <= :'last_due'
+order by due, note_id, line limit 1 offset :'probe'`
+
+const assignedByNotes = `-- SELECT tasks
+select t.* from (
+	select * from (select due, note_id, line from notes_with_tasks(:'person', :'selection') n,
+		lateral (select * from task_assignees where own(workspace_id) and note_id = n.id offset 0) t
+		where person_id = :'assignee' and done = :'done'
+			and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
+			and due <= :'last_due'
+		order by due, note_id, line offset 0) c
+	where (select * from lists_tasks_of(c.note_id, :'person', :'selection')) order by due, note_id, line limit :'limit'
+) c, task_at(c.note_id, c.line, :'person') t order by c.due, c.note_id, c.line`

@@ -6,7 +6,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
@@ -67,14 +66,22 @@ func (s Tasks) readWanted(ctx context.Context, actor note.Actor, of []notificati
 	if len(all) == 0 {
 		return nil, nil
 	}
-	candidates := `select distinct a.due, a.note_id, a.line
-	from json_to_recordset($1::text::json) w (note uuid, line int, due date), lateral (
-		select * from (select * from task_assignees where own(workspace_id) and note_id = w.note offset 0) a
-		where coalesce(a.line = w.line, a.due = w.due, not a.done) and (a.person_id = $2
-			or a.person_id = '` + nobody + `' and w.due is not null and ` + access.IsPrivate("w.note", "$2") + `)
-		order by a.line limit $3) a`
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]Task, error) {
 		l := lister{tx, actor, Selection{Window: note.Window{Limit: perNotification * len(all)}}}
-		return l.read(&postgres.Args{postgres.JSON(all), actor.Person, perNotification}, candidates, access.Sees)
+		args := l.args(actor.Person)
+		args["wanted"], args["each"], args["nobody"] = postgres.JSON(all), perNotification, nobody
+		return l.read(selectWanted, args)
 	})
 }
+
+const selectWanted = `-- SELECT tasks
+select t.* from (
+	select * from (select distinct a.due, a.note_id, a.line
+		from json_to_recordset(:'wanted'::text::json) w (note uuid, line int, due date), lateral (
+			select * from (select * from task_assignees where own(workspace_id) and note_id = w.note offset 0) a
+			where coalesce(a.line = w.line, a.due = w.due, not a.done) and (a.person_id = :'person'
+				or a.person_id = :'nobody' and w.due is not null and (select * from is_private(w.note, :'person')))
+			order by a.line limit :'each') a
+		offset 0) c
+	where (select * from lists_tasks_of(c.note_id, :'person', :'selection')) order by due, note_id, line limit :'limit'
+) c, task_at(c.note_id, c.line, :'person') t order by c.due, c.note_id, c.line`

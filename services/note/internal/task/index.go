@@ -2,17 +2,15 @@ package task
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"time"
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/api/audience"
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -34,50 +32,44 @@ type indexedNote struct {
 // TableName implements gorm's interface.
 func (indexedNote) TableName() string { return "task_notes" }
 
-// Index updates the tasks of notes in tx. It returns an event for each note whose tasks or their lines have
-// changed, which the caller appends last. For the other notes, it only runs one query.
-//
-// The caller makes sure that a note is in one such transaction at a time, and that its versions never go back.
-func Index(tx *gorm.DB, in note.WorkspaceID, sources []note.Text) (events []event.Event, _ error) {
-	known, err := checksums(tx, sources)
+// Extractor returns the index of tasks.
+func Extractor() index.Extractor { return index.Extractor{Tables: Tables(), Update: update} }
+
+// update returns an event for each note whose tasks or their lines have changed. For the other notes,
+// it only runs one query.
+func update(tx *gorm.DB, in note.WorkspaceID, notes []*index.Note) (events []event.Event, _ error) {
+	known, err := checksums(tx, notes)
 	if err != nil {
 		return nil, fmt.Errorf("read the checksums of tasks: %w", err)
 	}
-	for _, s := range sources {
-		found := markdown.Tasks(s.Body)
+	for _, n := range notes {
+		found := n.Parsed().Tasks
 		sum, details := checksum(found), detailsChecksum(found)
-		if sum == known[s.Note].Checksum && details == known[s.Note].Details {
+		if sum == known[n.ID].Checksum && details == known[n.ID].Details {
 			continue
 		}
-		holders, err := access.ReadHolders(tx, s.Note)
+		changed, err := index.Announce(tx, in, n.ID, &notev1.TasksChanged{NoteId: string(n.ID)})
 		if err != nil {
 			return nil, err
 		}
-		if len(holders) == 0 {
+		if changed == nil {
 			continue // deleted meanwhile
 		}
-		rows := postgres.JSON(rowsOf(found))
-		_, err = postgres.Exec(tx, replaceTasks, in, s.Note, s.Version, sum, len(found) > MaxPerNote, rows, details)
+		_, err = postgres.Exec(tx, replaceTasks, postgres.Named{
+			"workspace": in, "note": n.ID, "version": n.Version, "checksum": sum, "details": details,
+			"truncated": len(found) > MaxPerNote, "tasks": postgres.JSON(rowsOf(found)),
+		})
 		if err != nil {
-			return nil, fmt.Errorf("index the tasks of note %s: %w", s.Note, err)
+			return nil, fmt.Errorf("index the tasks of note %s: %w", n.ID, err)
 		}
-		to := audience.Audience{To: holders.Set(in)}
-		e, err := event.New(string(in), string(s.Note), &notev1.TasksChanged{NoteId: string(s.Note)}, to.Words()...)
-		if err != nil {
-			return nil, err
-		}
-		events = append(events, e)
+		events = append(events, changed...)
 	}
 	return events, nil
 }
 
-func checksums(tx *gorm.DB, sources []note.Text) (map[note.ID]indexedNote, error) {
-	ids := make([]string, len(sources))
-	for i, s := range sources {
-		ids[i] = string(s.Note)
-	}
+func checksums(tx *gorm.DB, notes []*index.Note) (map[note.ID]indexedNote, error) {
 	var rows []indexedNote
-	err := tx.Where("note_id = any(?::uuid[])", postgres.Array(ids)).Find(&rows).Error
+	err := tx.Where("note_id = any(?::uuid[])", postgres.Array(index.IDs(notes))).Find(&rows).Error
 	sums := make(map[note.ID]indexedNote, len(rows))
 	for _, r := range rows {
 		sums[r.NoteID] = r
@@ -125,37 +117,39 @@ func rowsOf(found []markdown.Task) []row {
 // replaceTasks writes only the rows that differ, so a tick in a long list changes three rows.
 const replaceTasks = `-- INSERT tasks
 with found as (
-	select * from json_to_recordset($6::text::json)
+	select * from json_to_recordset(:'tasks'::text::json)
 		as (line int, done boolean, due date, text text, heading text, people uuid[],
 			cancelled boolean, markdown text, parent text)
 ), assigned as (
 	select line, unnest(people) as person_id, done, due from found
 ), old_tasks as (
-	delete from tasks where own(workspace_id) and note_id = $2 and line not in (select line from found)
+	delete from tasks where own(workspace_id) and note_id = :'note' and line not in (select line from found)
 ), new_tasks as (
 	insert into tasks (workspace_id, note_id, line, done, due, text, heading, cancelled, markdown, parent)
-	select $1::uuid, $2, * from (
+	select :'workspace'::uuid, :'note', * from (
 		select line, done, due, text, heading, cancelled, markdown, parent from found
 		except select line, done, due, text, heading, cancelled, markdown, parent
-		from tasks where own(workspace_id) and note_id = $2) changed
+		from tasks where own(workspace_id) and note_id = :'note') changed
 	on conflict (workspace_id, note_id, line) do update
 		set done = excluded.done, due = excluded.due, text = excluded.text, heading = excluded.heading,
 			cancelled = excluded.cancelled, markdown = excluded.markdown, parent = excluded.parent
 ), old_assignees as (
 	delete from task_assignees
-	where own(workspace_id) and note_id = $2 and (line, person_id) not in (select line, person_id from assigned)
+	where own(workspace_id) and note_id = :'note' and (line, person_id) not in (select line, person_id from assigned)
 ), new_assignees as (
 	insert into task_assignees (workspace_id, note_id, line, person_id, done, due)
-	select $1, $2, * from (
+	select :'workspace', :'note', * from (
 		select * from assigned
-		except select line, person_id, done, due from task_assignees where own(workspace_id) and note_id = $2) changed
+		except select line, person_id, done, due
+		from task_assignees where own(workspace_id) and note_id = :'note') changed
 	on conflict (workspace_id, note_id, line, person_id) do update set done = excluded.done, due = excluded.due
 ), emptied as (
-	delete from task_notes where own(workspace_id) and note_id = $2 and $4 = ''
+	delete from task_notes where own(workspace_id) and note_id = :'note' and :'checksum' = ''
 )
 insert into task_notes (workspace_id, note_id, version, checksum, truncated, details)
-select $1, $2, $3, $4, $5, $7 where $4 <> ''
-on conflict (workspace_id, note_id) do update set version = $3, checksum = $4, truncated = $5, details = $7`
+select :'workspace', :'note', :'version', :'checksum', :'truncated', :'details' where :'checksum' <> ''
+on conflict (workspace_id, note_id) do update
+	set version = :'version', checksum = :'checksum', truncated = :'truncated', details = :'details'`
 
 // Restored records that notes have come out of the trash, which limits their reminders on that day.
 func Restored(tx *gorm.DB, ids []string, now time.Time) error {
@@ -169,14 +163,4 @@ func Resumed(tx *gorm.DB, now time.Time) error {
 	due := tx.Model(&assignment{}).Select("note_id").
 		Where("not done and due between ?::date - 1 and ?::date + 1", day, day)
 	return tx.Model(&indexedNote{}).Where("note_id in (?)", due).Update("listed_at", now).Error
-}
-
-// ForgetDeleted deletes the rows that the indexer wrote while their note was being deleted. No list shows them.
-func (s Tasks) ForgetDeleted(ctx context.Context, in note.WorkspaceID) error {
-	for _, table := range Tables() {
-		if err := s.DB.DeleteInBatches(ctx, in, table, postgres.OfDeletedNote); err != nil {
-			return fmt.Errorf("clear %s: %w", table, err)
-		}
-	}
-	return nil
 }

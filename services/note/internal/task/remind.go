@@ -9,7 +9,6 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
@@ -78,13 +77,19 @@ func pending(tx *gorm.DB, now time.Time) ([]notification.Due, error) {
 	return postgres.Rows(tx, func(s postgres.Scanner) (d notification.Due, err error) {
 		err = s.Scan(&d.Person, &d.Day, (*postgres.Texts)(&d.Notes))
 		return d, err
-	}, `-- SELECT task_assignees
+	}, selectPending, postgres.Named{
+		"mornings": postgres.JSON(begun), "nobody": nobody, "late_limit": lateLimit, "limit": postgres.Batch,
+	})
+}
+
+const selectPending = `-- SELECT task_assignees
 with morning as (
-	select * from json_to_recordset($1::text::json) as (zone text, day date, began timestamptz)
+	select * from json_to_recordset(:'mornings'::text::json) as (zone text, day date, began timestamptz)
 ), today as materialized (
-	select distinct a.note_id, a.due, case when a.person_id <> '`+nobody+`' then a.person_id else (
+	select distinct a.note_id, a.due, case when a.person_id <> :'nobody' then a.person_id else (
 		select n.owner_id from notes n
-		where own(n.workspace_id) and n.id = a.note_id and `+access.IsPrivate("n.id", "n.owner_id")+`) end as person
+		where own(n.workspace_id) and n.id = a.note_id and (select * from is_private(n.id, n.owner_id)))
+		end as person
 	from task_assignees a where own(a.workspace_id) and not a.done and a.due = any(array(select day from morning))
 ), recipient as materialized (
 	select d.*, m.began, array(select i.note_id from notifications i
@@ -97,13 +102,12 @@ with morning as (
 	select r.person, r.due, c.note_id, cardinality(r.sent) as sent, cardinality(r.sent) > 0 or r.began <= greatest(
 		(select t.listed_at from task_notes t where own(t.workspace_id) and t.note_id = c.note_id),
 		(select max((select p.roles_changed_at from places p where own(p.workspace_id) and p.note_id = above.note_id))
-			from (`+access.Ancestors("c.note_id")+`) above)) as late
+			from ancestors_of(c.note_id) above)) as late
 	from recipient r, unnest(r.ids) c (note_id)
-	where cardinality(r.sent) < $2 and c.note_id <> all(r.sent)
-		and `+access.Sees("c.note_id", "r.person")+` and `+inUse("c.note_id")+`
-		and not `+isArchived("c.note_id", "r.person")+`
+	where cardinality(r.sent) < :'late_limit' and c.note_id <> all(r.sent)
+		and (select max(role) from roles_in(c.note_id, r.person)) > 0 and (select * from is_in_use(c.note_id))
+		and not (select * from is_archived(c.note_id, r.person))
 )
 select person, to_char(due, 'YYYY-MM-DD'), jsonb_agg(note_id)
 from (select *, sent + row_number() over (partition by person order by late, note_id) as number from unsent) numbered
-where not late or number <= $2 group by person, due limit $3`, postgres.JSON(begun), lateLimit, postgres.Batch)
-}
+where not late or number <= :'late_limit' group by person, due limit :'limit'`

@@ -171,6 +171,7 @@ on conflict (workspace_id, shard) do update set notes = c.notes + excluded.notes
 func OfNotes() []string {
 	return append(task.Tables(),
 		"note_marks", "note_revisions", "note_edits", "note_edit_keys", "note_tags", "access_requests", "note_threads",
-		"notifications", "notification_levels", "note_search", "note_mentions", "follows", "followed_changes",
+		"notifications", "notification_levels", "note_search", "note_mentions", "note_properties", "follows",
+		"followed_changes",
 	)
 }

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -64,14 +65,16 @@ type Ways struct {
 // maxTitles limits the children and the links of a page.
 const maxTitles = 1_000
 
-// Published returns the note of a public link, or one below it. The actor has made the link, which works as long as
-// they may share its note, and ends at restricted notes.
+// Published returns the note of a public link, or one below it, without its properties. The actor has made
+// the link, which works as long as they may share its note, and ends at restricted notes.
 func (t Trees) Published(ctx context.Context, actor note.Actor, top, id note.ID) (note.Access, error) {
 	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (note.Access, error) {
 		if err := requireBelowLink(tx, actor, top, id); err != nil {
 			return note.Access{}, err
 		}
-		return access.Read(tx, actor, id, note.ToShare)
+		n, err := access.Read(tx, actor, id, note.ToShare)
+		n.Body = frontmatter.Cut(n.Body)
+		return n, err
 	})
 }
 

@@ -42,7 +42,9 @@ func (q *Queue) Duplicate(ctx context.Context, actor note.Actor, id note.ID, how
 }
 
 // SizeOfCopy returns the bytes of all texts that Duplicate would read, and of the largest.
-func (q *Queue) SizeOfCopy(ctx context.Context, actor note.Actor, id note.ID, how Copy) (total, largest int, err error) {
+func (q *Queue) SizeOfCopy(
+	ctx context.Context, actor note.Actor, id note.ID, how Copy,
+) (total, largest int, err error) {
 	err = q.db.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
 		return postgres.Each(tx, func(s postgres.Scanner) error { return s.Scan(&total, &largest) }, `
 select coalesce(sum(n.bytes), 0), coalesce(max(n.bytes), 0)

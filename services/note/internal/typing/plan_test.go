@@ -15,9 +15,13 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/pgtest"
+	"noteworks.dev/services/note/internal/index"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/property"
 	"noteworks.dev/services/note/internal/search"
+	"noteworks.dev/services/note/internal/task"
 	"noteworks.dev/services/note/internal/typing"
 )
 
@@ -92,7 +96,9 @@ func TestAnEditReadsOnlyItsNoteAlsoBeforeTheTablesHaveStatistics(t *testing.T) {
 	c.grows(2000)
 	c.types()
 	err := c.db.InWorkspace(t.Context(), string(c.ann.Workspace), func(tx *gorm.DB) error {
-		_, err := search.IndexIn(tx, c.ann.Workspace).Update([]note.ID{c.note})
+		_, err := index.Extractors{search.Extractor(), notification.Extractor(), task.Extractor(),
+			property.Extractor()}.
+			Update(tx, c.ann.Workspace, []note.ID{c.note})
 		return err
 	})
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"connectrpc.com/connect"
 
@@ -23,6 +24,9 @@ import (
 // maxNote is the maximum size of an answer with a note, in bytes: a body of 1 MiB, a title, and comments
 // of 4 MiB.
 const maxNote = 6 << 20
+
+// pageTimeout is for a public page. A large note waits for memory in the note service, and is parsed there.
+const pageTimeout = 8 * time.Second
 
 // Notes implements link.Notes and webpush.Notes with calls to the note service.
 type Notes struct {
@@ -75,6 +79,7 @@ func (n *Notes) MayShare(ctx context.Context, in tenant.ID, note link.NoteID, pe
 
 // Read implements link.Notes.
 func (n *Notes) Read(ctx context.Context, by link.Link) (link.Note, error) {
+	ctx = rpc.WithLongerTimeout(ctx, pageTimeout)
 	res, err := n.links.GetSharedNote(ctx, connect.NewRequest(&notev1.GetSharedNoteRequest{
 		WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), WithThreads: by.Role == link.Commenter,
 	}))

@@ -4,7 +4,7 @@ import { defineStore } from 'pinia'
 /** Milliseconds from the start of a request to the start of the next one of its kind. */
 const gap = 2_000
 /** ... and for those that somebody watches for a move or a lost note. */
-const gaps: Record<string, number> = { tree: 500, path: 500, note: 500 }
+const gaps: Record<string, number> = { tree: 500, path: 500, note: 500, rows: 300 }
 /**
  * Values for `within`, in milliseconds: for lists that somebody else's change made incomplete, and
  * for numbers that nobody waits for.

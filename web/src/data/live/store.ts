@@ -19,7 +19,7 @@ import { useSession } from '../session/store'
 import { useSuspension } from '../session/suspension'
 import { applyEvent, type Audience, type News } from './apply'
 import { inBatches } from './batches'
-import { changesNotifiedTasks, changesTasks } from './tasks'
+import { changesNotifiedTasks, changesRows, changesTasks } from './lists'
 import { useRefresh } from '../cache/refresh'
 
 /** Milliseconds without a connection before the app shows it. */
@@ -39,7 +39,7 @@ const spread = { note: 1_000, rest: 6_000 }
 /** The first parts of the keys of all queries whose data events change. */
 const changing = [
   'notes', 'tree', 'path', 'tags', 'note', 'shares', 'groupShares', 'accessRequests', 'revisions', 'people', 'groups',
-  'tasks',
+  'tasks', 'rows',
 ]
 
 /** The live socket, and whether the server can be reached. */
@@ -101,6 +101,7 @@ export const useLive = defineStore('live', () => {
     }
     names.hear(events)
     if (events.some(changesTasks)) refresh.stale(keys.tasks, spread.note)
+    if (events.some(changesRows)) refresh.stale(keys.rows)
     const inbox = client.getQueryData<{ pages: NotificationList[] }>(keys.notifications)?.pages
     if (events.some((event) => changesNotifiedTasks(event, inbox))) refresh.stale(keys.notifications, spread.note)
     notifyManager.batch(() => {

@@ -42,6 +42,8 @@ export const keys = {
   tags: ['tags'] as const,
   changesSince: (id: string, version = 0) => ['changesSince', id, version] as const,
   tasks: ['tasks'] as const,
+  /** The rows of tables and boards, and the properties that are offered. */
+  rows: ['rows'] as const,
   notifications: ['notifications'] as const,
   notificationLevel: (id: string) => ['notificationLevel', id] as const,
   people: ['people'] as const,

@@ -211,6 +211,16 @@ export class EditSession {
     this.edited()
   }
 
+  /**
+   * The person changed the text outside of the editor, without the server. It is a late change, so that the
+   * server does not mix its letters with those of others.
+   */
+  amend(change: ChangeSet): void {
+    this.type(change)
+    if (this.id) this.copy.text.setLate(true)
+    this.emit((l) => l.edited?.(change, this.options.userId))
+  }
+
   private edited(): void {
     if (!this.lost) this.sender.edited()
     this.pace.edited()

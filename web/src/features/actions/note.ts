@@ -11,6 +11,7 @@ import { entryOf, useNoteCache } from '@/data/cache/cache'
 import { keys } from '@/data/runtime/keys'
 import { useCurrentList } from '@/data/cache/currentList'
 import { useRuntime } from '@/data/runtime'
+import type { Chapter } from '../reader/document'
 import { useBulk } from './bulk'
 
 /** Actions on a whole note. Each shows a message when it is done. */
@@ -93,8 +94,9 @@ export function useNoteActions() {
 
   const download = (note: Note, content: { title: string; body: string }) =>
     attempt(async () => (await import('../export/download')).downloadNote(send, note, content))
-  const downloadHtml = (content: { title: string; body: string }) => attempt(async () => (await import('../export/html')).downloadHtml(content, t))
-  const print = (content: { title: string; body: string }) => attempt(async () => (await import('../reader/print')).printNote(content, t))
+  const downloadHtml = (content: Chapter) =>
+    attempt(async () => (await import('../export/html')).downloadHtml(content, t))
+  const print = (content: Chapter) => attempt(async () => (await import('../reader/print')).printNote(content, t))
 
   /** A large tree takes a while, so a message stays until it is done. */
   const withTree = (note: Note, content: { title: string; body: string }, use: typeof print) =>

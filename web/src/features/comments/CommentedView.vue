@@ -7,6 +7,7 @@ import { followAnchors, linkHeadings } from '@/lib/markdown/anchors'
 import { reveal } from '@/lib/markdown/furnish'
 import { tickOf } from '@/lib/markdown/tasks'
 import { changeBetween, textOf } from '@/lib/merging/text'
+import { blanked } from '@/lib/properties/block'
 import MarkdownView from '../reader/MarkdownView.vue'
 import { usePrint } from '../reader/print'
 import { Alignment } from './alignment'
@@ -28,13 +29,18 @@ const anchors = useAnchors(props.session, () => threads.value)
 const newThread = useNewThread(() => props.session)
 const suggested = useSuggested(() => threads.value, anchors)
 const view = useTemplateRef('view')
+const text = computed(() => blanked(props.source))
+const owner = () => ({ id: props.noteId, canEdit: props.canEdit })
 const page = computed(() => view.value?.host ?? null)
+
+/** The person's text, with its properties blanked as in the rendered source. */
+const present = () => textOf(blanked(props.session.mine.body))
 
 /** The rendered text, and the source that it is made of. */
 function align() {
-  const text = pageText(page.value!)
+  const shown = pageText(page.value!)
   const source = view.value!.rendered()
-  return { ...text, source, words: new Alignment(source, text.text) }
+  return { ...shown, source, words: new Alignment(source, shown.text) }
 }
 
 let marked = new Map<string, Range>()
@@ -98,7 +104,7 @@ onMounted(() => {
   unfollow = followAnchors(page.value!)
 })
 onBeforeUnmount(() => unfollow())
-usePrint(() => props.session.mine)
+usePrint(() => ({ ...props.session.mine, id: props.noteId }))
 watch([anchors.news, () => comments.active], mark, { flush: 'post' })
 watch(
   () => comments.shown,
@@ -124,7 +130,7 @@ function comment(suggests: boolean) {
   const words = inPage && aligned.words.inSource(inPage)
   void newThread(() => {
     if (!words) return undefined
-    const since = changeBetween(textOf(aligned.source), props.session.doc)
+    const since = changeBetween(textOf(aligned.source), present())
     return { from: since.mapPos(words.from, 1), to: since.mapPos(words.to, -1) }
   }, suggests)
 }
@@ -142,7 +148,7 @@ function tick(index: number) {
   const source = textOf(view.value!.rendered())
   const edit = tickOf(source, index)
   if (!edit) return
-  props.session.type(ChangeSet.of(edit, source.length).map(changeBetween(source, props.session.doc)))
+  props.session.type(ChangeSet.of(edit, source.length).map(changeBetween(source, present())))
 }
 
 /** Scrolls to a line of the source, counted from 0, and marks it. */
@@ -171,7 +177,16 @@ defineExpose({ reveal: (index: number) => view.value?.reveal(index), showPassage
 </script>
 
 <template>
-  <MarkdownView ref="view" :source="source" :label="label" :can-tick="canEdit" @rendered="rendered" @tick="tick" @click="open" />
+  <MarkdownView
+    ref="view"
+    :source="text"
+    :label="label"
+    :owner="owner"
+    :can-tick="canEdit"
+    @rendered="rendered"
+    @tick="tick"
+    @click="open"
+  />
   <SelectionButton v-if="canComment" :inside="page" @comment="comment" />
 </template>
 

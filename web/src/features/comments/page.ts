@@ -14,7 +14,7 @@ export function pageText(page: Element): PageText {
   let block: Element | null = null
   const walker = document.createTreeWalker(page, NodeFilter.SHOW_TEXT)
   for (let node = walker.nextNode() as Text | null; node; node = walker.nextNode() as Text | null) {
-    if (node.parentElement!.closest('button, .nw-suggested')) continue // not the note's text
+    if (node.parentElement!.closest('button, .nw-suggested, .nw-view')) continue // not the note's text
     const own = node.parentElement!.closest(blocks)
     if (own !== block) text += '\n'
     block = own

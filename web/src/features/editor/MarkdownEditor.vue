@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { EditorState } from '@codemirror/state'
+import { type ChangeSet, EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { getCurrentInstance, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
@@ -7,6 +7,7 @@ import type { Language } from '@/i18n'
 import { editorWords } from '@/i18n/editor'
 import { cspNonce } from '@/ui/nonce'
 import { useNotices } from '@/ui/notices'
+import type { Words } from '@/lib/merging/words'
 import { useNames } from '@/data/cache/names'
 import type { EditSession } from '@/data/saving/session'
 import { useLive } from '@/data/live/store'
@@ -29,15 +30,18 @@ import { useSettings } from '../layout/settings'
 import { usePlaces } from '../place/store'
 import DueDialog from '../tasks/DueDialog.vue'
 import { useCreating } from '../tree/creating'
+import { showView } from '../views/mount'
 import { createBars } from './bars/bars'
 import EditorBars from './bars/EditorBars.vue'
 import { blockCompletion } from './blocks'
 import { type Commented, comments, markComments } from './comments'
 import { linkCompletion } from './complete'
+import { showsView } from './drawing/view'
 import { duePicker, setDue } from './due'
 import { pasteNoteAddress } from './paste'
 import { createEditor, revealLine, showMarkdown } from './editor'
 import { CursorExchange } from './exchange'
+import { HiddenBlock } from './hiddenBlock'
 import BlockHandle from './move/BlockHandle.vue'
 import { onBusy } from './move/busy'
 import { moveSection } from './move/commands'
@@ -66,17 +70,25 @@ const own = editorWords[locale.value as Language]
 let view: EditorView | undefined
 let close = () => {}
 
+let hidden: HiddenBlock
+const inNote = ({ from, to }: Words) => ({ from: hidden.positionInNote(from), to: hidden.positionInNote(to) })
+const inEditor = <T extends Words>(one: T): T => ({
+  ...one,
+  from: hidden.positionInEditor(one.from),
+  to: hidden.positionInEditor(one.to),
+})
+
 const creating = useCreating()
 const bars = createBars()
 const handle = createHandle()
 usePage(() => view)
-usePrint(() => props.session.mine)
+usePrint(() => ({ ...props.session.mine, id: props.noteId }))
 
 const discussion = useComments()
 const threads = useThreads(() => props.noteId).data
 const anchors = useAnchors(props.session, () => threads.value)
 const newThread = useNewThread(() => props.session)
-const comment = (suggests: boolean) => newThread(() => view?.state.selection.main, suggests)
+const comment = (suggests: boolean) => newThread(() => view && inNote(view.state.selection.main), suggests)
 const suggested = useSuggested(() => threads.value, anchors)
 
 const mentionable = useMentionable(() => props.noteId)
@@ -101,6 +113,9 @@ const asOnThePage = showing.of({
   },
 })
 
+const owner = () => ({ id: props.noteId, canEdit: true })
+const views = showsView.of((element, source, change) => showView(element, { source, owner, change }, app))
+
 const due = ref({ day: '', open: false })
 const chooseDue = (day: string) => view && setDue(view, day)
 function returnFocus(event: Event): void {
@@ -118,15 +133,16 @@ function commented(): Commented[] {
 }
 function showWords(editor: EditorView) {
   const words = anchors.placeOf(discussion.active ?? '')
-  if (words) editor.dispatch({ effects: EditorView.scrollIntoView(words.from, { y: 'center' }) })
+  if (words) editor.dispatch({ effects: EditorView.scrollIntoView(inEditor(words).from, { y: 'center' }) })
 }
 
 onMounted(() => {
   const { session } = props
   const snapshot = editors.get(session.id ?? '') ?? editors.get(session.key)
+  hidden = new HiddenBlock(session.doc, !settings.saved.markdown)
   const editor = createEditor(host.value!, {
-    text: session.doc,
-    resumed: snapshot ? resume(snapshot, session.doc) : undefined,
+    text: hidden.text,
+    resumed: snapshot ? resume(snapshot, hidden.text) : undefined,
     label: t('note.body'),
     describedBy: 'editor-hint',
     placeholder: own.placeholder,
@@ -135,6 +151,7 @@ onMounted(() => {
     more: [
       attachments.extension,
       asOnThePage,
+      views,
       onUndoStop.of((direction) => notices.showOnce(own.stopped[direction])),
       words.of(own),
       readerWords.of(t),
@@ -159,21 +176,32 @@ onMounted(() => {
     moved: () => exchange.move(),
   })
   const shared = new SharedText(editor, {
-    typed: (change) => session.type(change),
+    typed(typed) {
+      const { change, repair } = hidden.typed(typed)
+      session.type(change)
+      if (repair) shared.edited(repair)
+    },
     nameOf: (by) => nameOf(writerOf(by)),
   })
-  const exchange = new CursorExchange(editor, shared, session, live.select)
+  const show = (change: ChangeSet, by?: string) => change.empty || shared.edited(change, by)
+  function switchTo(markdown: boolean) {
+    showMarkdown(editor, markdown)
+    show(hidden.setHides(!markdown))
+  }
+  const exchange = new CursorExchange(editor, shared, session, hidden, live.select)
   const stop = session.listen({
     changed: () => exchange.update(),
-    edited: (change, by) => shared.edited(change, by === account.user?.id ? undefined : by),
+    edited: (change, by) => show(hidden.edited(change), by === account.user?.id ? undefined : by),
   })
+  const markThreads = () =>
+    editor.dispatch({ effects: markComments.of([...commented(), ...suggested()].map(inEditor)) })
   view = editor
   showHeading(editor)
   const stopWatching = [
-    watch(() => settings.saved.markdown, (on) => showMarkdown(editor, on)),
+    watch(() => settings.saved.markdown, switchTo),
     watch(() => (live.state === 'live' ? live.present : []), (present) => exchange.setPresent(present), { immediate: true }),
     watch(() => live.selections, (moved) => exchange.show(moved), { flush: 'sync' }),
-    watch([anchors.news, () => discussion.active], () => shared.whenShown(() => editor.dispatch({ effects: markComments.of([...commented(), ...suggested()]) })), { immediate: true }),
+    watch([anchors.news, () => discussion.active], () => shared.whenShown(markThreads), { immediate: true }),
     watch(() => discussion.shown, () => shared.whenShown(() => showWords(editor)), { flush: 'post' }),
   ]
   close = () => {
@@ -190,12 +218,16 @@ onBeforeUnmount(() => close())
 
 defineExpose({
   focus: () => view && focusOnScreen(view),
-  positionAt: (height: number) => view && positionAt(view, height),
-  heightOf: (position: number) => view && heightOf(view, position),
-  drawAt: (position: number) => view && drawAt(view, position),
-  revealLine: (line: number) => view && revealLine(view, line),
-  moveSection: (line: number, beforeLine?: number) => view && moveSection(view, line, beforeLine),
-  showPassage: (line: number) => view && showPassage(view, line),
+  positionAt(height: number) {
+    const position = view && positionAt(view, height)
+    return position === undefined ? undefined : hidden.positionInNote(position)
+  },
+  heightOf: (position: number) => view && heightOf(view, hidden.positionInEditor(position)),
+  drawAt: (position: number) => view && drawAt(view, hidden.positionInEditor(position)),
+  revealLine: (line: number) => view && revealLine(view, hidden.lineInEditor(line)),
+  moveSection: (line: number, beforeLine?: number) =>
+    view && moveSection(view, hidden.lineInEditor(line), beforeLine && hidden.lineInEditor(beforeLine)),
+  showPassage: (line: number) => view && showPassage(view, hidden.lineInEditor(line)),
 })
 </script>
 

@@ -19,13 +19,16 @@ import {
   Paperclip,
   Quote,
   Sigma,
+  SquareKanban,
   Superscript,
   Table,
+  TableProperties,
   Type,
   Workflow,
 } from '@lucide/vue'
 import type { Component } from 'vue'
 import { type EditorWords, editorWords } from '@/i18n/editor'
+import { fencedView, newBoard, newTable } from '@/lib/properties/template'
 import { nodeAround } from './format/blocks'
 import type { Illustrated } from './optionParts'
 import { emptyTable } from './table/commands'
@@ -59,6 +62,7 @@ export const kindIcons = {
 }
 
 function blocks({ words, language, chooseFiles }: BlockOptions, footnote: string): Record<keyof EditorWords['blockGroups'], Block[]> {
+  const board = newBoard(words.blocks.board, words.samples.property, words.samples.columns.split(', '))
   return {
     text: [
       { name: 'heading', icon: Heading2, shortcut: '##', text: '## ‸' },
@@ -75,6 +79,8 @@ function blocks({ words, language, chooseFiles }: BlockOptions, footnote: string
     ],
     blocks: [
       { name: 'table', icon: Table, shortcut: '| |', text: emptyTable().replace('|  |', '| ‸ |') + '\n' },
+      { name: 'notes', icon: TableProperties, text: `${fencedView(newTable(words.blocks.table))}\n‸` },
+      { name: 'board', icon: SquareKanban, text: `${fencedView(board)}\n‸` },
       { name: 'callout', icon: Info, shortcut: '> [!tip]', text: '> [!tip]\n> ‸' },
       { name: 'fold', icon: ListCollapse, shortcut: '<details>', text: `<details>\n<summary>‸${words.samples.title}‸</summary>\n\n</details>` },
       { name: 'code', icon: Code, shortcut: '```', text: '```\n‸\n```' },

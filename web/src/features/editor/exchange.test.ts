@@ -2,7 +2,9 @@ import type { EditorView } from '@codemirror/view'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Selection } from '@/api/live/events'
 import type { EditSession } from '@/data/saving/session'
+import { textOf } from '@/lib/merging/text'
 import { CursorExchange } from './exchange'
+import { HiddenBlock } from './hiddenBlock'
 import type { SharedText } from './shared'
 
 function open() {
@@ -10,7 +12,9 @@ function open() {
   const shared = { isHolding: false, setPresent: vi.fn(), place: vi.fn() }
   const session = { version: 5, isTextSaved: true, locate: (version: number, at: number) => (version > session.version ? undefined : at + 10) }
   const send = vi.fn<(selection: Selection) => void>()
-  const exchange = new CursorExchange(view as EditorView, shared as unknown as SharedText, session as EditSession, send)
+  const hidden = new HiddenBlock(textOf('Text'), true)
+  const exchange = new CursorExchange(view as EditorView, shared as unknown as SharedText, session as EditSession,
+    hidden, send)
   return { view, shared, session, send, exchange }
 }
 

@@ -1,6 +1,7 @@
 import type { EditorView } from '@codemirror/view'
 import type { PersonSelection, Selection } from '@/api/live/events'
 import type { EditSession } from '@/data/saving/session'
+import type { HiddenBlock } from './hiddenBlock'
 import type { SharedText } from './shared'
 
 /** Minimum milliseconds between two messages about this person's cursor. */
@@ -21,6 +22,7 @@ export class CursorExchange {
     private readonly view: EditorView,
     private readonly shared: SharedText,
     private readonly session: EditSession,
+    private readonly hidden: HiddenBlock,
     private readonly send: (selection: Selection) => void,
   ) {}
 
@@ -40,8 +42,11 @@ export class CursorExchange {
   /** Others moved theirs. */
   show(people: readonly PersonSelection[]): void {
     this.early = people.filter(({ person, version, anchor, head }) => {
-      const place = { anchor: this.session.locate(version, anchor), head: this.session.locate(version, head) }
-      if (place.anchor !== undefined && place.head !== undefined) this.shared.place(person, { anchor: place.anchor, head: place.head })
+      const [from, to] = [anchor, head].map((position) => this.session.locate(version, position))
+      const { positionInEditor } = this.hidden
+      if (from !== undefined && to !== undefined) {
+        this.shared.place(person, { anchor: positionInEditor(from), head: positionInEditor(to) })
+      }
       return version > this.session.version
     })
   }
@@ -61,7 +66,8 @@ export class CursorExchange {
     if (!this.moved || this.timer !== undefined || !this.present.length || !session.isTextSaved || shared.isHolding) return
     this.moved = false
     const { anchor, head } = view.state.selection.main
-    this.send({ anchor, head, version: session.version })
+    const { positionInNote } = this.hidden
+    this.send({ anchor: positionInNote(anchor), head: positionInNote(head), version: session.version })
     this.timer = setTimeout(() => {
       this.timer = undefined
       this.tell()

@@ -2,6 +2,7 @@ import type { Note } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { saveFile } from '@/ui/file'
 import { renderMarkdown } from '@/lib/markdown/render'
+import { findBlock } from '@/lib/properties/block'
 
 /** Milliseconds that the export of many files may take. */
 export const exportTimeout = 30 * 60_000
@@ -14,9 +15,17 @@ export const fileNameOf = (title: string) => title.replace(/[/\\:*?"<>|\p{Cc}]/g
 
 const hasFiles = (body: string) => !!renderMarkdown(body).querySelector('[data-image^="/files/"], a[href^="/files/"]')
 
+/** The title is a heading below the properties. */
+function withTitle(title: string, body: string): string {
+  const block = findBlock(body).text
+  return title ? `${block && `${block.trimEnd()}\n`}# ${title}\n\n${body.slice(block.length)}` : body
+}
+
 /** Saves a note as Markdown; with files or children, as a zip file. */
 export async function downloadNote(send: Send, { id, hasChildren }: Note, { title, body }: { title: string; body: string }): Promise<void> {
   const name = fileNameOf(title)
-  if (!hasChildren && !hasFiles(body)) return saveFile(new Blob([title ? `# ${title}\n\n${body}` : body], { type: 'text/markdown' }), `${name}.md`)
+  if (!hasChildren && !hasFiles(body)) {
+    return saveFile(new Blob([withTitle(title, body)], { type: 'text/markdown' }), `${name}.md`)
+  }
   saveFile(await send<Blob>('/api/v1/export', { query: { note: id }, file: true, timeout: exportTimeout }), `${name}.zip`)
 }

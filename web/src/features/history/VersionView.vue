@@ -3,6 +3,7 @@ import { computed, nextTick, onMounted, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Revision } from '@/api/gen/note'
 import { reveal } from '@/lib/markdown/furnish'
+import { withPropertyList } from '@/lib/properties/read'
 import MarkdownView from '../reader/MarkdownView.vue'
 
 /** A version of a note, with its differences from an earlier one. It opens at the first of them. */
@@ -42,6 +43,10 @@ defineExpose({ showNextChange })
         <template v-else>{{ tagsOf(later) }}</template>
       </p>
     </div>
-    <MarkdownView :source="later.body" :earlier="earlier?.body" :label="label" />
+    <MarkdownView
+      :source="withPropertyList(later.body)"
+      :earlier="earlier && withPropertyList(earlier.body)"
+      :label="label"
+    />
   </div>
 </template>

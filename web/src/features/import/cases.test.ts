@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
+import { fencedView, newTable } from '@/lib/properties/template'
 import { Workspace } from './testdata/workspace'
 
 // Its version for Node.js takes no ArrayBuffer.
@@ -55,7 +56,14 @@ const cases: Record<string, [notes: Record<string, string | object>, report?: st
   'flat-folder-order': [{ Alpha: {}, Bravo: {}, Charlie: {}, Delta: {}, Echo: {}, Foxtrot: {} }],
   'front-matter-names-and-dates': [{ 'Spring plan': { tags: ['garden'], createdAt: day(3, 4) }, 'Written on 4 March': { createdAt: day(3, 4) }, 'Written on 13 March': { createdAt: day(3, 13) } }],
   'front-matter-numbers': [
-    { '007': { tags: ['2024.10'], body: 'Text.\n\n```yaml\nphone: +4930123456\nzip: 01067\nversion: 1.10\norder: 12345678901234567890\ncommit: 12e3\nday: {{date}}\n# ask before calling\n```' } },
+    {
+      '007': {
+        tags: ['2024.10'],
+        body:
+          '---\nphone: +4930123456\nzip: 01067\nversion: 1.10\norder: 12345678901234567890\ncommit: 12e3\n' +
+          'day: {{date}}\n# ask before calling\n---\nText.',
+      },
+    },
   ],
   'github-wiki': [{ Home: 'See [the rules](note:Travel Rules), [Travel Rules](note:Travel Rules) and [trains](note:Travel Rules#trains).\n\n![Map](file:map.png)', 'Travel Rules': {} }],
   'html-in-markdown': [{ Shed: '<img src="file:shed.png" width="200" alt="shed.png">\n\nPress `Esc`, then wait.\n\n![plan.svg](file:plan.svg)' }],
@@ -75,7 +83,12 @@ const cases: Record<string, [notes: Record<string, string | object>, report?: st
   'logseq-outline-as-code': [{ Seeds: {}, Beds: '## North\n\n- Beans, see [Seeds](note:Seeds)\n  - [ ] Buy poles' }],
   'notion-bold-around-links': [{ Forms: 'Fill in [**the form**](https://example.org/form) today.\n\nKeep it (yes, **Really** keep it).' }],
   'notion-database-twice': [
-    { Garden: '[Plants](note:Plants)', Plants: '| Name | Bed |\n| --- | --- |\n| [Rose](note:Rose) | North |\n| [Kale](note:Kale) | South |', Rose: { parent: 'Plants' }, Kale: { parent: 'Plants' } },
+    {
+      Garden: '[Plants](note:Plants)',
+      Plants: fencedView(newTable('Table', ['file.name', 'note.Bed'])),
+      Rose: { parent: 'Plants', body: expect.stringContaining('---\nBed: North\n---') },
+      Kale: { parent: 'Plants', body: expect.stringContaining('---\nBed: South\n---') },
+    },
   ],
   'notion-export-folder': [{ Garden: { tags: [], parent: undefined } }],
   'notion-formulas': [{ Area: '$$A=\\frac{b}{2}$$\n\nGrows with $10^{3}$ steps.' }],
@@ -92,7 +105,14 @@ const cases: Record<string, [notes: Record<string, string | object>, report?: st
   ],
   'obsidian-inline-tags': [{ Roses: { tags: ['garden', 'todo/spring'] } }],
   'obsidian-link-in-table': [{ Rose: {}, Plants: '| Plant | Photo |\n| --- | --- |\n| [the rose](note:Rose) | <img src="file:rose.png" width="100" alt="rose.png"> |' }],
-  'obsidian-links-in-properties': [{ Mapmaker: {}, Atlas: 'A book of maps.\n\n- author: [Mapmaker](note:Mapmaker)\n- cover: [atlas.png](file:atlas.png)' }],
+  'obsidian-links-in-properties': [
+    {
+      Mapmaker: {},
+      Atlas:
+        '---\nauthor: "[Mapmaker](note:Mapmaker)"\ncover: atlas.png\n---\n' +
+        'A book of maps.\n\n![atlas.png](file:atlas.png)',
+    },
+  ],
   'order-of-handbooks/Docusaurus': [week],
   'order-of-handbooks/GitBook': [week],
   'order-of-handbooks/MkDocs': [week],

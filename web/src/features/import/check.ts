@@ -12,12 +12,14 @@ export function checked({ seen, ...found }: Found): Found {
   return losses.length ? { ...found, losses: [...(found.losses ?? []), ...losses] } : found
 }
 
-function lossesOf({ title, tags, body }: Found, { text, aside = '', addresses, structure, isSource }: Seen): Loss[] {
+function lossesOf(found: Found, { text, aside = '', addresses, structure, isSource }: Seen): Loss[] {
+  const { title, tags, body, properties = '' } = found
   if (isSource && !aside && !addresses.length && !structure && text.trim() === body.trim()) return []
   const tokens = isSource && !structure ? [] : markdown.parse(body, {})
   const [wanted, there] = [wordsIn(text), wordsIn(isSource ? body : textOf(tokens))]
   const links = addresses.length || structure?.pictures ? linksIn(body) : []
-  const lacking = [...lackingWords([...wanted, ...wordsIn(aside)], [...there, ...wordsIn([title, ...tags].join(' '))]), ...lackingAddresses(addresses, links, body)]
+  const all = [...there, ...wordsIn([title, ...tags, properties].join(' '))]
+  const lacking = [...lackingWords([...wanted, ...wordsIn(aside)], all), ...lackingAddresses(addresses, links, body)]
   return [
     ...(lacking.length ? [{ why: 'partly', cause: 'lacking', detail: someOf(lacking) } as const] : []),
     ...(structure ? lostStructure(structure, { ...structureOf(tokens), pictures: links.filter(({ isPicture }) => isPicture).length }, title) : []),

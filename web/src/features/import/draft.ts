@@ -14,6 +14,7 @@ import { isTooLong } from './limits'
 import { type Link, linksIn, relink } from './links'
 import type { Plan, Planned } from './plan'
 import { type Problem, whyOf } from './problem'
+import { linksInProperties, relinkProperties } from './properties'
 import { checkSize } from './size'
 import type { Source } from './source'
 import { typed } from './type'
@@ -46,16 +47,18 @@ export class Draft {
   async write(source?: Source): Promise<this> {
     const { found, plan } = this
     for (const [at, file] of (found.attachments ?? []).entries()) await this.attach(`attachment:${at}`, file)
-    for (const link of (found.isExact ? exactLinksIn : linksIn)(found.body)) await this.read(link, plan.finder.find(link, found.path))
+    const links = [...(found.isExact ? exactLinksIn : linksIn)(found.body), ...linksInProperties(found)]
+    for (const link of links) await this.read(link, plan.finder.find(link, found.path))
     const used = new Set<Attached>()
     const text = (found.isExact ? relinkExact : relink)(found.body, (link) => this.relinked(link, found.path, used, 0))
-    const isWhole = !isTooLong(text)
+    const properties = relinkProperties(found, (link) => this.relinkedValue(link, used))
+    const isWhole = !isTooLong(properties + text)
     if (!isWhole) this.problems.push({ path: placeOf(found), why: 'asFile' })
     if (source && (!isWhole || found.losses?.some(needsOriginal))) {
       await this.attach('original', found.original?.() ?? { name: nameOf(source.path), content: await source.read() })
     }
     const unshown = [...this.files.values()].filter((file) => !isWhole || !used.has(file)).map(({ id, name, shown }) => markdownFor(id, name, shown))
-    this.body = unshown.length ? paragraphs(isWhole && text, ...unshown) : text
+    this.body = properties + (unshown.length || !isWhole ? paragraphs(isWhole && text, ...unshown) : text)
     return this
   }
 
@@ -78,6 +81,17 @@ export class Draft {
     const content = typed(untyped, name)
     const shown = (await sizeOfPicture(content)) ?? sizeInWords(content.size)
     this.files.set(key, { id: idFor(`${this.id} ${key}`), name: nameFor(name), content, shown })
+  }
+
+  /** A value can link only to a note. It names a file, which is then shown below the text. */
+  private relinkedValue(link: Link, used: Set<Attached>): string | undefined {
+    const { found, plan } = this
+    if (found.isExact) return this.relinked(link, found.path, used, 0)
+    const path = plan.finder.find(link, found.path) ?? ''
+    const note = plan.notes.get(path)
+    if (!note) return this.files.get(path)?.name
+    const target = `/n/${this.idOf(note)}`
+    return link.byName || !link.text ? linkTo(link.text || link.to || note.title, target) : `[${link.text}](${target})`
   }
 
   private relinked(link: Link, from: string, used: Set<Attached>, depth: number): string | undefined {

@@ -65,6 +65,8 @@ export interface Found {
   title: string
   /** Markdown. Links to other files are relative to `path`, or `attachment:<index>`. */
   body: string
+  /** The block of front matter that the note begins with. Its links are like those of `body`. */
+  properties?: string
   /** The start of the text in the file, with the heading that became the title. */
   start?: string
   tags: string[]

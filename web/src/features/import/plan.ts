@@ -11,6 +11,7 @@ import type { Deleted, Known } from './known'
 import { type Link, linksIn, listedIn } from './links'
 import { pause } from './pause'
 import { type Problem, someOf, whyOf } from './problem'
+import { linksInProperties } from './properties'
 import { holdsNotes, isCompanion, notesIn } from './read'
 import type { Opened, Source } from './source'
 import { arranged, type Branch, type Placed } from './tree'
@@ -143,7 +144,8 @@ function readOf(found: Found, source: Source, identities: Identities): Read {
   const { path, key, title, rank, aliases, parent, position, isFolder, isNoTag, isIndex, isUntitled, anchors, blocks, typedDates, linksAreNames } = found
   const identity = identities.of(found)
   const losses = !identity.isKnown ? (found.losses ?? []) : identities.differs(found, identity.flatId) ? [{ why: 'differs' as const }] : []
-  const links = (found.isExact ? exactLinksIn : linksIn)(found.body).filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.isExact))
+  const all = [...(found.isExact ? exactLinksIn : linksIn)(found.body), ...linksInProperties(found)]
+  const links = all.filter(({ address, byName }) => !address.startsWith('attachment:') && !(byName && found.isExact))
   const lines = links.length > 1 || isIndex ? listedIn(found.body) : []
   return { ...identity, source, path, key, title, rank, aliases, parent, position, isFolder, isNoTag, isIndex, isUntitled, anchors, blocks, typedDates, linksAreNames, links, lines, losses }
 }

@@ -15,7 +15,14 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     from: 'Joplin',
     files: programs.joplin,
     notes: [
-      { title: 'Frogs: a list', tags: ['pond life', 'Home'], ...dates, body: '- [x] Count them\n\n![frog.png](file:frog.png) [Toads](note:Toads)\n\n```yaml\nsource: https://example.org/frogs\n```' },
+      {
+        title: 'Frogs: a list',
+        tags: ['pond life', 'Home'],
+        ...dates,
+        body:
+          '---\nsource: https://example.org/frogs\n---\n' +
+          '- [x] Count them\n\n![frog.png](file:frog.png) [Toads](note:Toads)',
+      },
       { title: 'Toads', body: 'Dry.' },
     ],
   },
@@ -96,8 +103,8 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     files: programs.notionMarkdown,
     notes: [
       { title: 'Books', body: '[Read](note:Read)' },
-      { title: 'Emma', tags: ['Books', 'Read'] },
-      { title: 'Read', tags: ['Books'], body: '| Name | By |\n| --- | --- |\n| [Emma](note:Emma) | Austen, Jane |' },
+      { title: 'Emma', tags: ['Books', 'Read'], body: '---\nBy: Austen, Jane\n---\n' },
+      { title: 'Read', tags: ['Books'], body: expect.stringContaining('```base') },
     ],
   },
   {

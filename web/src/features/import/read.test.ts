@@ -32,7 +32,11 @@ describe('a Markdown file', () => {
     ['a.md', '---\ntags: "#x, y"\n---\ntext', { title: 'a', body: 'text', tags: ['x', 'y'] }],
     ['a.md', '---\nnot: [valid\n---\ntext', { title: 'a', body: '---\nnot: [valid\n---\ntext', tags: [] }],
     ['a.md', '---\ntitle: Issue #5\ntags: #x #y\n---\n', { title: 'Issue #5', tags: ['x', 'y'] }],
-    ['a.md', '---\npinned: true\narchived: true\ndate: 2999-01-01\n---\n', { pinned: true, archived: true, body: '```yaml\ndate: 2999-01-01\n```' }],
+    [
+      'a.md',
+      '---\npinned: true\narchived: true\ndate: 2999-01-01\n---\n',
+      { pinned: true, archived: true, body: '', properties: '---\ndate: 2999-01-01\n---\n' },
+    ],
     ['a.md', 'Use a <div>, `<u>a</u> #no`, $a %% b %% c$ and x ^2', { body: 'Use a <div>, `<u>a</u> #no`, $a %% b %% c$ and x ^2', tags: [] }],
     ['a.md', '10<sup>3</sup> <b>and <i>more</i></b>^[or less]', { body: '10³ **and *more***[^note-1]\n\n[^note-1]: or less' }],
     ['a.md', '<table>\n<tr><td>a</td><td>b</td></tr>\n</table>', { body: '| a | b |\n| --- | --- |\n' }],

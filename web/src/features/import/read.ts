@@ -13,6 +13,7 @@ import { isLogseq, isLogseqSetting, logseqNote } from './formats/logseq'
 import { markdownNote } from './formats/markdown'
 import { isMemosRecord, memoNote } from './formats/memos'
 import { asNotionPage, isNotionContents, isNotionCopy, isNotionHtml, notionHtmlNote, notionTableNote } from './formats/notion'
+import { splitRow } from './formats/notionDatabase'
 import { withTemplateTag } from './formats/obsidian'
 import { withOutlineFields } from './formats/outline'
 import { pageNote, wikiJsHtmlNote } from './formats/page'
@@ -63,7 +64,8 @@ export async function* notesIn(source: Source, folders: Folders): AsyncGenerator
 
 const finished = (note: Found): Found => withTaskLosses(checked(fitted(note)))
 
-async function noteIn({ path, bytes }: Source, folders: Folders): Promise<Found | undefined> {
+async function noteIn(source: Source, folders: Folders): Promise<Found | undefined> {
+  const { path, bytes } = source
   if (endingOf(path) === 'docx') return wordNote(path, await bytes())
   const text = textOf(await bytes())
   if (isBundled(path, folders)) return bundleNote(path, text, folders)
@@ -71,7 +73,7 @@ async function noteIn({ path, bytes }: Source, folders: Folders): Promise<Found 
     case 'json':
       return keepNote(path, text)
     case 'csv':
-      return notionIdOf(path) ? notionTableNote(path, text, folders) : tableNote(path, text)
+      return notionIdOf(path) ? notionTableNote(source, folders) : tableNote(path, text)
     case 'html':
     case 'htm': {
       if (handbookOf(path, text, folders) === 'Wiki.js') return wikiJsHtmlNote(path, text)
@@ -81,6 +83,15 @@ async function noteIn({ path, bytes }: Source, folders: Folders): Promise<Found 
     case 'txt':
       return (await appleNote(path, text, folders)) ?? { ...markdownNote(path, text), rank: Rank.document }
     default:
-      return (await joplinNote(path, text, folders)) ?? (await memoNote(path, text, folders)) ?? (isLogseq(path, text, folders) ? logseqNote(path, text, folders) : pageNote(path, text, folders))
+      return (
+        (await joplinNote(path, text, folders)) ??
+        (await memoNote(path, text, folders)) ??
+        (isLogseq(path, text, folders) ? logseqNote(path, text, folders) : rowOrPageNote(path, text, folders))
+      )
   }
+}
+
+async function rowOrPageNote(path: string, text: string, folders: Folders): Promise<Found> {
+  const { file = text, ...ofRow } = (await splitRow(path, text, folders)) ?? {}
+  return { ...pageNote(path, file, folders), ...ofRow }
 }

@@ -102,9 +102,9 @@ it('a title and tags beyond the limits go into the text', async () => {
   })
 })
 
-it('other fields of front matter follow the text', async () => {
+it('other fields of front matter become properties', async () => {
   const { notes } = await imported({ 'a.md': '---\ntitle: A\nauthor: Ann\ncreated: long ago\nempty:\n---\ntext\n' })
-  expect(notes).toMatchObject([{ title: 'A', body: 'text\n\n```yaml\nauthor: Ann\ncreated: long ago\nempty:\n```' }])
+  expect(notes).toMatchObject([{ title: 'A', body: '---\nauthor: Ann\ncreated: long ago\nempty:\n---\ntext\n' }])
 })
 
 it.each([
@@ -177,7 +177,10 @@ it('links without a target and dates without an order are named', async () => {
   const link = '<a href="evernote:///view/1/s1/11111111-2222-3333-4444-555555555555/">Gone</a>'
   const { report, notes } = await imported({ 'a.md': '---\ncreated: 04/03/2021\n---\n[[Later]] [b](b.md)', 'c.enex': enex(note('C', link)) })
   expect(report).toEqual(['a.md: missing noTarget b.md, Later', 'a.md: partly date 04/03/2021', 'c.enex/1 (C): missing noTarget Gone'])
-  expect(notes[0]).toMatchObject({ body: '[[Later]] [b](b.md)\n\n```yaml\ncreated: 04/03/2021\n```', createdAt: notes[0]!.updatedAt })
+  expect(notes[0]).toMatchObject({
+    body: '---\ncreated: 04/03/2021\n---\n[[Later]] [b](b.md)',
+    createdAt: notes[0]!.updatedAt,
+  })
 })
 
 it('an export that cannot be read is named once', async () => {

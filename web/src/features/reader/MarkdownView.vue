@@ -6,11 +6,12 @@ import { furnish, reveal } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { mountFiles, unmountFiles } from '../files/mount'
+import { hideViews, showViews, type ViewOwner } from '../views/mount'
 import { compared } from './compare'
 import { forgetNames, showNames } from './names'
 
-/** With `earlier`, it shows what was added and deleted since that text. */
-const props = defineProps<{ source: string; label: string; canTick?: boolean; earlier?: string }>()
+/** With `earlier`, it shows what was added and deleted since that text. With `owner`, it shows tables and boards. */
+const props = defineProps<{ source: string; label: string; canTick?: boolean; earlier?: string; owner?(): ViewOwner }>()
 const emit = defineEmits<{ rendered: []; tick: [index: number] }>()
 const { t } = useI18n()
 const host = useTemplateRef('host')
@@ -41,11 +42,13 @@ function render() {
     furnish(fresh, t, wanted, tick)
     mountFiles(fresh, app)
     void showNames(fresh)
+    if (props.owner) showViews(fresh, props.owner, app)
     void drawLate(fresh, t).then((changed) => changed && host.value && emit('rendered'))
     if (shown.length) flash([...fresh.children])
     const replaced = [...page.children].slice(aFrom, aTo)
     keepFolds(replaced, [...fresh.children])
     for (const old of replaced) {
+      hideViews(old)
       unmountFiles(old)
       forgetNames(old)
       old.remove()
@@ -83,6 +86,7 @@ function renderSoon() {
 onMounted(render)
 onBeforeUnmount(() => {
   clearTimeout(timer)
+  hideViews(host.value!)
   unmountFiles(host.value!)
   forgetNames(host.value!)
 })

@@ -34,7 +34,7 @@ export async function sectionsOf(top: Chapter, t: Words, wanted?: Set<string>): 
   const all = placed(top)
   const sections: HTMLElement[] = []
   for (const chapter of all) {
-    const text = await stillOf(chapter.body, t, wanted)
+    const text = await stillOf(chapter, t, wanted)
     namePlaces(text, chapter)
     const section = Object.assign(document.createElement('section'), { id: chapter.place, className: /^\d+$/.test(chapter.number) ? 'chapter chapter-main' : 'chapter' })
     if (chapter.title || all.length > 1) section.append(titled('h1', chapter, t))

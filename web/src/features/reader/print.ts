@@ -1,16 +1,19 @@
 import { onBeforeUnmount, onMounted } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { loadAhead } from '@/ui/loadAhead'
 import { hasCommand } from '@/ui/platform'
 import { drawAhead, showDiagram } from '@/lib/markdown/diagrams'
 import { drawer } from '@/lib/markdown/formulas'
 import type { Words } from '@/lib/markdown/furnish'
 import { furnish } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
+import { withoutBlock } from '@/lib/properties/block'
+import { shownViews, viewsIn } from '../views/mount'
 import { type Chapter, sectionsOf } from './document'
 import './document.css'
 import { fitToPaper } from './fit'
 import { forgetNames, showNames } from './names'
-import { nameFiles, unfold } from './still'
+import { loadProperties, nameFiles, unfold } from './still'
 
 /**
  * Prints a note or a tree, as it reads, from any mode. The page for the printer exists only while the
@@ -33,11 +36,12 @@ function onPaper(sections: HTMLElement[]): HTMLElement {
 
 /**
  * Prints the open note also by the browser's own menu. That cannot wait, so the paper then has the pictures
- * and diagrams that are there.
+ * and diagrams that are there, and the rows that are shown.
  */
 export function usePrint(note: () => Chapter): void {
   const { t } = useI18n({ useScope: 'global' })
   let page: HTMLElement | undefined
+  let withProperties = withoutBlock
 
   function show() {
     hide()
@@ -45,7 +49,8 @@ export function usePrint(note: () => Chapter): void {
     const { title, body } = note()
     const text = document.createElement('article')
     text.className = 'prose'
-    text.append(renderMarkdown(body))
+    text.append(renderMarkdown(withProperties(body)))
+    for (const { block, source } of viewsIn(text)) block.replaceWith(renderMarkdown(shownViews.get(source)?.() ?? ''))
     furnish(text, t, shownImages())
     nameFiles(text)
     unfold(text)
@@ -74,6 +79,7 @@ export function usePrint(note: () => Chapter): void {
 
   onMounted(() => {
     drawAhead(note().body)
+    loadAhead(async () => (withProperties = (await loadProperties()).withPropertyList))
     addEventListener('beforeprint', show)
     addEventListener('afterprint', hide)
     addEventListener('keydown', key)

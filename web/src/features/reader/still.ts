@@ -1,22 +1,37 @@
 import { apiErrorOf } from '@/ui/failure'
+import { loadOnce } from '@/ui/loadOnce'
 import type { Words } from '@/lib/markdown/furnish'
 import { furnish } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
 import { renderMarkdown } from '@/lib/markdown/render'
+import { findBlock } from '@/lib/properties/block'
 import { fileAt } from '../files/link'
 import { dataAddressOf } from '../files/address'
 import { useFiles } from '../files/store'
+import { viewsIn } from '../views/mount'
 import { fitToPaper } from './fit'
 import { forgetNames, showNames } from './names'
+
+/** Reading properties takes a YAML library, which most notes do not need. */
+export const loadProperties = loadOnce(() => import('@/lib/properties/read'))
 
 /**
  * The text of a note as it reads, for paper and for files: complete, with its pictures inside, and without
  * buttons. `wanted` has the remote images to show; links stand for the others.
  */
-export async function stillOf(body: string, t: Words, wanted = new Set<string>()): Promise<HTMLElement> {
+export async function stillOf(
+  note: { id?: string; body: string },
+  t: Words,
+  wanted = new Set<string>(),
+): Promise<HTMLElement> {
   const text = document.createElement('article')
   text.className = 'prose'
+  const body = findBlock(note.body).text ? (await loadProperties()).withPropertyList(note.body) : note.body
   text.append(renderMarkdown(body))
+  for (const { block, source } of viewsIn(text)) {
+    const { markdownOfView } = await import('../views/paper')
+    block.replaceWith(renderMarkdown(note.id ? await markdownOfView(source, note.id) : ''))
+  }
   furnish(text, t, wanted)
   nameFiles(text)
   unfold(text)

@@ -7,9 +7,10 @@ import { useCreating } from './creating'
 import { canEdit, useLevel } from './queries'
 import TemplateMenu from './TemplateMenu.vue'
 
-const props = defineProps<{ note: Note }>()
+/** `unlisted` means that a table or a board shows the children. */
+const props = defineProps<{ note: Note; unlisted?: boolean }>()
 const creating = useCreating()
-const { query, items, error } = useLevel(() => props.note.id, () => props.note.hasChildren)
+const { query, items, error } = useLevel(() => props.note.id, () => props.note.hasChildren && !props.unlisted)
 </script>
 
 <template>

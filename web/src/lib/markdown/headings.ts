@@ -1,4 +1,5 @@
 import type { Token } from 'markdown-it'
+import { blanked } from '../properties/block'
 import { markdown } from './render'
 
 export interface Heading {
@@ -11,7 +12,7 @@ export interface Heading {
 /** The headings of a text, without empty ones. */
 export function outlineOf(body: string): Heading[] {
   const tokens: Token[] = []
-  markdown.block.parse(body, markdown, {}, tokens)
+  markdown.block.parse(blanked(body), markdown, {}, tokens)
   return tokens.flatMap((token, index) => {
     const text = token.type === 'heading_open' && tokens[index + 1]?.content
     return text ? [{ level: Number(token.tag.slice(1)), text: textOf(text) || text, line: token.map![0] }] : []

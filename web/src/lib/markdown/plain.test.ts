@@ -11,6 +11,7 @@ it.each([
   ['<details><summary>More</summary>\n\n<img src="/files/1" width="3">Text', 'More Text'],
   ['# Trip to *Rome*\n\nWe go', 'We go'],
   ['\nTRIP TO ROME\n====\nWe go', 'We go'],
+  ['---\nStatus: Done\n---\nPlan\n\n```base\nviews:\n  - type: table', 'Plan'],
   ['Trip to Rome is booked', 'Trip to Rome is booked'],
 ])('a list shows %j as %j', (body, shown) => {
   expect(preview({ title: 'Trip to Rome', excerpt: excerptOf(body) })).toBe(shown)

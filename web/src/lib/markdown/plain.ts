@@ -1,3 +1,5 @@
+import { withoutBlock } from '../properties/block'
+
 /**
  * Removes Markdown's marks, for places that show plain text and load before the Markdown parser. An
  * asterisk may have lost its counterpart, because the services cut the text.
@@ -22,6 +24,7 @@ const tag = /<\/?(?:br|details|summary|img)(?:\s[^<>]*)?(?:\/?>|$)/gi
 export function oneLine(text: string): string {
   return plain(
     text
+      .replace(/^```base\n[^]*?(?:^```|(?![^]))/gm, '') // the settings of a table or board
       .replace(/^ {0,3}(`{3,}|~{3,}).*$/gm, '')
       .replace(/^(…?)[ \t]*[|:-][ \t|:-]*$/gm, '$1') // the line below a table's header; a horizontal rule
       .replace(/^=+[ \t]*$/gm, '') // ... and below a heading
@@ -51,4 +54,4 @@ export function preview({ title, excerpt }: { title: string; excerpt: string }):
 }
 
 /** The start of a note, as the server puts it into lists. */
-export const excerptOf = (body: string): string => [...body.slice(0, 400)].slice(0, 200).join('')
+export const excerptOf = (body: string): string => [...withoutBlock(body).slice(0, 400)].slice(0, 200).join('')

@@ -8,6 +8,7 @@ import { ApiError } from '@/api/problem'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { usePeople } from '@/data/people/store'
+import { withPropertyList } from '@/lib/properties/read'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import MarkdownView from '@/features/reader/MarkdownView.vue'
@@ -49,8 +50,8 @@ const formerTitle = computed(() => data.value?.earlier?.title !== props.change.t
     <MarkdownView
       v-else
       :class="data.earlier && 'only-changes'"
-      :source="data.now.body"
-      :earlier="data.earlier?.body"
+      :source="withPropertyList(data.now.body)"
+      :earlier="data.earlier && withPropertyList(data.earlier.body)"
       :label="title"
     />
   </section>

@@ -80,10 +80,10 @@ const { saved } = useSettings()
         <DropdownMenuItem class="row menu-item" @select="actions.download(note, content)">
           <Download class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.download') }}
         </DropdownMenuItem>
-        <DropdownMenuItem class="row menu-item" @select="actions.downloadHtml(content)">
+        <DropdownMenuItem class="row menu-item" @select="actions.downloadHtml({ ...content, id: note.id })">
           <Download class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.downloadHtml') }}
         </DropdownMenuItem>
-        <DropdownMenuItem class="row menu-item" @select="actions.print(content)">
+        <DropdownMenuItem class="row menu-item" @select="actions.print({ ...content, id: note.id })">
           <Printer class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.print') }}
         </DropdownMenuItem>
         <template v-if="note.hasChildren">

@@ -1,9 +1,12 @@
 <script setup lang="ts">
-import { computed, nextTick, onBeforeUnmount, useTemplateRef, watch } from 'vue'
+import { ListPlus } from '@lucide/vue'
+import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
 import { I18nT, useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import { useNotices } from '@/ui/notices'
 import TimeAgo from '@/ui/TimeAgo.vue'
+import { blockIn } from '@/lib/properties/block'
+import { hasView } from '@/lib/properties/template'
 import type { EditSession } from '@/data/saving/session'
 import { useEditing } from '@/data/saving/store'
 import { useLive } from '@/data/live/store'
@@ -17,7 +20,7 @@ import { useNotePlace } from '@/features/place/note'
 import { useLatePart } from './latePart'
 import NoteHeader from './NoteHeader.vue'
 import { useScrolledAway, useWidth } from './pane'
-import { CommentedView, ConflictNotice, MarkdownEditor, RecoveryNotice, RightRail } from './parts'
+import { CommentedView, ConflictNotice, MarkdownEditor, PropertyForm, RecoveryNotice, RightRail } from './parts'
 import { usePassage } from './passage'
 import RefusalNotice from './RefusalNotice.vue'
 import TagField from './TagField.vue'
@@ -48,6 +51,12 @@ const role = computed(() => props.note?.role ?? 'owner')
 const canEdit = computed(() => role.value === 'owner' || role.value === 'editor')
 const writing = computed(() => canEdit.value && modes.mode === 'write')
 const isNew = !props.session.id || (props.note?.version === 1 && !props.note.title && !props.note.body && props.note.createdBy.id === account.user?.id)
+
+const block = computed(() => view.value && { ...blockIn(props.session.doc), version: props.session.version })
+const isAddingProperty = ref(false)
+/** The form stays once it was there, because it shows a new property before the text has it. */
+const hasForm = ref(false)
+watch(() => isAddingProperty.value || !!block.value?.text, (is) => (hasForm.value ||= is), { immediate: true })
 
 const editing = useEditing()
 const conflict = computed(() => editing.conflicts.get(props.note?.id ?? ''))
@@ -148,6 +157,25 @@ async function reveal(heading: { line: number; index: number }) {
               </I18nT>
             </span>
             <TagField :tags="view.mine.tags" :readonly="!canEdit" @change="session.edit({ tags: $event })" />
+            <button
+              v-if="canEdit"
+              type="button"
+              class="touch-square -ms-3 flex min-h-6 items-center justify-center gap-1 rounded-full px-2 hover:bg-hover"
+              @click="isAddingProperty = true"
+            >
+              <ListPlus class="size-3.5" aria-hidden="true" />
+              <span class="max-md:sr-only">{{ $t('note.addProperty') }}</span>
+            </button>
+          </div>
+          <div v-if="hasForm && block" class="-mt-5 mb-5" :style="{ minHeight: `${block.entries.length * 2}rem` }">
+            <PropertyForm
+              v-model:adding="isAddingProperty"
+              :session="session"
+              :block="block.text"
+              :version="block.version"
+              :parent-id="note?.parentId ?? undefined"
+              :readonly="!canEdit"
+            />
           </div>
           <p v-if="role === 'viewer' || role === 'commenter'" class="mb-6 text-s text-muted">{{ $t(`note.readOnly.${role}`) }}</p>
           <MarkdownEditor v-if="writing" ref="editor" :session="session" :note-id="note?.id" />
@@ -162,7 +190,7 @@ async function reveal(heading: { line: number; index: number }) {
             :can-edit="canEdit"
           />
           <p v-else-if="!note?.hasChildren" class="text-muted">{{ $t('note.nothing') }}</p>
-          <NoteChildren v-if="note" :note="note" class="relative" />
+          <NoteChildren v-if="note" :note="note" :unlisted="hasView(note.body)" class="relative" />
         </div>
       </div>
       <RightRail
@@ -192,6 +220,12 @@ async function reveal(heading: { line: number; index: number }) {
     min-width: 100%;
     max-width: max(100%, var(--free-width));
     contain: none;
+  }
+  .pane :deep(.nw-view:has([data-column]:nth-child(4), thead th:nth-child(5))) {
+    position: relative;
+    left: 50%;
+    translate: -50%;
+    width: clamp(100%, var(--free-width), 72rem);
   }
   .pane :deep(.cm-content) {
     min-width: 0;

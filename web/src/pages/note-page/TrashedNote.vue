@@ -10,6 +10,7 @@ import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
 import { useNoteActions } from '@/features/actions/note'
 import NotePath from '@/features/tree/NotePath.vue'
+import { withoutBlock } from '@/lib/properties/block'
 import { MarkdownView } from './parts'
 import TrashedChildren from './TrashedChildren.vue'
 
@@ -34,7 +35,7 @@ const deleting = ref(false)
     <div class="mx-auto max-w-[42rem] px-6 py-12">
       <NotePath :note="note" />
       <h1 class="mb-6 font-text text-xl font-bold" dir="auto">{{ note.title || t('common.untitled') }}</h1>
-      <MarkdownView :source="note.body" :label="t('note.body')" />
+      <MarkdownView :source="withoutBlock(note.body)" :label="t('note.body')" />
       <TrashedChildren :id="note.id" />
     </div>
     <ConfirmDialog

@@ -5,6 +5,7 @@ export const loadEditor = loadOnce(() => import('@/features/editor/MarkdownEdito
 export const MarkdownEditor = latePart(loadEditor)
 export const MarkdownView = latePart(() => import('@/features/reader/MarkdownView.vue'))
 export const CommentedView = latePart(() => import('@/features/comments/CommentedView.vue'))
+export const PropertyForm = latePart(() => import('@/features/properties/PropertyForm.vue'))
 export const ConflictNotice = latePart(() => import('./ConflictNotice.vue'))
 export const RecoveryNotice = latePart(() => import('./RecoveryNotice.vue'))
 export const RightRail = latePart(() => import('./RightRail.vue'))

@@ -8,7 +8,7 @@ import { furnish, unlink } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { button, element } from './dom'
-import { addNavigation, linkWithin } from './navigation'
+import { addNavigation, linkWithin, replaceViews } from './navigation'
 import { comment, openLink, type Refusal } from './open'
 import { language, t } from './words'
 
@@ -25,6 +25,7 @@ function showNote(note: LinkedNote): void {
   body.ariaLabel = t('reader.body')
   furnish(body, t, new Set())
   if (note.navigation) linkWithin(body, note.navigation)
+  const listsChildren = replaceViews(body, note.navigation?.children ?? [])
   unlink(body)
   linkHeadings(body, note.body, t('reader.heading'))
   const heading = element('h1', 'font-text text-xl font-bold tracking-tight [overflow-wrap:anywhere]', title)
@@ -35,7 +36,7 @@ function showNote(note: LinkedNote): void {
     element('p', 'mt-3 mb-7 text-s text-muted', before, time, after),
     note.body ? body : element('p', 'text-muted', t('reader.nothing')),
   )
-  if (note.navigation) addNavigation(page, note.navigation)
+  if (note.navigation) addNavigation(page, listsChildren ? { ...note.navigation, children: [] } : note.navigation)
   followAnchors(body)
   void drawLate(body, t)
   if (note.body.includes('/files/')) void import('./files').then(({ showFiles }) => showFiles(body, secret))

@@ -30,6 +30,13 @@ export function addNavigation(page: HTMLElement, { above, children }: LinkNaviga
   page.append(below)
 }
 
+/** A table or a board shows only the titles of the children that the link publishes. Returns whether there is one. */
+export function replaceViews(body: HTMLElement, children: NoteRef[]): boolean {
+  const views = body.querySelectorAll('pre:has(> .language-base)')
+  for (const view of views) view.replaceWith(children.length ? list(t('reader.children'), children, '', 'min-w-0') : '')
+  return views.length > 0
+}
+
 /** Lets the links of a text lead to the notes that the public link shows, too. */
 export function linkWithin(body: HTMLElement, { linked }: LinkNavigation): void {
   for (const { id, title } of linked) {

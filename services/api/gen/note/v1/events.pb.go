@@ -1618,6 +1618,51 @@ func (x *TasksChanged) GetNoteId() string {
 	return ""
 }
 
+// Tables and boards have other properties for the note; load them again. Audience: everyone who can see the note.
+type PropertiesChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        string                 `protobuf:"bytes,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PropertiesChanged) Reset() {
+	*x = PropertiesChanged{}
+	mi := &file_note_v1_events_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PropertiesChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PropertiesChanged) ProtoMessage() {}
+
+func (x *PropertiesChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_note_v1_events_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PropertiesChanged.ProtoReflect.Descriptor instead.
+func (*PropertiesChanged) Descriptor() ([]byte, []int) {
+	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *PropertiesChanged) GetNoteId() string {
+	if x != nil {
+		return x.NoteId
+	}
+	return ""
+}
+
 // People have new notifications, or have read some. Load them again. Audience: these people.
 type NotificationsChanged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1628,7 +1673,7 @@ type NotificationsChanged struct {
 
 func (x *NotificationsChanged) Reset() {
 	*x = NotificationsChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1640,7 +1685,7 @@ func (x *NotificationsChanged) String() string {
 func (*NotificationsChanged) ProtoMessage() {}
 
 func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[21]
+	mi := &file_note_v1_events_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1653,7 +1698,7 @@ func (x *NotificationsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsChanged.ProtoReflect.Descriptor instead.
 func (*NotificationsChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{21}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *NotificationsChanged) GetWorkspaceId() string {
@@ -1673,7 +1718,7 @@ type NotificationsAdded struct {
 
 func (x *NotificationsAdded) Reset() {
 	*x = NotificationsAdded{}
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1685,7 +1730,7 @@ func (x *NotificationsAdded) String() string {
 func (*NotificationsAdded) ProtoMessage() {}
 
 func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[22]
+	mi := &file_note_v1_events_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1698,7 +1743,7 @@ func (x *NotificationsAdded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{22}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *NotificationsAdded) GetAdded() []*NotificationsAdded_Added {
@@ -1723,7 +1768,7 @@ type NotificationsMissed struct {
 
 func (x *NotificationsMissed) Reset() {
 	*x = NotificationsMissed{}
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1735,7 +1780,7 @@ func (x *NotificationsMissed) String() string {
 func (*NotificationsMissed) ProtoMessage() {}
 
 func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[23]
+	mi := &file_note_v1_events_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1748,7 +1793,7 @@ func (x *NotificationsMissed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsMissed.ProtoReflect.Descriptor instead.
 func (*NotificationsMissed) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{23}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *NotificationsMissed) GetPersonId() string {
@@ -1791,7 +1836,7 @@ type AccessChanged struct {
 
 func (x *AccessChanged) Reset() {
 	*x = AccessChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1803,7 +1848,7 @@ func (x *AccessChanged) String() string {
 func (*AccessChanged) ProtoMessage() {}
 
 func (x *AccessChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[24]
+	mi := &file_note_v1_events_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1816,7 +1861,7 @@ func (x *AccessChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessChanged.ProtoReflect.Descriptor instead.
 func (*AccessChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{24}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *AccessChanged) GetWorkspaceId() string {
@@ -1841,7 +1886,7 @@ type MembersChanged struct {
 
 func (x *MembersChanged) Reset() {
 	*x = MembersChanged{}
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1853,7 +1898,7 @@ func (x *MembersChanged) String() string {
 func (*MembersChanged) ProtoMessage() {}
 
 func (x *MembersChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[25]
+	mi := &file_note_v1_events_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1866,7 +1911,7 @@ func (x *MembersChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersChanged.ProtoReflect.Descriptor instead.
 func (*MembersChanged) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{25}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *MembersChanged) GetRevision() int32 {
@@ -1926,7 +1971,7 @@ type NoteAudited struct {
 
 func (x *NoteAudited) Reset() {
 	*x = NoteAudited{}
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1938,7 +1983,7 @@ func (x *NoteAudited) String() string {
 func (*NoteAudited) ProtoMessage() {}
 
 func (x *NoteAudited) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[26]
+	mi := &file_note_v1_events_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1951,7 +1996,7 @@ func (x *NoteAudited) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoteAudited.ProtoReflect.Descriptor instead.
 func (*NoteAudited) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{26}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *NoteAudited) GetNoteId() string {
@@ -2028,7 +2073,7 @@ type WorkspaceCleared struct {
 
 func (x *WorkspaceCleared) Reset() {
 	*x = WorkspaceCleared{}
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2040,7 +2085,7 @@ func (x *WorkspaceCleared) String() string {
 func (*WorkspaceCleared) ProtoMessage() {}
 
 func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[27]
+	mi := &file_note_v1_events_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2053,7 +2098,7 @@ func (x *WorkspaceCleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceCleared.ProtoReflect.Descriptor instead.
 func (*WorkspaceCleared) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{27}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *WorkspaceCleared) GetWorkspaceId() string {
@@ -2074,7 +2119,7 @@ type Thread_Anchor struct {
 
 func (x *Thread_Anchor) Reset() {
 	*x = Thread_Anchor{}
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2086,7 +2131,7 @@ func (x *Thread_Anchor) String() string {
 func (*Thread_Anchor) ProtoMessage() {}
 
 func (x *Thread_Anchor) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[28]
+	mi := &file_note_v1_events_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2133,7 +2178,7 @@ type Thread_Reaction struct {
 
 func (x *Thread_Reaction) Reset() {
 	*x = Thread_Reaction{}
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2145,7 +2190,7 @@ func (x *Thread_Reaction) String() string {
 func (*Thread_Reaction) ProtoMessage() {}
 
 func (x *Thread_Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[29]
+	mi := &file_note_v1_events_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2194,7 +2239,7 @@ type Thread_Comment struct {
 
 func (x *Thread_Comment) Reset() {
 	*x = Thread_Comment{}
-	mi := &file_note_v1_events_proto_msgTypes[30]
+	mi := &file_note_v1_events_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2206,7 +2251,7 @@ func (x *Thread_Comment) String() string {
 func (*Thread_Comment) ProtoMessage() {}
 
 func (x *Thread_Comment) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[30]
+	mi := &file_note_v1_events_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2295,7 +2340,7 @@ type NotificationsAdded_Added struct {
 
 func (x *NotificationsAdded_Added) Reset() {
 	*x = NotificationsAdded_Added{}
-	mi := &file_note_v1_events_proto_msgTypes[31]
+	mi := &file_note_v1_events_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2307,7 +2352,7 @@ func (x *NotificationsAdded_Added) String() string {
 func (*NotificationsAdded_Added) ProtoMessage() {}
 
 func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
-	mi := &file_note_v1_events_proto_msgTypes[31]
+	mi := &file_note_v1_events_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2320,7 +2365,7 @@ func (x *NotificationsAdded_Added) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotificationsAdded_Added.ProtoReflect.Descriptor instead.
 func (*NotificationsAdded_Added) Descriptor() ([]byte, []int) {
-	return file_note_v1_events_proto_rawDescGZIP(), []int{22, 0}
+	return file_note_v1_events_proto_rawDescGZIP(), []int{23, 0}
 }
 
 func (x *NotificationsAdded_Added) GetNotificationId() string {
@@ -2501,6 +2546,8 @@ const file_note_v1_events_proto_rawDesc = "" +
 	"\bactor_id\x18\x02 \x01(\tR\aactorId\x12\x1b\n" +
 	"\tthread_id\x18\x03 \x01(\tR\bthreadId\"'\n" +
 	"\fTasksChanged\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\tR\x06noteId\",\n" +
+	"\x11PropertiesChanged\x12\x17\n" +
 	"\anote_id\x18\x01 \x01(\tR\x06noteId\"9\n" +
 	"\x14NotificationsChanged\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x9c\x01\n" +
@@ -2549,7 +2596,7 @@ func file_note_v1_events_proto_rawDescGZIP() []byte {
 	return file_note_v1_events_proto_rawDescData
 }
 
-var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
+var file_note_v1_events_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
 var file_note_v1_events_proto_goTypes = []any{
 	(*NoteCreated)(nil),              // 0: note.v1.NoteCreated
 	(*NoteChanged)(nil),              // 1: note.v1.NoteChanged
@@ -2572,39 +2619,40 @@ var file_note_v1_events_proto_goTypes = []any{
 	(*Thread)(nil),                   // 18: note.v1.Thread
 	(*ThreadDeleted)(nil),            // 19: note.v1.ThreadDeleted
 	(*TasksChanged)(nil),             // 20: note.v1.TasksChanged
-	(*NotificationsChanged)(nil),     // 21: note.v1.NotificationsChanged
-	(*NotificationsAdded)(nil),       // 22: note.v1.NotificationsAdded
-	(*NotificationsMissed)(nil),      // 23: note.v1.NotificationsMissed
-	(*AccessChanged)(nil),            // 24: note.v1.AccessChanged
-	(*MembersChanged)(nil),           // 25: note.v1.MembersChanged
-	(*NoteAudited)(nil),              // 26: note.v1.NoteAudited
-	(*WorkspaceCleared)(nil),         // 27: note.v1.WorkspaceCleared
-	(*Thread_Anchor)(nil),            // 28: note.v1.Thread.Anchor
-	(*Thread_Reaction)(nil),          // 29: note.v1.Thread.Reaction
-	(*Thread_Comment)(nil),           // 30: note.v1.Thread.Comment
-	(*NotificationsAdded_Added)(nil), // 31: note.v1.NotificationsAdded.Added
-	(*timestamppb.Timestamp)(nil),    // 32: google.protobuf.Timestamp
-	(*structpb.ListValue)(nil),       // 33: google.protobuf.ListValue
+	(*PropertiesChanged)(nil),        // 21: note.v1.PropertiesChanged
+	(*NotificationsChanged)(nil),     // 22: note.v1.NotificationsChanged
+	(*NotificationsAdded)(nil),       // 23: note.v1.NotificationsAdded
+	(*NotificationsMissed)(nil),      // 24: note.v1.NotificationsMissed
+	(*AccessChanged)(nil),            // 25: note.v1.AccessChanged
+	(*MembersChanged)(nil),           // 26: note.v1.MembersChanged
+	(*NoteAudited)(nil),              // 27: note.v1.NoteAudited
+	(*WorkspaceCleared)(nil),         // 28: note.v1.WorkspaceCleared
+	(*Thread_Anchor)(nil),            // 29: note.v1.Thread.Anchor
+	(*Thread_Reaction)(nil),          // 30: note.v1.Thread.Reaction
+	(*Thread_Comment)(nil),           // 31: note.v1.Thread.Comment
+	(*NotificationsAdded_Added)(nil), // 32: note.v1.NotificationsAdded.Added
+	(*timestamppb.Timestamp)(nil),    // 33: google.protobuf.Timestamp
+	(*structpb.ListValue)(nil),       // 34: google.protobuf.ListValue
 }
 var file_note_v1_events_proto_depIdxs = []int32{
-	32, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
+	33, // 0: note.v1.NoteCreated.updated_at:type_name -> google.protobuf.Timestamp
 	3,  // 1: note.v1.NoteChanged.tags:type_name -> note.v1.Tags
-	32, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
+	33, // 2: note.v1.NoteChanged.updated_at:type_name -> google.protobuf.Timestamp
 	2,  // 3: note.v1.NoteChanged.edits:type_name -> note.v1.TextEdit
-	33, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
-	32, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
-	32, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
+	34, // 4: note.v1.TextEdit.change:type_name -> google.protobuf.ListValue
+	33, // 5: note.v1.Entry.created_at:type_name -> google.protobuf.Timestamp
+	33, // 6: note.v1.Entry.updated_at:type_name -> google.protobuf.Timestamp
 	4,  // 7: note.v1.NoteRestored.entry:type_name -> note.v1.Entry
 	4,  // 8: note.v1.NoteShared.entry:type_name -> note.v1.Entry
 	18, // 9: note.v1.ThreadChanged.thread:type_name -> note.v1.Thread
-	28, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
-	30, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
-	32, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
-	32, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
-	31, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
-	32, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
-	32, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
-	29, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
+	29, // 10: note.v1.Thread.anchor:type_name -> note.v1.Thread.Anchor
+	31, // 11: note.v1.Thread.comments:type_name -> note.v1.Thread.Comment
+	33, // 12: note.v1.Thread.created_at:type_name -> google.protobuf.Timestamp
+	33, // 13: note.v1.Thread.resolved_at:type_name -> google.protobuf.Timestamp
+	32, // 14: note.v1.NotificationsAdded.added:type_name -> note.v1.NotificationsAdded.Added
+	33, // 15: note.v1.Thread.Comment.created_at:type_name -> google.protobuf.Timestamp
+	33, // 16: note.v1.Thread.Comment.edited_at:type_name -> google.protobuf.Timestamp
+	30, // 17: note.v1.Thread.Comment.reactions:type_name -> note.v1.Thread.Reaction
 	18, // [18:18] is the sub-list for method output_type
 	18, // [18:18] is the sub-list for method input_type
 	18, // [18:18] is the sub-list for extension type_name
@@ -2625,7 +2673,7 @@ func file_note_v1_events_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_note_v1_events_proto_rawDesc), len(file_note_v1_events_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   32,
+			NumMessages:   33,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -17,6 +17,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 	"github.com/oapi-codegen/runtime"
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/api/frontmatter"
 	externalRef0 "noteworks.dev/services/api/gen/rest/commonrest"
 )
 
@@ -608,6 +609,14 @@ type NoteList struct {
 	Truncated *bool `json:"truncated,omitempty"`
 }
 
+// NoteProperties defines model for NoteProperties.
+type NoteProperties struct {
+	Properties PropertyValues `json:"properties"`
+
+	// Version The version of the note that has them.
+	Version int32 `json:"version"`
+}
+
 // NoteTitle defines model for NoteTitle.
 type NoteTitle struct {
 	// Earlier The last 100 other titles in its history.
@@ -701,6 +710,37 @@ type Path struct {
 	Items []externalRef0.NoteRef `json:"items"`
 }
 
+// PropertyChange It has either `value` or `remove`. `previous` is the present value, and is missing if there is none.
+type PropertyChange struct {
+	Name string `json:"name"`
+
+	// Previous A text, or a list of texts.
+	Previous *PropertyValue `json:"previous,omitempty"`
+	Remove   *bool          `json:"remove,omitempty"`
+
+	// Value A text, or a list of texts.
+	Value *PropertyValue `json:"value,omitempty"`
+}
+
+// PropertyOffer defines model for PropertyOffer.
+type PropertyOffer struct {
+	// List Whether most of the siblings have a list.
+	List   bool     `json:"list"`
+	Name   string   `json:"name"`
+	Values []string `json:"values"`
+}
+
+// PropertyOfferList defines model for PropertyOfferList.
+type PropertyOfferList struct {
+	Items []PropertyOffer `json:"items"`
+}
+
+// PropertyValue A text, or a list of texts.
+type PropertyValue = frontmatter.Value
+
+// PropertyValues defines model for PropertyValues.
+type PropertyValues map[string]PropertyValue
+
 // Reaction defines model for Reaction.
 type Reaction struct {
 	Emoji   string   `json:"emoji"`
@@ -777,6 +817,45 @@ type RoleChange struct {
 	// Name Empty for everybody.
 	Name   string  `json:"name"`
 	UserId *string `json:"userId,omitempty"`
+}
+
+// Row defines model for Row.
+type Row struct {
+	// CanEdit Whether one's role allows to change it.
+	CanEdit    bool           `json:"canEdit"`
+	CreatedAt  time.Time      `json:"createdAt"`
+	Id         string         `json:"id"`
+	Properties PropertyValues `json:"properties"`
+	Title      string         `json:"title"`
+	UpdatedAt  time.Time      `json:"updatedAt"`
+
+	// Version The version that got these properties; 0 if none did.
+	Version int32 `json:"version"`
+}
+
+// RowGroup defines model for RowGroup.
+type RowGroup struct {
+	Count int `json:"count"`
+
+	// Ids Its first rows, in order.
+	Ids []string `json:"ids"`
+
+	// Value Empty for the rows without one. A row with a list is in several groups.
+	Value string `json:"value"`
+}
+
+// RowList defines model for RowList.
+type RowList struct {
+	// Count The rows on all pages.
+	Count int `json:"count"`
+
+	// Groups With `groupBy`, up to 50, sorted by their values. Together they have up to 500 rows.
+	Groups *[]RowGroup `json:"groups,omitempty"`
+	Items  []Row       `json:"items"`
+
+	// MoreGroups Present and true if there are more than 50.
+	MoreGroups *bool   `json:"moreGroups,omitempty"`
+	NextCursor *string `json:"nextCursor"`
 }
 
 // Share `role` is what the person can do. `ownRole` is what they were given themselves in this note, if anything.
@@ -1221,6 +1300,24 @@ type RestoreRevisionParams struct {
 	IfMatch *IfMatch `json:"If-Match,omitempty"`
 }
 
+// ListRowsParams defines parameters for ListRows.
+type ListRowsParams struct {
+	// Filter A JSON list of up to 10 conditions that must all hold, such as `[{"property":"status","operator":"equals","value":"Done","not":true}]`. The other operators are `contains` and `empty`.
+	Filter *string `form:"filter,omitempty" json:"filter,omitempty"`
+
+	// Sort A JSON list of up to 3 orders, such as `[{"property":"due","descending":true}]`. The order of the tree decides last.
+	Sort *string `form:"sort,omitempty" json:"sort,omitempty"`
+
+	// GroupBy A property. The response has its `groups`, and `limit` counts for each. There is no next page.
+	GroupBy *string `form:"groupBy,omitempty" json:"groupBy,omitempty"`
+
+	// Cursor nextCursor of the page before. Opaque.
+	Cursor *externalRef0.Cursor `form:"cursor,omitempty" json:"cursor,omitempty"`
+
+	// Limit How many items a page holds.
+	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
+}
+
 // ListSharesParams defines parameters for ListShares.
 type ListSharesParams struct {
 	// Own Only people with a share of their own, here or above, and not those who see the note only through groups.
@@ -1243,6 +1340,12 @@ type ListNotificationsParams struct {
 
 	// Limit How many items a page holds.
 	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
+}
+
+// ListPropertyOffersParams defines parameters for ListPropertyOffers.
+type ListPropertyOffersParams struct {
+	// Parent The note above them. Without it, they are the notes at the top.
+	Parent *string `form:"parent,omitempty" json:"parent,omitempty"`
 }
 
 // ListTagsParams defines parameters for ListTags.
@@ -1316,6 +1419,9 @@ type SetNotificationLevelJSONRequestBody = NotificationLevel
 
 // SetOwnerJSONRequestBody defines body for SetOwner for application/json ContentType.
 type SetOwnerJSONRequestBody = externalRef0.NewOwner
+
+// SetPropertyJSONRequestBody defines body for SetProperty for application/json ContentType.
+type SetPropertyJSONRequestBody = PropertyChange
 
 // ShareNoteJSONRequestBody defines body for ShareNote for application/json ContentType.
 type ShareNoteJSONRequestBody = ShareChange
@@ -1504,6 +1610,12 @@ type ServerInterface interface {
 	// PinNote Pin a note for oneself
 	// (PUT /api/v1/notes/{id}/pin)
 	PinNote(c *gin.Context, id NoteId)
+	// GetProperties The properties of a note, which are its front matter
+	// (GET /api/v1/notes/{id}/properties)
+	GetProperties(c *gin.Context, id NoteId)
+	// SetProperty Set or remove one property (editor)
+	// (PATCH /api/v1/notes/{id}/properties)
+	SetProperty(c *gin.Context, id NoteId)
 	// GetPublic Whether the public link of a note above shows this one
 	// (GET /api/v1/notes/{id}/public)
 	GetPublic(c *gin.Context, id NoteId)
@@ -1525,6 +1637,9 @@ type ServerInterface interface {
 	// RestoreRevision Make the note what it was at a version, as a new version (editor)
 	// (POST /api/v1/notes/{id}/revisions/{version}/restore)
 	RestoreRevision(c *gin.Context, id NoteId, version Version, params RestoreRevisionParams)
+	// ListRows The children that one sees, with their properties, for a table or board
+	// (GET /api/v1/notes/{id}/rows)
+	ListRows(c *gin.Context, id NoteId, params ListRowsParams)
 	// ListShares List the people with access besides the owner, including inherited access
 	// (GET /api/v1/notes/{id}/shares)
 	ListShares(c *gin.Context, id NoteId, params ListSharesParams)
@@ -1576,6 +1691,9 @@ type ServerInterface interface {
 	// SetTimeZone Set the time zone of one's reminders
 	// (PUT /api/v1/notifications/time-zone)
 	SetTimeZone(c *gin.Context)
+	// ListPropertyOffers The names and values of the properties of siblings that one sees, the most frequent first
+	// (GET /api/v1/properties)
+	ListPropertyOffers(c *gin.Context, params ListPropertyOffersParams)
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(c *gin.Context, params ListTagsParams)
@@ -2848,6 +2966,56 @@ func (siw *ServerInterfaceWrapper) PinNote(c *gin.Context) {
 	siw.Handler.PinNote(c, id)
 }
 
+// GetProperties operation middleware
+func (siw *ServerInterfaceWrapper) GetProperties(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.GetProperties(c, id)
+}
+
+// SetProperty operation middleware
+func (siw *ServerInterfaceWrapper) SetProperty(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.SetProperty(c, id)
+}
+
 // GetPublic operation middleware
 func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
 
@@ -3106,6 +3274,74 @@ func (siw *ServerInterfaceWrapper) RestoreRevision(c *gin.Context) {
 	}
 
 	siw.Handler.RestoreRevision(c, id, version, params)
+}
+
+// ListRows operation middleware
+func (siw *ServerInterfaceWrapper) ListRows(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListRowsParams
+
+	// ------------- Optional query parameter "filter" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "filter", c.Request.URL.Query(), &params.Filter, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter filter: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "sort" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "sort", c.Request.URL.Query(), &params.Sort, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter sort: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "groupBy" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "groupBy", c.Request.URL.Query(), &params.GroupBy, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter groupBy: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "cursor" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "cursor", c.Request.URL.Query(), &params.Cursor, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter cursor: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "limit" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "limit", c.Request.URL.Query(), &params.Limit, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter limit: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListRows(c, id, params)
 }
 
 // ListShares operation middleware
@@ -3671,6 +3907,33 @@ func (siw *ServerInterfaceWrapper) SetTimeZone(c *gin.Context) {
 	siw.Handler.SetTimeZone(c)
 }
 
+// ListPropertyOffers operation middleware
+func (siw *ServerInterfaceWrapper) ListPropertyOffers(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListPropertyOffersParams
+
+	// ------------- Optional query parameter "parent" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "parent", c.Request.URL.Query(), &params.Parent, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter parent: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListPropertyOffers(c, params)
+}
+
 // ListTags operation middleware
 func (siw *ServerInterfaceWrapper) ListTags(c *gin.Context) {
 
@@ -4009,6 +4272,10 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.PUT(options.BaseURL+"/api/v1/notifications/time-zone", wrapper.SetTimeZone)
 	router.GET(options.BaseURL+"/api/v1/tasks", wrapper.ListTasks)
 	router.PATCH(options.BaseURL+"/api/v1/notes/:id/tasks", wrapper.UpdateTask)
+	router.GET(options.BaseURL+"/api/v1/notes/:id/properties", wrapper.GetProperties)
+	router.PATCH(options.BaseURL+"/api/v1/notes/:id/properties", wrapper.SetProperty)
+	router.GET(options.BaseURL+"/api/v1/notes/:id/rows", wrapper.ListRows)
+	router.GET(options.BaseURL+"/api/v1/properties", wrapper.ListPropertyOffers)
 	router.GET(options.BaseURL+"/api/v1/webhooks", wrapper.ListWebhooks)
 	router.POST(options.BaseURL+"/api/v1/webhooks", wrapper.CreateWebhook)
 	router.DELETE(options.BaseURL+"/api/v1/webhooks/:webhookId", wrapper.DeleteWebhook)
@@ -5301,6 +5568,85 @@ func (response PinNotedefaultApplicationProblemPlusJSONResponse) VisitPinNoteRes
 	return err
 }
 
+type GetPropertiesRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type GetPropertiesResponseObject interface {
+	VisitGetPropertiesResponse(w http.ResponseWriter) error
+}
+
+type GetProperties200JSONResponse NoteProperties
+
+func (response GetProperties200JSONResponse) VisitGetPropertiesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetPropertiesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response GetPropertiesdefaultApplicationProblemPlusJSONResponse) VisitGetPropertiesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type SetPropertyRequestObject struct {
+	Id   NoteId `json:"id"`
+	Body *SetPropertyJSONRequestBody
+}
+
+type SetPropertyResponseObject interface {
+	VisitSetPropertyResponse(w http.ResponseWriter) error
+}
+
+type SetProperty200JSONResponse NoteProperties
+
+func (response SetProperty200JSONResponse) VisitSetPropertyResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type SetPropertydefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response SetPropertydefaultApplicationProblemPlusJSONResponse) VisitSetPropertyResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type GetPublicRequestObject struct {
 	Id NoteId `json:"id"`
 }
@@ -5606,6 +5952,46 @@ type RestoreRevisiondefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response RestoreRevisiondefaultApplicationProblemPlusJSONResponse) VisitRestoreRevisionResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListRowsRequestObject struct {
+	Id     NoteId `json:"id"`
+	Params ListRowsParams
+}
+
+type ListRowsResponseObject interface {
+	VisitListRowsResponse(w http.ResponseWriter) error
+}
+
+type ListRows200JSONResponse RowList
+
+func (response ListRows200JSONResponse) VisitListRowsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListRowsdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListRowsdefaultApplicationProblemPlusJSONResponse) VisitListRowsResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -6291,6 +6677,45 @@ func (response SetTimeZonedefaultApplicationProblemPlusJSONResponse) VisitSetTim
 	return err
 }
 
+type ListPropertyOffersRequestObject struct {
+	Params ListPropertyOffersParams
+}
+
+type ListPropertyOffersResponseObject interface {
+	VisitListPropertyOffersResponse(w http.ResponseWriter) error
+}
+
+type ListPropertyOffers200JSONResponse PropertyOfferList
+
+func (response ListPropertyOffers200JSONResponse) VisitListPropertyOffersResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListPropertyOffersdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListPropertyOffersdefaultApplicationProblemPlusJSONResponse) VisitListPropertyOffersResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListTagsRequestObject struct {
 	Params ListTagsParams
 }
@@ -6686,6 +7111,12 @@ type StrictServerInterface interface {
 	// PinNote Pin a note for oneself
 	// (PUT /api/v1/notes/{id}/pin)
 	PinNote(ctx context.Context, request PinNoteRequestObject) (PinNoteResponseObject, error)
+	// GetProperties The properties of a note, which are its front matter
+	// (GET /api/v1/notes/{id}/properties)
+	GetProperties(ctx context.Context, request GetPropertiesRequestObject) (GetPropertiesResponseObject, error)
+	// SetProperty Set or remove one property (editor)
+	// (PATCH /api/v1/notes/{id}/properties)
+	SetProperty(ctx context.Context, request SetPropertyRequestObject) (SetPropertyResponseObject, error)
 	// GetPublic Whether the public link of a note above shows this one
 	// (GET /api/v1/notes/{id}/public)
 	GetPublic(ctx context.Context, request GetPublicRequestObject) (GetPublicResponseObject, error)
@@ -6707,6 +7138,9 @@ type StrictServerInterface interface {
 	// RestoreRevision Make the note what it was at a version, as a new version (editor)
 	// (POST /api/v1/notes/{id}/revisions/{version}/restore)
 	RestoreRevision(ctx context.Context, request RestoreRevisionRequestObject) (RestoreRevisionResponseObject, error)
+	// ListRows The children that one sees, with their properties, for a table or board
+	// (GET /api/v1/notes/{id}/rows)
+	ListRows(ctx context.Context, request ListRowsRequestObject) (ListRowsResponseObject, error)
 	// ListShares List the people with access besides the owner, including inherited access
 	// (GET /api/v1/notes/{id}/shares)
 	ListShares(ctx context.Context, request ListSharesRequestObject) (ListSharesResponseObject, error)
@@ -6758,6 +7192,9 @@ type StrictServerInterface interface {
 	// SetTimeZone Set the time zone of one's reminders
 	// (PUT /api/v1/notifications/time-zone)
 	SetTimeZone(ctx context.Context, request SetTimeZoneRequestObject) (SetTimeZoneResponseObject, error)
+	// ListPropertyOffers The names and values of the properties of siblings that one sees, the most frequent first
+	// (GET /api/v1/properties)
+	ListPropertyOffers(ctx context.Context, request ListPropertyOffersRequestObject) (ListPropertyOffersResponseObject, error)
 	// ListTags The tags of the notes one may see
 	// (GET /api/v1/tags)
 	ListTags(ctx context.Context, request ListTagsRequestObject) (ListTagsResponseObject, error)
@@ -7839,6 +8276,76 @@ func (sh *strictHandler) PinNote(ctx *gin.Context, id NoteId) {
 	}
 }
 
+// GetProperties operation middleware
+func (sh *strictHandler) GetProperties(ctx *gin.Context, id NoteId) {
+	var request GetPropertiesRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetProperties(ctx, request.(GetPropertiesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetProperties")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(GetPropertiesResponseObject); ok {
+		if err := validResponse.VisitGetPropertiesResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// SetProperty operation middleware
+func (sh *strictHandler) SetProperty(ctx *gin.Context, id NoteId) {
+	var request SetPropertyRequestObject
+
+	request.Id = id
+
+	var body SetPropertyJSONRequestBody
+	var err error
+	// A request validator built on kin-openapi's openapi3filter with
+	// KeepValidatedValue leaves the value it validated on the body. Bind
+	// that value, matching member names exactly, so the handler receives
+	// what was validated instead of a second, case-insensitive decode.
+	if vb, ok := ctx.Request.Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+		err = ctx.ShouldBindJSON(&body)
+	} else if binding.Validator != nil {
+		// ShouldBindJSON runs the struct validator after decoding; keep that.
+		err = binding.Validator.ValidateStruct(&body)
+	}
+	if err != nil {
+		sh.options.RequestErrorHandlerFunc(ctx, err)
+		return
+	}
+	request.Body = &body
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SetProperty(ctx, request.(SetPropertyRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetProperty")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(SetPropertyResponseObject); ok {
+		if err := validResponse.VisitSetPropertyResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // GetPublic operation middleware
 func (sh *strictHandler) GetPublic(ctx *gin.Context, id NoteId) {
 	var request GetPublicRequestObject
@@ -8019,6 +8526,33 @@ func (sh *strictHandler) RestoreRevision(ctx *gin.Context, id NoteId, version Ve
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(RestoreRevisionResponseObject); ok {
 		if err := validResponse.VisitRestoreRevisionResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListRows operation middleware
+func (sh *strictHandler) ListRows(ctx *gin.Context, id NoteId, params ListRowsParams) {
+	var request ListRowsRequestObject
+
+	request.Id = id
+	request.Params = params
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListRows(ctx, request.(ListRowsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListRows")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListRowsResponseObject); ok {
+		if err := validResponse.VisitListRowsResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {
@@ -8633,6 +9167,32 @@ func (sh *strictHandler) SetTimeZone(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(SetTimeZoneResponseObject); ok {
 		if err := validResponse.VisitSetTimeZoneResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListPropertyOffers operation middleware
+func (sh *strictHandler) ListPropertyOffers(ctx *gin.Context, params ListPropertyOffersParams) {
+	var request ListPropertyOffersRequestObject
+
+	request.Params = params
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListPropertyOffers(ctx, request.(ListPropertyOffersRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListPropertyOffers")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListPropertyOffersResponseObject); ok {
+		if err := validResponse.VisitListPropertyOffersResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

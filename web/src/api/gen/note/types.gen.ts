@@ -673,6 +673,91 @@ export type TaskChange = {
     due?: string;
 };
 
+/**
+ * A text, or a list of texts.
+ */
+export type PropertyValue = string | Array<string>;
+
+export type PropertyValues = {
+    [key: string]: PropertyValue;
+};
+
+export type NoteProperties = {
+    /**
+     * The version of the note that has them.
+     */
+    version: number;
+    properties: PropertyValues;
+};
+
+/**
+ * It has either `value` or `remove`. `previous` is the present value, and is missing if there is none.
+ */
+export type PropertyChange = {
+    name: string;
+    value?: PropertyValue;
+    remove?: boolean;
+    previous?: PropertyValue;
+};
+
+export type Row = {
+    id: string;
+    title: string;
+    createdAt: string;
+    updatedAt: string;
+    /**
+     * The version that got these properties; 0 if none did.
+     */
+    version: number;
+    properties: PropertyValues;
+    /**
+     * Whether one's role allows to change it.
+     */
+    canEdit: boolean;
+};
+
+export type RowGroup = {
+    /**
+     * Empty for the rows without one. A row with a list is in several groups.
+     */
+    value: string;
+    count: number;
+    /**
+     * Its first rows, in order.
+     */
+    ids: Array<string>;
+};
+
+export type RowList = {
+    items: Array<Row>;
+    /**
+     * The rows on all pages.
+     */
+    count: number;
+    /**
+     * With `groupBy`, up to 50, sorted by their values. Together they have up to 500 rows.
+     */
+    groups?: Array<RowGroup>;
+    /**
+     * Present and true if there are more than 50.
+     */
+    moreGroups?: boolean;
+    nextCursor: string | null;
+};
+
+export type PropertyOffer = {
+    name: string;
+    /**
+     * Whether most of the siblings have a list.
+     */
+    list: boolean;
+    values: Array<string>;
+};
+
+export type PropertyOfferList = {
+    items: Array<PropertyOffer>;
+};
+
 export type RevisionList = {
     items: Array<RevisionItem>;
     nextCursor: string | null;
@@ -2796,6 +2881,138 @@ export type UpdateTaskResponses = {
 };
 
 export type UpdateTaskResponse = UpdateTaskResponses[keyof UpdateTaskResponses];
+
+export type GetPropertiesData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/properties';
+};
+
+export type GetPropertiesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type GetPropertiesError = GetPropertiesErrors[keyof GetPropertiesErrors];
+
+export type GetPropertiesResponses = {
+    /**
+     * Those with a text or a list of texts.
+     */
+    200: NoteProperties;
+};
+
+export type GetPropertiesResponse = GetPropertiesResponses[keyof GetPropertiesResponses];
+
+export type SetPropertyData = {
+    body: PropertyChange;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/properties';
+};
+
+export type SetPropertyErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type SetPropertyError = SetPropertyErrors[keyof SetPropertyErrors];
+
+export type SetPropertyResponses = {
+    /**
+     * The properties as they are now.
+     */
+    200: NoteProperties;
+};
+
+export type SetPropertyResponse = SetPropertyResponses[keyof SetPropertyResponses];
+
+export type ListRowsData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: {
+        /**
+         * A JSON list of up to 10 conditions that must all hold, such as `[{"property":"status","operator":"equals","value":"Done","not":true}]`. The other operators are `contains` and `empty`.
+         */
+        filter?: string;
+        /**
+         * A JSON list of up to 3 orders, such as `[{"property":"due","descending":true}]`. The order of the tree decides last.
+         */
+        sort?: string;
+        /**
+         * A property. The response has its `groups`, and `limit` counts for each. There is no next page.
+         */
+        groupBy?: string;
+        /**
+         * nextCursor of the page before. Opaque.
+         */
+        cursor?: string;
+        /**
+         * How many items a page holds.
+         */
+        limit?: number;
+    };
+    url: '/api/v1/notes/{id}/rows';
+};
+
+export type ListRowsErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListRowsError = ListRowsErrors[keyof ListRowsErrors];
+
+export type ListRowsResponses = {
+    /**
+     * One page.
+     */
+    200: RowList;
+};
+
+export type ListRowsResponse = ListRowsResponses[keyof ListRowsResponses];
+
+export type ListPropertyOffersData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * The note above them. Without it, they are the notes at the top.
+         */
+        parent?: string;
+    };
+    url: '/api/v1/properties';
+};
+
+export type ListPropertyOffersErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListPropertyOffersError = ListPropertyOffersErrors[keyof ListPropertyOffersErrors];
+
+export type ListPropertyOffersResponses = {
+    /**
+     * Up to 100 names with up to 50 values each, from the last 1,000 siblings with properties.
+     */
+    200: PropertyOfferList;
+};
+
+export type ListPropertyOffersResponse = ListPropertyOffersResponses[keyof ListPropertyOffersResponses];
 
 export type ListWebhooksData = {
     body?: never;

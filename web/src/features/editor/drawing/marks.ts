@@ -85,7 +85,7 @@ function numberOf(state: Canvas['state'], { from, to }: Span): number | undefine
 function drawWall({ name, from, to, opens, outer, block }: Wall, canvas: Canvas): void {
   const { state } = canvas
   const source = state.sliceDoc(from, to)
-  if (name === 'Fence' && isWhole(state, block!.from)) return
+  if (name === 'View' || (name === 'Fence' && isWhole(state, block!.from))) return
   if (name === 'Fence' && opens) canvas.after(to, new Tools(source.replace(/^[`~]+/, '').trim()))
   if (name === 'Divider') canvas.line(state.doc.lineAt(from).from, 'nw-rule')
   if (name !== 'Fold') canvas.hide(from, to)

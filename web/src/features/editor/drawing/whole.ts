@@ -6,14 +6,18 @@ import type { SyntaxNode } from '@lezer/common'
 import type { DrawWhole } from './canvas'
 import { diagram } from './diagram'
 import { longFormula } from './formula'
+import { noteView, ViewWidget } from './view'
 
-const draws: Record<string, DrawWhole> = { FencedCode: diagram, Formula: longFormula }
+const draws: Record<string, DrawWhole> = {
+  FencedCode: (node, state) => diagram(node, state) ?? noteView(node, state),
+  Formula: longFormula,
+}
 
 /**
  * Each such node has one of these signs in it. Looking for them in the lines that change is quicker than a
  * walk through the syntax tree.
  */
-const sign = /mermaid|\$\$/g
+const sign = /mermaid|\$\$|[`~] *base/g
 
 const signsIn = (doc: Text, from: number, to: number) => [...doc.sliceString(from, to).matchAll(sign)].map(({ index }) => from + index)
 
@@ -36,7 +40,7 @@ interface Wholes {
   all: Range<Decoration>[]
   isHeld: boolean
   hasFocus: boolean
-  /** Those that the selection does not touch. */
+  /** The views, and the others that the selection does not touch. */
   drawn: DecorationSet
 }
 
@@ -78,7 +82,8 @@ function find(state: EditorState, signs: readonly number[]): Range<Decoration>[]
 
 function shown(wholes: Omit<Wholes, 'drawn'>, state: EditorState): Wholes {
   const selected = wholes.hasFocus || searchPanelOpen(state) ? state.selection.ranges : []
-  const drawn = wholes.all.filter(({ from, to }) => !selected.some((range) => range.from <= to && range.to >= from))
+  const isOpen = ({ from, to }: Range<Decoration>) => selected.some((range) => range.from <= to && range.to >= from)
+  const drawn = wholes.all.filter((one) => one.value.spec.widget instanceof ViewWidget || !isOpen(one))
   const lines = drawn.map(({ from }) => Decoration.line({ class: 'nw-whole' }).range(state.doc.lineAt(from).from))
   return { ...wholes, drawn: Decoration.set([...drawn, ...lines], true) }
 }

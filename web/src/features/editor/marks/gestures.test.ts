@@ -215,6 +215,20 @@ table('the cursor has one place for each visible position', [
   ['a **b**‸', '⇠⇠⌫', 'a‸'],
 ])
 
+const view = '```base\nviews: []\n```'
+
+table('a table or board of notes', [
+  [`a‸\n${view}\nb`, '→', `a\n${view}\n‸b`],
+  [`a\n${view}\n‸b`, '←', `a‸\n${view}\nb`],
+  [`a\n${view}\n‸b`, '⌫', `a‸\n${view}\nb`],
+  [`a‸\n${view}\nb`, '⌦', `a‸\n${view}\nb`],
+  [`a\n${view}\n‸`, '⌫', `a‸\n${view}`],
+  [`‸${view}`, 'x', `x‸\n${view}`],
+  [`${view}‸`, 'x', `${view}\nx‸`],
+  [`${view}‸`, '⌫', `‸${view}`],
+  [`a«b\n${view}\nc»d`, '⌫', 'a‸d'],
+])
+
 describe('the clipboard', () => {
   it.each([
     ['**bold«face** text»', '**face** text'],

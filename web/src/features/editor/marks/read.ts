@@ -9,6 +9,7 @@ import { definitionFor } from './definitions'
 import { footnotesIn } from './footnotes'
 import { type Atom, inlineMark, inlineNodes, type Pair } from './inline'
 import type { Span } from './span'
+import { isView } from './view'
 
 /** One mark of a prefix, with the space behind it. */
 export interface PrefixPart extends Span {
@@ -30,7 +31,7 @@ export interface Prefix extends Span {
 
 /** A mark of a block that text cannot be joined across. */
 export interface Wall extends Span {
-  name: 'Fence' | 'Fold' | 'Divider' | 'Underline'
+  name: 'Fence' | 'Fold' | 'Divider' | 'Underline' | 'View'
   opens: boolean
   /**
    * From the last position for the cursor before the wall to the first one after it. It reaches
@@ -119,7 +120,7 @@ class Reader {
       case 'HeaderMark':
         return this.addHeaderMark(ref.node)
       case 'FencedCode':
-        return this.addFence(ref.node)
+        return isView(ref.node, this.doc) ? this.addView(ref) : this.addFence(ref.node)
       case 'FoldMark':
         return this.addFoldMark(ref)
       case 'HorizontalRule':
@@ -200,6 +201,13 @@ class Reader {
     if (close!.name === 'CodeMark' && close!.from > open!.from) this.addWall('Fence', close!, false, fence)
   }
 
+  /** A table or a board is one wall, so the cursor never gets into its settings. */
+  private addView({ from, to }: Span): false {
+    for (const prefix of this.prefixesIn({ from, to })) Object.assign(prefix, { block: 'wall', wall: 'View' })
+    this.marks.walls.push({ name: 'View', from, to, opens: true, outer: { from, to }, block: { from, to } })
+    return false
+  }
+
   private addFoldMark(mark: Span): void {
     const tag = this.doc.sliceString(mark.from, mark.to).toLowerCase()
     const wall = this.addWall('Fold', mark, !tag.startsWith('</'))
@@ -232,15 +240,24 @@ class Reader {
 
   /** A wall at the start or end of its line also holds the line break there. */
   private extend(wall: Wall): void {
+    if (wall.name === 'View') {
+      wall.outer = { from: wall.from - 1, to: this.nextLineStart(this.doc.lineAt(wall.to)) }
+      return
+    }
     const prefix = this.prefixOf(wall.from)!
     const { line } = prefix
     const isFirst = !this.doc.sliceString(prefix.to, wall.from).trim()
     const isLast = !this.doc.sliceString(wall.to, line.to).trim()
     if (isFirst) wall.outer.from = line.from - 1
-    if (isLast) wall.outer.to = line.to < this.range.to ? this.prefixOf(line.to + 1)!.to : line.to + 1
+    if (isLast) wall.outer.to = this.nextLineStart(line)
     if (!isFirst || !isLast) return
     prefix.block = 'wall'
     prefix.wall = wall.name
+  }
+
+  /** Where the text of the next line begins. */
+  private nextLineStart({ to }: Line): number {
+    return to < this.range.to ? this.prefixOf(to + 1)!.to : to + 1
   }
 }
 

@@ -127,7 +127,10 @@ function removePart(state: EditorState, prefix: Prefix): Repair {
   return change(state, { from, to: prefix.to, insert }, prefix.to)
 }
 
-/** At a wall, a key deletes a divider, an empty block or an empty line. Backspace enters the block above. */
+/**
+ * At a wall, a key deletes a divider, an empty block or an empty line, but no view. Backspace enters the block
+ * above.
+ */
 function removeAtWall(
   state: EditorState,
   marks: Marks,
@@ -139,13 +142,14 @@ function removeAtWall(
   const { doc } = state
   const { line } = prefix
   const outer = marks.walls.map((each) => each.outer)
-  const block = wall.block ?? foldOf(state, wall)
+  const isView = wall.name === 'View'
+  const block = isView ? undefined : (wall.block ?? foldOf(state, wall))
   if (block && !subtract(block, outer).length && (wall.name !== 'Fold' || covers(block, { from: at, to: at }))) {
     if (at >= block.from && at <= block.to) return change(state, block, at)
     const from = doc.lineAt(block.from).from
     return change(state, forward ? { from: from - 1, to: block.to } : { from, to: block.to + 1 }, at)
   }
-  const isInBlock = forward !== wall.opens
+  const isInBlock = !isView && forward !== wall.opens
   if (!forward && isInBlock && wall.name === 'Fold' && block) {
     const tags = readMarks(state, block.from, block.to).walls.filter((each) => each.block?.from === block.from)
     const lineOf = ({ from, to, outer }: Wall) =>

@@ -1,5 +1,7 @@
 import { isMap, isNode, parseDocument } from 'yaml'
 import { fenced } from '@/lib/paste/code'
+import { findBlock } from '@/lib/properties/block'
+import { isTooLarge } from '@/lib/properties/read'
 import { paragraphs } from '../found'
 
 interface Field {
@@ -61,6 +63,15 @@ export class FrontMatter {
   left(isLeft: (field: Field) => boolean = () => true): string {
     const gone = this.fields.filter((field) => field.isTaken || !isLeft(field))
     return [0, ...gone.map(({ to }) => to)].map((from, at) => this.yaml.slice(from, gone[at]?.from)).join('').replace(/^\n+/, '').trimEnd()
+  }
+
+  /** The same as the block of a note. Undefined if they cannot be one. */
+  properties(): string | undefined {
+    // Without quotes, YAML reads Obsidian's [[Note]] as a list in a list.
+    const bareLink = /\[\[(?<=^[^\s#][^\n[]{0,200}: +..|^ *- +..)[^[\]\n]+\]\](?= *$)/gm
+    const lines = this.left().replace(bareLink, (link) => JSON.stringify(link))
+    const block = `---\n${lines}\n---\n`
+    return findBlock(block).text === block && !isTooLarge(block) ? block : undefined
   }
 
   /** The same as Markdown: a block of code, and a list of the fields with links, which code cannot have. */

@@ -1,8 +1,10 @@
 import { outlineOf } from '@/lib/markdown/headings'
+import { oneLine } from '@/lib/markdown/plain'
 import { markdownOfText } from '@/lib/paste/convert'
 import { dateOf, hasOrder } from '../dates'
 import { around, type Discussion, folderOf, type Found, nameIn, nameOf, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
 import { commonMarkdown } from './dialect'
+import { splitExported } from './exported'
 import { FrontMatter, textsOf } from './frontMatter'
 import { type Handbook, handbookMarkdown, settings, withoutNumber } from './handbook'
 import { plainText } from './navigation'
@@ -27,9 +29,9 @@ interface Options {
 
 /** Reads a Markdown file: of Obsidian, Joplin, HedgeDoc, Notion, Outline, Docmost, Noteworks, a handbook or anybody. */
 export function markdownNote(path: string, text: string, { name = nameIn(stemOf(path)), headingIsTitle, handbook }: Options = {}): Found {
-  const front = new FrontMatter(text)
+  const ours = splitExported(text.replace(/^\uFEFF/, ''))
+  const front = new FrontMatter(ours?.file ?? text)
   const id = front.has('id', 'created', 'updated') ? front.peek(textsOf, 'id')?.[0] : undefined
-  const isOurs = /^[0-9a-f-]{36}$/.test(id ?? '') && front.peek((_, typed) => typed.startsWith('"'), 'title')
   const fields = {
     id,
     tags: front.take(tagsIn, 'tags', 'tag', 'keywords') ?? [],
@@ -38,9 +40,11 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
     ...datesIn(front),
   }
   const given = front.take(titleIn, 'title')
-  if (isOurs) return { path, title: given ?? stemOf(path), ...fields, ...exported(path, front) }
+  if (ours) {
+    return { path, title: given ?? stemOf(path), properties: ours.properties, ...fields, ...exported(path, front) }
+  }
 
-  const { description, ...ofPage } = handbook ? pageFields(path, front) : { description: undefined, aliases: [] }
+  const ofPage = handbook ? pageFields(path, front) : { aliases: [] }
   const [line = '', tagsInLine = ''] = tagLine.exec(front.rest) ?? []
   const rest = handbook ? handbookMarkdown(front.rest, handbook) : front.rest.replace(line, '')
   const { heading, below = '' } = splitHeading(rest)
@@ -51,9 +55,12 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
   const isTitle = !!words && (given ? plainly(given) === plainly(words) : isNotion || isAsName || headingIsTitle === 'any' || (headingIsTitle === 'only' && !outlineOf(below).some(({ level }) => level === 1)))
   const title = given || (isTitle ? words : name)
   const source = (isTitle ? below : rest).replace(/^\n+/, '')
+  front.take((value) => beginsWith(source, value) || undefined, 'description')
+  const description = handbook && front.take((value) => (beginsWith(source, value) ? '' : textIn(value)), 'description')
   const read = commonMarkdown(isNotion ? notionMarkdown(source) : description ? paragraphs(markdownOfText(description), source) : source, handbook)
   const todo = todoIn(front, title)
-  const others = front.others()
+  const properties = front.properties()
+  const others = properties ? '' : front.others()
   return {
     ...read,
     ...fields,
@@ -64,6 +71,7 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
     title,
     isOfSite: !!handbook,
     isUntitled: !given && !isTitle,
+    properties,
     start: front.rest.slice(0, 400),
     body: todo || others ? paragraphs(todo, read.body, others) : read.body,
     tags: [...fields.tags, ...(handbook ? [] : tagsInLine.split('`').filter((_, at) => at % 2)), ...(isNotion || handbook ? [] : read.tags)],
@@ -77,14 +85,20 @@ function todoIn(front: FrontMatter, title: string): string | undefined {
   return isDone === undefined ? undefined : todoOf(title, isDone, front.take((value) => dateOf(value), 'due'))
 }
 
-/** Takes the fields of a handbook's page. Its description comes before its text. */
-function pageFields(path: string, front: FrontMatter): { description?: string; position?: number; aliases: string[] } {
-  const textIn = (value: unknown) => (typeof value === 'string' ? value.trim() : undefined)
+const textIn = (value: unknown) => (typeof value === 'string' ? value.trim() : undefined)
+
+/** Whether a description only repeats the start of the text. */
+function beginsWith(source: string, description: unknown): boolean {
+  const words = plainly(textIn(description) ?? '')
+  return !!words && plainly(oneLine(source.slice(0, 2_000))).startsWith(words)
+}
+
+/** Takes the fields of a handbook's page. */
+function pageFields(path: string, front: FrontMatter): { position?: number; aliases: string[] } {
   const slugs = [stemOf(path), ...['slug', 'id', 'permalink'].flatMap((name) => front.peek(textIn, name) ?? [])]
   for (const name of settings) front.take(() => true, name)
   front.take((value) => value === 'true' || undefined, 'published')
   return {
-    description: front.take(textIn, 'description'),
     position: front.take((value) => (textIn(value) && Number.isFinite(Number(value)) ? Number(value) : undefined), 'sidebar_position', 'nav_order', 'weight'),
     aliases: slugs.map((slug) => `slug:${withoutNumber(nameOf(slug.replace(/\/$/, '')))}`),
   }

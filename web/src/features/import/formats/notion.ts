@@ -1,17 +1,16 @@
 import { calloutOf } from '@/lib/paste/blocks'
-import { linkTo } from '@/lib/markdown/links'
-import { markdownOfText } from '@/lib/paste/convert'
 import { rename, styleOf, unwrap } from '@/lib/paste/dom'
 import { Masked } from '@/lib/markdown/masked'
 import { seenIn } from '../seen'
 import { type Folders, tryRead } from '../folders'
-import { decoded, endingOf, folderOf, type Found, nameIn, nameOf, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
+import { type Found, nameIn, nameOf, notionIdOf, paragraphs, Rank, stemOf } from '../found'
 import { linkToFile } from '../links'
 import type { Source } from '../source'
 import { isIndex } from './handbook'
 import { asCallout, bodyOf, parsed } from './html'
+import { notionDatabaseNote, relation } from './notionDatabase'
+import { showAsView, takeProperties } from './notionRows'
 import { readToDos, withDueDates } from './notionTasks'
-import { rowsOf, tableOf } from './table'
 import { boxIn } from './tasks'
 
 const beside = (path: string, folders: Folders, ending: string) => folders.at(path.replace(/(?:_all)?\.\w+$/, ending))
@@ -38,13 +37,15 @@ export const isNotionHtml = (page: Document): boolean => !!page.querySelector('a
 export async function notionHtmlNote(path: string, page: Document, folders: Folders): Promise<Found> {
   // Pictures that only decorate, and are on the web.
   for (const icon of page.querySelectorAll('.property-icon, img.icon[src^="http"], .bookmark-image')) icon.remove()
+  const properties = takeProperties(page)
+  await showAsView(path, page, folders)
   for (const value of page.querySelectorAll('.selected-value')) if (value.previousElementSibling?.classList.contains('selected-value')) value.before(', ')
   const assignees = readToDos(page)
   const seen = seenIn(page.body)
   const heading = page.querySelector('h1.page-title')
   heading?.remove()
   normalize(page)
-  const text = { ...(await bodyOf(page, seen)), assignees }
+  const text = { ...(await bodyOf(page, seen)), assignees, properties }
   const rows = beside(path, folders, '_all.csv') ?? beside(path, folders, '.csv')
   return { path, rank: Rank.page, isIndex: isIndex(path), title: heading?.textContent.trim() || nameIn(stemOf(path)), tags: [], ...text, body: paragraphs(text.body, rows && linkToFile(nameOf(rows.path))) }
 }
@@ -82,9 +83,6 @@ function normalize(page: Document): void {
   }
 }
 
-/** A property that names another page: `Rose (Plants/Rose%20….md)`. */
-const relation = /(?<=^|: |, )([^\s,:][^\n,:]{0,300}?) \((\S*[0-9a-f]{32}(?:\.md|\.csv|\?\S*?)?)\)/gm
-
 const target = String.raw`\]\((?:[^()\s]|\([^()\s]*\))*\)`
 /** A link with a mark in its text that has its counterpart outside. */
 const crossed = new RegExp(String.raw`(\*{1,3}|~~)?\[(\*{1,3}|~~)?([^[\]*~\n]+)(\*{1,3}|~~)?(${target})(\*{1,3}|~~)?`, 'g')
@@ -117,35 +115,6 @@ export function notionMarkdown(body: string): string {
   return converted.replace(/^(?:.+: .+\n?)+/, (properties) => properties.replace(relation, '[$1]($2)'))
 }
 
-/** Reads a database: a table whose rows link to their pages. Beside its page as HTML, it is only a file. */
-export async function notionTableNote(path: string, text: string, folders: Folders): Promise<Found | undefined> {
-  if (beside(path, folders, '.html')) return undefined
-  const [head = [], ...rows] = rowsOf(text, ',')
-  const pages = await pagesOf(rows, path, folders)
-  const linked = rows.map((row, at) => row.map((cell, column) => (pages[at] && !column ? linkTo(cell.trim() || 'Untitled', `<${pages[at]}>`) : cellOf(cell, path, folders))))
-  return { path, rank: Rank.document, title: nameIn(stemOf(path)), tags: [], body: tableOf([head.map(markdownOfText), ...linked]) }
-}
-
-function cellOf(cell: string, path: string, folders: Folders): string {
-  const files = cell.split(', ').map(decoded)
-  if (files.every((file) => folders.at(folderOf(path) + file))) return files.map(linkToFile).join(' ')
-  return markdownOfText(cell.trim()).replace(relation, '[$1]($2)')
-}
-
-/** For each row, the address of its page. Notion shortens their names, and several rows may have one title. */
-async function pagesOf(rows: string[][], path: string, folders: Folders): Promise<(string | undefined)[]> {
-  const stem = stemOf(path).replace(/_all$/, '')
-  const files = [stem, nameIn(stem)].flatMap((name) => folders.beside(`${folderOf(path)}${name}/`)).filter((file) => notionIdOf(file.path) && endingOf(file.path) === 'md')
-  const byTitle = new Map<string, { path: string; text: string }[]>()
-  for (const file of files) {
-    const text = (await tryRead(file, (all) => all.slice(0, 4_000))) ?? ''
-    const title = plainly(/^# (.*)/.exec(text)?.[1] ?? '')
-    byTitle.set(title, [...(byTitle.get(title) ?? []), { path: file.path, text }])
-  }
-  return rows.map((row) => {
-    const pages = byTitle.get(plainly(row[0] || 'Untitled')) ?? []
-    const matches = pages.slice(0, 200).map(({ text }) => row.filter((cell) => cell && text.includes(`: ${cell}`)).length)
-    const [page] = pages.splice(matches.indexOf(Math.max(...matches)), 1)
-    return page?.path.slice(folderOf(path).length).split('/').map(encodeURIComponent).join('/')
-  })
-}
+/** Beside its page as HTML, a database is only a file. */
+export const notionTableNote = async (file: Source, folders: Folders): Promise<Found | undefined> =>
+  beside(file.path, folders, '.html') ? undefined : notionDatabaseNote(file, folders)

@@ -3,6 +3,7 @@ import { vi } from 'vitest'
 import type { NewNote, NewNotes } from '@/api/gen/note'
 import type { Request, Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
+import { excerptOf } from '@/lib/markdown/plain'
 import { planFor } from '../plan'
 import { Import, type Place } from '../run'
 import { openSources } from '../source'
@@ -28,7 +29,9 @@ export class Workspace {
   /** Imports files by their paths. Returns the number of new notes, and the report as `path: why`, with the cause and what it names. */
   async imports(files: Record<string, string | Uint8Array> | File[], place: Place = {}): Promise<{ made: number; report: string[] }> {
     const chosen = Array.isArray(files) ? files : Object.entries(files).map(([path, content]) => new File([content as BlobPart], path, { lastModified: changed.getTime() }))
-    const known = new Map([...this.stored].map(([id, { createdAt, body }]) => [id, { createdAt, excerpt: body.slice(0, 200) }]))
+    const known = new Map(
+      [...this.stored].map(([id, { createdAt, body }]) => [id, { createdAt, excerpt: excerptOf(body) }]),
+    )
     const deleted = { ids: this.deleted, trashedParents: this.trashedParents }
     const plan = await planFor(await openSources(chosen), 'ann', known, deleted, () => undefined)
     const run = new Import(plan, place, this.send, () => undefined)

@@ -1,4 +1,4 @@
-package search
+package index
 
 import (
 	"cmp"
@@ -35,15 +35,17 @@ func NewMark(ctx context.Context, id note.ID, by note.PersonID, version int32) M
 	return Mark{Note: id, Person: person, Version: version, Traceparent: cause["traceparent"]}
 }
 
+const insertMarks = `-- INSERT note_search_queue
+insert into note_search_queue (workspace_id, note_id, person_id, traceparent)
+select distinct current_setting('noteworks.workspace_id')::uuid, m.note_id, m.person_id, m.traceparent
+from json_to_recordset(:'marks'::text::json) m (note_id uuid, person_id uuid, version int, traceparent text)
+where (select s.version >= m.version from note_search s
+	where own(s.workspace_id) and s.note_id = m.note_id) is not true`
+
 // Enqueue stores marks in a transaction of their workspace, except those of versions that are indexed.
 func (x *Indexer) Enqueue(tx *gorm.DB, marks []Mark) error {
 	pg.AfterCommit(tx, x.wake)
-	_, err := postgres.Exec(tx, `-- INSERT note_search_queue
-insert into note_search_queue (workspace_id, note_id, person_id, traceparent)
-select distinct `+pg.CurrentWorkspace+`, m.note_id, m.person_id, m.traceparent
-from json_to_recordset($1::text::json) m (note_id uuid, person_id uuid, version int, traceparent text)
-where (select s.version >= m.version from note_search s
-	where own(s.workspace_id) and s.note_id = m.note_id) is not true`, postgres.JSON(marks))
+	_, err := postgres.Exec(tx, insertMarks, postgres.Named{"marks": postgres.JSON(marks)})
 	return err
 }
 
@@ -53,14 +55,17 @@ const behindAfter = 3 * time.Second
 // failingAfter is after how many failed turns a mark counts as failing.
 const failingAfter = 3
 
-// isBehind reports whether a note of the workspace has waited that long. It does not depend on the
-// query or on any text. A note that keeps failing counts only shortly before its retries.
-func isBehind(tx *gorm.DB) (bool, error) {
-	_, found, err := postgres.Row(tx, postgres.Value[bool], `-- SELECT note_search_queue
+const selectLateMark = `-- SELECT note_search_queue
 select bulk from note_search_queue
-where bulk in (false, true) and own(workspace_id)
-	and (due_at < now() - make_interval(secs => $1) or failures >= $2 and due_at < now() + make_interval(secs => $1))
-order by bulk, workspace_id, person_id, due_at limit 1`, behindAfter.Seconds(), failingAfter)
+where bulk in (false, true) and own(workspace_id) and (due_at < now() - make_interval(secs => :'seconds')
+	or failures >= :'failing' and due_at < now() + make_interval(secs => :'seconds'))
+order by bulk, workspace_id, person_id, due_at limit 1`
+
+// IsBehind reports whether a note of the workspace has waited that long. It does not depend on the
+// query or on any text. A note that keeps failing counts only shortly before its retries.
+func IsBehind(tx *gorm.DB) (bool, error) {
+	args := postgres.Named{"seconds": behindAfter.Seconds(), "failing": failingAfter}
+	_, found, err := postgres.Row(tx, postgres.Value[bool], selectLateMark, args)
 	return found, err
 }
 
@@ -70,7 +75,7 @@ order by bulk, workspace_id, person_id, due_at limit 1`, behindAfter.Seconds(), 
 type Reindex struct {
 	// After is the last note that is done; empty at first.
 	After note.ID `json:"after,omitempty"`
-	// OnlyTasks leaves out the notes that can have neither a task nor a mention.
+	// OnlyTasks leaves out the notes that can have no task, mention or property.
 	OnlyTasks bool `json:"onlyTasks,omitempty"`
 }
 
@@ -87,17 +92,21 @@ func (Reindex) Queue() string { return postgres.SlowQueue }
 // marksPerJob limits the transaction of one Reindex.
 const marksPerJob = 5_000
 
-// Reindex runs the job for some notes, and adds another one for the rest.
-func (x *Indexer) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) error {
-	return x.db.In(ctx, in, func(tx *gorm.DB) error {
-		ids, err := postgres.Rows(tx, postgres.Value[note.ID], `-- INSERT note_search_queue
+const markBatch = `-- INSERT note_search_queue
 with batch as (
-	select workspace_id, id, not $3 or body ~ '\[[ xX/-]\]|/(people|groups)/' as wanted
-	from notes where own(workspace_id) and id > $1 order by id limit $2
+	select workspace_id, id, not :'only_tasks' or body ~ '^---|\[[ xX/-]\]|/(people|groups)/' as wanted
+	from notes where own(workspace_id) and id > :'after' order by id limit :'limit'
 ), marked as (
 	insert into note_search_queue (workspace_id, note_id, bulk) select workspace_id, id, true from batch where wanted
 )
-select id from batch order by id`, cmp.Or(string(j.After), uuid.Nil.String()), marksPerJob, j.OnlyTasks)
+select id from batch order by id`
+
+// Reindex runs the job for some notes, and adds another one for the rest.
+func (x *Indexer) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) error {
+	return x.db.In(ctx, in, func(tx *gorm.DB) error {
+		ids, err := postgres.Rows(tx, postgres.Value[note.ID], markBatch, postgres.Named{
+			"after": cmp.Or(string(j.After), uuid.Nil.String()), "limit": marksPerJob, "only_tasks": j.OnlyTasks,
+		})
 		if err != nil || len(ids) < marksPerJob {
 			return err
 		}

@@ -1,4 +1,4 @@
-package search
+package index
 
 import (
 	"context"
@@ -21,25 +21,55 @@ import (
 // a turn of its own.
 const turnNotes, turnBytes = 32, 64 << 10
 
-// indexLock is the key of the advisory lock that lets one transaction at a time write a workspace's index.
-const indexLock = `hashtextextended('index:' || current_setting('noteworks.workspace_id'), 0)`
+var (
+	errTaken       = errors.New("another replica is indexing the workspace")
+	errNeedsMemory = errors.New("the turn needs a memory reservation")
+)
 
-var errTaken = errors.New("another replica is indexing the workspace")
+// beginTurn takes the lock that lets one transaction at a time write a workspace's index. As in beginSweep, the
+// queue is read by its indexes.
+const beginTurn = `select pg_try_advisory_xact_lock(
+	hashtextextended('index:' || current_setting('noteworks.workspace_id'), 0))
+from (select set_config('noteworks.indexer', 'on', true),
+	set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)) settings`
+
+const selectNextPerson = `-- SELECT note_search_queue
+(select person_id from note_search_queue
+	where bulk = :'bulk' and own(workspace_id) and due_at <= now() and person_id > :'last' order by 1 limit 1)
+union all (select person_id from note_search_queue
+	where bulk = :'bulk' and own(workspace_id) and due_at <= now() order by 1 limit 1)
+limit 1`
+
+const selectOldestMarks = `-- SELECT note_search_queue
+select q.note_id, q.failures,
+	coalesce((select octet_length(body) from notes where own(workspace_id) and id = q.note_id), 0) +
+	coalesce((select sum(octet_length(comments)) from note_threads where own(workspace_id) and note_id = q.note_id), 0)
+from note_search_queue q
+where q.bulk = :'bulk' and own(q.workspace_id) and q.person_id = :'person' and q.due_at <= now()
+order by q.due_at limit :'limit'`
+
+const deleteMarks = `-- DELETE note_search_queue
+with done as (
+	delete from note_search_queue where own(workspace_id) and note_id = any(:'ids'::uuid[]) returning traceparent
+)
+select distinct traceparent from done where traceparent <> ''`
 
 // turn is one transaction of the indexer: the oldest marks of one person.
 type turn struct {
-	tracer    trace.Tracer
-	outbox    postgres.Outbox
-	workspace note.WorkspaceID
-	bulk      bool
+	extractors Extractors
+	tracer     trace.Tracer
+	outbox     postgres.Outbox
+	workspace  note.WorkspaceID
+	bulk       bool
 	// person had the workspace's last turn. run sets the next person, and their notes.
 	person uuid.UUID
 	notes  []note.ID
+	// needed is the size of the first note, and reserved the size for which there is a memory reservation.
+	needed, reserved int
 }
 
 func (t *turn) run(tx *gorm.DB) error {
-	locked, _, err := postgres.Row(tx, postgres.Value[bool], `select pg_try_advisory_xact_lock(`+indexLock+`)
-from (select set_config('noteworks.indexer', 'on', true), `+byIndex+`) settings`)
+	locked, _, err := postgres.Row(tx, postgres.Value[bool], beginTurn)
 	if err != nil {
 		return err
 	}
@@ -52,12 +82,12 @@ from (select set_config('noteworks.indexer', 'on', true), `+byIndex+`) settings`
 	if err := t.chooseNotes(tx); err != nil {
 		return err
 	}
+	if t.needed > t.reserved+turnBytes { // the note may have grown since the reservation
+		t.notes = nil
+		return errNeedsMemory
+	}
 	// The marks go before the notes are read, so the mark of any later change stays.
-	causes, err := postgres.Rows(tx, postgres.Value[string], `-- DELETE note_search_queue
-with done as (
-	delete from note_search_queue where own(workspace_id) and note_id = any($1::uuid[]) returning traceparent
-)
-select distinct traceparent from done where traceparent <> ''`, postgres.IDs(t.notes))
+	causes, err := postgres.Rows(tx, postgres.Value[string], deleteMarks, postgres.Named{"ids": postgres.IDs(t.notes)})
 	if err != nil {
 		return err
 	}
@@ -68,16 +98,14 @@ select distinct traceparent from done where traceparent <> ''`, postgres.IDs(t.n
 }
 
 func (t *turn) choosePerson(tx *gorm.DB) (err error) {
-	const due = `select person_id from note_search_queue where bulk = $1 and own(workspace_id) and due_at <= now()`
-	t.person, _, err = postgres.Row(tx, postgres.Value[uuid.UUID], `-- SELECT note_search_queue
-(`+due+` and person_id > $2 order by 1 limit 1) union all (`+due+` order by 1 limit 1) limit 1`,
-		t.bulk, t.person.String())
+	args := postgres.Named{"bulk": t.bulk, "last": t.person.String()}
+	t.person, _, err = postgres.Row(tx, postgres.Value[uuid.UUID], selectNextPerson, args)
 	return err
 }
 
 // chooseNotes takes the person's oldest marks that fit. A note that has failed is alone in its turn.
 func (t *turn) chooseNotes(tx *gorm.DB) error {
-	t.notes = nil
+	t.notes, t.needed = nil, 0
 	total := 0
 	return postgres.Each(tx, func(s postgres.Scanner) error {
 		var (
@@ -90,6 +118,9 @@ func (t *turn) chooseNotes(tx *gorm.DB) error {
 		if slices.Contains(t.notes, id) {
 			return nil
 		}
+		if len(t.notes) == 0 {
+			t.needed = min(bytes, note.MaxBody)
+		}
 		total += bytes
 		if failures > 0 {
 			total = turnBytes + 1
@@ -98,12 +129,7 @@ func (t *turn) chooseNotes(tx *gorm.DB) error {
 			t.notes = append(t.notes, id)
 		}
 		return nil
-	}, `-- SELECT note_search_queue
-select q.note_id, q.failures,
-	coalesce((select octet_length(body) from notes where own(workspace_id) and id = q.note_id), 0) +
-	coalesce((select sum(octet_length(comments)) from note_threads where own(workspace_id) and note_id = q.note_id), 0)
-from note_search_queue q where q.bulk = $1 and own(q.workspace_id) and q.person_id = $2 and q.due_at <= now()
-order by q.due_at limit $3`, t.bulk, t.person.String(), turnNotes)
+	}, selectOldestMarks, postgres.Named{"bulk": t.bulk, "person": t.person.String(), "limit": turnNotes})
 }
 
 // index returns a panic as an error, so that one note cannot end the process again and again.
@@ -113,7 +139,7 @@ func (t *turn) index(tx *gorm.DB) (err error) {
 			err = fmt.Errorf("panic: %v", cause)
 		}
 	}()
-	events, err := IndexIn(tx, t.workspace).Update(t.notes)
+	events, err := t.extractors.Update(tx, t.workspace, t.notes)
 	if err != nil || len(events) == 0 {
 		return err
 	}

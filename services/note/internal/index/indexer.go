@@ -1,4 +1,4 @@
-package search
+package index
 
 import (
 	"cmp"
@@ -12,8 +12,10 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/background"
+	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/internal/telemetry"
+	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -32,15 +34,20 @@ const (
 // turn, however many workspaces have them.
 type Indexer struct {
 	*background.Work
+	Extractors
 	db     *postgres.DB
+	memory *admission.Controller
 	tel    *telemetry.Telemetry
 	log    *slog.Logger
 	marked chan struct{}
 }
 
 // NewIndexer returns an indexer. It contacts nothing before Start.
-func NewIndexer(db *postgres.DB, tel *telemetry.Telemetry) *Indexer {
-	x := &Indexer{db: db, tel: tel, log: tel.Log.With(telemetry.Component("indexer")), marked: make(chan struct{}, 1)}
+func NewIndexer(db *postgres.DB, memory *admission.Controller, tel *telemetry.Telemetry, all Extractors) *Indexer {
+	x := &Indexer{
+		Extractors: all, db: db, memory: memory, tel: tel,
+		log: tel.Log.With(telemetry.Component("indexer")), marked: make(chan struct{}, 1),
+	}
 	x.Work = background.New(x.run)
 	return x
 }
@@ -94,10 +101,10 @@ func (x *Indexer) advance(ctx context.Context, r *rotation) time.Duration {
 		return pollInterval
 	}
 	t := turn{
-		tracer: x.tel.Tracer(), outbox: x.db.Outbox,
+		extractors: x.Extractors, tracer: x.tel.Tracer(), outbox: x.db.Outbox,
 		workspace: workspace, bulk: r.bulk, person: r.lastPerson[workspace],
 	}
-	err = x.db.In(limited, workspace, t.run)
+	err = x.runTurn(limited, &t)
 	r.lastWorkspace = workspace
 	r.lastPerson[workspace] = t.person
 	if err == nil {
@@ -108,13 +115,35 @@ func (x *Indexer) advance(ctx context.Context, r *rotation) time.Duration {
 	return failurePause
 }
 
+// runTurn reserves memory if the turn finds a large note, which it cannot do inside of its transaction.
+func (x *Indexer) runTurn(ctx context.Context, t *turn) error {
+	last := t.person
+	err := x.db.In(ctx, t.workspace, t.run)
+	if !errors.Is(err, errNeedsMemory) {
+		return err
+	}
+	flow := fairqueue.Flow{Workspace: string(t.workspace), Kind: "index"}
+	release, err := x.memory.Reserve(fairqueue.WithFlow(ctx, flow), admission.Parsing, t.needed)
+	if err != nil {
+		return errors.Join(errNeedsMemory, err)
+	}
+	defer release()
+	t.person, t.reserved = last, t.needed
+	return x.db.In(ctx, t.workspace, t.run)
+}
+
 // report logs an error, unless it is expected. The pool logs that the database is unavailable.
 func (x *Indexer) report(ctx context.Context, err error, about ...slog.Attr) {
-	if err == nil || ctx.Err() != nil || errors.Is(err, errTaken) || pg.IsUnavailable(err) || pg.IsBlocked(err) {
+	if err == nil || ctx.Err() != nil || errors.Is(err, errTaken) || errors.Is(err, errNeedsMemory) ||
+		pg.IsUnavailable(err) || pg.IsBlocked(err) {
 		return
 	}
 	x.log.LogAttrs(ctx, slog.LevelWarn, "indexing failed; it is tried again", append(about, telemetry.Err(err))...)
 }
+
+const postponeMarks = `update note_search_queue
+set failures = failures + 1, due_at = now() + make_interval(secs => least(2 ^ least(failures, 10) - 1, :'seconds'))
+where own(workspace_id) and note_id = any(:'ids'::uuid[])`
 
 // postpone delays the notes of a failed turn. The first retry is at once, and then the delay doubles.
 func (x *Indexer) postpone(ctx context.Context, t turn, cause error) error {
@@ -128,37 +157,44 @@ func (x *Indexer) postpone(ctx context.Context, t turn, cause error) error {
 	ctx, cancel := context.WithTimeout(ctx, turnTimeout)
 	defer cancel()
 	return x.db.In(ctx, t.workspace, func(tx *gorm.DB) error {
-		_, err := postgres.Exec(tx, `update note_search_queue
-set failures = failures + 1, due_at = now() + make_interval(secs => least(2 ^ least(failures, 10) - 1, $2))
-where own(workspace_id) and note_id = any($1::uuid[])`, postgres.IDs(t.notes), maxDelay.Seconds())
+		_, err := postgres.Exec(tx, postponeMarks,
+			postgres.Named{"ids": postgres.IDs(t.notes), "seconds": maxDelay.Seconds()})
 		return err
 	})
 }
 
+const selectNextWorkspace = `-- SELECT note_search_queue
+(select workspace_id from note_search_queue
+	where bulk = :'bulk' and due_at <= now() and workspace_id > :'last' order by 1 limit 1)
+union all (select workspace_id from note_search_queue where bulk = :'bulk' and due_at <= now() order by 1 limit 1)
+limit 1`
+
 // nextWorkspace returns the next workspace with a mark that is due, or "" if there is none.
 func (x *Indexer) nextWorkspace(ctx context.Context, r *rotation) (next note.WorkspaceID, err error) {
-	const due = `select workspace_id from note_search_queue where bulk = $1 and due_at <= now()`
+	args := postgres.Named{"bulk": r.bulk, "last": cmp.Or(string(r.lastWorkspace), uuid.Nil.String())}
 	err = x.acrossWorkspaces(ctx, func(tx *gorm.DB) error {
-		next, _, err = postgres.Row(tx, postgres.Value[note.WorkspaceID], `-- SELECT note_search_queue
-(`+due+` and workspace_id > $2 order by 1 limit 1) union all (`+due+` order by 1 limit 1) limit 1`,
-			r.bulk, cmp.Or(string(r.lastWorkspace), uuid.Nil.String()))
+		next, _, err = postgres.Row(tx, postgres.Value[note.WorkspaceID], selectNextWorkspace, args)
 		return err
 	})
 	return next, err
 }
 
-// byIndex makes a transaction read the queue by its indexes. It is mostly empty when PostgreSQL plans.
-const byIndex = `set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)`
+// beginSweep also makes the transaction read the queue by its indexes. It is mostly empty when PostgreSQL plans.
+const beginSweep = `select set_config('noteworks.sweep', 'on', true),
+	set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true)`
 
 // acrossWorkspaces runs a transaction that can read the marks of all workspaces.
 func (x *Indexer) acrossWorkspaces(ctx context.Context, read func(*gorm.DB) error) error {
 	return x.db.Tx(ctx, func(tx *gorm.DB) error {
-		if _, err := postgres.Exec(tx, `select set_config('noteworks.sweep', 'on', true), `+byIndex); err != nil {
+		if _, err := postgres.Exec(tx, beginSweep); err != nil {
 			return err
 		}
 		return read(tx)
 	})
 }
+
+const countMarks = `select count(*), count(*) filter (where failures >= :'failing')
+from (select failures from note_search_queue limit :'limit') marks`
 
 // observe counts the marks whenever the metrics are read, until stop is called. While the database is
 // unavailable, the gauges are missing.
@@ -182,8 +218,7 @@ func (x *Indexer) observe() (stop func()) {
 				o.ObserveInt64(pending, all)
 				o.ObserveInt64(failing, failed)
 				return nil
-			}, `select count(*), count(*) filter (where failures >= $1)
-from (select failures from note_search_queue limit $2) marks`, failingAfter, maxCount)
+			}, countMarks, postgres.Named{"failing": failingAfter, "limit": maxCount})
 		})
 		return nil
 	}, pending, failing)

@@ -1,12 +1,18 @@
 import type { NotificationList } from '@/api/gen/note'
 import type { LiveEvent } from '@/api/live/events'
 
-/** Whether the list of tasks may differ after an event. Access, places, titles and tags count besides the index. */
-export function changesTasks(event: LiveEvent): boolean {
+/** Whether the list of tasks may differ after an event. */
+export const changesTasks = (event: LiveEvent): boolean => event.type === 'note.v1.TasksChanged' || changesNotes(event)
+
+/** Whether a table or a board may differ after an event. */
+export const changesRows = (event: LiveEvent): boolean =>
+  event.type === 'note.v1.PropertiesChanged' || event.type === 'note.v1.NoteCreated' || changesNotes(event)
+
+/** Whether access, places, titles or tags have changed. */
+function changesNotes(event: LiveEvent): boolean {
   switch (event.type) {
     case 'note.v1.NoteChanged':
       return event.data.title !== undefined || event.data.tags !== undefined
-    case 'note.v1.TasksChanged':
     case 'note.v1.NoteShared':
     case 'note.v1.NoteUnshared':
     case 'note.v1.NoteGroupsChanged':

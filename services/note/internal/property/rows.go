@@ -1,0 +1,201 @@
+package property
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/api/frontmatter"
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Row is a child with its properties.
+type Row struct {
+	ID                   note.ID
+	Title                string
+	CreatedAt, UpdatedAt time.Time
+	// OfVersion is as in the index, so its Version is 0 for a note that has never had properties.
+	OfVersion
+	CanEdit bool
+}
+
+// Rows is a page of the selected children.
+type Rows struct {
+	note.Page[Row]
+	// Count is the number of all that are selected.
+	Count int
+	// Groups has the first MaxGroups if the query has GroupBy, and MoreGroups is set if there are others.
+	Groups     []Group
+	MoreGroups bool
+}
+
+// child is what decides the place of a row.
+type child struct {
+	id     note.ID
+	bytes  int // of its properties
+	keys   []sortKey
+	groups []*Group
+}
+
+// Rows returns the children of a note that the actor sees and the query selects.
+func (s Properties) Rows(ctx context.Context, actor note.Actor, parent note.ID, q Query) (rows Rows, err error) {
+	if err := q.check(); err != nil {
+		return rows, err
+	}
+	var groups grouping
+	all, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]child, error) {
+		if err := access.Check(tx, actor, parent, note.ToRead); err != nil {
+			return nil, err
+		}
+		groups = grouping{}
+		return q.selectChildren(tx, actor, parent, groups)
+	})
+	if err != nil {
+		return rows, err
+	}
+	slices.SortStableFunc(all, q.compare)
+	rows.Count = len(all)
+	var page []child
+	if q.GroupBy == "" {
+		page, rows.Next = q.pageOf(all)
+	} else {
+		page, rows.Groups = groups.fill(all, q.Limit)
+		rows.MoreGroups = len(groups) > len(rows.Groups)
+	}
+	rows.Items, err = s.readRows(ctx, actor, page)
+	return rows, err
+}
+
+// Children in the scope of their parent have its roles, so only the others need a look at theirs.
+const selectChildren = `-- SELECT note_properties
+select p.note_id, coalesce(i.bytes, 0),
+	case when cardinality(:'names'::text[]) > 0 then array_to_json(array(
+		select i.properties -> name from unnest(:'names'::text[]) name)) end,
+	n.title, n.created_at, n.updated_at
+from (select note_id, scope_id, position from places
+	where own(workspace_id) and parent_id = :'parent' order by position, note_id offset 0) p
+left join lateral (select properties, bytes from note_properties
+	where own(workspace_id) and note_id = p.note_id offset 0) i on true
+left join lateral (select title, created_at, updated_at from notes
+	where own(workspace_id) and :'with_notes' and id = p.note_id offset 0) n on true
+where p.note_id not in (select id from notes
+		where own(workspace_id) and trashed_at is not null and trashed_with is null)
+	and (p.scope_id = (select scope_id from places where own(workspace_id) and note_id = :'parent')
+		or (select max(role) from roles_in(p.note_id, :'person')) > 0)
+order by p.position, p.note_id`
+
+// selectChildren reads only the properties that the query compares, and keeps only their keys.
+func (q Query) selectChildren(tx *gorm.DB, actor note.Actor, parent note.ID, groups grouping) (all []child, _ error) {
+	names := q.names()
+	withNotes := slices.Contains(names, Title) || slices.Contains(names, Created) || slices.Contains(names, Updated)
+	err := postgres.Each(tx, func(s postgres.Scanner) error {
+		var (
+			c child
+			r compared
+		)
+		if err := s.Scan(&c.id, &c.bytes, jsonInto{&r.values}, &r.title, &r.created, &r.updated); err != nil {
+			return err
+		}
+		r.names = names
+		if slices.ContainsFunc(q.Filters, func(f Filter) bool { return !f.holds(r.value(f.Property)) }) {
+			return nil
+		}
+		for _, s := range q.Sorts {
+			c.keys = append(c.keys, keyOf(r.value(s.Property).Filled()...))
+		}
+		if q.GroupBy != "" {
+			c.groups = groups.of(r.value(q.GroupBy))
+		}
+		all = append(all, c)
+		return nil
+	}, selectChildren,
+		postgres.Named{"parent": parent, "person": actor.Person, "names": names, "with_notes": withNotes})
+	if err != nil {
+		return nil, fmt.Errorf("read the children of note %s: %w", parent, err)
+	}
+	return all, nil
+}
+
+// compared has the values of a child that a query compares.
+type compared struct {
+	names            []string
+	values           []any // decoded JSON, one for each name
+	title            *string
+	created, updated *time.Time
+}
+
+func (c compared) value(name string) frontmatter.Value {
+	const sortable = "2006-01-02T15:04:05.000000Z"
+	switch {
+	case name == Title && c.title != nil:
+		return frontmatter.Text(*c.title)
+	case name == Created && c.created != nil:
+		return frontmatter.Text(c.created.UTC().Format(sortable))
+	case name == Updated && c.updated != nil:
+		return frontmatter.Text(c.updated.UTC().Format(sortable))
+	}
+	value, _ := frontmatter.ValueOf(c.values[slices.Index(c.names, name)]) // the index has only values
+	return value
+}
+
+func (q Query) compare(a, b child) int {
+	for i, s := range q.Sorts {
+		if order := a.keys[i].compare(b.keys[i], s.Descending); order != 0 {
+			return order
+		}
+	}
+	return 0
+}
+
+// pageOf returns the children after the cursor. That has the last note of a page, and its rank in case it is gone.
+func (q Query) pageOf(all []child) (page []child, next *note.Position) {
+	from := 0
+	if last := q.After; last != nil {
+		from = 1 + slices.IndexFunc(all, func(c child) bool { return string(c.id) == last.ID })
+		if from == 0 {
+			from = min(int(last.Version), len(all))
+		}
+	}
+	to := from + q.Limit
+	if to >= len(all) {
+		return all[from:], nil
+	}
+	return all[from:to], &note.Position{ID: string(all[to-1].id), Version: int32(to - 1)} //nolint:gosec // a rank
+}
+
+const selectRows = `-- SELECT notes
+select n.id, n.title, n.created_at, n.updated_at, coalesce(i.version, 0), coalesce(i.properties, '{}'), role
+from unnest(:'ids'::uuid[]) with ordinality page (id, at)
+cross join lateral (select max(role) as role from roles_in(page.id, :'person')) held
+cross join lateral (select * from notes where own(workspace_id) and id = page.id and trashed_at is null offset 0) n
+left join lateral (select * from note_properties where own(workspace_id) and note_id = page.id offset 0) i on true
+where role > 0 order by page.at`
+
+// readRows leaves out the notes that the actor has lost a moment ago.
+func (s Properties) readRows(ctx context.Context, actor note.Actor, page []child) ([]Row, error) {
+	ids, bytes := make([]string, len(page)), 0
+	for i, c := range page {
+		ids[i] = string(c.id)
+		bytes += c.bytes
+	}
+	release, err := s.Admission.Reserve(ctx, admission.Copying, bytes)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	mayEdit := actor.Restrictions.Permit(note.ToEdit) == nil
+	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) ([]Row, error) {
+		return postgres.Rows(tx, func(s postgres.Scanner) (r Row, err error) {
+			var role note.Role
+			err = s.Scan(&r.ID, &r.Title, &r.CreatedAt, &r.UpdatedAt, &r.Version, jsonInto{&r.Values}, &role)
+			r.CanEdit = mayEdit && role >= note.RoleEditor
+			return r, err
+		}, selectRows, postgres.Named{"ids": ids, "person": actor.Person})
+	})
+}

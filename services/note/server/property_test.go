@@ -1,0 +1,293 @@
+package server_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect"
+
+	notev1 "noteworks.dev/services/api/gen/note/v1"
+	"noteworks.dev/services/api/gen/rest/noterest"
+)
+
+func withProperties(lines ...string) string { return "---\n" + strings.Join(lines, "\n") + "\n---\n" }
+
+func (p *person) setsProperty(id, name string, previous, value any) answer {
+	p.t.Helper()
+	change := map[string]any{"name": name, "value": value}
+	if value == nil {
+		change = map[string]any{"name": name, "remove": true}
+	}
+	if previous != nil {
+		change["previous"] = previous
+	}
+	return p.do("PATCH", notes+"/"+id+"/properties", change)
+}
+
+func rowsAt(parent string, parameters ...string) string {
+	query := url.Values{}
+	for pair := range slices.Chunk(parameters, 2) {
+		query.Set(pair[0], pair[1])
+	}
+	return notes + "/" + parent + "/rows?" + query.Encode()
+}
+
+// requireRows compares the titles of a table, which it reads in small pages.
+func (p *person) requireRows(parent, want string, parameters ...string) {
+	p.t.Helper()
+	var got []string
+	for cursor := ""; ; {
+		page := read[noterest.RowList](p.do("GET", rowsAt(parent, parameters...)+"&limit=2"+cursor,
+			nil).Want(http.StatusOK))
+		for _, row := range page.Items {
+			got = append(got, row.Title)
+		}
+		if page.NextCursor == nil {
+			if strings.Join(got, " ") != want || page.Count != len(got) {
+				p.t.Errorf("%s gets %q of %d for %q, want %q", p.name, got, page.Count, parameters, want)
+			}
+			return
+		}
+		cursor = "&cursor=" + *page.NextCursor
+	}
+}
+
+func (p *person) columns(parent, by string) (all []string) {
+	p.t.Helper()
+	page := read[noterest.RowList](p.do("GET", rowsAt(parent, "groupBy", by, "limit", "1"), nil).Want(http.StatusOK))
+	for _, g := range *page.Groups {
+		first := page.Items[slices.IndexFunc(page.Items, func(r noterest.Row) bool { return r.Id == g.Ids[0] })]
+		all = append(all, fmt.Sprintf("%s:%d:%s", g.Value, g.Count, first.Title))
+	}
+	return all
+}
+
+// board writes a note with four children, and waits until they are indexed.
+func (p *person) board() (noterest.Note, map[string]noterest.Note) {
+	p.t.Helper()
+	top, cards := p.writes("Board", ""), map[string]noterest.Note{}
+	for _, card := range [][2]string{
+		{"Call", withProperties("status: Doing", "size: 10", "team: [Sales, Legal]", "step: Step 10")},
+		{"Bill", withProperties("status: Done", "size: 9", "team: [Sales]", "step: step 2")},
+		{"Ask", withProperties("status: Doing", "size: many", "note: Große Runde")},
+		{"Plain", "Text"},
+	} {
+		cards[card[0]] = p.w.indexed(p.writesBelow(top, card[0], card[1]))
+	}
+	return top, cards
+}
+
+func TestATableFiltersAndSortsTheChildren(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	top, _ := ann.board()
+	ann.requireRows(top.Id, "Call Bill Ask Plain")
+	for filter, want := range map[string]string{
+		`{"property":"status","operator":"equals","value":"Doing"}`:                                "Call Ask",
+		`{"property":"status","operator":"equals","value":"Doing","not":true}`:                     "Bill Plain",
+		`{"property":"team","operator":"contains","value":"Legal"}`:                                "Call",
+		`{"property":"team","operator":"contains","value":"Leg"}`:                                  "",
+		`{"property":"note","operator":"contains","value":"GROSS"}`:                                "Ask",
+		`{"property":"file.name","operator":"contains","value":"ll"}`:                              "Call Bill",
+		`{"property":"team","operator":"empty"},{"property":"size","operator":"empty","not":true}`: "Ask",
+	} {
+		ann.requireRows(top.Id, want, "filter", "["+filter+"]")
+	}
+	for sort, want := range map[string]string{
+		`{"property":"size"}`:                            "Bill Call Ask Plain",
+		`{"property":"size","descending":true}`:          "Ask Call Bill Plain",
+		`{"property":"step"}`:                            "Bill Call Ask Plain",
+		`{"property":"status"},{"property":"file.name"}`: "Ask Call Bill Plain",
+		`{"property":"file.ctime","descending":true}`:    "Plain Ask Bill Call",
+	} {
+		ann.requireRows(top.Id, want, "sort", "["+sort+"]")
+	}
+	for _, filter := range []string{`status=Done`, `[{"property":"a","operator":"less"}]`,
+		`[{"property":"a","operator":"empty","or":1}]`} {
+		ann.do("GET", rowsAt(top.Id, "filter", filter), nil).Problem(http.StatusBadRequest, "invalid-filter")
+	}
+	ann.do("GET", rowsAt(top.Id, "sort", `[{}]`), nil).Problem(http.StatusBadRequest, "invalid-sort")
+}
+
+func TestABoardHasAColumnForEachValue(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	top, cards := ann.board()
+	ann.setsProperty(cards["Call"].Id, "owner", nil, "[@Anne](/people/"+ann.id+")").Want(http.StatusOK)
+	ann.setsProperty(cards["Bill"].Id, "owner", nil, "[@Ann](/people/"+ann.id+")").Want(http.StatusOK)
+	for by, want := range map[string][]string{
+		"status": {":1:Plain", "Doing:2:Call", "Done:1:Bill"},
+		"team":   {":2:Ask", "Legal:1:Call", "Sales:2:Call"},
+		"owner":  {":2:Ask", "[@Anne](/people/" + ann.id + "):2:Call"},
+	} {
+		if got := ann.columns(top.Id, by); !slices.Equal(got, want) {
+			t.Errorf("by %s, the columns are %q", by, got)
+		}
+	}
+}
+
+func TestAHiddenNoteIsInNoRowCountColumnOrOffer(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann, cleo := w.person("Ann"), w.person("Cleo")
+	top, cards := ann.board()
+	ann.shares(top.Id, cleo, "viewer")
+	ann.restricts(cards["Bill"])
+	ann.trashes(cards["Ask"].Id)
+
+	cleo.requireRows(top.Id, "Call Plain")
+	if got := cleo.columns(top.Id, "status"); !slices.Equal(got, []string{":1:Plain", "Doing:1:Call"}) {
+		t.Errorf("the columns are %q", got)
+	}
+	offers := read[noterest.PropertyOfferList](cleo.do("GET", "/api/v1/properties?parent="+top.Id,
+		nil).Want(http.StatusOK))
+	want := "[{false size [10]} {false status [Doing]} {false step [Step 10]} {true team [Legal Sales]}]"
+	if got := fmt.Sprint(offers.Items); got != want {
+		t.Errorf("the offers are %s", got)
+	}
+	cleo.setsProperty(cards["Call"].Id, "status", "Doing", "Done").Want(http.StatusForbidden)
+	cleo.do("GET", notes+"/"+cards["Bill"].Id+"/properties", nil).Want(http.StatusNotFound)
+}
+
+func TestOfTwoPeopleWhoSetAPropertyOneWinsAndTheOtherIsTold(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n := ann.writes("Card", "Text")
+	var (
+		all      sync.WaitGroup
+		statuses [2]int
+	)
+	values := []string{"Doing", "Done"}
+	for i, value := range values {
+		all.Go(func() { statuses[i] = ann.setsProperty(n.Id, "status", nil, value).Status })
+	}
+	all.Wait()
+	winner, loser := slices.Index(statuses[:], http.StatusOK), slices.Index(statuses[:], http.StatusConflict)
+	if winner < 0 || loser < 0 {
+		t.Fatalf("the responses are %v", statuses)
+	}
+	ann.setsProperty(n.Id, "status", nil, values[loser]).Problem(http.StatusConflict, "property-changed")
+	ann.setsProperty(n.Id, "status", nil, values[winner]).Want(http.StatusOK)
+	if got := ann.reads(n.Id); got.Body != withProperties("status: "+values[winner])+"Text" || got.Version != 2 {
+		t.Errorf("version %d is %q", got.Version, got.Body)
+	}
+}
+
+func TestWhatIsTypedAtTheStartOfATextStaysBelowNewProperties(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n := ann.writes("Card", "---\nText")
+	ann.setsProperty(n.Id, "status", nil, "Done").Want(http.StatusOK)
+	typed := map[string]any{"version": 1, "key": "k", "change": []any{[]any{0, "!"}, 8}}
+	ann.do("POST", notes+"/"+n.Id+"/changes", typed).Want(http.StatusOK)
+	if got := ann.reads(n.Id).Body; got != withProperties("status: Done")+"!---\nText" {
+		t.Errorf("the text is %q", got)
+	}
+}
+
+func TestAPropertyThatCannotBeSetSaysWhy(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n := ann.writes("Card", withProperties("size: {x: 1}"))
+	ann.setsProperty(n.Id, "size", nil, "1").Problem(http.StatusConflict, "property-read-only")
+	ann.setsProperty(n.Id, "a\nb", nil, "1").Problem(http.StatusBadRequest, "invalid-name")
+	ann.setsProperty(n.Id, "a", nil, strings.Repeat("x", 20_000)).Problem(http.StatusConflict, "properties-too-large")
+	ann.do("PATCH", notes+"/"+n.Id+"/properties", map[string]any{"name": "a"}).Problem(http.StatusBadRequest,
+		"invalid-value")
+}
+
+func TestPropertiesAreFoundAndAreNeitherExcerptsNorTasks(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.person("Ann")
+	w.indexed(ann.writes("Card",
+		withProperties(`client: "Umbrella\0"`, "steps:", "- [x]", "- [ ] ", "long: "+strings.Repeat("x", 300))+"Text"))
+	for query, want := range map[string]string{"": "Text", "?q=card": "Text",
+		"?match=best&q=umbrella": "client: Umbrella"} {
+		if got := ann.lists(query).Items; len(got) != 1 || !strings.HasPrefix(got[0].Excerpt, want) {
+			t.Errorf("%q lists %+v", query, got)
+		}
+	}
+	ann.requireTasks("")
+}
+
+func TestAPublicLinkShowsNoPropertiesAndNoSettingsOfViews(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	top := ann.writes("Offer", "")
+	file, child := ann.attaches(top, "secret.txt", noise(10)), ann.writesBelow(top, "Child", "")
+	ann.changes(ann.reads(top.Id), map[string]any{"body": withProperties("price: secret", "price: secret",
+		`file: "[secret](/files/`+file.Id+`)"`,
+		`next: "[secret](/n/`+child.Id+`)"`) + "Text\n\n> ```base\n> secret: 1\n> ```"})
+	calls := ann.guestOf(top.Id).calls
+
+	page := connect.NewRequest(&notev1.GetSharedNoteRequest{WorkspaceId: ann.workspace, PersonId: ann.id,
+		NoteId: top.Id, TopId: top.Id})
+	page.Header().Set("Authorization", "Bearer "+operatorToken)
+	res, err := calls.GetSharedNote(t.Context(), page)
+	if err != nil || res.Msg.GetBody() != "Text\n\n> ```base\n> \n> ```" || len(res.Msg.GetLinked()) > 0 {
+		t.Errorf("the link shows %v, %v", res, err)
+	}
+	piece := connect.NewRequest(&notev1.GetSharedPieceRequest{WorkspaceId: ann.workspace, PersonId: ann.id,
+		NoteId: top.Id, FileId: file.Id})
+	piece.Header().Set("Authorization", "Bearer "+operatorToken)
+	if _, err := calls.GetSharedPiece(t.Context(), piece); connect.CodeOf(err) != connect.CodeNotFound {
+		t.Errorf("the file of a property gives %v", err)
+	}
+}
+
+func TestAnExportHasOneBlockAndPrefixesThePropertiesThatHaveTheNamesOfItsKeys(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	other := ann.writes("Other", "")
+	ann.writes("Card",
+		withProperties("# why", `"Owner": Ben`, "property_id: 7", `next: "[It](/n/`+other.Id+`)"`)+"Text")
+	_, got, _ := strings.Cut(ann.exports("")["Card.md"], "# why")
+	want := "\n\"property_Owner\": Ben\nproperty_property_id: 7\nnext: \"[It](Other.md)\"\n---\n\nText"
+	if got != want {
+		t.Errorf("the export ends with %q", got)
+	}
+}
+
+// BenchmarkRows reads the first page of a note with 10,000 children over HTTP.
+func BenchmarkRows(b *testing.B) {
+	w := startWorld(b)
+	ann := w.person("Ann")
+	top := ann.writes("Board", "")
+	const children = ` from generate_series(1, 10000) i, lateral (select md5(i::text)::uuid as id) child`
+	w.db.Exec(b, `insert into notes select $1::uuid, id, $2::uuid, 'Card ' || id, '', '[]',
+		1, now(), now(), $2`+children, w.workspace, ann.id)
+	w.db.Exec(b, `insert into places (workspace_id, note_id, scope_id, parent_id, position)
+		select $1::uuid, id, $2::uuid, $2, i`+children, w.workspace, top.Id)
+	w.db.Exec(b, `insert into note_properties select $1::uuid, id, 1, jsonb_build_object('status', 'State ' || i % 5,
+		'due', (current_date + i % 365)::text,
+		'team', jsonb_build_array('Sales', 'Team ' || i % 7), 'note', id), 150`+children, w.workspace)
+	w.db.Exec(b, `vacuum analyze`)
+	for name, path := range map[string]string{
+		"a table":         rowsAt(top.Id),
+		"sorted by title": rowsAt(top.Id, "sort", `[{"property":"file.name"}]`),
+		"filtered and sorted": rowsAt(top.Id, "sort", `[{"property":"due"}]`,
+			"filter", `[{"property":"team","operator":"contains","value":"Team 3"}]`),
+		"a board": rowsAt(top.Id, "groupBy", "status"),
+		"offers":  "/api/v1/properties?parent=" + top.Id,
+	} {
+		b.Run(name, func(b *testing.B) {
+			var took []time.Duration
+			for b.Loop() {
+				began := time.Now()
+				ann.in(b).do("GET", path, nil).Want(http.StatusOK)
+				took = append(took, time.Since(began))
+			}
+			slices.Sort(took)
+			b.ReportMetric(took[len(took)/2].Seconds()*1000, "p50-ms")
+			b.ReportMetric(took[len(took)*95/100].Seconds()*1000, "p95-ms")
+			w.spans.Reset()
+		})
+	}
+}

@@ -1,0 +1,66 @@
+import { ChangeSet, type ChangeSpec, type Text } from '@codemirror/state'
+import { blockIn, fence } from '@/lib/properties/block'
+
+/**
+ * Translates between a note's text and the editor's. In Write, the editor does not have the block of
+ * properties at all, so no gesture can join or delete it.
+ */
+export class HiddenBlock {
+  /** The length of what the editor lacks. */
+  private length: number
+
+  constructor(
+    private note: Text,
+    private hides: boolean,
+  ) {
+    this.length = this.measure()
+  }
+
+  get text(): Text {
+    return this.length ? this.note.slice(this.length) : this.note
+  }
+
+  positionInNote = (position: number): number => position + this.length
+  positionInEditor = (position: number): number => Math.max(0, position - this.length)
+
+  /** Lines count from 0. */
+  lineInEditor = (line: number): number => Math.max(0, line - this.note.lineAt(this.length).number + 1)
+
+  /**
+   * Returns the note's change for one of the editor. If the text would begin with a block now, its first rule
+   * gets other marks, and `repair` does that in the editor.
+   */
+  typed(change: ChangeSet): { change: ChangeSet; repair?: ChangeSet } {
+    const { length, note } = this
+    const lacksBreak = length > 0 && note.sliceString(length - 1, length) !== '\n'
+    const parts: ChangeSpec[] = lacksBreak ? [{ from: length, insert: '\n' }] : []
+    change.iterChanges((from, to, _from, _to, insert) => parts.push({ from: from + length, to: to + length, insert }))
+    const moved = length ? ChangeSet.of(parts, note.length) : change
+    this.note = moved.apply(note)
+    if (lacksBreak) this.length++
+    if (length || !this.measure()) return { change: moved }
+    const repair = ChangeSet.of({ from: 0, to: fence.length, insert: '***' }, this.note.length)
+    this.note = repair.apply(this.note)
+    return { change: moved.compose(repair), repair }
+  }
+
+  /** Returns the editor's change for one of the note. It is empty if only properties have changed. */
+  edited(change: ChangeSet): ChangeSet {
+    const { length, note } = this
+    this.note = change.apply(note)
+    this.length = this.measure()
+    if (!length && !this.length) return change
+    const show = ChangeSet.of({ from: 0, insert: note.slice(0, length) }, note.length - length)
+    return show.compose(change).compose(ChangeSet.of({ from: 0, to: this.length }, this.note.length))
+  }
+
+  /** Returns the editor's change for a switch between Write and Markdown. */
+  setHides(hides: boolean): ChangeSet {
+    this.hides = hides
+    return this.edited(ChangeSet.empty(this.note.length))
+  }
+
+  private measure(): number {
+    return this.hides ? blockIn(this.note).text.length : 0
+  }
+}

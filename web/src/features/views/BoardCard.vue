@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { GripVertical, Lock } from '@lucide/vue'
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuTrigger,
+} from 'reka-ui'
+import { computed } from 'vue'
+import { RouterLink } from 'vue-router'
+import type { Row } from '@/api/gen/note'
+import { useNotices } from '@/ui/notices'
+import { isFlag, textsOf } from '@/lib/properties/value'
+import type { View } from '@/lib/properties/view'
+import ValueView from '../properties/ValueView.vue'
+import { cellOf, shownProperties } from './rows'
+import { columnLabel, propertyLabel, titleOf } from './words'
+
+/** Its grip has a menu of the other columns, and the arrow keys move it from there. */
+const props = defineProps<{ view: View; row: Row; column: string; columns: string[]; whyNot?: string }>()
+const emit = defineEmits<{ move: [to: string] }>()
+const notices = useNotices()
+
+const fields = computed(() => {
+  const all = shownProperties(props.view, []).map((name) => ({ name, value: cellOf(props.row, name) }))
+  return all.filter(({ value }) => textsOf(value).length && value !== 'false')
+})
+const targets = computed(() => [...props.columns.filter(Boolean), ''].filter((value) => value !== props.column))
+
+function step(by: number): void {
+  const to = props.columns[props.columns.indexOf(props.column) + by]
+  if (to !== undefined) emit('move', to)
+}
+
+const grip = 'touch-square flex size-8 shrink-0 items-center justify-center rounded-md text-muted hover:bg-hover'
+</script>
+
+<template>
+  <div class="flex items-start rounded-md border border-line bg-raised">
+    <RouterLink
+      :to="{ name: 'note', params: { id: row.id } }"
+      class="flex min-w-0 flex-1 flex-col gap-0.5 py-1 ps-2.5"
+      draggable="false"
+    >
+      <bdi class="touch flex items-center">{{ titleOf(row) }}</bdi>
+      <span v-for="{ name, value } in fields" :key="name" class="text-s text-muted" :title="propertyLabel(view, name)">
+        <template v-if="isFlag(value)">✓ {{ propertyLabel(view, name) }}</template>
+        <ValueView v-else :value="value" />
+      </span>
+    </RouterLink>
+    <button
+      v-if="whyNot"
+      type="button"
+      :class="grip"
+      :aria-label="whyNot"
+      :title="whyNot"
+      @click="notices.showOnce(whyNot)"
+    >
+      <Lock class="size-3.5" aria-hidden="true" />
+    </button>
+    <DropdownMenuRoot v-else :modal="false">
+      <DropdownMenuTrigger
+        :class="grip"
+        class="touch-none"
+        :aria-label="$t('noteView.move', { title: titleOf(row) })"
+        :data-grip="row.id"
+        @keydown.left.prevent="step(-1)"
+        @keydown.right.prevent="step(1)"
+      >
+        <GripVertical class="size-4" aria-hidden="true" />
+      </DropdownMenuTrigger>
+      <DropdownMenuPortal>
+        <DropdownMenuContent
+          align="end"
+          :collision-padding="8"
+          class="float scroll z-30 max-h-80 w-56 rounded-lg bg-raised p-1 shadow-float outline-none"
+        >
+          <DropdownMenuItem v-for="to in targets" :key="to" class="row menu-item" @select="emit('move', to)">
+            <bdi class="truncate">{{ columnLabel(view, to) }}</bdi>
+          </DropdownMenuItem>
+        </DropdownMenuContent>
+      </DropdownMenuPortal>
+    </DropdownMenuRoot>
+  </div>
+</template>

@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue'
+import { computed, useId } from 'vue'
+import type { PropertyOffer } from '@/api/gen/note'
+import IconButton from '@/ui/IconButton.vue'
+import type { Filter } from '@/lib/properties/filter'
+import { labelOf } from '@/lib/properties/value'
+
+const props = defineProps<{ choices: { name: string; label: string }[]; offers: PropertyOffer[] }>()
+const emit = defineEmits<{ remove: [] }>()
+const filter = defineModel<Filter>({ required: true })
+const valuesId = useId()
+
+const conditions = (['equals', 'contains', 'empty'] as const).flatMap((operator) => [
+  { operator, not: false },
+  { operator, not: true },
+])
+const values = computed(() => props.offers.find(({ name }) => name === filter.value.property)?.values ?? [])
+
+function change(part: Partial<Filter>): void {
+  filter.value = { ...filter.value, ...part }
+}
+
+const property = computed({ get: () => filter.value.property, set: (property) => change({ property }) })
+const condition = computed({
+  get: () =>
+    conditions.findIndex(({ operator, not }) => operator === filter.value.operator && not === !!filter.value.not),
+  set: (at) => change(conditions[at]!),
+})
+/** The name of an offered person or note stands for its link, which survives a new name. */
+const value = computed({
+  get: () => labelOf(filter.value.value ?? ''),
+  set: (typed) => change({ value: values.value.find((text) => labelOf(text) === typed) ?? typed }),
+})
+</script>
+
+<template>
+  <div class="flex w-full items-center gap-2 max-md:flex-wrap">
+    <select v-model="property" class="field" :aria-label="$t('noteView.property')">
+      <option v-for="{ name, label } in choices" :key="name" :value="name">{{ label }}</option>
+    </select>
+    <select v-model="condition" class="field max-md:flex-1" :aria-label="$t('noteView.condition')">
+      <option v-for="({ operator, not }, at) in conditions" :key="at" :value="at">
+        {{ not ? $t(`noteView.not.${operator}`) : $t(`noteView.is.${operator}`) }}
+      </option>
+    </select>
+    <input
+      v-if="filter.operator !== 'empty'"
+      v-model="value"
+      class="field max-md:flex-1"
+      :aria-label="$t('noteView.value')"
+      :list="valuesId"
+    />
+    <datalist :id="valuesId"><option v-for="text in values" :key="text" :value="labelOf(text)" /></datalist>
+    <IconButton :label="$t('properties.remove', { name: filter.property })" @click="emit('remove')">
+      <X class="size-4" aria-hidden="true" />
+    </IconButton>
+  </div>
+</template>

@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { keepPreviousData, useQuery } from '@tanstack/vue-query'
+import { computed, onBeforeUnmount, reactive, watchEffect } from 'vue'
+import type { PropertyOffer, Row, RowList } from '@/api/gen/note'
+import ErrorNote from '@/ui/ErrorNote.vue'
+import { apiErrorOf } from '@/ui/failure'
+import SkeletonLines from '@/ui/SkeletonLines.vue'
+import type { Settings, View } from '@/lib/properties/view'
+import { keys } from '@/data/runtime/keys'
+import { useProperties } from '../properties/store'
+import { useRowEditing } from './editing'
+import { shownViews, type ViewOwner } from './mount'
+import { markdownOfRows } from './paper'
+import { type Column, firstRows, readRows, type Wanted } from './rows'
+import ViewBoard from './ViewBoard.vue'
+import ViewTable from './ViewTable.vue'
+
+/** Reads the rows of a view, and keeps them current. */
+const props = defineProps<{
+  view: View
+  source: string
+  owner: ViewOwner
+  offers: PropertyOffer[]
+  apply?(settings: Partial<Settings>): void
+}>()
+const store = useProperties()
+const editing = useRowEditing(
+  () => props.owner.id,
+  () => props.offers,
+)
+const wanted = reactive<Wanted>({ rows: firstRows, cards: [] })
+const nothing: RowList = { items: [], count: 0, nextCursor: null }
+
+const { data, error, refetch } = useQuery({
+  queryKey: computed(() => {
+    const { filters, sort, groupBy, limit } = props.view
+    return [...keys.rows, props.owner.id, JSON.stringify([filters, sort, groupBy, limit, wanted])]
+  }),
+  queryFn: ({ signal }) => (props.owner.id ? readRows(store.api, props.owner.id, props.view, wanted, signal) : nothing),
+  placeholderData: keepPreviousData,
+})
+
+function withChanges(row: Row): Row {
+  const recent = store.changesAfter(row.id, row.version).map(({ name, value = '' }) => [name, value] as const)
+  return recent.length ? { ...row, properties: { ...row.properties, ...Object.fromEntries(recent) } } : row
+}
+const rows = computed(() => data.value?.items.map(withChanges) ?? [])
+const canAdd = computed(() => props.owner.canEdit && !!props.owner.id)
+
+function showMore({ value, cards }: Column): void {
+  wanted.cards = [...wanted.cards.filter(([column]) => column !== value), [value, cards.length + firstRows]]
+}
+
+const stopPrinting = watchEffect((onCleanup) => {
+  const { source, view } = props
+  shownViews.set(source, () => markdownOfRows(view, { ...(data.value ?? nothing), items: rows.value }))
+  onCleanup(() => shownViews.delete(source))
+})
+onBeforeUnmount(stopPrinting)
+</script>
+
+<template>
+  <ErrorNote v-if="error" :error="apiErrorOf(error)" :title="$t('error.title.load')" :retry="refetch" />
+  <div v-if="!data && !error" class="min-h-32"><SkeletonLines :rows="2" /></div>
+  <ViewBoard
+    v-else-if="data && view.groupBy"
+    :view="view"
+    :list="data"
+    :rows="rows"
+    :editing="editing"
+    :can-add="canAdd"
+    :apply="apply"
+    @more="showMore"
+  />
+  <ViewTable
+    v-else-if="data"
+    :view="view"
+    :rows="rows"
+    :count="data.count"
+    :offers="offers"
+    :editing="editing"
+    :can-add="canAdd"
+    :apply="apply"
+    @more="wanted.rows += firstRows"
+  />
+</template>

@@ -1,0 +1,101 @@
+import { onBeforeUnmount, type Ref, shallowRef } from 'vue'
+
+/** Pixels that the pointer moves before a press becomes a drag. */
+const threshold = 6
+/** So near to its edge, in pixels, the board scrolls by a step in each frame. */
+const [edge, step] = [48, 8]
+
+export interface Drag<Card> {
+  card: Card
+  /** How far the card has moved in the board, in pixels. */
+  x: number
+  y: number
+  /** The `data-column` under the pointer. */
+  over?: string
+}
+
+export interface DragOptions<Card> {
+  board: Readonly<Ref<HTMLElement | null>>
+  mayBegin(card: Card): boolean
+  drop(card: Card, column: string): void
+}
+
+export interface Dragging<Card> {
+  drag: Readonly<Ref<Drag<Card> | undefined>>
+  press(event: PointerEvent, card: Card): void
+}
+
+/** Drags a card by the mouse, or by a finger on its `data-grip`. Elsewhere, a finger scrolls. */
+export function useDrag<Card>({ board, mayBegin, drop }: DragOptions<Card>): Dragging<Card> {
+  const drag = shallowRef<Drag<Card>>()
+  let gesture = new AbortController()
+  let frame = 0
+
+  function end(): void {
+    gesture.abort()
+    cancelAnimationFrame(frame)
+    drag.value = undefined
+  }
+
+  function press(start: PointerEvent, card: Card): void {
+    const element = board.value!
+    const isOnGrip = !!(start.target as Element).closest('[data-grip]')
+    if (start.button || (start.pointerType !== 'mouse' && !isOnGrip)) return
+    end()
+    gesture = new AbortController()
+    const { signal } = gesture
+    const scrolled = element.scrollLeft
+    let pointer = start
+
+    function follow(): void {
+      const { clientX, clientY } = pointer
+      const { left, right } = element.getBoundingClientRect()
+      element.scrollLeft += step * (Number(clientX > right - edge) - Number(clientX < left + edge))
+      const x = clientX - start.clientX + element.scrollLeft - scrolled
+      drag.value = { card, x, y: clientY - start.clientY, over: columnAt(element, clientX) }
+      frame = requestAnimationFrame(follow)
+    }
+
+    function move(event: PointerEvent): void {
+      pointer = event
+      if (drag.value || Math.hypot(event.clientX - start.clientX, event.clientY - start.clientY) < threshold) return
+      if (mayBegin(card)) follow()
+      else end()
+    }
+
+    function release({ clientX }: PointerEvent): void {
+      const wasDragged = !!drag.value
+      end()
+      if (!wasDragged) return
+      ignoreClick()
+      const column = columnAt(element, clientX)
+      if (column !== undefined) drop(card, column)
+    }
+
+    addEventListener('pointermove', move, { signal })
+    addEventListener('pointerup', release, { signal })
+    addEventListener('pointercancel', end, { signal })
+    addEventListener('keydown', ({ key }) => key === 'Escape' && end(), { signal })
+  }
+
+  onBeforeUnmount(end)
+  return { drag, press }
+}
+
+function columnAt(board: HTMLElement, x: number): string | undefined {
+  const isUnder = (column: Element) => {
+    const { left, right } = column.getBoundingClientRect()
+    return left <= x && x <= right
+  }
+  return [...board.querySelectorAll<HTMLElement>('[data-column]')].find(isUnder)?.dataset.column
+}
+
+/** The click that ends a drag must not open the card. */
+function ignoreClick(): void {
+  function ignore(event: Event): void {
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  addEventListener('click', ignore, true)
+  setTimeout(() => removeEventListener('click', ignore, true))
+}

@@ -1,0 +1,53 @@
+// Shows tables and boards in elements that Vue does not manage. Their code loads with the first one.
+import { type AppContext, createVNode, defineAsyncComponent, h, render } from 'vue'
+import { i18n } from '@/i18n'
+import { viewLanguage } from '@/lib/properties/template'
+
+/** The note that a view is in. A new note has no id yet. */
+export interface ViewOwner {
+  id: string | undefined
+  canEdit: boolean
+}
+
+export interface ViewProps {
+  /** The YAML of the block. */
+  source: string
+  owner(): ViewOwner
+  /** Replaces the source. Without it, the settings cannot be changed. */
+  change?(source: string): void
+}
+
+const NoteView = defineAsyncComponent({
+  loader: () => import('./NoteView.vue'),
+  errorComponent: () => h('p', { role: 'alert' }, i18n.global.t('error.title.load')),
+})
+
+/** A second call for the same element updates the view. */
+export function showView(host: Element, props: ViewProps, app: AppContext): void {
+  const node = createVNode(NoteView, { ...props })
+  node.appContext = app
+  host.classList.add('nw-view')
+  render(node, host)
+}
+
+export function hideViews(content: Element): void {
+  for (const host of [content, ...content.querySelectorAll('.nw-view')])
+    if (host.matches('.nw-view')) render(null, host)
+}
+
+/** The blocks of rendered Markdown that are views. */
+export function viewsIn(content: ParentNode): { block: Element; source: string }[] {
+  const all = [...content.querySelectorAll(`pre > code.language-${viewLanguage}`)]
+  return all.map((code) => ({ block: code.parentElement!, source: code.textContent.trimEnd() }))
+}
+
+export function showViews(content: ParentNode, owner: ViewProps['owner'], app: AppContext): void {
+  for (const { block, source } of viewsIn(content)) {
+    const host = document.createElement('div')
+    showView(host, { source, owner }, app)
+    block.replaceWith(host)
+  }
+}
+
+/** By their source: the Markdown of the views that are on the screen, for printing that cannot wait. */
+export const shownViews = new Map<string, () => string>()

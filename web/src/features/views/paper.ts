@@ -1,0 +1,49 @@
+// Tables and boards as Markdown, for paper and for files.
+import type { Row, RowList } from '@/api/gen/note'
+import { i18n } from '@/i18n'
+import { escaped, noteLink } from '@/lib/markdown/links'
+import { title } from '@/lib/properties/filter'
+import { markdownOf } from '@/lib/properties/read'
+import { readViews, type View } from '@/lib/properties/view'
+import { useProperties } from '../properties/store'
+import { cellOf, columnsOf, namesIn, readRows, shownProperties } from './rows'
+import { columnLabel, propertyLabel, refusalText, titleOf } from './words'
+
+const maxPrinted = 1_000
+
+const line = (cells: string[]) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`
+const table = (head: string[], rows: string[][]) => [head, head.map(() => '---'), ...rows].map(line).join('\n')
+
+/** A board is a table with its columns. */
+export function markdownOfRows(view: View, list: RowList): string {
+  const names = shownProperties(view, namesIn(list.items))
+  const cells = (row: Row) => [noteLink(row.id, titleOf(row)), ...names.map((name) => markdownOf(cellOf(row, name)))]
+  const { items, count } = list
+  const cut = items.length < count ? `\n\n${i18n.global.t('noteView.cut', { n: items.length, count })}` : ''
+  if (!view.groupBy) {
+    return (
+      table(
+        [title, ...names].map((name) => escaped(propertyLabel(view, name))),
+        items.map(cells),
+      ) + cut
+    )
+  }
+  const columns = columnsOf(view, list, items)
+  const height = Math.max(0, ...columns.map(({ cards }) => cards.length))
+  const card = (row?: Row) => (row ? cells(row).filter(Boolean).join('<br>') : '')
+  const rows = Array.from({ length: height }, (_, at) => columns.map(({ cards }) => card(cards[at])))
+  return (
+    table(
+      columns.map(({ value }) => markdownOf(columnLabel(view, value))),
+      rows,
+    ) + cut
+  )
+}
+
+/** Reads the first view of a block. */
+export async function markdownOfView(source: string, noteId: string): Promise<string> {
+  const view = readViews(source)[0]!
+  if ('refused' in view) return markdownOf(refusalText(view))
+  const flat = { ...view, groupBy: undefined }
+  return markdownOfRows(view, await readRows(useProperties().api, noteId, flat, { rows: maxPrinted, cards: [] }))
+}

@@ -1,0 +1,24 @@
+import '@/i18n/properties'
+import type { Row } from '@/api/gen/note'
+import { i18n } from '@/i18n'
+import { builtIn } from '@/lib/properties/filter'
+import { labelOf } from '@/lib/properties/value'
+import type { Refusal, View } from '@/lib/properties/view'
+
+const { t } = i18n.global
+
+export const titleOf = ({ title }: Row): string => title || t('common.untitled')
+
+export const propertyLabel = (view: View, property: string): string =>
+  view.labels.get(property) || (builtIn.includes(property) ? t(`noteView.builtIn.${property.slice(5)}`) : property)
+
+export const columnLabel = (view: View, value: string): string =>
+  value ? labelOf(value) : t('noteView.noValue', { name: propertyLabel(view, view.groupBy!.property) })
+
+export function viewLabel(view: View | Refusal): string {
+  const isBoard = 'groupBy' in view && view.groupBy
+  return view.name || (isBoard ? t('noteView.board') : t('noteView.table'))
+}
+
+export const refusalText = ({ refused, detail = '' }: Refusal): string =>
+  `${t(`noteView.refused.${refused}`)} ${detail}`

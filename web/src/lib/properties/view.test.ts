@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest'
+import { type Filter, readFilter, scope, writeFilter } from './filter'
+import { newBoard, newTable } from './template'
+import { changeView, readViews } from './view'
+
+const filtered = (filter: string) => readViews(`filters:\n  and:\n    - ${scope}\n    - ${filter}`)[0]
+
+it.each([
+  ['Status == "Done"', { property: 'Status', operator: 'equals', value: 'Done', not: false }],
+  ['note.size != 5', { property: 'size', operator: 'equals', value: '5', not: true }],
+  ["note['Due date'].isEmpty()", { property: 'Due date', operator: 'empty', not: false }],
+  [`'!file.name.contains("a")'`, { property: 'file.name', operator: 'contains', value: 'a', not: true }],
+  ['not: [done == true]', { property: 'done', operator: 'equals', value: 'true', not: true }],
+])('understands the filter %s', (source, filter) => expect(filtered(source)).toMatchObject({ filters: [filter] }))
+
+it.each([
+  'size > 5',
+  'a == b',
+  'a == "x" || b == "y"',
+  'or: [a == 1, a == 2]',
+  'not: [{and: [a == 1, b == 2]}]',
+  'file.hasTag("x")',
+  'formula.x == 1',
+  'topics.contains(link("Maps"))',
+  `'!${scope}'`,
+])('refuses the filter %s', (source) => expect(filtered(source)).toMatchObject({ refused: 'unknown' }))
+
+it.each([
+  ['scope', 'views:\n  - type: table'],
+  ['scope', `filters:\n  or: [${scope}, a == 1]`],
+  ['unreadable', 'views: ['],
+  ['unreadable', `x: &x ${scope}\nfilters: *x`],
+  ['unknown', newTable('T').replace('table', 'map')],
+  ['unknown', newBoard('B', 'formula.x', [])],
+])('says %s for %j', (refused, source) => expect(readViews(source)).toMatchObject([{ refused }]))
+
+it.each<Filter>([
+  { property: 'a "b"', operator: 'equals', value: 'x\n"y" \\', not: true },
+  { property: 'file', operator: 'contains', value: '007', not: true },
+  { property: 'Größe', operator: 'equals', value: '007', not: false },
+])('reads the filter that it has written for $property', (filter) => {
+  expect(readFilter(writeFilter(filter))).toEqual(filter)
+})
+
+it('turns a table into a board and back, and keeps what it does not know', () => {
+  const table = `# why\n${newTable('All')}\n    rowHeight: tall`
+  const settings = { groupBy: { property: 'note.x', descending: false }, groupOrder: ['no', 'a: b'], columns: ['y'] }
+  const board = changeView(table, 0, settings)
+  expect(readViews(board)).toMatchObject([settings])
+  expect(changeView(board, 0, { groupBy: undefined, groupOrder: [], columns: [] })).toBe(table)
+})
+
+it('changes the filters of one view alone', () => {
+  const source = `filters:\n  and: [${scope}, a == 1]\nviews:\n  - type: table\n  - type: table`
+  const changed = readViews(changeView(source, 0, { filters: [] }))
+  expect(changed).toMatchObject([{ filters: [] }, { filters: [{ property: 'a' }] }])
+})

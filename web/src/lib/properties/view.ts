@@ -1,0 +1,139 @@
+// Reads and changes the settings of tables and boards, in the syntax of Obsidian's Bases.
+import { type Document, parseDocument } from 'yaml'
+import { conditionsIn, type Filter, idOf, isScope, propertyOf, readFilter, scope, Unknown, writeFilter } from './filter'
+import { isTooLarge } from './read'
+
+/** As in the API. */
+export const [maxFilters, maxSorts] = [10, 3]
+
+export interface Sort {
+  property: string
+  descending?: boolean
+}
+
+export interface Settings {
+  /** Missing for a table. */
+  groupBy?: Sort
+  /** The first columns of a board. They show also without cards. */
+  groupOrder: string[]
+  /** The properties that are shown. Empty for a table that shows all. */
+  columns: string[]
+  sort: Sort[]
+  filters: Filter[]
+}
+
+export interface View extends Settings {
+  name: string
+  limit?: number
+  /** The names under which some properties are shown. */
+  labels: Map<string, string>
+}
+
+/** Why a view shows no rows. */
+export interface Refusal {
+  name: string
+  refused: 'unreadable' | 'scope' | 'unknown'
+  detail?: string
+}
+
+type Fields = Record<string, unknown>
+
+const fieldsOf = (value: unknown): Fields => (value && typeof value === 'object' ? (value as Fields) : {})
+const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
+
+const parse = (source: string): Document => parseDocument(source, { schema: 'failsafe', logLevel: 'silent' })
+
+function contentOf(source: string): Fields | undefined {
+  try {
+    const document = isTooLarge(source) ? undefined : parse(source)
+    return document && !document.errors.length ? fieldsOf(document.toJS({ maxAliasCount: 0 })) : undefined
+  } catch {
+    return undefined // it has an alias
+  }
+}
+
+/** The views of a block. There is at least one. */
+export function readViews(source: string): (View | Refusal)[] {
+  const base = contentOf(source)
+  if (!base) return [{ name: '', refused: 'unreadable' }]
+  const views = listOf(base.views).map(fieldsOf)
+  return (views.length ? views : [{ type: 'table' }]).map((own: Fields) => {
+    const name = textOf(own.name)
+    const conditions = [base.filters, own.filters].flatMap(conditionsIn)
+    if (!conditions.some(isScope)) return { name, refused: 'scope' }
+    try {
+      const filters = conditions.filter((one) => !isScope(one)).map(readFilter)
+      return { ...settingsOf(own, filters), name, limit: Number(own.limit) || undefined, labels: labelsOf(base) }
+    } catch (err) {
+      if (!(err instanceof Unknown)) throw err
+      return { name, refused: 'unknown', detail: err.message }
+    }
+  })
+}
+
+function settingsOf(own: Fields, filters: Filter[]): Settings {
+  const sort = listOf(own.sort).map(sortOf)
+  if (own.type !== 'table' && own.type !== 'kanban') throw new Unknown(`type: ${textOf(own.type)}`)
+  if (filters.length > maxFilters) throw new Unknown(writeFilter(filters[maxFilters]!))
+  // A table with groups has the same rows, in this order.
+  if (own.type === 'table' && own.groupBy) sort.unshift(sortOf(own.groupBy))
+  return {
+    groupBy: own.type === 'kanban' ? sortOf(own.groupBy) : undefined,
+    groupOrder: listOf(own.groupOrder).map(textOf),
+    columns: [...new Set(listOf(own.order).flatMap((id) => propertyOf(textOf(id)) ?? []))],
+    sort: sort.slice(0, maxSorts),
+    filters,
+  }
+}
+
+function sortOf(value: unknown): Sort {
+  const { property: id, column, direction } = fieldsOf(value)
+  const property = propertyOf(textOf(id ?? column))
+  if (!property) throw new Unknown(textOf(id ?? column) || 'groupBy')
+  return { property, descending: direction === 'DESC' }
+}
+
+function labelsOf({ properties }: Fields): Map<string, string> {
+  const all = Object.entries(fieldsOf(properties))
+  return new Map(all.map(([id, own]) => [propertyOf(id) ?? id, textOf(fieldsOf(own).displayName)]))
+}
+
+const writtenSort = ({ property, descending }: Sort) => ({
+  property: idOf(property),
+  direction: descending ? 'DESC' : 'ASC',
+})
+
+/** Changes one view of a block. Other keys, and the comments outside of the changed ones, stay. */
+export function changeView(source: string, index: number, change: Partial<Settings>): string {
+  const document = parse(source)
+  if (!listOf(contentOf(source)?.views).length) document.set('views', document.createNode([{ type: 'table' }]))
+  function put(key: string, value: unknown): void {
+    if (value && !(Array.isArray(value) && !value.length)) document.setIn(['views', index, key], value)
+    else document.deleteIn(['views', index, key])
+  }
+  if ('groupBy' in change) {
+    put('type', change.groupBy ? 'kanban' : 'table')
+    put('groupBy', change.groupBy && writtenSort(change.groupBy))
+  }
+  if (change.groupOrder) put('groupOrder', change.groupOrder)
+  if (change.columns) put('order', change.columns.map(idOf))
+  if (change.sort) put('sort', change.sort.map(writtenSort))
+  if (change.filters) {
+    moveFiltersToViews(document)
+    put('filters', change.filters.length && { and: change.filters.map(writeFilter) })
+  }
+  return document.toString({ lineWidth: 0 }).trimEnd()
+}
+
+/** Leaves only the scope for all views, so that one view's filters can change alone. */
+function moveFiltersToViews(document: Document): void {
+  const base = fieldsOf(document.toJS())
+  const shared = conditionsIn(base.filters).filter((one) => !isScope(one))
+  document.set('filters', { and: [scope] })
+  if (!shared.length) return
+  for (const [index, own] of listOf(base.views).entries()) {
+    const and = structuredClone([...shared, ...conditionsIn(fieldsOf(own).filters)])
+    document.setIn(['views', index, 'filters'], { and })
+  }
+}
