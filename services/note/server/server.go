@@ -3,6 +3,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -210,6 +211,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithListener(cfg.Listeners[cfg.HTTPAddr]),
+		httpserver.WithRequestTimeout(cmp.Or(cfg.RequestTimeout, httpserver.RequestTimeout)),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return strings.HasPrefix(r.URL.Path, rest.FilesPath) || r.URL.Path == rest.ExportPath
 		}))
