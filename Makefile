@@ -11,6 +11,8 @@ DATA ?= data
 ARGS ?=
 # make up JAEGER=1 also starts Jaeger
 JAEGER ?=
+# make up DEMO=1 fills a new workspace with sample notes and a second account
+DEMO ?=
 # Flags for `make faults`, for example FAULTS='-only NATS'
 FAULTS ?=
 # The folder in which `make faults-alerts` records metrics. The alerts are checked against all recordings in it.
@@ -77,8 +79,8 @@ check_alerts = $(say) 'alerts'; cd tools/monitoring && go test -count=1 -v -run 
 ##@ Use
 
 .PHONY: up
-up: ready ## Build and start everything: http://localhost:PORT, data in DATA, traces with JAEGER=1; Ctrl-C stops it
-	@exec $(if $(filter-out 0,$(JAEGER)),tools/jaeger/with) bin/noteworks --port $(PORT) --data '$(DATA)' $(ARGS)
+up: ready ## Build and start everything: http://localhost:PORT, data in DATA, samples with DEMO=1, traces with JAEGER=1; Ctrl-C stops it
+	@exec $(if $(filter-out 0,$(JAEGER)),tools/jaeger/with) bin/noteworks --port $(PORT) --data '$(DATA)' $(if $(filter-out 0,$(DEMO)),--demo) $(ARGS)
 
 .PHONY: build
 build: ready ## Build all programs into bin/, and the web app
@@ -396,7 +398,7 @@ include tools/make/cluster.mk tools/make/bench.mk
 
 ##@ Change
 
-GENERATED := services/api/gen web/src/api/gen operator/api charts config
+GENERATED := services/api/gen web/src/api/gen operator/api charts config docs/reference/resources.md
 
 .PHONY: generate
 generate: generate-proto generate-openapi generate-web generate-crd generate-charts ## Generate code from services/api and operator/api, and what charts share from charts/kit

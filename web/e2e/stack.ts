@@ -19,6 +19,8 @@ declare module 'vitest' {
 
 const root = resolve(import.meta.dirname, '../..')
 const startTimeout = 180_000
+/** The manual's pictures show the demo. */
+const demo = ['--demo', '--owner', 'Ann <ann@example.org>']
 
 export default async function setup(project: TestProject) {
   const { BASE_URL, OWNER_EMAIL, OWNER_PASSWORD } = process.env
@@ -28,19 +30,22 @@ export default async function setup(project: TestProject) {
     project.provide('stack', { url: BASE_URL, owner: { email: OWNER_EMAIL, password: OWNER_PASSWORD } })
     return
   }
-  const { stack, stop } = await startStack()
+  const { stack, stop } = await startStack({}, { more: process.env.KIND === 'pictures' ? demo : [] })
   project.provide('stack', stack)
   return stop
 }
 
 /** Starts the whole program with these settings, on a free port and fresh data. */
-export async function startStack(settings: Record<string, string> = {}, { port = 0, web = '' } = {}) {
+export async function startStack(
+  settings: Record<string, string> = {},
+  { port = 0, web = '', more = [] as string[] } = {},
+) {
   const data = await mkdtemp(join(tmpdir(), 'noteworks-e2e-'))
   const [command, ...args] = existsSync(join(root, 'bin/noteworks')) ? ['bin/noteworks'] : ['go', 'run', './services/noteworks']
   const flags = web ? ['--data', data, '--web', web] : ['--data', data]
   const env = { ...process.env, PUSH_SERVICES: '127.0.0.1', ...settings }
   const start = (at: string) =>
-    spawn(command!, [...args, '--port', at, ...flags], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env })
+    spawn(command!, [...args, '--port', at, ...flags, ...more], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env })
   let program = start(String(port))
   try {
     const stack = await welcome(program)

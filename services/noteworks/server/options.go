@@ -54,6 +54,8 @@ type Options struct {
 	SignUp *workspacev1.Policy
 	// SearchLanguages are those of each workspace; none for the default.
 	SearchLanguages []string
+	// Demo fills the default workspace with samples. It must be new.
+	Demo bool
 	// Now is the clock of the services in this process; nil means time.Now. Only tests set it.
 	Now func() time.Time
 	// NATSPort is the port of the embedded NATS server; 0 takes a free one. Only tests set it.
@@ -100,6 +102,7 @@ func addFlags(f *pflag.FlagSet, lookup config.LookupFunc) func() (Options, error
 	f.StringVar(&o.Title, "title", setting("NOTEWORKS_TITLE"), "name of the workspace (NOTEWORKS_TITLE)")
 	signUp := f.String("sign-up", setting("NOTEWORKS_SIGN_UP"), "who can join: open, invitation, closed, or domains such as example.org,example.com; without it the owner chooses, and a new data directory with --listen or --url begins with invitation (NOTEWORKS_SIGN_UP)")
 	languages := f.String("search-languages", setting("NOTEWORKS_SEARCH_LANGUAGES"), "up to three languages whose word forms the search finds, such as fr,en; without it en,de (NOTEWORKS_SEARCH_LANGUAGES)")
+	f.BoolVar(&o.Demo, "demo", false, "fill a new workspace with sample notes and a second account")
 	f.StringVar(&o.Data, "data", "data", "data directory")
 	f.StringVar(&o.Web, "web", terminal.WebDir(), "directory of the built web app")
 	f.Func("workspace", "one more workspace, as `SLUG` or SLUG=TITLE; its address is http://SLUG.localhost:PORT (may be repeated)", func(s string) error {

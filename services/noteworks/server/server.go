@@ -26,6 +26,7 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	noteserver "noteworks.dev/services/note/server"
 	"noteworks.dev/services/noteworks/cli"
+	"noteworks.dev/services/noteworks/demo"
 	userserver "noteworks.dev/services/user/server"
 )
 
@@ -40,7 +41,8 @@ type Server struct {
 	logs     io.Writer
 
 	secrets   *secrets
-	applied   []applied // in the order of the options
+	applied   []applied    // in the order of the options
+	sample    demo.Account // of the demo
 	addresses addresses
 	listeners map[string]net.Listener // by address
 	nats      atomic.Pointer[embeddednats.Server]
@@ -93,7 +95,7 @@ func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stder
 func (s *Server) Start(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
 		s.listen, s.claim, s.startPostgres, s.startNATS, s.startServices,
-		s.awaitCertificate, s.grantCommands, s.applyWorkspaces, s.recordVersion,
+		s.awaitCertificate, s.grantCommands, s.applyWorkspaces, s.recordVersion, s.fillDemo,
 	} {
 		if err := step(ctx); err != nil {
 			within, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)

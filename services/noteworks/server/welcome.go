@@ -20,6 +20,10 @@ func (s *Server) welcome(out io.Writer) {
 	for _, w := range s.applied {
 		_, _ = fmt.Fprintf(out, "  URL       %s\n  E-mail    %s\n  %s\n  Sign-up   %s\n\n", s.url(w.GetSlug()), w.owner.GetEmail(), s.howToSignIn(w), whoCanJoin(w))
 	}
+	if s.sample.Email != "" {
+		_, _ = fmt.Fprintf(out, "For a second window, the sample account is %s, with the password %s\n\n",
+			s.sample.Email, s.sample.Password)
+	}
 	if named := s.options.Owner; named != nil && !strings.EqualFold(named.Address, s.applied[0].owner.GetEmail()) {
 		say(out, "--owner changes nothing: this data directory has its owner already.\n")
 	}

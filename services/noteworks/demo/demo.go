@@ -1,0 +1,164 @@
+// Package demo fills a new workspace with sample notes and a second account. It uses only the public API.
+package demo
+
+import (
+	"context"
+	"crypto/rand"
+	"embed"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"text/template"
+	"time"
+
+	"github.com/google/uuid"
+
+	"noteworks.dev/services/api/edit"
+)
+
+// Account is a way to sign in.
+type Account struct {
+	Email    string `json:"email"`
+	Password string `json:"password"`
+}
+
+// ErrNotNew means that the workspace was left as it is.
+var ErrNotNew = errors.New("the workspace has more than its owner and the welcome note")
+
+//go:embed notes
+var texts embed.FS
+
+// page is a sample note. Its text is the template notes/<name>.md.
+type page struct {
+	name, title, parent string
+	// role makes it a space in which everybody has that role.
+	role string
+}
+
+// pages returns each note before its children.
+func pages() []page {
+	return []page{
+		{name: "handbook", title: "Handbook", role: "commenter"},
+		{name: "first-week", title: "Your first week", parent: "handbook"},
+		{name: "time-off", title: "Time off", parent: "handbook"},
+		{name: "releases", title: "How we release", parent: "handbook"},
+		{name: "product", title: "Product", role: "editor"},
+		{name: "roadmap", title: "Roadmap", parent: "product"},
+		{name: "dark-mode", title: "Dark mode", parent: "roadmap"},
+		{name: "invoices", title: "Invoices as PDF", parent: "roadmap"},
+		{name: "pricing", title: "New pricing page", parent: "roadmap"},
+		{name: "checkout", title: "Faster checkout", parent: "roadmap"},
+		{name: "status-page", title: "Status page", parent: "roadmap"},
+		{name: "meeting", title: "Weekly meeting", parent: "product"},
+	}
+}
+
+// Fill writes the samples as the owner of the workspace at url, and returns the second account.
+func Fill(ctx context.Context, url string, account Account) (Account, error) {
+	owner, err := signIn(ctx, url, "login", account)
+	if err != nil {
+		return Account{}, fmt.Errorf("sign in with the owner's first password: %w", err)
+	}
+	if err := requireNew(ctx, owner); err != nil {
+		return Account{}, err
+	}
+	sample := Account{Email: "sam.sample@noteworks.example", Password: rand.Text()}
+	colleague, err := invite(ctx, owner, sample)
+	if err != nil {
+		return Account{}, fmt.Errorf("create the sample account: %w", err)
+	}
+	s := samples{owner: owner, colleague: colleague, ids: map[string]string{}}
+	for _, p := range pages() {
+		s.ids[p.name] = uuid.NewString()
+	}
+	for _, p := range pages() {
+		if err := s.write(ctx, p); err != nil {
+			return Account{}, fmt.Errorf("write %q: %w", p.title, err)
+		}
+	}
+	if err := s.discuss(ctx); err != nil {
+		return Account{}, fmt.Errorf("write the comments: %w", err)
+	}
+	return sample, nil
+}
+
+// requireNew also counts people, because the owner does not see their private notes.
+func requireNew(ctx context.Context, owner *client) error {
+	for path, most := range map[string]int{"notes?includeArchived=true": 1, "notes?view=trash": 0, "users": 1} {
+		var list struct{ Items []any }
+		if err := owner.call(ctx, http.MethodGet, path, nil, &list); err != nil {
+			return err
+		}
+		if len(list.Items) > most {
+			return ErrNotNew
+		}
+	}
+	return nil
+}
+
+func invite(ctx context.Context, owner *client, sample Account) (*client, error) {
+	var invitation struct{ Code string }
+	if err := owner.call(ctx, http.MethodPost, "invitations", object{"email": sample.Email}, &invitation); err != nil {
+		return nil, err
+	}
+	return signIn(ctx, owner.url, "register", object{
+		"email": sample.Email, "password": sample.Password, "name": "Sam Sample", "invitation": invitation.Code,
+	})
+}
+
+// samples has what the texts refer to.
+type samples struct {
+	owner, colleague *client
+	ids              map[string]string // of the notes, by their names
+}
+
+func (s samples) textOf(name string) (string, error) {
+	parsed, err := template.New(name+".md").Funcs(template.FuncMap{
+		"owner":     s.owner.mention,
+		"colleague": s.colleague.mention,
+		"note":      func(name string) string { return "/n/" + s.ids[name] },
+		"inDays":    func(days int) string { return time.Now().AddDate(0, 0, days).Format(time.DateOnly) },
+	}).ParseFS(texts, "notes/"+name+".md")
+	if err != nil {
+		return "", err
+	}
+	var text strings.Builder
+	err = parsed.Execute(&text, nil)
+	return text.String(), err
+}
+
+func (s samples) write(ctx context.Context, p page) error {
+	text, err := s.textOf(p.name)
+	if err != nil {
+		return err
+	}
+	note := object{"id": s.ids[p.name], "title": p.title, "body": text}
+	if p.parent != "" {
+		note["parentId"] = s.ids[p.parent]
+	}
+	if err := s.owner.call(ctx, http.MethodPost, "notes", note, nil); err != nil || p.role == "" {
+		return err
+	}
+	return s.owner.call(ctx, http.MethodPut, "notes/"+s.ids[p.name]+"/groups/everybody", object{"role": p.role}, nil)
+}
+
+// discuss adds a comment with a reply, and a suggestion, to the meeting.
+func (s samples) discuss(ctx context.Context) error {
+	text, err := s.textOf("meeting")
+	if err != nil {
+		return err
+	}
+	anchor := func(words string) object {
+		from, _ := edit.Find(text, words)
+		return object{"version": 1, "from": from, "to": from + edit.Length(words)}
+	}
+	threads, thread := "notes/"+s.ids["meeting"]+"/threads", uuid.NewString()
+	question := object{"id": thread, "body": "Does support know the time?", "anchor": anchor("Thursday at 9:00")}
+	return errors.Join(
+		s.colleague.call(ctx, http.MethodPost, threads, question, nil),
+		s.owner.call(ctx, http.MethodPost, threads+"/"+thread+"/comments", object{"body": "Yes, I told them."}, nil),
+		s.colleague.call(ctx, http.MethodPost, threads, object{"replacement": "tablet", "anchor": anchor("phone")},
+			nil),
+	)
+}
