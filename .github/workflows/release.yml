@@ -26,6 +26,7 @@ jobs:
         id: release
         shell: bash # with pipefail
         run: |
+          export DOWNLOADS="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
           make release PUSH="ghcr.io/${GITHUB_REPOSITORY,,}" | tee "$RUNNER_TEMP/log"
           pushed=$(jq -Rnc '[inputs | capture("^pushed (?<name>.+):[^:]+@(?<digest>.+)$")]' "$RUNNER_TEMP/log")
           echo "pushed=$pushed" >>"$GITHUB_OUTPUT"
