@@ -174,3 +174,12 @@ func eachGoFile(t *testing.T, folder string, look func(path, source string)) {
 		t.Fatal(err)
 	}
 }
+
+// test/e2e runs the commands of the page about installing.
+func TestTheREADMEInstallsAsTheManualDoes(t *testing.T) {
+	t.Parallel()
+	commands := regexp.MustCompile(`(?m)^    helm .*\n    kubectl .*\n`).FindString(page(t, "../README.md"))
+	if commands == "" || !strings.Contains(page(t, "operate/install.md"), "## Two commands\n\n"+commands) {
+		t.Errorf("docs/operate/install.md does not begin with the README's commands:\n%s", commands)
+	}
+}

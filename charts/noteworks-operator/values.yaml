@@ -100,7 +100,7 @@ defaults:
     # For those without spec.backup, in UTC, such as "0 3 * * *". Default: no backups.
     schedule: ""
 
-# Backups of workspaces (docs/operate/scheduled-backups.md).
+# Backups of workspaces (docs/operate/backup.md).
 backup:
   # The place for archives of workspaces that name no bucket: a volume in this namespace, or a bucket.
   # Default: none.

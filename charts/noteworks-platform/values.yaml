@@ -1,5 +1,5 @@
-# Start from one way in: values-ingress.yaml, values-gateway.yaml or values-kind.yaml. For more pods than
-# one of each, add values-small.yaml or values-ha.yaml. See docs/operate/install.md.
+# Start from values-production.yaml, values-ingress.yaml, values-gateway.yaml or values-kind.yaml. For more pods
+# than one of each, add values-small.yaml or values-ha.yaml. See docs/operate/install.md.
 
 # Shared by the stack, the operator and dedicated stacks. charts/noteworks/values.yaml has all of them.
 global:

@@ -1,5 +1,5 @@
 # A workspace that is backed up each night. The platform needs a place for backups
-# (docs/operate/scheduled-backups.md).
+# (docs/operate/backup.md).
 apiVersion: noteworks.dev/v1
 kind: NoteWorkspace
 metadata:

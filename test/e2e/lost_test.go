@@ -91,7 +91,7 @@ func loseAClusterWithArchives(t *testing.T) {
 		m.shell(t, git, "kubectl delete namespace --timeout 3m "+m.ns)
 	})
 	began := time.Now()
-	commands := subsection(t, m.root, "docs/operate/backup.md", "From the archives")
+	commands := subsection(t, m.root, "docs/operate/recovery.md", "From the archives")
 	commands = strings.TrimSpace(commands) + " --timeout 8m >table"
 	m.shell(t, git, "export PATH="+term.folder+":$PATH\n"+createBucketSecret+commands)
 	t.Logf("from the first command to three recovered workspaces took %v", time.Since(began).Round(time.Second))
@@ -118,5 +118,8 @@ func subsection(t *testing.T, root, page, heading string) string {
 	must(t, err)
 	_, section, _ := strings.Cut(string(text), "\n### "+heading+"\n")
 	section, _, _ = strings.Cut(section, "\n##")
+	if commands(section) == "" {
+		t.Fatalf("%s has no commands under %q", page, heading)
+	}
 	return commands(section)
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -27,10 +28,12 @@ func documented(t *testing.T, root, page, heading string) string {
 	return found
 }
 
-// commands returns the indented lines of a text.
+var fencedCode = regexp.MustCompile("(?ms)^```.*?^```")
+
+// commands returns the indented lines of a text, except those of examples in fences.
 func commands(text string) string {
 	var found []string
-	for line := range strings.Lines(text) {
+	for line := range strings.Lines(fencedCode.ReplaceAllString(text, "")) {
 		if command, is := strings.CutPrefix(line, "    "); is {
 			found = append(found, command)
 		}

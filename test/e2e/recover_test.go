@@ -4,8 +4,6 @@ package e2e
 
 import (
 	"context"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -108,17 +106,9 @@ type recovery struct{ keys, save, restore string }
 // guide returns one of the guide's ways to recover.
 func guide(t *testing.T, root, way string) recovery {
 	t.Helper()
-	guide, err := os.ReadFile(filepath.Join(root, "docs/operate/backup.md"))
-	must(t, err)
-	_, section, _ := strings.Cut(string(guide), "\n## Recover from the loss of a cluster\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	_, section, _ = strings.Cut(section, "\n### From copies of the databases\n")
-	general, _, _ := strings.Cut(section, "\n#### ")
-	_, section, _ = strings.Cut(section, "\n#### "+way+"\n")
-	section, _, _ = strings.Cut(section, "\n#### ")
-	before, after, found := strings.Cut(section, "n the new cluster, ")
-	if !found {
-		t.Fatalf("the guide has no commands for the new cluster of %q", way)
+	return recovery{
+		keys:    subsection(t, root, "docs/operate/backup.md", "Encryption keys"),
+		save:    subsection(t, root, "docs/operate/backup.md", way),
+		restore: subsection(t, root, "docs/operate/recovery.md", way),
 	}
-	return recovery{commands(general), commands(before), commands(after)}
 }

@@ -9,7 +9,7 @@ import (
 
 // document contains the table of results between two markers.
 const (
-	document   = "docs/reference/reliability-and-security.md"
+	document   = "docs/contribute/fault-tests.md"
 	tableBegin = "<!-- faults -->\n| fault | longest pause | recovered after |\n| --- | ---: | ---: |\n"
 	tableEnd   = "<!-- /faults -->"
 )

@@ -9,6 +9,7 @@
 //   - the custom resource and the operator's rights, which controller-gen has written into config,
 //     in the operator's two charts
 //   - the objects of the operator's chart, in config, for kustomize
+//   - the reference of the custom resources in the manual
 //
 // So each object is described once, for Helm and for kustomize.
 //
@@ -44,7 +45,8 @@ func main() {
 }
 
 func generate() error {
-	for _, step := range []func() error{versions, templates, schemas, profiles, customResources, rights, kustomize} {
+	steps := []func() error{versions, templates, schemas, profiles, customResources, rights, kustomize, reference}
+	for _, step := range steps {
 		if err := step(); err != nil {
 			return err
 		}

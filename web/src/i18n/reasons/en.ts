@@ -65,6 +65,7 @@ export default {
   'edit-late': 'Somebody else has changed the text meanwhile.',
   'text-differs': 'The server was restored to an earlier time, and has another text.',
   'task-changed': 'Somebody has changed or deleted this task meanwhile. Check it and try again.',
+  'property-changed': 'Somebody has changed this property meanwhile.',
   'property-read-only': 'This property has other YAML than a text or a list. Change it in the note’s Markdown.',
   'properties-too-large': 'The properties of a note have at most 16 kB.',
   'invalid-due': 'This task has only its date. Change it in its note.',

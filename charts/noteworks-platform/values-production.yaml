@@ -1,0 +1,38 @@
+# Meets the checklist in docs/operate/production.md. Replace the examples. For high availability, add values-ha.yaml.
+global:
+  baseDomain: notes.example.org
+  trustedProxies: [10.42.0.0/16] # the network of the ingress controller's pods
+  monitoring:
+    serviceMonitor: true
+    prometheusRules: true
+    grafanaDashboard: true
+    labels: {release: kube-prometheus-stack} # the name of that chart's release
+noteworks:
+  gateway:
+    replicas: 2
+    ingress:
+      enabled: true
+      className: traefik
+      tls: [{secretName: noteworks-tls, hosts: [notes.example.org, "*.notes.example.org"]}]
+    networkPolicy: &prometheus
+      metricsFrom:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: monitoring}
+  user:
+    replicas: 2
+    smtp: {host: smtp.example.org, from: notes@example.org, user: noteworks, existingSecret: smtp}
+    networkPolicy: *prometheus
+  note:
+    replicas: 2
+    networkPolicy: *prometheus
+  jaeger:
+    networkPolicy: *prometheus
+noteworks-operator:
+  # For workspaces whose objects do not set these.
+  defaults:
+    signUp: Invite
+    backup: {schedule: "0 3 * * *"}
+  backup:
+    volume: {size: ""}
+    bucket: {url: "s3://backups/notes?region=eu-central-1", existingSecret: bucket}
+  networkPolicy: *prometheus
