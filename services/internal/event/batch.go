@@ -14,8 +14,9 @@ const (
 	headerBatchCommit   = "Nats-Batch-Commit"
 )
 
-// maxBatchBytes limits the bodies of a batch, which the stream's leader holds in memory.
-const maxBatchBytes = 1 << 20
+// A batch has up to maxBatch messages; a server's default limit is 1,000. maxBatchBytes limits their bodies, which
+// the stream's leader holds in memory.
+const maxBatch, maxBatchBytes = 512, 1 << 20
 
 // leaderVersionKey is the metadata in which a stream's leader reports its version.
 const leaderVersionKey = "_nats.ver"
@@ -39,7 +40,7 @@ func versionAtLeast(version string, wantMajor, wantMinor int) (bool, error) {
 func batchLength(unsent []pending) int {
 	bytes := 0
 	for i, p := range unsent {
-		if i == Window || bytes >= maxBatchBytes {
+		if i == maxBatch || bytes >= maxBatchBytes {
 			return i
 		}
 		bytes += len(p.msg.Data)

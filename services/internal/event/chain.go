@@ -91,7 +91,7 @@ func maxPending(end End) int {
 	case !end.Clustered:
 		return Window
 	case end.Atomic:
-		return 2 * Window
+		return 2 * maxBatch
 	}
 	return 1
 }

@@ -147,7 +147,7 @@ func checkVersion(version string, clustered bool) preflight.Result {
 		return preflight.Fail(name, "NATS "+version+" is too old", fix)
 	case clustered && !supportsBatches(version):
 		return preflight.Warn(name, "a cluster of NATS "+version+" takes one event for each round trip: "+
-			"about 200 a second across zones", "use NATS 2.14 or later, which takes atomic batches")
+			"about 130 a second across zones", "use NATS 2.14 or later, which takes atomic batches")
 	}
 	return preflight.Pass(name, version)
 }

@@ -5,9 +5,13 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
+
+	"noteworks.dev/services/internal/preflight"
 )
 
-var CheckVersion = checkVersion
+func CheckVersion(version string, clustered bool) preflight.Result {
+	return checkVersion(version, clustered)
+}
 
 // HasWaited makes the bus appear older by d.
 func (b *Bus) HasWaited(d time.Duration) {
