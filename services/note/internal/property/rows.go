@@ -38,7 +38,6 @@ type Rows struct {
 // child is what decides the place of a row.
 type child struct {
 	id     note.ID
-	bytes  int // of its properties
 	keys   []sortKey
 	groups []*Group
 }
@@ -74,14 +73,14 @@ func (s Properties) Rows(ctx context.Context, actor note.Actor, parent note.ID, 
 
 // Children in the scope of their parent have its roles, so only the others need a look at theirs.
 const selectChildren = `-- SELECT note_properties
-select p.note_id, coalesce(i.bytes, 0),
+select p.note_id,
 	case when cardinality(:'names'::text[]) > 0 then array_to_json(array(
 		select i.properties -> name from unnest(:'names'::text[]) name)) end,
 	n.title, n.created_at, n.updated_at
 from (select note_id, scope_id, position from places
 	where own(workspace_id) and parent_id = :'parent' order by position, note_id offset 0) p
-left join lateral (select properties, bytes from note_properties
-	where own(workspace_id) and note_id = p.note_id offset 0) i on true
+left join lateral (select properties from note_properties
+	where own(workspace_id) and cardinality(:'names'::text[]) > 0 and note_id = p.note_id offset 0) i on true
 left join lateral (select title, created_at, updated_at from notes
 	where own(workspace_id) and :'with_notes' and id = p.note_id offset 0) n on true
 where p.note_id not in (select id from notes
@@ -99,7 +98,7 @@ func (q Query) selectChildren(tx *gorm.DB, actor note.Actor, parent note.ID, gro
 			c child
 			r compared
 		)
-		if err := s.Scan(&c.id, &c.bytes, jsonInto{&r.values}, &r.title, &r.created, &r.updated); err != nil {
+		if err := s.Scan(&c.id, jsonInto{&r.values}, &r.title, &r.created, &r.updated); err != nil {
 			return err
 		}
 		r.names = names
@@ -169,6 +168,9 @@ func (q Query) pageOf(all []child) (page []child, next *note.Position) {
 	return all[from:to], &note.Position{ID: string(all[to-1].id), Version: int32(to - 1)} //nolint:gosec // a rank
 }
 
+const sumBytes = `-- SELECT note_properties
+select coalesce(sum(bytes), 0) from note_properties where own(workspace_id) and note_id = any(:'ids'::uuid[])`
+
 const selectRows = `-- SELECT notes
 select n.id, n.title, n.created_at, n.updated_at, coalesce(i.version, 0), coalesce(i.properties, '{}'), role
 from unnest(:'ids'::uuid[]) with ordinality page (id, at)
@@ -179,10 +181,17 @@ where role > 0 order by page.at`
 
 // readRows leaves out the notes that the actor has lost a moment ago.
 func (s Properties) readRows(ctx context.Context, actor note.Actor, page []child) ([]Row, error) {
-	ids, bytes := make([]string, len(page)), 0
+	ids := make([]string, len(page))
 	for i, c := range page {
 		ids[i] = string(c.id)
-		bytes += c.bytes
+	}
+	bytes, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (bytes int, _ error) {
+		scan := func(s postgres.Scanner) error { return s.Scan(&bytes) }
+		err := postgres.Each(tx, scan, sumBytes, postgres.Named{"ids": ids})
+		return bytes, err
+	})
+	if err != nil {
+		return nil, err
 	}
 	release, err := s.Admission.Reserve(ctx, admission.Copying, bytes)
 	if err != nil {

@@ -107,6 +107,24 @@ begin atomic
 	union all select * from tops_of(person, (selection ->> 'owned')::boolean) where selection ? 'top';
 end;
 
+-- PostgreSQL sets up every branch of an inlined function each time that a statement runs, which takes a
+-- millisecond for these three. Most selections do not need them, so they are in a language that is not inlined.
+create function selected_siblings(person uuid, selection jsonb) returns setof uuid language plpgsql stable as $$
+begin
+	return query select note_id from siblings_of(person, selection);
+end $$;
+
+create function selected_branch(person uuid, selection jsonb) returns setof uuid language plpgsql stable as $$
+begin
+	return query select note_id from branch_of((selection ->> 'below')::uuid, person);
+end $$;
+
+create function fits_children(note uuid, person uuid, selection jsonb) returns boolean language plpgsql stable as $$
+begin
+	return (select * from has_children(note, selection ->> 'view' = 'trash', person))
+		= (selection -> 'hasChildren')::boolean;
+end $$;
+
 -- Whether a tag is the selected one, or a subtag of it. A space may stand before the slash.
 create function fits_tag(tag_key text, selection jsonb) returns boolean language sql immutable
 return tag_key = selection ->> 'tag' or selection ? 'subtags'
@@ -118,8 +136,8 @@ begin atomic
 	select id from notes_of(person, (selection ->> 'owned')::boolean) where source = 'visible'
 	union all select id from pinned_by(person) where source = 'pinned'
 	union all select id from archived_by(person) where source = 'archived'
-	union all select note_id from siblings_of(person, selection) where source = 'siblings'
-	union all select note_id from branch_of((selection ->> 'below')::uuid, person) where source = 'branch'
+	union all select * from selected_siblings(person, selection) where source = 'siblings'
+	union all select * from selected_branch(person, selection) where source = 'branch'
 	union all select id from notes
 	where own(workspace_id) and source = 'trash' and trashed_at is not null and (owner_id = person or trashed_by = person)
 		and (trashed_with is null or selection ? 'wholeTrash')
@@ -134,19 +152,18 @@ create function is_selected(note uuid, owner uuid, author uuid, person uuid, sel
 returns table (is_so boolean) language sql stable
 begin atomic
 	select case
+	when (select selection ? 'archived')
+		and (note in (select id from archived_by(person))) <> (select (selection -> 'archived')::boolean) then false
+	when (select selection - 'archived' - 'wholeTrash' = '{"view": "all"}') then true -- the usual one; a subquery runs only once
 	when (owner = person) <> (selection -> 'owned')::boolean then false
 	when selection ->> 'view' = 'pinned' and note not in (select id from pinned_by(person)) then false
-	when (selection -> 'archived') is not null
-		and (note in (select id from archived_by(person))) <> (selection -> 'archived')::boolean then false
 	when coalesce(author, owner) <> (selection ->> 'author')::uuid then false
 	when selection ? 'tag' and (select true from note_tags t
 		where own(t.workspace_id) and t.note_id = note and fits_tag(t.tag_key, selection) limit 1) is null then false
 	when selection ?| array['parent', 'top', 'onlyTop']
-		and note not in (select note_id from siblings_of(person, selection)) then false
-	when selection ? 'below'
-		and note not in (select note_id from branch_of((selection ->> 'below')::uuid, person)) then false
-	when selection ? 'hasChildren' and (select * from has_children(note, selection ->> 'view' = 'trash', person))
-		<> (selection -> 'hasChildren')::boolean then false
+		and note not in (select selected_siblings(person, selection)) then false
+	when selection ? 'below' and note not in (select selected_branch(person, selection)) then false
+	when selection ? 'hasChildren' and not fits_children(note, person, selection) then false
 	when selection ? 'forGroup' and coalesce((select true from holders_of(note) where is_group limit 1), false)
 		<> (selection -> 'forGroup')::boolean then false
 	else true end;
