@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"math"
 	"slices"
 	"strings"
 
@@ -31,7 +32,11 @@ func MountLinks(
 	notes access.Notes, trees tree.Trees, threads thread.Threads, files file.Store,
 ) {
 	service := links{admit, notes, trees, threads, files}
-	options := append(s.Options(), connect.WithInterceptors(connect.UnaryInterceptorFunc(service.admit)))
+	options := append(s.Options(),
+		connect.WithInterceptors(connect.UnaryInterceptorFunc(service.admit)),
+		// Most bytes are pictures and videos, for which gzip takes much CPU and saves nothing.
+		connect.WithCompressMinBytes(math.MaxInt),
+	)
 	s.Mount(notev1connect.NewLinkServiceHandler(service, options...))
 	s.Allow("user", notev1connect.LinkServiceListReadersProcedure, notev1connect.LinkServiceGetSharedNoteProcedure,
 		notev1connect.LinkServiceGetSharedPieceProcedure, notev1connect.LinkServiceAddGuestCommentProcedure)
