@@ -13,7 +13,7 @@ const chunks: Record<string, string[]> = {
     'i18n/reader/en.ts',
     'lib/markdown/day.ts',
     'lib/markdown/named.ts',
-    'lib/properties/block.ts',
+    'lib/markdown/frontMatter.ts',
     'ui/clipboard.ts',
   ],
   markdown: ['lib/markdown/render.ts', 'lib/markdown/anchors.ts', 'lib/markdown/late.ts'],

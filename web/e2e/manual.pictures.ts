@@ -49,14 +49,14 @@ it('takes the pictures of the manual', async () => {
   await save('search', ann, page.getByRole('dialog'))
   await ann.closesDialog()
 
-  await ann.cursorAfter('goes out.')
-  await ben.cursorAfter('roll back first.')
-  await ben.types(' Then we ta')
-  await ann.body.getByText('Then we ta').waitFor()
+  await ann.cursorAfter('Before the launch')
+  await ben.cursorAfter('goes out.')
+  await ben.types(' Support is rea')
+  await ann.body.getByText('Support is rea').waitFor()
   await page.locator('.nw-cursor').waitFor()
   await save('app', ann)
 
-  await ben.types('lk.')
+  await ben.types('dy.')
   await ben.sees('Saved')
   await ben.page.goto('about:blank')
   await page.setViewportSize({ width: 1280, height: 680 })
@@ -65,7 +65,7 @@ it('takes the pictures of the manual', async () => {
   await page.getByText('Yes, I told them.').waitFor()
   await save('comments', ann)
 
-  await page.getByRole('button', { name: 'Outline, history and access' }).click()
+  await page.getByRole('complementary').getByRole('button', { name: 'Close' }).click()
   await opens('Roadmap')
   await page.getByRole('group', { name: 'Done' }).getByRole('link', { name: 'Status page' }).waitFor()
   await save('board', ann)

@@ -2,7 +2,7 @@
 //
 // It guarantees:
 //   - The lines alone decide whether a text has a block, so the answer is cheap and does not depend on
-//     a YAML library. web/src/lib/properties has the same rules, and both run testdata/cases.json.
+//     a YAML library. The web app has the same rules, and both run testdata/cases.json.
 //   - Every value is read as text: no, 007 and 1.10 stay as they are. Aliases are never expanded.
 //   - A change replaces the lines of one key. Comments, order and all other YAML stay.
 //

@@ -1,5 +1,5 @@
 import { ChangeSet, type ChangeSpec, type Text } from '@codemirror/state'
-import { blockIn, fence } from '@/lib/properties/block'
+import { blockIn, fence } from '@/lib/markdown/frontMatter'
 
 /**
  * Translates between a note's text and the editor's. In Write, the editor does not have the block of

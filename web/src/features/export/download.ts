@@ -2,7 +2,7 @@ import type { Note } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { saveFile } from '@/ui/file'
 import { renderMarkdown } from '@/lib/markdown/render'
-import { findBlock } from '@/lib/properties/block'
+import { findBlock } from '@/lib/markdown/frontMatter'
 
 /** Milliseconds that the export of many files may take. */
 export const exportTimeout = 30 * 60_000

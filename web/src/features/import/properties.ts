@@ -1,5 +1,5 @@
 // The links in the properties of a note. A value is a link only as a whole.
-import { findBlock } from '@/lib/properties/block'
+import { findBlock } from '@/lib/markdown/frontMatter'
 import { propertiesIn } from '@/lib/properties/read'
 import { setProperty } from '@/lib/properties/set'
 import { isSameValue } from '@/lib/properties/value'

@@ -29,7 +29,7 @@ const apply = (settings: Partial<Settings>) => props.change?.(changeView(props.s
 
 <template>
   <div role="group" :aria-label="viewLabel(view)">
-    <div class="flex min-h-8 items-center gap-1">
+    <div class="mb-1 flex items-center gap-1">
       <div v-if="views.length > 1" class="flex min-w-0 flex-wrap gap-1">
         <button
           v-for="(one, at) in views"

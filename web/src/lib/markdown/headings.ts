@@ -1,5 +1,5 @@
 import type { Token } from 'markdown-it'
-import { blanked } from '../properties/block'
+import { blanked } from './frontMatter'
 import { markdown } from './render'
 
 export interface Heading {

@@ -1,4 +1,4 @@
-import { withoutBlock } from '../properties/block'
+import { withoutBlock } from './frontMatter'
 
 /**
  * Removes Markdown's marks, for places that show plain text and load before the Markdown parser. An

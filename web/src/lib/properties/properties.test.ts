@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { Text } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
-import { blanked, blockIn, findBlock, withoutBlock } from './block'
+import { blanked, blockIn, findBlock, withoutBlock } from '../markdown/frontMatter'
 import { maxSize, propertiesIn, withPropertyList } from './read'
 import { setProperty } from './set'
 

@@ -1,7 +1,7 @@
 // Reads the values of a block. Each is text, so `no`, `007` and `1.10` stay as they are.
 import { isMap, isScalar, isSeq, parseDocument, type Scalar } from 'yaml'
 import { escaped } from '../markdown/links'
-import { type Block, type Entry, findBlock } from './block'
+import { type Block, type Entry, findBlock } from '../markdown/frontMatter'
 import { linkIn, textsOf, type Value } from './value'
 
 /** In bytes. A larger block is only kept. */

@@ -1,5 +1,5 @@
 // Changes one property in a text, as the note service does. Comments, order and all other YAML stay.
-import { type Block, blockScalar, comment, type Entry, fence, findBlock } from './block'
+import { type Block, blockScalar, comment, type Entry, fence, findBlock } from '../markdown/frontMatter'
 import { isTooLarge, propertiesIn } from './read'
 import type { Value } from './value'
 

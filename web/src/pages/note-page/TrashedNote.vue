@@ -10,7 +10,7 @@ import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
 import { useNoteActions } from '@/features/actions/note'
 import NotePath from '@/features/tree/NotePath.vue'
-import { withoutBlock } from '@/lib/properties/block'
+import { withoutBlock } from '@/lib/markdown/frontMatter'
 import { MarkdownView } from './parts'
 import TrashedChildren from './TrashedChildren.vue'
 

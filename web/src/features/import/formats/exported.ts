@@ -1,5 +1,5 @@
 // The front matter that Noteworks writes: its own keys, and then the properties of the note.
-import { findBlock } from '@/lib/properties/block'
+import { findBlock } from '@/lib/markdown/frontMatter'
 
 const ownKeys = 'id|title|tags|position|owner|pinned|archived|created|updated|comments'
 const ownKey = new RegExp(`^(?:${ownKeys})$`)

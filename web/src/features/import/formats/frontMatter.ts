@@ -1,6 +1,6 @@
 import { isMap, isNode, parseDocument } from 'yaml'
 import { fenced } from '@/lib/paste/code'
-import { findBlock } from '@/lib/properties/block'
+import { findBlock } from '@/lib/markdown/frontMatter'
 import { isTooLarge } from '@/lib/properties/read'
 import { paragraphs } from '../found'
 
