@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"net/http"
 	"path/filepath"
 	"strings"
@@ -13,7 +14,6 @@ import (
 
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/load/measure"
-	"noteworks.dev/test/load/wire"
 	"noteworks.dev/test/load/world"
 )
 
@@ -106,11 +106,9 @@ func (n *neighbourhood) prepare(ctx context.Context) (err error) {
 		return err
 	}
 	owner := n.client(n.team.Owner)
-	original, err := owner.Create(ctx, "Original", n.prose(6_000))
-	if err != nil {
+	if err := n.writeOriginal(ctx, owner); err != nil {
 		return err
 	}
-	n.original = "/api/v1/notes/" + original.ID
 	if err := n.publish(ctx, owner); err != nil {
 		return err
 	}
@@ -127,6 +125,19 @@ func (n *neighbourhood) prepare(ctx context.Context) (err error) {
 		return err
 	}
 	return n.AwaitIdle(ctx)
+}
+
+// writeOriginal puts the note to duplicate below another. At the top, each copy would move thousands of siblings.
+func (n *neighbourhood) writeOriginal(ctx context.Context, owner *client.Client) error {
+	parent, err := owner.Create(ctx, "Copies", "")
+	if err != nil {
+		return err
+	}
+	var original client.Note
+	content := object{"title": "Original", "body": n.prose(6_000), "parentId": parent.ID}
+	_, err = owner.Do(ctx, http.MethodPost, "/api/v1/notes", nil, content, &original)
+	n.original = "/api/v1/notes/" + original.ID
+	return err
 }
 
 // scripts returns those last that leave work for the indexer.
@@ -167,11 +178,23 @@ func (n *neighbourhood) sending(method, path string, body any) func(context.Cont
 	}
 }
 
-// export can take longer than the timeout of package client.
-func (n *neighbourhood) export(context.Context) error {
-	h := wire.NewHTTP(n.Addr(), n.team.Host, n.team.Owner.Token)
-	defer h.Close()
-	return do(h, "/api/v1/export")
+// export can take longer than the timeouts of the packages client and wire.
+func (n *neighbourhood) export(ctx context.Context) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.team.Host+"/api/v1/export", nil)
+	if err != nil {
+		return err
+	}
+	request.Header.Set("Authorization", "Bearer "+n.team.Owner.Token)
+	response, err := client.Loopback().RoundTrip(request)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }() // it was only read
+	if response.StatusCode != http.StatusOK {
+		return fmt.Errorf("export: %s", response.Status)
+	}
+	_, err = io.Copy(io.Discard, response.Body)
+	return err
 }
 
 func (n *neighbourhood) restore(ctx context.Context) error {

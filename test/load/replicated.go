@@ -15,7 +15,7 @@ import (
 
 const (
 	// A note has teamSize typists. Each step adds stepSize people, up to maxTypists.
-	teamSize, stepSize, maxTypists = 4, 100, 800
+	teamSize, stepSize, maxTypists = 4, 20, 800
 	// screenBudget is the limit for the p95 of a keystroke, in ms.
 	screenBudget = 100
 )
@@ -69,7 +69,7 @@ func (s *suite) mostTypists(ctx context.Context, o local.SpreadOptions, distant 
 	defer func() { _ = crowd.open.close() }() // the result is known
 	values := map[string]float64{"people": 0}
 	for misses := 0; misses < 2 && crowd.size() < maxTypists; {
-		p95, err := crowd.growAndType(ctx, s.duration)
+		p95, err := crowd.growAndType(ctx, s.warmup, s.duration)
 		if err != nil {
 			return values, err
 		}
@@ -94,27 +94,39 @@ type crowd struct {
 func (c *crowd) size() int { return len(c.open) * teamSize }
 
 // growAndType adds stepSize people, and returns the p95 of everybody's keystrokes in ms.
-func (c *crowd) growAndType(ctx context.Context, during time.Duration) (float64, error) {
+func (c *crowd) growAndType(ctx context.Context, warmup, during time.Duration) (float64, error) {
 	body := strings.Repeat("Some text. ", 200)
-	screens := measure.NewLatencies()
 	for range stepSize / teamSize {
 		if err := c.addTeam(ctx, body); err != nil {
 			return 0, err
 		}
 	}
+	if _, err := c.typeFor(ctx, warmup); err != nil {
+		return 0, err
+	}
+	screens, err := c.typeFor(ctx, during)
+	if err != nil {
+		return 0, err
+	}
+	_, err = c.open.check(len(body))
+	return quantiles(screens)["p95"], err
+}
+
+// typeFor returns when every keystroke has reached the screens.
+func (c *crowd) typeFor(ctx context.Context, during time.Duration) (*measure.Latencies, error) {
+	screens := measure.NewLatencies()
 	for _, one := range c.open {
 		one.Screens.Store(screens)
 	}
 	if err := c.open.typeFor(ctx, c.size(), during); err != nil {
-		return 0, err
+		return nil, err
 	}
 	for _, one := range c.open {
 		if err := one.AwaitScreens(ctx); err != nil {
-			return 0, err
+			return nil, err
 		}
 	}
-	_, err := c.open.check(len(body))
-	return quantiles(screens)["p95"], err
+	return screens, nil
 }
 
 func (c *crowd) addTeam(ctx context.Context, body string) error {

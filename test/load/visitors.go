@@ -21,6 +21,10 @@ type public struct {
 // publish puts the video into a long note, which is slow to parse.
 func (n *neighbourhood) publish(ctx context.Context, owner *client.Client) error {
 	n.visitor = owner.WithToken("")
+	// Publishing needs a real session, which seeded people do not have.
+	if err := owner.Login(ctx, n.team.Owner.Email, n.Password); err != nil {
+		return err
+	}
 	page, err := owner.Create(ctx, "Public", n.prose(6_000))
 	if err != nil {
 		return err
