@@ -108,8 +108,8 @@ func (a *attacked) unshareDuring(x attempt) map[string]string {
 			a.requireRefusal(x.String()+" while unshared", got, http.StatusForbidden, http.StatusNotFound, http.StatusConflict, http.StatusPreconditionFailed)
 		} else if x.takes("If-Match") {
 			saved++
-		} else if x.id == "changeText" || x.id == "mergeText" || x.id == "acceptSuggestion" {
-			saved = 1 // both have the same key, or the same suggestion
+		} else if slices.Contains([]string{"changeText", "mergeText", "acceptSuggestion", "setProperty"}, x.id) {
+			saved = 1 // both have the same key, suggestion or value
 		}
 	}
 	if now, err := a.ann.Note(a.ctx(), ids["id"]); err != nil || now.Version != a.version+saved {

@@ -49,7 +49,7 @@ func TestATokenForASubtreeLearnsNothingOfOtherNotes(t *testing.T) {
 
 	applyLimits := []string{
 		"getMe", "listNotes", "createNote", "importNotes", "listDeletedImports", "exportNotes",
-		"listTitles", "listTags", "listTasks",
+		"listTitles", "listTags", "listTasks", "listPropertyOffers",
 	}
 	var seen strings.Builder
 	for _, o := range a.operations {
@@ -82,6 +82,7 @@ func TestATokenForASubtreeLearnsNothingOfOtherNotes(t *testing.T) {
 	requireSaid(a.world, a.shown(narrow, "/api/v1/notes?parent=none")+a.shown(narrow, "/api/v1/tags")+a.exported(narrow), top, `"inside"`, "Top/Child.md")
 
 	assistant.isRefused("read_note", args{"id": beside}, "not-found")
+	a.requireStatus(narrow, http.StatusNotFound, http.MethodGet, "/api/v1/properties?parent="+above, nil)
 	a.requireStatus(narrow, http.StatusNotFound, http.MethodPost, "/api/v1/notes", args{"parentId": above})
 	a.requireStatus(narrow, http.StatusNotFound, http.MethodPost, noteAt(child, "/move"), args{"parentId": beside})
 	a.requireStatus(narrow, http.StatusForbidden, http.MethodPost, noteAt(child, "/move"), args{"parentId": nil})

@@ -48,7 +48,8 @@ func ForTests() map[string]string {
 		"full_page_writes":   "off",
 		"max_connections":    "500",
 		"autovacuum_naptime": "1h",
-		"scram_iterations":   "1", // with 4,096, connecting takes much of a test's time under the race detector
+		"wal_keep_size":      "256MB", // a test reads its WAL, while others cause checkpoints
+		"scram_iterations":   "1",     // with 4,096, connecting takes much of a test's time under the race detector
 	}
 }
 
