@@ -18,7 +18,7 @@ func write(path string, results map[string]*measure.Result) error {
 	}
 	doc := string(text)
 	if len(results) > 1 {
-		said := "Each table is from one run of its [workload](#measure). " + machine()
+		said := "Unless noted otherwise, the figures are from one run of `make bench-all`. " + machine()
 		if doc, err = report.Between(doc, "machine", report.Wrapped(said)); err != nil {
 			return err
 		}

@@ -19,6 +19,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"syscall"
 	"time"
 
@@ -53,7 +54,7 @@ func main() {
 	flag.StringVar(&o.only, "only", "",
 		"of peers and neighbours, only the rows and engines with this `text`, such as \"20 people in pairs Noteworks\"")
 	flag.StringVar(&o.built, "program", "", "measure the noteworks at this `path`, such as one of an earlier commit")
-	flag.BoolVar(&o.docs, "docs", false, "write the tables of these workloads into "+document)
+	flag.BoolVar(&o.docs, "docs", false, "with all or peers: write the results into "+document)
 	flag.BoolVar(&o.verbose, "v", false, "print the stack's log")
 	flag.Usage = usage
 	flag.Parse()
@@ -88,8 +89,8 @@ type suite struct {
 }
 
 func run(ctx context.Context, o options, names []string) error {
-	if o.docs && o.only != "" {
-		return errors.New("the document shows whole tables: use -docs without -only")
+	if o.docs && (!slices.Equal(names, []string{"all"}) && !slices.Equal(names, []string{"peers"}) || o.only != "") {
+		return errors.New("the document shows whole runs: use -docs all or -docs peers")
 	}
 	chosen, err := choose(names)
 	if err != nil {
