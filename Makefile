@@ -398,7 +398,7 @@ include tools/make/cluster.mk tools/make/bench.mk
 
 ##@ Change
 
-GENERATED := services/api/gen web/src/api/gen operator/api charts config docs/reference/resources.md
+GENERATED := services/api/gen web/src/api/gen operator/api charts config docs/reference
 
 .PHONY: generate
 generate: generate-proto generate-openapi generate-web generate-crd generate-charts ## Generate code from services/api and operator/api, and what charts share from charts/kit
