@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -121,7 +122,21 @@ func badFields(o operation, good object) map[string]string {
 	return bad
 }
 
+// badTextsOrLists returns the values that are bad for a field which takes a text or a list.
+func badTextsOrLists(s *schema) map[string]string {
+	bad := map[string]string{}
+	for _, choice := range s.OneOf {
+		maps.Copy(bad, badValues(choice))
+	}
+	delete(bad, "a text")
+	delete(bad, "a list")
+	return bad
+}
+
 func badValues(s *schema) map[string]string {
+	if len(s.OneOf) > 0 {
+		return badTextsOrLists(s)
+	}
 	bad := map[string]string{
 		"null": "null", "NaN": "NaN", "Infinity": "Infinity", "-Infinity": "-Infinity", "an object": "{}", "an operator": `{"$ne":""}`, "true": "true",
 		"-0": "-0", "1": "1", "1e400": "1e400", "a huge number": strings.Repeat("9", 400), "a list of lists": "[[]]", "a hex number": "0x1f", "+1": "+1",

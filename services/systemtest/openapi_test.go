@@ -46,6 +46,7 @@ type schema struct {
 	Properties map[string]*schema `yaml:"properties"`
 	Required   []string           `yaml:"required"`
 	AllOf      []*schema          `yaml:"allOf"`
+	OneOf      []*schema          `yaml:"oneOf"`
 }
 
 type media map[string]struct {
@@ -196,6 +197,10 @@ func (r resolver) schema(s *schema) *schema {
 		whole := r.schema(part)
 		maps.Copy(plain.Properties, whole.Properties)
 		plain.Required = slices.Concat(plain.Required, whole.Required)
+	}
+	plain.OneOf = nil
+	for _, choice := range s.OneOf {
+		plain.OneOf = append(plain.OneOf, r.schema(choice))
 	}
 	for name, p := range s.Properties {
 		plain.Properties[name] = r.schema(p)
