@@ -75,8 +75,8 @@ func IsBehind(tx *gorm.DB) (bool, error) {
 type Reindex struct {
 	// After is the last note that is done; empty at first.
 	After note.ID `json:"after,omitempty"`
-	// OnlyTasks leaves out the notes that can have no task, mention or property.
-	OnlyTasks bool `json:"onlyTasks,omitempty"`
+	// SkipPlain leaves out the notes that can have no task, mention or property.
+	SkipPlain bool `json:"onlyTasks,omitempty"`
 }
 
 // Kind implements job.Job. It changes with the rules, so that a replica of the release before, which
@@ -94,7 +94,7 @@ const marksPerJob = 5_000
 
 const markBatch = `-- INSERT note_search_queue
 with batch as (
-	select workspace_id, id, not :'only_tasks' or body ~ '^---|\[[ xX/-]\]|/(people|groups)/' as wanted
+	select workspace_id, id, not :'skip_plain' or body ~ '^---|\[[ xX/-]\]|/(people|groups)/' as wanted
 	from notes where own(workspace_id) and id > :'after' order by id limit :'limit'
 ), marked as (
 	insert into note_search_queue (workspace_id, note_id, bulk) select workspace_id, id, true from batch where wanted
@@ -105,12 +105,12 @@ select id from batch order by id`
 func (x *Indexer) Reindex(ctx context.Context, in note.WorkspaceID, j Reindex) error {
 	return x.db.In(ctx, in, func(tx *gorm.DB) error {
 		ids, err := postgres.Rows(tx, postgres.Value[note.ID], markBatch, postgres.Named{
-			"after": cmp.Or(string(j.After), uuid.Nil.String()), "limit": marksPerJob, "only_tasks": j.OnlyTasks,
+			"after": cmp.Or(string(j.After), uuid.Nil.String()), "limit": marksPerJob, "skip_plain": j.SkipPlain,
 		})
 		if err != nil || len(ids) < marksPerJob {
 			return err
 		}
-		return job.Add(tx, Reindex{After: ids[len(ids)-1], OnlyTasks: j.OnlyTasks})
+		return job.Add(tx, Reindex{After: ids[len(ids)-1], SkipPlain: j.SkipPlain})
 	})
 }
 

@@ -185,9 +185,8 @@ func (s Properties) readRows(ctx context.Context, actor note.Actor, page []child
 	for i, c := range page {
 		ids[i] = string(c.id)
 	}
-	bytes, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (bytes int, _ error) {
-		scan := func(s postgres.Scanner) error { return s.Scan(&bytes) }
-		err := postgres.Each(tx, scan, sumBytes, postgres.Named{"ids": ids})
+	bytes, err := postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (int, error) {
+		bytes, _, err := postgres.Row(tx, postgres.Value[int], sumBytes, postgres.Named{"ids": ids})
 		return bytes, err
 	})
 	if err != nil {

@@ -71,7 +71,7 @@ select t.* from (
 const allBeyondProbe = `-- SELECT tasks
 select true from tasks where own(workspace_id) and done = :'done' and due > '-infinity'
 	and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
-			and due <= :'last_due'
+	and due <= :'last_due'
 order by due, note_id, line limit 1 offset :'probe'`
 
 const allByNotes = `-- SELECT tasks
@@ -98,7 +98,7 @@ select t.* from (
 const assignedBeyondProbe = `-- SELECT task_assignees
 select true from task_assignees where own(workspace_id) and person_id = :'assignee' and done = :'done'
 	and (due, note_id, line) > (:'after_due'::date, :'after_note'::uuid, :'after_line'::int)
-			and due <= :'last_due'
+	and due <= :'last_due'
 order by due, note_id, line limit 1 offset :'probe'`
 
 const assignedByNotes = `-- SELECT tasks

@@ -25,8 +25,8 @@ import (
 // of 4 MiB.
 const maxNote = 6 << 20
 
-// pageTimeout is for a public page. A large note waits for memory in the note service, and is parsed there.
-const pageTimeout = 8 * time.Second
+// linkTimeout is for public pages and files. A large note waits for memory in the note service, and is parsed there.
+const linkTimeout = 8 * time.Second
 
 // Notes implements link.Notes and webpush.Notes with calls to the note service.
 type Notes struct {
@@ -79,7 +79,7 @@ func (n *Notes) MayShare(ctx context.Context, in tenant.ID, note link.NoteID, pe
 
 // Read implements link.Notes.
 func (n *Notes) Read(ctx context.Context, by link.Link) (link.Note, error) {
-	ctx = rpc.WithLongerTimeout(ctx, pageTimeout)
+	ctx = rpc.WithLongerTimeout(ctx, linkTimeout)
 	res, err := n.links.GetSharedNote(ctx, connect.NewRequest(&notev1.GetSharedNoteRequest{
 		WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), WithThreads: by.Role == link.Commenter,
 	}))

@@ -13,7 +13,7 @@ import (
 
 // File implements link.Notes.
 func (n *Notes) File(ctx context.Context, by link.Link, id string) (link.File, error) {
-	ctx = rpc.WithLongerTimeout(ctx, pageTimeout) // for the first piece, the note is parsed
+	ctx = rpc.WithLongerTimeout(ctx, linkTimeout) // for the first piece, the note is parsed
 	piece := func(number int64) (*notev1.SharedPiece, error) {
 		res, err := n.links.GetSharedPiece(ctx, connect.NewRequest(&notev1.GetSharedPieceRequest{
 			WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), FileId: id, Number: number,
