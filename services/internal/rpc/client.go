@@ -140,12 +140,16 @@ func (c calling) WrapUnary(next connect.UnaryFunc) connect.UnaryFunc {
 		defer cancel()
 		hurried := sameDeadline(ctx, limited)
 		for try := 1; ; try++ {
+			began := time.Now()
 			res, err := next(limited, req)
 			if err == nil {
 				return res, nil
 			}
 			err = fromConnect(ctx, hurried, err)
-			if try == maxTries || !worthAnother(req.Spec(), err) || !c.pause(limited, try, errs.As(err).RetryAfter) {
+			if try == maxTries || !worthAnother(req.Spec(), err) {
+				return nil, err
+			}
+			if !c.pause(limited, try, errs.As(err).RetryAfter, time.Since(began)) {
 				return nil, err
 			}
 		}
@@ -197,11 +201,12 @@ func worthAnother(spec connect.Spec, err error) bool {
 }
 
 // pause waits before the next attempt, at least for the delay that the server asked for, and
-// reports whether to retry. It returns false immediately if the time or the budget is not enough.
-func (c calling) pause(ctx context.Context, try int, asked time.Duration) bool {
+// reports whether to retry. It returns false immediately if the budget is used up, or if an attempt as
+// long as the last one would time out: that would hide the server's answer, and count for the breaker.
+func (c calling) pause(ctx context.Context, try int, asked, took time.Duration) bool {
 	longest := firstPause << (try - 1)
 	wait := asked + longest/2 + rand.N(longest/2) //nolint:gosec // chance, not secrecy
-	if deadline, _ := ctx.Deadline(); time.Until(deadline) <= wait || !c.mayRepeat() {
+	if deadline, _ := ctx.Deadline(); time.Until(deadline) <= wait+took || !c.mayRepeat() {
 		return false
 	}
 	return retry.Wait(ctx, wait)

@@ -394,6 +394,21 @@ func TestACallIsTriedAgainWhenTheOtherSideSaidAndNotBefore(t *testing.T) {
 	}
 }
 
+func TestACallThatUsedMostOfItsTimeIsNotTriedAgain(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, func(ctx context.Context, _ *connect.Request[text]) (*connect.Response[text], error) {
+		deadline, _ := ctx.Deadline()
+		<-time.After(time.Until(deadline) * 2 / 3)
+		return nil, errs.Unavailable("busy", "")
+	})
+
+	_, err := say(t, t.Context(), w.client(t, ask, rpc.Config{Timeout: time.Second}))
+
+	if got := w.calls.Load(); got > 1 || errs.KindOf(err) != errs.KindUnavailable {
+		t.Errorf("%d calls, and then %v", got, err)
+	}
+}
+
 func TestAServiceInTroubleIsNotAskedThreeTimesAsOften(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, answering(errs.Unavailable("db-away", "")))
