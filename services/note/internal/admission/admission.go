@@ -32,6 +32,8 @@ const (
 	Upload   Kind = "upload"
 	Download Kind = "download"
 	Export   Kind = "export"
+	// Piece is one piece of a public file, which the user service sends on to a visitor.
+	Piece Kind = "piece"
 )
 
 const (
@@ -49,6 +51,7 @@ type Controller struct {
 	db               *postgres.DB
 	requests, memory *fairqueue.Queue
 	typedAt          atomic.Pointer[time.Time]
+	links            linkCache
 }
 
 // New returns a controller for the memory limit of the process.
@@ -70,11 +73,14 @@ func (c *Controller) Admit(
 		Interactive: kind == Typing || kind == Opening,
 	})
 	cost := requestBytes + bodyCopies*body
-	if kind == Upload || kind == Download {
+	switch kind {
+	case Upload, Download:
 		cost = requestBytes / 4 // one piece
-	}
-	if kind == Export {
+	case Export:
 		cost = 2 * requestBytes // and a compressor
+	case Piece:
+		cost = flowBytes / 4 // it waits for no client, so more at a time would only queue for the CPU
+	case Typing, Opening, Ordinary, Large:
 	}
 	done, err = c.requests.Acquire(ctx, cost)
 	return ctx, done, err
@@ -94,7 +100,7 @@ func (c *Controller) RecordFailure(ctx context.Context, err error) {
 // throttles spares keystrokes, which cost less when they share a transaction, and the kinds whose time goes into
 // the client's line.
 func (c *Controller) throttles(heavy fairqueue.Flow) bool {
-	if slices.Contains([]Kind{Typing, Upload, Download, Export}, Kind(heavy.Kind)) {
+	if slices.Contains([]Kind{Typing, Upload, Download, Export, Piece}, Kind(heavy.Kind)) {
 		return false
 	}
 	last := c.typedAt.Load()

@@ -2,11 +2,15 @@ package admission_test
 
 import (
 	"context"
+	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/note"
 )
@@ -45,4 +49,29 @@ func TestAHeavyFlowIsThrottledOnlyWhilePeopleType(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheLinksOfALargeTextAreParsedOnce(t *testing.T) {
+	t.Parallel()
+	const file = "0198c0de-0000-7000-8000-000000000001"
+	text := "![](/files/" + file + ")\n\n" + strings.Repeat("More. ", note.LargeBody)
+	synctest.Test(t, func(t *testing.T) {
+		controller := admission.New(nil)
+		ctx, cancel := context.WithTimeout(fairqueue.WithFlow(t.Context(), fairqueue.Flow{Workspace: "acme"}),
+			time.Minute)
+		defer cancel()
+		if _, err := controller.LinkedIDs(ctx, text, markdown.File); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := controller.Reserve(ctx, admission.Parsing, 1<<30); err != nil { // all memory
+			t.Fatal(err)
+		}
+
+		if ids, err := controller.LinkedIDs(ctx, text, markdown.File); !slices.Equal(ids, []string{file}) {
+			t.Errorf("the same text has the files %v, %v", ids, err)
+		}
+		if ids, err := controller.LinkedIDs(ctx, "    "+text, markdown.File); errs.CodeOf(err) != "busy" {
+			t.Errorf("a changed text has the files %v without being parsed, %v", ids, err)
+		}
+	})
 }

@@ -7,7 +7,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/note"
@@ -62,14 +61,4 @@ func (c *Controller) ReserveForCopies(ctx context.Context, total, largest int) (
 		return func() {}, nil
 	}
 	return c.memory.Acquire(ctx, int(Copying)*total+int(Parsing)*largest)
-}
-
-// LinkedIDs is markdown.IDs within a reservation.
-func (c *Controller) LinkedIDs(ctx context.Context, text string, kind markdown.Kind) ([]string, error) {
-	release, err := c.Reserve(ctx, Parsing, len(text))
-	if err != nil {
-		return nil, err
-	}
-	defer release()
-	return markdown.IDs(text, kind), nil
 }

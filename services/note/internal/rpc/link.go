@@ -91,7 +91,7 @@ func (l links) admit(next connect.UnaryFunc) connect.UnaryFunc {
 		visitors := note.Actor{Workspace: note.WorkspaceID(visit.GetWorkspaceId())}
 		kind := admission.Ordinary
 		if req.Spec().Procedure == notev1connect.LinkServiceGetSharedPieceProcedure {
-			kind = admission.Download
+			kind = admission.Piece
 		}
 		ctx, done, err := l.admission.Admit(ctx, visitors, kind, 0)
 		if err != nil {
