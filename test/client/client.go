@@ -108,6 +108,11 @@ func (c *Client) WithToken(token string) *Client {
 	return &Client{base: c.base, http: &http.Client{Transport: c.http.Transport, Timeout: c.http.Timeout}, token: token, user: c.User()}
 }
 
+// WithoutTimeout returns a program of the same person for requests that have no deadline, such as exports.
+func (c *Client) WithoutTimeout() *Client {
+	return &Client{base: c.base, http: &http.Client{Transport: c.http.Transport}, token: c.Token(), user: c.User()}
+}
+
 type session struct {
 	User        User   `json:"user"`
 	AccessToken string `json:"accessToken"`

@@ -199,6 +199,9 @@ func (l largeRequest) send(ctx context.Context, c *client.Client) (done bool, er
 		}
 		header.Set("If-Match", current.Get("ETag"))
 	}
+	if l.kind == "export" { // it waits for memory for as long as it takes
+		c = c.WithoutTimeout()
+	}
 	if l.path != "/mcp" {
 		_, err = c.Do(ctx, l.method, l.path, header, l.body, nil)
 		return err == nil, err

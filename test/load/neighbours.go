@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"net/http"
 	"path/filepath"
 	"strings"
@@ -178,22 +177,8 @@ func (n *neighbourhood) sending(method, path string, body any) func(context.Cont
 	}
 }
 
-// export can take longer than the timeouts of the packages client and wire.
 func (n *neighbourhood) export(ctx context.Context) error {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.team.Host+"/api/v1/export", nil)
-	if err != nil {
-		return err
-	}
-	request.Header.Set("Authorization", "Bearer "+n.team.Owner.Token)
-	response, err := client.Loopback().RoundTrip(request)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = response.Body.Close() }() // it was only read
-	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("export: %s", response.Status)
-	}
-	_, err = io.Copy(io.Discard, response.Body)
+	_, err := n.client(n.team.Owner).WithoutTimeout().Do(ctx, http.MethodGet, "/api/v1/export", nil, nil, nil)
 	return err
 }
 
