@@ -34,29 +34,30 @@ func TestOneRunWritesEveryTableOfTheDocument(t *testing.T) {
 	if err := os.WriteFile(path, text, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	results := map[string]*measure.Result{}
+	r := &measure.Result{Title: "New", Text: "Figures."}
+	r.Columns = []measure.Column{{Key: "p95", Title: "p95", Format: "%.0f"}}
+	put(r, "a row", map[string]float64{"p95": 7})
 	for _, w := range documented() {
-		results[w.name] = &measure.Result{Title: "New", Text: "Figures.", Columns: []measure.Column{{Key: "p95", Title: "p95", Format: "%.0f"}}}
-		put(results[w.name], "a row", map[string]float64{"p95": 7})
-	}
-	if err := write(path, results); err != nil {
-		t.Fatal(err)
+		if err := write(path, w.name, r); err != nil {
+			t.Fatal(err)
+		}
 	}
 	if text, err = os.ReadFile(path); err != nil {
 		t.Fatal(err)
 	}
 	const table = "New. Figures.\n\n|  | p95 |\n| --- | ---: |\n| a row | 7 |\n"
 	places := len(regexp.MustCompile(`<!-- \w+ -->`).FindAll(text, -1)) - 2 // one is for the machine, and the peers have a run of their own
-	if got := strings.Count(string(text), table); got != places || got != len(results) {
+	if got := strings.Count(string(text), table); got != places || got != len(documented()) {
 		t.Errorf("%d of %d places have a new table:\n%s", got, places, text)
 	}
 }
 
-func TestTheDocumentTakesNoPartOfARun(t *testing.T) {
+func TestTheDocumentTakesOnlyItsOwnTablesAndOnlyWhole(t *testing.T) {
 	t.Parallel()
-	for _, names := range [][]string{nil, {"budget"}, {"all", "soak"}} {
-		if err := run(t.Context(), options{docs: true}, names); err == nil || !strings.Contains(err.Error(), "-docs all") {
-			t.Errorf("%v: %v", names, err)
+	for names, only := range map[string]string{"": "", "all soak": "", "neighbours": "video"} {
+		err := run(t.Context(), options{docs: true, only: only}, strings.Fields(names))
+		if err == nil || !strings.Contains(err.Error(), "whole tables") {
+			t.Errorf("%q: %v", names, err)
 		}
 	}
 }

@@ -18,8 +18,8 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
+	"runtime/debug"
 	"syscall"
 	"time"
 
@@ -54,7 +54,7 @@ func main() {
 	flag.StringVar(&o.only, "only", "",
 		"of peers and neighbours, only the rows and engines with this `text`, such as \"20 people in pairs Noteworks\"")
 	flag.StringVar(&o.built, "program", "", "measure the noteworks at this `path`, such as one of an earlier commit")
-	flag.BoolVar(&o.docs, "docs", false, "with all or peers: write the results into "+document)
+	flag.BoolVar(&o.docs, "docs", false, "write the tables into "+document)
 	flag.BoolVar(&o.verbose, "v", false, "print the stack's log")
 	flag.Usage = usage
 	flag.Parse()
@@ -89,12 +89,12 @@ type suite struct {
 }
 
 func run(ctx context.Context, o options, names []string) error {
-	if o.docs && (!slices.Equal(names, []string{"all"}) && !slices.Equal(names, []string{"peers"}) || o.only != "") {
-		return errors.New("the document shows whole runs: use -docs all or -docs peers")
-	}
 	chosen, err := choose(names)
 	if err != nil {
 		return err
+	}
+	if o.docs && (o.only != "" || slices.ContainsFunc(chosen, hasNoTable)) {
+		return errors.New("-docs writes whole tables: use it with all, with some of those workloads, or with peers")
 	}
 	dir, err := os.MkdirTemp("", "noteworks-load-")
 	if err != nil {
@@ -123,7 +123,6 @@ func run(ctx context.Context, o options, names []string) error {
 
 // measureAll ends at the first void run. After a missed budget it goes on, and fails at the end.
 func (s *suite) measureAll(ctx context.Context, chosen []workload) (missed error) {
-	results := map[string]*measure.Result{}
 	for _, w := range chosen {
 		r, err := s.measure(ctx, w)
 		if errors.Is(err, errMissed) {
@@ -131,10 +130,12 @@ func (s *suite) measureAll(ctx context.Context, chosen []workload) (missed error
 		} else if err != nil {
 			return fmt.Errorf("%s: %w", w.name, err)
 		}
-		results[w.name] = r
-	}
-	if s.docs {
-		return errors.Join(write(document, results), missed)
+		if !s.docs {
+			continue
+		}
+		if err := write(document, w.name, r); err != nil {
+			return err
+		}
 	}
 	return missed
 }

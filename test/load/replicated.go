@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -70,6 +71,10 @@ func (s *suite) mostTypists(ctx context.Context, o local.SpreadOptions, distant 
 	values := map[string]float64{"people": 0}
 	for misses := 0; misses < 2 && crowd.size() < maxTypists; {
 		p95, err := crowd.growAndType(ctx, s.warmup, s.duration)
+		if errors.Is(err, world.ErrOverloaded) && misses > 0 {
+			fmt.Printf("  %d people: keystrokes are refused\n", crowd.size())
+			break
+		}
 		if err != nil {
 			return values, err
 		}

@@ -207,6 +207,9 @@ func (t *typist) send(times []time.Time) error {
 	a, err := t.http.Do(http.MethodPost, "/api/v1/notes/"+s.Note+"/changes", "", fmt.Appendf(nil, `{"version":%d,"key":%q,"change":%s}`, version, key, change))
 	if err == nil && a.Status != http.StatusOK {
 		err = fmt.Errorf("type: %d %s", a.Status, a.Body)
+		if a.Status == http.StatusServiceUnavailable {
+			err = fmt.Errorf("%w: %w", ErrOverloaded, err)
+		}
 	}
 	return err
 }
@@ -267,3 +270,6 @@ func (s *Shared) Close() error {
 	s.reads.Close()
 	return errors.Join(errs...)
 }
+
+// ErrOverloaded means that the service has refused a keystroke with 503.
+var ErrOverloaded = errors.New("overloaded")
