@@ -15,7 +15,7 @@ type workload struct {
 	run         func(ctx context.Context, s *suite) (*measure.Result, error)
 }
 
-// documented returns the workloads that have a table in the document. Together they may take 25
+// documented returns the workloads that have a table in the document. Together they may take 30
 // minutes on 2 cores.
 func documented() []workload {
 	return []workload{

@@ -58,7 +58,7 @@ bench-screens: need-chromium ready ## Measure a key press to the other person's 
 	@$(with_browser) npm run --prefix web --silent bench -- typing
 
 .PHONY: bench-all
-bench-all: ready ## Measure and write all figures of docs/reference/performance.md, about twenty minutes; leave the machine alone meanwhile
+bench-all: ready ## Measure and write all figures of docs/reference/performance.md, about thirty minutes; leave the machine alone meanwhile
 	@go run ./test/load -docs all
 
 .PHONY: bench-operator
