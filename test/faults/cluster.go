@@ -125,8 +125,9 @@ func requireReplicas(s jetstream.Stream) error {
 	return nil
 }
 
-// awaitStream repeats do for up to a minute, until it succeeds.
+// awaitStream repeats do for up to a minute, until it succeeds. Otherwise it returns how often each error came.
 func (r *round) awaitStream(ctx context.Context, do func(jetstream.Stream) error) error {
+	failures := map[string]int{}
 	for began := time.Now(); ; wait(ctx, 100*time.Millisecond) {
 		err := r.byHand(ctx, func(js jetstream.JetStream) error {
 			s, err := js.Stream(ctx, stream)
@@ -135,8 +136,12 @@ func (r *round) awaitStream(ctx context.Context, do func(jetstream.Stream) error
 			}
 			return do(s)
 		})
-		if err == nil || time.Since(began) > time.Minute {
-			return err
+		if err == nil {
+			return nil
+		}
+		failures[err.Error()]++
+		if time.Since(began) > time.Minute {
+			return fmt.Errorf("stream %s: %v", stream, failures)
 		}
 	}
 }
