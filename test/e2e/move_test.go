@@ -99,7 +99,7 @@ func (v *moving) send(t *testing.T, c *client.Client, method, path string, body,
 				return errors.New("the token was renewed")
 			}
 		}
-		if client.StatusOf(err)/100 == 4 {
+		if status := client.StatusOf(err); status/100 == 4 && status != http.StatusTooManyRequests {
 			final, err = err, nil
 		}
 		return err
@@ -126,6 +126,9 @@ func (v *moving) typing(t *testing.T, people int) (end func()) {
 				word, began := rand.Text()[:8], time.Now()
 				v.send(t, c, http.MethodGet, path, nil, &n)
 				v.send(t, c, http.MethodPost, path+"/changes", map[string]any{"version": n.Version, "change": []any{[]any{0, word + " "}, len(n.Body)}, "key": word}, nil)
+				if t.Failed() { // the word may not have been confirmed
+					return
+				}
 				v.mu.Lock()
 				v.typed, v.longest = append(v.typed, word), max(v.longest, time.Since(began))
 				v.saved[person] = time.Now()
