@@ -12,6 +12,7 @@ it.each([
   ['# Trip to *Rome*\n\nWe go', 'We go'],
   ['\nTRIP TO ROME\n====\nWe go', 'We go'],
   ['---\nStatus: Done\n---\nPlan\n\n```base\nviews:\n  - type: table', 'Plan'],
+  ['Plan\n\n~~~ base\nviews:\n~~~\n\nMore', 'Plan More'],
   ['Trip to Rome is booked', 'Trip to Rome is booked'],
 ])('a list shows %j as %j', (body, shown) => {
   expect(preview({ title: 'Trip to Rome', excerpt: excerptOf(body) })).toBe(shown)

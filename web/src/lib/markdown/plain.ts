@@ -24,7 +24,7 @@ const tag = /<\/?(?:br|details|summary|img)(?:\s[^<>]*)?(?:\/?>|$)/gi
 export function oneLine(text: string): string {
   return plain(
     text
-      .replace(/^```base\n[^]*?(?:^```|(?![^]))/gm, '') // the settings of a table or board
+      .replace(/^ {0,3}(```+|~~~+) *base *\n[^]*?(?:^ {0,3}\1|(?![^]))/gm, '') // the settings of a table or board
       .replace(/^ {0,3}(`{3,}|~{3,}).*$/gm, '')
       .replace(/^(…?)[ \t]*[|:-][ \t|:-]*$/gm, '$1') // the line below a table's header; a horizontal rule
       .replace(/^=+[ \t]*$/gm, '') // ... and below a heading
