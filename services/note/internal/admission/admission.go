@@ -98,7 +98,7 @@ func (c *Controller) RecordFailure(ctx context.Context, err error) {
 }
 
 // throttles spares keystrokes, which cost less when they share a transaction, and the kinds whose time goes into
-// the client's line.
+// the client's line. Pieces of public files have a small limit of their own.
 func (c *Controller) throttles(heavy fairqueue.Flow) bool {
 	if slices.Contains([]Kind{Typing, Upload, Download, Export, Piece}, Kind(heavy.Kind)) {
 		return false
