@@ -33,7 +33,8 @@ func TestOnlyIdempotentCallsAreTriedAgainAndOnlyWhenNobodyWasThere(t *testing.T)
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t, answering(tt.err))
-			if _, err := say(t, t.Context(), w.client(t, tt.procedure, rpc.Config{})); errs.KindOf(err) != errs.KindOf(tt.err) {
+			_, err := say(t, t.Context(), w.client(t, tt.procedure, rpc.Config{}))
+			if errs.KindOf(err) != errs.KindOf(tt.err) {
 				t.Errorf("got %v", err)
 			}
 			if got := w.calls.Load(); got != tt.calls {
@@ -124,7 +125,8 @@ func TestAServiceThatIsAwayIsUnavailableAndThenRefusedAtOnce(t *testing.T) {
 			t.Fatalf("got %v", err)
 		}
 	}
-	if _, err := say(t, t.Context(), c); errs.KindOf(err) != errs.KindUnavailable || !strings.Contains(err.Error(), "circuit breaker open") {
+	_, err := say(t, t.Context(), c)
+	if errs.KindOf(err) != errs.KindUnavailable || !strings.Contains(err.Error(), "circuit breaker open") {
 		t.Errorf("got %v", err)
 	}
 }
