@@ -40,52 +40,54 @@ kubectl patch cluster $stack-postgres --subresource status --type merge --patch 
   {targetPrimary: $next, targetPrimaryTimestamp: '$(date -u +%FT%T.000000Z)', phase: Switchover in progress}"`
 )
 
-// The platform with a shared workspace and a dedicated workspace have each fault at the same time, but not the upgrade.
+// One stack after the other: two cores cannot recover both at the same time.
 func TestTheProfileHALosesNothingWhilePeopleType(t *testing.T) {
 	withCloudNativePG(t)
 	p := ownPlatform(t)
 	chart := platformChart("ha", "kind") + " --wait --values test/e2e/testdata/one-node.yaml"
 	m := p.team(t)
-	shared, dedicated := sample(t, p.root, "shared.yaml", "acme"), sample(t, p.root, "dedicated.yaml", "globex")
-	dedicated.Spec.Dedicated = &v1alpha1.Dedicated{Profile: v1alpha1.ProfileHA}
 	p.shell(t, p.root, "helm install noteworks "+chart)
-	m.apply(t, shared)
-	m.apply(t, dedicated)
-	stacks := drill{m.haStack(t, shared, p.namespace, release), m.haStack(t, dedicated, m.ns, "globex-nw")}
-	for _, s := range stacks {
-		defer s.typing(t, 20)()
-		s.watch(t)
-	}
 
-	stacks.step(t, "the primary dies after a cut of replication", func() {
-		stacks.run(t, fmt.Sprintf(signalReceivers, "STOP"))
-		stacks.requireNoWrites(t, replicationCut)
-		stacks.expectNewPrimary()
-		stacks.run(t, killPrimary+fmt.Sprintf(signalReceivers, "CONT"))
-	})
-	stacks.step(t, "a switchover", func() {
-		stacks.expectNewPrimary()
-		stacks.run(t, switchOver)
-	})
-	stacks.step(t, "a NATS server dies", func() {
-		for _, s := range stacks {
-			s.killStreamLeader(t)
-		}
-	})
-	// One after the other: two cores cannot start the pods of both stacks in time.
 	const servers = "%s.postgres.settings.shared_buffers=500MB,%[1]s.nats.podAnnotations.new=yes"
 	upgrade := "helm upgrade noteworks " + chart + " --set " + fmt.Sprintf(servers, "noteworks")
 	for _, part := range services() {
 		upgrade += ",noteworks." + part + ".image.tag=" + nextTag()
 	}
-	stacks[:1].step(t, "an upgrade of all parts", func() {
-		stacks[:1].expectNewPrimary()
-		p.shell(t, p.root, upgrade)
+	passed := t.Run("the platform", func(t *testing.T) {
+		w := sample(t, p.root, "shared.yaml", "acme")
+		m.haStack(t, w, p.namespace, release).drill(t, upgrade)
 	})
+	if !passed {
+		return
+	}
+
 	upgrade += ",global.imageTag=" + nextTag() + "," + fmt.Sprintf(servers, "noteworks-operator.stacks.values")
-	stacks[1:].step(t, "an upgrade of all parts", func() {
-		stacks[1:].expectNewPrimary()
-		p.shell(t, p.root, upgrade)
+	t.Run("a dedicated stack", func(t *testing.T) {
+		w := sample(t, p.root, "dedicated.yaml", "globex")
+		w.Spec.Dedicated = &v1alpha1.Dedicated{Profile: v1alpha1.ProfileHA}
+		m.haStack(t, w, m.ns, "globex-nw").drill(t, upgrade)
+	})
+}
+
+// drill causes each fault while 20 people type. The command upgrade changes all parts of the stack.
+func (s *haStack) drill(t *testing.T, upgrade string) {
+	t.Helper()
+	defer s.typing(t, 20)()
+	s.watch(t)
+	s.step(t, "the primary dies after a cut of replication", func() {
+		s.run(t, fmt.Sprintf(signalReceivers, "STOP"))
+		s.requireNoWrites(t, replicationCut)
+		s.expectNewPrimary()
+		s.run(t, killPrimary+fmt.Sprintf(signalReceivers, "CONT"))
+	})
+	s.step(t, "a switchover", func() {
+		s.expectNewPrimary()
+		s.run(t, switchOver)
+	})
+	s.step(t, "a NATS server dies", func() { s.killStreamLeader(t) })
+	s.step(t, "an upgrade of all parts", func() {
+		s.expectNewPrimary()
+		s.shell(t, s.root, upgrade)
 	})
 }
 
@@ -104,6 +106,7 @@ type haStack struct {
 
 func (m *team) haStack(t *testing.T, w *v1alpha1.NoteWorkspace, namespace, release string) *haStack {
 	t.Helper()
+	m.apply(t, w)
 	m.ready(t, w, 10*time.Minute)
 	s := &haStack{moving: m.occupy(t, w, "8080"), release: release}
 	s.place = &stack{cluster: m.cluster, namespace: namespace}
@@ -228,50 +231,36 @@ func (s *haStack) awaitWork(t *testing.T) (write, live time.Duration) {
 	return write, live
 }
 
-type drill []*haStack
-
-// step causes a fault, waits until the stacks have recovered, and logs the pauses.
-func (d drill) step(t *testing.T, name string, fault func()) {
+// step causes a fault, waits until the stack has recovered, and logs the pauses.
+func (s *haStack) step(t *testing.T, name string, fault func()) {
 	t.Helper()
 	fault()
-	for _, s := range d {
-		s.awaitHealth(t)
-		write, live := s.awaitWork(t)
-		t.Logf("%s, %s: writes paused for %.0f s, live changes for %.0f s",
-			name, s.w.Status.Isolation, write.Seconds(), live.Seconds())
-	}
-	d[0].podWatch.check(t)
+	s.awaitHealth(t)
+	write, live := s.awaitWork(t)
+	t.Logf("%s: writes paused for %.0f s, live changes for %.0f s", name, write.Seconds(), live.Seconds())
+	s.podWatch.check(t)
 	if t.Failed() {
 		t.FailNow()
 	}
 }
 
-// expectNewPrimary lets the primaries restart, and requires other ones at the end of the step.
-func (d drill) expectNewPrimary() {
-	for _, s := range d {
-		s.deposed = s.primary
-		s.podWatch.expect(s.place.namespace, s.primary)
-	}
+// expectNewPrimary lets the primary restart, and requires another one at the end of the step.
+func (s *haStack) expectNewPrimary() {
+	s.deposed = s.primary
+	s.podWatch.expect(s.place.namespace, s.primary)
 }
 
-func (d drill) run(t *testing.T, script string) {
+func (s *haStack) run(t *testing.T, script string) {
 	t.Helper()
-	for _, s := range d {
-		s.place.shell(t, t.TempDir(), fmt.Sprintf("stack=%s primary=%s%s", s.release, s.primary, script))
-	}
+	s.place.shell(t, t.TempDir(), fmt.Sprintf("stack=%s primary=%s%s", s.release, s.primary, script))
 }
 
 // requireNoWrites allows only the responses that were under way, one for each person.
-func (d drill) requireNoWrites(t *testing.T, period time.Duration) {
+func (s *haStack) requireNoWrites(t *testing.T, period time.Duration) {
 	t.Helper()
-	before := map[*haStack]int{}
-	for _, s := range d {
-		before[s] = s.confirmed()
-	}
+	before := s.confirmed()
 	<-time.After(period)
-	for s, n := range before {
-		if n = s.confirmed() - n; n > 20 {
-			t.Fatalf("%s has confirmed %d words that no replica has", s.release, n)
-		}
+	if n := s.confirmed() - before; n > 20 {
+		t.Fatalf("%s has confirmed %d words that no replica has", s.release, n)
 	}
 }
