@@ -174,7 +174,7 @@ describe('a table', () => {
 
   it('keeps cells in place: a click in a cell and the arrow keys stay in its column', async () => {
     const ann = await signedUp('Ann')
-    const long = 'a long text that needs more than one line in its cell, '.repeat(3)
+    const long = 'a long text that needs more than one line in its cell, '.repeat(6)
     await ann.writes('Table', `| One | Two |\n|--|--|\n| x | ${long}|\n| y | end |`)
     await ann.page.locator('.nw-cell', { hasText: 'end' }).click()
     await ann.page.keyboard.press('ArrowUp')
