@@ -3,6 +3,7 @@ import { Archive, Clock, CloudUpload, ListTodo, PanelLeftClose, Pin, Plus, Searc
 import { computed } from 'vue'
 import { RouterLink, useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
+import { useMedia } from '@/ui/media'
 import { withCommand } from '@/ui/platform'
 import { useEditing } from '@/data/saving/store'
 import InboxLink from '@/features/inbox/InboxLink.vue'
@@ -24,6 +25,8 @@ const route = useRoute()
 const newNote = useNewNote()
 const workspace = useWorkspace()
 const tags = useTags()
+/** Inbox and Tasks stay in place, unless that leaves no room for the rest. */
+const short = useMedia('(max-height: 500px)')
 
 const views = [
   { view: 'all', icon: Clock },
@@ -80,7 +83,7 @@ function write() {
       </div>
     </div>
 
-    <nav class="flex min-h-0 flex-1 flex-col" :aria-label="$t('views.label')">
+    <nav class="flex min-h-0 flex-1 flex-col" :class="{ scroll: short }" :aria-label="$t('views.label')">
       <ul class="flex shrink-0 flex-col gap-px px-2 pb-px">
         <li><InboxLink /></li>
         <li>
@@ -89,7 +92,7 @@ function write() {
           </RouterLink>
         </li>
       </ul>
-      <div class="scroll min-h-0 flex-1 px-2 pb-4">
+      <div class="px-2 pb-4" :class="{ 'scroll min-h-0 flex-1': !short }">
         <ul class="flex flex-col gap-px">
           <li v-for="{ view, icon } in views" :key="view">
             <RouterLink :to="{ name: view }" class="row" :class="isCurrent(view) && current" :aria-current="isCurrent(view) ? 'page' : undefined">
