@@ -59,7 +59,7 @@ describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
 
     await person.writes('Launch plan: the quiet release', text)
     await page.locator('.cm-line', { hasText: 'Thursday' }).waitFor()
-    expect(await page.locator('.nw-picture button').isVisible(), 'a button below the text of the picture').toBe(false)
+    expect(await page.locator('.nw-picture button').isVisible(), 'a foreign picture waits for a click').toBe(true)
     await look('04-note')
     await page.getByRole('button', { name: 'Read', exact: true }).click()
     await page.getByRole('article').getByText('Thursday').waitFor()
@@ -184,7 +184,7 @@ it('shows the tails and the stacked accents of a title', async () => {
 
 describe('by keyboard alone', () => {
   it('opens and closes the panel beside a note, which leaves the header free', async () => {
-    const person = await at(newAccount('Ann'), { viewport: { width: 1000, height: 700 } })
+    const person = await at(newAccount('Ann'), { viewport: { width: 900, height: 700 } })
     const { page } = person
     await person.signsUp()
     await person.writes('Plan', '# First')
@@ -204,7 +204,7 @@ describe('by keyboard alone', () => {
     const { page, body } = person
     const focus = page.locator(':focus')
     await person.writes('Plan', 'text')
-    await page.getByRole('button', { name: 'Add a tag' }).focus()
+    await page.getByRole('button', { name: 'Add a property' }).focus()
     for (const key of ['Tab', 'Shift+Tab']) {
       await page.keyboard.press(key)
       await body.and(focus).waitFor()

@@ -173,7 +173,9 @@ it('callouts, folds, highlights and drawings show in all views, and tables stay 
   const [above, bar, editor, wide] = [await box('.cm-line:has-text("Above")'), await box('[role=toolbar]'), await box('.editor'), await box('.nw-table')]
   expect(bar.y).toBeGreaterThanOrEqual(above.y + above.height - 1)
   expect(bar.x).toBeGreaterThan(editor.x + 16)
-  expect(wide.width).toBeLessThanOrEqual(editor.width)
+  const pane = await box('[data-test=note-scroll]')
+  expect(wide.x).toBeGreaterThan(pane.x)
+  expect(wide.x + wide.width).toBeLessThan(pane.x + pane.width)
   await ann.expectAccessibleInLightAndDark('text-write')
   await page.setViewportSize({ width: 390, height: 844 })
   await ann.screenshot('text-write-narrow')
