@@ -98,6 +98,7 @@ describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
     await person.closesDialog()
 
     await page.goto('/')
+    if (name === 'tablet') await page.getByRole('button', { name: 'Back' }).click() // it starts at the last note
     await person.row('Launch plan').waitFor()
     await look('10-list')
     if (!wide) {
@@ -203,7 +204,7 @@ describe('by keyboard alone', () => {
     const person = await signedUp('Ann')
     const { page, body } = person
     const focus = page.locator(':focus')
-    await person.writes('Plan', 'text')
+    await person.writes('Plan', '- one\n- two')
     await page.getByRole('button', { name: 'Add a property' }).focus()
     for (const key of ['Tab', 'Shift+Tab']) {
       await page.keyboard.press(key)
@@ -212,9 +213,9 @@ describe('by keyboard alone', () => {
       expect(await body.and(focus).count()).toBe(0)
     }
     for (const key of ['Tab', 'ControlOrMeta+a', 'Escape', 'Tab']) await page.keyboard.press(key)
-    expect(await person.text()).toBe('text')
-    for (const key of ['Shift+Tab', 'End', 'Tab']) await page.keyboard.press(key)
-    expect(await person.text()).toBe('   text')
+    expect(await person.text()).toBe('- one\n- two')
+    for (const key of ['Shift+Tab', 'ControlOrMeta+End', 'Tab']) await page.keyboard.press(key)
+    expect(await person.text()).toBe('- one\n  - two')
     await person.sees('Saved')
   })
 
