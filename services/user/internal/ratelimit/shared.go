@@ -59,6 +59,7 @@ func (s *Shared) TakeEverywhere(ctx context.Context, key string) (wait time.Dura
 // tryKey stores for each key the time at which all of its attempts are available again. It also
 // deletes up to two rows whose time has passed, so that the table does not grow. The wait is read from
 // the statement's snapshot, which may not have the attempts of this moment: it is above 0 in any case.
+// It counts from the clock, because the transaction may have begun before the attempts that it waits for.
 //
 // The commit does not wait for the disk, which others' commits need. If PostgreSQL crashes, it forgets
 // the attempts of the last second; each replica still counts its own.
@@ -72,7 +73,8 @@ with stale as (
 	returning true
 )
 select case when exists (select from taken) then 0
-	else greatest(0.001, extract(epoch from (select free_at from tries where key = $1) + $2::interval - $2::interval * $3 - now())) end::float8
+	else greatest(0.001, extract(epoch from
+		(select free_at from tries where key = $1) + $2::interval - $2::interval * $3 - clock_timestamp())) end::float8
 from set_config('synchronous_commit', 'off', true)`
 
 // Network returns the key of a client's address for limits. An IPv6 client usually controls a whole
