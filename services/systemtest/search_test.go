@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/testing/pgtest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	noteserver "noteworks.dev/services/note/server"
@@ -36,10 +37,12 @@ func TestTheTerminalAndAnAssistantLearnThatASearchIsIncomplete(t *testing.T) {
 	_, err = paused.Exec(w.ctx(), "select pg_advisory_xact_lock(hashtextextended($1, 0))",
 		"index:"+w.claims(ann.Token()).WorkspaceID)
 	w.must(err)
-	for range 11 {
+	for imported := 0; imported < 1100; { // a request that reaches its timeout imports fewer
 		batch := args{"items": slices.Repeat([]args{{"title": "Zebra"}}, 100)}
-		_, err := ann.Do(w.ctx(), http.MethodPost, "/api/v1/import", nil, batch, nil)
+		var answer noterest.ImportedNotes
+		_, err := ann.Do(w.ctx(), http.MethodPost, "/api/v1/import", nil, batch, &answer)
 		w.must(err)
+		imported += len(answer.Items)
 	}
 	servicetest.Eventually(t, "the notice of the backlog", says("catching up", `"indexBehind":true`))
 

@@ -22,7 +22,6 @@ func TestAScriptsRequestsWaitForEachOtherAndDelayNobodyElse(t *testing.T) {
 	const onCall = "the token of the person on call"
 	w := startWorld(t, func(c *server.Config) {
 		c.Database.MaxConns, c.Database.LockTimeout = 16, time.Minute
-		c.RequestTimeout = servicetest.Timeout
 		c.Callers.Tokens += ",oncall=" + onCall
 	})
 	script, colleague, other := w.person("Script"), w.person("Bob"), w.personOf(newID(), "Cy")

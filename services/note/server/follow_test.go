@@ -132,7 +132,10 @@ func TestAnImportIntoAFollowedTreeGivesOneNotification(t *testing.T) {
 	requests := testenv.Size(t, 2, 10)
 	old := map[string]any{"parentId": top.Id, "createdAt": "2020-01-01T00:00:00Z", "updatedAt": "2020-01-01T00:00:00Z"}
 	for range requests {
-		ann.do("POST", "/api/v1/import", map[string]any{"items": slices.Repeat([]any{old}, 100)}).Want(http.StatusOK)
+		answer := ann.do("POST", "/api/v1/import", map[string]any{"items": slices.Repeat([]any{old}, 100)})
+		if got := len(read[noterest.ImportedNotes](answer.Want(http.StatusOK)).Items); got != 100 {
+			t.Fatalf("%d of 100 notes were imported", got)
+		}
 	}
 	w.db.Await(t, "select count(*) from followed_changes where person_id = '"+ben.id+"'", 100*requests)
 	w.notifiesFollowersAfter(10 * time.Minute)

@@ -93,6 +93,7 @@ func startWorld(t testing.TB, options ...option) *world {
 		Database:       w.db.Config,
 		User:           kitrpc.Config{URL: w.user.URL, Token: noteToken, Timeout: kitrpc.MaxDeadline / 2},
 		TrashRetention: 30 * 24 * time.Hour,
+		RequestTimeout: timeout,
 		ShutdownGrace:  timeout,
 	}
 	w.cfg.Database.MigrateURL = "" // the template database is already migrated
