@@ -65,3 +65,34 @@ func TestOldAttemptsAreDeleted(t *testing.T) {
 		t.Errorf("%d rows are left, want 1", n)
 	}
 }
+
+func TestTheWaitIsNoLongerThanTheIntervalAfterALaterAttemptCameFirst(t *testing.T) {
+	t.Parallel()
+	db := pgtest.New(t, outbox.Migrations, job.Migrations, postgres.Migrations())
+	limit := ratelimit.NewShared("address", 1, 1, db.DB, time.Now)
+	if _, err := limit.TakeEverywhere(t.Context(), "a"); err != nil {
+		t.Fatal(err)
+	}
+	other, err := db.Superuser.Begin(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = other.Rollback(t.Context()) }() // if the test fails early
+	if _, err := other.Exec(t.Context(), "lock table tries"); err != nil {
+		t.Fatal(err)
+	}
+
+	var attempt sync.WaitGroup
+	defer attempt.Wait()
+	attempt.Go(func() {
+		if wait, err := limit.TakeEverywhere(t.Context(), "a"); wait <= 0 || wait > time.Minute || err != nil {
+			t.Errorf("the wait is %v: %v", wait, err)
+		}
+	})
+	db.Await(t, `select count(*) from pg_stat_activity
+		where datname = current_database() and wait_event = 'relation'`, 1)
+	const laterAttempt = "update tries set free_at = clock_timestamp() + interval '1 minute'; commit"
+	if _, err := other.Exec(t.Context(), laterAttempt); err != nil {
+		t.Error(err)
+	}
+}
