@@ -219,15 +219,17 @@ describe('by keyboard alone', () => {
     await person.sees('Saved')
   })
 
-  it('begins at the skip link, also if the sidebar has scrolled to the note', async () => {
+  // Up to 500 pixels the whole sidebar scrolls, and above that only its tree.
+  it.each([360, 510])('begins at the skip link, also if a sidebar of %i pixels has scrolled', async (height) => {
     const writer = await signedUp('Ann')
-    await writer.writes('Plan', 'text')
-    const person = await at(writer.account, { viewport: { width: 1440, height: 360 } })
+    for (const title of ['One', 'Two', 'Three', 'Four', 'Plan']) await writer.writes(title, 'text')
+    const person = await at(writer.account, { viewport: { width: 1440, height } })
     const { page } = person
     await page.goto(writer.page.url())
     await person.signsInHere()
     const row = page.getByRole('treeitem', { name: 'Plan' })
-    await eventually(async () => expect(await row.evaluate((item) => item.closest('nav')!.scrollTop)).toBeGreaterThan(0))
+    const scrolled = () => row.evaluate((item) => item.closest('.scroll')!.scrollTop)
+    await eventually(async () => expect(await scrolled()).toBeGreaterThan(0))
     await page.keyboard.press('Tab')
     expect(await page.locator(':focus').textContent()).toBe('Skip to the note')
   })
