@@ -163,6 +163,7 @@ func (w *world) start(launch func(*world) launcher) error {
 	if launch != nil {
 		o.Launch = launch(w)
 	} else {
+		o.Launch = patiently(w.inThisProcess())
 		settings["FILES_URL"] = "file://" + w.filesDir()
 	}
 	w.stack = server.New(o, config.Map(settings), w.logs, w.logs)
@@ -175,6 +176,15 @@ func (w *world) start(launch func(*world) launcher) error {
 func (w *world) inThisProcess() launcher {
 	return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
 		return w.stack.LaunchInProcess(ctx, service, settings)
+	}
+}
+
+// patiently keeps services from taking a busy machine for a database that is away.
+func patiently(launch launcher) launcher {
+	return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
+		settings["DATABASE_ACQUIRE_TIMEOUT"] = timeout.String()
+		settings["DATABASE_LOCK_TIMEOUT"] = timeout.String()
+		return launch(ctx, service, settings)
 	}
 }
 
