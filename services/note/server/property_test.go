@@ -255,6 +255,15 @@ func TestAnExportHasOneBlockAndPrefixesThePropertiesThatHaveTheNamesOfItsKeys(t 
 	}
 }
 
+func TestAnExportAddsNoLineBreakToANoteThatEndsWithItsProperties(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	ann.writes("Card", "---\nstatus: Open\n---")
+	if got := ann.exports("")["Card.md"]; !strings.HasSuffix(got, "\nstatus: Open\n---") {
+		t.Errorf("the export is %q", got)
+	}
+}
+
 // BenchmarkRows reads the first page of a note with 10,000 children over HTTP.
 func BenchmarkRows(b *testing.B) {
 	w := startWorld(b)

@@ -37,7 +37,11 @@ var ownKey = regexp.MustCompile(`(?i)^(?:` + prefix + `)*` +
 // withFrontMatter returns a body with one block: the export's own keys, and then the note's.
 func withFrontMatter(n *note.Access, position int, threads []thread.Thread, body string) string {
 	block := frontmatter.Find(body)
-	return "---\n" + ownKeys(n, position, threads) + prefixed(block) + "---\n\n" + body[len(block.Text):]
+	front := "---\n" + ownKeys(n, position, threads) + prefixed(block) + "---"
+	if block.Text != "" && !strings.ContainsAny(block.Text[block.End():], "\r\n") {
+		return front // the note ends with its fence, and an import must not add a line break
+	}
+	return front + "\n\n" + body[len(block.Text):]
 }
 
 // prefixed returns the lines between the fences of a block, with a prefix for each ownKey.

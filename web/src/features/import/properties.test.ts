@@ -37,6 +37,16 @@ it('gives a note of Noteworks its block back as it was', async () => {
   expect(notes.A).toBe(`---\n${others}\nowner: Ann\n"property_ID": 1\n---\nText`)
 })
 
+it.each([
+  ['', ''],
+  ['\n\n', '\n'],
+])('keeps the end of a note of Noteworks that has only properties: %j', async (exported, end) => {
+  const own = `id: ${crypto.randomUUID()}\ntitle: "A"\ncreated: 2021-03-04\nupdated: 2021-03-04`
+  const workspace = new Workspace()
+  await workspace.imports({ 'A.md': `---\n${own}\nstatus: Open\n---${exported}` })
+  expect(workspace.notes[0]!.body).toBe(`---\nstatus: Open\n---${end}`)
+})
+
 it('makes a table of a database of Notion, and properties of its columns', async () => {
   const notes = await imported({
     [`Plants ${id(1)}.csv`]:
