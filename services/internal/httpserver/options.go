@@ -46,8 +46,17 @@ func WithTLS(settings *tls.Config) Option { return func(o *options) { o.tls = se
 // WithMaxBody limits request bodies to n bytes. Longer ones are answered with 413.
 func WithMaxBody(n int64) Option { return func(o *options) { o.maxBody = n } }
 
-// WithRequestTimeout sets the deadline of a request's context; 0 sets none.
-func WithRequestTimeout(d time.Duration) Option { return func(o *options) { o.timeout = d } }
+// WithRequestTimeout sets the deadline of a request's context; 0 sets none. A long one extends the write
+// timeout, so that the response can still be sent.
+func WithRequestTimeout(d time.Duration) Option {
+	const toRespond = 5 * time.Second
+	return func(o *options) {
+		o.timeout = d
+		if o.write > 0 {
+			o.write = max(o.write, d+toRespond)
+		}
+	}
+}
 
 // WithoutWriteTimeout is for servers that stream.
 func WithoutWriteTimeout() Option {

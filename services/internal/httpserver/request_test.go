@@ -193,6 +193,20 @@ func TestALongDownloadEndsOnlyWhenNobodyReadsIt(t *testing.T) {
 	}
 }
 
+func TestALongRequestTimeoutExtendsTheWriteTimeout(t *testing.T) {
+	t.Parallel()
+	const short = 10 * time.Millisecond
+	h := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		<-time.After(5 * short)
+		_, _ = io.WriteString(w, "late") // the client reports a cut
+	})
+	_, url := serve(t, h, telemetry.Discard(), httpserver.WithWriteTimeout(short),
+		httpserver.WithRequestTimeout(time.Hour))
+	if body, err := get(t, url); body != "late" || err != nil {
+		t.Errorf("%q, %v", body, err)
+	}
+}
+
 // Between two writes, a slow client has to make room in buffers of some megabytes.
 func TestALongDownloadWaitsForASlowClient(t *testing.T) {
 	t.Parallel()
