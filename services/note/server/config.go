@@ -53,7 +53,7 @@ type Config struct {
 	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
 	// TrashRetention is how long a note stays in the trash.
 	TrashRetention time.Duration `env:"TRASH_RETENTION" envDefault:"720h"`
-	// RequestTimeout replaces httpserver.RequestTimeout. Only tests set it.
+	// RequestTimeout replaces httpserver.RequestTimeout and the indexer's timeout. Only tests set it.
 	RequestTimeout time.Duration `env:"-"`
 	// ShutdownGrace is the maximum duration of a stop.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`

@@ -138,6 +138,7 @@ func (s *Server) listen(db *postgres.DB) {
 	}, s.tel)
 	s.admission = admission.New(db)
 	s.indexer = index.NewIndexer(db, s.admission, s.tel, Extractors())
+	s.indexer.TurnTimeout = cmp.Or(s.cfg.RequestTimeout, s.indexer.TurnTimeout)
 	listen.RegisterSearch(s.search, s.indexer, s.webhooks(db))
 }
 

@@ -25,8 +25,7 @@ const (
 	pollInterval = 2 * time.Second
 	// failurePause follows a turn that failed, or whose workspace another replica was indexing.
 	failurePause = 100 * time.Millisecond
-	// turnTimeout ends a turn whose database has vanished without closing the connection.
-	turnTimeout = 20 * time.Second
+	turnTimeout  = 20 * time.Second
 )
 
 // Indexer indexes the marked notes from Start to Stop, in one transaction at a time. Workspaces take
@@ -35,6 +34,9 @@ const (
 type Indexer struct {
 	*background.Work
 	Extractors
+	// TurnTimeout ends a turn whose database has vanished without closing the connection.
+	TurnTimeout time.Duration
+
 	db     *postgres.DB
 	memory *admission.Controller
 	tel    *telemetry.Telemetry
@@ -45,7 +47,7 @@ type Indexer struct {
 // NewIndexer returns an indexer. It contacts nothing before Start.
 func NewIndexer(db *postgres.DB, memory *admission.Controller, tel *telemetry.Telemetry, all Extractors) *Indexer {
 	x := &Indexer{
-		Extractors: all, db: db, memory: memory, tel: tel,
+		Extractors: all, TurnTimeout: turnTimeout, db: db, memory: memory, tel: tel,
 		log: tel.Log.With(telemetry.Component("indexer")), marked: make(chan struct{}, 1),
 	}
 	x.Work = background.New(x.run)
@@ -89,7 +91,7 @@ func (x *Indexer) run(ctx context.Context) {
 
 // advance runs the next turn of a rotation, and returns the pause before the one after it.
 func (x *Indexer) advance(ctx context.Context, r *rotation) time.Duration {
-	limited, cancel := context.WithTimeout(ctx, turnTimeout)
+	limited, cancel := context.WithTimeout(ctx, x.TurnTimeout)
 	defer cancel()
 	workspace, err := x.nextWorkspace(limited, r)
 	if err != nil {
@@ -154,7 +156,7 @@ func (x *Indexer) postpone(ctx context.Context, t turn, cause error) error {
 	if pg.IsBlocked(cause) || pg.IsUnavailable(cause) {
 		maxDelay = pollInterval
 	}
-	ctx, cancel := context.WithTimeout(ctx, turnTimeout)
+	ctx, cancel := context.WithTimeout(ctx, x.TurnTimeout)
 	defer cancel()
 	return x.db.In(ctx, t.workspace, func(tx *gorm.DB) error {
 		_, err := postgres.Exec(tx, postponeMarks,
