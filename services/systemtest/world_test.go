@@ -94,6 +94,7 @@ func (w *world) newWorkspace(t testing.TB) *world {
 	other := *w
 	other.t = t
 	other.slug = newSlug()
+	w.logs.ShowWarningsOnFailure(t)
 	email, password := other.firstOwner()
 	applied := newClick()
 	other.apply(applied, &workspacev1.ApplyWorkspaceRequest{

@@ -42,6 +42,21 @@ func (l *Log) Await(t testing.TB, part string) {
 	Eventually(t, "the log to say "+part, func() bool { return l.Line(part) != "" })
 }
 
+// ShowWarningsOnFailure shows the warnings and errors that are logged from now on, if t fails.
+func (l *Log) ShowWarningsOnFailure(t testing.TB) {
+	before := len(l.String())
+	t.Cleanup(func() {
+		if !t.Failed() {
+			return
+		}
+		for line := range strings.Lines(l.String()[before:]) {
+			if strings.Contains(line, `"level":"WARN"`) || strings.Contains(line, `"level":"ERROR"`) {
+				t.Log(line)
+			}
+		}
+	})
+}
+
 // RequireNoErrors fails the test for each error in the log.
 func (l *Log) RequireNoErrors(t testing.TB) {
 	t.Helper()
