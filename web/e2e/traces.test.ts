@@ -36,7 +36,7 @@ async function opensVersion({ page }: Person): Promise<Locator> {
   await page.getByRole('tab', { name: 'History' }).click()
   const panel = page.getByRole('tabpanel')
   await panel.getByRole('listitem').first().getByRole('button').click()
-  await panel.getByRole('heading').waitFor()
+  await panel.getByRole('paragraph').filter({ hasText: /^Version \d/ }).waitFor()
   return panel
 }
 
