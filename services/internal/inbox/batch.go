@@ -71,6 +71,7 @@ func (w *worker) oneByOne(ctx context.Context, jobs []*job) (available bool) {
 	for i, j := range jobs {
 		err := w.together(ctx, jobs[i:i+1])
 		if err == nil {
+			available = true
 			continue
 		}
 		w.fail(ctx, j, err)

@@ -203,6 +203,27 @@ func TestAHandlerThatFailsForAWhile(t *testing.T) {
 	w.requireEffects(t)
 }
 
+func TestABatchWhoseEventsSucceedOneByOneIsNoOutage(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.send(t, "note", numbers(0, 10)...)
+	log := &servicetest.Log{}
+	var failed atomic.Bool
+	tel := servicetest.Telemetry(t, "note", log)
+	w.consume(t, config(), tel, func(_ context.Context, _ inbox.Tx, value string) error {
+		if value == "5" && !failed.Swap(true) {
+			return errors.New("once")
+		}
+		return nil
+	})
+	w.Await(t, "select count(*) from effects", 10)
+	w.send(t, "note", "later")
+	w.Await(t, "select count(*) from effects", 11)
+	if line := log.Line("events are delayed"); line != "" {
+		t.Error(line)
+	}
+}
+
 // A temporary failure parks nothing, however long it lasts.
 func TestUnavailabilityParksNothing(t *testing.T) {
 	t.Parallel()
