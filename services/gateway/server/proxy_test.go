@@ -337,11 +337,16 @@ func TestAServiceThatIsAwayIsA503AtOnce(t *testing.T) {
 func TestAServiceWhoseMachineIsSilentIsA503(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t, func(c *Config) { c.NoteHTTPURL = "http://" + silentAddress(t) })
+	var calls sync.WaitGroup
 	for range 3 {
-		if a := w.call(http.MethodGet, "/api/v1/notes", nil, nil); a.status != 503 || a.code != "upstream-unavailable" {
-			t.Errorf("%d %s", a.status, a.body)
-		}
+		calls.Go(func() {
+			a := w.call(http.MethodGet, "/api/v1/notes", nil, nil)
+			if a.status != 503 || a.code != "upstream-unavailable" {
+				t.Errorf("%d %s", a.status, a.body)
+			}
+		})
 	}
+	calls.Wait()
 }
 
 // silentAddress returns an address that neither accepts nor refuses connections, like that of a

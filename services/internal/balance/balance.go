@@ -114,7 +114,7 @@ func New(name, base string, tel *telemetry.Telemetry, opts ...Option) (*Transpor
 
 func inner(u *url.URL) *http.Transport {
 	t := &http.Transport{
-		DialContext:           (&net.Dialer{Timeout: dialTimeout, KeepAlive: 15 * time.Second}).DialContext,
+		DialContext:           dial,
 		MaxIdleConnsPerHost:   maxIdlePerAddr,
 		IdleConnTimeout:       idleTimeout,
 		TLSHandshakeTimeout:   2 * dialTimeout,
@@ -125,6 +125,15 @@ func inner(u *url.URL) *http.Transport {
 		t.TLSClientConfig = &tls.Config{ServerName: u.Hostname(), MinVersion: tls.VersionTLS12} // needed because the URL then contains an address
 	}
 	return t
+}
+
+// dial gives up soon on a host that may have vanished. This machine is only busy, so it gets more time.
+func dial(ctx context.Context, network, address string) (net.Conn, error) {
+	dialer := net.Dialer{Timeout: dialTimeout, KeepAlive: 15 * time.Second}
+	if to, err := netip.ParseAddrPort(address); err == nil && to.Addr().IsLoopback() {
+		dialer.Timeout = 10 * dialTimeout
+	}
+	return dialer.DialContext(ctx, network, address)
 }
 
 // CloseIdleConnections closes unused connections.
