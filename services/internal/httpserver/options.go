@@ -52,15 +52,8 @@ func WithRequestTimeout(d time.Duration) Option {
 	const toRespond = 5 * time.Second
 	return func(o *options) {
 		o.timeout = d
-		if o.write > 0 {
-			o.write = max(o.write, d+toRespond)
-		}
+		o.write = max(o.write, d+toRespond)
 	}
-}
-
-// WithoutWriteTimeout is for servers that stream.
-func WithoutWriteTimeout() Option {
-	return func(o *options) { o.read, o.write = 0, 0 }
 }
 
 // WithLongLived exempts the requests for which is returns true from the deadline, for example
