@@ -72,7 +72,7 @@ type configured struct {
 var target = testenv.Share(func(t testing.TB) *configured { //nolint:gochecknoglobals // TestMain stops it
 	c := &configured{provider: oidctest.Start(t)}
 	c.settings = &settings{of: map[string]map[string]string{}, issuer: c.provider.URL}
-	c.first = startWorld(t, func(w *world) launcher { return c.settings.around(patiently(w.inThisProcess())) })
+	c.first = startWorld(t, func(w *world) launcher { return c.settings.around(w.inThisProcess()) })
 	return c
 })
 

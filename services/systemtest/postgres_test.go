@@ -171,6 +171,7 @@ func TestAKeystrokeIsConfirmedOnlyWithItsReplicaAndSurvivesTheFailover(t *testin
 	w := startWorld(t, launchWith(func(service string) map[string]string {
 		return map[string]map[string]string{"note": {
 			"DATABASE_URL": db.Config.URL.Reveal(), "MIGRATE_DATABASE_URL": db.Config.MigrateURL.Reveal(),
+			"DATABASE_ACQUIRE_TIMEOUT": "3s", "DATABASE_LOCK_TIMEOUT": "3s", "REQUEST_TIMEOUT": "10s",
 		}}[service]
 	}))
 	ann := w.owner()

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"os/exec"
@@ -162,7 +163,7 @@ func (w *world) start(launch func(*world) launcher) error {
 	}
 	settings := w.collector.settings()
 	if launch != nil {
-		o.Launch = launch(w)
+		o.Launch = patiently(launch(w))
 	} else {
 		o.Launch = patiently(w.inThisProcess())
 		settings["FILES_URL"] = "file://" + w.filesDir()
@@ -180,11 +181,10 @@ func (w *world) inThisProcess() launcher {
 	}
 }
 
-// patiently keeps services from taking a busy machine for a database that is away.
+// patiently gives the services long timeouts, which launch may replace.
 func patiently(launch launcher) launcher {
 	return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
-		settings["DATABASE_ACQUIRE_TIMEOUT"] = timeout.String()
-		settings["DATABASE_LOCK_TIMEOUT"] = timeout.String()
+		maps.Copy(settings, testenv.LongTimeouts(timeout))
 		return launch(ctx, service, settings)
 	}
 }

@@ -33,6 +33,8 @@ type Config struct {
 	NoteHTTPURL string `env:"NOTE_HTTP_URL,required" should:"a URL such as http://note:8081"`
 	// UserRPCURL is the address of the published keys for access tokens.
 	UserRPCURL string `env:"USER_RPC_URL,required" should:"a URL such as http://user:8082"`
+	// UserTimeout limits the gateway's own calls to the user service, such as the lookup of a workspace.
+	UserTimeout time.Duration `env:"USER_RPC_TIMEOUT" envDefault:"2s"`
 
 	// WebDir is the directory of the built web app. Without it the gateway serves only the API.
 	WebDir string `env:"WEB_DIR" should:"the directory of the built web app"`
@@ -60,6 +62,7 @@ func (c *Config) Validate() error {
 	check.FailIf((c.TLSCertificate == "") != (c.TLSKey == ""), "TLS_KEY", "and TLS_CERTIFICATE do not go together", "given with the other, or not at all")
 	check.FailIf(!httpserver.IsPublicPath(c.PublicPath), "PUBLIC_PATH", "is not a possible path", "one such as /notes, and not below /api, /assets or /p")
 	check.FailIf(c.RequestTimeout <= 0, "REQUEST_TIMEOUT", "is not positive", "a duration such as 12s")
+	check.FailIf(c.UserTimeout <= 0, "USER_RPC_TIMEOUT", "is not positive", "a duration such as 2s")
 	for _, origin := range c.Live.AllowedOrigins {
 		check.FailIf(!httpserver.IsOrigin(origin), "ALLOWED_ORIGINS", "holds something that is not an origin", "a comma-separated list of origins such as https://app.example")
 	}

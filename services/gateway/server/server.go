@@ -82,7 +82,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		return nil, errors.Join(err, s.site.Close())
 	}
 	s.bus.CheckInBackground()
-	s.workspaces = tenant.New(cfg.UserHTTPURL, user, cfg.Now)
+	s.workspaces = tenant.New(cfg.UserHTTPURL, user, cfg.UserTimeout, cfg.Now)
 	s.forwarder = forward.New(ctx, s.workspaces, cfg.TrustedProxies)
 	s.listener = listen.New(s.bus, s.hub, s.quota, s.workspaces, tel)
 	s.build(map[proxy.Upstream]http.RoundTripper{proxy.User: user, proxy.Note: note})
@@ -117,7 +117,8 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 	s.issuer = &http.Client{Transport: &http.Transport{IdleConnTimeout: time.Minute}}
 	s.keys = auth.NewJWKS(strings.TrimSuffix(s.cfg.UserRPCURL, "/")+"/.well-known/jwks.json", s.issuer, s.cfg.Now)
 	s.verifier = auth.NewVerifier(s.keys, s.cfg.Now)
-	exchange, options := rpc.NewClient(rpc.Config{URL: s.cfg.UserRPCURL}, s.tel) // API tokens and links are its credentials
+	// It has no token of its own: API tokens and links are its credentials.
+	exchange, options := rpc.NewClient(rpc.Config{URL: s.cfg.UserRPCURL, Timeout: s.cfg.UserTimeout}, s.tel)
 	s.exchange = exchange
 	s.workspaces.Forwards = workspacev1connect.NewForwardServiceClient(exchange, s.cfg.UserRPCURL, options...)
 	edgeHandler := &edge.Handler{

@@ -84,7 +84,7 @@ func startWorld(t testing.TB, change ...func(*Config)) *world {
 	cfg := Config{
 		Config: program.Config{OpsAddr: "127.0.0.1:0", NATS: w.nats.Config("gateway")}, HTTPAddr: "127.0.0.1:0",
 		UserHTTPURL: w.user.srv.URL, NoteHTTPURL: w.note.srv.URL, UserRPCURL: w.user.srv.URL,
-		WebDir: appDir(t), ShutdownGrace: timeout, RequestTimeout: timeout,
+		WebDir: appDir(t), ShutdownGrace: timeout, RequestTimeout: timeout, UserTimeout: timeout,
 	}
 	cfg.Live.MaxSockets = 3000
 	for _, c := range change {

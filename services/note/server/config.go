@@ -53,8 +53,8 @@ type Config struct {
 	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
 	// TrashRetention is how long a note stays in the trash.
 	TrashRetention time.Duration `env:"TRASH_RETENTION" envDefault:"720h"`
-	// RequestTimeout replaces httpserver.RequestTimeout and the indexer's timeout. Only tests set it.
-	RequestTimeout time.Duration `env:"-"`
+	// RequestTimeout is the deadline of a request to the API. The indexer gets twice as long for a transaction.
+	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT" envDefault:"10s"`
 	// ShutdownGrace is the maximum duration of a stop.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`
 }
@@ -62,6 +62,7 @@ type Config struct {
 // Validate checks rules that the types do not express. config.Load calls it.
 func (c *Config) Validate() error {
 	check := c.Check(c.ShutdownGrace)
+	check.FailIf(c.RequestTimeout <= 0, "REQUEST_TIMEOUT", "is not positive", "a duration such as 10s")
 	check.FailIf(c.TrashRetention <= 0, "TRASH_RETENTION", "is not positive", "a duration above 0, such as 720h")
 	check.FailIf(c.FilesRetention < 0, "FILES_RETENTION", "is negative", "a duration such as 720h")
 	check.FailIf(c.UploadRate < 0, "UPLOAD_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")

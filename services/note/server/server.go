@@ -3,7 +3,6 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -138,7 +137,7 @@ func (s *Server) listen(db *postgres.DB) {
 	}, s.tel)
 	s.admission = admission.New(db)
 	s.indexer = index.NewIndexer(db, s.admission, s.tel, Extractors())
-	s.indexer.TurnTimeout = cmp.Or(s.cfg.RequestTimeout, s.indexer.TurnTimeout)
+	s.indexer.TurnTimeout = 2 * s.cfg.RequestTimeout
 	listen.RegisterSearch(s.search, s.indexer, s.webhooks(db))
 }
 
@@ -212,7 +211,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithListener(cfg.Listeners[cfg.HTTPAddr]),
-		httpserver.WithRequestTimeout(cmp.Or(cfg.RequestTimeout, httpserver.RequestTimeout)),
+		httpserver.WithRequestTimeout(cfg.RequestTimeout),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return strings.HasPrefix(r.URL.Path, rest.FilesPath) || r.URL.Path == rest.ExportPath
 		}))

@@ -66,12 +66,7 @@ func newWorkspace(t testing.TB) *world {
 		workspace: newID(), clock: servicetest.NewClock(),
 	}
 	w.heard = &heard{t: t, workspace: w.workspace, eventLog: service.heard.eventLog}
-	before := len(service.logs.String())
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Logf("the shared service's log:\n%s", service.logs.String()[before:])
-		}
-	})
+	service.logs.ShowWarningsOnFailure(t)
 	return w
 }
 

@@ -52,6 +52,7 @@ type Config struct {
 	NoteURL       string        `env:"NOTE_RPC_URL" should:"a URL such as http://note:8082"`
 	NoteToken     config.Secret `env:"NOTE_RPC_TOKEN"`
 	NoteTokenFile string        `env:"NOTE_RPC_TOKEN_FILE"`
+	NoteTimeout   time.Duration `env:"NOTE_RPC_TIMEOUT" envDefault:"2s"`
 
 	AccessTokenLife  time.Duration `env:"ACCESS_TOKEN_LIFE" envDefault:"5m"`
 	SessionLife      time.Duration `env:"SESSION_LIFE" envDefault:"720h"`
@@ -100,6 +101,8 @@ type Config struct {
 	// CheapPasswords makes hashing fast and worthless. Only tests set it: it has no setting.
 	CheapPasswords bool
 
+	// RequestTimeout is the deadline of a request to the API.
+	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT" envDefault:"10s"`
 	// ShutdownGrace is the maximum duration of a stop.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`
 }
@@ -111,6 +114,8 @@ const maxAccessTokenLife = 9 * time.Minute
 // Validate checks rules that the types do not express. config.Load calls it.
 func (c *Config) Validate() error {
 	check := c.Check(c.ShutdownGrace)
+	check.FailIf(c.RequestTimeout <= 0, "REQUEST_TIMEOUT", "is not positive", "a duration such as 10s")
+	check.FailIf(c.NoteTimeout <= 0, "NOTE_RPC_TIMEOUT", "is not positive", "a duration such as 2s")
 	const positive = "a duration above 0, such as 5m"
 	check.FailIf(c.AccessTokenLife <= 0 || c.AccessTokenLife > maxAccessTokenLife, "ACCESS_TOKEN_LIFE", "is out of range", "a duration above 0 and up to 9m")
 	check.FailIf(c.SessionLife <= 0, "SESSION_LIFE", "is not positive", positive)
@@ -138,15 +143,14 @@ func (c *Config) Validate() error {
 		check.FailIf(!reached, "JAEGER_URL", "is not a possible address", "one such as https://jaeger.example.org")
 	}
 	if c.NoteURL != "" {
-		note := c.note()
+		note := rpc.Config{URL: c.NoteURL}
 		check.FailIf(note.Validate() != nil, "NOTE_RPC_URL", "is not a URL", "one such as http://note:8082")
 	}
 	return check.Err()
 }
 
 func (c *Config) note() rpc.Config {
-	const timeout = 2 * time.Second
-	return rpc.Config{URL: c.NoteURL, Token: c.NoteToken, TokenFile: c.NoteTokenFile, Timeout: timeout}
+	return rpc.Config{URL: c.NoteURL, Token: c.NoteToken, TokenFile: c.NoteTokenFile, Timeout: c.NoteTimeout}
 }
 
 // pushServices returns nil if web push is off. It needs the note service, which knows what is unread.

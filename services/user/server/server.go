@@ -181,6 +181,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	handler := program.ConfirmWrites(api.Handler())
 	s.public = httpserver.New(name+" http", cfg.HTTPAddr, handler, s.tel, httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithListener(cfg.Listeners[cfg.HTTPAddr]),
+		httpserver.WithRequestTimeout(cfg.RequestTimeout),
 		httpserver.WithLongLived(func(r *http.Request) bool {
 			return slices.Contains([]string{rest.AuditDownloadPath, rest.ArchivePath}, r.URL.Path) || strings.HasPrefix(r.URL.Path, rest.LinkFilePath)
 		}))

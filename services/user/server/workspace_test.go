@@ -309,7 +309,7 @@ func TestWithoutTheNoteServiceOnlyTheUsageIsMissing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := startWorld(t, c)
+			w := startWorld(t, c, func(c *server.Config) { c.NoteTimeout = time.Second })
 			acme := w.apply("acme")
 			if u := w.usage(acme.GetWorkspaceId()); u.GetMembers() != 1 || u.GetAsOf() != nil {
 				t.Errorf("usage %v", u)

@@ -112,6 +112,7 @@ func (w *world) config(changes ...change) server.Config {
 		"RATE_LIMIT_ACCOUNT_PER_MINUTE": "1000000", "RATE_LIMIT_ACCOUNT_BURST": "1000000",
 		"RATE_LIMIT_RENEWAL_PER_MINUTE": "1000000", "RATE_LIMIT_RENEWAL_BURST": "1000000",
 		"PASSWORD_QUEUE": "1000", "SHUTDOWN_LINGER": "0s",
+		"REQUEST_TIMEOUT": timeout.String(), "NOTE_RPC_TIMEOUT": timeout.String(),
 	}))
 	if err != nil {
 		w.t.Fatal(err)

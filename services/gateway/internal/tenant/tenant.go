@@ -60,9 +60,8 @@ const (
 	unknownFor = 5 * time.Second
 	maxKnown   = 10_000
 	maxUnknown = 1_000
-	// maxLookups run at once. The others wait for up to half of lookupTime.
+	// maxLookups run at once. The others wait for up to half of the timeout.
 	maxLookups = 16
-	lookupTime = 2 * time.Second
 	maxAnswer  = 64 << 10
 )
 
@@ -96,11 +95,12 @@ type Directory struct {
 	// Forwards, if set before the first use, finds hosts whose workspace runs in another stack.
 	Forwards workspacev1connect.ForwardServiceClient
 
-	url    string
-	client *http.Client
-	now    func() time.Time
-	flight singleflight.Group
-	places chan struct{}
+	url     string
+	client  *http.Client
+	timeout time.Duration
+	now     func() time.Time
+	flight  singleflight.Group
+	places  chan struct{}
 
 	mu      sync.Mutex
 	known   map[string]entry
@@ -130,11 +130,12 @@ func (c change) affects(host string, w Workspace) bool {
 	return w.ID == c.id || slices.Contains(c.names, host) || slices.Contains(c.names, label)
 }
 
-// New returns a directory that asks the user service at base through transport.
-func New(base string, transport http.RoundTripper, now func() time.Time) *Directory {
+// New returns a directory that asks the user service at base through transport. timeout limits a lookup.
+func New(base string, transport http.RoundTripper, timeout time.Duration, now func() time.Time) *Directory {
 	return &Directory{
 		url:     strings.TrimSuffix(base, "/") + "/api/v1/workspace",
-		client:  &http.Client{Transport: transport, Timeout: lookupTime},
+		client:  &http.Client{Transport: transport},
+		timeout: timeout,
 		now:     now,
 		places:  make(chan struct{}, maxLookups),
 		known:   make(map[string]entry),
@@ -230,17 +231,17 @@ func (d *Directory) look(ctx context.Context, name string) (Workspace, <-chan si
 // lookup starts or joins the request for name. The caller holds d.mu, so no request has ended since it read the cache.
 func (d *Directory) lookup(ctx context.Context, name string) <-chan singleflight.Result {
 	return d.flight.DoChan(name, func() (any, error) {
-		return d.askAndKeep(context.WithoutCancel(ctx), name) // shared: a caller that leaves must not end it; it ends after lookupTime
+		return d.askAndKeep(context.WithoutCancel(ctx), name) // shared: a caller that leaves must not end it
 	})
 }
 
 func (d *Directory) askAndKeep(ctx context.Context, name string) (Workspace, error) {
-	ctx, cancel := context.WithTimeout(ctx, lookupTime)
+	ctx, cancel := context.WithTimeout(ctx, d.timeout)
 	defer cancel()
 	select {
 	case d.places <- struct{}{}:
 		defer func() { <-d.places }()
-	case <-time.After(lookupTime / 2):
+	case <-time.After(d.timeout / 2):
 		return Workspace{}, ErrUnavailable(errors.New("too many lookups at once"))
 	}
 	for {

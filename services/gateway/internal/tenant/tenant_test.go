@@ -73,11 +73,20 @@ func (u *users) set(change func()) {
 
 func start(t *testing.T) (*tenant.Directory, *users, *servicetest.Clock) {
 	t.Helper()
+	return startWith(t, servicetest.Timeout)
+}
+
+func startWith(t *testing.T, timeout time.Duration) (*tenant.Directory, *users, *servicetest.Clock) {
+	t.Helper()
 	u := &users{hosts: map[string]string{"a.localhost": "id-a", "localhost": "id-default"}}
 	c := servicetest.StoppedClock()
-	d := tenant.New("http://user:8081/", u, c.Now)
+	d := tenant.New("http://user:8081/", u, timeout, c.Now)
 	t.Cleanup(d.Close)
 	return d, u, c
+}
+
+func asking(user roundTrip) *tenant.Directory {
+	return tenant.New("http://user", user, servicetest.Timeout, time.Now)
 }
 
 func requireID(t *testing.T, d *tenant.Directory, host, want string) {
@@ -168,7 +177,7 @@ func TestAChangeIsSeenAtOnce(t *testing.T) {
 func TestThePolicyOfAWorkspaceIsKnown(t *testing.T) {
 	t.Parallel()
 	body := `{"id":"id-a","slug":"s","title":"T","signUp":"open","suspended":true,"requestsPerMinute":60}`
-	d := tenant.New("http://user", roundTrip(func(*http.Request) (*http.Response, error) { return answer(200, body), nil }), time.Now)
+	d := asking(func(*http.Request) (*http.Response, error) { return answer(200, body), nil })
 	defer d.Close()
 	if w, err := d.Find(t.Context(), "a.localhost"); err != nil || !w.Suspended || w.RequestsPerMinute != 60 {
 		t.Errorf("%+v, %v", w, err)
@@ -181,14 +190,14 @@ func beforeAndAfter(t *testing.T, before, after *http.Response) (d *tenant.Direc
 	t.Helper()
 	asked, answered = make(chan struct{}), make(chan struct{})
 	var questions atomic.Int64
-	d = tenant.New("http://user", roundTrip(func(*http.Request) (*http.Response, error) {
+	d = asking(func(*http.Request) (*http.Response, error) {
 		if questions.Add(1) > 1 {
 			return after, nil
 		}
 		close(asked)
 		<-answered
 		return before, nil
-	}), time.Now)
+	})
 	t.Cleanup(d.Close)
 	return d, asked, answered
 }
@@ -295,7 +304,7 @@ func TestARequestThatMeetsTheResponseCausesNoSecondLookup(t *testing.T) {
 
 func TestAFloodOfHostsAsksAFewAtATime(t *testing.T) {
 	t.Parallel()
-	d, u, _ := start(t)
+	d, u, _ := startWith(t, 2*time.Second)
 	hang := make(chan struct{})
 	u.set(func() { u.hang = hang })
 	var all sync.WaitGroup
@@ -341,7 +350,7 @@ func TestAnAnswerWithoutSenseIsNoAnswer(t *testing.T) {
 	for name, body := range map[string]string{"no id": `{"slug":"s"}`, "no JSON": `<html>`, "empty": ``} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			d := tenant.New("http://user", roundTrip(func(*http.Request) (*http.Response, error) { return answer(200, body), nil }), time.Now)
+			d := asking(func(*http.Request) (*http.Response, error) { return answer(200, body), nil })
 			defer d.Close()
 			if _, err := d.Find(t.Context(), "a.localhost"); errs.KindOf(err) != errs.KindUnavailable {
 				t.Errorf("%v", err)

@@ -2,7 +2,6 @@ package rpc
 
 import (
 	"context"
-	"time"
 
 	"connectrpc.com/connect"
 
@@ -36,10 +35,6 @@ func NewNoteService(cfg rpc.Config, tel *telemetry.Telemetry) *NoteService {
 
 // Usage returns the usage of a workspace.
 func (n *NoteService) Usage(ctx context.Context, id tenant.ID) (workspace.Usage, error) {
-	// for the whole call, including retries: a fast response matters more than the usage
-	const timeout = 2 * time.Second
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
 	res, err := n.usage.GetUsage(ctx, connect.NewRequest(&notev1.GetUsageRequest{WorkspaceId: string(id)}))
 	if err != nil {
 		return workspace.Usage{}, err
@@ -60,9 +55,6 @@ func (n *NoteService) Identify(ctx context.Context, id tenant.ID, identity *work
 
 // Bypass returns why row-level security does not apply to the note service, if it responds.
 func (n *NoteService) Bypass(ctx context.Context) *pg.Bypass {
-	const timeout = 2 * time.Second
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
 	res, err := n.health.GetHealth(ctx, connect.NewRequest(&workspacev1.GetHealthRequest{}))
 	if err == nil && res.Msg.GetBypass() != nil {
 		return &pg.Bypass{Cause: res.Msg.GetBypass().GetCause(), Cure: res.Msg.GetBypass().GetCure()}
