@@ -3,12 +3,15 @@ package released
 import (
 	"bytes"
 	"context"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/jackc/pgx/v5"
 
 	project "noteworks.dev"
 	"noteworks.dev/services/noteworks/cli"
@@ -17,7 +20,7 @@ import (
 )
 
 // timeout is the time limit of each wait.
-const timeout = time.Minute
+const timeout = 4 * time.Minute
 
 // keys are the credentials in a release's data.
 type keys struct {
@@ -39,6 +42,7 @@ func TestDataOfAReleaseOpensWholeAndASecondStartChangesNothing(t *testing.T) {
 		m := machineAt(t, release)
 		m.unpack()
 		m.start()
+		m.awaitIndex()
 		first := answers(t, m.stack.URL(), m.keys, m.answered())
 		m.stop()
 		m.start()
@@ -90,6 +94,7 @@ type machine struct {
 	keys          keys
 	behind        time.Duration // how far its clock is behind
 	stack         *noteworks.Server
+	notesURL      string // of the note service's database
 }
 
 func machineAt(t *testing.T, release string) *machine {
@@ -122,12 +127,39 @@ func (m *machine) start() {
 	m.t.Helper()
 	m.stack = noteworks.New(noteworks.Options{
 		Data: m.data, Web: webDir(m.t), Workspaces: []noteworks.Workspace{{Slug: "default", Title: "Noteworks"}},
-		Now: func() time.Time { return time.Now().Add(-m.behind) },
+		Now: func() time.Time { return time.Now().Add(-m.behind) }, Launch: m.launch,
 	}, quiet, m.t.Output(), m.t.Output())
 	ctx, cancel := context.WithTimeout(m.t.Context(), timeout)
 	defer cancel()
 	must(m.t, m.stack.Start(ctx))
 	m.t.Cleanup(m.stop)
+}
+
+func (m *machine) launch(
+	ctx context.Context, service string, settings map[string]string,
+) (func(context.Context) error, error) {
+	maps.Copy(settings, testenv.LongTimeouts(timeout))
+	if service == "note" {
+		m.notesURL = settings["DATABASE_URL"]
+	}
+	return m.stack.LaunchInProcess(ctx, service, settings)
+}
+
+// awaitIndex waits until the notes are indexed by today's rules, which adds fields to some answers.
+func (m *machine) awaitIndex() {
+	m.t.Helper()
+	conn, err := pgx.Connect(m.t.Context(), m.notesURL)
+	must(m.t, err)
+	defer func() { _ = conn.Close(m.t.Context()) }()
+	_, err = conn.Exec(m.t.Context(), "set noteworks.sweep = on; set noteworks.jobs = on")
+	must(m.t, err)
+	eventually(m.t, func() (complaint string) {
+		must(m.t, conn.QueryRow(m.t.Context(), `select coalesce(
+			(select 'a job waits: ' || kind from river_job
+				where kind like 'reindex%' and finalized_at is null and scheduled_at <= now() limit 1),
+			(select 'a note waits: ' || note_id from note_search_queue limit 1), '')`).Scan(&complaint))
+		return complaint
+	})
 }
 
 // quiet is an environment in which only warnings and errors are logged, and webhooks reach this machine.
