@@ -9,8 +9,15 @@ const maxKnown = 5_000
 export function decodeHTMLStrict(entity: string): string {
   let text = known.get(entity)
   if (text === undefined && known.size < maxKnown) {
-    text = document.createRange().createContextualFragment(entity).textContent
+    text = decodeByBrowser(entity)
     known.set(entity, text)
+    if (known.size === maxKnown) queueMicrotask(() => known.clear()) // the next text starts afresh
   }
   return text ?? entity
+}
+
+/** A browser also decodes the beginning of a name, such as `&not` in `&notit;`. Markdown does not. */
+function decodeByBrowser(entity: string): string {
+  const text = document.createRange().createContextualFragment(entity).textContent
+  return text.length > 1 && text.endsWith(';') ? entity : text
 }
