@@ -386,7 +386,7 @@ func TestTheDeadlineShrinksOnItsWay(t *testing.T) {
 		}
 		seen <- time.Until(end)
 		return &notev1.Usage{}, nil
-	}))
+	}), func(c *server.Config) { c.NoteTimeout = 2 * time.Second })
 	acme := w.apply("acme")
 	for len(seen) > 0 { // those from applying
 		<-seen
