@@ -170,6 +170,25 @@ func TestAWrongCountIsCorrected(t *testing.T) {
 	g.requireCounted()
 }
 
+// The job that clears a deleted workspace does not count, and may have passed the table of counts.
+func TestADeletedWorkspaceIsNotRecounted(t *testing.T) {
+	t.Parallel()
+	g := startWorld(t).governed()
+	g.applies(nil)
+	g.person("Ann").writes("1", "12345")
+	servicetest.Stop(t, g.srv)
+	g.db.Exec(t, "update workspaces set deleted = true")
+	g.db.Exec(t, "delete from note_usage")
+
+	meter := usage.Meter{DB: g.database()}
+	if _, err := meter.Recount(t.Context(), note.WorkspaceID(g.workspace)); err != nil {
+		t.Fatal(err)
+	}
+	if rows := g.db.Count(t, "select count(*) from note_usage"); rows != 0 {
+		t.Errorf("the workspace has %d rows again", rows)
+	}
+}
+
 // Concurrent writes during a correction are neither lost nor counted twice, and two concurrent
 // corrections count once.
 func TestACountIsCorrectedDuringWrites(t *testing.T) {

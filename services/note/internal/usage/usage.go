@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -124,10 +125,19 @@ func (s Meter) Recount(ctx context.Context, workspace note.WorkspaceID) (note.Us
 		if err != nil || off == (note.Usage{}) {
 			return err
 		}
-		off, err = Correct(tx, workspace)
+		off, err = correctUnlessDeleted(tx, workspace)
 		return err
 	})
 	return off, err
+}
+
+// correctUnlessDeleted makes a deletion wait, whose job would miss the rows that a correction adds.
+func correctUnlessDeleted(tx *gorm.DB, workspace note.WorkspaceID) (note.Usage, error) {
+	w, err := directory.ThisWorkspace(tx.Clauses(clause.Locking{Strength: clause.LockingStrengthShare}))
+	if err != nil || w.Deleted {
+		return note.Usage{}, err
+	}
+	return Correct(tx, workspace)
 }
 
 // Correct adds the difference under a lock, so that two replicas do not both add it.
