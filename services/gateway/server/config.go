@@ -62,7 +62,7 @@ func (c *Config) Validate() error {
 	check.FailIf((c.TLSCertificate == "") != (c.TLSKey == ""), "TLS_KEY", "and TLS_CERTIFICATE do not go together", "given with the other, or not at all")
 	check.FailIf(!httpserver.IsPublicPath(c.PublicPath), "PUBLIC_PATH", "is not a possible path", "one such as /notes, and not below /api, /assets or /p")
 	check.FailIf(c.RequestTimeout <= 0, "REQUEST_TIMEOUT", "is not positive", "a duration such as 12s")
-	check.FailIf(c.UserTimeout <= 0, "USER_RPC_TIMEOUT", "is not positive", "a duration such as 2s")
+	check.FailIf(c.UserTimeout < 0, "USER_RPC_TIMEOUT", "is negative", "a duration such as 2s")
 	for _, origin := range c.Live.AllowedOrigins {
 		check.FailIf(!httpserver.IsOrigin(origin), "ALLOWED_ORIGINS", "holds something that is not an origin", "a comma-separated list of origins such as https://app.example")
 	}

@@ -74,6 +74,14 @@ func paths(t *testing.T, file string) []string {
 	return all
 }
 
+func TestAConfigWithoutUserTimeoutHasTheDefault(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, func(c *Config) { c.UserTimeout = 0 })
+	servicetest.Eventually(t, "an answer", func() bool {
+		return w.call(http.MethodGet, "/api/v1/notes", nil, nil).status == http.StatusOK
+	})
+}
+
 func TestPathsThatLeadNowhere(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

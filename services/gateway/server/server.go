@@ -3,6 +3,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -65,6 +66,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
+	cfg.UserTimeout = cmp.Or(cfg.UserTimeout, rpc.DefaultTimeout)
 	s := &Server{cfg: cfg, tel: tel, hub: live.NewHub(live.Limits{}, cfg.Now), quota: quota.New(cfg.Now), waiting: program.NewWaiting(tel.Log)}
 	user, err := s.upstream("user", cfg.UserHTTPURL)
 	if err != nil {

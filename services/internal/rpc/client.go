@@ -22,7 +22,8 @@ import (
 )
 
 const (
-	defaultTimeout = 2 * time.Second
+	// DefaultTimeout limits a call if Config.Timeout is 0.
+	DefaultTimeout = 2 * time.Second
 	maxTries       = 3
 	// The pause before the second attempt is random, up to firstPause, and before the third up to
 	// twice that. The delay that the server asked for is added. Randomness keeps many callers from
@@ -62,7 +63,7 @@ func (c *Config) Validate() error {
 // breaker, but sends no token. If Validate rejects the URL, every call returns that error.
 func NewClient(cfg Config, tel *telemetry.Telemetry, opts ...balance.Option) (*http.Client, []connect.ClientOption) {
 	if cfg.Timeout <= 0 {
-		cfg.Timeout = defaultTimeout
+		cfg.Timeout = DefaultTimeout
 	}
 	through, mayRepeat := newTransport(cfg, tel, opts)
 	client := &http.Client{

@@ -62,7 +62,7 @@ type Config struct {
 // Validate checks rules that the types do not express. config.Load calls it.
 func (c *Config) Validate() error {
 	check := c.Check(c.ShutdownGrace)
-	check.FailIf(c.RequestTimeout <= 0, "REQUEST_TIMEOUT", "is not positive", "a duration such as 10s")
+	check.FailIf(c.RequestTimeout < 0, "REQUEST_TIMEOUT", "is negative", "a duration such as 10s")
 	check.FailIf(c.TrashRetention <= 0, "TRASH_RETENTION", "is not positive", "a duration above 0, such as 720h")
 	check.FailIf(c.FilesRetention < 0, "FILES_RETENTION", "is negative", "a duration such as 720h")
 	check.FailIf(c.UploadRate < 0, "UPLOAD_MB_PER_SECOND", "is negative", "a whole number such as 20, or 0 for no limit")

@@ -3,6 +3,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -98,6 +99,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
+	cfg.RequestTimeout = cmp.Or(cfg.RequestTimeout, httpserver.RequestTimeout)
 	callers, err := kitrpc.NewCallers(cfg.Callers, cfg.Now)
 	if err != nil {
 		return nil, err

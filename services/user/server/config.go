@@ -114,8 +114,8 @@ const maxAccessTokenLife = 9 * time.Minute
 // Validate checks rules that the types do not express. config.Load calls it.
 func (c *Config) Validate() error {
 	check := c.Check(c.ShutdownGrace)
-	check.FailIf(c.RequestTimeout <= 0, "REQUEST_TIMEOUT", "is not positive", "a duration such as 10s")
-	check.FailIf(c.NoteTimeout <= 0, "NOTE_RPC_TIMEOUT", "is not positive", "a duration such as 2s")
+	check.FailIf(c.RequestTimeout < 0, "REQUEST_TIMEOUT", "is negative", "a duration such as 10s")
+	check.FailIf(c.NoteTimeout < 0, "NOTE_RPC_TIMEOUT", "is negative", "a duration such as 2s")
 	const positive = "a duration above 0, such as 5m"
 	check.FailIf(c.AccessTokenLife <= 0 || c.AccessTokenLife > maxAccessTokenLife, "ACCESS_TOKEN_LIFE", "is out of range", "a duration above 0 and up to 9m")
 	check.FailIf(c.SessionLife <= 0, "SESSION_LIFE", "is not positive", positive)

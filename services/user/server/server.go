@@ -3,6 +3,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -97,6 +98,7 @@ func Migrations() []fs.FS {
 // New assembles the service. It contacts nothing, so the database and NATS may be down.
 func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, error) {
 	cfg.Now = precise(cfg.Now)
+	cfg.RequestTimeout = cmp.Or(cfg.RequestTimeout, httpserver.RequestTimeout)
 	callers, err := kitrpc.NewCallers(cfg.Callers, cfg.Now)
 	if err != nil {
 		return nil, err
