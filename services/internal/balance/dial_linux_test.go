@@ -1,6 +1,7 @@
 package balance_test
 
 import (
+	"errors"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -42,8 +43,9 @@ func listenWithAFullQueue(t *testing.T, address string) net.Listener {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_ = raw.Control(func(fd uintptr) { err = syscall.Listen(int(fd), 0) })
-	if err != nil {
+	var listenErr error
+	err = raw.Control(func(fd uintptr) { listenErr = syscall.Listen(int(fd), 0) })
+	if err := errors.Join(err, listenErr); err != nil {
 		t.Fatal(err)
 	}
 	first, err := net.Dial("tcp", address)
