@@ -187,14 +187,14 @@ func TestWithItsOwnRightsTheOperatorMakesAWorkspaceKeepsItAndLetsItGo(t *testing
 	// Watching, not polling, finds manual changes.
 	w.must(w.Client.Delete(t.Context(), route))
 	again := until(w, &gatewayv1.HTTPRouteList{}, "another route", func(_ watch.EventType, seen *gatewayv1.HTTPRoute) bool { return seen.UID != route.UID })
+	w.untilCondition(ws, v1alpha1.ConditionReady, condition.ReasonRoutePending) // so that Ready is about the new route
 	w.accept(again)
 	w.untilCondition(ws, v1alpha1.ConditionReady, condition.ReasonReady)
 
 	// A change of the spec reaches the user service.
-	have := &v1alpha1.NoteWorkspace{}
-	w.must(w.Client.Get(t.Context(), client.ObjectKeyFromObject(ws), have))
-	have.Spec.Suspended = true
-	w.must(w.Client.Update(t.Context(), have))
+	suspended := ws.DeepCopy()
+	suspended.Spec.Suspended = true
+	w.must(w.Client.Patch(t.Context(), suspended, client.MergeFrom(ws)))
 	w.untilCondition(ws, v1alpha1.ConditionReady, condition.ReasonSuspended)
 
 	// Without changes nothing is written, also after a restart.

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -202,10 +203,14 @@ func (s *stack) kill(ctx context.Context, chart string) ([]string, error) {
 // previous number.
 func (s *stack) scale(ctx context.Context, chart string, replicas int32) (had int32, err error) {
 	name := s.name(chart)
+	// It has no resource version, so it does not conflict with a controller that writes the status.
+	wanted := &autoscalingv1.Scale{
+		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: name},
+		Spec:       autoscalingv1.ScaleSpec{Replicas: replicas},
+	}
 	if scale, err := s.kube.AppsV1().StatefulSets(s.namespace).GetScale(ctx, name, metav1.GetOptions{}); err == nil {
-		had, scale.Spec.Replicas = scale.Spec.Replicas, replicas
-		_, err = s.kube.AppsV1().StatefulSets(s.namespace).UpdateScale(ctx, name, scale, metav1.UpdateOptions{})
-		return had, err
+		_, err = s.kube.AppsV1().StatefulSets(s.namespace).UpdateScale(ctx, name, wanted, metav1.UpdateOptions{})
+		return scale.Spec.Replicas, err
 	} else if !apierrors.IsNotFound(err) {
 		return 0, err
 	}
@@ -213,9 +218,8 @@ func (s *stack) scale(ctx context.Context, chart string, replicas int32) (had in
 	if err != nil {
 		return 0, err
 	}
-	had, scale.Spec.Replicas = scale.Spec.Replicas, replicas
-	_, err = s.kube.AppsV1().Deployments(s.namespace).UpdateScale(ctx, name, scale, metav1.UpdateOptions{})
-	return had, err
+	_, err = s.kube.AppsV1().Deployments(s.namespace).UpdateScale(ctx, name, wanted, metav1.UpdateOptions{})
+	return scale.Spec.Replicas, err
 }
 
 // away scales a chart to zero and waits until its pods are deleted. back restores the previous
