@@ -32,7 +32,8 @@ func (w *world) pauseIndexing(of ...*person) (resume func()) {
 }
 
 func (w *world) newIndexer() *index.Indexer {
-	return index.NewIndexer(w.database(), admission.New(w.database()), telemetry.Discard(), server.Extractors())
+	memory := admission.New(w.database())
+	return index.NewIndexer(w.database(), memory, telemetry.Discard(), server.Extractors(), timeout)
 }
 
 // turnsBefore counts the transactions that have written documents before that of a note.

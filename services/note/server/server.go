@@ -138,8 +138,7 @@ func (s *Server) listen(db *postgres.DB) {
 		Idempotent: true, // handlers only mark notes, so repeating them is safe
 	}, s.tel)
 	s.admission = admission.New(db)
-	s.indexer = index.NewIndexer(db, s.admission, s.tel, Extractors())
-	s.indexer.TurnTimeout = 2 * s.cfg.RequestTimeout
+	s.indexer = index.NewIndexer(db, s.admission, s.tel, Extractors(), 2*s.cfg.RequestTimeout)
 	listen.RegisterSearch(s.search, s.indexer, s.webhooks(db))
 }
 

@@ -25,7 +25,6 @@ const (
 	pollInterval = 2 * time.Second
 	// failurePause follows a turn that failed, or whose workspace another replica was indexing.
 	failurePause = 100 * time.Millisecond
-	turnTimeout  = 20 * time.Second
 )
 
 // Indexer indexes the marked notes from Start to Stop, in one transaction at a time. Workspaces take
@@ -34,20 +33,22 @@ const (
 type Indexer struct {
 	*background.Work
 	Extractors
-	// TurnTimeout ends a turn whose database has vanished without closing the connection.
-	TurnTimeout time.Duration
 
 	db     *postgres.DB
 	memory *admission.Controller
 	tel    *telemetry.Telemetry
 	log    *slog.Logger
 	marked chan struct{}
+	// turnTimeout ends a turn whose database has vanished without closing the connection.
+	turnTimeout time.Duration
 }
 
 // NewIndexer returns an indexer. It contacts nothing before Start.
-func NewIndexer(db *postgres.DB, memory *admission.Controller, tel *telemetry.Telemetry, all Extractors) *Indexer {
+func NewIndexer(
+	db *postgres.DB, memory *admission.Controller, tel *telemetry.Telemetry, all Extractors, turnTimeout time.Duration,
+) *Indexer {
 	x := &Indexer{
-		Extractors: all, TurnTimeout: turnTimeout, db: db, memory: memory, tel: tel,
+		Extractors: all, turnTimeout: turnTimeout, db: db, memory: memory, tel: tel,
 		log: tel.Log.With(telemetry.Component("indexer")), marked: make(chan struct{}, 1),
 	}
 	x.Work = background.New(x.run)
@@ -91,7 +92,7 @@ func (x *Indexer) run(ctx context.Context) {
 
 // advance runs the next turn of a rotation, and returns the pause before the one after it.
 func (x *Indexer) advance(ctx context.Context, r *rotation) time.Duration {
-	limited, cancel := context.WithTimeout(ctx, x.TurnTimeout)
+	limited, cancel := context.WithTimeout(ctx, x.turnTimeout)
 	defer cancel()
 	workspace, err := x.nextWorkspace(limited, r)
 	if err != nil {
@@ -156,7 +157,7 @@ func (x *Indexer) postpone(ctx context.Context, t turn, cause error) error {
 	if pg.IsBlocked(cause) || pg.IsUnavailable(cause) {
 		maxDelay = pollInterval
 	}
-	ctx, cancel := context.WithTimeout(ctx, x.TurnTimeout)
+	ctx, cancel := context.WithTimeout(ctx, x.turnTimeout)
 	defer cancel()
 	return x.db.In(ctx, t.workspace, func(tx *gorm.DB) error {
 		_, err := postgres.Exec(tx, postponeMarks,
