@@ -13,7 +13,7 @@ type Option func(*options)
 type options struct {
 	maxBody     int64
 	timeout     time.Duration
-	read, write time.Duration
+	write       time.Duration
 	h2c         bool
 	longLived   func(*http.Request) bool
 	streams     func(*http.Request) bool
@@ -27,7 +27,6 @@ func defaults() options {
 	return options{
 		maxBody:   MaxBody,
 		timeout:   RequestTimeout,
-		read:      readTimeout,
 		write:     writeTimeout,
 		longLived: func(*http.Request) bool { return false },
 		streams:   func(*http.Request) bool { return false },

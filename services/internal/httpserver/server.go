@@ -90,7 +90,7 @@ func New(name, addr string, h http.Handler, tel *telemetry.Telemetry, opts ...Op
 		Handler:           s.askToClose(guard(h, tel, set)),
 		ConnState:         s.count,
 		ReadHeaderTimeout: readHeaderTimeout,
-		ReadTimeout:       set.read,
+		ReadTimeout:       readTimeout,
 		WriteTimeout:      set.write,
 		IdleTimeout:       idleTimeout,
 		MaxHeaderBytes:    maxHeader + 8<<10, // above it, net/http answers with a bare 431; guard answers with a problem before that
