@@ -167,6 +167,12 @@ func TestACommitThatHangsWithTheLimitOfNotesStopsNoEdit(t *testing.T) {
 	(<-again).Want(http.StatusCreated) // it would have failed before the edit, if that had waited for it
 }
 
+func TestARequestEndsAfterTheConfiguredTimeout(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, func(c *server.Config) { c.RequestTimeout = time.Nanosecond })
+	w.person("Ann").do("GET", notes, nil).Problem(http.StatusGatewayTimeout, "timeout")
+}
+
 func TestTheStorageLimit(t *testing.T) {
 	t.Parallel()
 	g := startWorld(t).governed()

@@ -373,6 +373,12 @@ func TestTheDirectoryKnowsPeopleOfItsWorkspace(t *testing.T) {
 
 func second[T any](_ T, err error) error { return err }
 
+func TestARequestEndsAfterTheConfiguredTimeout(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, func(c *server.Config) { c.RequestTimeout = time.Nanosecond })
+	w.browser(w.slug).login(ownerEmail(w.slug), password).Problem(http.StatusGatewayTimeout, "timeout")
+}
+
 // TestTheDeadlineShrinksOnItsWay from the operator to the user service and then to the note
 // service.
 func TestTheDeadlineShrinksOnItsWay(t *testing.T) {
