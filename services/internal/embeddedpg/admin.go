@@ -19,11 +19,13 @@ func (s *Server) AdminURL() string { return s.URL("postgres", superuser, s.passw
 // URL returns a role's connection string for a database of this server. It does not change after
 // Kill and Restart.
 func (s *Server) URL(database, role, password string) string {
+	// The server is on this machine: if it is slow to answer, it is busy, and there is no other host to try.
+	query := url.Values{"host": {s.socket}, "sslmode": {"disable"}, "connect_timeout": {"60"}}
 	u := url.URL{
 		Scheme:   "postgres",
 		User:     url.UserPassword(role, password),
 		Path:     "/" + database,
-		RawQuery: url.Values{"host": {s.socket}, "sslmode": {"disable"}}.Encode(),
+		RawQuery: query.Encode(),
 	}
 	return u.String()
 }

@@ -39,6 +39,14 @@ func TestDataSurvivesAKill(t *testing.T) {
 	}
 }
 
+func TestABusyServerGetsAMinuteToAcceptAConnection(t *testing.T) {
+	t.Parallel()
+	conn := connect(t, start(t, dataDir(t)).AdminURL())
+	if got := conn.Config().ConnectTimeout; got != time.Minute {
+		t.Errorf("the connect timeout is %v", got)
+	}
+}
+
 // The other tests use conda-forge's build where micromamba is installed.
 func TestTheServerFromNpmStarts(t *testing.T) {
 	t.Parallel()

@@ -43,7 +43,8 @@ func NewReplicated(t testing.TB, migrations ...fs.FS) *Replicated {
 	w.Exec(t, "select pg_reload_conf()")
 	w.Await(t, "select count(*) from pg_stat_replication where sync_state = 'sync' and replay_lsn = sent_lsn", 1)
 
-	both := strings.NewReplacer("host=", "host="+url.QueryEscape(standby.SocketDir()+","))
+	// With two hosts, one that hangs has to be given up as soon as in production.
+	both := strings.NewReplacer("host=", "host="+url.QueryEscape(standby.SocketDir()+","), "connect_timeout=60&", "")
 	w.Config.URL = config.Secret(both.Replace(w.Config.URL.Reveal()))
 	w.Config.MigrateURL = config.Secret(both.Replace(w.Config.MigrateURL.Reveal()))
 	database := w.Superuser.Config().ConnConfig.Database
