@@ -37,10 +37,11 @@ func Exec(tx *gorm.DB, statement string, args ...any) (int64, error) {
 	return res.RowsAffected()
 }
 
-// Waiting runs statements that may wait longer for a lock than others do.
+// Waiting runs statements that may wait longer for a lock than others do. A longer DATABASE_LOCK_TIMEOUT stays.
 func Waiting(tx *gorm.DB, timeout time.Duration, run func() error) error {
 	usual, _, err := Row(tx, func(s Scanner) (was string, err error) { return was, s.Scan(&was, new(string)) },
-		`select current_setting('lock_timeout'), set_config('lock_timeout', $1, true)`, strconv.FormatInt(timeout.Milliseconds(), 10))
+		`select was, set_config('lock_timeout', case when was::interval > $1::text::interval then was else $1 end, true)
+from current_setting('lock_timeout') was`, strconv.FormatInt(timeout.Milliseconds(), 10)+"ms")
 	if err != nil {
 		return err
 	}
