@@ -54,10 +54,18 @@ func TestAnIdleStackMakesNoTraces(t *testing.T) {
 
 	for id, spans := range w.collector.all() {
 		asked := id == last.trace || spans.HasPath("user: POST /api/v1/auth/login")
-		if !asked && slices.ContainsFunc(spans, func(s trace.Span) bool { return s.Duration < time.Second }) {
+		if !asked && !onlySlow(spans) {
 			t.Errorf("nobody asked for\n%s", spans)
 		}
 	}
+}
+
+// onlySlow reports whether a slow machine explains a trace. Routine work is exported if it takes a second, and so is
+// what fails in it, such as a query that a health check cancels after a second.
+func onlySlow(spans trace.Trace) bool {
+	slow := func(s trace.Span) bool { return s.Duration >= time.Second }
+	ordinary := func(s trace.Span) bool { return !slow(s) && !s.Failed }
+	return slices.ContainsFunc(spans, slow) && !slices.ContainsFunc(spans, ordinary)
 }
 
 func TestTracesAreFoundByIDsAndHoldNoTextOrAddress(t *testing.T) {

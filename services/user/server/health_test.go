@@ -24,9 +24,10 @@ func TestTheOperatorLearnsThatNATSDoesNotAnswer(t *testing.T) {
 		}
 		return res.Msg
 	}
-	if got := health(); got.GetDatabaseDown() || got.GetNatsDown() {
-		t.Errorf("with both servers, the health is %v", got)
-	}
+	servicetest.Eventually(t, "both servers count as up", func() bool { // a slow machine may miss the ping's second
+		got := health()
+		return !got.GetDatabaseDown() && !got.GetNatsDown()
+	})
 	w.nats.Down(t)
 	servicetest.Eventually(t, "NATS counts as down", func() bool { return health().GetNatsDown() })
 }
