@@ -1,6 +1,7 @@
 package systemtest
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
@@ -198,9 +199,16 @@ func TestNewsComesThroughAProxyThatPassesNoWebSockets(t *testing.T) {
 	at := asks("").Frames[0].Cursor
 	_, err := ann.Create(w.ctx(), "Plan", "text")
 	w.must(err)
-	if got := asks(at).Frames; got[len(got)-1].Event != "note.v1.NoteCreated" {
-		t.Errorf("got %+v", got)
-	}
+	// Other events, such as the tasks of the welcome note, may come before or after it.
+	servicetest.Eventually(t, "news of the note", func() bool {
+		for _, frame := range asks(at).Frames {
+			if frame.Event == "note.v1.NoteCreated" {
+				return true
+			}
+			at = cmp.Or(frame.Cursor, at)
+		}
+		return false
+	})
 }
 
 func TestPeopleSignInThroughAProxyThatSendsItsOwnHost(t *testing.T) {
