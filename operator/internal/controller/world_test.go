@@ -77,6 +77,10 @@ func (w *world) start(routeKind string) *controller.Reconciler {
 	w.Helper()
 	direct, err := client.NewWithWatch(w.Config, client.Options{Scheme: w.Client.Scheme()})
 	w.must(err)
+	return w.startOn(direct, w.platform.URL, routeKind)
+}
+
+func (w *world) startOn(direct client.WithWatch, platformURL, routeKind string) *controller.Reconciler {
 	api := interceptor.NewClient(direct, w.faults.funcs())
 	tracers := sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(w.spans))
 	now := func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load())) }
@@ -85,8 +89,8 @@ func (w *world) start(routeKind string) *controller.Reconciler {
 		Client: api, Live: api, Registry: registry.NewClient(&w.faults, tokens, tracers), Stacks: w.stacks, Transfers: w.transfers, Events: w.events,
 		Tracer: tracers.Tracer("test"), Log: slog.New(slog.NewTextHandler(w.Output(), nil)), Now: now,
 		Config: controller.Config{
-			Platform:          registry.Stack{URL: w.platform.URL, Audience: "noteworks-user"},
-			PlatformNotes:     registry.Stack{URL: w.platform.URL, Audience: "noteworks-user"},
+			Platform:          registry.Stack{URL: platformURL, Audience: "noteworks-user"},
+			PlatformNotes:     registry.Stack{URL: platformURL, Audience: "noteworks-user"},
 			PlatformNamespace: w.releasedIn, PlatformRelease: "noteworks", Operator: w.releasedIn + "/operator", Namespace: w.releasedIn,
 			BaseDomain: "notes.example.org", Scheme: "https", Backups: true, UsageInterval: time.Minute, DeletionTimeout: 10 * time.Minute,
 			Route: route.Config{Kind: routeKind, ParentRefs: []gatewayv1.ParentReference{{Name: "public"}}},
