@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"noteworks.dev/services/internal/config"
@@ -43,14 +42,24 @@ func NewReplicated(t testing.TB, migrations ...fs.FS) *Replicated {
 	w.Exec(t, "select pg_reload_conf()")
 	w.Await(t, "select count(*) from pg_stat_replication where sync_state = 'sync' and replay_lsn = sent_lsn", 1)
 
-	// With two hosts, one that hangs has to be given up as soon as in production.
-	both := strings.NewReplacer("host=", "host="+url.QueryEscape(standby.SocketDir()+","), "connect_timeout=60&", "")
-	w.Config.URL = config.Secret(both.Replace(w.Config.URL.Reveal()))
-	w.Config.MigrateURL = config.Secret(both.Replace(w.Config.MigrateURL.Reveal()))
+	w.Config.URL = withFirstHost(t, w.Config.URL, standby.SocketDir())
+	w.Config.MigrateURL = withFirstHost(t, w.Config.MigrateURL, standby.SocketDir())
 	database := w.Superuser.Config().ConnConfig.Database
 	superuser := openPool(t, (&cluster{adminURL: standby.AdminURL()}).superuserURL(database))
 	t.Cleanup(superuser.Close)
 	return &Replicated{World: w, Standby: &World{Server: standby, Superuser: superuser}}
+}
+
+// withFirstHost returns the URL with another host before its own.
+func withFirstHost(t testing.TB, databaseURL config.Secret, host string) config.Secret {
+	t.Helper()
+	u, err := url.Parse(databaseURL.Reveal())
+	must(t, err)
+	query := u.Query()
+	query.Set("host", host+","+query.Get("host"))
+	query.Del("connect_timeout") // a host that hangs has to be given up as soon as in production
+	u.RawQuery = query.Encode()
+	return config.Secret(u.String())
 }
 
 // Promote makes the standby a primary, and returns when it takes writes.
