@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -228,7 +229,8 @@ func TestATurnDoesNotReadTheBacklogAlsoWithPlansForAnEmptyQueue(t *testing.T) {
 
 func TestALockedIndexShowsInSearchesAndMetricsAndCatchesUp(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	// A mark counts as failing after three turns, each of which waits this long for the lock.
+	w := startWorld(t, func(c *server.Config) { c.Database.LockTimeout = 200 * time.Millisecond })
 	ann := w.person("Ann")
 	release := w.locks("lock table note_search in exclusive mode")
 	n := ann.writes("Plan", "")
