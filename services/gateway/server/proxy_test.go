@@ -3,10 +3,8 @@ package server
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/netip"
 	"os"
@@ -15,7 +13,6 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -344,7 +341,8 @@ func TestAServiceThatIsAwayIsA503AtOnce(t *testing.T) {
 
 func TestAServiceWhoseMachineIsSilentIsA503(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, func(c *Config) { c.NoteHTTPURL = "http://" + silentAddress(t) })
+	silent := servicetest.ListenWithAFullQueue(t, "127.0.0.1:0")
+	w := startWorld(t, func(c *Config) { c.NoteHTTPURL = "http://" + silent.Addr().String() })
 	var calls sync.WaitGroup
 	for range 3 {
 		calls.Go(func() {
@@ -355,32 +353,6 @@ func TestAServiceWhoseMachineIsSilentIsA503(t *testing.T) {
 		})
 	}
 	calls.Wait()
-}
-
-// silentAddress returns an address that neither accepts nor refuses connections, like that of a
-// machine that has lost its power: its queue for new connections is full.
-func silentAddress(t *testing.T) string {
-	t.Helper()
-	fd, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = syscall.Close(fd) })
-	if err := errors.Join(syscall.Bind(fd, &syscall.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}}), syscall.Listen(fd, 0)); err != nil {
-		t.Fatal(err)
-	}
-	name, err := syscall.Getsockname(fd)
-	if err != nil {
-		t.Fatal(err)
-	}
-	addr := fmt.Sprintf("127.0.0.1:%d", name.(*syscall.SockaddrInet4).Port)
-	for {
-		conn, err := net.DialTimeout("tcp", addr, 200*time.Millisecond)
-		if err != nil {
-			return addr
-		}
-		t.Cleanup(func() { _ = conn.Close() })
-	}
 }
 
 func TestAServiceThatHangsIsA504(t *testing.T) {
