@@ -25,6 +25,7 @@ import (
 	noteworks "noteworks.dev"
 	"noteworks.dev/test/client"
 	"noteworks.dev/test/e2e/forward"
+	"noteworks.dev/test/proxy"
 )
 
 // release is the name of the suite's Helm releases.
@@ -43,7 +44,7 @@ type stack struct {
 	end       context.CancelFunc
 
 	mu       sync.Mutex
-	listener map[string]*forward.Listener // by "service port"
+	listener map[string]*proxy.Proxy // by "service port"
 
 	installed time.Duration // what `helm install --wait` took
 }
@@ -111,7 +112,10 @@ func newStack() (*stack, error) {
 		return nil, err
 	}
 	ctx, end := context.WithCancel(context.Background())
-	s := &stack{cluster: c, namespace: "noteworks-e2e-" + strings.ToLower(rand.Text()[:6]), ctx: ctx, end: end, listener: map[string]*forward.Listener{}}
+	s := &stack{
+		cluster: c, namespace: "noteworks-e2e-" + strings.ToLower(rand.Text()[:6]), ctx: ctx, end: end,
+		listener: map[string]*proxy.Proxy{},
+	}
 	_, err = c.kube.CoreV1().Namespaces().Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.namespace, Labels: map[string]string{
 		"pod-security.kubernetes.io/enforce": "restricted", "pod-security.kubernetes.io/enforce-version": "latest",
 	}}}, metav1.CreateOptions{})

@@ -2,11 +2,13 @@ package local
 
 import (
 	"context"
-	"io"
+	"errors"
 	"net"
 	"slices"
 	"sync"
 	"time"
+
+	"noteworks.dev/test/proxy"
 )
 
 const (
@@ -22,7 +24,7 @@ type Endpoints struct {
 	// Addr is the address it listens on.
 	Addr string
 
-	listener net.Listener
+	proxy    *proxy.Proxy
 	stop     context.CancelFunc
 	replicas []replica
 
@@ -33,15 +35,15 @@ type Endpoints struct {
 
 type replica struct{ addr, readyz string }
 
-func serveEndpoints(addr string, replicas []replica) (*Endpoints, error) {
-	l, err := net.Listen("tcp", addr)
+func serveEndpoints(replicas []replica) (*Endpoints, error) {
+	e := &Endpoints{replicas: replicas}
+	p, err := proxy.Listen(e.dial)
 	if err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	e := &Endpoints{Addr: l.Addr().String(), listener: l, stop: stop, replicas: replicas}
+	e.Addr, e.proxy, e.stop = p.Addr(), p, stop
 	go e.check(ctx)
-	go e.serve()
 	return e, nil
 }
 
@@ -69,16 +71,6 @@ func (e *Endpoints) check(ctx context.Context) {
 	}
 }
 
-func (e *Endpoints) serve() {
-	for {
-		client, err := e.listener.Accept()
-		if err != nil {
-			return
-		}
-		go e.forward(client)
-	}
-}
-
 // candidates returns the ready replicas, starting with a different one for each connection.
 func (e *Endpoints) candidates() []string {
 	e.mu.Lock()
@@ -90,32 +82,17 @@ func (e *Endpoints) candidates() []string {
 	return slices.Concat(e.ready[e.next:], e.ready[:e.next])
 }
 
-func (e *Endpoints) forward(client net.Conn) {
-	defer func() { _ = client.Close() }()
+func (e *Endpoints) dial(ctx context.Context) (proxy.Server, error) {
 	for _, addr := range e.candidates() {
-		server, err := net.DialTimeout("tcp", addr, dialTimeout)
-		if err != nil {
-			continue
+		conn, err := (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, "tcp", addr)
+		if err == nil {
+			return proxy.Server{Name: addr, Conn: conn}, nil
 		}
-		both(client, server)
-		return
 	}
-}
-
-// both copies data between two connections until one of them ends.
-func both(a, b net.Conn) {
-	var ended sync.WaitGroup
-	pass := func(to, from net.Conn) {
-		_, _ = io.Copy(to, from) // the end of one direction ends both
-		_ = to.Close()
-		_ = from.Close()
-	}
-	ended.Go(func() { pass(a, b) })
-	pass(b, a)
-	ended.Wait()
+	return proxy.Server{}, errors.New("no replica is ready")
 }
 
 func (e *Endpoints) close() {
 	e.stop()
-	_ = e.listener.Close()
+	e.proxy.Close()
 }

@@ -34,10 +34,10 @@ func (s *Spread) prepareServices() error {
 		}
 		gateways = append(gateways, g)
 	}
-	if s.Notes, err = serveEndpoints("127.0.0.1:0", replicas(notes)); err != nil {
+	if s.Notes, err = serveEndpoints(replicas(notes)); err != nil {
 		return err
 	}
-	if s.Door, err = serveEndpoints("127.0.0.1:0", replicas(gateways)); err != nil {
+	if s.Door, err = serveEndpoints(replicas(gateways)); err != nil {
 		return err
 	}
 	for _, one := range append(append([]service{user}, notes...), gateways...) {

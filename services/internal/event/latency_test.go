@@ -3,72 +3,15 @@ package event_test
 import (
 	"context"
 	"errors"
-	"net"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/natstest"
+	"noteworks.dev/test/proxy"
 )
-
-// copyLate copies from one connection to the other until either ends. Each piece arrives after the
-// delay, without holding up the next.
-func copyLate(to, from net.Conn, delay *atomic.Int64) {
-	type piece struct {
-		due  time.Time
-		data []byte
-	}
-	pieces := make(chan piece, 1024)
-	go func() {
-		for p := range pieces {
-			<-time.After(time.Until(p.due))
-			_, _ = to.Write(p.data) // the two ends detect errors themselves
-		}
-		_ = to.Close() // it may be closed already
-	}()
-	defer close(pieces)
-	for {
-		data := make([]byte, 32<<10)
-		n, err := from.Read(data)
-		if err != nil {
-			return
-		}
-		pieces <- piece{time.Now().Add(time.Duration(delay.Load())), data[:n]}
-	}
-}
-
-// behindDelay returns the URL of a proxy that delays the responses of the server at url.
-func behindDelay(t *testing.T, url string, delay *atomic.Int64) string {
-	t.Helper()
-	l, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := l.Close(); err != nil {
-			t.Error(err)
-		}
-	})
-	go func() {
-		for {
-			client, err := l.Accept()
-			if err != nil {
-				return
-			}
-			server, err := (&net.Dialer{}).DialContext(t.Context(), "tcp", strings.TrimPrefix(url, "nats://"))
-			if err != nil {
-				_ = client.Close() // tells the client about the failure
-				return
-			}
-			go copyLate(server, client, new(atomic.Int64))
-			go copyLate(client, server, delay)
-		}
-	}()
-	return "nats://" + l.Addr().String()
-}
 
 // slowBus returns a bus whose responses take two seconds. Three calls then need longer than one
 // may, and the first heartbeat comes later than it would on a fast network.
@@ -79,17 +22,22 @@ func slowBus(t *testing.T, server *natstest.Server) *event.Bus {
 
 func delayedBus(t *testing.T, server *natstest.Server, by time.Duration) *event.Bus {
 	t.Helper()
-	var delay atomic.Int64
+	var delay proxy.Delay
 	cfg := server.Config("note")
-	cfg.URL = behindDelay(t, cfg.URL, &delay)
+	slow, err := proxy.Listen(delay.Responses(proxy.To("tcp", strings.TrimPrefix(cfg.URL, "nats://"))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(slow.Close)
+	cfg.URL = "nats://" + slow.Addr()
 	bus, err := event.Connect(t.Context(), cfg, telemetry.Discard())
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(bus.Close)
 	connected(t, bus)
-	delay.Store(int64(by))
-	t.Cleanup(func() { delay.Store(0) })
+	delay.Set(by)
+	t.Cleanup(func() { delay.Set(0) })
 	return bus
 }
 

@@ -196,7 +196,7 @@ func TestANewConnectionMayTakeLongerThanTheServerMayBeSilent(t *testing.T) {
 	if err := line.DB.Await(t.Context(), (&told{}).say, func(context.Context) error { return nil }); err != nil {
 		t.Fatal(err)
 	}
-	line.Handshake.Store(int64(2 * line.DB.AcquireTimeout()))
+	line.Handshake.Set(2 * line.DB.AcquireTimeout())
 	servicetest.Eventually(t, "a caller who needs a new connection is served", func() bool {
 		line.DB.Pool().Reset()
 		began := time.Now()

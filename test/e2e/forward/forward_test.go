@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"noteworks.dev/test/proxy"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -57,7 +59,7 @@ func (p *pods) Dial(_ context.Context, to Target) (io.ReadWriteCloser, error) {
 	return here, nil
 }
 
-func start(t *testing.T, p *pods) *Listener {
+func start(t *testing.T, p *pods) *proxy.Proxy {
 	t.Helper()
 	l, err := Listen(p, p)
 	if err != nil {
@@ -67,7 +69,7 @@ func start(t *testing.T, p *pods) *Listener {
 	return l
 }
 
-func dial(t *testing.T, l *Listener) net.Conn {
+func dial(t *testing.T, l *proxy.Proxy) net.Conn {
 	t.Helper()
 	conn, err := net.Dial("tcp", l.Addr())
 	if err != nil {
@@ -152,7 +154,7 @@ func TestConnectionsWithoutAReadyPodAreRefusedAndRecorded(t *testing.T) {
 }
 
 // requireBroken checks that a connection is reset. A normal end would look like an empty response.
-func requireBroken(t *testing.T, l *Listener) {
+func requireBroken(t *testing.T, l *proxy.Proxy) {
 	t.Helper()
 	conn, err := net.Dial("tcp", l.Addr())
 	if err != nil {
