@@ -122,6 +122,9 @@ describe('no text is lost', () => {
 
   it('when both change a figure while one is offline for a minute: the late one is a suggestion, and one click accepts it', { timeout: 180_000 }, async () => {
     const { ann, ben } = await sharedNote('Price: 100 EUR\n\nValid in May\n\nAsk Ann')
+    await ann.page.clock.install()
+    await ann.page.reload() // so that all timers of the page use that clock
+    await ann.page.getByRole('img', { name: /^Here now/ }).waitFor()
     const retypes = async (person: Person, words: string, by: string) => {
       await person.cursorAfter(words)
       for (let left = words.length; left > 0; left--) await person.page.keyboard.press('Backspace')
@@ -135,7 +138,10 @@ describe('no text is lost', () => {
     await ben.sees('Saved')
     await ann.cursorAfter('Ask Ann')
     const more = ' on any day of the week'
-    await ann.page.keyboard.type(more, { delay: 60_000 / more.length })
+    for (const letter of more) {
+      await ann.page.keyboard.type(letter)
+      await ann.page.clock.runFor(Math.ceil(60_000 / more.length))
+    }
     await offline(ann, false)
 
     const merged = `Price: 120 EUR\n\nValid in June\n\nAsk Ann${more}`
