@@ -43,7 +43,7 @@ func (p *person) duplicates(n noterest.Note) noterest.Note {
 
 func TestTheIDOfADeletedNoteIsNeverUsedAgain(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, eve := w.person("Ann"), w.person("Eve")
 	top := ann.writes("Private", "")
 	page := ann.writesBelow(top, "Page", "")
@@ -88,7 +88,7 @@ func TestAnImporterLearnsWhichOfItsOwnIDsAreDeleted(t *testing.T) {
 
 func TestAnInvitationSharesNothingAfterItsAuthorHasLeft(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	user := w.userEvents()
 	ann, ada, gwen := w.person("Ann"), w.person("Ada"), w.stranger("Gwen")
 	byAda, byAnn := ann.writes("By Ada", ""), ann.writes("By Ann", "")
@@ -98,17 +98,16 @@ func TestAnInvitationSharesNothingAfterItsAuthorHasLeft(t *testing.T) {
 		Shares: []*userv1.UserRegistered_PromisedShare{{NoteId: byAda.Id, Role: "editor", ById: ada.id}, {NoteId: byAnn.Id, Role: "viewer", ById: ann.id}},
 	})
 	gwen.soonHas("viewer", byAnn.Id)
-	w.noJobs()
+	w.noOwnJobs()
 	gwen.do("GET", notes+"/"+byAda.Id, nil).Want(http.StatusNotFound)
 }
 
 func TestASuccessorGetsOnlyWhatAnotherActivePersonSees(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	user := w.userEvents()
 	lea, gone, bob, next := w.person("Lea"), w.person("Gone"), w.person("Bob"), w.person("Next")
-	alone := newID()
-	w.user.groups[w.workspace+alone] = &userv1.Group{GroupId: alone, Name: "Alone", Version: 1, MemberIds: ids(lea)}
+	alone := w.group("Alone", lea).GetGroupId()
 	withLeaver, withGroup, trashed, handbook := lea.writes("With a leaver", ""), lea.writes("With her group", ""), lea.writes("Trashed", ""), lea.writes("Handbook", "")
 	lea.shares(withLeaver.Id, gone, "editor")
 	lea.writesBelow(withLeaver, "Below it", "")
@@ -123,7 +122,7 @@ func TestASuccessorGetsOnlyWhatAnotherActivePersonSees(t *testing.T) {
 	user.say(lea.id, &userv1.UserDeactivated{UserId: gone.id, Version: 2}, &userv1.UserDeactivated{UserId: lea.id, Version: 2},
 		&userv1.UserDeparted{UserId: lea.id, SuccessorId: next.id})
 	next.soonHas("owner", handbook.Id)
-	w.noJobs()
+	w.noOwnJobs()
 	if got := strings.Join(append(titles(next.lists("")), titles(next.lists("?view=trash"))...), ", "); got != "Handbook, In Bob's trash" {
 		t.Errorf("the successor has %s", got)
 	}
@@ -228,13 +227,12 @@ func TestAPublicLinkWritesOnlyIntoThreadsThatItShows(t *testing.T) {
 
 func TestGuestsAndTokensForASubtreeDoNotLearnWhoIsInTheWorkspace(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, gwen := w.person("Ann"), w.person("Bob"), w.person("Gwen")
 	w.person("Zoe")
 	w.db.Exec(t, "update people set guest = true where id = $1", gwen.id)
-	board, visitors, n := newID(), newID(), ann.writes("Plan", "")
-	w.user.groups[w.workspace+board] = &userv1.Group{GroupId: board, Name: "Board", Version: 1, MemberIds: ids(bob)}
-	w.user.groups[w.workspace+visitors] = &userv1.Group{GroupId: visitors, Name: "Visitors", Version: 1, MemberIds: ids(gwen)}
+	board, visitors := w.group("Board", bob).GetGroupId(), w.group("Visitors", gwen).GetGroupId()
+	n := ann.writes("Plan", "")
 	ann.sharesWithGroup(n.Id, board, "editor")
 	ann.sharesWithGroup(n.Id, visitors, "viewer")
 	ann.sharesWithGroup(n.Id, "everybody", "viewer")

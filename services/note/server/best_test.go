@@ -225,7 +225,7 @@ func TestTheEndOfALongTableIsFoundWithItsHeading(t *testing.T) {
 
 func TestAWorkspaceChoosesTheLanguagesOfItsSearch(t *testing.T) {
 	t.Parallel()
-	g := startWorld(t).governed()
+	g := newWorkspace(t).governed()
 	ann := g.person("Ann")
 	g.indexed(ann.writes("Frais", "Les chevaux sont dans le pré"))
 	if got := titles(ann.asks("cheval")); len(got) > 0 {
@@ -241,7 +241,7 @@ func TestAWorkspaceChoosesTheLanguagesOfItsSearch(t *testing.T) {
 
 func TestTheRulesOfAccessAreInlinedIntoStatements(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	for _, call := range []string{"roles_in(n.id, n.owner_id)", "readers_of(n.id)", "notes_of(n.owner_id, false)", "tops_of(n.owner_id)"} {
 		var plan []string
 		err := w.database().In(t.Context(), note.WorkspaceID(w.workspace), func(tx *gorm.DB) error {

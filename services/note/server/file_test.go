@@ -106,10 +106,10 @@ func TestAFileIsSentInPartsAndReadInAny(t *testing.T) {
 
 func TestADownloadThatFailsIsNoWholeFile(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	f := ann.attaches(ann.writes("Plan", ""), "a.bin", noise(8*file.PieceSize))
-	w.db.Exec(t, `delete from file_pieces where number > 2`)
+	w.db.Exec(t, `delete from file_pieces where workspace_id = $1 and number > 2`, w.workspace)
 	res, err := http.DefaultTransport.RoundTrip(ann.request(t.Context(), "GET", files+f.Id, nil))
 	if err != nil {
 		t.Fatal(err)
@@ -122,7 +122,7 @@ func TestADownloadThatFailsIsNoWholeFile(t *testing.T) {
 
 func TestWhoSeesANoteSeesItsFiles(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, eve := w.person("Ann"), w.person("Bob"), w.person("Eve")
 	n := ann.writes("Plan", "")
 	f := ann.attaches(n, "a.txt", []byte("hello"))

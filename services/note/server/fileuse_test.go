@@ -12,7 +12,7 @@ import (
 
 func TestANoteHasEveryFileThatItShows(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	shared := ann.writes("Shared", "")
 	ann.shares(shared.Id, bob, "viewer")
@@ -48,14 +48,15 @@ func TestANoteHasEveryFileThatItShows(t *testing.T) {
 		if got := read[noterest.FileList](bob.do("GET", notes+"/"+n.Id+"/files", nil)).Items; len(got) != 1 {
 			t.Errorf("after %s, the note has the files %v", way, got)
 		}
-		w.db.Exec(t, "update note_files set used_at = $1", w.clock.Now().Add(-40*24*time.Hour))
+		w.db.Exec(t, "update note_files set used_at = $2 where workspace_id = $1",
+			w.workspace, w.clock.Now().Add(-40*24*time.Hour))
 		if err := (file.Store{DB: w.database()}).ForgetUnused(t.Context(), note.WorkspaceID(w.workspace)); err != nil {
 			t.Fatal(err)
 		}
 		bob.do("GET", files+picture.Id, nil).Want(http.StatusOK)
 		ann.do("DELETE", notes+"/"+n.Id, nil).Want(http.StatusNoContent)
 		ann.do("DELETE", notes+"/"+n.Id+"?permanently=true", nil).Want(http.StatusNoContent)
-		if left := w.db.Count(t, "select (select count(*) from note_files) + (select count(*) from file_uses)"); left != 0 {
+		if left := w.rows("note_files") + w.rows("file_uses"); left != 0 {
 			t.Errorf("after %s, %d rows outlive the file's last note", way, left)
 		}
 	}

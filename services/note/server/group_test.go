@@ -99,7 +99,7 @@ func TestAGroupSeesWhatIsSharedWithIt(t *testing.T) {
 
 func TestTheHighestRoleCounts(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	editors, viewers := w.group("Editors", bob).GetGroupId(), w.group("Viewers", bob).GetGroupId()
 	n := ann.writes("Plan", "")
@@ -134,7 +134,7 @@ func TestTheHighestRoleCounts(t *testing.T) {
 
 func TestMembersFollowTheGroup(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	user := w.userEvents()
 	ann, bob, cem := w.person("Ann"), w.person("Bob"), w.person("Cem")
 	g := w.group("Design", bob)
@@ -164,7 +164,7 @@ func TestMembersFollowTheGroup(t *testing.T) {
 
 func TestEverybodyIncludesThoseWhoJoinLater(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	user := w.userEvents()
 	ann, bob, late := w.person("Ann"), w.person("Bob"), w.stranger("Late")
 	n := ann.writes("Plan", "")
@@ -190,7 +190,7 @@ func TestEverybodyIncludesThoseWhoJoinLater(t *testing.T) {
 
 func TestWhoCannotShareWithAGroup(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, eve, stranger := w.person("Ann"), w.person("Bob"), w.person("Eve"), w.personOf(newID(), "Elsewhere")
 	g := w.group("Design", bob, eve).GetGroupId()
 	n := ann.writes("Plan", "")
@@ -258,7 +258,7 @@ func TestANoteHasAThousandSharesWithPeopleAndAnyNumberOfReaders(t *testing.T) {
 
 func TestTheDifferencesOfAGroupMayArriveInAnyOrder(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	user := w.userEvents()
 	ann, bob, cem, dan, eve := w.person("Ann"), w.person("Bob"), w.person("Cem"), w.person("Dan"), w.person("Eve")
 	g := w.group("Design", bob)
@@ -286,7 +286,7 @@ func TestTheDifferencesOfAGroupMayArriveInAnyOrder(t *testing.T) {
 
 func TestEachLaneHasAChangeOfMembersBeforeTheEventsThatNameIt(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cem := w.person("Ann"), w.person("Bob"), w.person("Cem")
 	g := w.group("Design", bob)
 	n := ann.writes("Plan", "")
@@ -313,7 +313,7 @@ func TestEachLaneHasAChangeOfMembersBeforeTheEventsThatNameIt(t *testing.T) {
 
 func TestWhoLeavesAGroupLosesEveryWayToItsNotes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	g := w.group("Design", bob)
 	n := ann.writes("Secret", "text", "secret")

@@ -43,7 +43,7 @@ func h2c(t *testing.T) *http.Client {
 
 func TestUsage(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	ann.writes("1", "12345")
 	ann.writes("2", "äö")

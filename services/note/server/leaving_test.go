@@ -10,7 +10,7 @@ import (
 
 func TestOnlyThePrivateNotesOfSomebodyWhoHasLeftAreDeleted(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	user := w.userEvents()
 	ann, bob, back := w.person("Ann"), w.person("Bob"), w.person("Back")
 	below := func(parent string) string {
@@ -26,12 +26,13 @@ func TestOnlyThePrivateNotesOfSomebodyWhoHasLeftAreDeleted(t *testing.T) {
 	user.say(bob.id, &userv1.UserDeparted{UserId: back.id, SuccessorId: ann.id, PrivateNotes: "delete"}, // late: they are active
 		&userv1.UserDeactivated{UserId: bob.id, Version: 2}, &userv1.UserDeparted{UserId: bob.id, SuccessorId: ann.id, PrivateNotes: "delete"})
 	servicetest.Eventually(t, "his notes are gone", func() bool { return w.db.Count(t, "select count(*) from notes where owner_id = $1", bob.id) == 0 })
-	w.noJobs()
+	w.noOwnJobs()
 	back.reads(kept)
 	if got := ann.reads(minutes); got.Owner.Id != ann.id || got.HasChildren {
 		t.Errorf("the shared note is %+v", got)
 	}
-	if w.db.Count(t, "select count(*) from notes") != 2 || w.db.Count(t, "select sum(notes) from note_usage") != 2 {
+	counted := w.db.Count(t, "select sum(notes) from note_usage where workspace_id = $1", w.workspace)
+	if w.rows("notes") != 2 || counted != 2 {
 		t.Error("other notes are there or counted than Kept and the minutes")
 	}
 }

@@ -175,7 +175,7 @@ func TestARequestEndsAfterTheConfiguredTimeout(t *testing.T) {
 
 func TestTheStorageLimit(t *testing.T) {
 	t.Parallel()
-	g := startWorld(t).governed()
+	g := newWorkspace(t).governed()
 	ann := g.person("Ann")
 	g.applies(bytesLimit(10))
 	n := ann.writes("ä", "12345") // titles do not count
@@ -212,13 +212,15 @@ func TestTheStorageLimit(t *testing.T) {
 
 func TestAnOlderPolicyDoesNotReplaceANewerOne(t *testing.T) {
 	t.Parallel()
-	g := startWorld(t).governed()
+	g := newWorkspace(t).governed()
 	ann := g.person("Ann")
 	ann.writes("1", "")
 	g.version = 6
 	g.applies(notesLimit(1))
 	g.user.say(g.workspace, g.state(nil, 6), g.state(notesLimit(100), 7),
 		&userv1.UserRenamed{UserId: ann.id, Name: "Latest", Version: 2})
-	servicetest.Eventually(t, "the event after them", func() bool { return g.db.Count(t, "select count(*) from people where name = 'Latest'") == 1 })
+	servicetest.Eventually(t, "the event after them", func() bool {
+		return g.db.Count(t, "select count(*) from people where id = $1 and name = 'Latest'", ann.id) == 1
+	})
 	ann.do("POST", notes, map[string]any{}).Problem(http.StatusForbidden, "notes-limit-reached")
 }

@@ -99,7 +99,7 @@ func TestTextThatMentionsSomebodyNotifiesThemOnce(t *testing.T) {
 
 func TestAGroupIsNotifiedOfWhatConcernsItsMembers(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob, cyd, dan, eve := w.person("Ann"), w.person("Bob"), w.person("Cyd"), w.person("Dan"), w.person("Eve")
 	design, other := w.group("Design", ann, bob, cyd), w.group("Other", dan, eve)
 	n := ann.writes("Plan", "")
@@ -124,7 +124,7 @@ func TestAGroupIsNotifiedOfWhatConcernsItsMembers(t *testing.T) {
 	// In the text, a member who has not read of the last one is not told again.
 	ann.changes(ann.reads(n.Id), map[string]any{"body": "For " + group(design.GetGroupId()) + group(other.GetGroupId())})
 	ann.changes(ann.reads(n.Id), map[string]any{"body": "For " + group(design.GetGroupId()) + " again: " + group(design.GetGroupId())})
-	w.noJobs()
+	w.noOwnJobs()
 	bob.requireInbox("mentioned in the text", "mention by Ann", "mention by Ann: "+group("everybody"), "share by Ann")
 	dan.requireInbox("as a member of the other group", "mention by Ann", "mention by Ann: "+group("everybody"), "share by Ann")
 	if all, _ := eve.inbox(); len(all) > 0 {
@@ -366,7 +366,7 @@ func TestOldNotificationsAreDeleted(t *testing.T) {
 
 func TestNotesAreQuotedOutsideOnlyWhereTheWorkspaceAllowsIt(t *testing.T) {
 	t.Parallel()
-	g := startWorld(t).governed()
+	g := newWorkspace(t).governed()
 	ann, bob := g.person("Ann"), g.person("Bob")
 	n := ann.writes("Launch  plan", "text")
 	ann.shares(n.Id, bob, "viewer")

@@ -14,7 +14,7 @@ import (
 
 func TestNamesFollowTheUserService(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	user := w.userEvents()
 	ann := w.stranger("Ann")
 	n := ann.writes("Plan", "")
@@ -244,7 +244,7 @@ func TestANewWorkspaceContainsANote(t *testing.T) {
 
 func TestANewWorkspaceWithALowLimitIsEmpty(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t).governed()
+	w := newWorkspace(t).governed()
 	ann := w.stranger("Ann")
 	w.applies(notesLimit(2))
 	w.user.say(ann.id, &userv1.UserRegistered{UserId: ann.id, Name: "Ann", Role: "owner", Version: 1})

@@ -103,9 +103,11 @@ func TestOneIdempotencyKey(t *testing.T) {
 
 func TestTheKeyOfANoteThatIsDatedBackIsKeptForADay(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	w.person("Ann").do("POST", notes, map[string]any{"createdAt": "2020-01-01T00:00:00Z"}, header{"Idempotency-Key", "k"}).Want(http.StatusCreated)
-	if w.db.Count(t, "select count(*) from idempotency_keys where created_at > now() - interval '1 hour'") != 1 {
+	const recent = `select count(*) from idempotency_keys
+		where workspace_id = $1 and created_at > now() - interval '1 hour'`
+	if w.db.Count(t, recent, w.workspace) != 1 {
 		t.Error("the key is as old as its note, so that the sweeper deletes it")
 	}
 }

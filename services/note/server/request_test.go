@@ -55,7 +55,7 @@ func TestThoseWhoCanShareANoteHearWhoAsksForIt(t *testing.T) {
 
 func TestAskingForANoteDoesNotTellWhetherItExists(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, eve := w.person("Ann"), w.person("Eve")
 	there, trashed := ann.writes("There", ""), ann.writes("Trashed", "")
 	ann.do("DELETE", notes+"/"+trashed.Id, nil).Want(http.StatusNoContent)
@@ -65,12 +65,12 @@ func TestAskingForANoteDoesNotTellWhetherItExists(t *testing.T) {
 		}
 	}
 	ann.asksFor(there.Id).Problem(http.StatusConflict, "already-shared")
-	if n := w.db.Count(t, "select count(*) from access_requests"); n != 1 {
+	if n := w.rows("access_requests"); n != 1 {
 		t.Errorf("%d requests, want the one for a note that is there", n)
 	}
 	ann.do("DELETE", notes+"/"+there.Id, nil).Want(http.StatusNoContent)
 	ann.do("DELETE", notes+"/"+there.Id+"?permanently=true", nil).Want(http.StatusNoContent)
-	if n := w.db.Count(t, "select count(*) from access_requests"); n != 0 {
+	if n := w.rows("access_requests"); n != 0 {
 		t.Error("the request is left after the note")
 	}
 }

@@ -106,7 +106,7 @@ func TestSearch(t *testing.T) {
 
 func TestSearchFollowsChangesAndAccess(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := w.indexed(ann.writes("Whales", "big"))
 	if got := bob.finds("whales"); len(got) > 0 {

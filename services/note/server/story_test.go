@@ -156,7 +156,7 @@ func TestAShareIsOneTrace(t *testing.T) {
 
 func TestTheTrash(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Old plan", "text")
 	ann.shares(n.Id, bob, "editor")
@@ -196,7 +196,7 @@ func TestTheTrash(t *testing.T) {
 		t.Fatalf("NoteDeleted for %v", e.Audience)
 	}
 	for _, table := range []string{"notes", "grants", "places", "scope_roles", "note_marks", "note_revisions", "note_edits", "note_tags"} {
-		if left := w.db.Count(t, "select count(*) from "+table); left != 0 {
+		if left := w.rows(table); left != 0 {
 			t.Errorf("%d rows left in %s", left, table)
 		}
 	}
@@ -279,7 +279,7 @@ func TestRevisions(t *testing.T) {
 
 func TestAnEditWithoutADifferenceCreatesNoVersion(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "text", "a")
 	got := ann.changes(n, map[string]any{"title": "Plan", "body": "text", "tags": []string{"a", "A"}})
@@ -287,7 +287,7 @@ func TestAnEditWithoutADifferenceCreatesNoVersion(t *testing.T) {
 		t.Fatalf("%+v", got)
 	}
 	ann.do("PATCH", notes+"/"+n.Id, map[string]any{}, ifMatch(1)).Problem(http.StatusBadRequest, "nothing-to-change")
-	if got := w.db.Count(t, "select count(*) from outbox"); got != 1 {
+	if got := w.rows("outbox"); got != 1 {
 		t.Fatalf("%d events", got)
 	}
 }

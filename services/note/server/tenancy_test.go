@@ -233,7 +233,7 @@ func TestSearchFunctionsReturnNothingWithoutAWorkspace(t *testing.T) {
 
 func TestHeadersDoNotChangeTheTokensWorkspace(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "")
 	stranger := w.personOf(newID(), "Stranger")

@@ -225,7 +225,7 @@ func TestABadCommentIsRefused(t *testing.T) {
 // People write and delete around three words, and a commenter knows only an old version.
 func TestAThreadStaysWithItsWords(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	const words = "THREE SMALL WORDS"
 	n := ann.writes("Plan", "begin "+words+" end")
@@ -251,7 +251,7 @@ func TestAThreadStaysWithItsWords(t *testing.T) {
 			}
 		}
 	}
-	if n := w.db.Count(t, "select anchor_version from note_threads"); n < 100 {
+	if n := w.db.Count(t, "select anchor_version from note_threads where note_id = $1", n.Id); n < 100 {
 		t.Errorf("the stored anchor is still in version %d", n)
 	}
 	now := ann.reads(n.Id)
@@ -317,7 +317,7 @@ func TestAnchorsOutliveTheEditsThatMovedThem(t *testing.T) {
 
 func TestANoteHasRoomForAThousandThreads(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.person("Ann")
 	n := ann.writes("Plan", "text")
 	w.manyThreads(n, 999)
@@ -367,7 +367,7 @@ func TestTypingDoesNotTouchThreads(t *testing.T) {
 
 func TestCommentsEndWithTheirNoteAndKeepNoNameOfTheDeleted(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	n := ann.writes("Plan", "text")
 	ann.shares(n.Id, bob, "commenter")
@@ -379,7 +379,7 @@ func TestCommentsEndWithTheirNoteAndKeepNoNameOfTheDeleted(t *testing.T) {
 	ann.trashes(n.Id)
 	ann.do("GET", threads(n.Id), nil).Problem(http.StatusNotFound, "not-found")
 	ann.destroys(n.Id)
-	if n := w.db.Count(t, "select count(*) from note_threads"); n != 0 {
+	if n := w.rows("note_threads"); n != 0 {
 		t.Errorf("%d threads are left", n)
 	}
 }

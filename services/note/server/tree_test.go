@@ -224,7 +224,7 @@ func TestTheTrashShowsWhereANoteWasAndWhatWentWithIt(t *testing.T) {
 
 func TestADeletedPersonsTreesGoToTheirSuccessor(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, bob := w.person("Ann"), w.person("Bob")
 	book := bob.writes("Book", "")
 	secret := bob.writesBelow(bob.writesBelow(book, "Chapter", ""), "Secret", "")
@@ -232,8 +232,8 @@ func TestADeletedPersonsTreesGoToTheirSuccessor(t *testing.T) {
 	bob.shares(secret.Id, ann, "viewer")
 	w.userEvents().say(bob.id, &userv1.UserDeleted{UserId: bob.id, Version: 2, SuccessorId: ann.id})
 	about[*notev1.NoteOwnerChanged](w.heard, book.Id)
-	w.noJobs()
-	if got := ann.reads(secret.Id); got.Role != "owner" || got.CreatedBy.Id != bob.id || w.db.Count(t, "select count(*) from grants") != 0 {
+	w.noOwnJobs()
+	if got := ann.reads(secret.Id); got.Role != "owner" || got.CreatedBy.Id != bob.id || w.rows("grants") != 0 {
 		t.Fatalf("Ann has %+v", got)
 	}
 }

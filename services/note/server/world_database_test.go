@@ -10,7 +10,20 @@ import (
 // database returns the service's database without an outbox, for tests that call a use case.
 func (w *world) database() *postgres.DB { return &postgres.DB{DB: w.db.DB, Clock: w.clock.Now} }
 
-// noJobs waits until the jobs of all workspaces are done.
+// rows counts the rows of the workspace in a table.
+func (w *world) rows(table string) int {
+	w.t.Helper()
+	return w.db.Count(w.t, "select count(*) from "+table+" where workspace_id = $1", w.workspace)
+}
+
+// noOwnJobs waits until the jobs of the workspace are done.
+func (w *world) noOwnJobs() {
+	w.t.Helper()
+	const pending = "select count(*) from river_job where workspace_id = $1 and finalized_at is null"
+	servicetest.Eventually(w.t, "the last job", func() bool { return w.db.Count(w.t, pending, w.workspace) == 0 })
+}
+
+// noJobs waits until the jobs of all workspaces are done. It needs startWorld.
 func (w *world) noJobs() {
 	w.t.Helper()
 	w.db.Await(w.t, "select count(*) from river_job where finalized_at is null", 0)

@@ -50,36 +50,37 @@ func (b *browser) join(email, code string) answer {
 
 func TestWhoMaySignUp(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
+	open, invited, shut := newSlug(), newSlug(), newSlug()
 	domains := []string{"example.org"}
-	w.applyWith("open", &workspacev1.Policy{EmailDomains: domains})
-	w.applyWith("invited", &workspacev1.Policy{SignUp: workspacev1.SignUp_SIGN_UP_INVITATION, EmailDomains: domains})
-	shut := w.applyWith("shut", nil)
+	w.applyWith(open, &workspacev1.Policy{EmailDomains: domains})
+	w.applyWith(invited, &workspacev1.Policy{SignUp: workspacev1.SignUp_SIGN_UP_INVITATION, EmailDomains: domains})
+	closing := w.applyWith(shut, nil)
 	codes := map[string]string{}
-	for _, slug := range []string{"open", "invited", "shut"} {
+	for _, slug := range []string{open, invited, shut} {
 		codes[slug] = w.owner(slug).invite("ann@example.com").Code
 	}
-	shut.Policy = &workspacev1.Policy{SignUp: workspacev1.SignUp_SIGN_UP_CLOSED}
-	w.mustApply(shut)
+	closing.Policy = &workspacev1.Policy{SignUp: workspacev1.SignUp_SIGN_UP_CLOSED}
+	w.mustApply(closing)
 
 	for _, c := range []struct{ slug, email, code, refused string }{
-		{"open", "ann@example.com", "", "email-domain-not-allowed"},
-		{"open", "ann@sub.example.org", "", "email-domain-not-allowed"},
-		{"open", "ann@notexample.org", "", "email-domain-not-allowed"},
-		{"open", "ann@example.org.evil.example", "", "email-domain-not-allowed"},
-		{"open", "bob@example.org", "x", "invitation-invalid"},
-		{"open", "bob@Example.ORG", "", ""},
-		{"open", "ann@example.com", " " + codes["open"] + "\n", ""},
-		{"invited", "bob@example.org", "", "invitation-needed"},
-		{"invited", ownerEmail("invited"), "", "invitation-needed"}, // the response must not reveal who is a member
-		{"invited", "bob@example.org", codes["invited"], "invitation-invalid"},
-		{"invited", "ann@example.com", codes["open"], "invitation-invalid"},
-		{"invited", "ann@example.com", strings.ToUpper(codes["invited"]), "invitation-invalid"},
-		{"invited", "ann@example.com", strings.Repeat("A", 5000), "invitation-invalid"},
-		{"invited", "ann@example.com", codes["invited"], ""},
-		{"invited", "ann@example.com", codes["invited"], "invitation-invalid"}, // used
-		{"shut", "bob@example.org", "", "sign-up-closed"},
-		{"shut", "ann@example.com", codes["shut"], "sign-up-closed"},
+		{open, "ann@example.com", "", "email-domain-not-allowed"},
+		{open, "ann@sub.example.org", "", "email-domain-not-allowed"},
+		{open, "ann@notexample.org", "", "email-domain-not-allowed"},
+		{open, "ann@example.org.evil.example", "", "email-domain-not-allowed"},
+		{open, "bob@example.org", "x", "invitation-invalid"},
+		{open, "bob@Example.ORG", "", ""},
+		{open, "ann@example.com", " " + codes[open] + "\n", ""},
+		{invited, "bob@example.org", "", "invitation-needed"},
+		{invited, ownerEmail(invited), "", "invitation-needed"}, // the response must not reveal who is a member
+		{invited, "bob@example.org", codes[invited], "invitation-invalid"},
+		{invited, "ann@example.com", codes[open], "invitation-invalid"},
+		{invited, "ann@example.com", strings.ToUpper(codes[invited]), "invitation-invalid"},
+		{invited, "ann@example.com", strings.Repeat("A", 5000), "invitation-invalid"},
+		{invited, "ann@example.com", codes[invited], ""},
+		{invited, "ann@example.com", codes[invited], "invitation-invalid"}, // used
+		{shut, "bob@example.org", "", "sign-up-closed"},
+		{shut, "ann@example.com", codes[shut], "sign-up-closed"},
 	} {
 		a := w.browser(c.slug).join(c.email, c.code)
 		a.What = fmt.Sprintf("%s at %s with %.10q", c.email, c.slug, c.code)
@@ -93,8 +94,9 @@ func TestWhoMaySignUp(t *testing.T) {
 			t.Errorf("%s: %d cookies, detail %q", a.What, len(a.Cookies()), p.Detail)
 		}
 	}
-	w.owner("shut") // members remain members
-	w.owner("shut").post("/api/v1/invitations", map[string]string{"email": "gus@example.org"}).Problem(http.StatusForbidden, "sign-up-closed")
+	w.owner(shut) // members remain members
+	w.owner(shut).post("/api/v1/invitations", map[string]string{"email": "gus@example.org"}).
+		Problem(http.StatusForbidden, "sign-up-closed")
 	w.logs.RequireNoErrors(w.t)
 }
 
@@ -123,9 +125,9 @@ func TestAnInvitationExpiresAfterSevenDays(t *testing.T) {
 
 func TestAnotherInvitationReplacesTheFirst(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	w.applyWith("acme", &workspacev1.Policy{SignUp: workspacev1.SignUp_SIGN_UP_INVITATION})
-	owner := w.owner("acme")
+	w, acme := newWorkspace(t), newSlug()
+	w.applyWith(acme, &workspacev1.Policy{SignUp: workspacev1.SignUp_SIGN_UP_INVITATION})
+	owner := w.owner(acme)
 	first, next := owner.invite("Ann@Example.org"), owner.invite(" ann@example.org")
 	if raw, err := base64.RawURLEncoding.DecodeString(first.Code); err != nil || len(raw) < 16 || first.Code == next.Code || first.Email != "ann@example.org" {
 		t.Errorf("invited %+v and %+v", first, next)
@@ -133,8 +135,8 @@ func TestAnotherInvitationReplacesTheFirst(t *testing.T) {
 	if l := owner.invitations(""); len(l.Items) != 1 || l.Items[0].ID != next.ID || l.Items[0].Code != "" {
 		t.Errorf("open: %+v", l.Items)
 	}
-	w.browser("acme").join("ann@example.org", first.Code).Problem(http.StatusForbidden, "invitation-invalid")
-	w.browser("acme").join("ann@example.org", next.Code).Want(http.StatusCreated)
+	w.browser(acme).join("ann@example.org", first.Code).Problem(http.StatusForbidden, "invitation-invalid")
+	w.browser(acme).join("ann@example.org", next.Code).Want(http.StatusCreated)
 	if l := owner.invitations(""); len(l.Items) != 0 {
 		t.Errorf("open after it was used: %+v", l.Items)
 	}
@@ -165,9 +167,9 @@ func TestARevokedInvitationIsInvalid(t *testing.T) {
 
 func TestOnlyTheOwnerInvites(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	w.apply("acme")
-	owner, ann, stranger := w.owner("default"), w.signUp("Ann"), w.owner("acme")
+	w, acme := newWorkspace(t), newSlug()
+	w.apply(acme)
+	owner, ann, stranger := w.owner(w.slug), w.signUp("Ann"), w.owner(acme)
 	made := owner.invite("bob@example.org")
 	at := "/api/v1/invitations/"
 	before := w.rowVersions()
@@ -176,7 +178,7 @@ func TestOnlyTheOwnerInvites(t *testing.T) {
 	}
 	ann.get("/api/v1/invitations").Problem(http.StatusForbidden, "owner-only")
 	ann.post("/api/v1/invitations", map[string]string{"email": "bob@example.org"}).Problem(http.StatusForbidden, "owner-only")
-	nobody := w.browser("default")
+	nobody := w.browser(w.slug)
 	nobody.get("/api/v1/invitations").Problem(http.StatusUnauthorized, "unauthenticated")
 	nobody.post("/api/v1/invitations", map[string]string{"email": "bob@example.org"}).Problem(http.StatusUnauthorized, "unauthenticated")
 	nobody.do(http.MethodDelete, at+made.ID, nil).Problem(http.StatusUnauthorized, "unauthenticated")
@@ -197,15 +199,15 @@ func TestOnlyTheOwnerInvites(t *testing.T) {
 	if w.rowVersions() != before {
 		t.Error("something changed")
 	}
-	w.browser("acme").join("bob@example.org", made.Code).Problem(http.StatusForbidden, "invitation-invalid")
-	w.browser("default").join("bob@example.org", made.Code).Want(http.StatusCreated)
+	w.browser(acme).join("bob@example.org", made.Code).Problem(http.StatusForbidden, "invitation-invalid")
+	w.browser(w.slug).join("bob@example.org", made.Code).Want(http.StatusCreated)
 	w.logs.RequireNoErrors(w.t)
 }
 
 func TestPagesOfInvitations(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner := w.owner("default")
+	w, acme := newWorkspace(t), newSlug()
+	owner := w.owner(w.slug)
 	for i := range 7 {
 		owner.invite(fmt.Sprintf("p%d@example.org", i))
 	}
@@ -226,8 +228,8 @@ func TestPagesOfInvitations(t *testing.T) {
 		t.Errorf("%s on %d pages", got, pages)
 	}
 	cursor := *owner.invitations("?limit=3").NextCursor
-	w.apply("acme")
-	w.owner("acme").get("/api/v1/invitations?cursor="+cursor).Problem(http.StatusBadRequest, "invalid-cursor")
+	w.apply(acme)
+	w.owner(acme).get("/api/v1/invitations?cursor="+cursor).Problem(http.StatusBadRequest, "invalid-cursor")
 	owner.get("/api/v1/users?cursor="+cursor).Problem(http.StatusBadRequest, "invalid-cursor")
 	w.signUp("Ann")
 	owner.get("/api/v1/invitations?cursor="+*owner.list(t, "?limit=1").NextCursor).Problem(http.StatusBadRequest, "invalid-cursor")
@@ -365,9 +367,9 @@ func TestALoweredMembersLimitRemovesNobody(t *testing.T) {
 
 func TestTheOwnerIsNeverRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	w.applyWith("acme", &workspacev1.Policy{
+	w, acme := newWorkspace(t), newSlug()
+	w.applyWith(acme, &workspacev1.Policy{
 		SignUp: workspacev1.SignUp_SIGN_UP_CLOSED, EmailDomains: []string{"elsewhere.example"}, Limits: &workspacev1.Limits{Members: 1},
 	})
-	w.owner("acme").get("/api/v1/me").Want(http.StatusOK)
+	w.owner(acme).get("/api/v1/me").Want(http.StatusOK)
 }

@@ -34,7 +34,8 @@ type issued struct {
 
 func (w *world) registersApp(redirects ...string) answer {
 	w.t.Helper()
-	return w.browser("default").post("/oauth/register", map[string]any{"client_name": "Helper", "redirect_uris": redirects, "logo_uri": "ignored"})
+	return w.browser(w.slug).post("/oauth/register",
+		map[string]any{"client_name": "Helper", "redirect_uris": redirects, "logo_uri": "ignored"})
 }
 
 func (w *world) app() *app {
@@ -43,7 +44,10 @@ func (w *world) app() *app {
 		ID string `json:"client_id"`
 	}
 	w.registersApp("http://127.0.0.1:1111/back", "https://app.example.org/back").Want(http.StatusCreated).Decode(&made)
-	return &app{browser: w.browser("default"), id: made.ID, redirect: "http://127.0.0.1:2222/back", verifier: oauth2.GenerateVerifier()}
+	return &app{
+		browser: w.browser(w.slug), id: made.ID,
+		redirect: "http://127.0.0.1:2222/back", verifier: oauth2.GenerateVerifier(),
+	}
 }
 
 // changed sets the parameters that pairs name.
@@ -56,7 +60,8 @@ func changed(q url.Values, pairs ...string) string {
 
 func (a *app) request(pairs ...string) map[string]string {
 	return map[string]string{"request": changed(url.Values{
-		"response_type": {"code"}, "client_id": {a.id}, "redirect_uri": {a.redirect}, "state": {"a&b"}, "resource": {"http://localhost:8080/mcp"},
+		"response_type": {"code"}, "client_id": {a.id}, "redirect_uri": {a.redirect}, "state": {"a&b"},
+		"resource":              {a.origin() + "/mcp"},
 		"code_challenge_method": {"S256"}, "code_challenge": {oauth2.S256ChallengeFromVerifier(a.verifier)},
 	}, pairs...)}
 }
@@ -70,7 +75,7 @@ func (a *app) allowedBy(b *browser, access string) string {
 	b.post(appsAt, body).Want(http.StatusCreated).Decode(&got)
 	at, query, _ := strings.Cut(got.URL, "?")
 	q, _ := url.ParseQuery(query)
-	if at != a.redirect || q.Get("state") != "a&b" || q.Get("iss") != "http://localhost:8080" {
+	if at != a.redirect || q.Get("state") != "a&b" || q.Get("iss") != a.origin() {
 		a.w.t.Errorf("the browser goes to %s", got.URL)
 	}
 	return q.Get("code")
@@ -201,7 +206,7 @@ func TestACopiedRefreshTokenDisconnectsTheAppAnHourAfterItsOwnReplacement(t *tes
 
 func TestAUsedCodeIsNoRefreshToken(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	helper := w.app()
 	code := helper.allowedBy(w.signUp("Ann"), "write")
 	got := issuedIn(helper.redeems(code))
@@ -211,7 +216,7 @@ func TestAUsedCodeIsNoRefreshToken(t *testing.T) {
 
 func TestAFaultyRequestOfAnAppLeadsNowhere(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, helper := w.signUp("Ann"), w.app()
 	const script = "javascript://x/%0aalert(1)"
 	for _, uri := range []string{script, "data:text/html,x", "http://app.example.org/", "https://app.example.org/#x", "https://good.example@bad.example/", "/back", ""} {
@@ -279,8 +284,8 @@ func TestAnAppIsKnownByItsDocument(t *testing.T) {
 
 func TestForbiddingAppsEndsThem(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann, helper := w.owner("default"), w.signUp("Ann"), w.app()
+	w := newWorkspace(t)
+	owner, ann, helper := w.owner(w.slug), w.signUp("Ann"), w.app()
 	got := issuedIn(helper.redeems(helper.allowedBy(ann, "write")))
 	rule := func(b *browser, rule string) answer {
 		return b.do(http.MethodPut, "/api/v1/connected-apps", map[string]string{"rule": rule})
@@ -295,7 +300,7 @@ func TestForbiddingAppsEndsThem(t *testing.T) {
 
 func TestAnAppThatInsistsOnASecretGetsOneAndStillNeedsItsVerifier(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, helper := w.signUp("Ann"), w.app()
 	var made struct {
 		ID     string `json:"client_id"`
@@ -323,9 +328,9 @@ func TestAnAppThatInsistsOnASecretGetsOneAndStillNeedsItsVerifier(t *testing.T) 
 
 func TestTheWorkspacesAddressIsAResource(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann, helper := w.signUp("Ann"), w.app()
-	for _, resource := range []string{"http://localhost:8080", "http://localhost:8080/", "http://localhost:8080/mcp/"} {
+	for _, resource := range []string{ann.origin(), ann.origin() + "/", ann.origin() + "/mcp/"} {
 		ann.post(appsAt+"/request", helper.request("resource", resource)).Want(http.StatusOK)
 		issuedIn(helper.redeems(helper.allowedBy(ann, "read"), "resource", resource))
 	}

@@ -105,8 +105,8 @@ func TestTheAuditLogSaysWhoDidWhatAndFromWhere(t *testing.T) {
 
 func TestTheAuditLogKnowsWhoseAccessChanged(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann := w.owner("default"), w.signUp("Ann")
+	w := newWorkspace(t)
+	owner, ann := w.owner(w.slug), w.signUp("Ann")
 	begin := url.QueryEscape(time.Now().Format(time.RFC3339Nano))
 	invited := owner.invite("bob@example.org")
 	owner.do(http.MethodDelete, "/api/v1/invitations/"+invited.ID, nil).Want(http.StatusNoContent)
@@ -120,15 +120,16 @@ func TestTheAuditLogKnowsWhoseAccessChanged(t *testing.T) {
 	var token struct{ ID, Token string }
 	ann.post("/api/v1/me/tokens", map[string]any{"name": "Backup", "scope": "read", "expiresInDays": 1}).Want(http.StatusCreated).Decode(&token)
 	ann.do(http.MethodDelete, "/api/v1/me/tokens/"+token.ID, nil).Want(http.StatusNoContent)
-	settings := wanted(w.workspaceID("default"), "default")
+	settings := wanted(w.workspaceID(w.slug), w.slug)
 	settings.Title = "Renamed"
 	w.mustApply(settings)
 	w.mustApply(settings) // changes nothing
 
+	olga := "Olga " + w.slug
 	requireStory(t, owner.audited("from="+begin),
-		"Olga default: invitation.created", "Olga default: invitation.deleted",
-		"Olga default: group.created Sales", "Olga default: member.added Sales Ann", "Olga default: group.changed Selling",
-		"Olga default: member.removed Selling Ann", "Olga default: group.deleted Selling",
+		olga+": invitation.created", olga+": invitation.deleted",
+		olga+": group.created Sales", olga+": member.added Sales Ann", olga+": group.changed Selling",
+		olga+": member.removed Selling Ann", olga+": group.deleted Selling",
 		"Ann: token.created", "Ann: token.ended", ": workspace.changed title")
 	if text := string(owner.get("/api/v1/audit").Body); strings.Contains(text, "bob@") || strings.Contains(text, token.Token) {
 		t.Errorf("it has an address or a token: %s", text)
@@ -278,11 +279,11 @@ func TestTheDownloadTheListAndTheLogSayTheSame(t *testing.T) {
 
 func TestOnlyTheOwnerReadsTheAuditLog(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann := w.owner("default"), w.signUp("Ann")
+	w, acme := newWorkspace(t), newSlug()
+	owner, ann := w.owner(w.slug), w.signUp("Ann")
 	for _, path := range []string{"/api/v1/audit", "/api/v1/audit/download"} {
 		ann.get(path).Problem(http.StatusForbidden, "owner-only")
-		w.browser("default").get(path).Problem(http.StatusUnauthorized, "unauthenticated")
+		w.browser(w.slug).get(path).Problem(http.StatusUnauthorized, "unauthenticated")
 		for query, code := range map[string]string{
 			"from=yesterday": "invalid-from", "to=2026-13-01T00:00:00Z": "invalid-to", "person=ann": "invalid-person", "person=" + strings.ToUpper(newID(t)): "invalid-person",
 			"action=note.read": "invalid-action", "action=": "invalid-action", "from=&from=": "repeated-parameter",
@@ -298,8 +299,8 @@ func TestOnlyTheOwnerReadsTheAuditLog(t *testing.T) {
 	owner.get("/api/v1/audit?limit=2&cursor=" + page.NextCursor).Want(http.StatusOK)
 	owner.get("/api/v1/audit?action=note.shared&cursor="+page.NextCursor).Problem(http.StatusBadRequest, "invalid-cursor")
 	owner.get("/api/v1/users?cursor="+page.NextCursor).Problem(http.StatusBadRequest, "invalid-cursor")
-	w.apply("acme")
-	if got := story(w.owner("acme").audited("")); strings.Contains(got, "Ann") || !strings.Contains(got, "Olga acme") {
+	w.apply(acme)
+	if got := story(w.owner(acme).audited("")); strings.Contains(got, "Ann") || !strings.Contains(got, "Olga "+acme) {
 		t.Errorf("the other workspace's log says\n%s", got)
 	}
 }

@@ -65,23 +65,23 @@ func TestTheCookieIsSecureWhenATrustedProxySaysHTTPS(t *testing.T) {
 
 func TestWrongCredentialsAreAllTheSame(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w, acme := newWorkspace(t), newSlug()
 	w.signUp("Ann")
 	gone := w.signUp("Gus")
-	w.owner("default").post("/api/v1/users/"+gone.user.ID+"/deactivate", nil).Want(http.StatusNoContent)
-	w.apply("acme")
+	w.owner(w.slug).post("/api/v1/users/"+gone.user.ID+"/deactivate", nil).Want(http.StatusNoContent)
+	w.apply(acme)
 
 	seen := map[string]bool{}
 	for name, c := range map[string]struct{ slug, email, password string }{
-		"wrong password":      {"default", "ann@example.org", "the owl of athena"},
-		"no such person":      {"default", "nobody@example.org", password},
-		"no address":          {"default", "nobody", password},
-		"deactivated":         {"default", "gus@example.org", password},
-		"another workspace":   {"acme", "ann@example.org", password},
-		"empty password":      {"default", "ann@example.org", ""},
-		"a trailing space":    {"default", "ann@example.org", password + " "},
-		"a password of 1 kB":  {"default", "ann@example.org", string(make1k())},
-		"somebody's password": {"default", "owner@default.example", "the owl of minervA"},
+		"wrong password":      {w.slug, "ann@example.org", "the owl of athena"},
+		"no such person":      {w.slug, "nobody@example.org", password},
+		"no address":          {w.slug, "nobody", password},
+		"deactivated":         {w.slug, "gus@example.org", password},
+		"another workspace":   {acme, "ann@example.org", password},
+		"empty password":      {w.slug, "ann@example.org", ""},
+		"a trailing space":    {w.slug, "ann@example.org", password + " "},
+		"a password of 1 kB":  {w.slug, "ann@example.org", string(make1k())},
+		"somebody's password": {w.slug, ownerEmail(w.slug), "the owl of minervA"},
 	} {
 		a := w.browser(c.slug).login(c.email, c.password).Problem(http.StatusUnauthorized, "wrong-credentials")
 		var p struct{ Detail, Field string }
@@ -224,11 +224,11 @@ func TestAPageOfAnotherOriginCanNotUseTheCookie(t *testing.T) {
 
 func TestACookieIsInvalidInOtherWorkspaces(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	w.apply("acme")
+	w, acme := newWorkspace(t), newSlug()
+	w.apply(acme)
 	ann := w.signUp("Ann")
 	there := *ann
-	there.host = "acme.localhost:8080"
+	there.host = w.browser(acme).host
 	there.refresh().Problem(http.StatusUnauthorized, "session-ended")
 	there.cookie = ann.cookie
 	there.post("/api/v1/auth/logout", nil).Want(http.StatusNoContent)

@@ -41,8 +41,8 @@ type forgery struct {
 
 func TestForgedAccessTokensAreRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	acme := w.apply("acme")
+	w := newWorkspace(t)
+	acme := w.apply(newSlug())
 	ann, gus := w.signUp("Ann"), w.signUp("Gus")
 	kid, own := w.signingKey()
 	public, ok := own.Public().(ed25519.PublicKey)
@@ -238,10 +238,10 @@ func TestKeysRotateWithoutASignOut(t *testing.T) {
 
 func TestThePublishedKeysArePublic(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	w.signUp("Ann")
 	kid, key := w.signingKey()
-	b := w.browser("default")
+	b := w.browser(w.slug)
 	b.addr = w.server.RPCAddr()
 	a := b.get("/.well-known/jwks.json").Want(http.StatusOK)
 	if !bytes.Contains(a.Body, []byte(kid)) {

@@ -181,14 +181,14 @@ func TestChangingFactorsNeedsThePassword(t *testing.T) {
 
 func TestWhereASecondFactorIsRequiredNoPasswordAloneOpensASession(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	owner, ann, bob := w.owner("default"), w.signUp("Ann"), w.signUp("Bob")
+	w, slug := newWorkspace(t), newSlug()
+	owner, ann, bob := w.owner(w.slug), w.signUp("Ann"), w.signUp("Bob")
 	rule := func(b *browser, rule string) answer {
 		return b.do(http.MethodPut, "/api/v1/second-factor", map[string]string{"rule": rule})
 	}
 	rule(ann, "required").Want(http.StatusForbidden)
 	rule(owner, "required").Want(http.StatusNoContent)
-	requireStory(t, owner.audited("action=workspace.changed"), "Olga default: workspace.changed secondFactor")
+	requireStory(t, owner.audited("action=workspace.changed"), "Olga "+w.slug+": workspace.changed secondFactor")
 
 	offer := questionIn(ann.login(ann.user.Email, password), "second-factor-setup-needed").Offer
 	if codes := recoveryCodesIn(ann.proves("factorCode", w.code(offer.Secret, 0)).Want(http.StatusOK)); len(codes) != 10 {
@@ -198,7 +198,7 @@ func TestWhereASecondFactorIsRequiredNoPasswordAloneOpensASession(t *testing.T) 
 	ann.post(ann.firstFactor()+"/remove", confirmed()).Problem(http.StatusConflict, "second-factor-required")
 	bob.resets(owner.allowed(bob), newPassword).Problem(http.StatusForbidden, "second-factor-setup-needed")
 
-	cem := w.browser("default")
+	cem := w.browser(w.slug)
 	offer = questionIn(cem.register("Cem"), "second-factor-setup-needed").Offer
 	cem.refresh().Problem(http.StatusUnauthorized, "session-ended")
 	cem.user.Email = "cem@example.org"
@@ -207,13 +207,13 @@ func TestWhereASecondFactorIsRequiredNoPasswordAloneOpensASession(t *testing.T) 
 	rule(owner, "optional").Want(http.StatusNoContent)
 	bob.login(bob.user.Email, password).Want(http.StatusOK)
 
-	m := wanted(newID(t), "acme")
+	m := wanted(newID(t), slug)
 	w.mustApply(m)
-	acme := w.owner("acme")
+	acme := w.owner(slug)
 	m.SignIn = &workspacev1.SignIn{SecondFactorRequired: true}
 	w.mustApply(m)
 	rule(acme, "optional").Problem(http.StatusConflict, "second-factor-fixed")
-	acme.login(ownerEmail("acme"), password).Problem(http.StatusForbidden, "second-factor-setup-needed")
+	acme.login(ownerEmail(slug), password).Problem(http.StatusForbidden, "second-factor-setup-needed")
 	w.logs.RequireNoErrors(t)
 }
 

@@ -35,53 +35,55 @@ func (w *world) requireForward(host, want string) {
 
 func TestTheForwardedHostsOfAWorkspaceAreThoseOfTheLastRequest(t *testing.T) {
 	t.Parallel()
-	w, id := startWorld(t), newID(t)
+	w, id := newWorkspace(t), newID(t)
+	bySlug, custom := newSlug()+".localhost", "notes."+newSlug()+".example"
 	for _, step := range []struct {
 		hosts      []string
 		slug, host string
 	}{
-		{[]string{"globex.localhost", "notes.globex.example"}, otherStack, otherStack},
-		{[]string{"globex.localhost"}, otherStack, ""},
+		{[]string{bySlug, custom}, otherStack, otherStack},
+		{[]string{bySlug}, otherStack, ""},
 		{nil, "", ""},
 	} {
 		if err := w.setForward(operatorToken, id, otherStack, step.hosts...); err != nil {
 			t.Fatal(err)
 		}
-		w.requireForward("globex.localhost", step.slug)
-		w.requireForward("notes.globex.example", step.host)
+		w.requireForward(bySlug, step.slug)
+		w.requireForward(custom, step.host)
 	}
 }
 
 func TestOnlyTheOperatorForwardsAHost(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w, host := newWorkspace(t), newSlug()+".localhost"
 	for token, want := range map[config.Secret]connect.Code{"": connect.CodeUnauthenticated, noteToken: connect.CodePermissionDenied} {
-		if err := w.setForward(token, newID(t), otherStack, "globex.localhost"); codeOf(err) != want {
+		if err := w.setForward(token, newID(t), otherStack, host); codeOf(err) != want {
 			t.Errorf("got %v; want %v", err, want)
 		}
 	}
-	w.requireForward("globex.localhost", "")
+	w.requireForward(host, "")
 }
 
 func TestTheHostOfALocalWorkspaceIsForwardedOnlyAfterItsRelease(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	local := w.apply("acme")
-	if err := w.setForward(operatorToken, newID(t), otherStack, "acme.localhost"); codeOf(err) != connect.CodeFailedPrecondition {
+	w := newWorkspace(t)
+	local := w.apply(newSlug())
+	host := local.GetSlug() + ".localhost"
+	if err := w.setForward(operatorToken, newID(t), otherStack, host); codeOf(err) != connect.CodeFailedPrecondition {
 		t.Errorf("got %v; want a conflict", err)
 	}
 	if _, err := w.operator().ReleaseWorkspace(t.Context(), connect.NewRequest(&workspacev1.ReleaseWorkspaceRequest{WorkspaceId: local.GetWorkspaceId()})); err != nil {
 		t.Fatal(err)
 	}
-	if err := w.setForward(operatorToken, newID(t), otherStack, "acme.localhost"); err != nil {
+	if err := w.setForward(operatorToken, newID(t), otherStack, host); err != nil {
 		t.Fatal(err)
 	}
-	w.requireForward("acme.localhost", otherStack)
+	w.requireForward(host, otherStack)
 }
 
 func TestAForwardNeedsHostNamesAndAnOrigin(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	for _, c := range [][2]string{{"Globex.localhost", otherStack}, {"127.0.0.1", otherStack}, {"globex.localhost", otherStack + "/api"}, {"globex.localhost", ""}} {
 		if err := w.setForward(operatorToken, newID(t), c[1], c[0]); codeOf(err) != connect.CodeInvalidArgument {
 			t.Errorf("%v: got %v; want an invalid argument", c, err)

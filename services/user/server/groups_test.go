@@ -98,9 +98,9 @@ func TestADeletedPersonIsInNoGroup(t *testing.T) {
 
 func TestWhatCannotBecomeOfAGroup(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	w.apply("acme")
-	owner, ann, stranger := w.owner("default"), w.signUp("Ann"), w.owner("acme")
+	w, acme := newWorkspace(t), newSlug()
+	w.apply(acme)
+	owner, ann, stranger := w.owner(w.slug), w.signUp("Ann"), w.owner(acme)
 	made := owner.createGroup("Design", ann.user.ID)
 	owner.createGroup("Sales")
 	at := "/api/v1/groups/" + made.ID

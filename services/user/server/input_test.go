@@ -49,7 +49,7 @@ func bodies() map[string]struct{ body, code string } {
 
 func TestOddBodiesAreRefusedAndChangeNothing(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	routes := []struct{ method, path string }{
 		{http.MethodPost, "/api/v1/auth/register"}, {http.MethodPost, "/api/v1/auth/login"}, {http.MethodPatch, "/api/v1/me"},
@@ -132,14 +132,14 @@ func (e *endless) Read(p []byte) (int, error) {
 
 func TestA100MBChunkedBodyIsCutOff(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	body := &endless{}
 	body.left.Store(100 << 20)
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://"+w.server.HTTPAddr()+"/api/v1/auth/login", body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Host = "localhost"
+	r.Host = w.browser(w.slug).host
 	r.Header.Set("Content-Type", "application/json")
 	res, err := w.http.Do(r)
 	if err == nil { // closing the connection during the upload is also correct
@@ -155,7 +155,7 @@ func TestA100MBChunkedBodyIsCutOff(t *testing.T) {
 
 func TestFieldsThatAreNotTheCallersToSet(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	before := w.rowVersions()
 	for _, field := range []string{

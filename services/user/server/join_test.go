@@ -70,9 +70,9 @@ func TestTheOwnerChoosesWhoMayJoin(t *testing.T) {
 
 func TestWhatTheAdministratorSetsCoversTheOwnersChoiceWhileItIsSet(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	m := w.applyWith("acme", nil)
-	owner := w.owner("acme")
+	w, acme := newWorkspace(t), newSlug()
+	m := w.applyWith(acme, nil)
+	owner := w.owner(acme)
 	owner.admit("invitation").Want(http.StatusOK)
 	requireTypes(t, w.since(func() { w.mustApply(m) }), "")
 
@@ -92,17 +92,16 @@ func TestWhatTheAdministratorSetsCoversTheOwnersChoiceWhileItIsSet(t *testing.T)
 
 func TestRulesOfAnEarlierReleaseAreTheAdministrators(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	if _, err := w.db.Superuser.Exec(t.Context(), `update workspaces set policy = '{"signUp": "SIGN_UP_CLOSED"}', own_admission = default`); err != nil {
-		t.Fatal(err)
-	}
-	w.owner("default").admit("open").Problem(http.StatusConflict, "sign-up-fixed")
+	w := newWorkspace(t)
+	w.db.Exec(t, `update workspaces set policy = '{"signUp": "SIGN_UP_CLOSED"}', own_admission = default
+		where id = $1`, w.workspaceID(w.slug))
+	w.owner(w.slug).admit("open").Problem(http.StatusConflict, "sign-up-fixed")
 }
 
 func TestOnlyANewWorkspaceBeginsByInvitation(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	existing, fresh := w.applyWith("existing", nil), wanted(newID(t), "fresh")
+	w := newWorkspace(t)
+	existing, fresh := w.applyWith(newSlug(), nil), wanted(newID(t), newSlug())
 	for want, m := range map[string]*workspacev1.ApplyWorkspaceRequest{"open": existing, "invitation": fresh} {
 		m.BeginsByInvitation = true
 		w.mustApply(m)

@@ -345,7 +345,8 @@ func TestABrowserNeverSeesAnErrorAsJSON(t *testing.T) {
 			t.Errorf("%s leads to %s, want %s", path, at, code)
 		}
 	}
-	alone := startWorld(t).browser("default").visit()
+	without := newWorkspace(t)
+	alone := without.browser(without.slug).visit()
 	if at := alone.open("/api/v1/auth/oidc/start").Header.Get("Location"); at != "../../../../sign-in?error=no-identity-provider" {
 		t.Errorf("without a provider, the browser is at %s", at)
 	}
@@ -537,7 +538,7 @@ func (w *world) requireHidden(text string) {
 
 func TestNobodyIsLockedOutByAWorkspacesWaysToSignIn(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	provider := func(change func(*workspacev1.IdentityProvider)) *workspacev1.SignIn {
 		p := &workspacev1.IdentityProvider{Issuer: "https://login.example.org", ClientId: "a", ClientSecret: "b"}
 		change(p)
@@ -553,7 +554,7 @@ func TestNobodyIsLockedOutByAWorkspacesWaysToSignIn(t *testing.T) {
 		"a domain with an @":      {provider(func(p *workspacev1.IdentityProvider) { p.AllowedDomains = []string{"@a"} }), "sign_in.identity_provider.allowed_domains"},
 		"nothing to encrypt with": {provider(func(*workspacev1.IdentityProvider) {}), "sign_in.identity_provider"},
 	} {
-		m := wanted(newID(t), "acme")
+		m := wanted(newID(t), newSlug())
 		m.SignIn = c.signIn
 		if _, err := w.applyMessage(m); codeOf(err) != connect.CodeInvalidArgument || errs.As(err).Field != c.field {
 			t.Errorf("%s: %v", name, err)

@@ -119,10 +119,10 @@ func TestAPasskeyOfAnotherHostIsNotOfferedAndStillProtects(t *testing.T) {
 
 func TestAPasskeyWorksAfterItWasSyncedToAnotherProgram(t *testing.T) {
 	t.Parallel()
-	ann := startWorld(t).signUp("Ann")
+	ann := newWorkspace(t).signUp("Ann")
 	laptop := ann.addsPasskey()
 	const eligible, backedUp = 0x08, 0x10
 	for _, laptop.backup = range []byte{eligible | backedUp, 0, eligible} {
-		ann.proves("passkey", laptop.answer(ann.asked().Passkey, "http://localhost:8080")).Want(http.StatusOK)
+		ann.proves("passkey", laptop.answer(ann.asked().Passkey, ann.origin())).Want(http.StatusOK)
 	}
 }

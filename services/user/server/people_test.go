@@ -161,14 +161,14 @@ func namesOf(l userList) string {
 
 func TestFindingPeople(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	for _, name := range []string{"Bob_1", "bobby", "Robob", "Zoe"} {
 		w.signUp(name)
 	}
 	ann.patch("/api/v1/me", map[string]string{"name": "Änne 100%"}).Want(http.StatusOK)
 	for query, want := range map[string]string{
-		"":                                "Bob_1,bobby,Olga default,Robob,Zoe,Änne 100%",
+		"":                                "Bob_1,bobby,Olga " + w.slug + ",Robob,Zoe,Änne 100%",
 		"?email=BOBBY@example.org":        "bobby",
 		"?email=bobby@example":            "",
 		"?email=nobody@example.org":       "",
@@ -183,7 +183,7 @@ func TestFindingPeople(t *testing.T) {
 		"?q=example.org":                  "",
 		"?q=bob&email=bobby@example.org":  "bobby",
 		"?q=zoe&email=bobby@example.org":  "",
-		"?q=%20%20":                       "Bob_1,bobby,Olga default,Robob,Zoe,Änne 100%",
+		"?q=%20%20":                       "Bob_1,bobby,Olga " + w.slug + ",Robob,Zoe,Änne 100%",
 	} {
 		if got := namesOf(ann.list(t, query)); got != want {
 			t.Errorf("%s finds %q, want %q", query, got, want)
@@ -193,7 +193,7 @@ func TestFindingPeople(t *testing.T) {
 
 func TestPagesOfPeople(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w, acme := newWorkspace(t), newSlug()
 	ann := w.signUp("Ann")
 	for i := range 6 {
 		b := w.signUp(fmt.Sprintf("p%d", i))
@@ -221,8 +221,8 @@ func TestPagesOfPeople(t *testing.T) {
 		}
 	}
 	cursor := *ann.list(t, "?limit=3").NextCursor
-	w.apply("acme")
-	stranger := w.owner("acme")
+	w.apply(acme)
+	stranger := w.owner(acme)
 	stranger.get("/api/v1/users?cursor="+cursor).Problem(http.StatusBadRequest, "invalid-cursor")
 	ann.get("/api/v1/users?q=x&cursor="+cursor).Problem(http.StatusBadRequest, "invalid-cursor")
 }

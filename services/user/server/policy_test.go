@@ -28,7 +28,7 @@ func (w *world) mustApply(m *workspacev1.ApplyWorkspaceRequest) *workspacev1.Wor
 // applyWith returns a request for a new workspace with the policy p.
 func (w *world) applyWith(slug string, p *workspacev1.Policy) *workspacev1.ApplyWorkspaceRequest {
 	w.t.Helper()
-	m := wanted(newID(w.t), slug)
+	m := wanted(w.newWorkspaceID(), slug)
 	m.Policy = p
 	w.mustApply(m)
 	return m
@@ -59,8 +59,8 @@ func (b *browser) place() place {
 
 func TestAPolicyIsStoredReturnedAndPublished(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	m := wanted(newID(t), "acme")
+	w, acme := newWorkspace(t), newSlug()
+	m := wanted(w.newWorkspaceID(), acme)
 	m.Policy = fullPolicy()
 	var first *workspacev1.Workspace
 	events := w.since(func() { first = w.mustApply(m) })
@@ -86,7 +86,7 @@ func TestAPolicyIsStoredReturnedAndPublished(t *testing.T) {
 	if len(events) != 0 || w.rowVersions() != before {
 		t.Errorf("again: published %q", types(events))
 	}
-	here := w.browser("acme").place()
+	here := w.browser(acme).place()
 	if here.SignUp != "invitation" || !slices.Equal(here.EmailDomains, []string{"example.com", "example.org"}) || !here.Suspended || here.RequestsPerMinute != 600 {
 		t.Errorf("the workspace says %+v", here)
 	}
@@ -101,14 +101,15 @@ func TestAPolicyIsStoredReturnedAndPublished(t *testing.T) {
 	if open := w.mustApply(m); open.GetPolicy().GetSignUp() != workspacev1.SignUp_SIGN_UP_OPEN || open.GetPolicy().GetLimits().GetMembers() != 0 {
 		t.Errorf("without a policy it is %v", open.GetPolicy())
 	}
-	if here := w.browser("acme").place(); here.SignUp != "open" || here.EmailDomains != nil || here.Suspended || here.RequestsPerMinute != 0 {
+	here = w.browser(acme).place()
+	if here.SignUp != "open" || here.EmailDomains != nil || here.Suspended || here.RequestsPerMinute != 0 {
 		t.Errorf("the workspace says %+v", here)
 	}
 }
 
 func TestOddPoliciesAreRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	domains := func(d ...string) func(*workspacev1.Policy) { return func(p *workspacev1.Policy) { p.EmailDomains = d } }
 	many := make([]string, 0, 51)
 	for i := range 51 {
@@ -138,7 +139,7 @@ func TestOddPoliciesAreRefused(t *testing.T) {
 			"a trash of eleven years":             {func(p *workspacev1.Policy) { p.Retention.TrashDays = 3651 }, "policy.retention.trash_days"},
 			"revisions for ever":                  {func(p *workspacev1.Policy) { p.Retention.RevisionDays = math.MaxInt32 }, "policy.retention.revision_days"},
 		} {
-			m := wanted(newID(t), "acme")
+			m := wanted(w.newWorkspaceID(), newSlug())
 			m.Policy = fullPolicy()
 			c.change(m.GetPolicy())
 			_, err := w.applyMessage(m)
@@ -199,14 +200,14 @@ func TestAHostOfItsOwnLeadsToTheWorkspace(t *testing.T) {
 
 func TestOddHostsAreRefused(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	for host, code := range map[string]string{
 		"acme": "invalid-host", "Acme.example": "invalid-host", "acme.example.": "invalid-host", "acme.example:443": "invalid-host", "10.0.0.7": "invalid-host",
 		"https://acme.example": "invalid-host", "*.acme.example": "invalid-host", "-a.example": "invalid-host", "a..example": "invalid-host", "[::1]": "invalid-host",
 		"acme.example\x00": "invalid-host", "ä.example": "invalid-host", " acme.example": "invalid-host", strings.Repeat("a.", 126) + "aa": "invalid-host",
 		"default.localhost": "host-reserved", "a.b.localhost": "host-reserved",
 	} {
-		m := wanted(newID(t), "acme")
+		m := wanted(newID(t), newSlug())
 		m.Host = host
 		_, err := w.applyMessage(m)
 		if errs.CodeOf(err) != code || errs.As(err).Field != "host" || codeOf(err) != connect.CodeInvalidArgument {

@@ -60,13 +60,13 @@ func dialects(t *testing.T, w *world) map[string]struct {
 
 func TestTheInternalPortSpeaksThreeProtocols(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	acme := w.apply("acme")
+	w, slug := newWorkspace(t), newSlug()
+	acme := w.apply(slug)
 	get := &workspacev1.GetWorkspaceRequest{WorkspaceId: acme.GetWorkspaceId()}
 	for name, d := range dialects(t, w) {
 		client := workspacev1connect.NewWorkspaceServiceClient(d.client, "http://"+w.server.RPCAddr(), append(d.options, introduced(operatorToken))...)
 		res, err := client.GetWorkspace(t.Context(), connect.NewRequest(get))
-		if err != nil || res.Msg.GetSlug() != "acme" {
+		if err != nil || res.Msg.GetSlug() != slug {
 			t.Errorf("%s: %v", name, err)
 		}
 		_, err = client.GetWorkspace(t.Context(), connect.NewRequest(&workspacev1.GetWorkspaceRequest{WorkspaceId: newID(t)}))
@@ -78,8 +78,8 @@ func TestTheInternalPortSpeaksThreeProtocols(t *testing.T) {
 
 func TestRealGRPC(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	acme := w.apply("acme")
+	w, slug := newWorkspace(t), newSlug()
+	acme := w.apply(slug)
 	conn, err := grpc.NewClient(w.server.RPCAddr(), grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +88,8 @@ func TestRealGRPC(t *testing.T) {
 	ctx := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Bearer "+operatorToken)
 	var got workspacev1.Workspace
 	const method = workspacev1connect.WorkspaceServiceGetWorkspaceProcedure
-	if err := conn.Invoke(ctx, method, &workspacev1.GetWorkspaceRequest{WorkspaceId: acme.GetWorkspaceId()}, &got); err != nil || got.GetSlug() != "acme" {
+	err = conn.Invoke(ctx, method, &workspacev1.GetWorkspaceRequest{WorkspaceId: acme.GetWorkspaceId()}, &got)
+	if err != nil || got.GetSlug() != slug {
 		t.Fatalf("got %v, %v", &got, err)
 	}
 	for want, c := range map[codes.Code]struct {
@@ -112,8 +113,8 @@ func TestRealGRPC(t *testing.T) {
 
 func TestThePublicPortHasNoInternalRoutes(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	acme := w.apply("acme")
+	w := newWorkspace(t)
+	acme := w.apply(newSlug())
 	get := &workspacev1.GetWorkspaceRequest{WorkspaceId: acme.GetWorkspaceId()}
 	for name, d := range dialects(t, w) {
 		client := workspacev1connect.NewWorkspaceServiceClient(d.client, "http://"+w.server.HTTPAddr(), append(d.options, introduced(operatorToken))...)
@@ -121,7 +122,7 @@ func TestThePublicPortHasNoInternalRoutes(t *testing.T) {
 			t.Errorf("%s is answered on the public port", name)
 		}
 	}
-	b := w.owner("default")
+	b := w.owner(w.slug)
 	for _, path := range []string{
 		workspacev1connect.WorkspaceServiceGetWorkspaceProcedure, workspacev1connect.WorkspaceServiceApplyWorkspaceProcedure,
 		"/.well-known/jwks.json", "/livez", "/readyz", "/metrics", "/", "/api/v1", "/api/v1/me/", "/API/V1/me", "/api/v1/notes", "/api/v1/../v1/me", "//api/v1/me",
@@ -132,8 +133,8 @@ func TestThePublicPortHasNoInternalRoutes(t *testing.T) {
 
 func TestOnlyTheRightCallerMayCall(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	acme := w.apply("acme")
+	w := newWorkspace(t)
+	acme := w.apply(newSlug())
 	ann := w.signUp("Ann")
 	events := w.since(func() {
 		for token, want := range map[string]connect.Code{

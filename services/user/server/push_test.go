@@ -343,7 +343,7 @@ func TestASubscriptionIsCheckedBeforeAnythingIsSentThere(t *testing.T) {
 			ann.do(http.MethodPut, pushPath, wrong).Problem(http.StatusBadRequest, "invalid-subscription")
 		}
 	}
-	off := startWorld(t)
+	off := newWorkspace(t)
 	cyd := off.signUp("Cyd")
 	cyd.do(http.MethodPut, pushPath, phone.subscription()).Problem(http.StatusConflict, "no-push")
 }

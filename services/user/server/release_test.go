@@ -39,13 +39,17 @@ func owned(id, slug, administrator string) *workspacev1.ApplyWorkspaceRequest {
 
 func TestAReleasedWorkspaceWaitsUntilItIsAppliedAgain(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	m := wanted(newID(t), "acme")
+	w, acme := newWorkspace(t), newSlug()
+	m := wanted(w.newWorkspaceID(), acme)
 	w.mustApply(m)
-	ann := w.browser("acme")
+	ann := w.browser(acme)
 	ann.register("Ann").Want(http.StatusCreated)
 
-	events := w.since(func() { w.release(m.GetWorkspaceId()); w.release(m.GetWorkspaceId()); w.release(newID(t)) })
+	events := w.since(func() {
+		w.release(m.GetWorkspaceId())
+		w.release(m.GetWorkspaceId())
+		w.release(w.newWorkspaceID())
+	})
 	requireTypes(t, events, "workspace.v1.WorkspaceApplied")
 	if p, _ := events[0].Data["policy"].(map[string]any); p["suspended"] != true || events[0].Data["version"] != 2.0 {
 		t.Errorf("published %v", events[0].Data)
@@ -165,24 +169,26 @@ func TestAnAdoptedWorkspaceIsDeletedByItsClaim(t *testing.T) {
 
 func TestOnlyItsAdministratorTakesOverAWorkspaceThatWasNotReleased(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	made := w.mustApply(owned(newID(t), "acme", "team-a"))
-	w.mustApply(wanted(newID(t), "nobodys"))
+	w, acme := newWorkspace(t), newSlug()
+	nobodys := newSlug()
+	made := w.mustApply(owned(newID(t), acme, "team-a"))
+	w.mustApply(wanted(newID(t), nobodys))
 	takeOver := func(slug, administrator string) (*workspacev1.Workspace, error) {
 		request := owned(newID(t), slug, administrator)
 		request.TakeOver = true
 		return w.applyMessage(request)
 	}
-	for _, c := range [][2]string{{"acme", "team-b"}, {"acme", ""}, {"nobodys", "team-a"}, {"nobodys", ""}} {
+	for _, c := range [][2]string{{acme, "team-b"}, {acme, ""}, {nobodys, "team-a"}, {nobodys, ""}} {
 		if _, err := takeOver(c[0], c[1]); errs.CodeOf(err) != "slug-taken" {
 			t.Errorf("%s by %q: %v", c[0], c[1], err)
 		}
 	}
-	if got, err := takeOver("acme", "team-a"); err != nil || got.GetWorkspaceId() != made.GetWorkspaceId() || got.GetOwnerId() != made.GetOwnerId() {
+	got, err := takeOver(acme, "team-a")
+	if err != nil || got.GetWorkspaceId() != made.GetWorkspaceId() || got.GetOwnerId() != made.GetOwnerId() {
 		t.Errorf("taken over it is %v: %v", got, err)
 	}
 	w.release(made.GetWorkspaceId()) // the earlier id no longer closes it
-	w.owner("acme")
+	w.owner(acme)
 }
 
 func TestAWorkspaceThatWasNotReleasedIsNotAdopted(t *testing.T) {
@@ -225,13 +231,13 @@ func TestAWorkspaceThatWasNotReleasedIsNotAdopted(t *testing.T) {
 // TestOneOfManyWinsASlug covers concurrent creations and concurrent adoptions.
 func TestOneOfManyWinsASlug(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w, acme := newWorkspace(t), newSlug()
 	race := func() (winner *workspacev1.Workspace) {
 		var all sync.WaitGroup
 		var won atomic.Int32
 		for range 10 {
 			all.Go(func() {
-				m := owned(newID(t), "acme", "team-a")
+				m := owned(newID(t), acme, "team-a")
 				switch res, err := w.operator().ApplyWorkspace(t.Context(), connect.NewRequest(m)); {
 				case err == nil:
 					won.Add(1)

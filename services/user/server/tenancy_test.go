@@ -24,9 +24,9 @@ func discard(t *testing.T) *telemetry.Telemetry {
 
 func TestPeopleOfOtherWorkspacesAreNotFound(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	w.apply("acme")
-	stranger, ann := w.owner("acme"), w.signUp("Ann")
+	w, acme := newWorkspace(t), newSlug()
+	w.apply(acme)
+	stranger, ann := w.owner(acme), w.signUp("Ann")
 	before := w.rowVersions()
 	events := w.since(func() {
 		for _, b := range []*browser{stranger, {w: w, host: ann.host, addr: ann.addr, token: stranger.token}} { // at the other workspace's host, and at ours
@@ -54,9 +54,9 @@ func TestPeopleOfOtherWorkspacesAreNotFound(t *testing.T) {
 
 func TestOneAddressInTwoWorkspacesIsTwoPeople(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	w.apply("acme")
-	here, there := w.signUp("Ann"), w.browser("acme")
+	w, acme := newWorkspace(t), newSlug()
+	w.apply(acme)
+	here, there := w.signUp("Ann"), w.browser(acme)
 	there.register("Ann").Want(http.StatusCreated)
 	if here.user.ID == there.user.ID {
 		t.Error("one person in two workspaces")

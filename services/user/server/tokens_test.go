@@ -83,7 +83,7 @@ func (w *world) requireRefused(in, token, code string) {
 
 func TestAnAPITokenIsShownOnceAndActsForItsPerson(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := newWorkspace(t)
 	ann := w.signUp("Ann")
 	here := ann.place().ID
 	if all := ann.tokens(); len(all) != 0 {
@@ -102,7 +102,7 @@ func TestAnAPITokenIsShownOnceAndActsForItsPerson(t *testing.T) {
 		t.Errorf("the secret itself is stored: %d, %v", found, err)
 	}
 
-	program := w.browser("default")
+	program := w.browser(w.slug)
 	program.token = w.mustExchange(here, made.Token)
 	var me user
 	program.get("/api/v1/me").Want(http.StatusOK).Decode(&me)
@@ -233,8 +233,8 @@ func TestATokenExpiresWithItsAccessTokens(t *testing.T) {
 
 func TestATokenIsValidInItsWorkspaceOnly(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	other := w.apply("acme").GetWorkspaceId()
+	w := newWorkspace(t)
+	other := w.apply(newSlug()).GetWorkspaceId()
 	ann := w.signUp("Ann")
 	here, made := ann.place().ID, ann.createToken("read")
 	w.requireRefused(other, made.Token, "invalid-token")
@@ -247,9 +247,9 @@ func TestATokenIsValidInItsWorkspaceOnly(t *testing.T) {
 
 func TestAWorkspaceForbidsTokens(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	acme := w.applyWith("acme", &workspacev1.Policy{})
-	ann := w.browser("acme")
+	w, slug := newWorkspace(t), newSlug()
+	acme := w.applyWith(slug, &workspacev1.Policy{})
+	ann := w.browser(slug)
 	ann.register("Ann").Want(http.StatusCreated)
 	here, made := ann.place().ID, ann.createToken("read")
 	acme.Policy.ApiTokensForbidden = true

@@ -37,8 +37,8 @@ func (w *world) applyMessage(m *workspacev1.ApplyWorkspaceRequest) (*workspacev1
 
 func TestApplyingAWorkspaceTwicePublishesOneEvent(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	m := wanted(newID(t), "acme")
+	w, acme := newWorkspace(t), newSlug()
+	m := wanted(w.newWorkspaceID(), acme)
 	var first, again *workspacev1.Workspace
 	var err error
 	events := w.since(func() {
@@ -47,7 +47,8 @@ func TestApplyingAWorkspaceTwicePublishesOneEvent(t *testing.T) {
 		}
 	})
 	requireTypes(t, events, "workspace.v1.WorkspaceApplied user.v1.UserRegistered")
-	if d := events[0].Data; d["workspaceId"] != m.GetWorkspaceId() || d["slug"] != "acme" || d["title"] != "The acme" || d["version"] != 1.0 {
+	if d := events[0].Data; d["workspaceId"] != m.GetWorkspaceId() || d["slug"] != acme ||
+		d["title"] != "The "+acme || d["version"] != 1.0 {
 		t.Errorf("published %v", d)
 	}
 	if d := events[1].Data; d["role"] != "owner" || d["userId"] != first.GetOwnerId() {
@@ -62,7 +63,7 @@ func TestApplyingAWorkspaceTwicePublishesOneEvent(t *testing.T) {
 	if len(events) != 0 || !proto.Equal(first, again) || w.rowVersions() != before {
 		t.Errorf("again: published %q, answered %v, rows %s", types(events), again, w.rowVersions())
 	}
-	w.owner("acme").get("/api/v1/me").Want(http.StatusOK)
+	w.owner(acme).get("/api/v1/me").Want(http.StatusOK)
 }
 
 // rowVersions changes with any write to a workspace, slug, person or invitation.
@@ -70,9 +71,12 @@ func (w *world) rowVersions() string {
 	w.t.Helper()
 	var all string
 	const query = `select string_agg(v, ' ' order by v) from (
-		select xmin::text || ctid::text as v from workspaces union all select xmin::text || ctid::text from slugs union all select xmin::text || ctid::text from people
-		union all select xmin::text || ctid::text from invitations) as rows`
-	if err := w.db.Superuser.QueryRow(w.t.Context(), query).Scan(&all); err != nil {
+		select id, xmin::text || ctid::text as v from workspaces
+		union all select workspace_id, xmin::text || ctid::text from slugs
+		union all select workspace_id, xmin::text || ctid::text from people
+		union all select workspace_id, xmin::text || ctid::text from invitations
+	) as rows where $1::uuid[] is null or id = any($1)`
+	if err := w.db.Superuser.QueryRow(w.t.Context(), query, w.own).Scan(&all); err != nil {
 		w.t.Fatal(err)
 	}
 	return all
@@ -80,34 +84,35 @@ func (w *world) rowVersions() string {
 
 func TestAWorkspacesEventContainsItsCompleteState(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	m := wanted(newID(t), "acme")
+	w, acme := newWorkspace(t), newSlug()
+	rockets := newSlug()
+	m := wanted(w.newWorkspaceID(), acme)
 	if _, err := w.applyMessage(m); err != nil {
 		t.Fatal(err)
 	}
-	m.Slug, m.Title, m.Owner = "rockets", "", nil // the owner is required only once
+	m.Slug, m.Title, m.Owner = rockets, "", nil // the owner is required only once
 	events := w.since(func() {
 		if _, err := w.applyMessage(m); err != nil {
 			t.Fatal(err)
 		}
 	})
 	requireTypes(t, events, "workspace.v1.WorkspaceApplied")
-	if d := events[0].Data; d["slug"] != "rockets" || d["title"] != "rockets" || d["version"] != 2.0 {
+	if d := events[0].Data; d["slug"] != rockets || d["title"] != rockets || d["version"] != 2.0 {
 		t.Errorf("published %v", d)
 	}
-	w.browser("acme").get("/api/v1/workspace").Problem(http.StatusNotFound, "workspace-not-found")
+	w.browser(acme).get("/api/v1/workspace").Problem(http.StatusNotFound, "workspace-not-found")
 	var here struct{ ID, Slug, Title, SignUp string }
-	w.browser("rockets").get("/api/v1/workspace").Want(http.StatusOK).Decode(&here)
-	if here.ID != m.GetWorkspaceId() || here.Slug != "rockets" || here.SignUp != "open" {
+	w.browser(rockets).get("/api/v1/workspace").Want(http.StatusOK).Decode(&here)
+	if here.ID != m.GetWorkspaceId() || here.Slug != rockets || here.SignUp != "open" {
 		t.Errorf("the workspace says %+v", here)
 	}
-	w.apply("acme") // available again
+	w.apply(acme) // available again
 }
 
 func TestManyApplyTheSameWorkspaceAtOnce(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	m := wanted(newID(t), "acme")
+	w := newWorkspace(t)
+	m := wanted(w.newWorkspaceID(), newSlug())
 	events := w.since(func() {
 		var all sync.WaitGroup
 		for range 20 {
@@ -320,12 +325,12 @@ func TestWithoutTheNoteServiceOnlyTheUsageIsMissing(t *testing.T) {
 
 func TestTheDirectoryKnowsPeopleOfItsWorkspace(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
-	acme := w.apply("acme")
-	ann, gus := w.browser("acme"), w.browser("acme")
+	w, slug := newWorkspace(t), newSlug()
+	acme := w.apply(slug)
+	ann, gus := w.browser(slug), w.browser(slug)
 	ann.register("Ann").Want(http.StatusCreated)
 	gus.register("Gus").Want(http.StatusCreated)
-	w.owner("acme").post("/api/v1/users/"+gus.user.ID+"/deactivate", nil).Want(http.StatusNoContent)
+	w.owner(slug).post("/api/v1/users/"+gus.user.ID+"/deactivate", nil).Want(http.StatusNoContent)
 	here := acme.GetWorkspaceId()
 	client, options := rpc.NewClient(rpc.Config{URL: "http://" + w.server.RPCAddr(), Token: noteToken, Timeout: timeout}, telemetry.Discard())
 	t.Cleanup(client.CloseIdleConnections)

@@ -37,7 +37,7 @@ const (
 type world struct {
 	t      testing.TB
 	slug   string
-	shared string // the workspace's id on the shared service; empty if the test has the service to itself
+	own    []string // the ids of the test's workspaces on the shared service; nil if it has the service to itself
 	db     *pgtest.World
 	nats   *natstest.Server
 	clock  *servicetest.Clock
@@ -52,7 +52,10 @@ type change func(*server.Config)
 
 // shared is the service on which newWorkspace creates workspaces.
 var shared = testenv.Share(func(t testing.TB) *world { //nolint:gochecknoglobals // TestMain stops it
-	return startWorld(t)
+	w := startWorld(t)
+	// Tests check this log for errors, so a test that causes one must fail the run also if it is the last.
+	t.Cleanup(func() { w.logs.RequireNoErrors(t) })
+	return w
 })
 
 func TestMain(m *testing.M) { os.Exit(testenv.Main(m, shared)) }
@@ -63,7 +66,7 @@ func newWorkspace(t testing.TB) *world {
 	t.Helper()
 	service := shared.Get(t)
 	w := &world{
-		t: t, slug: "w" + strings.ToLower(rand.Text()[:12]), clock: servicetest.NewClock(),
+		t: t, slug: newSlug(), own: []string{}, clock: servicetest.NewClock(),
 		db: service.db, logs: service.logs, server: service.server, http: service.http,
 	}
 	before := len(w.logs.String())
@@ -72,8 +75,21 @@ func newWorkspace(t testing.TB) *world {
 			t.Logf("the shared service's log:\n%s", w.logs.String()[before:])
 		}
 	})
-	w.shared = w.apply(w.slug).GetWorkspaceId()
+	w.apply(w.slug)
 	return w
+}
+
+// newSlug returns a slug that no other test uses.
+func newSlug() string { return "w" + strings.ToLower(rand.Text()[:12]) }
+
+// newWorkspaceID returns the id for another workspace, which published and rowVersions then include.
+func (w *world) newWorkspaceID() string {
+	w.t.Helper()
+	id := newID(w.t)
+	if w.own != nil {
+		w.own = append(w.own, id)
+	}
+	return id
 }
 
 // startWorld starts a service with the workspace default and its owner, for a test that configures or breaks
@@ -155,7 +171,7 @@ func ownerEmail(slug string) string { return "owner@" + slug + ".example" }
 // apply creates a workspace with a new id.
 func (w *world) apply(slug string) *workspacev1.Workspace {
 	w.t.Helper()
-	res, err := w.operator().ApplyWorkspace(w.t.Context(), connect.NewRequest(wanted(newID(w.t), slug)))
+	res, err := w.operator().ApplyWorkspace(w.t.Context(), connect.NewRequest(wanted(w.newWorkspaceID(), slug)))
 	if err != nil {
 		w.t.Fatalf("apply %s: %v", slug, err)
 	}
@@ -194,6 +210,8 @@ func (w *world) browser(slug string) *browser {
 	}
 	return &browser{w: w, host: host, addr: w.server.HTTPAddr()}
 }
+
+func (b *browser) origin() string { return "http://" + b.host }
 
 // signUp registers a new member.
 func (w *world) signUp(name string) *browser {
@@ -286,8 +304,8 @@ type published struct {
 func (w *world) published() []published {
 	w.t.Helper()
 	const query = `select type, workspace_id::text, data::jsonb from outbox
-		where $1 in ('', workspace_id::text) order by id`
-	rows, err := w.db.Superuser.Query(w.t.Context(), query, w.shared)
+		where $1::uuid[] is null or workspace_id = any($1) order by id`
+	rows, err := w.db.Superuser.Query(w.t.Context(), query, w.own)
 	if err != nil {
 		w.t.Fatal(err)
 	}
