@@ -17,10 +17,12 @@ import (
 	"io"
 	"net/url"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
 	"noteworks.dev/services/internal/embeddedpg"
+	"noteworks.dev/test/proxy"
 )
 
 // timeout limits a start and a stop.
@@ -69,13 +71,14 @@ func run(data string, roles, databases, settings pairs) error {
 	if err := ensure(ctx, server, roles, databases); err != nil {
 		return err
 	}
-	d, err := startProxy(server.SocketDir())
+	// Toxiproxy supports only TCP. The server still requires passwords.
+	tcp, err := proxy.Listen(proxy.To("unix", filepath.Join(server.SocketDir(), ".s.PGSQL.5432")))
 	if err != nil {
 		return err
 	}
-	defer d.close()
-	_, _ = fmt.Fprintln(os.Stdout, d.addr())
-	return obey(server, d.addr(), os.Stdin, os.Stdout)
+	defer tcp.Close()
+	_, _ = fmt.Fprintln(os.Stdout, tcp.Addr())
+	return obey(server, tcp.Addr(), os.Stdin, os.Stdout)
 }
 
 func ensure(ctx context.Context, server *embeddedpg.Server, roles, databases pairs) error {
