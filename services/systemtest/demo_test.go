@@ -1,13 +1,20 @@
 package systemtest
 
 import (
+	"context"
 	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 
+	"noteworks.dev/services/internal/config"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/noteworks/demo"
+	"noteworks.dev/services/noteworks/server"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/testenv"
 )
 
 func TestTheDemoFillsOnlyANewWorkspace(t *testing.T) {
@@ -34,5 +41,54 @@ func TestTheDemoFillsOnlyANewWorkspace(t *testing.T) {
 
 	if _, err := demo.Fill(w.ctx(), w.url(), owner); !errors.Is(err, demo.ErrNotNew) {
 		t.Errorf("a second time: %v", err)
+	}
+}
+
+func TestTheDemoStartsAgainOnDataThatIsInUse(t *testing.T) {
+	t.Parallel()
+	w := &world{t: t, data: migratedDataDir(t)}
+	web := webDir(t, w.data)
+	field := func(output, name string) string {
+		return regexp.MustCompile(`\n  ` + name + ` +(\S+)`).FindStringSubmatch(output)[1]
+	}
+	skipped := []string{"--demo added nothing", fmt.Sprintf("reset-password --data %q %s", w.data, demo.SampleEmail)}
+
+	w.serveDemo(web, func(output string) { requireSaid(w, output, demo.SampleEmail+", with the password") })
+
+	w.serveDemo(web, func(output string) {
+		requireSaid(w, output, skipped...)
+		owner, first := client.New(field(output, "URL"), nil), field(output, "Password")
+		w.must(owner.Login(w.ctx(), field(output, "E-mail"), first))
+		if n := strings.Count(w.shown(owner, "/api/v1/notes"), `"title":"Handbook"`); n != 1 {
+			t.Errorf("there are %d handbooks", n)
+		}
+		change := map[string]string{"currentPassword": first, "newPassword": "a password of one's own"}
+		_, err := owner.Do(w.ctx(), http.MethodPatch, "/api/v1/me", nil, change, nil)
+		w.must(err)
+	})
+
+	w.serveDemo(web, func(output string) { requireSaid(w, output, skipped...) })
+}
+
+// serveDemo runs `noteworks --demo` while use runs, which gets what the command has printed.
+func (w *world) serveDemo(web string, use func(output string)) {
+	w.t.Helper()
+	output := &servicetest.Log{}
+	command := server.Command(config.Map(testenv.LongTimeouts(timeout)))
+	command.SetArgs([]string{"--demo", "--port", "0", "--data", w.data, "--web", web})
+	command.SetOut(output)
+	command.SetErr(output)
+	ctx, stop := context.WithCancel(w.t.Context())
+	ended := make(chan error, 1)
+	go func() { ended <- command.ExecuteContext(ctx) }()
+	defer func() {
+		stop()
+		w.must(<-ended)
+	}()
+	servicetest.Within(w.t, timeout, "the start", func() bool {
+		return len(ended) > 0 || strings.Contains(output.String(), "Ctrl-C stops")
+	})
+	if len(ended) == 0 {
+		use(output.String())
 	}
 }

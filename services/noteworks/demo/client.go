@@ -4,12 +4,15 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
 )
 
 type object = map[string]any
+
+var errRefused = errors.New("refused")
 
 // client is a person who has signed in.
 type client struct {
@@ -54,6 +57,9 @@ func (c *client) call(ctx context.Context, method, path string, body, response a
 	if res.StatusCode >= http.StatusMultipleChoices {
 		var problem struct{ Detail string }
 		_ = json.NewDecoder(res.Body).Decode(&problem) // without one, the status has to do
+		if res.StatusCode < http.StatusInternalServerError {
+			return fmt.Errorf("%w with %s: %s", errRefused, res.Status, problem.Detail)
+		}
 		return fmt.Errorf("%s: %s", res.Status, problem.Detail)
 	}
 	if response == nil {

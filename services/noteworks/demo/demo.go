@@ -26,6 +26,12 @@ type Account struct {
 // ErrNotNew means that the workspace was left as it is.
 var ErrNotNew = errors.New("the workspace has more than its owner and the welcome note")
 
+// ErrNoAccess means that the workspace was left as it is, because the owner's account refused the password alone.
+var ErrNoAccess = errors.New("the owner no longer signs in with the first password alone")
+
+// SampleEmail is the address of the second account.
+const SampleEmail = "sam.sample@noteworks.example"
+
 //go:embed notes
 var texts embed.FS
 
@@ -57,13 +63,16 @@ func pages() []page {
 // Fill writes the samples as the owner of the workspace at url, and returns the second account.
 func Fill(ctx context.Context, url string, account Account) (Account, error) {
 	owner, err := signIn(ctx, url, "login", account)
+	if errors.Is(err, errRefused) {
+		return Account{}, ErrNoAccess
+	}
 	if err != nil {
 		return Account{}, fmt.Errorf("sign in with the owner's first password: %w", err)
 	}
 	if err := requireNew(ctx, owner); err != nil {
 		return Account{}, err
 	}
-	sample := Account{Email: "sam.sample@noteworks.example", Password: rand.Text()}
+	sample := Account{Email: SampleEmail, Password: rand.Text()}
 	colleague, err := invite(ctx, owner, sample)
 	if err != nil {
 		return Account{}, fmt.Errorf("create the sample account: %w", err)

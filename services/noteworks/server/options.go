@@ -54,7 +54,7 @@ type Options struct {
 	SignUp *workspacev1.Policy
 	// SearchLanguages are those of each workspace; none for the default.
 	SearchLanguages []string
-	// Demo fills the default workspace with samples. It must be new.
+	// Demo fills the default workspace with samples, if it is new.
 	Demo bool
 	// Now is the clock of the services in this process; nil means time.Now. Only tests set it.
 	Now func() time.Time

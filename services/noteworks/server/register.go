@@ -14,7 +14,6 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
-	"noteworks.dev/services/noteworks/demo"
 )
 
 // applyWorkspaces makes the same call as the operator on a cluster.
@@ -41,18 +40,6 @@ func (s *Server) applyWorkspaces(ctx context.Context) error {
 			return fmt.Errorf("apply workspace %s: %w", w.Slug, err)
 		}
 		s.applied = append(s.applied, done)
-	}
-	return nil
-}
-
-func (s *Server) fillDemo(ctx context.Context) (err error) {
-	if !s.options.Demo {
-		return nil
-	}
-	say(s.progress, "writing the samples")
-	owner := demo.Account{Email: s.applied[0].owner.GetEmail(), Password: s.secrets.Workspaces[defaultSlug].Password}
-	if s.sample, err = demo.Fill(ctx, s.URL(), owner); err != nil {
-		return fmt.Errorf("--demo: %w. Start without it, or with a new data directory", err)
 	}
 	return nil
 }

@@ -26,7 +26,6 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	noteserver "noteworks.dev/services/note/server"
 	"noteworks.dev/services/noteworks/cli"
-	"noteworks.dev/services/noteworks/demo"
 	userserver "noteworks.dev/services/user/server"
 )
 
@@ -41,8 +40,8 @@ type Server struct {
 	logs     io.Writer
 
 	secrets   *secrets
-	applied   []applied    // in the order of the options
-	sample    demo.Account // of the demo
+	applied   []applied // in the order of the options
+	demoHint  string    // how to sign in to the sample account
 	addresses addresses
 	listeners map[string]net.Listener // by address
 	nats      atomic.Pointer[embeddednats.Server]

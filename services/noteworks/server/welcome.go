@@ -20,9 +20,8 @@ func (s *Server) welcome(out io.Writer) {
 	for _, w := range s.applied {
 		_, _ = fmt.Fprintf(out, "  URL       %s\n  E-mail    %s\n  %s\n  Sign-up   %s\n\n", s.url(w.GetSlug()), w.owner.GetEmail(), s.howToSignIn(w), whoCanJoin(w))
 	}
-	if s.sample.Email != "" {
-		_, _ = fmt.Fprintf(out, "For a second window, the sample account is %s, with the password %s\n\n",
-			s.sample.Email, s.sample.Password)
+	if s.demoHint != "" {
+		say(out, s.demoHint+"\n")
 	}
 	if named := s.options.Owner; named != nil && !strings.EqualFold(named.Address, s.applied[0].owner.GetEmail()) {
 		say(out, "--owner changes nothing: this data directory has its owner already.\n")
@@ -47,11 +46,16 @@ func (s *Server) howToSignIn(w applied) string {
 	case !w.owner.GetPasswordSignIn():
 		return "Sign-in   with the identity provider"
 	}
+	command := s.resetCommand(w.GetSlug(), w.owner.GetEmail())
+	return "Sign-in   with the owner's own password; if it is forgotten: " + command
+}
+
+func (s *Server) resetCommand(slug, email string) string {
 	command := fmt.Sprintf("%s reset-password --data %q", os.Args[0], s.options.Data)
-	if w.GetSlug() != defaultSlug {
-		command += " --workspace " + w.GetSlug()
+	if slug != defaultSlug {
+		command += " --workspace " + slug
 	}
-	return "Sign-in   with the owner's own password; if it is forgotten: " + command + " " + w.owner.GetEmail()
+	return command + " " + email
 }
 
 func whoCanJoin(w applied) string {
