@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/types"
+
+	"noteworks.dev/test/released"
 )
 
 // applyRendered renders the chart without the cluster, as Argo CD does, passes the result through a
@@ -53,19 +55,16 @@ func TestTheStackRunsWithTheIDsThatAClusterAssigns(t *testing.T) {
 	s.pair(t).continues(t, s)
 }
 
-// release050 is the commit of the last release.
-const release050 = "d4dede8f"
-
 // loadRelease builds the images of a release, loads them, and returns the folder of its charts.
-func (s *stack) loadRelease(t *testing.T, commit string) string {
+func (s *stack) loadRelease(t *testing.T, from released.Release) string {
 	t.Helper()
-	s.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", s.root, commit))
-	return "dist/released/" + commit + "/charts"
+	s.shell(t, t.TempDir(), fmt.Sprintf("make -C %q load-release RELEASE=%s", s.root, from.Commit))
+	return "dist/released/" + from.Commit + "/charts"
 }
 
 func TestAReleasedInstallationKeepsItsPasswordsAndNotesWithHelmAndWithout(t *testing.T) {
 	s := ownStack(t)
-	chart := s.loadRelease(t, release050) + "/noteworks"
+	chart := s.loadRelease(t, released.Of("0.5.0")) + "/noteworks"
 	_, err := s.helm(append([]string{"install", release, chart, "--wait"}, values()...)...)
 	must(t, err)
 	first, second := s.pair(t), s.pair(t)

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -15,23 +16,34 @@ import (
 	noteworks "noteworks.dev"
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/test/client"
+	"noteworks.dev/test/released"
 )
 
 // It installs an operator, so it needs a cluster without another one: see e2e-upgrade in tools/make/cluster.mk.
-func TestTheLastReleaseIsUpgradedByTheManualWhilePeopleType(t *testing.T) {
+func TestAReleaseIsUpgradedByTheManualWhilePeopleType(t *testing.T) {
+	withoutIdentity := released.Of("0.4.0")
+	for _, from := range []released.Release{withoutIdentity, released.Last()} {
+		t.Run(from.Version, func(t *testing.T) { upgradeWhilePeopleType(t, from) })
+	}
+}
+
+func upgradeWhilePeopleType(t *testing.T, from released.Release) {
+	t.Helper()
 	p := ownPlatform(t)
-	charts := p.loadRelease(t, "fb75aaf0") // 0.4.0, whose data has no identity
+	charts := p.loadRelease(t, from)
 	operator := p.namespace + "/" + operatorRelease
 	p.shell(t, t.TempDir(), fmt.Sprintf(`helm install noteworks-crds %[1]s/noteworks-crds
 helm install noteworks %[1]s/noteworks --wait --values %[1]s/noteworks/values-dev.yaml --set user.rpc.callers.operator=%[2]s,note.rpc.callers.operator=%[2]s
-# With --wait, that release waits for ever for its backup volume.
+# With --wait, 0.4.0 waits for ever for its backup volume.
 helm install noteworks-operator %[1]s/noteworks-operator --values %[1]s/noteworks-operator/values-dev.yaml`,
 		charts, operator))
 	m := p.team(t)
 	shared, dedicated := sample(t, p.root, "shared.yaml", "acme"), sample(t, p.root, "dedicated.yaml", "globex")
+	identities := map[string]string{}
 	for _, w := range []*v1alpha1.NoteWorkspace{shared, dedicated} {
 		m.apply(t, w)
 		m.ready(t, w, 3*time.Minute)
+		identities[w.Name] = cmp.Or(w.Status.DataID, "legacy-"+w.Status.WorkspaceID)
 	}
 	ann, note, _ := m.mainJob(t, shared)
 	gil, _, _ := m.mainJob(t, dedicated)
@@ -52,10 +64,10 @@ helm install noteworks-operator %[1]s/noteworks-operator --values %[1]s/notework
 	})
 	for _, w := range []*v1alpha1.NoteWorkspace{shared, dedicated} {
 		m.ready(t, w, time.Minute)
-		// Pods of the last release respond until they have drained, and know no identity.
+		// Pods of 0.4.0 respond until they have drained, and know no identity.
 		eventually(t, time.Minute, w.Name+" has the identity of released data", func(ctx context.Context) error {
 			err := m.api.Get(ctx, ctrl.ObjectKeyFromObject(w), w)
-			if err != nil || w.Status.DataID == "legacy-"+w.Status.WorkspaceID {
+			if err != nil || w.Status.DataID == identities[w.Name] {
 				return err
 			}
 			return fmt.Errorf("it is %q", w.Status.DataID)

@@ -34,6 +34,8 @@ type keys struct {
 	Invitation string            `json:"invitation"`
 	// Company is nil before b2677758.
 	Company *company `json:"company,omitempty"`
+	// HasProject is false before 0.6.0.
+	HasProject bool `json:"hasProject,omitempty"`
 }
 
 func TestDataOfAReleaseOpensWholeAndASecondStartChangesNothing(t *testing.T) {
@@ -153,11 +155,10 @@ func (m *machine) awaitIndex() {
 	defer func() { _ = conn.Close(m.t.Context()) }()
 	_, err = conn.Exec(m.t.Context(), "set noteworks.sweep = on; set noteworks.jobs = on")
 	must(m.t, err)
+	const first = "select coalesce((" + testenv.PendingJobs + " union all " + testenv.PendingIndexing +
+		" limit 1), '')"
 	eventually(m.t, func() (complaint string) {
-		must(m.t, conn.QueryRow(m.t.Context(), `select coalesce(
-			(select 'a job waits: ' || kind from river_job
-				where kind like 'reindex%' and finalized_at is null and scheduled_at <= now() limit 1),
-			(select 'a note waits: ' || note_id from note_search_queue limit 1), '')`).Scan(&complaint))
+		must(m.t, conn.QueryRow(m.t.Context(), first, "reindex%").Scan(&complaint))
 		return complaint
 	})
 }

@@ -1,5 +1,5 @@
 // Package released tests that what was written against a release still works: clients, settings, chart
-// values, custom resources and data. It has nothing but tests.
+// values, custom resources and data. All lists the releases for every test.
 //
 // Each release is one archive, named by its commit, which never changes. It contains:
 //

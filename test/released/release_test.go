@@ -3,6 +3,7 @@ package released
 import (
 	"encoding/json"
 	"flag"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -28,10 +29,8 @@ var (
 // unpacked is a directory with a folder for each release.
 var unpacked = testenv.Share(func(t testing.TB) string { //nolint:gochecknoglobals // TestMain removes it
 	dir := t.TempDir()
-	archives, err := filepath.Glob("*.tar.gz")
-	must(t, err)
-	for _, archive := range archives {
-		run(t, exec.CommandContext(t.Context(), "tar", "-xzf", archive, "-C", dir))
+	for _, release := range All() {
+		run(t, exec.CommandContext(t.Context(), "tar", "-xzf", release.Commit+".tar.gz", "-C", dir))
 	}
 	return dir
 })
@@ -71,6 +70,29 @@ func TestEveryReleaseIsComplete(t *testing.T) {
 	for _, file := range []string{"version.txt", "proto", "crd", "charts", "settings.txt", "flags.txt", "data.tar.xz", "keys.json", "data.json"} {
 		if have := releasesWith(t, file); !slices.Equal(have, all) {
 			t.Errorf("of %v, only %v have %s", all, have, file)
+		}
+	}
+}
+
+func TestTheListAgreesWithTheArchivesAndTheChangelog(t *testing.T) {
+	t.Parallel()
+	archives, err := filepath.Glob("*.tar.gz")
+	must(t, err)
+	if len(archives) != len(All()) {
+		t.Errorf("list.go has %d releases, and the archives are %v", len(All()), archives)
+	}
+	changelog, err := os.ReadFile(filepath.Join(repository, "CHANGELOG.md"))
+	must(t, err)
+	for _, release := range All() {
+		version, err := os.ReadFile(filepath.Join(unpacked.Get(t), release.Commit, "version.txt"))
+		must(t, err)
+		if got := strings.TrimSpace(string(version)); got != release.Version {
+			t.Errorf("%s is version %s, and list.go says %s", release.Commit, got, release.Version)
+		}
+		for _, want := range []string{release.Commit, fmt.Sprintf("\n| %d | ", release.DataFormat)} {
+			if !strings.Contains(string(changelog), want) {
+				t.Errorf("the changelog lacks %q of %s", want, release.Version)
+			}
 		}
 	}
 }

@@ -160,6 +160,7 @@ func live(t *testing.T, site, firstEmail, firstPassword string) keys {
 	guest.makes("/api/v1/links/open", fields{"secret": k.Links["commenter"]})
 	guest.makes("/api/v1/links/comments", fields{"secret": k.Links["commenter"], "name": "Lena", "body": "The printer waits for the text."})
 	liveAsACompany(owner, bob, &k)
+	liveWithAProject(owner, bob, &k)
 	owner.finds("waits", planID)
 	return k
 }
@@ -225,6 +226,9 @@ func goOn(t *testing.T, site string, k keys) {
 	goOnWithPeople(owner, k)
 	if k.Company != nil {
 		goOnAsACompany(t, site, k)
+	}
+	if k.HasProject {
+		goOnWithAProject(t, bob)
 	}
 
 	owner.sends(http.MethodPost, notes+trashedID+"/restore", nil)
