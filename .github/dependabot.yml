@@ -19,6 +19,13 @@ updates:
         patterns: ["@codemirror/*", "@lezer/*"]
       npm:
         update-types: [minor, patch]
+  - package-ecosystem: docker
+    directory: /tools/upstream
+    schedule: {interval: weekly}
+    ignore:
+      # A new major version needs an upgrade of the data.
+      - dependency-name: postgres
+        update-types: ["version-update:semver-major"]
   - package-ecosystem: github-actions
     directories: ["/", "/.github/actions/*"]
     schedule: {interval: monthly}

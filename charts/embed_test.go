@@ -52,6 +52,23 @@ func TestChartsAndImagesHaveOneVersion(t *testing.T) {
 	}
 }
 
+func TestTheChartsInstallTheImagesThatDependabotWatches(t *testing.T) {
+	t.Parallel()
+	watched, err := os.ReadFile("../tools/upstream/Dockerfile")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"postgres", "nats", "jaeger"} {
+		c, err := Load(Umbrella + "/charts/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if image := name + ":" + c.Metadata.AppVersion; !strings.Contains(string(watched), image+"\n") {
+			t.Errorf("the chart installs %s, and tools/upstream/Dockerfile has another tag", image)
+		}
+	}
+}
+
 func TestAChartThatIsNotThereIsNamed(t *testing.T) {
 	t.Parallel()
 	if _, err := Load("noteworks/charts/mail"); err == nil || !strings.Contains(err.Error(), "noteworks/charts/mail") {

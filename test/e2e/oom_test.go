@@ -127,7 +127,7 @@ func (s *stack) squeeze(t *testing.T, victim corev1.Pod) (end func()) {
 }
 
 // shellImage contains bash. The cluster has it already, for the stack's PostgreSQL.
-const shellImage = "docker.io/library/postgres:18.4"
+const shellImage = "docker.io/library/postgres:18.7"
 
 func outOfMemory(p *corev1.Pod) bool {
 	const reason = "OOMKilled"

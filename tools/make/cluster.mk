@@ -12,7 +12,7 @@ E2E_TAGS ?= e2e
 e2e: need-go helm-package $(if $(findstring $(comma),$(E2E_TAGS)),,need-chromium $(WEB_MODULES) .tools/traefik/traefik) ## The end-to-end suite, on the cluster that KUBECONFIG names or on one made for it: E2E='-run TwoPeople'
 ifdef KUBECONFIG
 	@$(say) 'end-to-end tests'
-	@$(if $(findstring $(comma),$(E2E_TAGS)),,$(with_browser)) go tool gotestsum --format standard-verbose -- ./test/e2e -tags $(TAGS),$(E2E_TAGS) -count=1 -timeout 180m $(E2E)
+	@$(if $(findstring $(comma),$(E2E_TAGS)),,$(with_browser)) $(gotestsum) --format standard-verbose -- ./test/e2e -tags $(TAGS),$(E2E_TAGS) -count=1 -timeout 180m $(E2E)
 else
 	@$(MAKE) cluster-images
 	@$(if $(E2E_IMAGES),$(MAKE) $(E2E_IMAGES))
@@ -24,8 +24,8 @@ e2e-tilt: need-chromium $(TILT) $(WEB_MODULES) ## The real Tilt in the same way:
 	@$(with_browser) $(MAKE) e2e E2E="-run '^$(or $(RUN),TestTilt)'" E2E_TAGS=e2e,tilt E2E_IMAGES=
 
 .PHONY: e2e-upgrade
-e2e-upgrade: ## The last release with its operator, upgraded by the manual's commands while people type
-	@$(MAKE) e2e E2E='-run TheLastRelease' E2E_TAGS=e2e,upgrade E2E_IMAGES=images
+e2e-upgrade: ## 0.4.0 and the last release with their operators, upgraded by the manual's commands while people type
+	@$(MAKE) e2e E2E='-run AReleaseIsUpgraded' E2E_TAGS=e2e,upgrade E2E_IMAGES=images
 
 .PHONY: e2e-short
 e2e-short: ## The short run on a cluster: the tutorial, in real browsers
@@ -49,6 +49,9 @@ cluster-down: ## Stop it and remove its state; what was built stays
 CLUSTER := dist/cluster
 CLUSTER_PARTS := $(TOOLS)/coredns $(TOOLS)/storage $(TOOLS)/firewall
 chart_image = $(1):$(shell sed -n 's/^appVersion: "\(.*\)"/\1/p' charts/noteworks/charts/$(notdir $(1))/Chart.yaml)
+# They also stand in for the images of the releases from which tests upgrade.
+RELEASED_POSTGRES := docker.io/library/postgres:18.4
+RELEASED_JAEGER := docker.io/jaegertracing/jaeger:2.13.0
 
 .PHONY: cluster-images
 cluster-images: $(API_SERVER) $(CLUSTER_PARTS) $(TOOLS)/helm $(addprefix $(CLUSTER)/,pause.tar postgres.tar nats.tar jaeger.tar)
@@ -57,7 +60,7 @@ $(CLUSTER_PARTS): tools/cluster/go.sum $(wildcard $(addprefix tools/cluster/,cor
 	@$(say) 'building $(@F)'
 	@cd tools/cluster && go build -ldflags='-s -w' -o ../../$@ ./$(@F)
 
-# The chart's version.
+# Version 2.13: later ones have no version as a Go module.
 $(TOOLS)/jaeger: tools/jaeger/go.sum
 	@$(say) 'building Jaeger (the first time takes minutes)'
 	@cd tools/jaeger && go build -ldflags='-s -w' -o ../../$@ github.com/jaegertracing/jaeger/cmd/jaeger
@@ -70,7 +73,7 @@ $(CLUSTER)/pause.tar: tools/cluster/pause/main.go
 $(CLUSTER)/postgres.tar: $(POSTGRES) $(wildcard tools/cluster/images/postgres*) charts/noteworks/charts/postgres/Chart.yaml
 	@$(say) 'making the image of PostgreSQL'
 	@mkdir -p $(CLUSTER)
-	@tools/cluster/images/postgres $(call chart_image,docker.io/library/postgres) $@
+	@tools/cluster/images/postgres '$(call chart_image,docker.io/library/postgres) $(RELEASED_POSTGRES)' $@
 
 $(CLUSTER)/nats.tar: go.sum charts/noteworks/charts/nats/Chart.yaml
 	@$(say) 'making the image of NATS'
@@ -86,7 +89,7 @@ JAEGER_PAGES := $(if $(shell command -v micromamba),.tools/jaeger-pages)
 
 $(CLUSTER)/jaeger.tar: $(TOOLS)/jaeger $(JAEGER_PAGES) charts/noteworks/charts/jaeger/Chart.yaml
 	@mkdir -p $(CLUSTER)
-	@go run ./tools/archive -ref $(call chart_image,docker.io/jaegertracing/jaeger) -out $@ -user 10001 -volumes /tmp -env JAEGER_LISTEN_HOST=0.0.0.0 \
+	@go run ./tools/archive -ref '$(call chart_image,docker.io/jaegertracing/jaeger) $(RELEASED_JAEGER)' -out $@ -user 10001 -volumes /tmp -env JAEGER_LISTEN_HOST=0.0.0.0 \
 		-entrypoint '/cmd/jaeger/jaeger-linux $(if $(JAEGER_PAGES),--set=extensions.jaeger_query.ui.assets_path=/ui)' \
 		$(TOOLS)/jaeger:/cmd/jaeger/jaeger-linux $(JAEGER_PAGES:%=%:/ui)
 
