@@ -4,8 +4,9 @@
 //   count          prints the failures, and how many Go and web tests passed; fails if a skipped test is
 //                  not a long one
 //   failures RUN   prints each failed Go test of a run in a few lines, with the command that runs it alone
-//   long-tests     prints a pattern for `go test -run` with the tests that -short skipped or made smaller
-//   long-packages  prints their packages
+//   tests TIER     prints a pattern for `go test -run` with the tests of a tier: `long` are those that -short
+//                  skipped or made smaller, and `timed` those that have a time limit
+//   packages TIER  prints their packages
 //   times          prints the duration of each step, and the ten slowest Go packages
 import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -16,6 +17,7 @@ import { join, relative } from 'node:path'
  * @property {string} Package
  * @property {string} [Test]
  * @property {string} [Key]
+ * @property {string} [Value]
  * @property {string} [Output]
  * @property {number} [Elapsed]
  * @property {string} [ImportPath] of the compiler's output
@@ -37,7 +39,7 @@ function fail(message) {
 /** @param {string} name */
 function read(name) {
   const path = join(reports, name)
-  if (!existsSync(path)) fail(`${path} is missing: run make test`)
+  if (!existsSync(path)) fail(`${path} is missing: run make check`)
   return readFileSync(path, 'utf8')
 }
 
@@ -47,14 +49,19 @@ function events(run) {
   return lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line))
 }
 
-/** Package testenv sets this attribute. @param {TestEvent} event */
-const isLong = (event) => event.Action === 'attr' && event.Key === 'tier'
+/** Package testenv sets this attribute. @param {string} tier */
+const isOf = (tier) => (/** @type {TestEvent} */ event) => event.Key === 'tier' && event.Value === tier
 
 /** @param {TestEvent} event */
 const fullName = (event) => `${event.Package} ${event.Test}`
 
-/** @param {(event: TestEvent) => string | undefined} part */
-const ofLongTests = (part) => [...new Set(events('short').filter(isLong).map(part))]
+/** @param {string} tier @param {(event: TestEvent) => string | undefined} part */
+function ofTier(tier, part) {
+  const runs = tier === 'long' ? ['short'] : ['short', 'long', 'race']
+  const found = runs.flatMap(events).filter(isOf(tier))
+  if (found.length === 0) fail(`The reports have no ${tier} tests: run make check`)
+  return [...new Set(found.map(part))]
+}
 
 /** @param {string} name @param {string[]} lines @param {string} command */
 function failure(name, lines, command) {
@@ -84,7 +91,7 @@ function goFailures(run) {
     const messages = output.filter((line) => /^\s*\S+\.go:\d+:/.test(line))
     const folder = one.Package.replace('noteworks.dev', '.')
     const only = one.Test ? `-run ${escapePattern(one.Test)}` : ''
-    const command = `make test-go PKG=${folder} GOTEST='${flagsOf(run)}${only}'`
+    const command = `make test-go ${run === 'limits' ? 'TIME_LIMITS=1 ' : ''}PKG=${folder} GOTEST='${flagsOf(run)}${only}'`
     return failure(one.Test ?? folder, [...panics, ...messages], command)
   })
 }
@@ -112,7 +119,7 @@ function firstOf(failures) {
 
 function count() {
   const all = events('short').filter((event) => event.Test)
-  const long = new Set(all.filter(isLong).map(fullName))
+  const long = new Set(all.filter(isOf('long')).map(fullName))
   const named = (/** @type {string} */ action) => all.filter((event) => event.Action === action).map(fullName)
   const lost = named('skip').filter((name) => !long.has(name))
   if (lost.length > 0) fail(`These tests were skipped, and make check would not run them:\n${lost.join('\n')}`)
@@ -134,13 +141,15 @@ function times() {
   return [read('times'), ...lines].join('\n')
 }
 
+const argument = process.argv[3] ?? ''
+
 /** @type {Record<string, () => string>} */
 const commands = {
   count,
   times,
-  failures: () => firstOf(goFailures(process.argv[3] ?? '')).join('\n'),
-  'long-tests': () => `^(${ofLongTests((event) => event.Test?.split('/')[0]).join('|')})$`,
-  'long-packages': () => ofLongTests((event) => event.Package).join('\n'),
+  failures: () => firstOf(goFailures(argument)).join('\n'),
+  tests: () => `^(${ofTier(argument, (event) => event.Test?.split('/')[0]).join('|')})$`,
+  packages: () => ofTier(argument, (event) => event.Package).join('\n'),
 }
 const command = commands[process.argv[2] ?? ''] ?? fail(`usage: report.mjs ${Object.keys(commands).join('|')}`)
 console.log(command())

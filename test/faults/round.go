@@ -75,11 +75,11 @@ func (r *round) must(what string, err error) {
 	}
 }
 
-// leniency is a factor for time limits. The short round runs while other tests keep the machine
-// busy.
+// leniency is a factor for time limits. The short round is part of CI, which must not need a fast
+// machine. The full round checks the real limits.
 func (r *round) leniency() time.Duration {
 	if r.short {
-		return 3
+		return 10
 	}
 	return 1
 }

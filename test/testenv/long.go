@@ -5,6 +5,7 @@
 package testenv
 
 import (
+	"os"
 	"testing"
 	"time"
 )
@@ -27,11 +28,21 @@ func Size[T any](t testing.TB, small, full T) T {
 	return full
 }
 
-// TimeLimit returns the time within which the product promises to do something. A slow machine
-// misses it, so under -short it returns a minute, and `make check` runs t again with the promise.
+// TimeLimit returns the time within which the product promises to do something. A slow or busy machine
+// misses it, so it returns a minute, except in `make test-limits`.
 func TimeLimit(t testing.TB, promised time.Duration) time.Duration {
 	t.Helper()
-	return Size(t, time.Minute, promised)
+	return Timing(t, time.Minute, promised)
+}
+
+// Timing returns strict in `make test-limits`, which runs t alone, and lenient everywhere else.
+func Timing(t testing.TB, lenient, strict time.Duration) time.Duration {
+	t.Helper()
+	if os.Getenv("TIME_LIMITS") != "" {
+		return strict
+	}
+	t.Attr("tier", "timed") // for tools/report.mjs
+	return lenient
 }
 
 // Sample returns every nth of the cases under -short, and all of them otherwise.

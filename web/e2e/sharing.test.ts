@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { timeLimit } from '../src/testing/timeLimit'
 import { eventually, newAccount, stack, sharedBrowser } from './world'
 
 const { at, signedUp } = sharedBrowser({ worker: false })
@@ -22,7 +23,7 @@ describe('the main job', () => {
     const begin = Date.now()
     await owner.shares(ben.account, 'can edit')
     await ben.row(title).getByText('Changed since you last read it').waitFor()
-    expect(Date.now() - begin).toBeLessThan(5_000)
+    expect(Date.now() - begin).toBeLessThan(timeLimit(5_000))
     await ben.page.getByText(/shared “Launch plan/).first().waitFor()
     await owner.closesDialog()
 
@@ -72,7 +73,7 @@ describe('the main job', () => {
     const since = Date.now()
     await ben.page.getByText('You can no longer see this note.').first().waitFor()
     await ben.row('For a while').waitFor({ state: 'detached' })
-    expect(Date.now() - since).toBeLessThan(1_000)
+    expect(Date.now() - since).toBeLessThan(timeLimit(1_000))
     expect(await ben.page.getByText('Secret words.').count()).toBe(0)
   })
 

@@ -192,7 +192,7 @@ const (
 func TestRequestsFailFastWithoutTheDatabaseAndRecover(t *testing.T) {
 	t.Parallel()
 	w := startOn(t, pgtest.NewPrivate(t, server.Migrations()...), func(c *server.Config) {
-		c.Database.AcquireTimeout = testenv.Size(t, 3*time.Second, 250*time.Millisecond)
+		c.Database.AcquireTimeout = testenv.Timing(t, 3*time.Second, 250*time.Millisecond)
 	})
 	ann := w.signUp("Ann")
 	read := func() answer { return ann.get("/api/v1/me") }

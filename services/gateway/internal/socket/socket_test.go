@@ -158,7 +158,7 @@ func TestStoppingClosesEverySocketWithAWord(t *testing.T) {
 	took := time.Since(begin)
 	all.Wait()
 	slices.SortFunc(ended, time.Time.Compare)
-	spread, least := ended[many-1].Sub(ended[0]), testenv.Size(t, 0, 300*time.Millisecond)
+	spread, least := ended[many-1].Sub(ended[0]), testenv.Timing(t, 0, 300*time.Millisecond)
 	if spread < least || took > testenv.TimeLimit(t, 10*time.Second) {
 		t.Errorf("closed over %v in %v", spread, took)
 	}

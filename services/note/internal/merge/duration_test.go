@@ -20,7 +20,7 @@ func TestNoRepeatedMarkMakesAMergeTakeLongerThanARequestMay(t *testing.T) {
 		half := strings.Repeat(mark, 50_000/len(mark))
 		began := time.Now()
 		got := mustMerge(half+half, "x "+half+half+"y", half+"z"+half)
-		if took := time.Since(began); took > 10*time.Second {
+		if took := time.Since(began); took > testenv.TimeLimit(t, 10*time.Second) {
 			t.Errorf("%q took %v", mark, took)
 		}
 		late := ""

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { decodeHTMLStrict as byTable } from 'entities/decode'
 import { expect, it } from 'vitest'
-import { size } from '@/testing/size'
+import { timeLimit } from '@/testing/timeLimit'
 import { decodeHTMLStrict } from './entities'
 
 it('the browser decodes entities as the package does whose place it takes', () => {
@@ -18,7 +18,7 @@ it('a text full of made-up names costs little, and does not harm the next text',
   const begin = performance.now()
   for (let i = 0; i < 200_000; i++) decodeHTMLStrict(`&x${i};`)
   expect(decodeHTMLStrict('&x7;')).toBe('&x7;')
-  expect(performance.now() - begin).toBeLessThan(size(Infinity, 10_000))
+  expect(performance.now() - begin).toBeLessThan(timeLimit(10_000))
 
   await Promise.resolve()
   expect(decodeHTMLStrict('&copy;')).toBe('©')

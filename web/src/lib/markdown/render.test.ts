@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { describe, expect, it } from 'vitest'
-import { size } from '@/testing/size'
+import { timeLimit } from '@/testing/timeLimit'
 import { outlineOf } from './headings'
 import { drawLate } from './late'
 import { oneLine, plain } from './plain'
@@ -75,7 +75,7 @@ describe('what is hostile does nothing', () => {
     renderMarkdown('>'.repeat(50_000) + 'x')
     renderMarkdown('[a]('.repeat(20_000))
     renderMarkdown('word '.repeat(200_000))
-    expect(performance.now() - start).toBeLessThan(size(Infinity, 10_000))
+    expect(performance.now() - start).toBeLessThan(timeLimit(10_000))
   })
 })
 
