@@ -1,4 +1,4 @@
-# Everything is made from here; `make help` lists it. A second run does only what has changed.
+# Everything is made from here; `make help-all` lists it. A second run does only what has changed.
 # The flags are part of SHELL, because the make 3.81 of macOS ignores .SHELLFLAGS.
 SHELL := bash -eu -o pipefail
 .DELETE_ON_ERROR:
@@ -43,6 +43,8 @@ PKG ?= ./services/systemtest ./services/note/server ./services/user/server ./...
 GOTEST ?=
 # The arguments of `make test-web`, such as a file
 VITEST ?=
+# More stages for `make check`, such as e2e-short
+ALSO ?=
 # How many percent of the processors `make test-stress` gets
 STRESS ?= 33
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
@@ -64,9 +66,12 @@ export PATH := $(CURDIR)/$(TOOLS):$(PATH)
 comma := ,
 # Where tests leave their results and times, for `make times`
 export REPORTS := $(CURDIR)/dist/reports
+stages = MAKE='$(MAKE)' tools/stages
+# Unlike `go tool`, `go run` honours GOFLAGS, and so does not compile the standard library once more.
+gotestsum := go run gotest.tools/gotestsum
 # go_test REPORT,ARGUMENTS: the race detector needs C. Many tests mostly wait, so more of them than processors run at once.
 # With GOGC=400, linking the test programs takes a quarter less time.
-go_test = mkdir -p '$(REPORTS)' && go tool gotestsum --format-hide-empty-pkg --hide-summary=skipped --jsonfile '$(REPORTS)/$(1).json' --raw-command -- \
+go_test = mkdir -p '$(REPORTS)' && $(gotestsum) --format-hide-empty-pkg --hide-summary=skipped --jsonfile '$(REPORTS)/$(1).json' --raw-command -- \
 	env GOGC=400 CGO_ENABLED=$(if $(findstring -race,$(2)),1,0) go test -json -timeout 30m -parallel $(PARALLEL) $(2) || \
 	{ node tools/report.mjs failures $(1); exit 1; }
 PARALLEL ?= $$((2 * $$(getconf _NPROCESSORS_ONLN)))
@@ -79,7 +84,7 @@ check_alerts = $(say) 'alerts'; cd tools/monitoring && go test -count=1 -v -run 
 ##@ Use
 
 .PHONY: up
-up: ready ## Build and start everything: http://localhost:PORT, data in DATA, samples with DEMO=1, traces with JAEGER=1; Ctrl-C stops it
+up: ready ### Build and start everything: http://localhost:PORT, data in DATA, samples with DEMO=1, traces with JAEGER=1; Ctrl-C stops it
 	@exec $(if $(filter-out 0,$(JAEGER)),tools/jaeger/with) bin/noteworks --port $(PORT) --data '$(DATA)' $(if $(filter-out 0,$(DEMO)),--demo) $(ARGS)
 
 .PHONY: build
@@ -89,7 +94,7 @@ build: ready ## Build all programs into bin/, and the web app
 	@go build -o bin/operator ./operator
 
 .PHONY: plugin
-plugin: need-go ## Build `kubectl noteworks` as bin/kubectl-noteworks; copy it to a folder on your PATH
+plugin: need-go ### Build `kubectl noteworks` as bin/kubectl-noteworks; copy it to a folder on your PATH
 	@$(say) 'building bin/kubectl-noteworks'
 	@go build -ldflags='-s -w -X noteworks.dev/services/internal/version.released=$(VERSION)' -o bin/kubectl-noteworks ./operator/kubectl-noteworks
 
@@ -142,7 +147,7 @@ $(MCP_REMOTE): tools/mcp-remote/package-lock.json
 	@touch $@
 
 WEB_MODULES := web/node_modules/.package-lock.json
-$(WEB_MODULES): web/package.json web/package-lock.json
+$(WEB_MODULES): web/package.json web/package-lock.json | need-npm
 	@$(say) 'fetching what the web app is built with'
 	@$(call quietly,npm ci --prefix web --no-audit --no-fund --loglevel=error)
 	@touch $@
@@ -157,44 +162,41 @@ web/dist/index.html: $(WEB_MODULES) $(WEB_SOURCES)
 
 # One after the other: each step uses all processors.
 .PHONY: test
-test: need-go need-npm ## Every feature in minutes: the short Go tests on real PostgreSQL and NATS, and the web app's unit tests
-	@rm -rf '$(REPORTS)'
+test: need-go need-npm ### The features of the services, the operator and the web app, on real PostgreSQL and NATS
+	@rm -f '$(REPORTS)'/{short,web}.json $(if $(filter 0,$(MAKELEVEL)),'$(REPORTS)/times')
 	@$(MAKE) --silent --jobs=2 $(WEB_MODULES) $(POSTGRES)
-	@status=0; for part in test-short test-web; do tools/timed $(MAKE) $$part || status=1; done; \
-		node tools/report.mjs count; exit $$status
-	@echo '`make check` adds the long tests, linters, the race detector, faults and browsers.'
+	@status=0; $(stages) test-short test-web || status=1; node tools/report.mjs count; exit $$status
+	@echo '`make check` adds linters, faults, the race detector, browsers, and the long tests with a real API server.'
 
-# In the order in which mistakes are cheapest to hear of.
+# The cheapest comes first. Each runs alone in a fresh clone, and is a job in .github/workflows/ci.yml.
+STAGES := test-generated lint test-faults test-race test-e2e test-full
+SLOW_STAGES := test-limits test-stress 'test-race RACE="./services/note/... ./services/user/..."' test-workflows \
+	test-monitoring test-images 'test-e2e STORIES= TIME_LIMITS=1' test-upgrade test-oldest-postgres test-proxies \
+	test-saving fuzz faults faults-alerts faults-operator e2e-tilt e2e-upgrade e2e
+
 .PHONY: check
-check: need-cc need-chromium test ## ... and linters, generated code, the long tests, the race detector, a few faults, the main stories in Chromium
-	@tools/timed $(MAKE) test-generated
-	@tools/timed $(MAKE) lint
-	@tools/timed $(MAKE) test-long
-	@tools/timed $(MAKE) test-race
-	@tools/timed $(MAKE) test-faults
-	@tools/timed $(MAKE) test-e2e
+check: need-go need-npm ### All that a change must pass, in stages: linters, faults, the race detector, Chromium, all tests
+	@rm -rf '$(REPORTS)'
+	@$(stages) $(STAGES) $(ALSO)
 	@$(say) 'all checks passed'
 
 .PHONY: test-all
-test-all: check ## ... and all that is slow and rarely fails: hours; needs root and micromamba
-	@tools/timed $(MAKE) test-stress
-	@tools/timed $(MAKE) test-race RACE='./services/note/... ./services/user/...'
-	@tools/timed $(MAKE) test-workflows
-	@tools/timed $(MAKE) test-monitoring
-	@tools/timed $(MAKE) test-images
-	@tools/timed $(MAKE) test-e2e STORIES=
-	@tools/timed $(MAKE) test-upgrade
-	@tools/timed $(MAKE) test-oldest-postgres
-	@tools/timed $(MAKE) test-proxies
-	@tools/timed $(MAKE) test-saving
-	@tools/timed $(MAKE) fuzz
-	@tools/timed $(MAKE) faults
-	@tools/timed $(MAKE) faults-alerts
-	@tools/timed $(MAKE) faults-operator
-	@tools/timed $(MAKE) e2e-tilt
-	@tools/timed $(MAKE) e2e-upgrade
-	@tools/timed $(MAKE) e2e
-	@$(say) 'the slow tests passed, too'
+test-all: ALSO = $(SLOW_STAGES)
+test-all: check ### `make check`, and all that is slow and rarely fails: hours; needs root and micromamba
+
+.PHONY: test-full
+test-full: ## `make test`, and then the long tests
+	@$(stages) test test-long
+
+# One test at a time, with nothing beside it. The reports of `make check` say which tests have a limit.
+.PHONY: test-limits
+test-limits: export TIME_LIMITS := 1
+test-limits: PARALLEL := 1
+test-limits: $(WEB_MODULES) ## The times that the product promises, after `make check` and on an idle machine
+	@$(say) 'time limits'
+	@tests=$$(node tools/report.mjs tests timed); packages=$$(node tools/report.mjs packages timed); \
+		$(call go_test,limits,-count=1 -p 1 -run "$$tests" $$packages)
+	@npm run --prefix web --silent test:limits
 
 .PHONY: test-stress
 test-stress: ## `make test`, uncached and shuffled, with a third of the processors: STRESS=20 for less; needs root
@@ -214,16 +216,17 @@ test-short: $(POSTGRES)
 # program, and Go's cache of results would not see that it has changed.
 .PHONY: test-long
 test-long: tools
+	@[ -f '$(REPORTS)/short.json' ] || $(MAKE) test-short
 	@$(say) 'long Go tests'
-	@tests=$$(node tools/report.mjs long-tests); \
-		packages=$$(node tools/report.mjs long-packages | grep -vxF "$$(go list $(RACE))"); \
+	@tests=$$(node tools/report.mjs tests long); \
+		packages=$$(node tools/report.mjs packages long | grep -vxF "$$(go list $(RACE))"); \
 		$(call go_test,long,-count=1 -run "$$tests" $$packages)
 	@$(say) 'long web tests'
 	@npm run --prefix web --silent test:long
 
 # A test fetches or builds the programs that it needs.
 .PHONY: test-go
-test-go: need-go ## Go tests, also long ones: PKG=./services/note/... GOTEST='-short -run X'
+test-go: need-go ### Go tests, also long ones: PKG=./services/note/... GOTEST='-short -run X'
 	@$(say) 'Go tests'
 	@$(call go_test,go,-count=1 $(GOTEST) $(PKG))
 
@@ -283,7 +286,7 @@ test-workflows: .tools/actionlint/actionlint ## The GitHub workflows, by actionl
 	@.tools/actionlint/actionlint
 
 .PHONY: test-web
-test-web: $(WEB_MODULES) ## Unit tests of the web app
+test-web: $(WEB_MODULES) ### Unit tests of the web app: VITEST=src/data/saving
 	@$(say) 'web tests'
 	@npm run --prefix web --silent test -- --reporter=dot --reporter=json --outputFile='$(REPORTS)/web.json' $(VITEST)
 
@@ -294,7 +297,7 @@ test-saving: $(WEB_MODULES) ## The model of saving in the browser, with 1,000 se
 
 .PHONY: test-e2e
 test-e2e: $(if $(filter programs,$(or $(STORIES),programs)),.tools/mailpit/mailpit $(MCP_REMOTE))
-test-e2e: need-chromium ready .tools/nginx/nginx $(if $(filter browsers,$(or $(STORIES),browsers)),need-browsers) ## The main stories in Chromium; writes screenshots: STORIES=looks, STORIES= for all
+test-e2e: need-chromium ready .tools/nginx/nginx $(if $(filter browsers,$(or $(STORIES),browsers)),need-browsers) ### The main stories in Chromium; writes screenshots: STORIES=looks, STORIES= for all
 	@$(say) 'web tests in Chromium'
 	@$(with_browser) npm run --prefix web --silent e2e -- $(STORIES:%=e2e/%.test.ts)
 
@@ -304,8 +307,8 @@ test-generated: ## Fail when generated code differs from what its sources make
 	@tools/contract/unchanged $(GENERATED) -- $(MAKE) generate
 
 .PHONY: lint
-lint: ## All linters
-	@$(MAKE) --jobs=2 $(if $(filter output-sync,$(.FEATURES)),--output-sync) lint-web lint-go lint-api lint-charts lint-columns # the first uses one processor
+lint: need-go need-npm ### All linters, types, and the size of the web app
+	@$(MAKE) --jobs=2 --keep-going $(if $(filter output-sync,$(.FEATURES)),--output-sync) lint-web lint-go lint-api lint-charts lint-columns lint-size # the first uses one processor
 
 .PHONY: lint-go
 lint-go: $(TOOLS)/golangci-lint
@@ -333,11 +336,20 @@ lint-web: $(WEB_MODULES)
 	@web/node_modules/.bin/eslint --config web/eslint.config.js --rule "no-console: off" test/peers $(SCRIPTS)
 	@web/node_modules/.bin/tsc --allowJs --noEmit --strict --skipLibCheck --module nodenext --typeRoots web/node_modules/@types --types node $(SCRIPTS)
 
+.PHONY: lint-size
+lint-size: web/dist/index.html
+	@$(say) 'lint: size of the web app'
+	@node web/scripts/check-size.mjs
+
 .PHONY: lint-charts
 lint-charts: $(TOOLS)/helm
 	@$(say) 'lint: charts'
 	@helm lint --quiet --strict charts/noteworks charts/noteworks/charts/* charts/noteworks-operator charts/noteworks-crds
 	@helm lint --quiet --strict charts/noteworks-platform --set global.loadedImages=true
+
+.PHONY: vulnerabilities
+vulnerabilities: need-go ## Known vulnerabilities that the programs can reach; asks Go's database of them
+	@go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./services/... ./operator/...
 
 .PHONY: fuzz
 fuzz: need-go ## Fuzz every parser of untrusted input, each for FUZZTIME=60s
@@ -362,7 +374,7 @@ faults-operator: need-go $(API_SERVER) $(TOOLS)/helm ## The same for the operato
 ##@ Ship
 
 .PHONY: package
-package: ready ## All of it as one folder that needs neither Go nor Node: dist/noteworks_VERSION_OS_ARCH.tar.gz
+package: ready ### All of it as one folder that needs neither Go nor Node: dist/noteworks_VERSION_OS_ARCH.tar.gz
 	@$(say) 'packing Noteworks'
 	@tools/package '$(VERSION)'
 
@@ -376,7 +388,7 @@ release: package package-image images $(TOOLS)/helm ## A release in dist/release
 	@tools/release '$(VERSION)' '$(PUSH)' $(PLUGINS)
 
 .PHONY: deploy
-deploy: $(TOOLS)/helm ## Build, push, and install or upgrade in kubectl's cluster: PUSH=registry/team VALUES=values.yaml
+deploy: $(TOOLS)/helm ### Build, push, and install or upgrade in kubectl's cluster: PUSH=registry/team VALUES=values.yaml
 	@MAKE='$(MAKE)' tools/deploy '$(VERSION)' '$(PUSH)' '$(NAMESPACE)' $(VALUES)
 
 .PHONY: helm-package
@@ -401,7 +413,7 @@ include tools/make/cluster.mk tools/make/bench.mk
 GENERATED := services/api/gen web/src/api/gen operator/api charts config docs/reference
 
 .PHONY: generate
-generate: generate-proto generate-openapi generate-web generate-crd generate-charts ## Generate code from services/api and operator/api, and what charts share from charts/kit
+generate: generate-proto generate-openapi generate-web generate-crd generate-charts ### Generate code from services/api and operator/api, and what charts share from charts/kit
 
 .PHONY: generate-proto
 generate-proto: $(TOOLS)/buf $(TOOLS)/protoc-gen-go $(TOOLS)/protoc-gen-connect-go
@@ -436,7 +448,8 @@ pictures-app: need-chromium ready ## Regenerate the pictures of the app in docs/
 	@$(with_browser) KIND=pictures npm run --prefix web --silent e2e
 
 .PHONY: fmt
-fmt: $(TOOLS)/golangci-lint $(TOOLS)/buf ## Format Go and protobuf files
+fmt: $(TOOLS)/golangci-lint $(TOOLS)/buf $(WEB_MODULES) ### Format Go, protobuf and web files
+	@npm run --prefix web --silent prettier -- --write --log-level warn
 	@golangci-lint fmt
 	@buf format -w services/api
 
@@ -487,14 +500,22 @@ $(TOOLS)/protoc-gen-connect-go: go.sum
 	@go build -o $@ connectrpc.com/connect/cmd/protoc-gen-connect-go
 
 .PHONY: clean
-clean: ## Remove what was built and fetched; data stays
+clean: ### Remove what was built and fetched; data stays
 	@rm -rf bin dist .tools web/dist web/node_modules web/screenshots web/test-results
 
 ##@ Help
 
+# list MARK: the targets whose description follows the mark. The main ones have three number signs, and the others two.
+list = awk -F ':.* \043\043+ ' '/^\043\043@ / { group = "\n" substr($$0, 5) "\n" } \
+	/^[a-z0-9-]+:.*$(1) / { printf "%s  %-20s %s\n", group, $$1, $$2; group = "" }' $(MAKEFILE_LIST)
+
 .PHONY: help
-help: ## This list
-	@awk 'BEGIN { FS = ":.*## " } /^##@ / { printf "\n%s\n", substr($$0, 5) } /^[a-z0-9-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+help: ## The main targets
+	@$(call list,###)
+
+.PHONY: help-all
+help-all: ### All targets
+	@$(call list,##)
 
 .PHONY: need-go
 need-go:
@@ -502,7 +523,9 @@ need-go:
 
 .PHONY: need-npm
 need-npm:
-	@command -v npm >/dev/null || { echo 'Node.js with npm is missing: https://nodejs.org (20.19 or later)' >&2; exit 1; }
+	@command -v npm >/dev/null || { echo 'Node.js with npm is missing: https://nodejs.org' >&2; exit 1; }
+	@IFS=v. read -r _ major minor _ < <(node --version); ((major == 20 && minor >= 19 || major == 22 && minor >= 12 || major > 22)) || { \
+		echo "Node.js $$(node --version) cannot build the web app. Install 22.12 or later, or 20.19 or a later 20: https://nodejs.org" >&2; exit 1; }
 
 .PHONY: need-browsers
 need-browsers: .tools/geckodriver/geckodriver

@@ -6,7 +6,13 @@ on:
 permissions:
   contents: read
 jobs:
-  test:
+  check:
+    name: make ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The stages of .ci/run
+        stage: [test-generated, lint, test-faults, test-race, test-e2e, test-full, e2e-short]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -15,12 +21,15 @@ jobs:
           fetch-depth: 0 # tests build earlier releases
           persist-credentials: false
       - uses: ./.github/actions/setup
-      # The steps of .ci/run, with kind and the official images as the cluster.
-      - run: make check
-      - run: kind create cluster --config kind-config.yaml --wait 2m
-      - run: KUBECONFIG="$HOME/.kube/config" make e2e-short
-      - uses: actions/upload-artifact@v4
+      - name: Start kind, which runs the official images
+        if: matrix.stage == 'e2e-short'
+        run: |
+          kind create cluster --config kind-config.yaml --wait 2m
+          echo "KUBECONFIG=$HOME/.kube/config" >>"$GITHUB_ENV"
+      - run: make ${{ matrix.stage }}
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: screenshots
+          name: screenshots-${{ matrix.stage }}
+          if-no-files-found: ignore
           path: web/screenshots

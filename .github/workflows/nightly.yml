@@ -6,6 +6,15 @@ on:
 permissions:
   contents: read
 jobs:
+  vulnerabilities:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: make vulnerabilities
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
@@ -21,7 +30,7 @@ jobs:
           sudo systemctl stop docker.socket docker containerd
           sudo iptables --policy FORWARD ACCEPT
       - run: sudo --preserve-env env "PATH=$PATH" make test-all
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: screenshots

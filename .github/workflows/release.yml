@@ -17,7 +17,7 @@ jobs:
       - name: The tag is the version
         run: test "$GITHUB_REF_NAME" = "v$(cat VERSION)"
       - uses: ./.github/actions/setup
-      - uses: docker/login-action@v3 # Helm reads these credentials, too
+      - uses: docker/login-action@v4 # Helm reads these credentials, too
         with:
           registry: ghcr.io
           username: ${{ github.actor }}

@@ -3,19 +3,24 @@ description: Go, Node.js and micromamba, with the caches of Go, npm and the lint
 runs:
   using: composite
   steps:
+    # go.mod names the oldest Go that works. Later patch releases have security fixes.
+    - id: go
+      shell: bash
+      run: sed -nE 's/^go ([0-9]+\.[0-9]+).*/version=\1.x/p' go.mod >>"$GITHUB_OUTPUT"
     - uses: actions/setup-go@v6
       with:
-        go-version-file: go.mod
+        go-version: ${{ steps.go.outputs.version }}
+        check-latest: true
         cache-dependency-path: "**/go.sum"
     - uses: actions/setup-node@v6
       with:
         node-version: 22
         cache: npm
         cache-dependency-path: "**/package-lock.json"
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
-    - uses: actions/cache@v4
+    - uses: actions/cache@v6
       with:
         path: ~/.cache/noteworks
         key: lint-${{ hashFiles('go.sum', '.golangci.yml') }}
