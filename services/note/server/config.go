@@ -54,9 +54,12 @@ type Config struct {
 	// TrashRetention is how long a note stays in the trash.
 	TrashRetention time.Duration `env:"TRASH_RETENTION" envDefault:"720h"`
 	// RequestTimeout is the deadline of a request to the API. The indexer gets twice as long for a transaction.
-	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT" envDefault:"10s"`
+	// Zero means httpserver.RequestTimeout.
+	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT"`
 	// ShutdownGrace is the maximum duration of a stop.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`
+	// JobPollInterval is how often idle job queues are read; 0 means a second. Only tests set it.
+	JobPollInterval time.Duration `env:"-"`
 }
 
 // Validate checks rules that the types do not express. config.Load calls it.

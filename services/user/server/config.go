@@ -100,9 +100,12 @@ type Config struct {
 	documentsTLS *tls.Config
 	// CheapPasswords makes hashing fast and worthless. Only tests set it: it has no setting.
 	CheapPasswords bool
+	// JobPollInterval is how often idle job queues are read; 0 means a second. Only tests set it.
+	JobPollInterval time.Duration `env:"-"`
 
 	// RequestTimeout is the deadline of a request to the API.
-	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT" envDefault:"10s"`
+	// Zero means httpserver.RequestTimeout.
+	RequestTimeout time.Duration `env:"REQUEST_TIMEOUT"`
 	// ShutdownGrace is the maximum duration of a stop.
 	ShutdownGrace time.Duration `env:"SHUTDOWN_GRACE" envDefault:"8s"`
 }
