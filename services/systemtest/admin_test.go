@@ -43,7 +43,7 @@ func TestStreamsAreRebuiltByCommandWhileSomebodyWatches(t *testing.T) {
 // commands' access file.
 func TestOneProcessTellsWhereItsMetricsAndHealthAre(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	content, err := os.ReadFile(filepath.Join(w.data, "admin.json"))
 	w.must(err)
 	var access cli.Access

@@ -227,22 +227,22 @@ func (l *lived) worksIn(to *world) {
 func TestARestoreThatBreaksOffIsRepeated(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "it copies whole workspaces several times")
-	w := startWorld(t, nil)
+	w, to := newWorkspace(t), newWorkspace(t)
 	ann := w.owner()
 	n, err := ann.Create(w.ctx(), "Plan", "text")
 	w.must(err)
 	w.upload(ann, n.ID, "a.txt", strings.Repeat("long ", 200_000))
-	path, m := w.backup("default")
-	_, before := w.backup("other")
+	path, m := w.backup(w.slug)
+	_, before := w.backup(to.slug)
 
 	for _, committed := range []bool{false, true} {
-		w.breakOff(path, "other", committed)
+		w.breakOff(path, to.slug, committed)
 		if !committed {
-			w.requireSame("other", before)
+			w.requireSame(to.slug, before)
 		}
 	}
-	requireSaid(w, w.command("restore", path, "--workspace", "other"), "has everything of")
-	w.requireSame("other", m)
+	requireSaid(w, w.command("restore", path, "--workspace", to.slug), "has everything of")
+	w.requireSame(to.slug, m)
 }
 
 // breakOff sends the note service's part of an archive, and ends before or after its commit.
@@ -278,7 +278,7 @@ func (w *world) breakOff(path, slug string, committed bool) {
 
 func TestOnlyAdministratorsGetAnArchive(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w := newWorkspace(t)
 	var secrets struct{ Callers map[string]string }
 	content, err := os.ReadFile(filepath.Join(w.data, "secrets.json"))
 	w.must(err)
@@ -286,7 +286,7 @@ func TestOnlyAdministratorsGetAnArchive(t *testing.T) {
 	address, _ := w.stack.UserRPC()
 	for caller, want := range map[string]connect.Code{"": connect.CodeUnauthenticated, "note": connect.CodePermissionDenied} {
 		user := transfer.NewClient(address, secrets.Callers[caller])
-		_, _, described := user.Describe(w.ctx(), "default", "")
+		_, _, described := user.Describe(w.ctx(), w.slug, "")
 		_, dumped := user.Dump(w.ctx(), "00000000-0000-0000-0000-000000000000")
 		load := user.Load(w.ctx(), transfer.Target{})
 		loaded := load.Complete()

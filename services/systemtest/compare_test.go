@@ -18,12 +18,15 @@ import (
 // The operator restores with these flags, and opens the workspace only after a result with counts.
 func TestARestoreFailsIfTheWorkspaceThenDiffersFromItsArchive(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t, nil)
+	w, to := newWorkspace(t), newRestoreTarget(t)
 	_, err := w.owner().Create(w.ctx(), "Plan", "text")
 	w.must(err)
-	path, _ := w.backup("default")
+	path, _ := w.backup(w.slug)
 	other := w.rewritten(path, "data/notes.jsonl", `"title"`, ` "title"`) // the space is not read back
-	restore := []string{"restore", other, "--workspace", "other", "--data", w.data, "-o", "json", "--if-new", "--compare", "--compare-for", "0"}
+	restore := []string{
+		"restore", other, "--workspace", to.slug, "--data", w.data, "-o", "json",
+		"--if-new", "--compare", "--compare-for", "0",
+	}
 
 	var out, complaint bytes.Buffer
 	status := cli.Run(w.ctx(), restore, &out, &complaint)
@@ -38,20 +41,29 @@ func TestARestoreFailsIfTheWorkspaceThenDiffersFromItsArchive(t *testing.T) {
 func TestAJobThatWaitedInAnArchiveIsDoneAndIsNoDifference(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "it copies whole workspaces several times")
-	w := startWorld(t, nil)
+	w, to := newWorkspace(t), newRestoreTarget(t)
 	ann, bob := w.owner(), w.signUp("bob")
 	n, err := ann.Create(w.ctx(), "Plan", "For [@All](/groups/everybody)")
 	w.must(err)
 	w.must(ann.Share(w.ctx(), n.ID, bob.User().ID, "viewer"))
-	path, m := w.backup("default")
+	path, m := w.backup(w.slug)
 	path = w.rewritten(path, "data/jobs.jsonl", "", fmt.Sprintf(
 		`{"kind":"notify-groups","args":{"kind":"mention","note":%q,"by":%q,"groups":[null],"at":%q}}`+"\n", n.ID, ann.User().ID, m.CreatedAt.Format(time.RFC3339)))
 
-	requireSaid(w, w.command("restore", path, "--workspace", "other", "--compare", "--compare-for", "0"), "has everything of")
-	if _, done := w.backup("other"); done.Counts["notifications"] != m.Counts["notifications"]+1 {
+	requireSaid(w, w.command("restore", path, "--workspace", to.slug, "--compare", "--compare-for", "0"),
+		"has everything of")
+	if _, done := w.backup(to.slug); done.Counts["notifications"] != m.Counts["notifications"]+1 {
 		t.Errorf("there are %d notifications, and were %d before the job", done.Counts["notifications"], m.Counts["notifications"])
 	}
-	requireSaid(w, w.command("restore", path, "--workspace", "other", "--if-new", "--compare"), "has everything of")
+	requireSaid(w, w.command("restore", path, "--workspace", to.slug, "--if-new", "--compare"), "has everything of")
+}
+
+// newRestoreTarget returns a workspace that has its welcome note, which could otherwise arrive during the restore.
+func newRestoreTarget(t *testing.T) *world {
+	t.Helper()
+	w := newWorkspace(t)
+	w.backup(w.slug)
+	return w
 }
 
 // rewritten returns a valid copy of an archive, with a text replaced in one entry.

@@ -49,10 +49,10 @@ func (a *attacked) factorTarget(x attempt, name string) (by *client.Client, ids 
 func TestASecondFactorOutlivesAMoveAndTheCommandRemovesItOnRecord(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "it copies whole workspaces several times")
-	from, to := startWorld(t, nil), startWorld(t, nil)
+	from, to := newWorkspace(t), startWorld(t, nil)
 	_, recovery := from.addApp(from.signUp("bob"))
-	path, _ := from.backup("default")
-	requireSaid(to, to.command("restore", path), "has everything of")
+	path, _ := from.backup(from.slug)
+	requireSaid(to, to.command("restore", path, "--workspace", "default"), "has everything of")
 	bob, ann := client.New(to.stack.URL(), nil), client.New(to.stack.URL(), nil)
 	stillAsked := func() {
 		t.Helper()
@@ -68,7 +68,7 @@ func TestASecondFactorOutlivesAMoveAndTheCommandRemovesItOnRecord(t *testing.T) 
 	requireSaid(to, to.command("reset-password", "bob@example.com", "--remove-second-factor"), "removed: 1")
 	to.must(bob.Login(to.ctx(), "bob@example.com", password))
 
-	email, secret := from.stack.Owner("default")
+	email, secret := from.firstOwner()
 	to.must(ann.Login(to.ctx(), email, secret))
 	var log struct {
 		Items []struct{ ActorID, ObjectName, Agent string }

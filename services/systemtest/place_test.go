@@ -22,8 +22,9 @@ func TestArchivesAreKeptInAFolderOrABucket(t *testing.T) {
 	w.upload(ann, n.ID, "a.txt", strings.Repeat("long ", 200_000))
 	bucket, options, _ := strings.Cut(s3test.Start(t), "?")
 	folder := filepath.Join(t.TempDir(), "backups")
-	to := startWorld(t, nil)
-	for slug, place := range map[string][2]string{"default": {"file://" + folder, ""}, "other": {bucket + "/team", "?" + options}} {
+	for _, place := range [][2]string{{"file://" + folder, ""}, {bucket + "/team", "?" + options}} {
+		to := newRestoreTarget(t)
+		slug := to.slug
 		at := func(day string) string { return place[0] + "/plan/202612" + day + "T030000Z.zip" + place[1] }
 		requireSaid(w, w.command("backup", place[0]+"/plan/mine.zip"+place[1]), "is complete")
 		for _, day := range []string{"22", "23", "24"} {
