@@ -43,6 +43,8 @@ type Runner struct {
 	// Hold, if set, reports whether a job must wait because the workspace of tx is frozen. It is asked before
 	// the job begins, and between the batches of Repeat.
 	Hold func(tx *gorm.DB, j Job) (bool, error)
+	// PollInterval is how often an idle queue looks for jobs; 0 means a second.
+	PollInterval time.Duration
 
 	db    *pg.DB
 	tel   *telemetry.Telemetry
@@ -151,7 +153,7 @@ func (r *Runner) start(ctx context.Context, client *river.Client[pgx.Tx]) error 
 func (r *Runner) config() *river.Config {
 	cfg := &river.Config{
 		Workers: r.workers, Queues: r.queues, Logger: slog.New(muted{r.log.Handler()}),
-		PollOnly: true, FetchCooldown: 10 * time.Millisecond,
+		PollOnly: true, FetchCooldown: 10 * time.Millisecond, FetchPollInterval: r.PollInterval,
 		// During an upgrade, a newer replica may add other kinds. An older leader still discards such a job if it
 		// has run for a minute, so register a kind that runs long, and is not periodic, one release before its use.
 		FetchOnlyKnownKinds: true,

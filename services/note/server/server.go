@@ -154,6 +154,7 @@ func (s *Server) webhooks(db *postgres.DB) webhook.Webhooks {
 // work connects the jobs with what runs them.
 func (s *Server) work(db *postgres.DB, contents *storage.Storage) {
 	s.jobs = job.NewRunner(s.db, s.tel)
+	s.jobs.PollInterval = s.cfg.JobPollInterval
 	s.jobs.Hold = backup.Holds
 	notifications := notification.Notifications{DB: db}
 	old := cleanup.Cleanup{

@@ -92,6 +92,7 @@ func startWorld(t testing.TB, options ...option) *world {
 		ShutdownGrace:  timeout,
 	}
 	w.cfg.Database.MigrateURL = "" // the template database is already migrated
+	w.cfg.JobPollInterval = servicetest.JobPollInterval
 	for _, set := range options {
 		set(&w.cfg)
 	}

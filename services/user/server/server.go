@@ -221,6 +221,7 @@ func (s *Server) consumer(name string, of proto.Message) *inbox.Inbox {
 // jobs returns the runner of the jobs for mail and the audit log.
 func (s *Server) jobs() *job.Runner {
 	jobs := job.NewRunner(s.db.DB, s.tel)
+	jobs.PollInterval = s.cfg.JobPollInterval
 	jobs.Hold = freeze.Holds
 	if sender := smtp.NewSender(s.cfg.Mail, s.db, s.unread(), s.tel); s.cfg.Mail.Host != "" {
 		job.Handle(jobs, job.Short, sender.Send)

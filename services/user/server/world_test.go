@@ -135,6 +135,7 @@ func (w *world) config(changes ...change) server.Config {
 	}
 	cfg.Database, cfg.NATS, cfg.Now = w.db.Config, w.nats.Config("user"), w.clock.Now
 	cfg.CheapPasswords = true
+	cfg.JobPollInterval = servicetest.JobPollInterval
 	for _, c := range changes {
 		c(&cfg)
 	}

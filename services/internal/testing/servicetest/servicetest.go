@@ -16,6 +16,9 @@ import (
 // minute for what other tests have queued.
 const Timeout = 4 * time.Minute
 
+// JobPollInterval keeps a test from waiting up to a second for each job.
+const JobPollInterval = 200 * time.Millisecond
+
 // Lifecycle is a component with Start and Stop.
 type Lifecycle interface {
 	Start(ctx context.Context) error
