@@ -178,8 +178,9 @@ func TestASuspendedWorkspaceSendsNothingAndResumesWithoutAFlood(t *testing.T) {
 	ann, ben := g.person("Ann"), g.person("Ben")
 	day, due := g.dueSoon()
 	for range 12 {
-		g.indexed(ann.writes("Due", due))
+		ann.writes("Due", due)
 	}
+	g.db.Await(t, "select count(*) from note_search", 12)
 	n := ann.writes("Plan", "a")
 	ann.shares(n.Id, ben, "viewer")
 	ben.follows(n, true)

@@ -179,9 +179,10 @@ func TestSearchPagesAndShowsTheHit(t *testing.T) {
 	want := map[string]bool{}
 	for i := range 11 {
 		title := fmt.Sprintf("Note %d", i)
-		w.indexed(ann.writes(title, strings.Repeat("filler ", 200)+"the Nëedle"+strings.Repeat(" straw", 100)))
+		ann.writes(title, strings.Repeat("filler ", 200)+"the Nëedle"+strings.Repeat(" straw", 100))
 		want[title] = true
 	}
+	servicetest.Eventually(t, "the indexing", func() bool { return w.rows("note_search") == len(want) })
 	next := ""
 	for {
 		page := ann.lists("?q=needle&limit=4" + next)
@@ -224,8 +225,9 @@ func TestNotesAreIndexedAgainAfterAChangeOfTheRules(t *testing.T) {
 	ann := w.person("Ann")
 	const notes = 40 // more than one batch
 	for i := range notes {
-		w.indexed(ann.writes(fmt.Sprintf("Besprechungsnotizen %d", i), ""))
+		ann.writes(fmt.Sprintf("Besprechungsnotizen %d", i), "")
 	}
+	w.db.Await(t, "select count(*) from note_search", notes)
 	w.db.Exec(t, "update note_search set doc = to_tsvector('simple', title)")
 	if got := ann.finds("notizen"); len(got) > 0 {
 		t.Fatalf("the old index finds %q", got)
