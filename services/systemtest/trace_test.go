@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"connectrpc.com/connect"
 
@@ -60,10 +59,10 @@ func TestAnIdleStackMakesNoTraces(t *testing.T) {
 	}
 }
 
-// onlySlow reports whether a slow machine explains a trace. Routine work is exported if it takes a second, and so is
+// onlySlow reports whether a slow machine explains a trace. Routine work is exported if it is slow, and so is
 // what fails in it, such as a query that a health check cancels after a second.
 func onlySlow(spans trace.Trace) bool {
-	slow := func(s trace.Span) bool { return s.Duration >= time.Second }
+	slow := func(s trace.Span) bool { return s.Duration >= telemetry.SlowAfter }
 	ordinary := func(s trace.Span) bool { return !slow(s) && !s.Failed }
 	return slices.ContainsFunc(spans, slow) && !slices.ContainsFunc(spans, ordinary)
 }

@@ -22,8 +22,8 @@ const (
 
 	routineKey, routineValue = "noteworks", "routine"
 
-	// slow is the duration from which a routine span is exported, as in the alert NoteworksRequestsSlow.
-	slow = time.Second
+	// SlowAfter is the duration from which a routine span is exported, as in the alert NoteworksRequestsSlow.
+	SlowAfter = time.Second
 
 	waitsKey = attribute.Key("noteworks.waits")
 )
@@ -73,7 +73,7 @@ func (f routineFilter) OnEnd(s sdktrace.ReadOnlySpan) {
 }
 
 func remarkable(s sdktrace.ReadOnlySpan) bool {
-	failed, late := s.Status().Code == codes.Error, s.EndTime().Sub(s.StartTime()) >= slow
+	failed, late := s.Status().Code == codes.Error, s.EndTime().Sub(s.StartTime()) >= SlowAfter
 	for _, a := range s.Attributes() {
 		switch {
 		case a.Key == waitsKey:
