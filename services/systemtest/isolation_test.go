@@ -95,10 +95,9 @@ func (u *unguarded) settle() {
 func (u *unguarded) awaitJobs() {
 	u.t.Helper()
 	for service := range u.databases {
-		u.awaitNone(service, `select kind from river_job
-			where finalized_at is null and (scheduled_at <= now() or errors is not null) and kind <> 'send-webhook'`)
+		u.awaitNone(service, testenv.PendingJobs, "%")
 	}
-	u.awaitNone("note", `select note_id::text from note_search_queue`)
+	u.awaitNone("note", testenv.PendingIndexing)
 }
 
 func (u *unguarded) awaitNone(service, query string, args ...any) {
