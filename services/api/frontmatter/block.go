@@ -3,22 +3,27 @@
 // It guarantees:
 //   - The lines alone decide whether a text has a block, so the answer is cheap and does not depend on
 //     a YAML library. The web app has the same rules, and both run testdata/cases.json.
-//   - Every value is read as text: no, 007 and 1.10 stay as they are. Aliases are never expanded.
+//   - Every value is read as text: no, 007 and 1.10 stay as they are. So does one that is not valid YAML.
+//     Aliases are never expanded.
 //   - A change replaces the lines of one key. Comments, order and all other YAML stay.
+//   - The time is in proportion to the size of the text.
 //
 // Imports a YAML parser and the standard library.
 package frontmatter
 
 import (
 	"iter"
-	"regexp"
 	"strings"
+	"unicode/utf8"
 )
 
 // MaxSize is the size in bytes up to which a block has properties. A larger one is only kept.
 const MaxSize = 16 << 10
 
-const fence = "---"
+const (
+	fence  = "---"
+	spaces = " \t"
+)
 
 // Block is the front matter of a text. The zero Block means that there is none.
 type Block struct {
@@ -31,83 +36,104 @@ type Block struct {
 type Entry struct {
 	Name     string
 	From, To int
-	valueAt  int // behind the colon
+	valueAt  int    // behind the colon
+	head     string // what follows the colon in its line, without a comment
 }
 
-var (
-	keyLine = regexp.MustCompile(`^(?:"([^"\\]*)"|'([^']*)'|` +
-		`([^-?:,[\]{}#&*!|>'"%@ \t` + "`" + `].{0,199}?))[ \t]*:([ \t]|$)`)
-	comment = regexp.MustCompile(`(?:^|[ \t]+)#.*`)
-	// enclosed matches the values that begin with a quote, a bracket or a star, and end as they must.
-	enclosed = regexp.MustCompile(`(?s)^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[[{].*[\]}]|\*[\w-]+)(?:\s+#[^\r\n]*)*\s*$`)
-	// blockScalar begins a text of several lines, and notPlain is what a text without quotes cannot have.
-	blockScalar = regexp.MustCompile(`^[|>][-+\d]*$`)
-	notPlain    = regexp.MustCompile("^[@`%,\\]}|>]|^[-?](?:[ \t]|$)|:(?:[ \t]|$)")
-	itemLine    = regexp.MustCompile(`^-(?:[ \t]|$)`)
-)
+// maxKey is the length of a key without quotes, in characters.
+const maxKey = 200
 
-// Find returns the block of a text: a YAML mapping between two lines "---" at its very beginning.
+// Find returns the block of a text: two lines "---" at its very beginning, and between them only keys, their
+// continuations, comments and empty lines. The values do not matter.
 func Find(text string) Block {
-	if !strings.HasPrefix(text, fence) {
-		return Block{}
-	}
-	var entries []Entry
-	for l := range linesOf(text) {
-		isFence := strings.TrimRight(l.text, " \t") == fence
-		switch {
-		case l.from == 0 && isFence:
-		case l.from == 0:
-			return Block{}
-		case isFence:
-			return validated(Block{Text: text[:l.to], Entries: entries})
-		case strings.Trim(l.text, " \t") == "" || l.text[0] == '#':
-		case len(entries) > 0 && continues(l.text, entries[len(entries)-1].head(text)):
-			entries[len(entries)-1].To = l.to
-		default:
-			key := keyLine.FindStringSubmatch(l.text)
-			if key == nil || comment.MatchString(key[3]) {
-				return Block{}
-			}
-			valueAt := l.from + len(key[0]) - len(key[4])
-			entries = append(entries, Entry{Name: key[1] + key[2] + key[3], From: l.from, To: l.to, valueAt: valueAt})
-		}
-	}
-	return Block{}
-}
-
-// continues reports whether a line belongs to the value whose first line is head.
-func continues(line, head string) bool {
-	hasNoText := head == "" || head[0] == '&' || head[0] == '!'
-	return strings.ContainsAny(line[:1], " \t]}") || hasNoText && itemLine.MatchString(line)
-}
-
-// head returns what follows the colon in its line, without a comment.
-func (e Entry) head(text string) string {
-	rest := text[e.valueAt:e.To]
-	if end := strings.IndexAny(rest, "\r\n"); end >= 0 {
-		rest = rest[:end]
-	}
-	return strings.Trim(comment.ReplaceAllString(rest, ""), " \t")
-}
-
-// validated rejects a block without keys, and prose that only has colons in the right places.
-func validated(b Block) Block {
-	for _, e := range b.Entries {
-		head := e.head(b.Text)
-		switch {
-		case head == "" || head[0] == '&' || head[0] == '!' || blockScalar.MatchString(head):
-		case strings.ContainsAny(head[:1], `"'[{*`):
-			if !enclosed.MatchString(strings.TrimLeft(b.Text[e.valueAt:e.To], " \t")) {
-				return Block{}
-			}
-		case notPlain.MatchString(head):
-			return Block{}
-		}
-	}
+	b, _ := scan(text)
 	if len(b.Entries) == 0 {
 		return Block{}
 	}
 	return b
+}
+
+// scan is Find, but also returns a block without keys. isOpen means that the text ends inside a block.
+func scan(text string) (b Block, isOpen bool) {
+	if !strings.HasPrefix(text, fence) {
+		return Block{}, false
+	}
+	var entries []Entry
+	for l := range linesOf(text) {
+		switch {
+		case l.from == 0 && isFence(l.text):
+		case l.from == 0:
+			return Block{}, false
+		case isFence(l.text):
+			return Block{Text: text[:l.to], Entries: entries}, false
+		case isBlank(l.text) || l.text[0] == '#':
+		case len(entries) > 0 && entries[len(entries)-1].continuesWith(l.text):
+			entries[len(entries)-1].To = l.to
+		default:
+			name, value, isKey := cutKey(l.text)
+			if !isKey {
+				return Block{}, false
+			}
+			entries = append(entries, Entry{
+				Name: name, From: l.from, To: l.to, valueAt: l.from + len(l.text) - len(value),
+				head: strings.Trim(withoutComment(value), spaces),
+			})
+		}
+	}
+	return Block{}, true
+}
+
+func (e Entry) continuesWith(line string) bool {
+	hasNoText := e.head == "" || e.head[0] == '&' || e.head[0] == '!'
+	isItem := line[0] == '-' && endsWord(line[1:])
+	return strings.ContainsAny(line[:1], " \t]}") || hasNoText && isItem
+}
+
+// cutKey returns the name with which a line begins, and what follows its colon.
+func cutKey(line string) (name, value string, isKey bool) {
+	switch first := line[:1]; {
+	case first == `"` || first == "'":
+		name, value, _ = strings.Cut(line[1:], first)
+		value, isKey = strings.CutPrefix(strings.TrimLeft(value, spaces), ":")
+		hasEscape := first == `"` && strings.Contains(name, `\`)
+		return name, value, isKey && endsWord(value) && !hasEscape
+	case strings.Contains(":,[]{}&*!|>%@` \t", first), strings.Contains("-?", first) && endsWord(line[1:]):
+		return "", "", false
+	}
+	for i := range len(line) {
+		if line[i] == ':' && endsWord(line[i+1:]) {
+			name = strings.TrimRight(line[:i], spaces)
+			return name, line[i+1:], utf8.RuneCountInString(name) <= maxKey && withoutComment(name) == name
+		}
+	}
+	return "", "", false
+}
+
+func withoutComment(text string) string {
+	text, _, _ = strings.Cut(text, " #")
+	text, _, _ = strings.Cut(text, "\t#")
+	return text
+}
+
+func endsWord(rest string) bool { return rest == "" || rest[0] == ' ' || rest[0] == '\t' }
+
+func isFence(line string) bool { return strings.TrimRight(line, spaces) == fence }
+
+func isBlank(line string) bool { return strings.TrimLeft(line, spaces) == "" }
+
+// CutBounded is Cut, but reads only MaxSize bytes. It returns "" if a block has not ended there.
+func CutBounded(text string) string {
+	if len(text) <= MaxSize || !strings.HasPrefix(text, fence) {
+		return Cut(text)
+	}
+	wholeLines := text[:strings.LastIndexAny(text[:MaxSize], "\r\n")+1]
+	switch b, isOpen := scan(wholeLines); {
+	case isOpen:
+		return ""
+	case len(b.Entries) > 0:
+		return text[len(b.Text):]
+	}
+	return text
 }
 
 // Cut returns a text without its block.

@@ -1,13 +1,14 @@
 package frontmatter_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"maps"
+	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"noteworks.dev/services/api/frontmatter"
 )
@@ -103,16 +104,78 @@ func FuzzSet(f *testing.F) {
 		if isList {
 			value = frontmatter.Value{Texts: strings.Split(texts, "|"), IsList: true}
 		}
-		want := frontmatter.Find(text).Properties()
-		got, err := frontmatter.Set(text, name, value)
-		if err != nil || strings.Contains(text, "\r") || !utf8.ValidString(text) || !utf8.ValidString(name) ||
-			!utf8.ValidString(texts) {
-			return
-		}
-		want[name] = value
-		same := maps.EqualFunc(frontmatter.Find(got).Properties(), want, frontmatter.Value.Equal)
-		if !same || frontmatter.Cut(got) != frontmatter.Cut(text) {
-			t.Errorf("%q became %q", text, got)
-		}
+		checkSet(t, text, name, value)
 	})
+}
+
+func TestAnyNameAndValueIsRefusedOrReadsBack(t *testing.T) {
+	t.Parallel()
+	pieces := append(strings.Split("-?:,[]{}#&*!|>'\"%@`\\ \t\n\r1a.é\u0085\u00a0\u2028\ufeff\xff", ""), "---", ": ")
+	random := rand.New(rand.NewPCG(1, 1)) //nolint:gosec // the cases must repeat
+	word := func() string {
+		var w strings.Builder
+		for range random.IntN(4) {
+			w.WriteString(pieces[random.IntN(len(pieces))])
+		}
+		return w.String()
+	}
+	const tries = 3000
+	texts, accepted := readCases(t).Read, 0
+	for i := range tries {
+		value := frontmatter.Text(word())
+		if random.IntN(2) == 0 {
+			value = value.With([]string{word(), word()})
+		}
+		if checkSet(t, texts[i%len(texts)].Text, cmp.Or(word(), "a"), value) {
+			accepted++
+		}
+	}
+	if accepted < tries/3 {
+		t.Errorf("only %d of %d were accepted", accepted, tries)
+	}
+}
+
+func checkSet(t *testing.T, text, name string, value frontmatter.Value) (accepted bool) {
+	t.Helper()
+	got, err := frontmatter.Set(text, name, value)
+	if err != nil {
+		return false
+	}
+	want := frontmatter.Find(text).Properties()
+	want[name] = value
+	same := maps.EqualFunc(frontmatter.Find(got).Properties(), want, frontmatter.Value.Equal)
+	if !same || frontmatter.Cut(got) != frontmatter.Cut(text) {
+		t.Errorf("%q became %q", text, got)
+	}
+	return true
+}
+
+func TestCutBoundedIsEmptyIfTheBlockHasNotEndedAtTheLimit(t *testing.T) {
+	t.Parallel()
+	long := strings.Repeat("a long key: 1\n", frontmatter.MaxSize)
+	for text, want := range map[string]string{
+		"---\n" + long + "---\nText": "",
+		"---\na: 1\n---\n" + long:    long,
+		"---\nProse\n" + long:        "---\nProse\n" + long,
+		"---\na: 1":                  "---\na: 1",
+	} {
+		if got := frontmatter.CutBounded(text); got != want {
+			t.Errorf("of %.30q, it leaves %.30q", text, got)
+		}
+	}
+}
+
+func TestAnEditThatRemovesTheLastKeyLeavesNoFencesInTheText(t *testing.T) {
+	t.Parallel()
+	for edited, want := range map[string]string{
+		"---\n---\n":        "",
+		"---\n\n---\n":      "",
+		"---\n# why\n---\n": "---\n# why\na:\n---\n",
+		"---\nb: 2\n---\n":  "---\nb: 2\n---\n",
+		"---\nProse\n---\n": "---\nProse\n---\n",
+	} {
+		if got := frontmatter.Tidy("---\na: 1\n---\nText", edited); got != want {
+			t.Errorf("%q became %q", edited, got)
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package frontmatter
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -15,9 +16,10 @@ const MaxName = 100
 
 // The errors of Set.
 var (
-	ErrName      = errors.New("not the name of a property")
-	ErrOtherYAML = errors.New("the key has other YAML than a text or a list of texts")
-	ErrTooLarge  = errors.New("the block is too large")
+	ErrName       = errors.New("not the name of a property")
+	ErrOtherYAML  = errors.New("the key has other YAML than a text or a list of texts")
+	ErrTooLarge   = errors.New("the block is too large")
+	ErrUnreadable = errors.New("the property would not be read as it was set")
 )
 
 // IsName reports whether Set takes a name.
@@ -52,17 +54,62 @@ func Set(text, name string, value Value) (string, error) {
 	if len(block) > MaxSize {
 		return "", ErrTooLarge
 	}
-	if block == "" && Find(rest).Text != "" {
-		return "***" + rest[len(fence):], nil // the same rule, which begins no block
+	if !b.readsBack(block, name, value) {
+		return "", ErrUnreadable
 	}
-	return block + rest, nil
+	return cmp.Or(block, inPlaceOfBlock(rest)) + rest, nil
+}
+
+// readsBack reports whether changed is a block that has the value, and all other keys of b as they are.
+func (b Block) readsBack(changed, name string, value Value) bool {
+	after := Find(changed)
+	got := after.Properties()[name]
+	isRemoved := !value.IsSet() && got.SameTexts(value) // the last key stays for the sake of comments
+	return after.Text == changed && (got.Equal(value) || isRemoved) && slices.Equal(after.others(name), b.others(name))
+}
+
+// others returns the lines of each key that has another name.
+func (b Block) others(name string) (all []string) {
+	for _, e := range b.Entries {
+		if e.Name != name {
+			all = append(all, b.Text[e.From:e.To])
+		}
+	}
+	return all
+}
+
+// inPlaceOfBlock keeps the text below a removed block from becoming one. With a fourth dash, its first line is
+// the same divider, and Withhold still finds it.
+func inPlaceOfBlock(rest string) string {
+	if Find(rest).Text != "" {
+		return "-"
+	}
+	return ""
+}
+
+// Tidy returns edited, which is about to replace the block of text. If the edit has removed the last key, the
+// fences and comments would become text, so it returns what Set leaves in that case.
+func Tidy(text, edited string) string {
+	before := Find(text)
+	after, _ := scan(edited)
+	switch {
+	case before.Text == "" || after.Text != edited || len(after.Entries) > 0:
+		return edited
+	case strings.Contains(edited, "#"):
+		return after.add(before.Entries[0].Name, Text(""))
+	}
+	return inPlaceOfBlock(text[len(before.Text):])
 }
 
 // End returns the offset of the closing fence.
 func (b Block) End() int { return strings.LastIndex(b.Text, fence) }
 
 func (b Block) add(name string, value Value) string {
-	lines := scalar(name, false) + ":" + written(value, false, nil)
+	key := scalar(name, false)
+	if strings.HasPrefix(key, "-") { // a negative number, which 0.6.0 does not take for a key
+		key = `"` + key + `"`
+	}
+	lines := key + ":" + written(value, false, nil)
 	if b.Text == "" {
 		return fence + "\n" + lines + fence + "\n"
 	}
@@ -70,7 +117,7 @@ func (b Block) add(name string, value Value) string {
 }
 
 func (b Block) replace(e Entry, value Value) string {
-	inBrackets := strings.HasPrefix(e.head(b.Text), "[")
+	inBrackets := strings.HasPrefix(e.head, "[")
 	return b.Text[:e.valueAt] + written(value, inBrackets, b.commentsIn(e)) + b.Text[e.To:]
 }
 
@@ -93,12 +140,17 @@ func (b Block) remove(e Entry) string {
 	return ""
 }
 
-var quotedText = regexp.MustCompile(`([[,:-][ \t]*|^[ \t]*)(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')`)
+var (
+	comment = regexp.MustCompile(`(?:^|[ \t]+)#.*`)
+	// blockScalar begins a text of several lines.
+	blockScalar = regexp.MustCompile(`^[|>][-+\d]*$`)
+	quotedText  = regexp.MustCompile(`([[,:-][ \t]*|^[ \t]*)(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')`)
+)
 
 // commentsIn returns the comment of the key's line, which may be empty, and then those of the other lines.
 func (b Block) commentsIn(e Entry) (all []string) {
 	source := b.Text[e.valueAt:e.To]
-	if blockScalar.MatchString(e.head(b.Text)) {
+	if blockScalar.MatchString(e.head) {
 		source, _, _ = strings.Cut(source, "\n")
 	}
 	for i, line := range strings.Split(quotedText.ReplaceAllString(source, `$1""`), "\n") {

@@ -3,6 +3,7 @@ package frontmatter
 import (
 	"encoding/json"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -105,14 +106,19 @@ func (b Block) Properties() map[string]Value {
 	return all
 }
 
-// valueOf returns false for other YAML than a text or a list of texts.
+// valueOf returns false for other YAML than a text or a list of texts. What is not valid YAML is a text.
 func (b Block) valueOf(e Entry) (Value, bool) {
 	if len(b.Text) > MaxSize {
 		return Value{}, false
 	}
+	source := b.Text[e.valueAt:e.To]
 	var document yaml.Node
-	if yaml.Unmarshal([]byte("key:"+b.Text[e.valueAt:e.To]), &document) != nil {
-		return Value{}, false
+	if err := yaml.Unmarshal([]byte("key:"+source), &document); err != nil {
+		// Each value is parsed alone, so an alias lacks its anchor.
+		if strings.Contains(err.Error(), "unknown anchor") && !emphasis.MatchString(e.head) {
+			return Value{}, false
+		}
+		return Text(asOneLine(source)), true
 	}
 	pair := document.Content[0].Content
 	if len(pair) != 2 || !isBare(pair[1]) {
@@ -133,6 +139,14 @@ func (b Block) valueOf(e Entry) (Value, bool) {
 	default:
 		return Value{}, false
 	}
+}
+
+// emphasis matches a value that begins with a star and is no alias.
+var emphasis = regexp.MustCompile(`^\*[\w-]*[^\w-]`)
+
+func asOneLine(source string) string {
+	isSpace := func(r rune) bool { return strings.ContainsRune(" \t\r\n", r) }
+	return strings.Join(strings.FieldsFunc(source, isSpace), " ")
 }
 
 func isBare(n *yaml.Node) bool { return n.Anchor == "" && n.Style&yaml.TaggedStyle == 0 }

@@ -157,8 +157,9 @@ func (b Base) Check(a *Access) error {
 // ExcerptLength is the length of an excerpt in a list or an event, in characters.
 const ExcerptLength = 200
 
-// Excerpt returns the beginning of a body's text, without its properties.
-func Excerpt(body string) string { return Beginning(frontmatter.Cut(body), ExcerptLength) }
+// Excerpt returns the beginning of a body's text, without its properties. It is part of every keystroke, so it
+// reads a bounded part of the body, and is empty if the front matter is longer.
+func Excerpt(body string) string { return Beginning(frontmatter.CutBounded(body), ExcerptLength) }
 
 // Beginning returns the first n characters of a text.
 func Beginning(text string, n int) string {

@@ -84,6 +84,9 @@ func (c Change) apply(text string) (string, error) {
 	case errors.Is(err, frontmatter.ErrTooLarge):
 		return "", errs.Conflict("properties-too-large", "The properties of a note have at most %d kB.",
 			frontmatter.MaxSize>>10)
+	case errors.Is(err, frontmatter.ErrUnreadable):
+		return "", errs.Conflict("property-read-only", "This value cannot be written into the note's front matter. "+
+			"Change it in the note's Markdown.")
 	case err != nil:
 		return "", errs.Conflict("property-read-only", "This key has other YAML than a text or a list of texts. "+
 			"Change it in the note's Markdown.")

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/edit"
+	"noteworks.dev/services/api/frontmatter"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/history"
@@ -183,6 +184,7 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 		}
 		first := t.Comments[0]
 		r, _ := t.replacement(n.Body) // it is not outdated
+		r = withoutEmptyBlock(edit.PlainBreaks(n.Body), r)
 		a := &typing.Amendment{
 			Change: edit.Replacing(edit.Length(n.Body), r),
 			Key:    "accept-" + string(t.ID), Credit: history.Credit{SuggestedBy: first.Author, SuggestedByAssistant: first.Assistant},
@@ -198,6 +200,21 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 		return a, err
 	})
 	return t, err
+}
+
+// withoutEmptyBlock extends a replacement that removes the last property to the whole front matter.
+func withoutEmptyBlock(text string, r edit.Replacement) edit.Replacement {
+	block := frontmatter.Find(text).Text
+	length := edit.Length(block)
+	if r.To > length {
+		return r
+	}
+	edited, err := edit.Replace(length, r.From, r.To, r.Text).Apply(block)
+	tidy := frontmatter.Tidy(text, edited)
+	if err != nil || tidy == edited {
+		return r
+	}
+	return edit.Replacement{Passage: edit.Passage{To: length, Words: block}, Text: tidy}
 }
 
 // outcome returns the notice for the author of a suggestion that has just been resolved.

@@ -43,7 +43,7 @@ it('does not join text to a block that ends the note', () => {
 })
 
 it('makes no block of what is typed or pasted', () => {
-  expect(opened('').types({ from: 0, insert: block })).toEqual(['***\na: 1\n---\n', '***\na: 1\n---\n'])
+  expect(opened('').types({ from: 0, insert: block })).toEqual(['----\na: 1\n---\n', '----\na: 1\n---\n'])
 })
 
 it('hides a block that somebody adds, and shows one that is no longer valid', () => {

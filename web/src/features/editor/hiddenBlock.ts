@@ -1,5 +1,5 @@
 import { ChangeSet, type ChangeSpec, type Text } from '@codemirror/state'
-import { blockIn, fence } from '@/lib/markdown/frontMatter'
+import { blockIn, fourthDash } from '@/lib/markdown/frontMatter'
 
 /**
  * Translates between a note's text and the editor's. In Write, the editor does not have the block of
@@ -28,7 +28,7 @@ export class HiddenBlock {
 
   /**
    * Returns the note's change for one of the editor. If the text would begin with a block now, its first rule
-   * gets other marks, and `repair` does that in the editor.
+   * gets a fourth dash, and `repair` does that in the editor.
    */
   typed(change: ChangeSet): { change: ChangeSet; repair?: ChangeSet } {
     const { length, note } = this
@@ -39,7 +39,7 @@ export class HiddenBlock {
     this.note = moved.apply(note)
     if (lacksBreak) this.length++
     if (length || !this.measure()) return { change: moved }
-    const repair = ChangeSet.of({ from: 0, to: fence.length, insert: '***' }, this.note.length)
+    const repair = ChangeSet.of({ from: 0, insert: fourthDash }, this.note.length)
     this.note = repair.apply(this.note)
     return { change: moved.compose(repair), repair }
   }

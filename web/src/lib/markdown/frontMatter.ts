@@ -1,5 +1,5 @@
 // Finds the front matter of a note by its lines alone. services/api/frontmatter has the same rules, and both
-// run its testdata/cases.json. The patterns here differ from Go's where they would backtrack.
+// run its testdata/cases.json.
 import type { Text } from '@codemirror/state'
 
 export interface Block {
@@ -19,62 +19,63 @@ export interface Entry {
   head: string
 }
 
+/** In bytes. A larger block is only kept. */
+export const maxSize = 16 << 10
+
 export const fence = '---'
+/** Before a fence, it makes a divider that begins no block. Public links still withhold what follows. */
+export const fourthDash = '-'
 export const comment = /(?:^|(?<![ \t])[ \t]+)#.*/s
 export const blockScalar = /^[|>][-+\d]*$/
 
 const none: Block = { text: '', entries: [] }
 const fenceLine = /^---[ \t]*$/
-const keyLine = /^(?:"([^"\\]*)"|'([^']*)'|([^-?:,[\]{}#&*!|>'"%@ \t`].{0,199}?))[ \t]*:(?=[ \t]|$)/su
-const quoted = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|\*[\w-]+)(?:[ \t\f\r\n]+#[^\r\n]*(?![^\r\n]))*[ \t\f\r\n]*$/s
-const notPlain = /^[@`%,\]}|>]|^[-?](?:[ \t]|$)|:(?:[ \t]|$)/
+const quotedKey = /^(?:"([^"\\]*)"|'([^']*)')[ \t]*:(?=[ \t]|$)/
+const plainKey = /^(?![-?][ \t])([^:,[\]{}#&*!|>'"%@ \t`].{0,199}?)(?<![ \t])[ \t]*:(?=[ \t]|$)/su
 
-/** The YAML mapping between two lines `---` at the very beginning of a text. */
-export function findBlock(text: string): Block {
+/**
+ * Two lines `---` at the very beginning of a text, and between them only keys, their continuations, comments and
+ * empty lines. The values do not matter.
+ */
+export const findBlock = (text: string): Block => scan(text) ?? none
+
+/** Returns undefined if the text ends inside a block. */
+function scan(text: string): Block | undefined {
   if (!text.startsWith(fence)) return none
   const entries: Entry[] = []
   for (const { 0: whole, 1: line = '', index: from } of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
     const [to, last] = [from + whole.length, entries.at(-1)]
     if (fenceLine.test(line)) {
-      if (from) return last && entries.every((one) => isValid(one, text)) ? { text: text.slice(0, to), entries } : none
+      if (from) return last ? { text: text.slice(0, to), entries } : none
     } else if (!from) return none
-    else if (/^[ \t]*$|^#/.test(line)) continue
+    else if (/^(?:[ \t]*$|#)/.test(line)) continue
     else if (last && continues(line, last)) last.to = to
     else {
-      const key = keyLine.exec(line)
-      if (!key || comment.test(key[3] ?? '')) return none
+      const plain = plainKey.exec(line)
+      const key = plain ?? quotedKey.exec(line)
+      if (!key || comment.test(plain?.[1] ?? '')) return none
       const head = line
         .slice(key[0].length)
         .replace(comment, '')
         .replace(/^[ \t]+|(?<![ \t])[ \t]+$/g, '')
-      entries.push({ name: key[1] ?? key[2] ?? key[3]!, from, to, valueAt: from + key[0].length, head })
+      entries.push({ name: key[1] ?? key[2]!, from, to, valueAt: from + key[0].length, head })
     }
   }
-  return none
+  return undefined
 }
 
-const hasNoText = ({ head }: Entry) => /^(?:$|[&!])/.test(head)
+const continues = (line: string, { head }: Entry) =>
+  /^[ \t\]}]/.test(line) || (/^(?:$|[&!])/.test(head) && /^-(?:[ \t]|$)/.test(line))
 
-const continues = (line: string, entry: Entry) =>
-  /^[ \t\]}]/.test(line) || (hasNoText(entry) && /^-(?:[ \t]|$)/.test(line))
-
-/** Rejects prose that only has colons in the right places. */
-function isValid(entry: Entry, text: string): boolean {
-  if (hasNoText(entry) || blockScalar.test(entry.head)) return true
-  const value = text.slice(entry.valueAt, entry.to).replace(/^[ \t]+/, '')
-  if (/^["'*]/.test(value)) return quoted.test(value)
-  if (!/^[[{]/.test(value)) return !notPlain.test(entry.head)
-  const lines = value.split(/[\r\n]/)
-  const last = lines.findLastIndex((line) => !/^[ \t\f]*(?:#|$)/.test(line))
-  return lines.slice(last).some((line) => /[\]}](?:[ \t\f]+#|[ \t\f]*$)/.test(line))
+/** Reads only the whole lines within `maxSize`. Returns undefined if a block has not ended there. */
+export function findBounded(text: string): Block | undefined {
+  return text.length > maxSize ? scan(text.slice(0, text.lastIndexOf('\n', maxSize - 1) + 1)) : findBlock(text)
 }
 
-/** The same for the editor's text. It is asked at each keystroke, so it reads little. */
+/** `findBlock` for the editor's text. It is asked at each keystroke, so it reads little. */
 export function blockIn(doc: Text): Block {
   if (doc.sliceString(0, fence.length) !== fence) return none
-  const usual = 4_096
-  const block = findBlock(doc.sliceString(0, usual))
-  return block.text && block.text.length < usual ? block : findBlock(doc.toString())
+  return findBounded(doc.sliceString(0, maxSize + 1)) ?? findBlock(doc.toString())
 }
 
 export const withoutBlock = (text: string): string => text.slice(findBlock(text).text.length)

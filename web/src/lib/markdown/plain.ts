@@ -1,4 +1,4 @@
-import { withoutBlock } from './frontMatter'
+import { findBounded } from './frontMatter'
 
 /**
  * Removes Markdown's marks, for places that show plain text and load before the Markdown parser. An
@@ -54,4 +54,7 @@ export function preview({ title, excerpt }: { title: string; excerpt: string }):
 }
 
 /** The start of a note, as the server puts it into lists. */
-export const excerptOf = (body: string): string => [...withoutBlock(body).slice(0, 400)].slice(0, 200).join('')
+export function excerptOf(body: string): string {
+  const start = findBounded(body)?.text.length ?? body.length
+  return [...body.slice(start, start + 400)].slice(0, 200).join('')
+}

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { Text } from '@codemirror/state'
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { blanked, blockIn, findBlock, withoutBlock } from '../markdown/frontMatter'
-import { maxSize, propertiesIn, withPropertyList } from './read'
+import { blanked, blockIn, findBlock, maxSize, withoutBlock } from '../markdown/frontMatter'
+import { excerptOf } from '../markdown/plain'
+import { propertiesIn, withPropertyList } from './read'
 import { setProperty } from './set'
 
 const table = new URL('../../../../services/api/frontmatter/testdata/cases.json', import.meta.url)
@@ -23,10 +25,24 @@ describe('as in the note service', () => {
   }
 })
 
+it('refuses any name and value, or reads it back with all others unchanged', () => {
+  const unit = fc.constantFrom(...'-?:,[]{}#&*!|>\'"%@`\\ \t\n\r1a.é\u0085\u00a0\u2028\ufeff', '---', ': ')
+  const word = fc.string({ unit, maxLength: 3 })
+  const texts = fc.constantFrom<string>(...cases.read.map((one: { text: string }) => one.text))
+  const names = word.map((name) => name || 'a')
+  const readsBack = fc.property(texts, names, fc.oneof(word, fc.array(word)), (text, name, value) => {
+    const result = setProperty(text, name, value)
+    fc.pre(result !== undefined)
+    expect([valuesOf(result), withoutBlock(result)]).toEqual([{ ...valuesOf(text), [name]: value }, withoutBlock(text)])
+  })
+  fc.assert(readsBack, { numRuns: 500, maxSkipsPerRun: 2 })
+})
+
 it('keeps a block that is too large, and neither reads nor changes it', () => {
   const text = `---\na: 1\nb: ${'x'.repeat(maxSize)}\n---\nText`
   expect(blockIn(Text.of(text.split('\n'))).entries).toHaveLength(2)
   expect(valuesOf(text)).toEqual({})
+  expect(excerptOf(text)).toBe('')
   expect(setProperty(text, 'c', '1')).toBeUndefined()
 })
 

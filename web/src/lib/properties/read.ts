@@ -1,11 +1,8 @@
 // Reads the values of a block. Each is text, so `no`, `007` and `1.10` stay as they are.
 import { isMap, isScalar, isSeq, parseDocument, type Scalar } from 'yaml'
 import { escaped } from '../markdown/links'
-import { type Block, type Entry, findBlock } from '../markdown/frontMatter'
+import { type Block, type Entry, findBlock, maxSize } from '../markdown/frontMatter'
 import { linkIn, textsOf, type Value } from './value'
-
-/** In bytes. A larger block is only kept. */
-export const maxSize = 16 << 10
 
 export const isTooLarge = (block: string): boolean => new TextEncoder().encode(block).length > maxSize
 
@@ -22,15 +19,21 @@ export function propertiesIn({ text, entries }: Block): Property[] {
   const isRead = !isTooLarge(text)
   const first = new Map<string, Entry>()
   for (const entry of entries) if (!first.has(entry.name)) first.set(entry.name, entry)
-  return [...first.values()].map(({ name, valueAt, to }) => {
+  return [...first.values()].map(({ name, valueAt, to, head }) => {
     const source = text.slice(valueAt, to)
-    return { name, value: isRead ? valueOf(source) : undefined, source: source.trim() }
+    return { name, value: isRead ? valueOf(source, head) : undefined, source: source.trim() }
   })
 }
 
-function valueOf(source: string): Value | undefined {
-  const { errors, contents } = parseDocument(`key:${source}`, { schema: 'failsafe', logLevel: 'silent' })
-  if (errors.length || !isMap(contents) || contents.items.length !== 1) return undefined
+/** A value that begins with a star and is no alias. */
+const emphasis = /^\*[\w-]*[^\w-]/
+
+/** What is not valid YAML is a text. */
+function valueOf(source: string, head: string): Value | undefined {
+  const options = { schema: 'failsafe', logLevel: 'silent', uniqueKeys: false, prettyErrors: false } as const
+  const { errors, contents } = parseDocument(`key:${source}`, options)
+  if (errors.length || emphasis.test(head)) return source.replace(/[ \t\r\n]+/g, ' ').replace(/^ | $/g, '')
+  if (!isMap(contents) || contents.items.length !== 1) return undefined
   const node = contents.items[0]!.value
   const isText = (one: unknown): one is Scalar<string | null> => isScalar(one) && !one.anchor && !one.tag
   if (isText(node)) return node.value ?? ''

@@ -1,5 +1,5 @@
 // Changes one property in a text, as the note service does. Comments, order and all other YAML stay.
-import { type Block, blockScalar, comment, type Entry, fence, findBlock } from '../markdown/frontMatter'
+import { type Block, blockScalar, comment, type Entry, fence, findBlock, fourthDash } from '../markdown/frontMatter'
 import { isTooLarge, propertiesIn } from './read'
 import type { Value } from './value'
 
@@ -17,7 +17,7 @@ export const isName = (name: string): boolean =>
 
 /**
  * Returns the text with another value, or without the property. Returns undefined if the name is not valid,
- * if the key has other YAML, or if the block would be too large.
+ * if the key has other YAML, if the block would be too large, or if it would not be read as it was set.
  */
 export function setProperty(text: string, name: string, value: Value | undefined): string | undefined {
   const before = findBlock(text)
@@ -28,8 +28,18 @@ export function setProperty(text: string, name: string, value: Value | undefined
   let block: string
   if (value === undefined) block = entry ? removed(before, entry) : before.text
   else block = entry ? replaced(before, entry, value) : added(before, name, value)
-  if (isTooLarge(block)) return undefined
-  return !block && findBlock(rest).text ? `***${rest.slice(fence.length)}` : block + rest
+  if (isTooLarge(block) || !readsBack(before, block, name, value)) return undefined
+  return !block && findBlock(rest).text ? fourthDash + rest : block + rest
+}
+
+/** Whether `changed` is a block that has the value, and all other keys as they were. */
+function readsBack(before: Block, changed: string, name: string, value: Value | undefined): boolean {
+  const after = findBlock(changed)
+  const others = ({ text, entries }: Block) =>
+    entries.filter((one) => one.name !== name).map(({ from, to }) => text.slice(from, to))
+  const got = propertiesIn({ ...after, entries: after.entries.filter((one) => one.name === name) })[0]?.value
+  const hasValue = value === undefined ? !got : JSON.stringify(got) === JSON.stringify(value)
+  return after.text === changed && hasValue && others(after).join('') === others(before).join('')
 }
 
 /** The block for these names and values, and those of them that `setProperty` refuses. */
@@ -45,7 +55,8 @@ export function blockWith<T extends readonly [string, Value, ...unknown[]]>(all:
 }
 
 function added({ text }: Block, name: string, value: Value): string {
-  const lines = `${scalar(name, false)}:${written(value, false, [])}`
+  const key = scalar(name, false).replace(/^-.*/, '"$&"') // 0.6.0 does not take a negative number for a key
+  const lines = `${key}:${written(value, false, [])}`
   const end = text.lastIndexOf(fence)
   return text ? text.slice(0, end) + lines + text.slice(end) : `${fence}\n${lines}${fence}\n`
 }
