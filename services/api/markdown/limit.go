@@ -25,6 +25,10 @@ const maxNodes = 150_000
 // budget counts the work for one text.
 type budget struct{ blocks, marks, steps int }
 
+func (b *budget) isSpent(source []byte) bool {
+	return b.blocks > maxNodes || b.steps > len(source)+maxNesting*maxNesting
+}
+
 var budgetKey = parser.NewContextKey() //nolint:gochecknoglobals // a constant
 
 func budgetOf(pc parser.Context) *budget {
@@ -56,7 +60,7 @@ func (l limitedBlocks) Continue(n ast.Node, r text.Reader, pc parser.Context) pa
 	if n.Kind() == ast.KindParagraph {
 		b.blocks++
 	}
-	if b.steps++; b.blocks > maxNodes || b.steps > len(r.Source())+maxNesting*maxNesting {
+	if b.steps++; b.isSpent(r.Source()) {
 		return parser.Close
 	}
 	return l.BlockParser.Continue(n, r, pc)

@@ -38,16 +38,17 @@ func newParser(p paragraphs, more ...parser.InlineParser) parser.Parser {
 }
 
 // walk parses a text, and calls visit for each node, and for its children if visit returns true. Offsets in
-// source are those in the text.
-func walk(p parser.Parser, markdown string, visit func(n ast.Node, source []byte) bool) {
-	source := sourceOf(markdown)
-	root := p.Parse(text.NewReader(source), parser.WithContext(definitions{parser.NewContext()}))
+// source are those in the text. It returns false if a limit has kept it from reading all blocks.
+func walk(p parser.Parser, markdown string, visit func(n ast.Node, source []byte) bool) bool {
+	source, pc := sourceOf(markdown), definitions{parser.NewContext()}
+	root := p.Parse(text.NewReader(source), parser.WithContext(pc))
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) { // it returns only the errors of this function
 		if entering && !visit(n, source) {
 			return ast.WalkSkipChildren, nil
 		}
 		return ast.WalkContinue, nil
 	})
+	return !budgetOf(pc).isSpent(source)
 }
 
 // sourceOf replaces each "\r" that stands alone, which goldmark does not take for a line break.

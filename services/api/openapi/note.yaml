@@ -215,10 +215,17 @@ paths:
     get:
       operationId: getPublic
       summary: Whether the public link of a note above shows this one
+      parameters:
+        - { name: withheld, in: query, description: Also say what a link leaves out of the text., schema: { type: boolean } }
       responses:
         "200":
           description: The answer. The note's own links are at `links`.
-          content: { application/json: { schema: { type: object, required: [above], properties: { above: { type: boolean } } } } }
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [above]
+                properties: { above: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/duplicate:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -1521,6 +1528,13 @@ components:
       properties:
         version: { type: integer, format: int32, description: The version of the note that has them. }
         properties: { $ref: "#/components/schemas/PropertyValues" }
+    Withheld:
+      type: object
+      description: What visitors miss although members see it in the text.
+      required: [section, rows]
+      properties:
+        section: { type: boolean, description: A leading section that looks like front matter. }
+        rows: { type: boolean, description: The rows of a view that has a filter or cannot be read. }
     PropertyChange:
       type: object
       description: It has either `value` or `remove`. `previous` is the present value, and is missing if there is none.

@@ -48,6 +48,7 @@ import (
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/property"
+	"noteworks.dev/services/note/internal/publish"
 	"noteworks.dev/services/note/internal/rest"
 	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/rpc"
@@ -204,6 +205,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Webhooks: s.webhooks(db), Tokens: auth.NewVerifier(s.keys, cfg.Now), Telemetry: s.tel,
 		Identities: &dataid.Store{DB: s.db}, Now: db.Now, Tasks: task.Tasks{DB: db},
 		Properties: property.Properties{DB: db, Admission: admit},
+		Pages:      publish.Pages{DB: db, Admission: admit, Files: files},
 	}
 	api.MCP = (&mcp.Tools{
 		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,
@@ -222,7 +224,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	rpc.MountUsage(inner, usage.Meter{DB: db}, api.Identities, cfg.Now)
 	health.Mount(inner, s.db, s.bus, "operator", "user")
 	rpc.MountData(inner, api.Identities)
-	rpc.MountLinks(inner, admit, api.Notes, api.Trees, api.Threads, files)
+	rpc.MountLinks(inner, admit, api.Notes, api.Pages)
 	rpc.MountGuests(inner, api.Notes)
 	rpc.MountNotifications(inner, api.Notifications, api.Tasks)
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.outbox, Consumers: []string{s.people.Consumer(), s.groups.Consumer(), s.search.Consumer()}}, s.tel)

@@ -38,6 +38,7 @@ import type {
   Thread,
   ThreadList,
   TitleList,
+  Withheld,
 } from './gen/note'
 
 export type View = NonNullable<NonNullable<ListNotesData['query']>['view']>
@@ -114,6 +115,8 @@ export function notesApi(send: Send) {
     restrict: (id: string, on: boolean) => send<void>(`${at(id)}/restricted`, { method: on ? 'PUT' : 'DELETE' }),
     path: (id: string, signal?: AbortSignal) => send<Path>(`${at(id)}/path`, { signal }).then(({ items }) => items),
     /** Whether the public link of a note above shows this one. */
+    withheld: (id: string, signal?: AbortSignal) =>
+      send<{ withheld?: Withheld }>(`${at(id)}/public?withheld=true`, { signal }),
     publicAbove: (id: string, signal?: AbortSignal) => send<{ above: boolean }>(`${at(id)}/public`, { signal }).then(({ above }) => above),
     duplicate: (id: string, how: Duplicate) => send<Note>(`${at(id)}/duplicate`, { method: 'POST', body: how }),
     pin: (id: string, on: boolean) => send<void>(`${at(id)}/pin`, { method: on ? 'PUT' : 'DELETE' }),

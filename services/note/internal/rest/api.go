@@ -31,6 +31,7 @@ import (
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/param"
 	"noteworks.dev/services/note/internal/property"
+	"noteworks.dev/services/note/internal/publish"
 	"noteworks.dev/services/note/internal/rewrite"
 	"noteworks.dev/services/note/internal/search"
 	"noteworks.dev/services/note/internal/share"
@@ -57,6 +58,7 @@ type API struct {
 	Threads       thread.Threads
 	Tasks         task.Tasks
 	Properties    property.Properties
+	Pages         publish.Pages
 	Notifications notification.Notifications
 	Files         file.Store
 	Uploads       *file.Receiver

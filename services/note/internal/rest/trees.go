@@ -103,7 +103,13 @@ func (a *API) GetPublic(ctx context.Context, r noterest.GetPublicRequestObject) 
 		return nil, err
 	}
 	above, err := a.Trees.PublishedAbove(ctx, actor, id)
-	return noterest.GetPublic200JSONResponse{Above: above}, err
+	if err != nil || !isTrue(r.Params.Withheld) {
+		return noterest.GetPublic200JSONResponse{Above: above}, err
+	}
+	withheld, err := a.Pages.Withheld(ctx, actor, id)
+	return noterest.GetPublic200JSONResponse{
+		Above: above, Withheld: &noterest.Withheld{Section: withheld.Section, Rows: withheld.Rows},
+	}, err
 }
 
 // DuplicateNote is POST /api/v1/notes/{id}/duplicate.

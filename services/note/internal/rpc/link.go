@@ -3,10 +3,7 @@ package rpc
 import (
 	"cmp"
 	"context"
-	"io"
 	"math"
-	"slices"
-	"strings"
 
 	"connectrpc.com/connect"
 	"github.com/google/uuid"
@@ -14,7 +11,6 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
-	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/note/internal/access"
@@ -22,16 +18,13 @@ import (
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/publish"
 	"noteworks.dev/services/note/internal/thread"
-	"noteworks.dev/services/note/internal/tree"
 )
 
 // MountLinks adds LinkService to s, for the user service.
-func MountLinks(
-	s *rpc.Server, admit *admission.Controller,
-	notes access.Notes, trees tree.Trees, threads thread.Threads, files file.Store,
-) {
-	service := links{admit, notes, trees, threads, files}
+func MountLinks(s *rpc.Server, admit *admission.Controller, notes access.Notes, pages publish.Pages) {
+	service := links{admit, notes, pages}
 	options := append(s.Options(),
 		connect.WithInterceptors(connect.UnaryInterceptorFunc(service.admit)),
 		// Most bytes are pictures and videos, for which gzip takes much CPU and saves nothing.
@@ -45,9 +38,7 @@ func MountLinks(
 type links struct {
 	admission *admission.Controller
 	notes     access.Notes
-	trees     tree.Trees
-	threads   thread.Threads
-	files     file.Store
+	pages     publish.Pages
 }
 
 // ListReaders implements the RPC.
@@ -102,36 +93,16 @@ func (l links) admit(next connect.UnaryFunc) connect.UnaryFunc {
 	}
 }
 
-// linkOf returns who has made the link, and the link's own note.
-func linkOf(m linkRequest) (creator note.Actor, top note.ID, err error) {
-	creator = note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}
-	top = note.ID(cmp.Or(m.GetTopId(), m.GetNoteId()))
-	if !canonical(m.GetNoteId()) || !canonical(string(top)) || !canonical(m.GetPersonId()) {
-		return creator, top, note.ErrNotFound()
+func linkOf(m linkRequest) (publish.Link, error) {
+	top := cmp.Or(m.GetTopId(), m.GetNoteId())
+	if !canonical(m.GetNoteId()) || !canonical(top) || !canonical(m.GetPersonId()) {
+		return publish.Link{}, note.ErrNotFound()
 	}
-	return creator, top, nil
+	creator := note.Actor{Person: note.PersonID(m.GetPersonId()), Workspace: note.WorkspaceID(m.GetWorkspaceId())}
+	return publish.Link{Creator: creator, Note: note.ID(top), WithBelow: m.GetTopId() != ""}, nil
 }
 
-// open returns who has made the link, and the note as the link shows it.
-func (l links) open(ctx context.Context, m linkRequest) (note.Actor, note.Access, error) {
-	actor, top, err := linkOf(m)
-	if err != nil {
-		return actor, note.Access{}, err
-	}
-	found, err := l.trees.Published(ctx, actor, top, note.ID(m.GetNoteId()))
-	if err != nil || !markdown.MayHaveView(found.Body) {
-		return actor, found, err
-	}
-	release, err := l.admission.Reserve(ctx, admission.Parsing, len(found.Body))
-	if err != nil {
-		return actor, note.Access{}, err
-	}
-	defer release()
-	found.Body = markdown.EmptyViews(found.Body)
-	return actor, found, nil
-}
-
-func titleMessages(titles []access.Title) (all []*notev1.SharedTitle) {
+func titleMessages(titles []publish.Title) (all []*notev1.SharedTitle) {
 	for _, t := range titles {
 		all = append(all, &notev1.SharedTitle{Id: string(t.ID), Title: t.Title})
 	}
@@ -140,39 +111,21 @@ func titleMessages(titles []access.Title) (all []*notev1.SharedTitle) {
 
 // GetSharedNote implements the RPC.
 func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.GetSharedNoteRequest]) (*connect.Response[notev1.SharedNote], error) {
-	m := req.Msg
-	actor, found, err := l.open(ctx, m)
+	link, err := linkOf(req.Msg)
 	if err != nil {
 		return nil, err
 	}
-	shared := &notev1.SharedNote{Title: found.Title, Body: found.Body, UpdatedAt: timestamppb.New(found.UpdatedAt)}
-	if m.GetTopId() != "" {
-		linked, err := l.admission.LinkedIDs(ctx, found.Body, markdown.Note)
-		if err != nil {
-			return nil, err
-		}
-		ways, err := l.trees.Ways(ctx, actor, note.ID(m.GetTopId()), found.ID, linked)
-		if err != nil {
-			return nil, err
-		}
-		shared.Above, shared.Children, shared.Linked = titleMessages(ways.Above), titleMessages(ways.Children), titleMessages(ways.Linked)
-	}
-	if !m.GetWithThreads() {
-		return connect.NewResponse(shared), nil
-	}
-	release, err := l.threads.Reserve(ctx, l.admission, actor, found.ID)
+	link.WithThreads = req.Msg.GetWithThreads()
+	page, err := l.pages.Read(ctx, link, note.ID(req.Msg.GetNoteId()))
 	if err != nil {
 		return nil, err
 	}
-	defer release()
-	threads, err := l.threads.List(ctx, actor, found.ID)
-	if err != nil {
-		return nil, err
+	shared := &notev1.SharedNote{
+		Title: page.Title, Body: page.Text, UpdatedAt: timestamppb.New(page.UpdatedAt),
+		Above: titleMessages(page.Above), Children: titleMessages(page.Children), Linked: titleMessages(page.Linked),
 	}
-	for _, t := range threads {
-		if t.IsPublic() {
-			shared.Threads = append(shared.Threads, threadMessage(&t, found.Body))
-		}
+	for _, t := range page.Threads {
+		shared.Threads = append(shared.Threads, threadMessage(t))
 	}
 	return connect.NewResponse(shared), nil
 }
@@ -183,84 +136,45 @@ func (l links) GetSharedPiece(ctx context.Context, req *connect.Request[notev1.G
 	if !canonical(m.GetFileId()) {
 		return nil, file.ErrNotFound()
 	}
-	actor, top, err := linkOf(m)
+	link, err := linkOf(m)
 	if err != nil {
 		return nil, err
 	}
-	if err := l.trees.CheckPublished(ctx, actor, top, note.ID(m.GetNoteId())); err != nil {
-		return nil, err
-	}
-	has, err := l.files.Has(ctx, actor.Workspace, note.ID(m.GetNoteId()), file.ID(m.GetFileId()))
-	if err != nil || !has {
-		return nil, cmp.Or(err, file.ErrNotFound())
-	}
-	if m.GetNumber() == 0 { // every download begins with it
-		if err := l.requireShown(ctx, m); err != nil {
-			return nil, err
-		}
-	}
-	f, content, err := l.files.Open(ctx, actor, file.ID(m.GetFileId()))
+	p, err := l.pages.ReadPiece(ctx, link, note.ID(m.GetNoteId()), file.ID(m.GetFileId()), m.GetNumber())
 	if err != nil {
 		return nil, err
 	}
-	if _, err := content.Seek(m.GetNumber()*file.PieceSize, io.SeekStart); err != nil {
-		return nil, file.ErrNotFound()
-	}
-	data, err := io.ReadAll(io.LimitReader(content, file.PieceSize))
-	return connect.NewResponse(&notev1.SharedPiece{Name: f.Name, Type: f.Type, Size: f.Size, Data: data}), err
-}
-
-// requireShown returns an error unless the note's text shows the file.
-func (l links) requireShown(ctx context.Context, m *notev1.GetSharedPieceRequest) error {
-	_, shared, err := l.open(ctx, m)
-	if err != nil {
-		return err
-	}
-	shown, err := l.admission.LinkedIDs(ctx, shared.Body, markdown.File)
-	if err != nil || !slices.Contains(shown, m.GetFileId()) {
-		return cmp.Or(err, file.ErrNotFound())
-	}
-	return nil
+	return connect.NewResponse(&notev1.SharedPiece{Name: p.Name, Type: p.Type, Size: p.Size, Data: p.Data}), nil
 }
 
 // AddGuestComment implements the RPC.
 func (l links) AddGuestComment(ctx context.Context, req *connect.Request[notev1.AddGuestCommentRequest]) (*connect.Response[notev1.SharedThread], error) {
 	m := req.Msg
+	link, err := linkOf(m)
 	switch {
-	case !canonical(m.GetNoteId()) || !canonical(m.GetPersonId()):
-		return nil, note.ErrNotFound()
+	case err != nil:
+		return nil, err
 	case m.GetThreadId() != "" && !canonical(m.GetThreadId()):
 		return nil, thread.ErrNoThread()
 	case !canonical(m.GetCommentId()) || !canonical(m.GetLinkId()) || m.GetName() == "":
 		return nil, errs.Invalid("invalid-id", "A new comment has an id, a link and the name of its author.")
 	}
-	actor, shared, err := l.open(ctx, m)
+	t, err := l.pages.AddComment(ctx, link, note.ID(m.GetNoteId()), publish.CommentParams{
+		Author: note.Guest{Link: note.PersonID(m.GetLinkId()), Name: m.GetName()},
+		Thread: thread.ID(m.GetThreadId()), ID: thread.CommentID(m.GetCommentId()), Body: m.GetBody(),
+	})
 	if err != nil {
 		return nil, err
 	}
-	actor.Guest = &note.Guest{Link: note.PersonID(m.GetLinkId()), Name: m.GetName()}
-	var t thread.Thread
-	if m.GetThreadId() == "" {
-		t, err = l.threads.Start(ctx, actor, shared.ID, thread.ID(m.GetCommentId()), nil, m.GetBody())
-	} else {
-		t, err = l.threads.Reply(ctx, actor, shared.ID, thread.ID(m.GetThreadId()), thread.CommentID(m.GetCommentId()), m.GetBody())
-	}
-	if err != nil {
-		return nil, err
-	}
-	return connect.NewResponse(threadMessage(&t, shared.Body)), nil
+	return connect.NewResponse(threadMessage(t)), nil
 }
 
-// threadMessage returns a thread as a public link shows it. A link shows no deleted text, so the quote is
-// left out unless body, the note's text, has all of it.
-func threadMessage(t *thread.Thread, body string) *notev1.SharedThread {
-	m := &notev1.SharedThread{Id: string(t.ID)}
-	if strings.Contains(body, t.Quote) {
-		m.Quote = t.Quote
-	}
+func threadMessage(t publish.Thread) *notev1.SharedThread {
+	m := &notev1.SharedThread{Id: string(t.ID), Quote: t.Quote}
 	for _, c := range t.Comments {
 		m.Comments = append(m.Comments, &notev1.SharedComment{
-			Id: string(c.ID), AuthorName: t.AuthorOf(c), Guest: c.Guest != "", Body: c.Body, CreatedAt: timestamppb.New(c.CreatedAt),
+			Id: string(c.ID), AuthorName: c.Author, Guest: c.ByVisitor, Body: c.Body,
+			CreatedAt: timestamppb.New(c.CreatedAt),
 		})
 	}
 	return m

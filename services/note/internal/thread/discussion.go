@@ -20,7 +20,11 @@ import (
 )
 
 // Threads has the use cases.
-type Threads struct{ DB *postgres.DB }
+type Threads struct {
+	DB *postgres.DB
+	// IsPublic says in which threads a visitor may write. Package publish sets it, and only visitors need it.
+	IsPublic func(*Thread) bool
+}
 
 // List returns all threads of a note, oldest first.
 func (s Threads) List(ctx context.Context, actor note.Actor, id note.ID) ([]Thread, error) {
@@ -89,7 +93,7 @@ func (s Threads) startAll(ctx context.Context, actor note.Actor, id note.ID, thr
 			if err != nil {
 				return nil, err
 			}
-			if actor.Guest != nil && !all[i].IsPublic() {
+			if actor.Guest != nil && !s.IsPublic(&all[i]) {
 				return nil, ErrNoThread()
 			}
 			if happened.Messages == nil {
@@ -176,7 +180,7 @@ func (s Threads) update(ctx context.Context, actor note.Actor, id note.ID, threa
 		if t, err = readOne(tx, &n.Note, thread); err != nil {
 			return nil, err
 		}
-		if actor.Guest != nil && !t.IsPublic() {
+		if actor.Guest != nil && !s.IsPublic(&t) {
 			return nil, ErrNoThread()
 		}
 		before, wasOpen := slices.Clone(t.Comments), t.ResolvedAt.IsZero()

@@ -49,9 +49,6 @@ func ErrNoThread() error {
 	return errs.NotFound("thread-not-found", "The note has no such thread of comments.").WithField("threadId")
 }
 
-// IsPublic reports whether a public link shows the thread. Its visitors read and write only in those.
-func (t *Thread) IsPublic() bool { return t.ResolvedAt.IsZero() && t.Suggestion == nil }
-
 // Follow moves the anchor to the newest version, unless versions lacks one of those after the anchor's.
 func (t *Thread) Follow(versions history.Versions) {
 	if t.Anchor == nil {

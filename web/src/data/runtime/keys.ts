@@ -31,6 +31,7 @@ export const keys = {
   shares: (id: string) => ['shares', id] as const,
   readers: (id: string) => ['readers', id] as const,
   groupShares: (id: string) => ['groupShares', id] as const,
+  withheld: (id: string) => ['withheld', id] as const,
   publicAbove: (id: string) => ['publicAbove', id] as const,
   /** All that say who sees a note. */
   access: (id: string): QueryKey[] => [keys.shares(id), keys.groupShares(id), keys.readers(id), keys.publicAbove(id)],

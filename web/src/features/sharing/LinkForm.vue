@@ -10,7 +10,8 @@ import ErrorNote from '@/ui/ErrorNote.vue'
 import HandOver from '@/ui/HandOver.vue'
 import { useSubmit } from '@/ui/submit'
 import { useRuntime } from '@/data/runtime'
-import { useLinks } from './queries'
+import { useLinks, usePublicAbove } from './queries'
+import WithheldHint from './WithheldHint.vue'
 
 const props = defineProps<{ note: Note }>()
 const { people } = useRuntime()
@@ -28,6 +29,8 @@ const { busy, failure, run } = useSubmit()
 /** The last link. The server returns its address only once; it is kept while the dialog is open. */
 const last = ref<LinkWithAddress>()
 const links = useLinks(() => props.note)
+const publicAbove = usePublicAbove(() => props.note)
+const isPublic = computed(() => !!links.data.value?.length || publicAbove.data.value)
 const made = computed(() => (links.data.value?.some(({ id }) => id === last.value?.id) ? last.value : undefined))
 const badPassword = computed(() => failure.value?.field === 'password')
 const ends = computed(() => (made.value?.expiresAt ? t('links.until', { when: shortDate(made.value.expiresAt, locale.value) }) : t('links.untilEnded')))
@@ -56,6 +59,7 @@ const submit = () =>
 
 <template>
   <section class="mt-4 border-t border-line pt-4" :aria-label="$t('links.title')">
+    <WithheldHint v-if="open || isPublic" :note-id="note.id" />
     <HandOver v-if="made && !open" :key="made.id" class="-mx-5" :link="made.url" :label="$t('links.address')" :hint="$t('links.handOver')" :ends="ends" />
     <form v-if="open" class="flex flex-col gap-4" @submit.prevent="submit">
       <p class="text-muted">{{ $t('links.hint') }}</p>

@@ -508,6 +508,14 @@ const de: typeof en = {
     everybody: 'Alle mit dem Link',
     visits: 'noch nicht geöffnet | einmal geöffnet | {n}-mal geöffnet',
     below: 'Auch die Notizen darunter zeigen, jetzt und später, außer beschränkten',
+    withheld: {
+      section:
+        'Der Abschnitt unter der ersten Trennlinie ist nicht öffentlich, weil er wie Eigenschaften aussieht. ' +
+        'Ohne diese Trennlinie wird er veröffentlicht.',
+      rows:
+        'Eine Tabelle oder ein Board hat hier einen Filter oder ist nicht lesbar und bleibt deshalb öffentlich leer. ' +
+        'Ein Link mit den Notizen darunter veröffentlicht trotzdem alle, außer den beschränkten.',
+    },
     withBelow: 'mit den Notizen darunter',
     withComments: 'kann kommentieren',
     withPassword: 'mit Passwort',

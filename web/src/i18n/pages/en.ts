@@ -505,6 +505,14 @@ export default {
     everybody: 'Everybody with the link',
     visits: 'not opened yet | opened once | opened {n} times',
     below: 'Also show the notes below, now and later, except restricted ones',
+    withheld: {
+      section:
+        'Visitors do not see the section below the first divider, because it looks like properties. ' +
+        'To publish it, delete that divider.',
+      rows:
+        'A table or board here has a filter or cannot be read, so it lists nothing for visitors. ' +
+        'A link with the notes below publishes all of them anyway. To keep one private, restrict it.',
+    },
     withBelow: 'with the notes below',
     withComments: 'can comment',
     withPassword: 'with password',

@@ -33,7 +33,10 @@ export function addNavigation(page: HTMLElement, { above, children }: LinkNaviga
 /** A table or a board shows only the titles of the children that the link publishes. Returns whether there is one. */
 export function replaceViews(body: HTMLElement, children: NoteRef[]): boolean {
   const views = body.querySelectorAll('pre:has(> .language-base)')
-  for (const view of views) view.replaceWith(children.length ? list(t('reader.children'), children, '', 'min-w-0') : '')
+  for (const view of views) {
+    const listsAll = !!view.querySelector('code')!.textContent.trim() // the server empties a view that has filters
+    view.replaceWith(listsAll && children.length ? list(t('reader.children'), children, '', 'min-w-0') : '')
+  }
   return views.length > 0
 }
 

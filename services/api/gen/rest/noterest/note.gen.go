@@ -1101,6 +1101,15 @@ type WebhookList struct {
 	Items    []Webhook `json:"items"`
 }
 
+// Withheld What visitors miss although members see it in the text.
+type Withheld struct {
+	// Rows The rows of a view that has a filter or cannot be read.
+	Rows bool `json:"rows"`
+
+	// Section A leading section that looks like front matter.
+	Section bool `json:"section"`
+}
+
 // CommentId defines model for CommentId.
 type CommentId = string
 
@@ -1277,6 +1286,12 @@ type MoveNoteParams struct {
 // MoveNote200JSONResponseBody defines parameters for MoveNote.
 type MoveNote200JSONResponseBody struct {
 	union json.RawMessage
+}
+
+// GetPublicParams defines parameters for GetPublic.
+type GetPublicParams struct {
+	// Withheld Also say what a link leaves out of the text.
+	Withheld *bool `form:"withheld,omitempty" json:"withheld,omitempty"`
 }
 
 // RestoreNoteParams defines parameters for RestoreNote.
@@ -1618,7 +1633,7 @@ type ServerInterface interface {
 	SetProperty(c *gin.Context, id NoteId)
 	// GetPublic Whether the public link of a note above shows this one
 	// (GET /api/v1/notes/{id}/public)
-	GetPublic(c *gin.Context, id NoteId)
+	GetPublic(c *gin.Context, id NoteId, params GetPublicParams)
 	// RestoreNote Take a note out of the trash, with all that went there with it (owner, who trashed it)
 	// (POST /api/v1/notes/{id}/restore)
 	RestoreNote(c *gin.Context, id NoteId, params RestoreNoteParams)
@@ -3031,6 +3046,17 @@ func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
 		return
 	}
 
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetPublicParams
+
+	// ------------- Optional query parameter "withheld" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "withheld", c.Request.URL.Query(), &params.Withheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter withheld: %w", err), http.StatusBadRequest)
+		return
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -3038,7 +3064,7 @@ func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
 		}
 	}
 
-	siw.Handler.GetPublic(c, id)
+	siw.Handler.GetPublic(c, id, params)
 }
 
 // RestoreNote operation middleware
@@ -5648,7 +5674,8 @@ func (response SetPropertydefaultApplicationProblemPlusJSONResponse) VisitSetPro
 }
 
 type GetPublicRequestObject struct {
-	Id NoteId `json:"id"`
+	Id     NoteId `json:"id"`
+	Params GetPublicParams
 }
 
 type GetPublicResponseObject interface {
@@ -5657,6 +5684,9 @@ type GetPublicResponseObject interface {
 
 type GetPublic200JSONResponse struct {
 	Above bool `json:"above"`
+
+	// Withheld What visitors miss although members see it in the text.
+	Withheld *Withheld `json:"withheld,omitempty"`
 }
 
 func (response GetPublic200JSONResponse) VisitGetPublicResponse(w http.ResponseWriter) error {
@@ -8347,10 +8377,11 @@ func (sh *strictHandler) SetProperty(ctx *gin.Context, id NoteId) {
 }
 
 // GetPublic operation middleware
-func (sh *strictHandler) GetPublic(ctx *gin.Context, id NoteId) {
+func (sh *strictHandler) GetPublic(ctx *gin.Context, id NoteId, params GetPublicParams) {
 	var request GetPublicRequestObject
 
 	request.Id = id
+	request.Params = params
 
 	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
 		return sh.ssi.GetPublic(ctx, request.(GetPublicRequestObject))

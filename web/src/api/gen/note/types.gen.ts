@@ -691,6 +691,20 @@ export type NoteProperties = {
 };
 
 /**
+ * What visitors miss although members see it in the text.
+ */
+export type Withheld = {
+    /**
+     * A leading section that looks like front matter.
+     */
+    section: boolean;
+    /**
+     * The rows of a view that has a filter or cannot be read.
+     */
+    rows: boolean;
+};
+
+/**
  * It has either `value` or `remove`. `previous` is the present value, and is missing if there is none.
  */
 export type PropertyChange = {
@@ -1482,7 +1496,12 @@ export type GetPublicData = {
     path: {
         id: string;
     };
-    query?: never;
+    query?: {
+        /**
+         * Also say what a link leaves out of the text.
+         */
+        withheld?: boolean;
+    };
     url: '/api/v1/notes/{id}/public';
 };
 
@@ -1501,6 +1520,7 @@ export type GetPublicResponses = {
      */
     200: {
         above: boolean;
+        withheld?: Withheld;
     };
 };
 

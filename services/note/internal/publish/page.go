@@ -1,0 +1,103 @@
+// Package publish decides what the visitors of a public link get. Transports take nothing for them from
+// anywhere else.
+//
+// It guarantees:
+//   - A link works as long as its creator may share its note. It ends at restricted notes and at the trash.
+//   - A page has no properties, nothing that may be meant as front matter, and no settings of views.
+//   - Files, linked notes and quotes are those of the published text, not of the stored one.
+//   - Visitors read and write only in open threads that suggest nothing and are not about front matter.
+package publish
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"gorm.io/gorm"
+
+	"noteworks.dev/services/note/internal/access"
+	"noteworks.dev/services/note/internal/admission"
+	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/postgres"
+)
+
+// Pages has the use cases of visitors.
+type Pages struct {
+	DB        *postgres.DB
+	Admission *admission.Controller
+	Files     file.Store
+}
+
+// Link is a public link, which the user service has checked.
+type Link struct {
+	Creator note.Actor
+	Note    note.ID
+	// WithBelow means that it also shows the notes below.
+	WithBelow   bool
+	WithThreads bool
+}
+
+// Page is the published form of a note.
+type Page struct {
+	Title, Text string
+	UpdatedAt   time.Time
+	Threads     []Thread
+	Neighbours
+}
+
+// Read returns the page of the link's note, or of one below it.
+func (s Pages) Read(ctx context.Context, link Link, id note.ID) (Page, error) {
+	n, public, err := s.open(ctx, link, id)
+	if err != nil {
+		return Page{}, err
+	}
+	page := Page{Title: n.Title, Text: public.markdown, UpdatedAt: n.UpdatedAt}
+	if link.WithBelow {
+		if page.Neighbours, err = s.neighbours(ctx, link, id, public); err != nil {
+			return Page{}, err
+		}
+	}
+	if link.WithThreads {
+		if page.Threads, err = s.threads(ctx, link, id, public); err != nil {
+			return Page{}, err
+		}
+	}
+	return page, nil
+}
+
+// open returns a note that the link shows, as it is stored, and its published text.
+func (s Pages) open(ctx context.Context, link Link, id note.ID) (note.Access, text, error) {
+	n, err := postgres.Get(ctx, s.DB, link.Creator.Workspace, func(tx *gorm.DB) (note.Access, error) {
+		if err := link.reaches(tx, id); err != nil {
+			return note.Access{}, err
+		}
+		return access.Read(tx, link.Creator, id, note.ToShare)
+	})
+	if err != nil {
+		return note.Access{}, text{}, err
+	}
+	public, err := s.textOf(ctx, n.Body)
+	return n, public, err
+}
+
+// check returns the error of open without reading the text.
+func (s Pages) check(ctx context.Context, link Link, id note.ID) error {
+	return s.DB.In(ctx, link.Creator.Workspace, func(tx *gorm.DB) error {
+		if err := link.reaches(tx, id); err != nil {
+			return err
+		}
+		return access.Check(tx, link.Creator, id, note.ToShare)
+	})
+}
+
+func (l Link) reaches(tx *gorm.DB, id note.ID) error {
+	if id == l.Note {
+		return nil
+	}
+	path, err := access.ReadPath(tx, id)
+	if err != nil || !l.WithBelow || !path.Open().Has(l.Note) {
+		return cmp.Or(err, note.ErrNotFound())
+	}
+	return access.Check(tx, l.Creator, l.Note, note.ToShare)
+}

@@ -1,0 +1,92 @@
+package publish
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/thread"
+)
+
+// Thread is the published form of a thread.
+type Thread struct {
+	ID thread.ID
+	// Quote is empty unless the published text has all of it, so that it shows no deleted words.
+	Quote    string
+	Comments []Comment
+}
+
+// Comment is the published form of a comment.
+type Comment struct {
+	ID           thread.CommentID
+	Author, Body string
+	ByVisitor    bool
+	CreatedAt    time.Time
+}
+
+// CommentParams are those of a visitor's comment. Without Thread, it starts one about the whole note.
+type CommentParams struct {
+	Author note.Guest
+	Thread thread.ID
+	ID     thread.CommentID
+	Body   string
+}
+
+// AddComment returns the comment's thread. A second call with the same ids changes nothing.
+func (s Pages) AddComment(ctx context.Context, link Link, id note.ID, c CommentParams) (Thread, error) {
+	_, public, err := s.open(ctx, link, id)
+	if err != nil {
+		return Thread{}, err
+	}
+	visitor := link.Creator
+	visitor.Guest = &c.Author
+	threads := thread.Threads{DB: s.DB, IsPublic: public.shows}
+	var t thread.Thread
+	if c.Thread == "" {
+		t, err = threads.Start(ctx, visitor, id, thread.ID(c.ID), nil, c.Body)
+	} else {
+		t, err = threads.Reply(ctx, visitor, id, c.Thread, c.ID, c.Body)
+	}
+	if err != nil {
+		return Thread{}, err
+	}
+	return public.thread(&t), nil
+}
+
+func (s Pages) threads(ctx context.Context, link Link, id note.ID, public text) (shown []Thread, err error) {
+	threads := thread.Threads{DB: s.DB}
+	release, err := threads.Reserve(ctx, s.Admission, link.Creator, id)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	all, err := threads.List(ctx, link.Creator, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range all {
+		if public.shows(&t) {
+			shown = append(shown, public.thread(&t))
+		}
+	}
+	return shown, nil
+}
+
+func (p text) shows(t *thread.Thread) bool {
+	isAboutFrontMatter := t.Anchor != nil && t.Anchor.From < p.start
+	return t.ResolvedAt.IsZero() && t.Suggestion == nil && !isAboutFrontMatter
+}
+
+func (p text) thread(t *thread.Thread) Thread {
+	shown := Thread{ID: t.ID}
+	if strings.Contains(p.markdown, t.Quote) {
+		shown.Quote = t.Quote
+	}
+	for _, c := range t.Comments {
+		shown.Comments = append(shown.Comments, Comment{
+			ID: c.ID, Author: t.AuthorOf(c), Body: c.Body, ByVisitor: c.Guest != "", CreatedAt: c.CreatedAt,
+		})
+	}
+	return shown
+}
