@@ -22,7 +22,7 @@ func TestStagesGoOnAfterAFailureAndEndWithTheCommandsToRepeat(t *testing.T) {
 	stages := exec.CommandContext(t.Context(), "../tools/stages", "false one", "true", `false TWO="a b"`)
 	stages.Env = append(os.Environ(), "MAKE=env", "REPORTS="+t.TempDir())
 	output, err := stages.Output()
-	const want = "2 of 3 stages failed. To repeat them:\n    make false one\n    make false TWO=\"a b\"\n"
+	const want = "2 of 3 stages failed. To repeat:\n    make false one\n    make false TWO=\"a b\"\n"
 	if err == nil || !strings.HasSuffix(string(output), want) {
 		t.Errorf("it ended with %v:\n%s", err, output)
 	}

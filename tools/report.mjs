@@ -91,7 +91,8 @@ function goFailures(run) {
     const messages = output.filter((line) => /^\s*\S+\.go:\d+:/.test(line))
     const folder = one.Package.replace('noteworks.dev', '.')
     const only = one.Test ? `-run ${escapePattern(one.Test)}` : ''
-    const command = `make test-go ${run === 'limits' ? 'TIME_LIMITS=1 ' : ''}PKG=${folder} GOTEST='${flagsOf(run)}${only}'`
+    const limits = run === 'limits' ? 'TIME_LIMITS=1 ' : ''
+    const command = `make test-go ${limits}PKG=${folder} GOTEST='${flagsOf(run)}${only}'`
     return failure(one.Test ?? folder, [...panics, ...messages], command)
   })
 }

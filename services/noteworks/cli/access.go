@@ -51,7 +51,8 @@ func readAccess(data string) (Access, error) {
 	var access Access
 	content, err := os.ReadFile(accessFile(data))
 	if errors.Is(err, fs.ErrNotExist) {
-		return access, fmt.Errorf("no Noteworks runs on the data directory %q: choose another one with --data, or a service on a cluster with --server and --token-file", data)
+		return access, fmt.Errorf("no Noteworks runs on the data directory %q: start it, or choose another one "+
+			"with --data, or a service on a cluster with --server and --token-file", data)
 	}
 	if err != nil {
 		return access, fmt.Errorf("read the address of the running Noteworks: %w", err)

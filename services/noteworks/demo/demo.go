@@ -27,7 +27,7 @@ type Account struct {
 var ErrNotNew = errors.New("the workspace has more than its owner and the welcome note")
 
 // ErrNoAccess means that the workspace was left as it is, because the owner's account refused the password alone.
-var ErrNoAccess = errors.New("the owner no longer signs in with the first password alone")
+var ErrNoAccess = errors.New("the owner's password or way to sign in has changed")
 
 // SampleEmail is the address of the second account.
 const SampleEmail = "sam.sample@noteworks.example"

@@ -16,7 +16,7 @@ func (s *Server) fillDemo(ctx context.Context) error {
 	sample, err := s.writeSamples(ctx)
 	switch {
 	case errors.Is(err, demo.ErrNotNew), errors.Is(err, demo.ErrNoAccess):
-		s.demoHint = fmt.Sprintf("--demo added nothing: %v.\n"+
+		s.demoHint = fmt.Sprintf("--demo added nothing: %v. New samples need a new data directory.\n"+
 			"If an earlier start made the sample account, this resets its password while Noteworks runs:\n\n  %s",
 			err, s.resetCommand(defaultSlug, demo.SampleEmail))
 	case err != nil:
