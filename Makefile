@@ -178,7 +178,7 @@ SLOW_STAGES := test-limits test-stress 'test-race RACE="./services/note/... ./se
 check: need-go need-npm ### All that a change must pass, in stages: linters, faults, the race detector, Chromium, all tests
 	@rm -rf '$(REPORTS)'
 	@$(stages) $(STAGES) $(ALSO)
-	@$(say) 'all checks passed'
+	@$(say) 'all these stages passed'
 
 .PHONY: test-all
 test-all: ALSO = $(SLOW_STAGES)
@@ -208,14 +208,14 @@ times: ## How long each step of the last `make test` or `make check` took, and t
 	@node tools/report.mjs times
 
 .PHONY: test-short
-test-short: $(POSTGRES)
+test-short: $(POSTGRES) ## The Go part of `make test`
 	@$(say) 'Go tests (the first time, compiling takes minutes)'
 	@$(call go_test,short,-short $(GOTEST) $(PKG))
 
 # The tests that test-short skipped, or ran in a small form; test-race has those of its packages. Many build and start a
 # program, and Go's cache of results would not see that it has changed.
 .PHONY: test-long
-test-long: tools
+test-long: tools ## The tests that `make test` skips or runs in a small form
 	@[ -f '$(REPORTS)/short.json' ] || $(MAKE) test-short
 	@$(say) 'long Go tests'
 	@tests=$$(node tools/report.mjs tests long); \
@@ -311,38 +311,38 @@ lint: need-go need-npm ### All linters, types, and the size of the web app
 	@$(MAKE) --jobs=2 --keep-going $(if $(filter output-sync,$(.FEATURES)),--output-sync) lint-web lint-go lint-api lint-charts lint-columns lint-size # the first uses one processor
 
 .PHONY: lint-go
-lint-go: $(TOOLS)/golangci-lint
+lint-go: $(TOOLS)/golangci-lint ## ... only Go
 	@$(say) 'lint: Go'
 	@tools/lint/run run
 	@cd tools/images && ../lint/run run
 
 # Lines of 0.4.0 may stay longer.
 .PHONY: lint-columns
-lint-columns:
+lint-columns: ## ... only the length of new lines
 	@$(say) 'lint: columns'
 	@node tools/lint/columns.mjs fb75aaf0
 
 .PHONY: lint-api
-lint-api: $(TOOLS)/buf $(TOOLS)/oasdiff
+lint-api: $(TOOLS)/buf $(TOOLS)/oasdiff ## ... only the contracts, against all releases
 	@$(say) 'lint: contracts'
 	@buf lint services/api
 	@tools/contract/breaking
 
 SCRIPTS := tools/report.mjs tools/lint/columns.mjs
 .PHONY: lint-web
-lint-web: $(WEB_MODULES)
+lint-web: $(WEB_MODULES) ## ... only ESLint, Prettier and types
 	@$(say) 'lint: web'
 	@npm run --prefix web --silent lint
 	@web/node_modules/.bin/eslint --config web/eslint.config.js --rule "no-console: off" test/peers $(SCRIPTS)
 	@web/node_modules/.bin/tsc --allowJs --noEmit --strict --skipLibCheck --module nodenext --typeRoots web/node_modules/@types --types node $(SCRIPTS)
 
 .PHONY: lint-size
-lint-size: web/dist/index.html
+lint-size: web/dist/index.html ## ... only the size of the web app
 	@$(say) 'lint: size of the web app'
 	@node web/scripts/check-size.mjs
 
 .PHONY: lint-charts
-lint-charts: $(TOOLS)/helm
+lint-charts: $(TOOLS)/helm ## ... only the charts
 	@$(say) 'lint: charts'
 	@helm lint --quiet --strict charts/noteworks charts/noteworks/charts/* charts/noteworks-operator charts/noteworks-crds
 	@helm lint --quiet --strict charts/noteworks-platform --set global.loadedImages=true
@@ -351,8 +351,14 @@ lint-charts: $(TOOLS)/helm
 vulnerabilities: need-go ## Known vulnerabilities that the programs can reach; asks Go's database of them
 	@go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./services/... ./operator/...
 
+.PHONY: fuzz-growth
+fuzz-growth: need-go $(WEB_MODULES) ## Ten times the text may cost twenty times the CPU, in each function that reads notes: FUZZTIME=60s
+	@$(say) 'cost by the size of a text'
+	@FUZZTIME=$(FUZZTIME) go test -p 1 -run '^$$' -bench Growth -benchtime 1x $(addprefix ./,$(dir $(shell git ls-files '*/growth_test.go')))
+	@FUZZTIME=$(FUZZTIME) npm run --prefix web --silent fuzz
+
 .PHONY: fuzz
-fuzz: need-go ## Fuzz every parser of untrusted input, each for FUZZTIME=60s
+fuzz: need-go fuzz-growth ## Fuzz every parser of untrusted input, each for FUZZTIME=60s
 	@$(say) 'fuzzing'
 	@tools/fuzz $(FUZZTIME)
 

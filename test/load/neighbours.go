@@ -67,8 +67,9 @@ func neighbours(ctx context.Context, s *suite) (*measure.Result, error) {
 			{Key: "alone", Title: "if nobody types", Format: "%.0f"},
 		},
 	}
-	for _, one := range n.scripts() {
-		if !strings.Contains(one.label, s.only) {
+	for i, one := range n.scripts() {
+		isBaseline := i == 0
+		if !isBaseline && !strings.Contains(one.label, s.only) {
 			continue
 		}
 		values, err := n.measure(ctx, one)
@@ -156,6 +157,9 @@ func (n *neighbourhood) scripts() []script {
 		{"shows a public video to 50 people", 50, n.watchVideo},
 		{"restores a workspace of " + many, 0, n.restore},
 		{"deletes that workspace", 0, func(ctx context.Context) error { return n.DeleteNotesOf(ctx, restoredSlug) }},
+		n.typingIntoWorst("types into the worst texts, of 13 kB", 13_000),
+		n.typingIntoWorst("types into the worst texts, of 60 kB", 60_000),
+		n.typingIntoWorst("types into the worst texts, of 1 MiB", 1<<20-10_000),
 		{"duplicates a note of 6 kB, 16 at a time", 16, n.sending(http.MethodPost, n.original+"/duplicate", object{})},
 		{"creates notes of 6 kB, 16 at a time", 16, n.creating(6_000)},
 		{"creates notes of 300 kB, 16 at a time", 16, n.creating(300_000)},

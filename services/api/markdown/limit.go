@@ -22,6 +22,10 @@ const (
 // than one for every seven bytes of the largest note. What follows them is not read.
 const maxNodes = 150_000
 
+// The references of a text stand for addresses of at most maxExpansion times its size, and freeExpansion bytes.
+// Further ones are text. Otherwise many references to one long address would take gigabytes.
+const maxExpansion, freeExpansion = 4, 64 << 10
+
 // budget counts the work for one text.
 type budget struct{ blocks, marks, steps int }
 

@@ -40,7 +40,8 @@ func newParser(p paragraphs, more ...parser.InlineParser) parser.Parser {
 // walk parses a text, and calls visit for each node, and for its children if visit returns true. Offsets in
 // source are those in the text. It returns false if a limit has kept it from reading all blocks.
 func walk(p parser.Parser, markdown string, visit func(n ast.Node, source []byte) bool) bool {
-	source, pc := sourceOf(markdown), definitions{parser.NewContext()}
+	source := sourceOf(markdown)
+	pc := &definitions{Context: parser.NewContext(), left: maxExpansion*len(source) + freeExpansion}
 	root := p.Parse(text.NewReader(source), parser.WithContext(pc))
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) { // it returns only the errors of this function
 		if entering && !visit(n, source) {
@@ -66,9 +67,21 @@ func sourceOf(markdown string) []byte {
 var linkAddress = regexp.MustCompile(`(?i)^(?:https?:|mailto:|tel:|#|/(?:[^/]|$))`)
 
 // definitions ignores the link definitions that the reader shows as text.
-type definitions struct{ parser.Context }
+type definitions struct {
+	parser.Context
+	left int // how many more bytes of addresses references may stand for
+}
 
-func (d definitions) AddReference(r parser.Reference) {
+func (d *definitions) Reference(label string) (parser.Reference, bool) {
+	r, found := d.Context.Reference(label)
+	if !found || len(r.Destination()) > d.left {
+		return nil, false
+	}
+	d.left -= len(r.Destination())
+	return r, true
+}
+
+func (d *definitions) AddReference(r parser.Reference) {
 	if linkAddress.MatchString(unescape(r.Destination())) {
 		d.Context.AddReference(r)
 	}

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -49,14 +48,17 @@ func prefixed(block frontmatter.Block) string {
 	if block.Text == "" {
 		return ""
 	}
-	lines := block.Text[:block.End()]
-	for _, e := range slices.Backward(block.Entries) {
+	var renamed strings.Builder
+	done := 0
+	for _, e := range block.Entries {
 		if ownKey.MatchString(e.Name) {
-			at := e.From + strings.Index(lines[e.From:], e.Name) // behind a quote
-			lines = lines[:at] + prefix + lines[at:]
+			at := e.From + strings.Index(block.Text[e.From:], e.Name) // behind a quote
+			renamed.WriteString(block.Text[done:at] + prefix)
+			done = at
 		}
 	}
-	_, lines, _ = strings.Cut(edit.PlainBreaks(lines), "\n")
+	renamed.WriteString(block.Text[done:block.End()])
+	_, lines, _ := strings.Cut(edit.PlainBreaks(renamed.String()), "\n")
 	return lines
 }
 

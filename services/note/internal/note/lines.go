@@ -34,7 +34,8 @@ func Lines(body string) iter.Seq[Line] {
 			} else if marks != nil && strings.HasPrefix(marks[1], fence) {
 				fence = ""
 			}
-			if found := headingLine.FindStringSubmatch(text); found != nil && fence == "" {
+			start := Beginning(text, 2*ExcerptLength) // the pattern is slow on a long line
+			if found := headingLine.FindStringSubmatch(start); found != nil && fence == "" {
 				line.Level, line.Heading = len(found[1]), Beginning(found[2], ExcerptLength)
 			}
 			if !yield(line) {

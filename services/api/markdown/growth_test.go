@@ -1,0 +1,16 @@
+package markdown
+
+import (
+	"testing"
+
+	"noteworks.dev/test/growth"
+)
+
+func BenchmarkGrowth(b *testing.B) {
+	growth.Check(b, map[string]func(string){
+		"tasks and mentions": func(text string) { Parse(text) },
+		"links":              func(text string) { Relink(text, func(Link) (string, string) { return "/a", "a" }) },
+		"Headings":           func(text string) { Headings(text) },
+		"Beginning":          func(text string) { Beginning(text) },
+	})
+}

@@ -1,0 +1,13 @@
+package notification
+
+import (
+	"testing"
+
+	"noteworks.dev/test/growth"
+)
+
+func BenchmarkGrowth(b *testing.B) {
+	growth.Check(b, map[string]func(string){
+		"mentions": func(text string) { mentionsIn(growth.ID, text) },
+	})
+}
