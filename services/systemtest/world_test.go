@@ -246,8 +246,10 @@ func webDir(t testing.TB, dir string) string {
 		t.Fatal(err)
 	}
 	page := `<!doctype html><meta charset="utf-8"><meta name="csp-nonce" content="__CSP_NONCE__"><title>Noteworks</title>`
-	if err := os.WriteFile(filepath.Join(web, "index.html"), []byte(page), 0o644); err != nil {
-		t.Fatal(err)
+	for name, content := range map[string]string{"index.html": page, "link.html": page + "<!--preview-->"} {
+		if err := os.WriteFile(filepath.Join(web, name), []byte(content), 0o644); err != nil {
+			t.Fatal(err)
+		}
 	}
 	return web
 }

@@ -202,3 +202,32 @@ it('a finger moves a card, and a reader learns why they cannot', async () => {
   await ben.page.goto(`/n/${top.id}`)
   await ben.page.getByRole('button', { name: 'You cannot edit “Search”' }).waitFor()
 })
+
+it('a published view with a filter lists nothing, and Share says what visitors miss', async () => {
+  const ann = await signedUp('Ann')
+  const filtered = `${newTable('Table')}\n    filters: Announced == true`
+  const { token, top } = await opensView(ann, filtered, { Merger: '---\nAnnounced: false\n---\n' })
+  await ann.page.getByRole('button', { name: 'Share', exact: true }).first().click()
+  const dialog = ann.page.getByRole('dialog')
+  await dialog.getByRole('button', { name: 'Create public link' }).click()
+  await dialog.getByText('publishes all of them anyway').waitFor()
+  await ann.expectAccessibleInLightAndDark('link-withheld')
+  await dialog.getByLabel('Also show the notes below').check()
+  await dialog.getByRole('button', { name: 'Create link' }).click()
+  const address = await dialog.locator('[data-test=hand-over]').inputValue()
+
+  const { page } = await at(newAccount('Visitor'))
+  await page.goto(address)
+  await page.getByText('Our plan.').waitFor()
+  expect(await page.getByText(/Merger|Announced/).count()).toBe(0)
+
+  const body = `---\nPrice: 100\na stray line\n---\n${fencedView(newTable('Table'))}`
+  const all = await api<Note>(token, 'POST', 'notes', { title: 'All', body, parentId: top.id })
+  await api(token, 'POST', 'notes', { title: 'Launch', body: '', parentId: all.id })
+  await page.goto(`${address}?note=${all.id}`)
+  await page.getByRole('article').getByRole('link', { name: 'Launch' }).waitFor()
+  expect(await page.getByText('Price').count()).toBe(0)
+  await ann.page.goto(`/n/${all.id}`)
+  await ann.page.getByRole('button', { name: 'Share', exact: true }).first().click()
+  await dialog.getByText('because it looks like properties').waitFor()
+})
