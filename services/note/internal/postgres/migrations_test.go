@@ -223,8 +223,8 @@ func TestMigrationIndexesTasksAgainAndLimitsTheRemindersOfThatDay(t *testing.T) 
 	w.Exec(t, `insert into workspaces (workspace_id, slug, title, version) values ($1, '', '', 1)`, id)
 	w.Exec(t, `insert into task_notes values ($1, $1, 1, '', false, '2020-01-01')`, id)
 	earlier{World: w}.migrate(t)
-	if n := w.Count(t, `select count(*) from river_job where kind = 'reindex-3' and workspace_id = $1`, id); n != 2 {
-		t.Errorf("%d jobs index the notes again", n)
+	if n := w.Count(t, `select count(*) from river_job where kind = 'reindex-3' and workspace_id = $1`, id); n != 4 {
+		t.Errorf("%d jobs index the notes again, not two for tasks and two for properties", n)
 	}
 	if w.Count(t, `select count(*) from task_notes where listed_at > '2021-01-01'`) != 1 {
 		t.Error("the note does not count as one that has arrived today")
