@@ -25,14 +25,15 @@ const { value: previous, isList, save } = props
 const isPlain = !isList && !linkIn(String(previous))
 const initial = isPlain ? String(previous ?? '') : ''
 const typed = ref(initial)
-/** The items of a list, or the one person or note. */
+/** The items of a list, or the one person, note or file. */
 const chosen = ref(isPlain ? [] : textsOf(previous))
 let isCancelled = false
 
 const isChosen = (text: string) => chosen.value.some((one) => identityOf(one) === identityOf(text))
 const search = computed(() => (typed.value === initial ? '' : typed.value))
 const choices = useChoices(search, () => props.offered.filter((text) => !isChosen(text) && text !== typed.value))
-const target = (text: string) => (linkIn(text)?.isPerson === false ? linkIn(text)!.address : undefined)
+const target = (text: string) => (linkIn(text)?.address.startsWith('/n/') ? linkIn(text)!.address : undefined)
+const isFile = (text: string) => linkIn(text)?.address.startsWith('/files/')
 
 function take(text: string): void {
   if (text && !isChosen(text)) chosen.value = isList ? [...chosen.value, text] : [text]
@@ -96,7 +97,7 @@ onBeforeUnmount(() => {
     />
     <div v-if="chosen.length" class="order-first flex flex-wrap gap-1">
       <span v-for="text in chosen" :key="text" class="flex min-w-0 items-center rounded-md bg-hover ps-2">
-        <span class="truncate"><ValueText :text="text" /></span>
+        <span class="truncate"><ValueText :text="text" :linked="isFile(text)" /></span>
         <RouterLink
           v-if="target(text)"
           :to="target(text)!"

@@ -1,22 +1,29 @@
 <script setup lang="ts">
-import { FileText } from '@lucide/vue'
+import { FileText, Paperclip } from '@lucide/vue'
 import { computed, watchEffect } from 'vue'
 import { RouterLink } from 'vue-router'
 import { formatDay, isDay } from '@/lib/markdown/day'
 import { linkIn } from '@/lib/properties/value'
 import { useNames } from '@/data/cache/names'
+import FileView from '../files/FileView.vue'
+import { fileAt } from '../files/link'
 
-/** One text of a value. People and notes have today's names. With `linked`, notes and addresses are links. */
+/** One text of a value. People and notes have today's names. With `linked`, notes, files and addresses open. */
 const props = defineProps<{ text: string; linked?: boolean }>()
 const names = useNames()
 const link = computed(() => linkIn(props.text))
+const file = computed(() => link.value && fileAt(link.value.address))
 const label = computed(() => link.value && (names.at(link.value.address)?.present || link.value.label))
 const isAddress = computed(() => /^https?:\/\/\S+$/.test(props.text))
-watchEffect(() => link.value && void names.want(link.value.address))
+watchEffect(() => link.value && !file.value && void names.want(link.value.address))
 </script>
 
 <template>
   <bdi v-if="link?.isPerson" class="text-accent">@{{ label }}</bdi>
+  <FileView v-else-if="link && file && linked" :id="file.id" :key="file.id" :name="link.label" size="" />
+  <span v-else-if="file" class="text-accent">
+    <Paperclip class="me-1 inline size-3.5 align-[-0.1em]" aria-hidden="true" /><bdi>{{ label }}</bdi>
+  </span>
   <component
     :is="linked ? RouterLink : 'span'"
     v-else-if="link"

@@ -11,14 +11,14 @@ export const isFlag = (value: Value | undefined): boolean => value === 'true' ||
 
 export interface Link {
   label: string
-  /** `/people/<id>` or `/n/<id>`. */
+  /** `/people/<id>`, `/n/<id>` or `/files/<id>`. */
   address: string
   isPerson: boolean
 }
 
-/** The person or note that a whole text links to. */
+/** The person, note or file that a whole text links to. */
 export function linkIn(text: string): Link | undefined {
-  const [, label = '', address] = /^\[@?(.*)\]\((\/(?:people|n)\/[0-9a-f-]{36})\)$/.exec(text) ?? []
+  const [, label = '', address] = /^\[@?(.*)\]\((\/(?:people|n|files)\/[0-9a-f-]{36})\)$/.exec(text) ?? []
   if (!address) return undefined
   return { label: label.replace(/\\([!-/:-@[-`{-~])/g, '$1'), address, isPerson: address.startsWith('/people/') }
 }
