@@ -108,9 +108,7 @@ const cases: Record<string, [notes: Record<string, string | object>, report?: st
   'obsidian-links-in-properties': [
     {
       Mapmaker: {},
-      Atlas:
-        '---\nauthor: "[Mapmaker](note:Mapmaker)"\ncover: atlas.png\n---\n' +
-        'A book of maps.\n\n![atlas.png](file:atlas.png)',
+      Atlas: '---\nauthor: "[Mapmaker](note:Mapmaker)"\ncover: "[atlas.png](file:atlas.png)"\n---\nA book of maps.',
     },
   ],
   'order-of-handbooks/Docusaurus': [week],

@@ -14,7 +14,7 @@ import { isTooLong } from './limits'
 import { type Link, linksIn, relink } from './links'
 import type { Plan, Planned } from './plan'
 import { type Problem, whyOf } from './problem'
-import { linksInProperties, relinkProperties } from './properties'
+import { linksInProperties, relinkProperties, withProperties } from './properties'
 import { checkSize } from './size'
 import type { Source } from './source'
 import { typed } from './type'
@@ -47,24 +47,35 @@ export class Draft {
   async write(source?: Source): Promise<this> {
     const { found, plan } = this
     for (const [at, file] of (found.attachments ?? []).entries()) await this.attach(`attachment:${at}`, file)
-    const links = [...(found.isExact ? exactLinksIn : linksIn)(found.body), ...linksInProperties(found)]
+    const links = (found.isExact ? exactLinksIn : linksIn)(found.body)
     for (const link of links) await this.read(link, plan.finder.find(link, found.path))
+    // Visitors can download the files that the text links to. The original has the front matter, too.
+    const forText = new Set(this.files.keys())
+    if (!found.hasFrontMatter && !found.properties) forText.add('original')
+    for (const link of linksInProperties(found)) await this.read(link, plan.finder.find(link, found.path))
     const used = new Set<Attached>()
     const text = (found.isExact ? relinkExact : relink)(found.body, (link) => this.relinked(link, found.path, used, 0))
-    const properties = relinkProperties(found, (link) => this.relinkedValue(link, used))
+    const properties = relinkProperties(found, (link, isInText) => this.relinkedValue(link, isInText))
     const isWhole = !isTooLong(properties + text)
     if (!isWhole) this.problems.push({ path: placeOf(found), why: 'asFile' })
     if (source && (!isWhole || found.losses?.some(needsOriginal))) {
       await this.attach('original', found.original?.() ?? { name: nameOf(source.path), content: await source.read() })
     }
-    const unshown = [...this.files.values()].filter((file) => !isWhole || !used.has(file)).map(({ id, name, shown }) => markdownFor(id, name, shown))
-    this.body = properties + (unshown.length || !isWhole ? paragraphs(isWhole && text, ...unshown) : text)
+    const kept = isTooLong(properties) ? '' : properties
+    const [unshown, unnamed] = [[] as string[], [] as string[]]
+    for (const [key, file] of this.files) {
+      if (isWhole && used.has(file)) continue
+      if (forText.has(key)) unshown.push(markdownFor(file.id, file.name, file.shown))
+      else if (!kept.includes(file.id)) unnamed.push(linkTo(file.name, `/files/${file.id}`))
+    }
+    const front = withProperties(kept, unnamed.length ? [['attachments', unnamed]] : []) ?? ''
+    this.body = front + (unshown.length || !isWhole ? paragraphs(isWhole && text, ...unshown) : text)
     return this
   }
 
   private async read({ text, byName }: Link, path = ''): Promise<void> {
     const file = this.plan.files.get(path)
-    if (!file || this.files.has(path)) return
+    if (!file || this.files.has(path) || this.problems.some((one) => one.path === path)) return
     try {
       checkSize(file.size)
       // Some programs number their files, and have the names in the text.
@@ -83,13 +94,14 @@ export class Draft {
     this.files.set(key, { id: idFor(`${this.id} ${key}`), name: nameFor(name), content, shown })
   }
 
-  /** A value can link only to a note. It names a file, which is then shown below the text. */
-  private relinkedValue(link: Link, used: Set<Attached>): string | undefined {
+  /** A value links to a whole note or to a file, and shows no picture. */
+  private relinkedValue(link: Link, isInText = false): string | undefined {
     const { found, plan } = this
-    if (found.isExact) return this.relinked(link, found.path, used, 0)
     const path = plan.finder.find(link, found.path) ?? ''
-    const note = plan.notes.get(path)
-    if (!note) return this.files.get(path)?.name
+    const [file, note] = [this.files.get(path), plan.notes.get(path)]
+    if (found.isExact || (isInText && (!file || link.isPicture))) return this.relinked(link, found.path, new Set(), 0)
+    if (file) return fileLink({ ...link, isPicture: false }, { ...file, shown: '' })
+    if (!note) return undefined
     const target = `/n/${this.idOf(note)}`
     return link.byName || !link.text ? linkTo(link.text || link.to || note.title, target) : `[${link.text}](${target})`
   }

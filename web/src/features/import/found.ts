@@ -65,8 +65,10 @@ export interface Found {
   title: string
   /** Markdown. Links to other files are relative to `path`, or `attachment:<index>`. */
   body: string
-  /** The block of front matter that the note begins with. Its links are like those of `body`. */
+  /** The sections of front matter that the note begins with. Their links are like those of `body`. */
   properties?: string
+  /** Its file has fields that visitors must not get, also if none is left for `properties`. */
+  hasFrontMatter?: boolean
   /** The start of the text in the file, with the heading that became the title. */
   start?: string
   tags: string[]

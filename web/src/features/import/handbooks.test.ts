@@ -136,7 +136,10 @@ describe('in a plain folder', () => {
 it('pages of Wiki.js link to each other, whatever editor wrote them', async () => {
   const fields = (title: string) => `title: ${title}\ndescription: In short\npublished: true\ndate: 2022-05-04T10:00:00.000Z\ntags: \neditor: any\ndateCreated: 2020-01-02T09:00:00.000Z`
   const made = await imported({ 'a.md': `---\n${fields('A: one')}\n---\n\n> [b](/en/x/b)\n> Now\n{.is-info}`, 'x/b.html': `<!--\n${fields('B')}\n-->\n<blockquote class="is-danger"><a href="/a">a</a></blockquote>` })
-  expect([made.report, made.body('A: one'), made.body('B')]).toEqual([[], 'In short\n\n> [!info]\n> [b](note:B)\n> Now', 'In short\n\n> [!danger]\n> [a](note:A: one)'])
+  const block = '---\ndescription: "In short"\n---\n'
+  expect(made.report).toEqual([])
+  expect(made.body('A: one')).toBe(`${block}> [!info]\n> [b](note:B)\n> Now`)
+  expect(made.body('B')).toBe(`${block}> [!danger]\n> [a](note:A: one)`)
 })
 
 it('secrets and the trash stay out, also if a note links to them', async () => {

@@ -1,3 +1,4 @@
+import { excerptOf } from '@/lib/markdown/plain'
 import { type Found, plainly } from './found'
 import { idFor } from './id'
 import type { Deleted, Known } from './known'
@@ -66,7 +67,9 @@ export class Identities {
   /** Whether the note with this id begins with another text. Only the words before a link can tell. */
   differs(found: Found, id: string): boolean {
     const there = this.known.get(id)
-    return !!there && id !== found.id && ![found.body, found.start ?? found.body].some((text) => beginsAlike(there.excerpt, text)) && !isTooLong(found.body)
+    const whole = (found.properties ?? '') + found.body
+    if (!there || id === found.id || isTooLong(whole)) return false
+    return ![found.body, found.start ?? found.body, excerptOf(whole)].some((text) => beginsAlike(there.excerpt, text))
   }
 
   private byExport({ id }: Found): string | undefined {

@@ -1,5 +1,7 @@
 import { markdownOfText } from '@/lib/paste/convert'
+import type { Value } from '@/lib/properties/value'
 import { type Found, paragraphs } from './found'
+import { withProperties } from './properties'
 
 /** Limits of a note, as in the API. */
 const [maxTitle, maxBody, maxTags, maxTag] = [300, 1 << 20, 32, 64]
@@ -7,7 +9,7 @@ const [maxTitle, maxBody, maxTags, maxTag] = [300, 1 << 20, 32, 64]
 /** A letter has at most three bytes. */
 export const isTooLong = (body: string): boolean => body.length * 3 > maxBody && new Blob([body]).size > maxBody
 
-/** Keeps title and tags within the limits. The text gets those that do not fit. */
+/** Keeps title and tags within the limits. Properties get those that do not fit. */
 export function fitted(found: Found): Found {
   const whole = oneLine(found.title)
   const title = cut(whole, maxTitle)
@@ -17,13 +19,19 @@ export function fitted(found: Found): Found {
     const short = cut(tag, maxTag)
     const key = short.toLowerCase()
     if (!tags.has(key) && tags.size < maxTags) tags.set(key, short)
-    if (!tags.has(key) || short !== tag) others.push(`#${tag}`)
+    if (!tags.has(key) || short !== tag) others.push(tag)
   }
   const within = { ...found, title, tags: [...tags.values()] }
   if (title === whole && !others.length) return within
+  // Without front matter, a long title is the first line of the text.
+  const isText = title !== whole && !found.hasFrontMatter
+  const added: [string, Value][] = []
+  if (title !== whole && !isText) added.push(['title', whole])
+  if (others.length) added.push(['tags', others])
   return {
     ...within,
-    body: paragraphs(title !== whole && markdownOfText(whole), found.body, markdownOfText(others.join(' '))),
+    properties: withProperties(found.properties, added),
+    body: isText ? paragraphs(markdownOfText(whole), found.body) : found.body,
     losses: [...(found.losses ?? []), { why: 'shortened' }],
   }
 }

@@ -56,7 +56,13 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     files: programs.logseq,
     notes: [
       { title: '2019-05-01', tags: ['journals'], createdAt: '2019-05-01T12:00:00.000Z', body: '- [Garden: 2024](note:Garden: 2024) and [plants/roses](note:plants/roses)' },
-      { title: 'Garden: 2024', tags: ['home', 'green things', 'outside'], body: 'alias:: Yard\nowner:: Ann\n\n- [ ] Dig\n  - [x] Buy a spade\n- ![bed](file:bed.png)\n- ```\n  - TODO stays\n  ```' },
+      {
+        title: 'Garden: 2024',
+        tags: ['home', 'green things', 'outside'],
+        body:
+          '---\nalias: Yard\nowner: Ann\n---\n' +
+          '- [ ] Dig\n  - [x] Buy a spade\n- ![bed](file:bed.png)\n- ```\n  - TODO stays\n  ```',
+      },
       { title: 'plants/roses', body: '- [ ] Cut, see [Yard](note:Garden: 2024)' },
     ],
     report: ['graph/logseq/bak/pages/garden/old.md: hidden'],

@@ -16,11 +16,6 @@ it('makes links of names, also without quotes, and keeps the comments', async ()
   expect(notes.C).toBe('---\n# why\nup: "[A: b](note:A: b)"\nsee: ["[it](note:A: b)", x]\n---\nC')
 })
 
-it('keeps front matter that is too large as code', async () => {
-  const notes = await imported({ 'A.md': `---\nlong: ${'x'.repeat(20_000)}\n---\nText` })
-  expect(notes.A).toMatch(/^Text\n\n```yaml\nlong: x+\n```$/)
-})
-
 it('leaves out a description that the text begins with', async () => {
   const page = '---\ndescription: How we travel.\n---\nHow we **travel**.\n\nBy train.'
   const text = 'How we **travel**.\n\nBy train.'

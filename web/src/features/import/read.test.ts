@@ -30,7 +30,7 @@ describe('a Markdown file', () => {
     ['Export/A page 0123456789abcdef0123456789abcdef.md', '# A page: with more?\n\ntext', { title: 'A page: with more?', body: 'text', tags: [] }],
     ['a.md', '---\ntitle: "A: b"\ntags: [x, "#y z"]\n---\n# Heading', { title: 'A: b', body: '# Heading', tags: ['x', 'y z'] }],
     ['a.md', '---\ntags: "#x, y"\n---\ntext', { title: 'a', body: 'text', tags: ['x', 'y'] }],
-    ['a.md', '---\nnot: [valid\n---\ntext', { title: 'a', body: '---\nnot: [valid\n---\ntext', tags: [] }],
+    ['a.md', '---\nnot: [valid\n---\ntext', { title: 'a', properties: '---\nnot: [valid\n---\n', body: 'text' }],
     ['a.md', '---\ntitle: Issue #5\ntags: #x #y\n---\n', { title: 'Issue #5', tags: ['x', 'y'] }],
     [
       'a.md',

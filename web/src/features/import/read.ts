@@ -23,6 +23,7 @@ import { wordNote } from './formats/word'
 import { endingOf, type Found, notionIdOf, Rank } from './found'
 import { unknownKind } from './kinds'
 import { fitted } from './limits'
+import { withProperties, withPropertyLosses } from './properties'
 import type { Source } from './source'
 import { textOf } from './text'
 
@@ -62,7 +63,7 @@ export async function* notesIn(source: Source, folders: Folders): AsyncGenerator
   yield finished({ ...note, updatedAt: note.updatedAt ?? changedAt })
 }
 
-const finished = (note: Found): Found => withTaskLosses(checked(fitted(note)))
+const finished = (note: Found): Found => withPropertyLosses(withTaskLosses(checked(fitted(note))))
 
 async function noteIn(source: Source, folders: Folders): Promise<Found | undefined> {
   const { path, bytes } = source
@@ -92,6 +93,7 @@ async function noteIn(source: Source, folders: Folders): Promise<Found | undefin
 }
 
 async function rowOrPageNote(path: string, text: string, folders: Folders): Promise<Found> {
-  const { file = text, ...ofRow } = (await splitRow(path, text, folders)) ?? {}
-  return { ...pageNote(path, file, folders), ...ofRow }
+  const row = await splitRow(path, text, folders)
+  const note = pageNote(path, row?.file ?? text, folders)
+  return row ? { ...note, position: row.position, properties: withProperties(note.properties, row.values) } : note
 }

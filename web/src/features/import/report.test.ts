@@ -94,11 +94,12 @@ it('films in a web page become links, and a broken picture is named', async () =
   })
 })
 
-it('a title and tags beyond the limits go into the text', async () => {
+it('a title and tags beyond the limits become properties', async () => {
   const [title, long, tags] = ['t'.repeat(301), 'l'.repeat(65), Array.from({ length: 32 }, (_, at) => `t${at}`)]
+  const body = `---\ntitle: ${title}\ntags:\n  - ${long}\n  - t31\n---\ntext`
   expect(await imported({ 'a.md': `---\ntitle: ${title}\ntags: [${long}, T0, ${tags.join()}]\n---\ntext` })).toMatchObject({
     report: ['a.md: shortened'],
-    notes: [{ title: title.slice(0, 300), tags: [long.slice(0, 64), 'T0', ...tags.slice(1, 31)], body: `${title}\n\ntext\n\n#${long} #t31` }],
+    notes: [{ title: title.slice(0, 300), tags: [long.slice(0, 64), 'T0', ...tags.slice(1, 31)], body }],
   })
 })
 

@@ -43,7 +43,7 @@ const de: typeof en = {
     trashed: 'Die Notiz war im Papierkorb und wurde weggelassen.',
     twice: 'Eine andere Datei hat denselben Pfad. Nur die erste wird importiert.',
     differs: 'Eine Notiz aus einer Datei dieses Namens ist schon hier, mit anderem Text. Benenne die Datei um, um auch diese zu importieren.',
-    shortened: 'Der Titel oder die Schlagwörter passen nicht. Sie stehen vollständig im Text.',
+    shortened: 'Der Titel oder die Schlagwörter passen nicht. Sie stehen vollständig in Eigenschaften oder im Text.',
     asFile: 'Der Text ist zu lang für eine Notiz. Er ist als Datei angehängt.',
   },
   cause: {
@@ -57,6 +57,8 @@ const de: typeof en = {
     contents: 'Dieses Inhaltsverzeichnis kann nicht gelesen werden. Die Notizen sind daher wie ihre Ordner angeordnet.',
     marks: 'Zeichen eines anderen Programms ließen sich nicht umwandeln und stehen als Text da: {}',
     onlyText: 'Das Umwandeln hat zu lange gedauert. Die Notiz hat nur die Wörter, und das Original ist angehängt.',
+    frontMatter:
+      'Nicht alle Metadaten sind als Eigenschaften lesbar. Sie bleiben am Anfang; öffentliche Links lassen sie weg.',
     noTarget: 'Links führen zu etwas, das nicht oder nicht eindeutig im Export ist: {}',
     date: 'Tag oder Monat eines Datums sind unklar. Es steht daher nur im Text: {}',
     taskDetails: 'Aufgaben, bei denen Wiederholung, Uhrzeit, Priorität oder ein weiteres Datum Text bleibt: {}',

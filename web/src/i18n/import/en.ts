@@ -42,7 +42,7 @@ export default {
     trashed: 'The note was in the trash, so it was left out.',
     twice: 'Another file has the same path. Only the first one is imported.',
     differs: 'A note from a file of this name is here already, with another text. To import this one too, rename the file.',
-    shortened: 'The title or the tags do not fit. They are in the text in full.',
+    shortened: 'The title or the tags do not fit. The note has them in full, as properties or in its text.',
     asFile: 'The text is too long for a note. It is attached as a file.',
   },
   /** Sentences that say more than those above. `{}` is what they name. */
@@ -57,6 +57,7 @@ export default {
     contents: 'This table of contents cannot be read, so the notes are arranged as their folders are.',
     marks: 'Marks of another program could not be converted, and show as text: {}',
     onlyText: 'It could not be converted in time. The note has only its words, and the original is attached.',
+    frontMatter: 'Some front matter cannot be read as properties. It stays at the top, and public links leave it out.',
     noTarget: 'Links lead to something that is not in the export, or not clearly: {}',
     date: 'The day or the month of a date is not clear, so the date is only in the text: {}',
     taskDetails: 'Tasks with a repetition, a time, a priority, another date or an unclear one keep that as text: {}',

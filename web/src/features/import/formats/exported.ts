@@ -7,23 +7,37 @@ const ownKey = new RegExp(`^(?:${ownKeys})$`)
 const prefix = 'property_'
 const prefixed = new RegExp(`^(?:${prefix})+(?:${ownKeys})$`, 'i')
 
-/** Splits an exported note into the same file without its properties, and these. Undefined for other files. */
-export function splitExported(text: string): { file: string; properties?: string } | undefined {
+export interface Exported {
+  /** A block with the keys of the export. */
+  own: string
+  /** The other lines of the block, with the closing fence. */
+  properties: string
+  body: string
+}
+
+/** Undefined for other files than exported notes. */
+export function splitExported(text: string): Exported | undefined {
   const block = findBlock(text)
   const headOf = (name: string) => block.entries.find((entry) => entry.name === name)?.head ?? ''
   const isOurs = /^[0-9a-f-]{36}$/.test(headOf('id')) && headOf('title').startsWith('"')
   if (!isOurs || !headOf('created') || !headOf('updated')) return undefined
 
-  let [own, properties] = ['', block.text]
-  for (const { name, from, to } of block.entries.toReversed()) {
-    const lines = properties.slice(from, to)
-    const isOwn = ownKey.test(name)
-    const kept = isOwn ? '' : prefixed.test(name) ? lines.replace(prefix, '') : lines
-    properties = properties.slice(0, from) + kept + properties.slice(to)
-    if (isOwn) own = lines + own
+  let [own, properties, end] = ['', '', text.indexOf('\n') + 1]
+  for (const { name, from, to } of block.entries) {
+    const lines = text.slice(from, to)
+    properties += text.slice(end, from)
+    if (ownKey.test(name)) own += lines
+    else properties += prefixed.test(name) ? lines.replace(prefix, '') : lines
+    end = to
   }
   return {
-    file: `---\n${own}---\n${text.slice(block.text.length)}`,
-    properties: findBlock(properties).text || undefined,
+    own: `---\n${own}---\n`,
+    properties: properties + block.text.slice(end),
+    body: text.slice(block.text.length),
   }
+}
+
+/** The block of the note. `unread` has the lines of own keys whose values were not understood. */
+export function blockOf({ properties }: Exported, unread: string): string | undefined {
+  return findBlock(`---\n${unread && `${unread}\n`}${properties}`).text || undefined
 }

@@ -1,8 +1,6 @@
 import { isMap, isNode, parseDocument } from 'yaml'
-import { fenced } from '@/lib/paste/code'
 import { findBlock } from '@/lib/markdown/frontMatter'
-import { isTooLarge } from '@/lib/properties/read'
-import { paragraphs } from '../found'
+import { fencedSection, splitSections } from './sections'
 
 interface Field {
   name: string
@@ -17,20 +15,23 @@ interface Field {
   isTaken?: boolean
 }
 
-/** The fields between two lines `---` at the start of a text. Without valid fields, all of it is text. */
+/** The fields between two lines `---` at the start of a text. A slip in one does not affect the others. */
 export class FrontMatter {
   /** The text below the fields. */
   readonly rest: string
+  readonly exists: boolean
   private readonly yaml: string
+  /** Further sections are only kept. */
+  private readonly further: string[]
   private readonly fields: Field[]
 
   constructor(text: string) {
-    const [all = '', yaml = ''] = /^\uFEFF?---[ \t]*\n(?:([^]*?)\n)??(?:---|\.\.\.)[ \t]*(?:\n|$)/.exec(text) ?? []
-    this.fields = fieldsIn(yaml)
-    this.yaml = this.fields.length ? yaml : ''
-    // Obsidian leaves empty front matter when the last property is removed.
-    const isValid = this.fields.length || (all && /^\s*(?:\{\s*\}\s*)?$/.test(yaml))
-    this.rest = isValid ? text.slice(all.length) : text.replace(/^\uFEFF/, '')
+    const { sections, rest } = splitSections(text)
+    this.rest = rest
+    this.exists = sections.length > 0
+    this.yaml = sections[0] ?? ''
+    this.further = sections.slice(1)
+    this.fields = fieldsIn(this.yaml) ?? fieldsOneByOne(this.yaml)
   }
 
   has(...names: string[]): boolean {
@@ -60,25 +61,19 @@ export class FrontMatter {
   }
 
   /** The lines that were not taken. */
-  left(isLeft: (field: Field) => boolean = () => true): string {
-    const gone = this.fields.filter((field) => field.isTaken || !isLeft(field))
+  left(): string {
+    const gone = this.fields.filter((field) => field.isTaken)
     return [0, ...gone.map(({ to }) => to)].map((from, at) => this.yaml.slice(from, gone[at]?.from)).join('').replace(/^\n+/, '').trimEnd()
   }
 
-  /** The same as the block of a note. Undefined if they cannot be one. */
+  /** The same as the front matter of a note. If they are no block, all lines stay: their keys keep them private. */
   properties(): string | undefined {
     // Without quotes, YAML reads Obsidian's [[Note]] as a list in a list.
     const bareLink = /\[\[(?<=^[^\s#][^\n[]{0,200}: +..|^ *- +..)[^[\]\n]+\]\](?= *$)/gm
     const lines = this.left().replace(bareLink, (link) => JSON.stringify(link))
-    const block = `---\n${lines}\n---\n`
-    return findBlock(block).text === block && !isTooLarge(block) ? block : undefined
-  }
-
-  /** The same as Markdown: a block of code, and a list of the fields with links, which code cannot have. */
-  others(): string {
-    const linked = this.fields.filter(({ value, isTaken, hasComment }) => !isTaken && !hasComment && textsOf(value)?.some((text) => /\[\[.+\]\]|\]\(.+\)/.test(text)))
-    const code = this.left((field) => !linked.includes(field))
-    return paragraphs(linked.map(({ name, value }) => `- ${name}: ${textsOf(value)!.join(', ')}`).join('\n'), code && fenced(code, 'yaml'))
+    const block = fencedSection(lines)
+    const first = findBlock(block).text === block ? block : lines && fencedSection(this.yaml)
+    return first + this.further.map(fencedSection).join('') || undefined
   }
 }
 
@@ -88,11 +83,21 @@ export function textsOf(value: unknown): string[] | undefined {
   return list.every((one) => typeof one === 'string') ? list : undefined
 }
 
-function fieldsIn(yaml: string): Field[] {
+/** Reads each key with its continuations alone. One line that is no YAML is a text. */
+function fieldsOneByOne(yaml: string): Field[] {
+  const entries = yaml.matchAll(/^([^\s#:][^\n:]*):(?!\S)(.*(?:\n+(?:[ \t\]}]|- ).*)*)\n?/gm)
+  return [...entries].map(({ 0: lines, 1: name = '', 2: source = '', index: from }) => {
+    const typed = source.trim()
+    const asText = { name, typed, value: typed.includes('\n') ? undefined : typed, hasComment: false }
+    return { ...(fieldsIn(lines)?.[0] ?? asText), from, to: from + lines.length }
+  })
+}
+
+function fieldsIn(yaml: string): Field[] | undefined {
   try {
     // This schema has no numbers, so 007 stays 007.
-    const all = parseDocument(yaml, { schema: 'failsafe', uniqueKeys: false, logLevel: 'silent' })
-    if (all.errors.length || !isMap(all.contents) || all.contents.flow) return []
+    const all = parseDocument(yaml, { schema: 'failsafe', uniqueKeys: false, logLevel: 'silent', prettyErrors: false })
+    if (all.errors.length || !isMap(all.contents) || all.contents.flow) return undefined
     return all.contents.items.map(({ key, value }) => {
       const [from, keyEnd] = key.range
       const end = isNode(value) ? value.range[1] : keyEnd
@@ -102,6 +107,6 @@ function fieldsIn(yaml: string): Field[] {
       return { name: String(key), value: isNode(value) ? (value.toJS(all) as unknown) : '', from, to, typed, hasComment }
     })
   } catch {
-    return []
+    return undefined
   }
 }

@@ -1,9 +1,10 @@
-import { markdownOfText } from '@/lib/paste/convert'
 import { seenIn } from '../seen'
 import { dateOf, withDates } from '../dates'
 import { type Folders, tryRead } from '../folders'
 import { folderOf, type Found, nameOf, paragraphs, Rank, stemOf } from '../found'
 import { LeftOut } from '../problem'
+import { withProperties } from '../properties'
+import { FrontMatter } from './frontMatter'
 import { bodyOf, parsed } from './html'
 import { commonMarkdown } from './dialect'
 import { todoOf } from './tasks'
@@ -54,8 +55,10 @@ export async function joplinNote(path: string, all: string, folders: Folders): P
   const folder = folderOf(path)
   const { files, tagsOf } = await folders.memo(`joplin ${folder}`, () => indexOf(folder, folders))
   const text = item.text.replace(/(?<=[("' ]):\/([0-9a-f]{32})/g, (_, id: string) => files.get(id) ?? `${id}.md`)
-  const page = fields.markup_language === '2' && (await parsed(text))
-  const read = page ? await bodyOf(page, seenIn(page.body), { base: fields.source_url }) : commonMarkdown(text)
+  const front = new FrontMatter(text)
+  const origin = Object.entries({ author: fields.author ?? '', source: fields.source_url ?? '' })
+  const page = fields.markup_language === '2' && (await parsed(front.rest))
+  const read = page ? await bodyOf(page, seenIn(page.body), { base: fields.source_url }) : commonMarkdown(front.rest)
   const due = dateOf(Number(fields.todo_due) || undefined)
   const task = Number(fields.is_todo) > 0 && todoOf(title, !!Number(fields.todo_completed), due)
   const found = {
@@ -67,7 +70,9 @@ export async function joplinNote(path: string, all: string, folders: Folders): P
     position: -Number(fields.order) || undefined,
     isFolder: fields.type_ === notebook,
     title,
-    body: paragraphs(task, read.body, markdownOfText(fields.author ?? ''), fields.source_url),
+    properties: withProperties(front.properties(), origin.filter(([, value]) => value)),
+    hasFrontMatter: true,
+    body: paragraphs(task, read.body),
     tags: tagsOf(fields.id),
   }
   return withDates(found, fields.user_created_time, fields.user_updated_time)

@@ -6,6 +6,7 @@ import { dayAlias } from '../addresses'
 import { dateOf } from '../dates'
 import type { Folders } from '../folders'
 import { around, decoded, folderOf, type Found, paragraphs, stemOf } from '../found'
+import { withProperties } from '../properties'
 import { FrontMatter } from './frontMatter'
 import { markdownNote } from './markdown'
 import { withoutTheirMarks } from './tags'
@@ -36,20 +37,25 @@ const marks = new RegExp(
   [
     settings.source,
     planning.source,
-    String.raw`(?:^|- )(?:#+ )?${marker} |^(?:title|tags):: |#\+(?:BEGIN|END)_\w+|\{:height \d+, :width \d+\}`,
+    String.raw`(?:^|- )(?:#+ )?${marker} |#\+(?:BEGIN|END)_\w+|\{:height \d+, :width \d+\}`,
     String.raw`\{\{(?:embed|video|youtube|vimeo|bilibili|tweet|twitter|cloze) `,
   ].join('|'),
   'gim',
 )
 
+/** The properties of a page: its first lines, or a first item that has nothing else. */
+const pageProperties = /^\n*(?:- [^\s:]+:: .*(?:\n {2}[^\s:]+:: .*)*(?:\n(?![ \t])|$)|(?:[^\s:]+::(?: .*)?(?:\n|$))*)/
+
 /** Reads a page or a day of Logseq. Its first lines may be properties: `title:: Plan`. */
 export function logseqNote(path: string, text: string, folders: Folders): Found {
   const { rest } = new FrontMatter(text)
-  const [head] = /^(?:[\w-]+:: .*(?:\n|$))*/.exec(rest)!
-  const property = (name: string) => new RegExp(`^${name}:: (.*)`, 'm').exec(head)?.[1]?.trim()
+  const [head] = pageProperties.exec(rest)!
+  const lines = [...head.matchAll(/([^\s:]+)::(.*)/g)].filter(([line]) => !settings.test(line))
+  const fields = lines.map(([, name, value]) => [name!, value!.trim()] as const)
+  const property = (wanted: string) => fields.find(([name]) => name === wanted)?.[1]
   const { body, blocks } = outlineOf(rest.slice(head.length))
-  const properties = head.split('\n').filter((line) => !/^(?:title|tags):: /.test(line) && !settings.test(line))
-  const note = markdownNote(path, text.slice(0, text.length - rest.length) + paragraphs(properties.join('\n'), body))
+  const others = fields.filter(([name]) => name !== 'title' && name !== 'tags')
+  const note = markdownNote(path, text.slice(0, text.length - rest.length) + `\n\n${body}`)
   const stem = stemOf(path)
   const day = /^\d{4}_\d\d_\d\d$/.test(stem) ? stem.replaceAll('_', '-') : undefined
   const title = property('title') || day || (note.title === stem ? decoded(stem.replaceAll('___', '/')) : note.title)
@@ -58,13 +64,15 @@ export function logseqNote(path: string, text: string, folders: Folders): Found 
   return {
     ...note,
     title,
+    properties: withProperties(note.properties, others),
+    hasFrontMatter: note.hasFrontMatter || fields.length > 0,
     aliases: [title, ...namesIn(property('alias')), ...dayAlias(dateOf(day))],
     parent: namespace !== path && namespace ? namespace : /(?:^|\/)pages\/$/.test(folder) ? around(folder) : undefined,
     tags: [...namesIn(property('tags')), ...note.tags],
     createdAt: note.createdAt ?? dateOf(day && `${day}T12:00:00Z`),
     blocks,
     linksAreNames: true,
-    seen: { ...note.seen!, text: '', aside: withoutTheirMarks(rest.replace(marks, ' ')) },
+    seen: { ...note.seen!, text: '', aside: withoutTheirMarks(rest.slice(head.length).replace(marks, ' ')) },
   }
 }
 

@@ -1,10 +1,9 @@
 import { outlineOf } from '@/lib/markdown/headings'
 import { oneLine } from '@/lib/markdown/plain'
-import { markdownOfText } from '@/lib/paste/convert'
 import { dateOf, hasOrder } from '../dates'
 import { around, type Discussion, folderOf, type Found, nameIn, nameOf, notionIdOf, paragraphs, plainly, Rank, stemOf } from '../found'
 import { commonMarkdown } from './dialect'
-import { splitExported } from './exported'
+import { blockOf, type Exported, splitExported } from './exported'
 import { FrontMatter, textsOf } from './frontMatter'
 import { type Handbook, handbookMarkdown, settings, withoutNumber } from './handbook'
 import { plainText } from './navigation'
@@ -30,10 +29,11 @@ interface Options {
 /** Reads a Markdown file: of Obsidian, Joplin, HedgeDoc, Notion, Outline, Docmost, Noteworks, a handbook or anybody. */
 export function markdownNote(path: string, text: string, { name = nameIn(stemOf(path)), headingIsTitle, handbook }: Options = {}): Found {
   const ours = splitExported(text.replace(/^\uFEFF/, ''))
-  const front = new FrontMatter(ours?.file ?? text)
+  const front = new FrontMatter(ours?.own ?? text)
   const id = front.has('id', 'created', 'updated') ? front.peek(textsOf, 'id')?.[0] : undefined
   const fields = {
     id,
+    hasFrontMatter: front.exists,
     tags: front.take(tagsIn, 'tags', 'tag', 'keywords') ?? [],
     pinned: front.take(flagIn, 'pinned'),
     archived: front.take(flagIn, 'archived'),
@@ -41,7 +41,7 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
   }
   const given = front.take(titleIn, 'title')
   if (ours) {
-    return { path, title: given ?? stemOf(path), properties: ours.properties, ...fields, ...exported(path, front) }
+    return { path, title: given ?? stemOf(path), ...fields, ...exported(path, front, ours) }
   }
 
   const ofPage = handbook ? pageFields(path, front) : { aliases: [] }
@@ -56,11 +56,8 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
   const title = given || (isTitle ? words : name)
   const source = (isTitle ? below : rest).replace(/^\n+/, '')
   front.take((value) => beginsWith(source, value) || undefined, 'description')
-  const description = handbook && front.take((value) => (beginsWith(source, value) ? '' : textIn(value)), 'description')
-  const read = commonMarkdown(isNotion ? notionMarkdown(source) : description ? paragraphs(markdownOfText(description), source) : source, handbook)
+  const read = commonMarkdown(isNotion ? notionMarkdown(source) : source, handbook)
   const todo = todoIn(front, title)
-  const properties = front.properties()
-  const others = properties ? '' : front.others()
   return {
     ...read,
     ...fields,
@@ -71,11 +68,10 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
     title,
     isOfSite: !!handbook,
     isUntitled: !given && !isTitle,
-    properties,
+    properties: front.properties(),
     start: front.rest.slice(0, 400),
-    body: todo || others ? paragraphs(todo, read.body, others) : read.body,
+    body: todo ? paragraphs(todo, read.body) : read.body,
     tags: [...fields.tags, ...(handbook ? [] : tagsInLine.split('`').filter((_, at) => at % 2)), ...(isNotion || handbook ? [] : read.tags)],
-    seen: { ...read.seen, aside: paragraphs(read.seen.aside, front.left()) },
   }
 }
 
@@ -124,14 +120,14 @@ function pastIn(value: unknown): Date | undefined {
 }
 
 /** A note of Noteworks. It now belongs to the person who imports it. */
-function exported(path: string, front: FrontMatter): Pick<Found, 'isExact' | 'rank' | 'parent' | 'position' | 'threads' | 'body'> {
+function exported(path: string, front: FrontMatter, ours: Exported): Omit<Found, 'path' | 'title' | 'tags'> {
   for (const name of ['id', 'owner']) front.take(textsOf, name)
   const position = front.take((value) => Number(value) || undefined, 'position')
   const threads = front.take(threadsIn, 'comments')
-  const [body, others] = [front.rest.replace(/^\n/, ''), front.others()]
+  const [body, properties] = [ours.body.replace(/^\n/, ''), blockOf(ours, front.left())]
   // Other people's notes are in a folder that is no note.
   const parent = !position && /(?:^|\/)Shared\/$/.test(folderOf(path)) ? around(folderOf(path)) : undefined
-  return { isExact: true, rank: Rank.ours, parent, position, threads, body: others ? paragraphs(body, others) : body }
+  return { isExact: true, rank: Rank.ours, parent, position, threads, properties, body }
 }
 
 /** The heading that a text begins with, if there is one. Comments may stand before it, and go below. */
@@ -155,5 +151,5 @@ function threadsIn(value: unknown): Discussion[] | undefined {
 function tagsIn(value: unknown, typed: string): string[] | undefined {
   const text = !value && typed.startsWith('#') ? typed : value
   const list = typeof text === 'string' ? text.split(text.includes(',') ? /,|\s(?=#)/ : /\s/) : textsOf(text)
-  return list?.flatMap((tag) => tag.trim().replace(/^#|^\[\[|\]\]$/g, '') || [])
+  return list?.flatMap((tag) => tag.trim().replace(/^#|^\[\[|^\[(?!.*\])|\]\]$/g, '') || [])
 }

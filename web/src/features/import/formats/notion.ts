@@ -3,8 +3,9 @@ import { rename, styleOf, unwrap } from '@/lib/paste/dom'
 import { Masked } from '@/lib/markdown/masked'
 import { seenIn } from '../seen'
 import { type Folders, tryRead } from '../folders'
-import { type Found, nameIn, nameOf, notionIdOf, paragraphs, Rank, stemOf } from '../found'
+import { type Found, nameIn, nameOf, notionIdOf, Rank, stemOf } from '../found'
 import { linkToFile } from '../links'
+import { withProperties } from '../properties'
 import type { Source } from '../source'
 import { isIndex } from './handbook'
 import { asCallout, bodyOf, parsed } from './html'
@@ -37,7 +38,7 @@ export const isNotionHtml = (page: Document): boolean => !!page.querySelector('a
 export async function notionHtmlNote(path: string, page: Document, folders: Folders): Promise<Found> {
   // Pictures that only decorate, and are on the web.
   for (const icon of page.querySelectorAll('.property-icon, img.icon[src^="http"], .bookmark-image')) icon.remove()
-  const properties = takeProperties(page)
+  const own = takeProperties(page)
   await showAsView(path, page, folders)
   for (const value of page.querySelectorAll('.selected-value')) if (value.previousElementSibling?.classList.contains('selected-value')) value.before(', ')
   const assignees = readToDos(page)
@@ -45,9 +46,12 @@ export async function notionHtmlNote(path: string, page: Document, folders: Fold
   const heading = page.querySelector('h1.page-title')
   heading?.remove()
   normalize(page)
-  const text = { ...(await bodyOf(page, seen)), assignees, properties }
+  const text = { ...(await bodyOf(page, seen)), assignees }
   const rows = beside(path, folders, '_all.csv') ?? beside(path, folders, '.csv')
-  return { path, rank: Rank.page, isIndex: isIndex(path), title: heading?.textContent.trim() || nameIn(stemOf(path)), tags: [], ...text, body: paragraphs(text.body, rows && linkToFile(nameOf(rows.path))) }
+  // That file has the properties of all rows.
+  const properties = withProperties(own, rows ? [['attachments', [linkToFile(nameOf(rows.path))]]] : [])
+  const title = heading?.textContent.trim() || nameIn(stemOf(path))
+  return { path, rank: Rank.page, isIndex: isIndex(path), title, tags: [], ...text, properties }
 }
 
 /** The size of a toggle that is a heading, in em. */

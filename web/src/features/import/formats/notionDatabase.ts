@@ -3,7 +3,7 @@ import { today } from '@/lib/markdown/day'
 import { linkTo } from '@/lib/markdown/links'
 import { markdownOfText } from '@/lib/paste/convert'
 import { title } from '@/lib/properties/filter'
-import { blockWith, isName } from '@/lib/properties/set'
+import { isName } from '@/lib/properties/set'
 import { fencedView, newTable } from '@/lib/properties/template'
 import type { Value } from '@/lib/properties/value'
 import { dateOf } from '../dates'
@@ -61,8 +61,8 @@ export const viewOf = (names: string[]): string =>
 
 /** Writes a date so that it sorts. Other texts stay. */
 export function withSortableDate(text: string): string {
-  const date = /\p{L}.*\d{4}|^\d{4}\//u.test(text) && dateOf(text.replace(/^@/, ''))
-  if (!date) return text
+  const date = dateOf(text.replace(/^@/, ''))
+  if (!date || !/\p{L}.*\d{4}|^\d{4}\//u.test(text)) return text
   return today(date.getTime()) + (text.includes(':') ? ` ${date.toTimeString().slice(0, 5)}` : '')
 }
 
@@ -155,7 +155,7 @@ export async function splitRow(
   path: string,
   text: string,
   folders: Folders,
-): Promise<(Pick<Found, 'properties' | 'position'> & { file: string }) | undefined> {
+): Promise<{ file: string; values: (readonly [string, Value])[]; position?: number } | undefined> {
   const database = notionIdOf(path) ? await databaseAround(path, folders) : undefined
   if (!database) return undefined
   const at = database.pages.indexOf(path)
@@ -175,8 +175,5 @@ export async function splitRow(
   const values = filled.map(
     ([column, cell]) => [propertyName(column.name), valueOf(cell, column, path, folders)] as const,
   )
-  const { block, refused } = blockWith(values)
-  const lines = refused.map(([name, value]) => `${name}: ${[value].flat().join(', ')}`).join('\n')
-  const file = heading + paragraphs(lines, below)
-  return { file, properties: block || undefined, position: at < 0 ? undefined : at + 1 }
+  return { file: heading + paragraphs(below), values, position: at < 0 ? undefined : at + 1 }
 }

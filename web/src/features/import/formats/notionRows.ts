@@ -1,10 +1,10 @@
 // Databases and their rows in Notion's export as HTML.
 import { linkTo } from '@/lib/markdown/links'
-import { blockWith } from '@/lib/properties/set'
 import { viewLanguage } from '@/lib/properties/template'
 import type { Value } from '@/lib/properties/value'
 import { type Folders, tryRead } from '../folders'
 import { decoded, folderOf, nameIn, stemOf } from '../found'
+import { withProperties } from '../properties'
 import { propertyName, viewOf, withSortableDate } from './notionDatabase'
 
 function valueOf(cell: Element, kind: string): Value {
@@ -12,28 +12,27 @@ function valueOf(cell: Element, kind: string): Value {
   if (kind === 'checkbox') return String(!!cell.querySelector('.checkbox-on'))
   if (kind === 'multi_select') return all('.selected-value').map(({ textContent }) => textContent.trim())
   if (kind === 'person') return all('.user').map(({ lastChild }) => lastChild?.textContent?.trim() ?? '')
-  if (kind === 'relation' || kind === 'file') {
-    return all('a[href]').map((link) => linkTo(link.textContent.trim(), `<${link.getAttribute('href')}>`))
-  }
+  const links = all('a[href]').map((link) => linkTo(link.textContent.trim(), `<${link.getAttribute('href')}>`))
+  if (kind === 'relation' || kind === 'file') return links
   for (const lineBreak of all('br')) lineBreak.replaceWith('\n')
+  // A value is a link only as a whole.
+  if (kind === 'text' && links.length) return [cell.textContent.trim(), ...links]
   if (!cell.querySelector('time')) return cell.textContent.trim()
   return withSortableDate(cell.textContent.trim())
 }
 
-/** Takes the properties from the page of a row. Those that cannot be one stay in its table. */
+/** Takes the properties from the page of a row. */
 export function takeProperties(page: Document): string | undefined {
   const rows = [...page.querySelectorAll('table.properties tr')].flatMap((row) => {
     const [name, cell] = [row.querySelector('th'), row.querySelector('td')]
     const kind = /property-row-(\w+)/.exec(row.className)?.[1] ?? ''
-    // A text with links would lose them.
-    if (!name || !cell || (kind === 'text' && cell.querySelector('a'))) return []
+    if (!name || !cell) return []
     const value = valueOf(cell, kind)
-    return value.length || !cell.textContent.trim() ? [[propertyName(name.textContent), value, row] as const] : []
+    row.remove()
+    return [[propertyName(name.textContent), value.length ? value : cell.textContent.trim() || value] as const]
   })
-  const { block, refused } = blockWith(rows)
-  for (const one of rows) if (!refused.includes(one)) one[2].remove()
   if (!page.querySelector('table.properties tr')) page.querySelector('table.properties')?.remove()
-  return block || undefined
+  return withProperties(undefined, rows)
 }
 
 /** Replaces the table of a database by a view, if its rows are the pages below it and have their properties. */
