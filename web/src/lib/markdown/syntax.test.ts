@@ -120,3 +120,8 @@ describe('the editor and the page agree', () => {
     )
   })
 })
+
+it('goes on behind more open brackets than the reader nests', () => {
+  const text = `${'['.repeat(150)} *a*`
+  expect(noteLanguage.language.parser.parse(text).length).toBe(text.length)
+})

@@ -43,7 +43,9 @@ function endOf(cx: InlineContext, pos: number): number {
 /** Adds a run of marks. The reader decides whether it can open and close. */
 function addMarks(cx: InlineContext, from: number, type: DelimiterType, canSplitWord: boolean): number {
   const { state, links } = viewOf(cx)
-  state.posMax = (links.at(-1) ?? cx.end) - cx.offset
+  const end = links.at(-1) ?? 0
+  // An end before the marks would make a run of length 0, and the parser would never go on.
+  state.posMax = (end > from ? end : cx.end) - cx.offset
   const { can_open, can_close, length } = state.scanDelims(from - cx.offset, canSplitWord)
   state.posMax = cx.text.length
   return cx.addDelimiter(type, from, from + length, can_open, can_close)
@@ -91,6 +93,18 @@ const inlineCode: InlineParser = {
   },
 }
 
+/** Skips spaces that are no line break. The parser would look for their end again from each of them. */
+const spaces: InlineParser = {
+  name: 'Spaces',
+  after: 'HardBreak',
+  parse(cx, next, pos) {
+    if (next !== code(' ')) return -1
+    let end = pos + 1
+    while (cx.char(end) === next) end++
+    return end
+  },
+}
+
 /** The second part of a link whose address is elsewhere in the note: `[text][label]`. `[^1]` is a footnote. */
 const reference = /^\[(?!\^)(?:\\.|[^[\]\\])+\](?!\()/
 
@@ -99,6 +113,7 @@ function startsLink(cx: InlineContext, pos: number, mark: string): boolean {
   const { state, links } = viewOf(cx)
   const label = pos + mark.length
   const end = reader.helpers.parseLinkLabel(state, label - 1 - cx.offset) + cx.offset
+  if (end < label) return false // beyond its limit of nesting, the reader skips the rest as one piece
   const found = endOf(cx, pos) > pos + 1 || (end > label && reference.test(cx.slice(end + 1, end + 1000)))
   if (found) links.push(end)
   return found
@@ -133,7 +148,7 @@ const bracket: InlineParser = {
   },
 }
 
-const address = /(?:https?:\/\/|mailto:)\S+|(?!\.)(?:[a-z\d.+-]|_(?=[a-z\d])){1,64}@[^\s*_~@]{1,255}/iy
+const address = /(https?:(?=\/\/)|mailto:)|(?!\.)(?:[a-z\d.+-]|_(?=[a-z\d])){1,64}@[^\s*_~@]{1,255}/iy
 
 /** Addresses without marks, as far as the reader makes them links. */
 const autolink: InlineParser = {
@@ -141,7 +156,13 @@ const autolink: InlineParser = {
   parse(cx, next, pos) {
     if (next > code('z') || next < code('+') || /[a-z\d]/i.test(cx.slice(pos - 1, pos))) return -1
     address.lastIndex = pos - cx.offset
-    const found = reader.linkify.match(address.exec(cx.text)?.[0] ?? '')?.[0]
+    const [start, scheme] = address.exec(cx.text) ?? []
+    if (!start) return -1
+    if (scheme) {
+      const length = reader.linkify.testSchemaAt(cx.text, scheme, address.lastIndex)
+      return length ? cx.addElement(cx.elt('URL', pos, pos + scheme.length + length)) : -1
+    }
+    const found = reader.linkify.match(start)?.[0]
     return found?.index === 0 ? cx.addElement(cx.elt('URL', pos, pos + found.lastIndex)) : -1
   },
 }
@@ -231,7 +252,9 @@ export const noteLanguage = markdown({
     {
       defineNodes: ['Formula', 'FormulaMark', 'Highlight', 'HighlightMark', { name: 'Fold', block: true }, 'FoldMark', 'FoldTitle', 'FoldText'],
       parseBlock: [fold, emptyItem, task],
-      parseInline: [inlineCode, formula, emphasis, strikethrough, highlight, link, image, bracket, autolink, noTags],
+      parseInline: [
+        inlineCode, formula, emphasis, strikethrough, highlight, spaces, link, image, bracket, autolink, noTags,
+      ],
       remove: ['HTMLBlock'],
     },
   ],
