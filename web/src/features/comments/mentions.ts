@@ -12,7 +12,7 @@ export interface Mentionable {
   readOnly?: boolean
 }
 
-const mention = /\[@((?:\\.|[^\]\\])+)\]\((\/people\/[0-9a-f-]{36}|\/groups\/(?:[0-9a-f-]{36}|everybody))\)/g
+const mention = /(?<!\\)\[@((?:\\.|[^[\]\\])+)\]\((\/people\/[0-9a-f-]{36}|\/groups\/(?:[0-9a-f-]{36}|everybody))\)/g
 
 /**
  * Markdown with `@Ann` in place of links to people and groups, for a text field. `known` learns the

@@ -26,7 +26,7 @@ const web: SchemaOpts = {
     address.lastIndex = unmarked.lastIndex = pos
     unmarked.test(text)
     const found = address.exec(text.slice(0, unmarked.lastIndex))?.[0] ?? ''
-    return found.replace(/[*_~]+$/, '').length
+    return found.replace(/(?<![*_~])[*_~]+$/, '').length
   },
 }
 

@@ -1,11 +1,15 @@
 import { findBounded } from './frontMatter'
 
+/** In characters. The rest of a text is left out, because the patterns here take quadratic time. */
+const maxLength = 2_000
+
 /**
  * Removes Markdown's marks, for places that show plain text and load before the Markdown parser. An
  * asterisk may have lost its counterpart, because the services cut the text.
  */
 export function plain(text: string): string {
   return text
+    .slice(0, maxLength)
     .replace(/!?\[((?:[^\]\\]|\\.)*)\]\((?:(?:[^()]|\([^()]*\))*\)|[^()\s]*…?$)/g, '$1')
     .replace(/<([^\s<>]+[:@][^\s<>]+)>/g, '$1')
     .replace(/(?<!\\)(\*\*|~~|`)/g, '')
@@ -24,6 +28,7 @@ const tag = /<\/?(?:br|details|summary|img)(?:\s[^<>]*)?(?:\/?>|$)/gi
 export function oneLine(text: string): string {
   return plain(
     text
+      .slice(0, maxLength)
       .replace(/^ {0,3}(```+|~~~+) *base *\n[^]*?(?:^ {0,3}\1|(?![^]))/gm, '') // the settings of a table or board
       .replace(/^ {0,3}(`{3,}|~{3,}).*$/gm, '')
       .replace(/^(…?)[ \t]*[|:-][ \t|:-]*$/gm, '$1') // the line below a table's header; a horizontal rule

@@ -26,7 +26,8 @@ function marked(content: string, node: Node, mark: string): string {
     before += moved
     text = text.slice(moved.length)
   }
-  while (text && !reads(text.replace(/(?:\ufdd1[*~=]+)+$/, ''), mark, after || neighbour(node, 'nextSibling')).can_close) {
+  const end = () => text.slice(-100).replace(/(?:\ufdd1[*~=]+)+$/, '') // all marks together are shorter
+  while (text && !reads(end(), mark, after || neighbour(node, 'nextSibling')).can_close) {
     const [moved] = lastCharacter.exec(text) ?? []
     if (!moved) return content
     after = moved + after

@@ -36,7 +36,7 @@ export function piecesOf(text: string): Piece[] {
   const bits = new Uint8Array(source.length)
   /** By their start: what is more than a character. Marks have no kind. */
   const longer = new Map<number, Pick<Piece, 'to'> & Partial<Piece>>()
-  for (const { 0: footnote, index } of source.matchAll(/\[\^[^\s\]]+\]/g)) {
+  for (const { 0: footnote, index } of source.matchAll(/\[\^[^\s[\]]+\]/g)) {
     longer.set(index, { to: index + footnote.length, kind: 'whole', isSource: true })
   }
 

@@ -12,7 +12,7 @@ interface FootnoteMark extends Span {
 /** The possible marks of footnotes in a range that begins with a line. */
 function candidatesIn(state: EditorState, { from, to }: Span): FootnoteMark[] {
   const text = state.sliceDoc(from, to)
-  return [...text.matchAll(/(?<!\\)\[\^([^\s\]]+)\]/g)].flatMap(({ 0: mark, 1: label, index }) => {
+  return [...text.matchAll(/(?<!\\)\[\^([^\s[\]]+)\]/g)].flatMap(({ 0: mark, 1: label, index }) => {
     const end = index + mark.length
     const isNote = text[end] === ':' && /^[ \t>]*$/.test(text.slice(text.lastIndexOf('\n', index) + 1, index))
     const isText = !/Code|Formula|URL/.test(syntaxTree(state).resolveInner(from + index, 1).name)

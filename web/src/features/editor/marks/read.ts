@@ -164,8 +164,7 @@ class Reader {
     const prefix = this.prefixOf(from)
     if (!prefix) return
     const end = /[ \t]/.test(this.doc.sliceString(to, to + 1)) ? to + 1 : to
-    prefix.parts.push({ kind, from, to: end })
-    prefix.parts.sort((a, b) => a.from - b.from)
+    prefix.parts.splice(prefix.parts.findLastIndex((part) => part.from <= from) + 1, 0, { kind, from, to: end })
     prefix.to = Math.max(prefix.to, end)
   }
 
