@@ -69,14 +69,14 @@ func suspects() []Shape {
 //nolint:gosec // a failure prints its shape
 func random() Shape {
 	starts := []string{
-		"", "", "", "---\n", "---\nkey: ", "---\nkey:\n", "```base\n", "```\n", "- [ ] ", "> ", "# ", "|a|\n|-|\n", "[",
-		"[a](", "[a]: /", "$$\n", "<details>\n", "[^a]: ", "https://a.b/",
+		"", "", "", "---\n", "---\nkey: ", "---\nkey:\n", "```base\n", "```\n", "- [ ] ", "> ", "# ", "|a|\n|-|\n",
+		"[", "[a](", "[a]: /", "$$\n", "<details>\n", "[^a]: ", "https://a.b/",
 	}
 	pieces := append(strings.Split(" \t\n\r*_`~=$[](){}<>!#&|\\\"':,.-@a1é語\u0301👍", ""),
-		"word ", "Go. ", "a\n", "a\n\n", "\n  a", "\n- a", "\n  - a", "\n1. a", "\n- [ ] a", "\n> ", "\n# a", "- ", "> ",
+		"word ", "Go. ", "a\n", "a\n\n", "\n  a", "\n- a", "\n  - a", "\n1. a", "\n- [ ] a", "\n> ", "\n# a", "- ",
 		"\n---", "\nid: 1", ": ", " #", "**a", "*a ", "_a ", "`a", "``` ", "\n```", "\n```base\na\n```", "$a ", "[a]",
-		"[a](", "![", "](", "[^a]", "\n[a]: /b", "\n[^a]: b", "|a", "|-", "\n|a|", "<img ", "<a", "&amp;", "https://a.b ",
-		" 📅 2031-01-15", "[f](/files/"+ID+")", Mention, "\n"+Mention)
+		"[a](", "![", "](", "[^a]", "\n[a]: /b", "\n[^a]: b", "|a", "|-", "\n|a|", "<img ", "<a", "&amp;",
+		"> ", "https://a.b ", " 📅 2031-01-15", "[f](/files/"+ID+")", Mention, "\n"+Mention)
 	ends := []string{"", "", "\n---\n", "\n```\n", ")", "x"}
 	one := func(of []string) string { return of[rand.N(len(of))] }
 	return Shape{one(starts), one(pieces), one(pieces), one(ends)}
