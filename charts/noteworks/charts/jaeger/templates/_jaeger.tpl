@@ -18,6 +18,8 @@ service:
               prometheus:
                 host: 0.0.0.0
                 port: 8888
+                # The alert and the dashboard name its counters with _total, which Jaeger 2.20 would leave out.
+                without_type_suffix: false
     logs:
       level: {{ .Values.logLevel }}
       encoding: json
