@@ -272,6 +272,10 @@ func TestVisitorsGetNoPrivateThreadsFilesOrNeighbours(t *testing.T) {
 		responses = append(responses, a.visit(link, id))
 	}
 
+	removal := args{"name": "price", "previous": "100", "remove": true}
+	a.tell(a.ann, http.MethodPatch, noteAt(top, "/properties"), removal)
+	responses = append(responses, a.visit(link, top))
+
 	got := strings.Join(responses, "\n")
 	requireSaid(a.world, got, `content="`+publicText, "A public child", "A public file", "A public comment", "Hello")
 	if strings.Contains(got, marker) {

@@ -6,9 +6,9 @@ import (
 	"unicode"
 )
 
-// likeKey matches much more than a key: also an indented one, one without the space, and a full-width colon.
+// likeKey matches much more than a key: also one without the space, in bold, in JSON, or with a full-width colon.
 // An address and a time of day do not match.
-var likeKey = regexp.MustCompile(`.:(?:[\s\p{Zs}]|$)|.：|^[\s"'-]*[\pL_][\pL\pN_"'-]*:(?:[^/]|/[^/])`)
+var likeKey = regexp.MustCompile(`.:(?:[\s\p{Zs}]|$)|.：|[\pL\pM"'*_]\pN*:(?:[^/]|/[^/])`)
 
 // Withhold returns a text without all that may be meant as front matter: its block, and each further leading
 // section between lines of dashes that has a line like "name:". The last part that it removes ends at the
@@ -18,6 +18,9 @@ func Withhold(text string) (public string, end int) {
 	end = len(Find(text).Text)
 	for at := end; ; {
 		length, hasKey := leadingSection(text[at:])
+		if length == 0 && at == end && end > 0 {
+			length, hasKey = attachedSection(text[at:]), true
+		}
 		if length == 0 {
 			return prose.String() + text[end:], end
 		}
@@ -47,12 +50,26 @@ func leadingSection(text string) (length int, hasKey bool) {
 	return 0, false
 }
 
+// attachedSection returns the length of a section that shares its first fence with the one above, or 0. Unlike
+// ordinary text above a divider, it begins with a key and has no empty line.
+func attachedSection(text string) (length int) {
+	for l := range linesOf(text) {
+		if isBlank(l.text) || l.from == 0 && !isLikeKey(l.text) {
+			return 0
+		}
+		if isFence(l.text) {
+			return l.to
+		}
+	}
+	return 0
+}
+
 // contentStart returns the offset behind the leading lines of dashes, or 0. Invisible characters do not count.
 func contentStart(text string) (start int) {
 	for l := range linesOf(text) {
 		switch visible := strings.TrimFunc(l.text, isInvisible); {
 		case visible == "":
-		case strings.HasPrefix(visible, fence) && strings.Trim(visible, "-") == "":
+		case isDashes(visible):
 			start = l.to
 		default:
 			return start
@@ -61,26 +78,27 @@ func contentStart(text string) (start int) {
 	return start
 }
 
-// leadingKeys returns the length of the first paragraphs that each have a line like a key. It is 0 if the text
-// begins with an empty line, as it does below a divider.
+// leadingKeys returns the length of the first paragraphs that each have a line like a key.
 func leadingKeys(text string) (length int) {
 	hasKey, read := false, 0
 	for l := range linesOf(text) {
-		if !isBlank(l.text) {
-			hasKey = hasKey || isLikeKey(l.text)
+		switch {
+		case isBlank(l.text) && length < read:
+			return length
+		case isBlank(l.text):
+			hasKey = false
+		case hasKey && (isDashes(l.text) || l.text == "..."):
+			return l.to
+		case hasKey || isLikeKey(l.text):
+			hasKey, length = true, l.to
+		default:
 			read = l.to
-			if hasKey {
-				length = read
-			}
-			continue
 		}
-		if length == 0 || length < read {
-			break
-		}
-		hasKey = false
 	}
 	return length
 }
+
+func isDashes(line string) bool { return len(line) > 1 && strings.Trim(line, "-") == "" }
 
 func isLikeKey(line string) bool {
 	return strings.ContainsAny(line, ":：") && likeKey.MatchString(line)

@@ -74,8 +74,12 @@ func (s Pages) threads(ctx context.Context, link Link, id note.ID, public text) 
 }
 
 func (p text) shows(t *thread.Thread) bool {
-	isAboutFrontMatter := t.Anchor != nil && t.Anchor.From < p.start
-	return t.ResolvedAt.IsZero() && t.Suggestion == nil && !isAboutFrontMatter
+	return t.ResolvedAt.IsZero() && t.Suggestion == nil && !p.mayBeInFrontMatter(t.Anchor)
+}
+
+// mayBeInFrontMatter also counts words that were deleted at the start of the text, where removed properties were.
+func (p text) mayBeInFrontMatter(a *thread.Anchor) bool {
+	return a != nil && (a.From < p.start || a.Gone && a.From == p.start)
 }
 
 func (p text) thread(t *thread.Thread) Thread {
