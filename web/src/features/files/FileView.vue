@@ -8,8 +8,8 @@ import { playerFor } from './player'
 import SendingState from './SendingState.vue'
 import { useFiles } from './store'
 
-/** A file in a text. Sound, films and PDF open below the name; all others are saved. */
-const props = defineProps<{ id: string; name: string; size: string }>()
+/** A file in a text. Sound, films and PDF open below the name, unless it `isCompact`; all others are saved. */
+const props = defineProps<{ id: string; name: string; size: string; isCompact?: boolean }>()
 const files = useFiles()
 const words = useFileWords()
 const address = ref('')
@@ -24,7 +24,7 @@ async function open() {
   try {
     const type = await files.typeOf(props.id)
     kind.value = type === 'application/pdf' ? 'pdf' : playerFor(type)
-    if (!kind.value) saveFile(await files.read(props.id), props.name)
+    if (!kind.value || props.isCompact) saveFile(await files.read(props.id), props.name)
     else ({ address: address.value, release } = await files.lend(props.id, kind.value !== 'pdf'))
     state.value = undefined
   } catch (err) {

@@ -18,6 +18,8 @@ export interface Link {
   /** It shows its target, as `![](…)` does. */
   isPicture?: boolean
   width?: string
+  /** It only looks like the name of a file, so nothing is missing if there is none. */
+  isOptional?: boolean
   /** The link as it is written, but with another address. */
   withAddress?(address: string): string
 }

@@ -170,7 +170,7 @@ function problemsOf(note: Read, { finder, blocks, order }: Plan): Problem[] {
   const losses = note.losses.filter(({ why }) => !note.isKnown || why === 'differs')
   if (!note.isKnown) {
     const isDead = (link: Link) => needsTarget(link) && (link.to || !link.byName ? !finder.find(link, note.path) : !blocks.has(link.part) && !blocks.has(note.path + link.part))
-    const dead = note.links.filter(isDead)
+    const dead = note.links.filter((link) => !link.isOptional && isDead(link))
     const isFile = ({ isPicture, to, byName }: Link) => isPicture && (!byName || /\.\w+$/.test(to))
     for (const what of new Set(dead.filter(isFile).map(({ to }) => to))) losses.push({ what, why: 'missing' })
     const names = dead.filter((link) => !isFile(link) && !(note.linksAreNames && link.byName && link.to)).map(({ to, text, address }) => (/^\w+:/.test(address) && text) || to || address)

@@ -37,6 +37,11 @@ it.each<[string, string, string, string[]?]>([
     section('a:', `    ${named}`, 'attachments:', `  - "${link}"`),
   ],
   [
+    'the plain name of a file',
+    section(own, 'scan: deal.pdf', 'site: example.org'),
+    section('scan: deal.pdf', 'site: example.org', 'attachments:', `  - "${link}"`),
+  ],
+  [
     'too many bytes',
     section(own, named, `a: ${long}`),
     section(named, `a: ${long}`) + section(`attachments: ${link}`, ''),
@@ -50,6 +55,11 @@ it.each<[string, string, string, string[]?]>([
 it.each(['secret', '# secret'])('%j does not lose the key that keeps it private', async (line) => {
   const text = `${section('title: Offer', line)}Text`
   expect((await imported({ 'a.md': text })).body).toBe(text)
+})
+
+it('JSON between the fences stays there, and is reported', async () => {
+  const text = `${section('{"a":"secret"}')}Text`
+  expect(await imported({ 'Offer.md': text })).toMatchObject({ body: text, report: ['Offer.md: partly frontMatter'] })
 })
 
 it('an indented key does not become a part of the title', async () => {

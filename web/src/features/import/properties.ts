@@ -70,6 +70,9 @@ function splitLinks(value: Value): Value {
     : value
 }
 
+/** A value such as `scans/deal.pdf` may name a file. */
+const likePath = /^[^[\]:|#\n]+\.(?!md$)[a-z]\w{1,4}$/i
+
 /** Includes links that may lead to files and that `relinkProperties` leaves as they are, such as nested ones. */
 export function linksInProperties(found: Found): Link[] {
   const links: Link[] = []
@@ -78,7 +81,10 @@ export function linksInProperties(found: Found): Link[] {
   relinkProperties(found, add)
   if (found.isExact) return links
   for (const { value, source } of propertiesIn(findBlock(found.properties ?? ''))) {
-    for (const text of textsOf(value ?? source)) eachLine(text, (line) => relink(line, addFile))
+    for (const text of textsOf(value ?? source)) {
+      if (likePath.test(text)) add({ address: text, to: text, part: '', text: '', byName: true, isOptional: true })
+      else eachLine(text, (line) => relink(line, addFile))
+    }
   }
   return links
 }

@@ -20,7 +20,7 @@ watchEffect(() => link.value && !file.value && void names.want(link.value.addres
 
 <template>
   <bdi v-if="link?.isPerson" class="text-accent">@{{ label }}</bdi>
-  <FileView v-else-if="link && file && linked" :id="file.id" :key="file.id" :name="link.label" size="" />
+  <FileView v-else-if="link && file && linked" :id="file.id" :key="file.id" :name="link.label" size="" is-compact />
   <span v-else-if="file" class="text-accent">
     <Paperclip class="me-1 inline size-3.5 align-[-0.1em]" aria-hidden="true" /><bdi>{{ label }}</bdi>
   </span>

@@ -1,4 +1,5 @@
-// Finds all that may be meant as front matter, by the rules of `Withhold` in services/api/frontmatter.
+// Finds the front matter of a file. What is more doubtful stays at the top of the text, where `Withhold` in
+// services/api/frontmatter keeps it from visitors.
 import { findBlock } from '@/lib/markdown/frontMatter'
 
 interface Section {
@@ -9,7 +10,7 @@ interface Section {
 }
 
 /** An address and a time of day do not match. */
-const likeKey = /.:(?:[\t\p{Zs}]|$)|.：|^[ \t"'-]*[\p{L}_][\p{L}\p{N}_"'-]*:(?:[^/]|\/[^/])/mu
+const likeKey = /.:(?:[\t\p{Zs}]|$)|.：|[\p{L}\p{M}"'*_]\p{N}*:(?:[^/]|\/[^/])/mu
 const opening = /^[\s\p{Cf}]*(?:-{3,}[\t\p{Zs}\p{Cf}]*\n)+/u
 /** Dots end YAML, too, unless a key follows. */
 const closing = /\n(?:---[ \t]*(?:\n|$)|\.\.\.[ \t]*(?:\n(?![\w-]+:\s)|$))/
