@@ -257,12 +257,13 @@ func TestVisitorsGetNoPrivateThreadsFilesOrNeighbours(t *testing.T) {
 	a.upload(a.ann, top, marker+".txt", marker)
 	text := fmt.Sprintf("---\nprice: 100\n---\n%s [It](/files/%s) [Old](/n/%s) [Up](/n/%s) [In](/n/%s)\n\n%s",
 		publicText, a.upload(a.ann, top, "it.txt", "A public file"), trashed, above, restricted, marker)
-	a.replaces(top, text)
+	a.replaces(top, text+"\n\n```base\nfilters: Merger\n```")
 	resolved := a.discusses(top, "Open", args{"body": marker})
 	a.tell(a.ann, http.MethodPatch, noteAt(top, "/threads/"+resolved), args{"resolved": true})
 	threads := []string{
 		resolved, a.discusses(top, "100", args{"body": marker}), a.discusses(top, "all", args{"replacement": marker}),
 		a.discusses(top, marker, args{"body": "A public comment"}), uuid.NewString(),
+		a.discusses(top, "Merger", args{"body": marker}),
 	}
 	a.retype(a.ann, top, marker, "")
 

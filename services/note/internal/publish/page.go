@@ -5,7 +5,7 @@
 //   - A link works as long as its creator may share its note. It ends at restricted notes and at the trash.
 //   - A page has no properties, nothing that may be meant as front matter, and no settings of views.
 //   - Files, linked notes and quotes are those of the published text, not of the stored one.
-//   - Visitors read and write only in open threads that suggest nothing and are not about front matter.
+//   - Visitors read and write only in open threads that suggest nothing and are not about withheld text.
 package publish
 
 import (

@@ -21,7 +21,7 @@ type Withheld struct {
 
 // text is the published form of a note's body.
 type text struct {
-	markdown string
+	markdown, stored string
 	// start is where the stored body's front matter ends, counted as anchors are.
 	start    int
 	withheld Withheld
@@ -54,7 +54,7 @@ func (s Pages) textOf(ctx context.Context, body string) (text, error) {
 func withoutFrontMatter(body string) text {
 	rest, end := frontmatter.Withhold(body)
 	return text{
-		markdown: rest, start: edit.Length(body[:end]),
+		markdown: rest, stored: body, start: edit.Length(body[:end]),
 		withheld: Withheld{Section: len(rest) < len(frontmatter.Cut(body))},
 	}
 }

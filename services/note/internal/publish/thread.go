@@ -74,7 +74,11 @@ func (s Pages) threads(ctx context.Context, link Link, id note.ID, public text) 
 }
 
 func (p text) shows(t *thread.Thread) bool {
-	return t.ResolvedAt.IsZero() && t.Suggestion == nil && !p.mayBeInFrontMatter(t.Anchor)
+	if !t.ResolvedAt.IsZero() || t.Suggestion != nil || p.mayBeInFrontMatter(t.Anchor) {
+		return false
+	}
+	quotesWithheld := !strings.Contains(p.markdown, t.Quote) && strings.Contains(p.stored, t.Quote)
+	return !quotesWithheld
 }
 
 // mayBeInFrontMatter also counts words that were deleted at the start of the text, where removed properties were.
