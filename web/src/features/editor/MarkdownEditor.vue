@@ -149,6 +149,7 @@ onMounted(() => {
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
     more: [
+      hidden.filter,
       attachments.extension,
       asOnThePage,
       views,

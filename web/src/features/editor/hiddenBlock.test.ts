@@ -1,4 +1,5 @@
-import { ChangeSet, type ChangeSpec } from '@codemirror/state'
+import { history, undo } from '@codemirror/commands'
+import { ChangeSet, type ChangeSpec, EditorState } from '@codemirror/state'
 import { expect, it } from 'vitest'
 import { textOf } from '@/lib/merging/text'
 import { HiddenBlock } from './hiddenBlock'
@@ -44,6 +45,15 @@ it('does not join text to a block that ends the note', () => {
 
 it('makes no block of what is typed or pasted', () => {
   expect(opened('').types({ from: 0, insert: block })).toEqual(['----\na: 1\n---\n', '----\na: 1\n---\n'])
+})
+
+it('undoes a pasted block together with its fourth dash', () => {
+  const { text: doc, filter } = new HiddenBlock(textOf('Old'), true)
+  let state = EditorState.create({ doc, extensions: [filter, history()] })
+  state = state.update({ changes: { from: 0, insert: block } }).state
+  expect(state.doc.toString()).toBe(`-${block}Old`)
+  undo({ state, dispatch: (tr) => (state = tr.state) })
+  expect(state.doc.toString()).toBe('Old')
 })
 
 it('hides a block that somebody adds, and shows one that is no longer valid', () => {

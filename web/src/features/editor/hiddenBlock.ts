@@ -1,4 +1,4 @@
-import { ChangeSet, type ChangeSpec, type Text } from '@codemirror/state'
+import { ChangeSet, type ChangeSpec, EditorState, Prec, type Text, Transaction } from '@codemirror/state'
 import { blockIn, fourthDash } from '@/lib/markdown/frontMatter'
 
 /**
@@ -26,9 +26,18 @@ export class HiddenBlock {
   /** Lines count from 0. */
   lineInEditor = (line: number): number => Math.max(0, line - this.note.lineAt(this.length).number + 1)
 
+  /** Keeps what the person types from becoming a block, in the same step of undo. It is the last filter to run. */
+  readonly filter = Prec.highest(
+    EditorState.transactionFilter.of((tr) => {
+      const isTyped = tr.docChanged && !tr.annotation(Transaction.remote)
+      if (!isTyped || !this.hides || this.length || !blockIn(tr.newDoc).text) return tr
+      return [tr, { changes: { from: 0, insert: fourthDash }, sequential: true }]
+    }),
+  )
+
   /**
-   * Returns the note's change for one of the editor. If the text would begin with a block now, its first rule
-   * gets a fourth dash, and `repair` does that in the editor.
+   * Returns the note's change for one of the editor. Undo and concurrent edits get past `filter`: if the text
+   * would begin with a block now, its first rule gets a fourth dash, and `repair` does that in the editor.
    */
   typed(change: ChangeSet): { change: ChangeSet; repair?: ChangeSet } {
     const { length, note } = this

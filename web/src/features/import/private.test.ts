@@ -62,6 +62,12 @@ it('JSON between the fences stays there, and is reported', async () => {
   expect(await imported({ 'Offer.md': text })).toMatchObject({ body: text, report: ['Offer.md: partly frontMatter'] })
 })
 
+it('a section below the title stays text, and the report says that visitors miss it', async () => {
+  const text = `${section('', 'When: Monday', '')}\nText`
+  const note = await imported({ 'Offer.md': `# Offer\n\n${text}` })
+  expect(note).toMatchObject({ body: `-${text}`, report: ['Offer.md: partly frontMatter'] })
+})
+
 it('an indented key does not become a part of the title', async () => {
   const text = `${section('title: A', '  price: secret')}Text`
   expect((await imported({ 'Offer.md': text })).body).toBe(text)

@@ -1,11 +1,11 @@
 // The front matter of an imported note: a block of properties, and further sections for what does not fit into one.
 // Members see those sections as text. Public links withhold all of it.
-import { findBlock } from '@/lib/markdown/frontMatter'
+import { findBlock, fourthDash } from '@/lib/markdown/frontMatter'
 import { isTooLarge, propertiesIn } from '@/lib/properties/read'
 import { isName, setProperty } from '@/lib/properties/set'
 import { isSameValue, textsOf, type Value } from '@/lib/properties/value'
 import { relinkExact } from './exact'
-import { fencedSection } from './formats/sections'
+import { fencedSection, splitSections } from './formats/sections'
 import type { Found } from './found'
 import { type Link, relink } from './links'
 
@@ -35,11 +35,14 @@ export function withProperties(front: string | undefined, added: (readonly [stri
 const lineOf = (name: string, value: Value) =>
   `${isName(name) ? name : JSON.stringify(name)}: ${textsOf(value).join(', ')}`.replace(/\r\n?|\n/g, '\n  ')
 
-/** Reports front matter that is not one block of properties. */
+/** Reports front matter that is not one block of properties, and text that public links take for such. */
 export function withPropertyLosses(found: Found): Found {
   const { properties = '', losses = [] } = found
-  if (findBlock(properties).text === properties && !isTooLarge(properties)) return found
-  return { ...found, losses: [...losses, { why: 'partly', cause: 'frontMatter', isInText: true }] }
+  // Without its title, a text may begin with a divider. What follows must not become properties.
+  const hasSection = !found.isExact && splitSections(found.body).sections.length > 0
+  if (!hasSection && findBlock(properties).text === properties && !isTooLarge(properties)) return found
+  const body = hasSection && findBlock(found.body).text ? fourthDash + found.body : found.body
+  return { ...found, body, losses: [...losses, { why: 'partly', cause: 'frontMatter', isInText: true }] }
 }
 
 /** Like `relink`, for front matter. In the block, a value is a link only as a whole. */
