@@ -16,8 +16,9 @@ var likeKey = regexp.MustCompile(`.:(?:[\s\p{Zs}]|$)|.：|[\pL\pM"'*_]\pN*:(?:[^
 func Withhold(text string) (public string, end int) {
 	var prose strings.Builder
 	end = len(Find(text).Text)
+	lastFence := lastFenceIn(text)
 	for at := end; ; {
-		length, hasKey := leadingSection(text[at:])
+		length, hasKey := leadingSection(text[at:], lastFence-at)
 		if length == 0 && at == end && end > 0 {
 			length, hasKey = attachedSection(text[at:]), true
 		}
@@ -32,22 +33,36 @@ func Withhold(text string) (public string, end int) {
 	}
 }
 
-// leadingSection returns the length of the section with which a text begins, or 0.
-func leadingSection(text string) (length int, hasKey bool) {
+func lastFenceIn(text string) (offset int) {
+	for l := range linesOf(text) {
+		if isFence(l.text) {
+			offset = l.from
+		}
+	}
+	return offset
+}
+
+// leadingSection returns the length of the section with which a text begins, or 0. lastFence saves each open
+// section a search of the whole text.
+func leadingSection(text string, lastFence int) (length int, hasKey bool) {
 	start := contentStart(text)
 	if start == 0 {
 		return 0, false
 	}
+	if start > lastFence { // the closing line is not typed yet, or has a slip
+		if keys := leadingKeys(text[start:]); keys > 0 {
+			return start + keys, true
+		}
+		return 0, false
+	}
 	for l := range linesOf(text[start:]) {
+		length = start + l.to
 		if isFence(l.text) {
-			return start + l.to, hasKey
+			break
 		}
 		hasKey = hasKey || isLikeKey(l.text)
 	}
-	if keys := leadingKeys(text[start:]); keys > 0 { // the closing line is not typed yet, or has a slip
-		return start + keys, true
-	}
-	return 0, false
+	return length, hasKey
 }
 
 // attachedSection returns the length of a section that shares its first fence with the one above, or 0. Unlike
