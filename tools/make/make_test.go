@@ -29,20 +29,36 @@ func TestAFailureInAPipeOrALoopFailsTheTargetWithoutShellFlags(t *testing.T) {
 	}
 }
 
-func TestAFailedStepFailsAndIsNamedInTheTimes(t *testing.T) {
+func TestStagesGoOnAfterAFailureAndEndWithTheCommandsToRepeat(t *testing.T) {
 	t.Parallel()
 	reports := t.TempDir()
-	if out, err := run(t, reports, "", "tools/timed", "sh", "-c", "exit 3"); err == nil {
-		t.Errorf("it passed: %s", out)
-	}
-	out, err := run(t, reports, "", "node", "tools/report.mjs", "times")
-	if err != nil || !strings.Contains(out, "sh -c exit 3 (failed)") {
+	out, err := run(t, reports, "", "env", "MAKE=env", "tools/stages", "false one", "true", `false TWO="a b"`)
+	const want = "2 of 3 stages failed. To repeat:\n    make false one\n    make false TWO=\"a b\"\n"
+	if err == nil || !strings.HasSuffix(out, want) {
 		t.Errorf("%v\n%s", err, out)
+	}
+	out, err = run(t, reports, "", "node", "tools/report.mjs", "times")
+	if err != nil || !strings.Contains(out, "make false one (failed)") {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+func TestEachStageOfMakeCheckIsAJobOnGitHub(t *testing.T) {
+	t.Parallel()
+	stages, err := run(t, "", "probe:\n\t@echo $(STAGES)\n", "make", "--silent", "-f", "Makefile", "-f", "-", "probe")
+	if err != nil {
+		t.Fatalf("%v\n%s", err, stages)
+	}
+	want := "stage: [" + strings.Join(strings.Fields(stages), ", ") + ", e2e-short]"
+	workflow, err := os.ReadFile("../../.github/workflows/ci.yml")
+	if err != nil || !strings.Contains(string(workflow), want) {
+		t.Errorf("the workflow lacks %q: %v", want, err)
 	}
 }
 
 // shortRun is what `go test -short -json` reports for a short test, one with a small form, and a long subtest.
 const shortRun = `{"Action":"pass","Package":"a","Test":"TestShort"}
+{"Action":"attr","Package":"a","Test":"TestShort","Key":"tier","Value":"timed"}
 {"Action":"attr","Package":"a","Test":"TestSampled","Key":"tier","Value":"long"}
 {"Action":"pass","Package":"a","Test":"TestSampled"}
 {"Action":"attr","Package":"b","Test":"TestForms/bucket","Key":"tier","Value":"long"}
@@ -56,7 +72,7 @@ func report(t *testing.T, short, command string) (string, error) {
 	reports := t.TempDir()
 	write(t, filepath.Join(reports, "short.json"), short)
 	write(t, filepath.Join(reports, "web.json"), `{"numPassedTests":5,"testResults":[]}`)
-	return run(t, reports, "", "node", "tools/report.mjs", command)
+	return run(t, reports, "", "node", strings.Fields("tools/report.mjs "+command)...)
 }
 
 func write(t *testing.T, path, text string) {
@@ -69,8 +85,8 @@ func write(t *testing.T, path, text string) {
 func TestTheLongRunHasEveryTestThatTheShortOneSkippedOrSampled(t *testing.T) {
 	t.Parallel()
 	for command, want := range map[string]string{
-		"long-tests":    "^(TestSampled|TestForms)$\n",
-		"long-packages": "a\nb\n",
+		"tests long":    "^(TestSampled|TestForms)$\n",
+		"packages long": "a\nb\n",
 		"count":         "8 passed, 0 failed, 1 skipped\n",
 	} {
 		if out, err := report(t, shortRun, command); err != nil || out != want {
