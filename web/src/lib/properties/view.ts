@@ -42,7 +42,9 @@ const fieldsOf = (value: unknown): Fields => (value && typeof value === 'object'
 const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-const parse = (source: string): Document => parseDocument(source, { schema: 'failsafe', logLevel: 'silent' })
+/** A pretty error would read its whole line again. */
+const parse = (source: string): Document =>
+  parseDocument(source, { schema: 'failsafe', logLevel: 'silent', prettyErrors: false })
 
 function contentOf(source: string): Fields | undefined {
   try {
