@@ -10,10 +10,10 @@ const layers = [
   { name: 'libraries', folders: ['lib', 'ui', 'i18n', 'api'] }, // code that knows nothing of the app's state
 ]
 
-/** The folders of the editor from the top down. Its loose files are above them, except for `words`. */
+/** The folders of the editor from the top down. Its loose files are above them. */
 const editorParts = [
   ...['bars', 'typing', 'find', 'clipboard', 'drawing', 'move', 'menus', 'table', 'format', 'lists'],
-  ...['collaboration', 'history', 'scrolling', 'repair', 'marks', 'words'],
+  ...['collaboration', 'history', 'scrolling', 'repair', 'marks'],
 ]
 
 const src = fileURLToPath(new URL('src', import.meta.url))

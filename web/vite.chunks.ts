@@ -9,8 +9,7 @@ import type { Plugin } from 'vite'
 const chunks: Record<string, string[]> = {
   base: [
     'api/http.ts',
-    'i18n/language.ts',
-    'i18n/reader/en.ts',
+    'i18n/reader.ts',
     'lib/markdown/day.ts',
     'lib/markdown/emphasis.ts',
     'lib/markdown/formulas.ts',
@@ -51,6 +50,21 @@ export const groups = Object.entries(chunks).map(([name, modules]) => ({
   name,
   test: (id: string) => id.includes('vite/preload-helper') || modules.some((module) => id.endsWith(`/${module}`)),
 }))
+
+// The service worker downloads the files in assets for everybody, and those in its folders only when they are used.
+
+export function chunkFileNames({ facadeModuleId }: { facadeModuleId?: string | null }): string {
+  const id = facadeModuleId ?? ''
+  const language = /\/i18n\/locales\/([^/]+)\//.exec(id)?.[1]
+  if (language) return `assets/locales/${language}-[name]-[hash].js`
+  const isOptional = /@codemirror\/(?:lang-|legacy-modes)|drawFormulas|gemoji|\/export\/word\//.test(id)
+  return isOptional ? 'assets/code/[name]-[hash].js' : 'assets/[name]-[hash].js'
+}
+
+export function assetFileNames({ names }: { names: string[] }): string {
+  const isFurtherSubset = names.some((name) => /^inter-(?!latin-wght).*\.woff2$/.test(name))
+  return isFurtherSubset ? 'assets/fonts/[name]-[hash][extname]' : 'assets/[name]-[hash][extname]'
+}
 
 const noHtml = '\0no-html'
 

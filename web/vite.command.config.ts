@@ -9,7 +9,7 @@ export default defineConfig({
   define: { 'import.meta.url': '""', 'process.env.NODE_ENV': '"production"' },
   resolve: {
     alias: [
-      { find: /^@\/i18n$/, replacement: source('command/words.ts') },
+      { find: /^@\/i18n$/, replacement: source('command/i18n.ts') },
       { find: /^js-md5$/, replacement: source('command/md5.ts') },
       { find: /^\.\.?\/base64$/, replacement: source('command/base64.ts') },
       { find: /^\.\/unpack$/, replacement: source('command/unpack.ts') },

@@ -4,7 +4,7 @@ import tailwindcss from '@tailwindcss/vite'
 import vue from '@vitejs/plugin-vue'
 import { VitePWA } from 'vite-plugin-pwa'
 import { defineConfig } from 'vitest/config'
-import { groups, markdownWithoutHtml } from './vite.chunks.ts'
+import { assetFileNames, chunkFileNames, groups, markdownWithoutHtml } from './vite.chunks.ts'
 
 const backend = process.env.BASE_URL ?? 'http://localhost:8080'
 
@@ -25,7 +25,7 @@ export default defineConfig({
       srcDir: 'src/worker',
       filename: 'sw.ts',
       injectRegister: false,
-      injectManifest: { globPatterns: ['assets/*.{js,css,woff2}'], rollupFormat: 'iife' },
+      injectManifest: { globPatterns: ['assets/**/*.{js,css,woff2}'], rollupFormat: 'iife' },
       manifest: false, // a file in public, for the app alone
     }),
   ],
@@ -45,11 +45,8 @@ export default defineConfig({
       input: ['index.html', 'link.html', 'site.html'],
       output: {
         codeSplitting: { groups },
-        // The service worker fetches the files in assets ahead, but not those in folders below it.
-        chunkFileNames: ({ facadeModuleId }) =>
-          /@codemirror\/(?:lang-|legacy-modes)|drawFormulas|gemoji/.test(facadeModuleId ?? '')
-            ? 'assets/code/[name]-[hash].js'
-            : 'assets/[name]-[hash].js',
+        chunkFileNames,
+        assetFileNames,
       },
     },
     // The content security policy allows data: URLs only for images.
@@ -70,9 +67,6 @@ export default defineConfig({
     'import.meta.env.VITE_VERSION': JSON.stringify(readFileSync(source('/../../VERSION'), 'utf8').trim()),
     __VUE_OPTIONS_API__: false,
     __VUE_PROD_DEVTOOLS__: false,
-    __VUE_I18N_LEGACY_API__: false,
-    __VUE_I18N_FULL_INSTALL__: false,
-    __INTLIFY_PROD_DEVTOOLS__: false,
   },
   server: { proxy: { '/api': { target: backend, ws: true, changeOrigin: false }, '/p/': backend, '/s/': backend } },
   test: {

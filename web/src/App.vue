@@ -2,8 +2,8 @@
 import { useQueryClient } from '@tanstack/vue-query'
 import { ConfigProvider } from 'reka-ui'
 import { defineAsyncComponent, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterView } from 'vue-router'
+import { t } from './i18n'
 import { useSession } from './data/session/store'
 import { useSuspension } from './data/session/suspension'
 import { useSettings } from './features/layout/settings'
@@ -23,7 +23,6 @@ const client = useQueryClient()
 useSettings()
 const slow = useDelayed(300)
 const notices = useNotices()
-const { t } = useI18n()
 
 // A chunk that loads late may be missing on the server because the app was updated since this page
 // was opened.

@@ -2,14 +2,15 @@ import './style.css'
 import { QueryClient, VueQueryPlugin } from '@tanstack/vue-query'
 import { createPinia } from 'pinia'
 import { createApp } from 'vue'
-import { base } from './api/base'
 import { ApiError } from './api/problem'
 import App from './App.vue'
 import { createRuntime, runtimeKey } from './data/runtime'
 import { keys } from './data/runtime/keys'
+import { followLanguage } from './features/layout/language'
 import { i18n } from './i18n'
 import { preloadFirstNote } from './pages/note-page/preload'
 import { createAppRouter } from './router'
+import { registerServiceWorker } from './serviceWorker'
 
 // The live socket keeps the data fresh, so age alone is no reason to fetch again.
 const client = new QueryClient({
@@ -46,9 +47,9 @@ app.use(i18n)
 const router = createAppRouter(app)
 preloadFirstNote(router, client)
 app.use(router)
-app.mount('#app')
+void app.runWithContext(followLanguage).then(() => app.mount('#app'))
 
 // Optional: without a service worker, the app only cannot start offline.
 if (import.meta.env.PROD && 'serviceWorker' in navigator) {
-  addEventListener('load', () => void navigator.serviceWorker.register(`${base}/sw.js`).catch(() => undefined))
+  addEventListener('load', () => void registerServiceWorker().catch(() => undefined))
 }

@@ -8,10 +8,9 @@ import { notesApi } from '@/api/notes'
 import { ApiError, problemOf, unreachable } from '@/api/problem'
 import { deletedIn, knownIn } from '@/features/import/known'
 import { countsOf, hasTables, planFor } from '@/features/import/plan'
-import { sentenceOf } from '@/features/import/problem'
+import { sentenceOf } from '@/features/import/sentence'
 import { Import, type Place } from '@/features/import/run'
 import { openSources } from '@/features/import/source'
-import words from '@/i18n/import/en'
 import { explain } from '@/ui/failure'
 import { HostBlob, HostFile } from './blob'
 import { later } from './host'
@@ -74,7 +73,11 @@ async function bring({ files, onlyLook, below, isFlat, hasRowNotes }: Order) {
     ...(isFlat ? { folders: 0 } : {}),
     plainTables: !hasRowNotes && hasTables(plan),
     imported: run.outcome.made,
-    problems: [...plan.problems, ...run.outcome.problems].map((problem) => ({ path: problem.path, why: problem.why, text: sentenceOf(problem, words) })),
+    problems: [...plan.problems, ...run.outcome.problems].map((problem) => ({
+      path: problem.path,
+      why: problem.why,
+      text: sentenceOf(problem),
+    })),
     failure,
   }
 }

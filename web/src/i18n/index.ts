@@ -1,43 +1,45 @@
-import { shallowReactive } from 'vue'
-import { createI18n } from 'vue-i18n'
-import { loadAhead } from '@/ui/loadAhead'
-import en from './en'
-import type { Language } from './language'
+// The texts of the app. Components render again when the language changes.
+import { type Plugin, shallowRef } from 'vue'
+import { addTexts, type KeyOf, lookUp, translate, type Values } from './catalog'
+import { loadTexts } from './language'
+import english from './locales/en/app.json'
+import './reader'
+import type { ReaderKey } from './reader'
 
-export { languages, preferredLanguage, type Language } from './language'
+addTexts('en', english)
 
-/** Those of some pages are added when the pages load. */
-export type Messages = typeof en & typeof import('./pages/en').default
-export type Reasons = typeof import('./reasons/en').default
+export type AppTexts = typeof english
+export type Key = KeyOf<AppTexts> | ReaderKey
 
-const load: Record<Exclude<Language, 'en'>, () => Promise<{ default: typeof en }>> = { de: () => import('./de') }
+/** The tag of the language that is shown. */
+export const locale = shallowRef('en')
 
-const reasons: Record<Language, () => Promise<{ default: Reasons }>> = { en: () => import('./reasons/en'), de: () => import('./reasons/de') }
-/** By language. They load after the first page. */
-const known = shallowReactive(new Map<Language, Reasons>())
+/** A literal key must exist. One with a part that is any string, such as a name from the server, is not checked. */
+type Checked<K extends string> = Record<never, never> extends Record<K, true> ? K : K extends Key ? K : Key
 
-/** Why a request was refused, in the person's language; undefined for codes that tell them nothing. */
-export const reasonOf = (code: string): string | undefined => known.get(i18n.global.locale.value)?.[code as keyof Reasons]
+export const t = <K extends string>(key: Checked<K>, values?: Values): string => translate(locale.value, key, values)
 
-export async function loadReasons(): Promise<void> {
-  const language = i18n.global.locale.value
-  if (!known.has(language)) known.set(language, (await reasons[language]()).default)
+/** Returns the text for a key that is made of data, such as an error code, if there is one. */
+export const findText = (key: string): string | undefined => lookUp(locale.value, key)
+
+let wanted = 'en'
+
+/** Loads a language and shows it. If loading fails, it throws, and the previous language stays. */
+export async function setLanguage(language: string): Promise<void> {
+  wanted = language
+  await Promise.all([loadTexts(language, 'app'), loadTexts(language, 'reader')])
+  if (wanted !== language) return
+  document.documentElement.lang = language
+  locale.value = language
 }
 
-export const i18n = createI18n<[Messages], Language, false>({
-  legacy: false,
-  locale: 'en',
-  fallbackLocale: 'en',
-  messages: { en } as unknown as Record<Language, Messages>,
-})
-const loaded = new Set<Language>(['en'])
+/** Gives templates `$t`. */
+export const i18n: Plugin = (app) => {
+  app.config.globalProperties.$t = t
+}
 
-export async function setLanguage(language: Language): Promise<void> {
-  if (language !== 'en' && !loaded.has(language)) {
-    i18n.global.mergeLocaleMessage(language, (await load[language]()).default)
-    loaded.add(language)
+declare module 'vue' {
+  interface ComponentCustomProperties {
+    $t: typeof t
   }
-  i18n.global.locale.value = language
-  document.documentElement.lang = language
-  loadAhead(loadReasons)
 }

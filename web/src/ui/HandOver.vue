@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Copy } from '@lucide/vue'
 import { nextTick, onMounted, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import AppButton from './AppButton.vue'
 import { copyText } from './clipboard'
 import { useNotices } from './notices'
@@ -9,7 +9,6 @@ import { useNotices } from './notices'
 /** A secret that is shown once: a link that the owner hands over, or an API token. */
 const props = defineProps<{ link: string; label: string; hint: string; ends: string; copyLabel?: string; copied?: string }>()
 const notices = useNotices()
-const { t } = useI18n()
 const field = useTemplateRef('field')
 onMounted(() => void nextTick(() => field.value?.select()))
 

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { locale, t } from '@/i18n'
 import { useMinute } from './minute'
 import { fullDate, relativeDate } from './dates'
 
 const props = defineProps<{ date: string }>()
-const { t, locale } = useI18n()
 const now = useMinute()
 const words = computed(() => relativeDate(props.date, Math.max(now.value, Date.now()), locale.value, t('time.now')))
 </script>

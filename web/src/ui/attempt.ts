@@ -1,5 +1,5 @@
-import { useI18n } from 'vue-i18n'
 import { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
 import { copyText } from './clipboard'
 import { explain } from './failure'
 import { useNotices } from './notices'
@@ -8,7 +8,6 @@ import { traceUrl } from './traces'
 /** Returns a function that runs an action. If the action fails, it says why and returns false. */
 export function useAttempt(): (action: () => Promise<unknown>) => Promise<boolean> {
   const notices = useNotices()
-  const { t } = useI18n({ useScope: 'global' })
   return async (action) => {
     try {
       await action()

@@ -1,9 +1,8 @@
 // @vitest-environment jsdom
 import { readFileSync } from 'node:fs'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { ApiError } from '@/api/problem'
-import { loadReasons } from '@/i18n'
-import reasons from '@/i18n/reasons/en'
+import { reasons } from '@/i18n/locales/en/app.json'
 import { explain } from './failure'
 
 const told = (status: number, code: string, detail = '') => explain(new ApiError(status, code, detail, 't'))
@@ -17,8 +16,6 @@ const elsewhere = `
   .trim().split(/\s+/)
 
 describe('a failure', () => {
-  beforeAll(loadReasons)
-
   it('is told by its reason, and otherwise by what its status means', () => {
     expect(told(403, 'owner-only').text).toBe('Only the owner of the workspace can do that.')
     expect(told(403, 'something-new').text).toBe('You do not have permission to do that.')

@@ -1,5 +1,5 @@
 import { ApiError } from '@/api/problem'
-import { i18n, reasonOf } from '@/i18n'
+import { findText, locale, t } from '@/i18n'
 
 /** Ordinary answers, by status, with the key below `error` of what they mean. */
 const ordinary: Record<number, string> = { 0: 'unreachable', 403: 'forbidden', 404: 'notFound', 408: 'unavailable', 412: 'stale', 413: 'tooLarge', 429: 'tooMany', 502: 'unavailable', 503: 'unavailable', 504: 'unavailable' }
@@ -9,13 +9,12 @@ const ordinary: Record<number, string> = { 0: 'unreachable', 403: 'forbidden', 4
  * want to look at the trace.
  */
 export function explain(error: ApiError): { text: string; fault: boolean } {
-  const { t, locale } = i18n.global
   if (error.tooLargeFor) {
     const { proxy, bytes } = error.tooLargeFor
     const size = new Intl.NumberFormat(locale.value, { style: 'unit', unit: 'megabyte', maximumSignificantDigits: 2 }).format(bytes / 1e6)
     return { text: t('error.tooLargeForProxy', { proxy: proxy && ` (${proxy})`, size }), fault: false }
   }
-  const reason = reasonOf(error.code)
+  const reason = findText(`reasons.${error.code}`)
   if (reason) return { text: reason, fault: false }
   const key = ordinary[error.status]
   if (key) return { text: t(`error.${key}`), fault: false }

@@ -1,9 +1,10 @@
 // Lets the app start without a network, and shows notifications while it is closed. Pages come from the
-// server; the copy of the last one is used when the server does not answer. Files below /assets/ are named
-// by their content, so a kept one is never the wrong one. Pages of public links and sites are never kept.
-import { precache, type PrecacheEntry } from 'workbox-precaching'
+// server; the copy of the last one is used when the server does not answer. Pages of public links and sites
+// are never kept.
+import type { PrecacheEntry } from 'workbox-precaching'
 import { NavigationRoute, registerRoute } from 'workbox-routing'
 import { NetworkFirst } from 'workbox-strategies'
+import { keepAssets } from './assets'
 
 declare const self: ServiceWorkerGlobalScope & { __WB_MANIFEST: PrecacheEntry[] }
 
@@ -26,11 +27,7 @@ const pages = (key: string) =>
     ],
   })
 
-precache(self.__WB_MANIFEST)
-registerRoute(
-  ({ url }) => url.pathname.startsWith(`${base}assets/`),
-  async ({ request }) => (await caches.match(request)) ?? fetch(request),
-)
+keepAssets(self.__WB_MANIFEST)
 registerRoute(({ url }) => url.pathname === `${base}icon.svg`, pages(`${base}icon.svg`))
 registerRoute(new NavigationRoute(pages(base), { denylist: [new RegExp(`^${base}(?:(?:api|p|s)/|robots\\.txt)`)] }))
 

@@ -1,14 +1,13 @@
 import { defineStore } from 'pinia'
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { RouteLocationNormalizedLoaded, RouteLocationRaw } from 'vue-router'
 import type { View } from '@/api/notes'
+import { t } from '@/i18n'
 import { keys, type NoteFilter } from '../runtime/keys'
 import { tagLocation } from './tags'
 
 /** The list beside the open note. Opening a note does not change it. */
 export const useCurrentList = defineStore('currentList', () => {
-  const { t } = useI18n({ useScope: 'global' })
   const filter = ref<NoteFilter>({ view: 'all' })
   const scrolled = new Map<string, number>()
 

@@ -1,13 +1,13 @@
 import { notifyManager, useQueryClient, type Query } from '@tanstack/vue-query'
 import { defineStore } from 'pinia'
 import { computed, nextTick, onScopeDispose, ref, shallowRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { NotificationList } from '@/api/gen/note'
 import { base } from '@/api/base'
 import { LiveClient, type LiveState } from '@/api/live/client'
 import type { LiveEvent, PersonSelection, Selection } from '@/api/live/events'
 import { watchFaults } from '@/api/live/faults'
 import { socketOpener } from '@/api/live/opening'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import { useEditing } from '../saving/store'
 import { useNoteCache } from '../cache/cache'
@@ -58,7 +58,6 @@ export const useLive = defineStore('live', () => {
   const notices = useNotices()
   const seen = useSeen()
   const names = useNames()
-  const { t } = useI18n({ useScope: 'global' })
   const state = ref<LiveState>('off')
   /** A connection of this page has failed or ended. */
   const wasInterrupted = ref(false)
@@ -156,7 +155,7 @@ export const useLive = defineStore('live', () => {
     if (kind === 'shared') notices.show(t('share.sharedWithYou', words))
     else if (kind === 'unshared') notices.show(t('share.unsharedYou', words))
     else if (kind === 'asked') notices.show(t('share.asksFor', words))
-    else notices.show(t(`share.roleChanged.${role}`, words))
+    else if (role) notices.show(t(`share.roleChanged.${role}`, words))
   }
 
   watch(() => session.user?.id, (id) => (id ? socket.start(keeper.liveStart) : socket.stop()), { immediate: true })

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { reactive } from 'vue'
 import type { User } from '@/api/gen/user'
-import { i18n } from '@/i18n'
+import { t } from '@/i18n'
 import { useRuntime } from '../runtime'
 
 /** How many names one request asks for. */
@@ -30,7 +30,6 @@ export const usePeople = defineStore('people', () => {
   /** The name to show, with a mark if the person is deactivated. It asks the server about that once. */
   function label({ id, name = '' }: { id: string; name?: string }): string {
     if (id && !asked.has(id)) void ask(id)
-    const { t } = i18n.global
     const plain = known(id) || name || t('common.someone')
     return deactivated.has(id) ? t('common.deactivated', { name: plain }) : plain
   }

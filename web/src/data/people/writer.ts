@@ -1,4 +1,4 @@
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import { assistantMark } from '@/lib/merging/author'
 import { usePeople } from './store'
 
@@ -14,7 +14,6 @@ export const writerOf = (by: string): Writer => ({ id: by.replace(assistantMark,
 /** Returns a function that names who wrote something: a person, or their assistant. */
 export function useWriterName() {
   const people = usePeople()
-  const { t } = useI18n()
   return ({ id, name, assistant }: Writer): string => {
     const person = people.label({ id, name })
     return assistant ? t('common.assistant', { name: person }) : person

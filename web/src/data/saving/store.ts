@@ -7,7 +7,7 @@ import type { LiveData } from '@/api/gen/live/events'
 import type { MergedNote, Note } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import { randomHex } from '@/api/random'
-import { i18n } from '@/i18n'
+import { t } from '@/i18n'
 import { loadAhead } from '@/ui/loadAhead'
 import { loadOnce } from '@/ui/loadOnce'
 import { useNotices } from '@/ui/notices'
@@ -97,9 +97,8 @@ export const useEditing = defineStore('editing', () => {
 
   /** The note's page shows the conflicts. If it is not open, a message leads there. */
   function conflicted({ note: { id, title }, conflicts: all, other }: MergedNote): void {
-    const { t } = i18n.global
     const threads = [...new Set([...(conflicts.get(id)?.threads ?? []), ...all.map(({ threadId }) => threadId)])]
-    const text = t(other?.name ? 'conflict.met' : 'conflict.metOthers', { n: threads.length, name: other?.name }, threads.length)
+    const text = t(other?.name ? 'conflict.met' : 'conflict.metOthers', { count: threads.length, name: other?.name })
     conflicts.set(id, { threads, text })
     refresh.stale(keys.threads(id))
     if (findAll(id).some(({ key }) => watched.get(key))) return

@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/vue-query'
 import { defineStore } from 'pinia'
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
 import { ours } from '@/api/base'
 import type { Credentials, PasswordReset, Registration, Session, User } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
@@ -34,6 +34,7 @@ export const useSession = defineStore('session', () => {
   const recoveryCodes = ref<string[]>()
   const tabs = new BroadcastChannel(ours('nw-session'))
 
+  watch(user, (person) => person && localStorage.setItem(userKey, JSON.stringify(person)), { flush: 'sync' })
   keeper.subscribe({ renewed: () => undefined, ended: () => end('ended') })
   tabs.onmessage = ({ data }: MessageEvent<'out' | string>) => {
     if (data === 'out') end('signed-out')
@@ -97,7 +98,6 @@ export const useSession = defineStore('session', () => {
 
   function enter(person: User, tell = false): void {
     localStorage.setItem(signedInKey, '1')
-    localStorage.setItem(userKey, JSON.stringify(person))
     user.value = person
     lastUserId.value = person.id
     reason.value = 'none'

@@ -1,4 +1,4 @@
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import { useSession } from '@/data/session/store'
 
@@ -19,7 +19,6 @@ const closeEvents = ['beforeunload', 'pagehide']
 function useProgress() {
   const session = useSession()
   const notices = useNotices()
-  const { t } = useI18n({ useScope: 'global' })
   return { key: () => `nw-bulk-${session.user?.id}`, report: ({ what, done, of }: Progress) => notices.fail(t('list.stopped', { what, done, of })) }
 }
 

@@ -1,5 +1,5 @@
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import { useEditing } from '@/data/saving/store'
 
@@ -8,7 +8,6 @@ export function useNewNote() {
   const editing = useEditing()
   const router = useRouter()
   const notices = useNotices()
-  const { t } = useI18n({ useScope: 'global' })
   return async () => {
     try {
       const { key } = await editing.compose()

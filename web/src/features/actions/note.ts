@@ -1,8 +1,8 @@
 import { useQueryClient } from '@tanstack/vue-query'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { Note, NoteItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { copyText } from '@/ui/clipboard'
 import { useNotices } from '@/ui/notices'
@@ -25,7 +25,6 @@ export function useNoteActions() {
   const router = useRouter()
   const attempt = useAttempt()
   const bulk = useBulk()
-  const { t } = useI18n({ useScope: 'global' })
 
   async function pin(note: Note, pinned: boolean): Promise<void> {
     if (await attempt(() => notes.pin(note.id, pinned))) cache.mark(note.id, { pinned })
@@ -95,8 +94,8 @@ export function useNoteActions() {
   const download = (note: Note, content: { title: string; body: string }) =>
     attempt(async () => (await import('../export/download')).downloadNote(send, note, content))
   const downloadHtml = (content: Chapter) =>
-    attempt(async () => (await import('../export/html')).downloadHtml(content, t))
-  const print = (content: Chapter) => attempt(async () => (await import('../reader/print')).printNote(content, t))
+    attempt(async () => (await import('../export/html')).downloadHtml(content))
+  const print = (content: Chapter) => attempt(async () => (await import('../reader/print')).printNote(content))
 
   /** A large tree takes a while, so a message stays until it is done. */
   const withTree = (note: Note, content: { title: string; body: string }, use: typeof print) =>

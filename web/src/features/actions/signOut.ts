@@ -1,4 +1,4 @@
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import { useEditing } from '@/data/saving/store'
 import { useSession } from '@/data/session/store'
@@ -10,7 +10,6 @@ export function useSignOut() {
   const editing = useEditing()
   const notices = useNotices()
   const shell = useShell()
-  const { t } = useI18n({ useScope: 'global' })
   return async () => {
     await editing.flushAll()
     if (editing.unsent.length) {

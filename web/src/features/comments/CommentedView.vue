@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ChangeSet } from '@codemirror/state'
 import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { EditSession } from '@/data/saving/session'
+import { t } from '@/i18n'
 import { followAnchors, linkHeadings } from '@/lib/markdown/anchors'
 import { reveal } from '@/lib/markdown/furnish'
 import { tickOf } from '@/lib/markdown/tasks'
@@ -22,7 +22,6 @@ import { insertedElement, isPending, type Suggested, useSuggested } from './sugg
 
 /** A note for reading. Words with comments are highlighted, and selected ones can get some. */
 const props = defineProps<{ session: EditSession; source: string; label: string; noteId?: string; canComment: boolean; canEdit: boolean }>()
-const { t } = useI18n()
 const comments = useComments()
 const threads = useThreads(() => props.noteId).data
 const anchors = useAnchors(props.session, () => threads.value)

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { MessageSquare } from '@lucide/vue'
 import { computed, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
 import { useSession } from '@/data/session/store'
@@ -15,7 +15,6 @@ const modes = useModes()
 const threads = useThreads(() => props.note.id)
 const notices = useNotices()
 const session = useSession()
-const { t } = useI18n()
 
 /** Screen readers hear of new comments by others. */
 watch(threads.data, (now, before) => {

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Check, RotateCcw } from '@lucide/vue'
 import { computed, nextTick, onMounted, ref, useId, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note, Thread } from '@/api/gen/note'
 import { randomUUID } from '@/api/random'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { isFocusLost } from '@/ui/focus'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -20,7 +20,6 @@ import { isPending } from './suggestions'
 
 /** `gone` means of a suggestion that it is outdated. */
 const props = defineProps<{ note: Note; session: EditSession; thread: Thread; gone: boolean }>()
-const { t } = useI18n()
 const comments = useComments()
 const account = useSession()
 const actions = useThreadActions(() => props.note.id)

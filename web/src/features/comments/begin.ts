@@ -1,4 +1,4 @@
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '@/data/saving/session'
 import type { Words } from '@/lib/merging/words'
@@ -11,7 +11,6 @@ import { useComments } from './store'
 export function useNewThread(session: () => EditSession) {
   const comments = useComments()
   const notices = useNotices()
-  const { t } = useI18n()
   return async (selected: () => Words | undefined, suggests = false): Promise<void> => {
     await session().flush()
     const { id, version, isTextSaved, doc } = session()

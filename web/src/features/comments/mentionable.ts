@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/vue-query'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
 import { keys } from '@/data/runtime/keys'
@@ -19,7 +19,6 @@ export function useMentionable(noteId: () => string | undefined) {
   const notices = useNotices()
   const nameOfGroup = useGroupName()
   const attempt = useAttempt()
-  const { t } = useI18n()
   const noteOf = (id: string) => client.getQueryData<Note>(keys.note(id))
 
   async function find(begin: string): Promise<Mentionable[]> {

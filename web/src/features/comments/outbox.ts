@@ -1,7 +1,7 @@
 import { watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Thread } from '@/api/gen/note'
 import type { NotesApi } from '@/api/notes'
+import { t } from '@/i18n'
 import { apiErrorOf } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import { useLive } from '@/data/live/store'
@@ -21,7 +21,6 @@ export function useCommentOutbox(): void {
   const live = useLive()
   const comments = useComments()
   const notices = useNotices()
-  const { t } = useI18n()
 
   async function send() {
     for (const { note, thread, draft } of comments.waiting()) {

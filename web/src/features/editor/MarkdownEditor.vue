@@ -1,10 +1,8 @@
 <script setup lang="ts">
-import { type ChangeSet, EditorState } from '@codemirror/state'
+import type { ChangeSet } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { getCurrentInstance, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
-import type { Language } from '@/i18n'
-import { editorWords } from '@/i18n/editor'
+import { t } from '@/i18n'
 import { cspNonce } from '@/ui/nonce'
 import { useNotices } from '@/ui/notices'
 import type { Words } from '@/lib/merging/words'
@@ -53,10 +51,10 @@ import { showHeading, usePage } from './page'
 import { showPassage } from './scrolling/passage'
 import { drawAt, focusOnScreen, heightOf, positionAt } from './scrolling/viewport'
 import { tableBorders } from './table/borders'
-import { readerWords, showing, words } from './words'
+import { showing } from './drawing/showing'
+import { phrases } from './phrases'
 
 const props = defineProps<{ session: EditSession; noteId?: string }>()
-const { t, locale } = useI18n()
 const settings = useSettings()
 const account = useSession()
 const nameOf = useWriterName()
@@ -66,7 +64,6 @@ const { notes } = useRuntime()
 const { editors } = usePlaces().saved
 const host = useTemplateRef('host')
 const attach = useTemplateRef('attach')
-const own = editorWords[locale.value as Language]
 let view: EditorView | undefined
 let close = () => {}
 
@@ -145,7 +142,7 @@ onMounted(() => {
     resumed: snapshot ? resume(snapshot, hidden.text) : undefined,
     label: t('note.body'),
     describedBy: 'editor-hint',
-    placeholder: own.placeholder,
+    placeholder: t('editor.placeholder'),
     nonce: cspNonce(),
     markdown: settings.saved.markdown,
     more: [
@@ -153,13 +150,11 @@ onMounted(() => {
       attachments.extension,
       asOnThePage,
       views,
-      onUndoStop.of((direction) => notices.showOnce(own.stopped[direction])),
-      words.of(own),
-      readerWords.of(t),
-      EditorState.phrases.of(own.phrases),
+      onUndoStop.of((direction) => notices.showOnce(t(`editor.stopped.${direction}`))),
+      phrases(),
       bars.extension,
       handle.extension,
-      onBusy.of((name) => notices.show(own.move.busy.replace('{name}', () => name))),
+      onBusy.of((name) => notices.show(t('editor.move.busy', { name }))),
       tableBorders,
       pasteNoteAddress(titleAt),
       comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }),
@@ -170,7 +165,7 @@ onMounted(() => {
         outside: t('comments.noAccess'),
         notes: notesWith,
         create: (id, title) => void creating.linked({ id, title, parentId: props.noteId }),
-        blocks: blockCompletion({ words: own, language: locale.value, chooseFiles: () => attach.value?.open() }),
+        blocks: blockCompletion(() => attach.value?.open()),
       }),
     ],
     typed: (change) => shared.typed(change),
@@ -234,12 +229,12 @@ defineExpose({
 
 <template>
   <div ref="host" class="editor" />
-  <EditorBars :bars="bars" :words="own" :plain="settings.saved.markdown" />
-  <BlockHandle v-if="!settings.saved.markdown" :handle="handle" :words="own" />
+  <EditorBars :bars="bars" :plain="settings.saved.markdown" />
+  <BlockHandle v-if="!settings.saved.markdown" :handle="handle" />
   <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <DueDialog v-if="due.day" v-model:open="due.open" :day="due.day" @chosen="chooseDue" @closed="returnFocus" />
-  <p id="editor-hint" hidden>{{ own.pastEnd }}</p>
+  <p id="editor-hint" hidden>{{ $t('editor.pastEnd') }}</p>
 </template>
 
 <style scoped>

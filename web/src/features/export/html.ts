@@ -1,6 +1,5 @@
 import colours from '@/colours.css?inline'
 import { fileNameOf, saveFile } from '@/ui/file'
-import type { Words } from '@/lib/markdown/furnish'
 import prose from '@/lib/markdown/prose.css?inline'
 import { type Chapter, sectionsOf } from '../reader/document'
 import chapters from '../reader/document.css?inline'
@@ -11,9 +10,9 @@ import page from './page.css?inline'
 const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'"
 
 /** Saves a note, with the notes below it if it has any, as one file that any browser shows and that needs nothing else. */
-export async function downloadHtml(top: Chapter, t: Words): Promise<void> {
+export async function downloadHtml(top: Chapter): Promise<void> {
   const { title } = top
-  const sections = await sectionsOf(top, t)
+  const sections = await sectionsOf(top)
   const rules = colours + page + prose + chapters + print
   const head = [
     '<meta charset="utf-8">',

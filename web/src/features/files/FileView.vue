@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { Paperclip } from '@lucide/vue'
 import { onBeforeUnmount, ref } from 'vue'
-import { useFileWords } from '@/i18n/files'
 import { apiErrorOf } from '@/ui/failure'
 import { saveFile } from '@/ui/file'
 import { playerFor } from './player'
@@ -11,7 +10,6 @@ import { useFiles } from './store'
 /** A file in a text. Sound, films and PDF open below the name, unless it `isCompact`; all others are saved. */
 const props = defineProps<{ id: string; name: string; size: string; isCompact?: boolean }>()
 const files = useFiles()
-const words = useFileWords()
 const address = ref('')
 const kind = ref<'audio' | 'video' | 'pdf'>()
 const state = ref<'loading' | 'absent' | 'away'>()
@@ -51,7 +49,7 @@ onBeforeUnmount(close)
     <button type="button" class="name" :aria-expanded="address ? true : undefined" @click="open">
       <Paperclip class="icon" aria-hidden="true" />{{ name }}
     </button>
-    <span class="note">{{ state === 'loading' ? words.loading : state ? words[state](name) : size }}</span>
+    <span class="note">{{ state ? $t(`files.${state}`, { name }) : size }}</span>
     <SendingState :id="id" />
     <template v-if="address">
       <iframe v-if="kind === 'pdf'" :src="address" :title="name" />

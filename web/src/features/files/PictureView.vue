@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { Maximize2 } from '@lucide/vue'
 import { onBeforeUnmount, ref, shallowRef } from 'vue'
-import { useFileWords } from '@/i18n/files'
 import { apiErrorOf } from '@/ui/failure'
 import { saveFile } from '@/ui/file'
 import { pictureAddressOf } from './address'
@@ -12,7 +11,6 @@ import { useFiles } from './store'
 /** A picture from a note. Its size is known before it has loaded, so that the text does not move. */
 const props = defineProps<{ id: string; name: string; width?: number; height?: number }>()
 const files = useFiles()
-const words = useFileWords()
 const address = ref('')
 const failure = ref<'absent' | 'away' | 'unknown'>()
 const content = shallowRef<Blob>()
@@ -47,15 +45,39 @@ function clicked({ target }: MouseEvent) {
 
 <template>
   <span class="picture">
-    <button v-if="failure === 'unknown'" type="button" class="touch hint" @click="saveFile(content!, name)">{{ words.unknown(name) }}</button>
-    <button v-else-if="failure" type="button" class="touch hint" @click="load">{{ words[failure](name) }}</button>
+    <button v-if="failure === 'unknown'" type="button" class="touch hint" @click="saveFile(content!, name)">
+      {{ $t('files.unknown', { name }) }}
+    </button>
+    <button v-else-if="failure" type="button" class="touch hint" @click="load">
+      {{ $t(`files.${failure}`, { name }) }}
+    </button>
     <span v-else class="frame">
-      <img :src="address || undefined" :alt="name" :width="width" :height="height" @error="failure = 'unknown'" @click="clicked" />
-      <button v-if="address" type="button" class="enlarge touch-square" :aria-label="words.enlarge(name)" :title="words.enlarge(name)" @click.stop.prevent="enlarged = true">
+      <img
+        :src="address || undefined"
+        :alt="name"
+        :width="width"
+        :height="height"
+        @error="failure = 'unknown'"
+        @click="clicked"
+      />
+      <button
+        v-if="address"
+        type="button"
+        class="enlarge touch-square"
+        :aria-label="$t(name ? 'files.enlarge' : 'files.enlargeUnnamed', { name })"
+        :title="$t(name ? 'files.enlarge' : 'files.enlargeUnnamed', { name })"
+        @click.stop.prevent="enlarged = true"
+      >
         <Maximize2 aria-hidden="true" />
       </button>
     </span>
-    <PicturePreview v-if="enlarged !== undefined" v-model:open="enlarged" :name="name" :address="address" :content="content!" />
+    <PicturePreview
+      v-if="enlarged !== undefined"
+      v-model:open="enlarged"
+      :name="name"
+      :address="address"
+      :content="content!"
+    />
     <SendingState :id="id" />
   </span>
 </template>

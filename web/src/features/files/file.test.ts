@@ -1,8 +1,6 @@
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { sizeOfPicture } from './picture'
 import { sizeInWords } from './size'
-
-vi.mock('@/i18n', () => ({ i18n: { global: { locale: { value: 'en' } } } }))
 
 it.each([[0, '0 bytes'], [8, '8 bytes'], [999, '999 bytes'], [1_200, '1.2 kB'], [24e6, '24 MB']])('says %i bytes as %s', (bytes, words) => {
   expect(sizeInWords(bytes)).toBe(words)

@@ -1,4 +1,4 @@
-import { i18n } from '@/i18n'
+import { locale } from '@/i18n'
 
 const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte'] as const
 
@@ -6,7 +6,7 @@ const units = ['byte', 'kilobyte', 'megabyte', 'gigabyte'] as const
 export function sizeInWords(bytes: number): string {
   const power = Math.min(Math.floor(Math.log10(bytes || 1) / 3), units.length - 1)
   const value = bytes / 1000 ** power
-  return new Intl.NumberFormat(i18n.global.locale.value, {
+  return new Intl.NumberFormat(locale.value, {
     style: 'unit',
     unit: units[power],
     unitDisplay: power ? 'short' : 'long',

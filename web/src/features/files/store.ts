@@ -3,7 +3,7 @@ import { defineStore } from 'pinia'
 import { reactive } from 'vue'
 import { ours } from '@/api/base'
 import { randomUUID } from '@/api/random'
-import { reasonOf } from '@/i18n'
+import { findText } from '@/i18n'
 import { apiErrorOf } from '@/ui/failure'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
@@ -89,7 +89,8 @@ export const useFiles = defineStore('files', () => {
     } catch (err) {
       const failure = apiErrorOf(err)
       if (failure.temporary) throw failure
-      progress.set(id, { sent: 0, size: content.size, refused: reasonOf(failure.code) ?? failure.detail })
+      const refused = findText(`reasons.${failure.code}`) ?? failure.detail
+      progress.set(id, { sent: 0, size: content.size, refused })
       return
     }
     hold(id, Promise.resolve(content))

@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { ArrowLeft } from '@lucide/vue'
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, type Ref, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note, RevisionItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
@@ -30,7 +29,6 @@ const client = useQueryClient()
 const cache = useNoteCache()
 const nameOf = useWriterName()
 const notices = useNotices()
-const { t, locale } = useI18n()
 const chosen = ref<number>()
 /** The version with which the chosen one is compared. */
 const other = ref<number>()

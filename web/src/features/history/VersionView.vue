@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, onMounted, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Revision } from '@/api/gen/note'
+import { t } from '@/i18n'
 import { reveal } from '@/lib/markdown/furnish'
 import { withPropertyList } from '@/lib/properties/read'
 import { differenceIn } from '../reader/compare'
@@ -9,7 +9,6 @@ import MarkdownView from '../reader/MarkdownView.vue'
 
 /** A version of a note, with its differences from an earlier one. It opens at the first of them. */
 const props = defineProps<{ later: Revision; earlier?: Revision; label: string }>()
-const { t } = useI18n()
 const root = useTemplateRef('root')
 const tagsOf = ({ tags }: Revision) => t('history.tags', { tags: tags.join(', ') })
 const hasOtherTags = computed(() => props.earlier && tagsOf(props.earlier) !== tagsOf(props.later))

@@ -1,8 +1,8 @@
-import type words from '@/i18n/import/en'
+import type { AppTexts } from '@/i18n'
 
 /** Programs read these reasons, so there are no new ones. A `Cause` says more to people. */
-export type Why = keyof typeof words.why
-export type Cause = keyof typeof words.cause
+export type Why = keyof AppTexts['import']['why']
+export type Cause = keyof AppTexts['import']['cause']
 
 /** Something that was not imported as it is, and why. */
 export interface Problem {
@@ -24,9 +24,6 @@ export class LeftOut extends Error {
 }
 
 export const whyOf = (err: unknown): Why => (err instanceof LeftOut ? err.why : 'unreadable')
-
-export const sentenceOf = ({ why, cause, detail }: Problem, texts: typeof words): string =>
-  cause ? texts.cause[cause].replace('{}', () => detail ?? '') : (detail ?? texts.why[why])
 
 /** The first few of a list, for the report. */
 export function someOf(all: Iterable<string>): string {

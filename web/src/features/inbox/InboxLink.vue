@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Bell } from '@lucide/vue'
 import { watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import { useNotifications } from './queries'
 
@@ -10,7 +10,6 @@ import { useNotifications } from './queries'
 defineProps<{ compact?: boolean }>()
 const { unread } = useNotifications()
 const notices = useNotices()
-const { t } = useI18n()
 /** Up to where the server counts. */
 const most = 100
 

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { Menu } from '@lucide/vue'
 import { useTemplateRef, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
 import { usePagePlace } from '../place/page'
 import { useShell } from './panels'
 
 const props = defineProps<{ title: string }>()
 const shell = useShell()
-const { t } = useI18n()
 usePagePlace(useTemplateRef<HTMLElement>('pane'))
 watchEffect(() => (document.title = `${props.title} · ${t('app.name')}`))
 </script>

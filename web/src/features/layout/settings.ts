@@ -1,13 +1,15 @@
 import { defineStore } from 'pinia'
 import { ref, watch } from 'vue'
-import { languages, preferredLanguage, setLanguage, type Language } from '@/i18n'
 
 export type Theme = 'system' | 'light' | 'dark'
 export const themes: Theme[] = ['system', 'light', 'dark']
 
 interface Saved {
   theme: Theme
-  language: Language
+  /** Versions up to 0.6.0 kept the language on the device. It counts until the person chooses again. */
+  language?: string
+  /** The choice of the last person here, for the time before they are signed in. */
+  accountLanguage?: string
   singleKeys: boolean
   /** The editor shows the text as it is stored. */
   markdown: boolean
@@ -21,12 +23,18 @@ const key = 'nw-settings'
 export const railLimits = { min: 200, max: 400 }
 
 function read(): Saved {
-  const defaults: Saved = { theme: 'system', language: preferredLanguage(), singleKeys: true, markdown: false, railOpen: true, listBeside: true, railWidth: 260 }
+  const defaults: Saved = {
+    theme: 'system',
+    singleKeys: true,
+    markdown: false,
+    railOpen: true,
+    listBeside: true,
+    railWidth: 260,
+  }
   try {
     const saved = JSON.parse(localStorage.getItem(key) ?? '{}') as Partial<Saved>
     const merged = { ...defaults, ...saved }
     if (!themes.includes(merged.theme)) merged.theme = defaults.theme
-    if (!(merged.language in languages)) merged.language = defaults.language
     merged.railWidth = Math.min(railLimits.max, Math.max(railLimits.min, Number(merged.railWidth) || defaults.railWidth))
     return merged
   } catch {
@@ -47,7 +55,6 @@ export const useSettings = defineStore('settings', () => {
     },
     { immediate: true },
   )
-  watch(() => saved.value.language, (language) => void setLanguage(language), { immediate: true })
 
   function toggleTheme(): void {
     const dark =

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, useId, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { PropertyOffer } from '@/api/gen/note'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { isName } from '@/lib/properties/set'
 import { isFlag, isSameName, type Value } from '@/lib/properties/value'
@@ -9,7 +9,6 @@ import { isFlag, isSameName, type Value } from '@/lib/properties/value'
 /** Asks for the name and the kind of a property. `taken` are the note's own names. */
 const props = defineProps<{ offers: PropertyOffer[]; taken: string[] }>()
 const emit = defineEmits<{ add: [name: string, value: Value]; close: [] }>()
-const { t } = useI18n()
 const field = useTemplateRef('field')
 const problemId = useId()
 

@@ -2,7 +2,7 @@
 import { X } from '@lucide/vue'
 import { ChangeSet } from '@codemirror/state'
 import { computed, nextTick, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
 import { changes } from '@/lib/merging/diff'
@@ -25,7 +25,6 @@ const props = defineProps<{
   readonly: boolean
 }>()
 const adding = defineModel<boolean>('adding', { required: true })
-const { t } = useI18n()
 const store = useProperties()
 const notices = useNotices()
 const editing = ref<string>()

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/properties'
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui'
 import { computed } from 'vue'
 import type { PropertyOffer } from '@/api/gen/note'

@@ -1,9 +1,8 @@
-import '@/i18n/properties'
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
 import { ApiError } from '@/api/problem'
 import { propertiesApi } from '@/api/properties'
-import { i18n } from '@/i18n'
+import { t } from '@/i18n'
 import { explain } from '@/ui/failure'
 import { useNotices } from '@/ui/notices'
 import { labelOf, textsOf, type Value, valueIn } from '@/lib/properties/value'
@@ -35,7 +34,6 @@ export const useProperties = defineStore('properties', () => {
   const refresh = useRefresh()
   const editing = useEditing()
   const notices = useNotices()
-  const { t } = i18n.global
   const recent = shallowRef<Recent[]>([])
   /** A change may name the value of the one before it. */
   let queue: Promise<unknown> = Promise.resolve()

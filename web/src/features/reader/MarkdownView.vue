@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { getCurrentInstance, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { diff } from '@/lib/merging/diff'
 import { furnish, reveal } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
@@ -13,7 +12,6 @@ import { forgetNames, showNames } from './names'
 /** With `earlier`, it shows what was added and deleted since that text. With `owner`, it shows tables and boards. */
 const props = defineProps<{ source: string; label: string; canTick?: boolean; earlier?: string; owner?(): ViewOwner }>()
 const emit = defineEmits<{ rendered: []; tick: [index: number] }>()
-const { t } = useI18n()
 const host = useTemplateRef('host')
 const app = getCurrentInstance()!.appContext
 
@@ -39,11 +37,11 @@ function render() {
   for (const { aFrom, aTo, bFrom, bTo } of diff(shown, sources).reverse()) {
     const fresh = document.createDocumentFragment()
     fresh.append(...blocks.slice(bFrom, bTo))
-    furnish(fresh, t, wanted, tick)
+    furnish(fresh, wanted, tick)
     mountFiles(fresh, app)
     void showNames(fresh)
     if (props.owner) showViews(fresh, props.owner, app)
-    void drawLate(fresh, t).then((changed) => changed && host.value && emit('rendered'))
+    void drawLate(fresh).then((changed) => changed && host.value && emit('rendered'))
     if (shown.length) flash([...fresh.children])
     const replaced = [...page.children].slice(aFrom, aTo)
     keepFolds(replaced, [...fresh.children])

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { furnish } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
 import { renderWords } from '@/lib/markdown/render'
@@ -8,7 +7,6 @@ import { forgetNames, showNames } from './names'
 
 /** One line of Markdown as it looks in a note, with today's names. It may be inside a link, so it has none. */
 const props = defineProps<{ source: string }>()
-const { t } = useI18n()
 const host = useTemplateRef('host')
 
 function asWords(link: Element): HTMLElement {
@@ -23,11 +21,11 @@ watch([host, () => props.source], ([line, source], _, onCleanup) => {
   if (!line) return
   const content = renderWords(source)
   for (const picture of content.querySelectorAll<HTMLElement>('[data-image]')) picture.replaceWith(picture.dataset.alt!)
-  furnish(content, t, new Set())
+  furnish(content, new Set())
   for (const link of content.querySelectorAll('a')) link.replaceWith(asWords(link))
   line.replaceChildren(content)
   void showNames(line)
-  void drawLate(line, t)
+  void drawLate(line)
   onCleanup(() => forgetNames(line))
 }, { flush: 'post' })
 </script>

@@ -1,6 +1,6 @@
 // A note, or a tree of notes, as one document for paper and for files.
+import { t } from '@/i18n'
 import { nameIn } from '@/lib/markdown/anchors'
-import type { Words } from '@/lib/markdown/furnish'
 import { namesOf, outlineOf } from '@/lib/markdown/headings'
 import { namedAt } from '@/lib/markdown/named'
 import { stillOf } from './still'
@@ -30,15 +30,15 @@ function placed(chapter: Chapter, number = ''): Placed[] {
  * Returns a section for each note. With several, the first one has a table of contents, and links among
  * them lead to places in the document. `wanted` has the remote images to show.
  */
-export async function sectionsOf(top: Chapter, t: Words, wanted?: Set<string>): Promise<HTMLElement[]> {
+export async function sectionsOf(top: Chapter, wanted?: Set<string>): Promise<HTMLElement[]> {
   const all = placed(top)
   const sections: HTMLElement[] = []
   for (const chapter of all) {
-    const text = await stillOf(chapter, t, wanted)
+    const text = await stillOf(chapter, wanted)
     namePlaces(text, chapter)
     const section = Object.assign(document.createElement('section'), { id: chapter.place, className: /^\d+$/.test(chapter.number) ? 'chapter chapter-main' : 'chapter' })
-    if (chapter.title || all.length > 1) section.append(titled('h1', chapter, t))
-    if (!chapter.number && all.length > 1) section.append(contentsOf(all.slice(1), t))
+    if (chapter.title || all.length > 1) section.append(titled('h1', chapter))
+    if (!chapter.number && all.length > 1) section.append(contentsOf(all.slice(1)))
     if (text.hasChildNodes()) section.append(text)
     sections.push(section)
   }
@@ -48,7 +48,7 @@ export async function sectionsOf(top: Chapter, t: Words, wanted?: Set<string>): 
   return sections
 }
 
-function titled<Tag extends 'h1' | 'a'>(tag: Tag, { number, title }: Placed, t: Words): HTMLElementTagNameMap[Tag] {
+function titled<Tag extends 'h1' | 'a'>(tag: Tag, { number, title }: Placed): HTMLElementTagNameMap[Tag] {
   const element = document.createElement(tag)
   element.dir = 'auto'
   if (number) element.append(Object.assign(document.createElement('span'), { className: 'chapter-number', textContent: number }), ' ')
@@ -56,7 +56,7 @@ function titled<Tag extends 'h1' | 'a'>(tag: Tag, { number, title }: Placed, t: 
   return element
 }
 
-function contentsOf(chapters: Placed[], t: Words): HTMLElement {
+function contentsOf(chapters: Placed[]): HTMLElement {
   const contents = Object.assign(document.createElement('nav'), { className: 'chapters' })
   const lists = [document.createElement('ol')]
   contents.setAttribute('aria-label', t('reader.contents'))
@@ -64,7 +64,7 @@ function contentsOf(chapters: Placed[], t: Words): HTMLElement {
   for (const chapter of chapters) {
     lists.length = chapter.number.split('.').length
     const item = lists.at(-1)!.appendChild(document.createElement('li'))
-    item.append(Object.assign(titled('a', chapter, t), { href: `#${chapter.place}` }))
+    item.append(Object.assign(titled('a', chapter), { href: `#${chapter.place}` }))
     if (chapter.below?.length) lists.push(item.appendChild(document.createElement('ol')))
   }
   return contents

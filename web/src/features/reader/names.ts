@@ -1,6 +1,6 @@
 import { watchEffect } from 'vue'
-import { i18n } from '@/i18n'
 import { type Name, useNames } from '@/data/cache/names'
+import { t } from '@/i18n'
 import { noteAt } from '@/lib/markdown/named'
 
 const stops = new WeakMap<Element, () => void>()
@@ -27,7 +27,7 @@ export function forgetNames(content: ParentNode): void {
 
 function show(link: HTMLElement, written: string, name: Name | null | undefined): void {
   const isMention = link.classList.contains('mention')
-  if (name === null || name?.left) link.dataset.dead = i18n.global.t(isMention ? 'reader.nobody' : 'reader.noNote')
+  if (name === null || name?.left) link.dataset.dead = t(isMention ? 'reader.nobody' : 'reader.noNote')
   else delete link.dataset.dead
   // Other words are the writer's choice.
   const isName = isMention ? written.startsWith('@') : !written || noteAt(written) || name?.earlier?.includes(written)

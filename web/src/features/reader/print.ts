@@ -1,10 +1,8 @@
 import { onBeforeUnmount, onMounted } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { loadAhead } from '@/ui/loadAhead'
 import { hasCommand } from '@/ui/platform'
 import { drawAhead, showDiagram } from '@/lib/markdown/diagrams'
 import { drawer } from '@/lib/markdown/formulas'
-import type { Words } from '@/lib/markdown/furnish'
 import { furnish } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { withoutBlock } from '@/lib/markdown/frontMatter'
@@ -20,8 +18,8 @@ import { loadProperties, nameFiles, unfold } from './still'
  * Prints a note or a tree, as it reads, from any mode. The page for the printer exists only while the
  * browser prints; the rules for it are in print.css.
  */
-export async function printNote(top: Chapter, t: Words): Promise<void> {
-  const page = onPaper(await sectionsOf(top, t, shownImages()))
+export async function printNote(top: Chapter): Promise<void> {
+  const page = onPaper(await sectionsOf(top, shownImages()))
   addEventListener('afterprint', () => page.remove(), { once: true })
   print()
 }
@@ -40,7 +38,6 @@ function onPaper(sections: HTMLElement[]): HTMLElement {
  * and diagrams that are there, and the rows that are shown.
  */
 export function usePrint(note: () => Chapter): void {
-  const { t } = useI18n({ useScope: 'global' })
   let page: HTMLElement | undefined
   let withProperties = withoutBlock
 
@@ -52,7 +49,7 @@ export function usePrint(note: () => Chapter): void {
     text.className = 'prose'
     text.append(renderMarkdown(withProperties(body)))
     for (const { block, source } of viewsIn(text)) block.replaceWith(renderMarkdown(shownViews.get(source)?.() ?? ''))
-    furnish(text, t, shownImages())
+    furnish(text, shownImages())
     nameFiles(text)
     unfold(text)
     void showNames(text)
@@ -75,7 +72,7 @@ export function usePrint(note: () => Chapter): void {
   function key(event: KeyboardEvent) {
     if (event.key !== 'p' || !hasCommand(event) || event.shiftKey || event.altKey) return
     event.preventDefault()
-    printNote(note(), t).catch(() => print()) // without a network, with what is there
+    printNote(note()).catch(() => print()) // without a network, with what is there
   }
 
   onMounted(() => {

@@ -1,6 +1,5 @@
 import { apiErrorOf } from '@/ui/failure'
 import { loadOnce } from '@/ui/loadOnce'
-import type { Words } from '@/lib/markdown/furnish'
 import { furnish } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
 import { renderMarkdown } from '@/lib/markdown/render'
@@ -21,7 +20,6 @@ export const loadProperties = loadOnce(() => import('@/lib/properties/read'))
  */
 export async function stillOf(
   note: { id?: string; body: string },
-  t: Words,
   wanted = new Set<string>(),
 ): Promise<HTMLElement> {
   const text = document.createElement('article')
@@ -32,11 +30,12 @@ export async function stillOf(
     const { markdownOfView } = await import('../views/paper')
     block.replaceWith(renderMarkdown(note.id ? await markdownOfView(source, note.id) : ''))
   }
-  furnish(text, t, wanted)
+  furnish(text, wanted)
   nameFiles(text)
   unfold(text)
   for (const holder of text.querySelectorAll<HTMLElement>('.remote-image:has(button)')) holder.replaceWith(linkTo(holder.dataset))
-  await Promise.all([drawLate(text, t, true), showNames(text), ...[...text.querySelectorAll<HTMLElement>('[data-image^="/files/"]')].map(showPicture)])
+  const pictures = [...text.querySelectorAll<HTMLElement>('[data-image^="/files/"]')]
+  await Promise.all([drawLate(text, true), showNames(text), ...pictures.map(showPicture)])
   forgetNames(text)
   for (const button of text.querySelectorAll('button')) button.remove()
   for (const element of text.querySelectorAll('[tabindex]')) element.removeAttribute('tabindex')

@@ -2,9 +2,9 @@
 import { Globe, X } from '@lucide/vue'
 import { useQueryClient } from '@tanstack/vue-query'
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { GroupShare, Note, Share, ShareRole } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
@@ -32,7 +32,6 @@ const cache = useNoteCache()
 const account = useSession()
 const people = usePeople()
 const notices = useNotices()
-const { t, locale } = useI18n()
 const shares = useShares(() => props.note)
 const groups = useGroupShares(() => props.note)
 const links = useLinks(() => props.note)

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useQueryClient } from '@tanstack/vue-query'
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { ShareRole } from '@/api/gen/note'
 import type { InvitationWithCode } from '@/api/gen/user'
+import { locale } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import { fullDate } from '@/ui/dates'
@@ -18,7 +18,6 @@ const { people } = useRuntime()
 const client = useQueryClient()
 const { linkFor } = useAdmission()
 const attempt = useAttempt()
-const { locale } = useI18n()
 const days = ref(30)
 const busy = ref(false)
 const made = ref<InvitationWithCode>()

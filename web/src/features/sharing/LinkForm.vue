@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Link2 } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import type { LinkRole, LinkWithAddress } from '@/api/gen/user'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { shortDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -15,7 +15,6 @@ import WithheldHint from './WithheldHint.vue'
 
 const props = defineProps<{ note: Note }>()
 const { people } = useRuntime()
-const { t, locale } = useI18n()
 
 /** Days; 0 for links that do not expire. */
 const lifetimes = [0, 1, 7, 30, 90, 365]

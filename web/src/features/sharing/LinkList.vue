@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { Link2 } from '@lucide/vue'
 import { computed } from 'vue'
-import { I18nT, useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import type { Link, Site } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
+import { locale, t } from '@/i18n'
+import SlottedText from '@/i18n/SlottedText.vue'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import { shortDate } from '@/ui/dates'
@@ -25,7 +26,6 @@ const people = usePeople()
 const session = useSession()
 const notices = useNotices()
 const attempt = useAttempt()
-const { t, locale } = useI18n()
 const now = useMinute()
 const links = useLinks(() => props.note)
 const error = computed(() => (links.error.value instanceof ApiError ? links.error.value : undefined))
@@ -71,10 +71,10 @@ async function end({ id, site }: Link) {
       <div class="min-w-24 flex-1 max-md:basis-3/4">
         <p class="font-medium">{{ $t(link.site ? 'sites.everybody' : 'links.everybody') }}</p>
         <p class="text-s text-muted">
-          <I18nT scope="global" keypath="share.why.sharedBy">
+          <SlottedText text="share.why.sharedBy">
             <template #name><bdi>{{ creator(link) }}</bdi></template>
             <template #when><TimeAgo :date="link.createdAt" /></template>
-          </I18nT>
+          </SlottedText>
           · {{ $t('links.visits', link.visits) }}<template v-if="link.visitedAt">, <TimeAgo :date="link.visitedAt" /></template>
         </p>
         <p v-if="limits(link)" class="text-s" :class="forbidden || link.paused || expired(link) ? 'text-danger' : 'text-muted'">{{ limits(link) }}</p>

@@ -2,8 +2,8 @@
 import { Crown } from '@lucide/vue'
 import { useQueryClient } from '@tanstack/vue-query'
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
@@ -14,7 +14,6 @@ const props = defineProps<{ note: Note; to: string; name: string }>()
 const { notes } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
-const { t } = useI18n()
 const asking = ref(false)
 
 async function give() {

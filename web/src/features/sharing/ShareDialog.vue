@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { useQueryClient } from '@tanstack/vue-query'
 import { computed, onScopeDispose, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { Users } from '@lucide/vue'
 import { addressOf } from '@/api/base'
 import type { GroupShare, Note, Share, ShareRole } from '@/api/gen/note'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -39,7 +38,6 @@ interface Recipient {
 
 const props = defineProps<{ note: Note }>()
 const open = defineModel<boolean>('open', { required: true })
-const { t } = useI18n()
 const { notes } = useRuntime()
 const client = useQueryClient()
 const cache = useNoteCache()

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { I18nT, useI18n } from 'vue-i18n'
 import type { GroupShare, Share } from '@/api/gen/note'
+import { t } from '@/i18n'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { usePeople } from '@/data/people/store'
 import { useGroupName } from './queries'
 
 /** Says where a role comes from: "can edit, through Design, from Handbook", or who gave it in this note. */
 const props = defineProps<{ share: Share | GroupShare }>()
-const { t } = useI18n()
 const people = usePeople()
 const groupName = useGroupName()
 
@@ -24,9 +23,9 @@ const why = computed(() => {
 <template>
   <p class="text-s text-muted">
     <bdi v-if="why">{{ why }}</bdi>
-    <I18nT v-else scope="global" keypath="share.why.sharedBy">
+    <I18nT v-else scope="global" text="share.why.sharedBy">
       <template #name><bdi>{{ people.label(share.sharedBy) }}</bdi></template>
       <template #when><TimeAgo :date="share.createdAt" /></template>
-    </I18nT>
+    </SlottedText>
   </p>
 </template>

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { Copy } from '@lucide/vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { copyText } from '@/ui/clipboard'
 import { useNotices } from '@/ui/notices'
 
 const props = defineProps<{ url: string }>()
 const notices = useNotices()
-const { t } = useI18n()
 
 async function copy() {
   if (await copyText(props.url)) notices.show(t('note.linkCopied'))

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Globe } from '@lucide/vue'
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useNotices } from '@/ui/notices'
@@ -14,7 +14,6 @@ import WithheldHint from './WithheldHint.vue'
 const props = defineProps<{ note: Note }>()
 const { people } = useRuntime()
 const notices = useNotices()
-const { t } = useI18n()
 const { busy, failure, run } = useSubmit()
 const links = useLinks(() => props.note)
 const hasSite = computed(() => links.data.value?.some(({ site }) => site))

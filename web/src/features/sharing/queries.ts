@@ -1,12 +1,12 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/vue-query'
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import { keys } from '@/data/runtime/keys'
 import { usePeople } from '@/data/people/store'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
+import { t } from '@/i18n'
 
 /** The id of the group of all people in the workspace. */
 export const everybody = 'everybody'
@@ -14,7 +14,6 @@ export const everybody = 'everybody'
 /** Returns the name of a group for the person. */
 export function useGroupName() {
   const workspace = useWorkspace()
-  const { t } = useI18n()
   return ({ groupId, name }: { groupId: string; name: string }) =>
     groupId === everybody ? t('share.everybody', { workspace: workspace.data.value?.title ?? '' }) : name
 }

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import { everyPage } from '@/api/notes'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -28,7 +28,6 @@ const cache = useNoteCache()
 const refresh = useRefresh()
 const notices = useNotices()
 const router = useRouter()
-const { t } = useI18n()
 const name = ref(props.rename ?? '')
 const title = props.rename ? t('tags.renameTitle', { tag: props.rename }) : t('tags.addTitle', props.notes!.length)
 const progress = ref({ done: 0, of: 0 })

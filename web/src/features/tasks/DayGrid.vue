@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/tasks'
 import { ChevronLeft, ChevronRight } from '@lucide/vue'
 import { computed, nextTick, ref, useId, useTemplateRef } from 'vue'
 import { addDays, addMonths, formatDay, isDay, today } from '@/lib/markdown/day'

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/tasks'
 import { addDays, today } from '@/lib/markdown/day'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'

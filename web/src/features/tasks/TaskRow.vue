@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import '@/i18n/tasks'
 import { CalendarPlus } from '@lucide/vue'
 import { computed, useId } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import type { Task } from '@/api/gen/note'
+import { t } from '@/i18n'
 import { formatDay, today } from '@/lib/markdown/day'
 import { useLive } from '@/data/live/store'
 import MarkdownWords from '../reader/MarkdownWords.vue'
@@ -13,7 +12,6 @@ import MarkdownWords from '../reader/MarkdownWords.vue'
 const props = defineProps<{ task: Task; inNote?: boolean }>()
 const emit = defineEmits<{ tick: []; pick: []; open: [] }>()
 const text = useId()
-const { t } = useI18n()
 const live = useLive()
 const isOffline = computed(() => live.trouble === 'offline')
 const canChange = computed(() => props.task.canEdit && !isOffline.value)

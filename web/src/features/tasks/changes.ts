@@ -1,6 +1,6 @@
 import { shallowReactive } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Task, TaskChange } from '@/api/gen/note'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
 import { useRefresh } from '@/data/cache/refresh'
@@ -29,7 +29,6 @@ export function useChanges(): Changes {
   const attempt = useAttempt()
   const refresh = useRefresh()
   const notices = useNotices()
-  const { t } = useI18n()
   const picker = shallowReactive<Changes['picker']>({ isOpen: false })
   const saved = shallowReactive(new Map<string, { from: Task; to: Task }>())
   const unsaved = shallowReactive(new Map<string, Values>())

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useMoving, type Moved } from './moving'
@@ -23,10 +24,15 @@ function submit() {
   void moving.move(props.notes, { parentId: parent.value, after })
   emit('close')
 }
+
+const heading = computed(() => {
+  if (props.notes.length > 1) return t('tree.moveSeveral', props.notes.length)
+  return t('tree.moveTitle', { title: props.notes[0]!.title || t('common.untitled') })
+})
 </script>
 
 <template>
-  <AppDialog :open="true" :title="$t('tree.moveTitle', { title: notes[0]!.title || $t('common.untitled'), n: notes.length }, notes.length)" @update:open="emit('close')">
+  <AppDialog :open="true" :title="heading" @update:open="emit('close')">
     <NotePicker v-model="parent" class="px-5" :hidden="ids" :no-top="!owned" />
     <form class="flex flex-wrap items-center justify-end gap-2 border-t border-line px-5 py-3" @submit.prevent="submit">
       <select v-model="position" class="field w-auto! min-w-32 flex-1 truncate" :aria-label="$t('tree.position.label')">

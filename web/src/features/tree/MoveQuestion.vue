@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { Globe } from '@lucide/vue'
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { RoleChange } from '@/api/gen/note'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useGroupName } from '../sharing/queries'
 import type { Question } from './moving'
 
 const { question } = defineProps<{ question: Question }>()
-const { t } = useI18n()
 const groupName = useGroupName()
 
 const nameOf = ({ groupId, name }: RoleChange) => (groupId ? groupName({ groupId, name }) : name || t('common.someone'))
@@ -27,7 +26,11 @@ const owner = computed(() => question.previews.find((preview, i) => preview.owne
   <AppDialog
     :open="true"
     :title="$t('tree.ask.title')"
-    :description="$t('tree.ask.body', { title: question.notes[0]!.title || $t('common.untitled'), n: question.notes.length }, question.notes.length)"
+    :description="
+      question.notes.length > 1
+        ? $t('tree.ask.bodyOfSeveral', question.notes.length)
+        : $t('tree.ask.body', { title: question.notes[0]!.title || $t('common.untitled') })
+    "
     @update:open="question.answer(false)"
   >
     <div class="scroll flex flex-col gap-4 px-5 pb-4" tabindex="0">

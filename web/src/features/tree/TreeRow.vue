@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ChevronRight, Ellipsis, FileText, Lock, Plus } from '@lucide/vue'
 import { computed, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
+import { t } from '@/i18n'
 import { useTree } from './context'
 import { useCreating } from './creating'
 import { useDrag } from './drag'
@@ -16,7 +16,6 @@ const props = defineProps<{ item: NoteItem; depth: number; before?: string; stop
 const tree = useTree()
 const router = useRouter()
 const creating = useCreating()
-const { t } = useI18n({ useScope: 'global' })
 const row = useTemplateRef('row')
 const title = computed(() => props.item.title || t('common.untitled'))
 const open = computed(() => props.item.hasChildren && tree.isOpen(props.item.id))

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { locale, t } from '@/i18n'
 import { today } from '@/lib/markdown/day'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
@@ -26,7 +26,6 @@ export const useCreating = defineStore('creating', () => {
   const attempt = useAttempt()
   const bulk = useBulk()
   const open = useOpening()
-  const { t, locale } = useI18n({ useScope: 'global' })
 
   async function show(note: Note): Promise<void> {
     cache.add(note)

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Move, MovePreview, NoteItem } from '@/api/gen/note'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
 import { useNoteCache } from '@/data/cache/cache'
@@ -26,7 +26,6 @@ export const useMoving = defineStore('moving', () => {
   const notices = useNotices()
   const attempt = useAttempt()
   const bulk = useBulk()
-  const { t } = useI18n({ useScope: 'global' })
   /** The notes for which somebody chooses a place. */
   const choosing = shallowRef<Moved[]>()
   const question = shallowRef<Question>()

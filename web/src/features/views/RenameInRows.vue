@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onBeforeUnmount, reactive, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { everyPage } from '@/api/notes'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -18,7 +18,6 @@ import { maxPage } from './rows'
 /** Renames one of `names`, or a `value` of the first, in the children of a note. Closing it stops that. */
 const props = defineProps<{ parent: string; names: string[]; value?: string }>()
 const emit = defineEmits<{ renamed: [renaming: Renaming]; close: [] }>()
-const { t } = useI18n()
 const { api } = useProperties()
 const refresh = useRefresh()
 const notices = useNotices()

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Pencil } from '@lucide/vue'
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { PropertyOffer, Row, RowList } from '@/api/gen/note'
+import { t } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
 import { useNotices } from '@/ui/notices'
 import { builtIn } from '@/lib/properties/filter'
@@ -33,7 +33,6 @@ const emit = defineEmits<{
   place: [placement: Placement]
   rename: [property: string, value: string]
 }>()
-const { t } = useI18n()
 const notices = useNotices()
 const board = useTemplateRef('board')
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ArrowUp, X } from '@lucide/vue'
 import { computed, reactive, ref, useId, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { PropertyOffer } from '@/api/gen/note'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import IconButton from '@/ui/IconButton.vue'
@@ -16,7 +16,6 @@ import { propertyLabel } from './words'
 
 const props = defineProps<{ view: View; offers: PropertyOffer[]; sharedOffers: PropertyOffer[] }>()
 const emit = defineEmits<{ apply: [settings: Partial<Settings>]; close: [] }>()
-const { t } = useI18n()
 const namesId = useId()
 const { view } = props
 

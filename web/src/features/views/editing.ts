@@ -1,5 +1,5 @@
 import type { PropertyOffer, Row } from '@/api/gen/note'
-import { i18n } from '@/i18n'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
 import { builtIn, type Filter } from '@/lib/properties/filter'
@@ -29,7 +29,6 @@ export interface Editing {
 }
 
 export function useRowEditing(parent: () => string | undefined, offers: () => PropertyOffer[]): Editing {
-  const { t } = i18n.global
   const { notes } = useRuntime()
   const store = useProperties()
   const cache = useNoteCache()

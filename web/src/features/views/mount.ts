@@ -1,6 +1,6 @@
 // Shows tables and boards in elements that Vue does not manage. Their code loads with the first one.
 import { type AppContext, createVNode, defineAsyncComponent, h, render } from 'vue'
-import { i18n } from '@/i18n'
+import { t } from '@/i18n'
 import { viewsIn } from '@/lib/markdown/view'
 
 /** The note that a view is in. A new note has no id yet. */
@@ -19,7 +19,7 @@ export interface ViewProps {
 
 const NoteView = defineAsyncComponent({
   loader: () => import('./NoteView.vue'),
-  errorComponent: () => h('p', { role: 'alert' }, i18n.global.t('error.title.load')),
+  errorComponent: () => h('p', { role: 'alert' }, t('error.title.load')),
 })
 
 /** A second call for the same element updates the view. */

@@ -1,6 +1,6 @@
 // Tables and boards as Markdown, for paper and for files.
 import type { Row, RowList } from '@/api/gen/note'
-import { i18n } from '@/i18n'
+import { t } from '@/i18n'
 import { escaped, noteLink } from '@/lib/markdown/links'
 import { title } from '@/lib/properties/filter'
 import { markdownOf } from '@/lib/properties/read'
@@ -19,7 +19,7 @@ export function markdownOfRows(view: View, list: RowList): string {
   const names = shownProperties(view, namesIn(list.items))
   const cells = (row: Row) => [noteLink(row.id, titleOf(row)), ...names.map((name) => markdownOf(cellOf(row, name)))]
   const { items, count } = list
-  const cut = items.length < count ? `\n\n${i18n.global.t('noteView.cut', { n: items.length, count })}` : ''
+  const cut = items.length < count ? `\n\n${t('noteView.cut', { n: items.length, total: count })}` : ''
   if (!view.groupBy) {
     return (
       table(

@@ -1,11 +1,8 @@
-import '@/i18n/properties'
 import type { Row } from '@/api/gen/note'
-import { i18n } from '@/i18n'
+import { t } from '@/i18n'
 import { builtIn } from '@/lib/properties/filter'
 import { labelOf } from '@/lib/properties/value'
 import type { Refusal, View } from '@/lib/properties/view'
-
-const { t } = i18n.global
 
 export const titleOf = ({ title }: Row): string => title || t('common.untitled')
 

@@ -1,4 +1,4 @@
-import { diagramWords } from '@/i18n/diagram'
+import { t } from '@/i18n/reader'
 import type { Drawing } from './diagramWorker'
 import { markdown } from './render'
 
@@ -39,7 +39,7 @@ function ask(source: string): Promise<Drawing | undefined> {
 /** The image has loaded, so that its copies are there at once: a page for the printer cannot wait. */
 async function imageOf({ svg, width, height, words }: Extract<Drawing, { svg: string }>): Promise<HTMLElement> {
   const image = new Image(width, height)
-  image.alt = diagramWords().label(words)
+  image.alt = t('diagram.label', { words })
   image.style.setProperty('--width', `${width}px`)
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`
   await image.decode().catch(() => undefined) // then the page shows its words
@@ -47,10 +47,9 @@ async function imageOf({ svg, width, height, words }: Extract<Drawing, { svg: st
 }
 
 function problemOf({ problem, line, why }: Extract<Drawing, { problem: string }>): HTMLElement {
-  const { large, unknown, wrong } = diagramWords()
   const note = document.createElement('span')
   note.className = 'diagram-problem'
-  note.textContent = { large, unknown, wrong: wrong(line, why) }[problem]
+  note.textContent = t(`diagram.${problem}`, { line, why })
   return note
 }
 

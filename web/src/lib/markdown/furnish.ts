@@ -1,9 +1,7 @@
 import { base } from '@/api/base'
+import { t } from '@/i18n/reader'
 import { formatDay, today } from './day'
 import { noteAt } from './named'
-
-/** Returns a text of the interface. */
-export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done' | 'open' | 'copy' | 'contents' | 'untitled'}`, values?: Record<string, string>) => string
 
 /**
  * Adds to rendered Markdown what the sanitiser does not let through: boxes of tasks, and buttons for
@@ -12,8 +10,8 @@ export type Words = (key: `reader.${'image' | 'imageNamed' | 'imageWhy' | 'done'
  * without words show their address. `wanted` has the addresses of images that the reader has chosen to load.
  * With `tick`, the boxes can be ticked.
  */
-export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick?: (task: HTMLElement) => void): void {
-  for (const holder of content.querySelectorAll<HTMLElement>('.remote-image')) offerImage(holder, t, wanted)
+export function furnish(content: ParentNode, wanted: Set<string>, tick?: (task: HTMLElement) => void): void {
+  for (const holder of content.querySelectorAll<HTMLElement>('.remote-image')) offerImage(holder, wanted)
   for (const link of content.querySelectorAll('a[href^="/people/"], a[href^="/groups/"]')) link.replaceWith(nameIn(link))
   for (const link of content.querySelectorAll<HTMLElement>('a[href*="/n/"]')) {
     const written = link.getAttribute('href')!
@@ -26,7 +24,7 @@ export function furnish(content: ParentNode, t: Words, wanted: Set<string>, tick
     if (!link.firstElementChild && !link.textContent.trim()) link.textContent = link.getAttribute('href')
   }
   for (const holder of content.querySelectorAll<HTMLElement>('[data-width]')) holder.style.width = holder.dataset.width!.replace(/\d$/, '$&px')
-  for (const task of content.querySelectorAll<HTMLElement>('li.task')) markBox(task, t, tick)
+  for (const task of content.querySelectorAll<HTMLElement>('li.task')) markBox(task, tick)
   for (const chip of content.querySelectorAll<HTMLElement>('.due[title]')) {
     if (!chip.firstElementChild) chip.textContent = formatDay(chip.title) // a comparison may have marks in it
     chip.classList.toggle('due-overdue', chip.title < today() && !chip.closest('li')?.classList.contains('task-done'))
@@ -55,7 +53,7 @@ export function reveal(element: Element | null | undefined, block: ScrollLogical
 }
 
 /** Loading a remote image tells its host who reads the note, so it loads only after a click. */
-function offerImage(holder: HTMLElement, t: Words, wanted: Set<string>): void {
+function offerImage(holder: HTMLElement, wanted: Set<string>): void {
   const src = holder.dataset.image ?? ''
   const alt = holder.dataset.alt ?? ''
   const show = () => {
@@ -79,7 +77,7 @@ function offerImage(holder: HTMLElement, t: Words, wanted: Set<string>): void {
   holder.append(button)
 }
 
-function markBox(task: HTMLElement, t: Words, tick?: (task: HTMLElement) => void): void {
+function markBox(task: HTMLElement, tick?: (task: HTMLElement) => void): void {
   const done = task.classList.contains('task-done')
   const box = document.createElement('span')
   box.className = task.className.replaceAll('task', 'box')

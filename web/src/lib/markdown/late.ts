@@ -1,11 +1,11 @@
-import type { Words } from './furnish'
+import { t } from '@/i18n/reader'
 
 /**
  * Draws the formulas and diagrams of rendered Markdown, colours its code and adds a button that copies
  * it. What that needs loads only when there are some; without a network, all of them stay text. Returns
  * whether the text of the page has changed. It waits for diagrams only if asked, because their text stays.
  */
-export async function drawLate(content: ParentNode, t: Words, waits = false): Promise<boolean> {
+export async function drawLate(content: ParentNode, waits = false): Promise<boolean> {
   // Code with marks of what was added or deleted stays as it is.
   const all = (selector: string) => [...content.querySelectorAll<HTMLElement>(selector)].filter((one) => !one.childElementCount)
   const [code, formulas, diagrams] = [all('pre > code:not(.language-mermaid)'), all('.formula'), all('.language-mermaid')]

@@ -212,7 +212,7 @@ describe('what GitHub adds', () => {
 
   it('formulas are drawn without styles, and a wrong one stays text', async () => {
     const page = html('$a^2$ $\\frac{$ $\\href{javascript:alert(1)}{x}$')
-    expect(await drawLate(page, (key) => key)).toBe(true)
+    expect(await drawLate(page)).toBe(true)
     expect(page.querySelectorAll('math')).toHaveLength(2)
     expect(page.querySelector('.formula-wrong')!.textContent).toBe('\\frac{')
     expect(page.querySelectorAll('[style], a')).toHaveLength(0)

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { Download, ScrollText } from '@lucide/vue'
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/vue-query'
 import { computed, ref, watch } from 'vue'

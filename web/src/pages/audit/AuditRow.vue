@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue'
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { AuditEntry } from '@/api/gen/user'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { exactDate } from '@/ui/dates'
 import TraceLink from '@/ui/TraceLink.vue'
@@ -11,7 +11,6 @@ import { isKnown, namesIn } from './entry'
 
 const props = defineProps<{ entry: AuditEntry }>()
 const emit = defineEmits<{ person: [] }>()
-const { t, locale } = useI18n()
 
 const action = computed(() => (isKnown(props.entry.action) ? t(`audit.action.${props.entry.action}`) : props.entry.action))
 const names = computed(() => namesIn(props.entry, t('audit.everybody')))

@@ -3,7 +3,6 @@ import { useQueryClient } from '@tanstack/vue-query'
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
 import type { ApiError } from '@/api/problem'
-import type { ImportWords } from '@/i18n/import'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
@@ -19,7 +18,6 @@ import { Import, type Outcome, undo } from '@/features/import/run'
 import { openSources } from '@/features/import/source'
 import ProblemList from './ProblemList.vue'
 
-defineProps<{ words: ImportWords }>()
 const { notes, send } = useRuntime()
 const session = useSession()
 const client = useQueryClient()
@@ -77,7 +75,13 @@ async function start() {
   state.value = 'importing'
   done.value = 0
   stopping = new AbortController()
-  const run = new Import(plan.value!, { below: below.value ?? undefined, isFlat: isFlat.value }, send, progress, stopping.signal)
+  const run = new Import(
+    plan.value!,
+    { below: below.value ?? undefined, isFlat: isFlat.value },
+    send,
+    progress,
+    stopping.signal,
+  )
   try {
     await run.run()
     state.value = stopping.signal.aborted ? 'stopped' : 'done'
@@ -120,8 +124,8 @@ function drop(event: DragEvent) {
 
 <template>
   <section class="border-t border-line py-7">
-    <h2 class="mb-2 text-l font-semibold">{{ words.import }}</h2>
-    <p class="mb-4 text-muted">{{ words.formats }}</p>
+    <h2 class="mb-2 text-l font-semibold">{{ $t('import.import') }}</h2>
+    <p class="mb-4 text-muted">{{ $t('import.formats') }}</p>
     <ErrorNote v-if="failure" :error="failure" class="mb-4" />
 
     <div
@@ -133,36 +137,62 @@ function drop(event: DragEvent) {
       @dragleave="over = false"
       @drop.prevent="drop"
     >
-      <p class="text-muted max-md:hidden">{{ words.drop }}</p>
+      <p class="text-muted max-md:hidden">{{ $t('import.drop') }}</p>
       <div class="flex flex-wrap justify-center gap-2">
-        <AppButton kind="primary" @click="filesInput!.click()">{{ words.files }}</AppButton>
-        <AppButton class="max-md:hidden" @click="folderInput!.click()">{{ words.folder }}</AppButton>
+        <AppButton kind="primary" @click="filesInput!.click()">{{ $t('import.files') }}</AppButton>
+        <AppButton class="max-md:hidden" @click="folderInput!.click()">{{ $t('import.folder') }}</AppButton>
       </div>
-      <input ref="filesInput" type="file" multiple class="hidden" :aria-label="words.files" @change="chosenIn(filesInput!)" />
-      <input ref="folderInput" type="file" webkitdirectory class="hidden" :aria-label="words.folder" @change="chosenIn(folderInput!)" />
+      <input
+        ref="filesInput"
+        type="file"
+        multiple
+        class="hidden"
+        :aria-label="$t('import.files')"
+        @change="chosenIn(filesInput!)"
+      />
+      <input
+        ref="folderInput"
+        type="file"
+        webkitdirectory
+        class="hidden"
+        :aria-label="$t('import.folder')"
+        @change="chosenIn(folderInput!)"
+      />
     </div>
 
-    <div v-else-if="state === 'reading' || state === 'importing' || state === 'undoing'" class="flex flex-col gap-3" role="status">
-      <span>{{ words[state] }}</span>
-      <progress class="h-2 w-full appearance-none overflow-hidden rounded-full" :value="done" :aria-label="words[state]" />
-      <AppButton v-if="state !== 'undoing'" class="w-fit" @click="stop">{{ state === 'reading' ? words.cancel : words.stop }}</AppButton>
+    <div
+      v-else-if="state === 'reading' || state === 'importing' || state === 'undoing'"
+      class="flex flex-col gap-3"
+      role="status"
+    >
+      <span>{{ $t(`import.${state}`) }}</span>
+      <progress
+        class="h-2 w-full appearance-none overflow-hidden rounded-full"
+        :value="done"
+        :aria-label="$t(`import.${state}`)"
+      />
+      <AppButton v-if="state !== 'undoing'" class="w-fit" @click="stop">{{
+        state === 'reading' ? $t('import.cancel') : $t('import.stop')
+      }}</AppButton>
     </div>
 
     <template v-else-if="state === 'ready' && counts">
-      <p v-if="!plan!.tree.length" class="mb-4">{{ words.nothing }}</p>
+      <p v-if="!plan!.tree.length" class="mb-4">{{ $t('import.nothing') }}</p>
       <dl v-else class="mb-5 grid w-fit grid-cols-[auto_auto] gap-x-6 gap-y-1">
-        <dt>{{ words.notes }}</dt>
+        <dt>{{ $t('import.notes') }}</dt>
         <dd class="text-end tabular-nums" data-test="fresh">{{ counts.notes }}</dd>
         <template v-if="counts.folders && !isFlat">
-          <dt>{{ words.folders }}</dt>
+          <dt>{{ $t('import.folders') }}</dt>
           <dd class="text-end tabular-nums">{{ counts.folders }}</dd>
         </template>
         <template v-if="counts.files">
-          <dt>{{ words.attached }}</dt>
+          <dt>{{ $t('import.attached') }}</dt>
           <dd class="text-end tabular-nums">{{ counts.files }}</dd>
         </template>
         <template v-if="counts.known">
-          <dt>{{ words.known }} <span class="text-s text-muted">{{ words.knownHint }}</span></dt>
+          <dt>
+            {{ $t('import.known') }} <span class="text-s text-muted">{{ $t('import.knownHint') }}</span>
+          </dt>
           <dd class="text-end tabular-nums">{{ counts.known }}</dd>
         </template>
       </dl>
@@ -174,35 +204,41 @@ function drop(event: DragEvent) {
           :checked="plan!.folders.hasRowNotes"
           @change="switchRows"
         />
-        {{ words.rows }}
+        {{ $t('import.rows') }}
       </label>
       <div v-if="counts.notes" class="mb-5 flex max-w-md flex-col gap-3">
         <div role="group" aria-labelledby="import-below">
-          <h3 id="import-below" class="mb-2 font-semibold">{{ words.below }}</h3>
+          <h3 id="import-below" class="mb-2 font-semibold">{{ $t('import.below') }}</h3>
           <NotePicker v-model="below" class="[&>.scroll]:h-auto [&>.scroll]:max-h-72" />
         </div>
-        <label class="flex items-center gap-2 max-md:min-h-11"><input v-model="isFlat" type="checkbox" class="size-4 accent-accent" />{{ words.flat }}</label>
+        <label class="flex items-center gap-2 max-md:min-h-11"
+          ><input v-model="isFlat" type="checkbox" class="size-4 accent-accent" />{{ $t('import.flat') }}</label
+        >
       </div>
       <div class="flex flex-wrap gap-2">
-        <AppButton v-if="counts.notes" kind="primary" @click="start">{{ words.start }}</AppButton>
-        <AppButton @click="state = 'choosing'">{{ words.another }}</AppButton>
+        <AppButton v-if="counts.notes" kind="primary" @click="start">{{ $t('import.start') }}</AppButton>
+        <AppButton @click="state = 'choosing'">{{ $t('import.another') }}</AppButton>
       </div>
     </template>
 
     <template v-else>
-      <p v-if="state === 'undone'" class="mb-4" role="status">{{ words.undone }}</p>
+      <p v-if="state === 'undone'" class="mb-4" role="status">{{ $t('import.undone') }}</p>
       <p v-else class="mb-4" role="status">
-        <template v-if="state === 'stopped'">{{ failure ? words.failed : words.stopped }}<br /></template>
-        {{ words.made }}: <span class="tabular-nums" data-test="made">{{ outcome?.made }}</span>
+        <template v-if="state === 'stopped'">{{ failure ? $t('import.failed') : $t('import.stopped') }}<br /></template>
+        {{ $t('import.made') }}: <span class="tabular-nums" data-test="made">{{ outcome?.made }}</span>
       </p>
       <div class="flex flex-wrap gap-2">
-        <AppButton v-if="state !== 'undone'" kind="primary" @click="router.push({ name: 'all' })">{{ words.show }}</AppButton>
-        <AppButton v-if="outcome?.parents.size && state !== 'undone'" @click="takeBack">{{ words.undo }}</AppButton>
-        <AppButton @click="state = 'choosing'">{{ words.another }}</AppButton>
+        <AppButton v-if="state !== 'undone'" kind="primary" @click="router.push({ name: 'all' })">{{
+          $t('import.show')
+        }}</AppButton>
+        <AppButton v-if="outcome?.parents.size && state !== 'undone'" @click="takeBack">{{
+          $t('import.undo')
+        }}</AppButton>
+        <AppButton @click="state = 'choosing'">{{ $t('import.another') }}</AppButton>
       </div>
     </template>
 
-    <ProblemList v-if="problems.length && state !== 'choosing' && state !== 'reading'" :problems="problems" :words="words" />
+    <ProblemList v-if="problems.length && state !== 'choosing' && state !== 'reading'" :problems="problems" />
   </section>
 </template>
 

@@ -1,9 +1,6 @@
 <script setup lang="ts">
 import { Download } from '@lucide/vue'
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
-import type { Language } from '@/i18n'
-import { importWords } from '@/i18n/import'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import { saveFile } from '@/ui/file'
@@ -14,7 +11,6 @@ import { exportTimeout } from '@/features/export/download'
 import ImportNotes from './ImportNotes.vue'
 import WholeWorkspace from './WholeWorkspace.vue'
 
-const words = importWords[useI18n().locale.value as Language]
 const { send } = useRuntime()
 const session = useSession()
 const attempt = useAttempt()
@@ -22,19 +18,26 @@ const attempt = useAttempt()
 const busy = ref(false)
 async function download() {
   busy.value = true
-  await attempt(async () => saveFile(await send<Blob>('/api/v1/export', { file: true, timeout: exportTimeout }), `notes-${new Date().toISOString().slice(0, 10)}.zip`))
+  await attempt(async () =>
+    saveFile(
+      await send<Blob>('/api/v1/export', { file: true, timeout: exportTimeout }),
+      `notes-${new Date().toISOString().slice(0, 10)}.zip`,
+    ),
+  )
   busy.value = false
 }
 </script>
 
 <template>
   <PageFrame :title="$t('rail.moving')">
-    <ImportNotes :words="words" />
+    <ImportNotes />
     <section class="border-t border-line py-7">
-      <h2 class="mb-2 text-l font-semibold">{{ words.export }}</h2>
-      <p class="mb-4 text-muted">{{ words.exportHint }}</p>
-      <AppButton :busy="busy" :disabled="busy" @click="download"><Download class="size-4" aria-hidden="true" />{{ words.exportAll }}</AppButton>
+      <h2 class="mb-2 text-l font-semibold">{{ $t('import.export') }}</h2>
+      <p class="mb-4 text-muted">{{ $t('import.exportHint') }}</p>
+      <AppButton :busy="busy" :disabled="busy" @click="download"
+        ><Download class="size-4" aria-hidden="true" />{{ $t('import.exportAll') }}</AppButton
+      >
     </section>
-    <WholeWorkspace v-if="session.can('download-archive')" :words="words" />
+    <WholeWorkspace v-if="session.can('download-archive')" />
   </PageFrame>
 </template>

@@ -1,6 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/pages'
-import '@/i18n/tasks'
 import { Bell } from '@lucide/vue'
 import { computed, ref, watch, watchEffect } from 'vue'
 import { useRoute, useRouter } from 'vue-router'

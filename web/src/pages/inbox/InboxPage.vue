@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/tasks'
 import { Bell } from '@lucide/vue'
 import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
 import { computed, ref, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import type { ChangedNote } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
+import { locale, t } from '@/i18n'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import { usePeople } from '@/data/people/store'
@@ -18,7 +18,6 @@ import MarkdownView from '@/features/reader/MarkdownView.vue'
 const props = defineProps<{ change: ChangedNote }>()
 const { notes } = useRuntime()
 const people = usePeople()
-const { t, locale } = useI18n()
 
 const { data, error, refetch } = useQuery({
   queryKey: keys.changesSince(props.change.noteId, props.change.since),

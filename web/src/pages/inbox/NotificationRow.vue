@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { I18nT, useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import type { Notification } from '@/api/gen/note'
+import { type Key, locale, t } from '@/i18n'
+import SlottedText from '@/i18n/SlottedText.vue'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { formatDay } from '@/lib/markdown/day'
@@ -14,11 +15,10 @@ import { placeOf } from './place'
 const props = defineProps<{ notification: Notification }>()
 const emit = defineEmits<{ open: [] }>()
 const people = usePeople()
-const { t, locale } = useI18n()
 
 /** The first few, and the number of the others. */
 function listOf(all: string[], shown = 3): string {
-  const others = all.length > shown ? [t('changes.others', { n: all.length - shown })] : []
+  const others = all.length > shown ? [t('changes.others', all.length - shown)] : []
   return new Intl.ListFormat(locale.value).format([...all.slice(0, shown), ...others])
 }
 
@@ -52,17 +52,13 @@ const quoted = 'my-1 line-clamp-3 border-s-2 border-line ps-2 text-muted'
   <RouterLink :to="placeOf(notification)" class="flex items-start gap-3 px-3 py-3" @click="emit('open')">
     <PersonBadge :id="notification.actor.id" :name="people.label(notification.actor)" />
     <span class="min-w-0 flex-1 [overflow-wrap:anywhere]">
-      <I18nT
-        scope="global"
-        tag="span"
-        class="block"
-        :class="!notification.readAt && 'font-medium'"
-        :keypath="`inbox.kind.${kind}`"
-      >
-        <template #name><bdi>{{ names }}</bdi></template>
-        <template #title><bdi>{{ notification.noteTitle || $t('common.untitled') }}</bdi></template>
-        <template #day>{{ notification.due && formatDay(notification.due) }}</template>
-      </I18nT>
+      <span class="block" :class="!notification.readAt && 'font-medium'">
+        <SlottedText :text="`inbox.kind.${kind}` as Key">
+          <template #name><bdi>{{ names }}</bdi></template>
+          <template #title><bdi>{{ notification.noteTitle || $t('common.untitled') }}</bdi></template>
+          <template #day>{{ notification.due && formatDay(notification.due) }}</template>
+        </SlottedText>
+      </span>
       <span v-if="notification.replacement !== undefined" :class="quoted" dir="auto">
         <del v-if="quote" class="me-1">{{ oneLine(quote) }}</del>
         <ins v-if="notification.replacement" class="text-text">{{ oneLine(notification.replacement) }}</ins>

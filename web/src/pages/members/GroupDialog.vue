@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { GroupItem } from '@/api/gen/user'
 import type { PeopleFilter } from '@/api/people'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
@@ -22,7 +22,6 @@ const open = defineModel<boolean>('open', { required: true })
 const api = useRuntime().people
 const client = useQueryClient()
 const notices = useNotices()
-const { t } = useI18n()
 
 const workspace = useWorkspace()
 const provider = computed(() => workspace.data.value?.identityProvider)

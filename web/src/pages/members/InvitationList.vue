@@ -2,9 +2,9 @@
 import { MailPlus } from '@lucide/vue'
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Invitation } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import EmptyState from '@/ui/EmptyState.vue'
@@ -20,7 +20,6 @@ const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
 const attempt = useAttempt()
-const { t, locale } = useI18n()
 
 const list = useQuery({ queryKey: keys.invitations, queryFn: ({ signal }) => people.invitations(signal) })
 const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))

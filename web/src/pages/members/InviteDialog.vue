@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Copy } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { InvitationWithCode } from '@/api/gen/user'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { copyText } from '@/ui/clipboard'
@@ -23,7 +23,6 @@ const open = defineModel<boolean>('open', { required: true })
 const { people } = useRuntime()
 const { linkFor } = useAdmission()
 const notices = useNotices()
-const { t, locale } = useI18n()
 const { data: workspace } = useWorkspace()
 
 const text = ref('')

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
 import { computed, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { JoinLinkWithCode } from '@/api/gen/user'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useAttempt } from '@/ui/attempt'
@@ -20,7 +20,6 @@ const { people } = useRuntime()
 const { linkFor } = useAdmission()
 const attempt = useAttempt()
 const notices = useNotices()
-const { t, locale } = useI18n()
 
 const list = useQuery({ queryKey: keys.joinLinks, queryFn: ({ signal }) => people.joinLinks(signal) })
 const current = computed(() => list.data.value?.[0])

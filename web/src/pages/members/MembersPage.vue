@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute } from 'vue-router'
 import { addressOf } from '@/api/base'
 import PageFrame from '@/features/layout/PageFrame.vue'
 import PageTabs from '@/features/layout/PageTabs.vue'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
+import { t } from '@/i18n'
 import GroupList from './GroupList.vue'
 import InvitationList from './InvitationList.vue'
 import JoinLink from './JoinLink.vue'
@@ -16,7 +15,6 @@ import PeopleList from './PeopleList.vue'
 const session = useSession()
 const workspace = useWorkspace()
 const route = useRoute()
-const { t } = useI18n()
 
 const tabs = computed(() => [
   { path: '/people', label: t('members.title') },

@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { DoorOpen } from '@lucide/vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
 import { useAdmission } from '@/data/session/admission'
@@ -10,7 +9,6 @@ import { useAdmission } from '@/data/session/admission'
 const { query: { data: admission }, choose } = useAdmission()
 const attempt = useAttempt()
 const notices = useNotices()
-const { t } = useI18n()
 
 async function close() {
   if (await attempt(() => choose({ signUp: 'invitation' }))) notices.show(t('admission.closedNow'))

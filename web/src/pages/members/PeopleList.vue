@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, watch, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { PasswordResetCode, User } from '@/api/gen/user'
+import { type Key, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
@@ -30,7 +30,6 @@ const names = usePeople()
 const workspace = useWorkspace()
 const notices = useNotices()
 const attempt = useAttempt()
-const { t } = useI18n()
 
 const q = ref('')
 const filter = ref<Filter>('all')
@@ -66,13 +65,13 @@ async function choose(action: Action, person: User) {
 }
 
 function consequences(action: Action, { name }: User): string {
-  const body = t(`members.do.${action}.body`, { name })
+  const body = t(`members.do.${action}.body` as Key, { name })
   return ['deactivate', 'leave', 'delete'].includes(action) ? `${body} ${t('sites.endWithPerson')}` : body
 }
 
 async function run(action: Action, person: User) {
   await actions[action](people, person.id, chosen.value)
-  notices.show(t(`members.do.${action}.done`, { name: person.name }))
+  notices.show(t(`members.do.${action}.done` as Key, { name: person.name }))
   if (action === 'make-owner') session.user = await people.me()
   await client.invalidateQueries({ queryKey: keys.people })
 }
@@ -99,9 +98,9 @@ async function run(action: Action, person: User) {
     <ConfirmDialog
       v-if="question"
       v-model:open="asking"
-      :title="t(`members.do.${question.action}.title`, { name: question.person.name })"
+      :title="t(`members.do.${question.action}.title` as Key, { name: question.person.name })"
       :body="consequences(question.action, question.person)"
-      :confirm="t(`members.do.${question.action}.confirm`)"
+      :confirm="t(`members.do.${question.action}.confirm` as Key)"
       :harmless="question.action === 'make-admin' || question.action === 'set-guest-days'"
       :incomplete="needsSuccessor && !chosen.successor"
       :action="() => run(question!.action, question!.person)"

@@ -2,8 +2,9 @@
 import { Ellipsis } from '@lucide/vue'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
 import { computed } from 'vue'
-import { I18nT, useI18n } from 'vue-i18n'
 import type { User } from '@/api/gen/user'
+import { locale, t } from '@/i18n'
+import SlottedText from '@/i18n/SlottedText.vue'
 import { fullDate } from '@/ui/dates'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
@@ -13,7 +14,6 @@ import { type Action, isAction } from './actions'
 const props = defineProps<{ person: User }>()
 const emit = defineEmits<{ choose: [action: Action] }>()
 const session = useSession()
-const { t, locale } = useI18n()
 
 const actions = computed(() => props.person.actions?.filter(isAction) ?? [])
 const standing = computed(() => (props.person.guest ? 'guest' : props.person.admin ? 'admin' : props.person.role))
@@ -41,7 +41,7 @@ const outlook = computed(() => {
     </div>
     <p class="text-end text-s text-muted max-md:hidden">
       {{ $t(`members.${standing}`) }}<br />
-      <I18nT scope="global" keypath="members.since"><template #when><TimeAgo :date="person.createdAt" /></template></I18nT>
+      <SlottedText text="members.since"><template #when><TimeAgo :date="person.createdAt" /></template></SlottedText>
     </p>
     <DropdownMenuRoot v-if="actions.length" :modal="false">
       <DropdownMenuTrigger class="touch-square inline-flex size-8 items-center justify-center rounded-md text-muted hover:bg-hover" :aria-label="$t('members.actions', { name: person.name })">

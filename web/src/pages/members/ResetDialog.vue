@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { useI18n } from 'vue-i18n'
 import type { PasswordResetCode, User } from '@/api/gen/user'
+import { locale } from '@/i18n'
 import AppDialog from '@/ui/AppDialog.vue'
 import { fullDate } from '@/ui/dates'
 import { useAdmission } from '@/data/session/admission'
@@ -8,7 +8,6 @@ import HandOver from '@/ui/HandOver.vue'
 
 defineProps<{ person: User; made: PasswordResetCode }>()
 const open = defineModel<boolean>('open', { required: true })
-const { locale } = useI18n()
 const { linkFor } = useAdmission()
 </script>
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { UsersRound } from '@lucide/vue'
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { ours } from '@/api/base'
+import { locale } from '@/i18n'
 import { fullDate } from '@/ui/dates'
 import { usePeople } from '@/data/people/store'
 import { useSession } from '@/data/session/store'
@@ -11,7 +11,6 @@ import { useGroups } from '@/features/sharing/queries'
 const session = useSession()
 const people = usePeople()
 const groups = useGroups(() => true)
-const { locale } = useI18n()
 
 /** The time of the last one that the person has seen in this browser. */
 const key = ours(`nw-self-join-${session.user?.id}`)

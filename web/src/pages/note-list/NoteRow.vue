@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Pin, Users } from '@lucide/vue'
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
+import { t } from '@/i18n'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { preview } from '@/lib/markdown/plain'
 import { usePeople } from '@/data/people/store'
@@ -12,7 +12,6 @@ import { useSession } from '@/data/session/store'
 const props = defineProps<{ item: NoteItem; current: boolean; unread: boolean; trash: boolean }>()
 const session = useSession()
 const people = usePeople()
-const { t } = useI18n()
 
 const author = computed(() => {
   const by = props.item.updatedBy

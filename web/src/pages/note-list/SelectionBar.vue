@@ -33,7 +33,7 @@ async function trash() {
   <div role="group" :aria-label="$t('list.select')" class="mx-2 mb-1 flex items-center gap-1 rounded-md bg-hover pe-1 [&>button:disabled]:opacity-40">
     <label class="touch flex min-h-10 flex-1 items-center gap-3 ps-3">
       <input v-model="all" type="checkbox" class="size-4 accent-(--accent)" :indeterminate="notes.length > 0 && !all" :aria-label="$t('list.selectAll')" />
-      <span role="status">{{ $t('list.selected', { n: notes.length }) }}</span>
+      <span role="status">{{ $t('list.selected', notes.length) }}</span>
     </label>
     <IconButton :label="$t('tree.moveTo')" :disabled="!may(canPlace)" @click="moving.choosing = notes"><FolderInput class="size-4.5" aria-hidden="true" /></IconButton>
     <IconButton :label="$t('tags.add')" :disabled="!may(canEdit)" @click="tagging = notes"><Tag class="size-4.5" aria-hidden="true" /></IconButton>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { FileX } from '@lucide/vue'
 import { computed, shallowRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { copyText } from '@/ui/clipboard'
 import EmptyState from '@/ui/EmptyState.vue'
@@ -18,7 +18,6 @@ const props = defineProps<{
   /** The id of a note that the person may ask for. */
   id?: string
 }>()
-const { t } = useI18n()
 const router = useRouter()
 const currentList = useCurrentList()
 const editing = useEditing()

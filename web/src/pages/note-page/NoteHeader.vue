@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ArrowLeft, BookOpen, PanelRight, Pencil, UserPlus } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
@@ -33,7 +33,6 @@ const shell = useShell()
 const isAlone = computed(() => phone.value || !(shell.railVisible || shell.listBeside))
 const view = useSessionView(shallowRef(props.session))
 const notices = useNotices()
-const { t } = useI18n()
 const sharing = ref(false)
 const sharingAsked = ref(false)
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ArrowLeft, NotebookPen } from '@lucide/vue'
 import { computed, onBeforeUnmount, shallowRef, toRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -23,7 +23,6 @@ import TrashedNote from './TrashedNote.vue'
 import { useSessionView } from './view'
 
 const props = defineProps<{ id: string; trashed: boolean }>()
-const { t } = useI18n()
 const router = useRouter()
 const editing = useEditing()
 const seen = useSeen()

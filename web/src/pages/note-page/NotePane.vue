@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { ListPlus } from '@lucide/vue'
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue'
-import { I18nT, useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
+import SlottedText from '@/i18n/SlottedText.vue'
 import { useNotices } from '@/ui/notices'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { blockIn } from '@/lib/markdown/frontMatter'
@@ -28,7 +29,6 @@ import TitleField from './TitleField.vue'
 import { useSessionView } from './view'
 
 const props = defineProps<{ session: EditSession; note?: Note }>()
-const { t } = useI18n()
 const account = useSession()
 const nameOf = useWriterName()
 const live = useLive()
@@ -150,11 +150,13 @@ async function reveal(heading: { line: number; index: number }) {
           />
           <div class="mt-3 mb-7 flex flex-wrap items-center gap-x-4 gap-y-2 text-s text-muted">
             <span v-if="note && editedBy" class="py-0.5" data-test="edited-by">
-              <I18nT scope="global" v-if="editedBy === 'you'" keypath="note.you"><template #when><TimeAgo :date="note.updatedAt" /></template></I18nT>
-              <I18nT scope="global" v-else keypath="note.edited">
+              <SlottedText v-if="editedBy === 'you'" text="note.you">
+                <template #when><TimeAgo :date="note.updatedAt" /></template>
+              </SlottedText>
+              <SlottedText v-else text="note.edited">
                 <template #name><bdi>{{ editedBy }}</bdi></template>
                 <template #when><TimeAgo :date="note.updatedAt" /></template>
-              </I18nT>
+              </SlottedText>
             </span>
             <TagField :tags="view.mine.tags" :readonly="!canEdit" @change="session.edit({ tags: $event })" />
             <button

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { History } from '@lucide/vue'
 import { computed } from 'vue'
 import type { Note } from '@/api/gen/note'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useQueryClient } from '@tanstack/vue-query'
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Note } from '@/api/gen/note'
 import type { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import type { EditSession } from '@/data/saving/session'
@@ -11,7 +11,6 @@ import { keys } from '@/data/runtime/keys'
 import { useRescue } from './rescue'
 
 const props = defineProps<{ session: EditSession; refusal: ApiError }>()
-const { t } = useI18n()
 const { copy, keep } = useRescue(() => props.session)
 
 const client = useQueryClient()

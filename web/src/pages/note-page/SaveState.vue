@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { Check, CloudUpload, LoaderCircle, TriangleAlert } from '@lucide/vue'
 import { onBeforeUnmount, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import type { SaveState } from '@/data/saving/session'
 
 const props = defineProps<{ state: SaveState | 'elsewhere' }>()
 const notices = useNotices()
-const { t } = useI18n()
 const looks = {
   saved: { icon: Check, tone: 'text-muted' },
   saving: { icon: LoaderCircle, tone: 'text-muted' },

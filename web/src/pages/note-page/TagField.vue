@@ -1,15 +1,14 @@
 <script setup lang="ts">
 import { Hash, X } from '@lucide/vue'
 import { computed, nextTick, ref, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink } from 'vue-router'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import { useTags } from '@/data/cache/queries'
 import { tagLocation } from '@/data/cache/tags'
 
 const props = defineProps<{ tags: string[]; readonly: boolean }>()
 const emit = defineEmits<{ change: [tags: string[]] }>()
-const { t } = useI18n()
 const notices = useNotices()
 const adding = ref(false)
 const known = useTags(adding)

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ArrowLeft } from '@lucide/vue'
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import IconButton from '@/ui/IconButton.vue'
@@ -15,7 +15,6 @@ import { MarkdownView } from './parts'
 import TrashedChildren from './TrashedChildren.vue'
 
 defineProps<{ note: Note }>()
-const { t } = useI18n()
 const router = useRouter()
 const actions = useNoteActions()
 const phone = usePhone()

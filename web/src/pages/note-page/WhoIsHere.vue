@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { locale, t } from '@/i18n'
 import { usePhone } from '@/ui/media'
 import PersonBadge from '@/ui/PersonBadge.vue'
 import { useLive } from '@/data/live/store'
 import { usePeople } from '@/data/people/store'
 
 const props = defineProps<{ noteId: string }>()
-const { t, locale } = useI18n()
 const live = useLive()
 const people = usePeople()
 const phone = usePhone()

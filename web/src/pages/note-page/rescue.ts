@@ -1,5 +1,5 @@
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
+import { t } from '@/i18n'
 import { copyText } from '@/ui/clipboard'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '@/data/saving/session'
@@ -7,7 +7,6 @@ import { useEditing } from '@/data/saving/store'
 
 /** What a person can do with text that cannot be saved in its note. */
 export function useRescue(sessionOf: () => EditSession) {
-  const { t } = useI18n()
   const router = useRouter()
   const editing = useEditing()
   const notices = useNotices()

@@ -1,11 +1,11 @@
 // The comments below a note, for links that allow to comment.
 import type { LinkedComment, LinkedThread } from '@/api/gen/user'
 import { randomUUID } from '@/api/random'
+import { pageLanguage, t } from '@/i18n/reader'
 import { furnish, unlink } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { alert, button, element, labelled } from './dom'
 import type { Comment, Refusal } from './open'
-import { language, t } from './words'
 
 type Send = (comment: Comment) => Promise<LinkedThread | Refusal>
 
@@ -56,10 +56,11 @@ function threadOf(thread: LinkedThread, send: Send): HTMLElement {
 }
 
 function commentOf({ author, guest, body, createdAt }: LinkedComment): HTMLElement {
-  const time = element('time', '', new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format(Date.parse(createdAt)))
+  const format = new Intl.DateTimeFormat(pageLanguage(), { dateStyle: 'medium', timeStyle: 'short' })
+  const time = element('time', '', format.format(Date.parse(createdAt)))
   time.dateTime = createdAt
   const text = element('div', 'prose text-m!', renderMarkdown(body))
-  furnish(text, t, new Set())
+  furnish(text, new Set())
   unlink(text)
   const name = element('bdi', 'font-medium', author)
   const about = element('p', 'flex flex-wrap items-baseline gap-x-2', name, element('span', 'text-s text-muted', guest ? `${t('reader.visitor')} · ` : '', time))

@@ -1,5 +1,6 @@
 import { base } from '@/api/base'
 import { sender } from '@/api/http'
+import { t } from '@/i18n/reader'
 import { saveFile } from '@/ui/file'
 import { pictureAddressOf } from '@/features/files/address'
 import { fileAt } from '@/features/files/link'
@@ -7,7 +8,6 @@ import { admit, playerFor, typeAt } from '@/features/files/player'
 import { siteFilePath } from './addresses'
 import { alert, element } from './dom'
 import { keyOf } from './open'
-import { t } from './words'
 
 const send = sender()
 

@@ -1,12 +1,12 @@
 // What surrounds a note of a tree: the sidebar, which is a drawer on narrow screens, and the outline.
 import type { LinkedNote } from '@/api/gen/user'
+import { t } from '@/i18n/reader'
 import { element, quietButton } from './dom'
 import { linkTo } from './navigation'
 import { keyOf } from './open'
 import { outlineOf } from './outline'
 import { searchOf } from './search'
 import { treeOf } from './tree'
-import { t } from './words'
 
 /** Adds nothing if the server sent no tree, as for a single note or during an upgrade. */
 export function addFrame(page: HTMLElement, note: LinkedNote, secret: string): void {

@@ -2,13 +2,14 @@
 // JavaScript has a budget of its own in scripts/check-size.mjs.
 import '@/style.css'
 import { base } from '@/api/base'
+import { followBrowserLanguage, t } from '@/i18n/reader'
 import { button, element } from './dom'
 import { titleOf } from './navigation'
 import { showNote } from './note'
 import { openLink, type Refusal } from './open'
-import { language, t } from './words'
 
 const secret = location.pathname.slice(`${base}/p/`.length)
+const languageLoaded = followBrowserLanguage()
 const page = document.querySelector<HTMLElement>('#note')!
 
 /** A page with a message instead of a note. */
@@ -27,6 +28,7 @@ async function askPassword(problem: Refusal): Promise<void> {
 
 async function show(password?: string): Promise<void> {
   const answer = await openLink(secret, password)
+  await languageLoaded
   if (typeof answer === 'object') {
     document.title = titleOf(answer)
     return showNote(page, answer, secret)
@@ -41,7 +43,6 @@ async function show(password?: string): Promise<void> {
   showMessage(t('reader.away'), t('reader.awayBody'), retry)
 }
 
-document.documentElement.lang = language
 // A page that comes back from the browser's memory may show a note whose link has ended.
 addEventListener('pageshow', ({ persisted }) => persisted && location.reload())
 void show()

@@ -1,10 +1,10 @@
 import { base } from '@/api/base'
 import type { LinkNavigation, NoteRef } from '@/api/gen/user'
+import { t } from '@/i18n/reader'
 import { noteAt } from '@/lib/markdown/named'
 import { viewsIn } from '@/lib/markdown/view'
 import { addressOf } from './addresses'
 import { element, landmark } from './dom'
-import { t } from './words'
 
 export const titleOf = ({ title }: { title?: string }) => title || t('reader.untitled')
 

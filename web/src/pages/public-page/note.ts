@@ -1,5 +1,6 @@
 import type { LinkedNote, LinkedThread } from '@/api/gen/user'
 import { fitToPaper } from '@/features/reader/fit'
+import { pageLanguage, t } from '@/i18n/reader'
 import { followAnchors, linkHeadings } from '@/lib/markdown/anchors'
 import { furnish, unlink } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
@@ -9,13 +10,12 @@ import { showFiles } from './files'
 import { addFrame } from './frame'
 import { addNavigation, linkWithin, replaceViews, titleOf } from './navigation'
 import { comment } from './open'
-import { language, t } from './words'
 
 /** Draws a note into the page's main element. Call it once. */
 export function showNote(page: HTMLElement, note: LinkedNote, secret: string): void {
   const body = element('article', 'prose', renderMarkdown(note.body))
   body.ariaLabel = t('reader.body')
-  furnish(body, t, new Set())
+  furnish(body, new Set())
   if (note.navigation) linkWithin(body, note.navigation)
   const listsChildren = replaceViews(body, note.navigation?.children ?? [])
   unlink(body)
@@ -27,13 +27,13 @@ export function showNote(page: HTMLElement, note: LinkedNote, secret: string): v
   if (note.navigation) addNavigation(page, listsChildren ? { ...note.navigation, children: [] } : note.navigation)
   addFrame(page, note, secret)
   followAnchors(body)
-  void drawLate(body, t)
+  void drawLate(body)
   addEventListener('beforeprint', () => fitToPaper(body))
   if (note.threads) void addComments(page, note.threads, secret)
 }
 
 function dateOf({ updatedAt }: LinkedNote): HTMLElement {
-  const when = new Intl.DateTimeFormat(language, { dateStyle: 'long' }).format(Date.parse(updatedAt))
+  const when = new Intl.DateTimeFormat(pageLanguage(), { dateStyle: 'long' }).format(Date.parse(updatedAt))
   const time = element('time', '', when)
   time.dateTime = updatedAt
   const [before, after] = t('reader.changed', { when: '\n' }).split('\n') as [string, string]

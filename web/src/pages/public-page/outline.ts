@@ -1,6 +1,6 @@
+import { t } from '@/i18n/reader'
 import { reveal } from '@/lib/markdown/furnish'
 import { element, landmark } from './dom'
-import { t } from './words'
 
 const indents = ['', 'ps-3', 'ps-6']
 

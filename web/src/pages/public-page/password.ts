@@ -1,6 +1,6 @@
+import { t } from '@/i18n/reader'
 import { alert, button, element, labelled } from './dom'
 import type { Refusal } from './open'
-import { t } from './words'
 
 /** Asks for the password of a link. `problem` is why the last try failed. */
 export function passwordForm(problem: Refusal, submit: (password: string) => unknown): HTMLFormElement {

@@ -1,10 +1,10 @@
 import type { LinkedPage, LinkedPageList } from '@/api/gen/user'
+import { t } from '@/i18n/reader'
 import { marked } from '@/pages/search/highlight'
 import { addressOf } from './addresses'
 import { element, quietButton } from './dom'
 import { titleOf } from './navigation'
 import { type Refusal, searchLink } from './open'
-import { t } from './words'
 
 /** Milliseconds between the last key and the request. */
 const delay = 250
@@ -76,7 +76,7 @@ function moveFocus(event: KeyboardEvent, stops: HTMLElement[]): void {
 
 function summaryOf({ items, truncated }: LinkedPageList): string {
   if (truncated) return t('reader.truncated')
-  return items.length ? t('reader.hits', { count: String(items.length) }) : t('reader.noHits')
+  return items.length ? t('reader.hits', { n: String(items.length) }) : t('reader.noHits')
 }
 
 function hitOf(page: LinkedPage, query: string): HTMLElement {

@@ -1,7 +1,7 @@
 import type { LinkedPage } from '@/api/gen/user'
+import { t } from '@/i18n/reader'
 import { element, landmark } from './dom'
 import { linkTo } from './navigation'
-import { t } from './words'
 
 /** More would leave no room for the titles. */
 const maxIndents = 7

@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { Search } from '@lucide/vue'
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/vue-query'
 import { computed, ref, watch } from 'vue'
 import { type LocationQueryRaw, useRoute, useRouter } from 'vue-router'
 import { everyPage } from '@/api/notes'
 import { ApiError } from '@/api/problem'
-import { searchWords } from '@/i18n/search'
 import AppButton from '@/ui/AppButton.vue'
 import { periodOf } from '@/ui/dates'
 import EmptyState from '@/ui/EmptyState.vue'
@@ -18,7 +16,7 @@ import { usePeopleList } from '@/data/people/list'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { folded, type TagBranch } from '@/features/tags/folding'
-import { exclusionsIn } from './exclusions'
+import { exclusionsIn, quotedList } from './exclusions'
 import HitText from './HitText.vue'
 import { placeOf } from './place'
 
@@ -119,12 +117,12 @@ watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach((
     </form>
     <div role="status">
       <p v-for="one in corrections" :key="one.typed" class="mb-3 text-muted">{{ $t('results.corrected', one) }}</p>
-      <p v-if="firstPage?.indexBehind" class="mb-3 text-muted">{{ searchWords().behind }}</p>
-      <p v-if="firstPage?.truncated" class="mb-3 text-muted">{{ searchWords().truncated }}</p>
+      <p v-if="firstPage?.indexBehind" class="mb-3 text-muted">{{ $t('search.behind') }}</p>
+      <p v-if="firstPage?.truncated" class="mb-3 text-muted">{{ $t('search.truncated') }}</p>
       <p v-if="exclusions" class="mb-3 text-muted">
-        {{ searchWords().excluded(exclusions.words) }}
+        {{ $t('search.excluded', { words: quotedList(exclusions.words) }) }}
         <button type="button" class="text-accent underline" @click="q = exclusions.literal">
-          {{ searchWords().instead(exclusions.literal) }}
+          {{ $t('search.instead', { query: exclusions.literal }) }}
         </button>
       </p>
     </div>
@@ -136,7 +134,7 @@ watch(usePeopleList(() => ({ q: '' }), () => true).found, (now) => now.forEach((
       :text="filtered || exclusions || !q ? $t('results.none') : $t('search.none', { q })"
     >
       <AppButton v-if="filtered" @click="search({ q: text.trim() })">{{ $t('results.reset') }}</AppButton>
-      <AppButton v-else-if="q" @click="below = 'trash'">{{ searchWords().trash }}</AppButton>
+      <AppButton v-else-if="q" @click="below = 'trash'">{{ $t('search.trash') }}</AppButton>
     </EmptyState>
     <template v-else>
       <ul class="-mx-2.5" :aria-label="$t('results.title')" :aria-busy="list.isPlaceholderData.value || undefined">

@@ -2,11 +2,10 @@
 import { FileText, Search, Trash2 } from '@lucide/vue'
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
-import { searchWords } from '@/i18n/search'
+import { t } from '@/i18n'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useChoice } from '@/ui/choice'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -15,7 +14,7 @@ import { unique } from '@/data/cache/queries'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { useCommands, type Command } from './commands'
-import { exclusionsIn } from './exclusions'
+import { exclusionsIn, quotedList } from './exclusions'
 import HitText from './HitText.vue'
 import { knownByTitle } from './knownTitles'
 import { placeOf } from './place'
@@ -27,7 +26,6 @@ const pause = 280
 const maxHits = 8
 
 const open = defineModel<boolean>('open', { required: true })
-const { t } = useI18n()
 const { notes } = useRuntime()
 const client = useQueryClient()
 const router = useRouter()
@@ -95,11 +93,11 @@ const alternatives = computed(() => {
   if (exclusions.value) {
     const { literal } = exclusions.value
     const run = () => router.push({ name: 'search', query: { q: literal } })
-    all.push({ id: 'literal', label: searchWords().instead(literal), icon: Search, run })
+    all.push({ id: 'literal', label: t('search.instead', { query: literal }), icon: Search, run })
   }
   if (!found.value.length || router.currentRoute.value.name === 'trash') {
     const run = () => router.push({ name: 'search', query: { q, below: 'trash' } })
-    all.push({ id: 'search-trash', label: searchWords().trash, icon: Trash2, run })
+    all.push({ id: 'search-trash', label: t('search.trash'), icon: Trash2, run })
   }
   return all
 })
@@ -177,7 +175,9 @@ async function choose(entry: Entry) {
     </div>
     <div ref="list" class="scroll min-h-0 flex-1 p-2">
       <ErrorNote v-if="error" :error="error" :title="$t('search.failed')" :retry="query.refetch" class="m-1" />
-      <p v-else-if="exclusions" class="px-3 py-3 text-muted">{{ searchWords().excluded(exclusions.words) }}</p>
+      <p v-else-if="exclusions" class="px-3 py-3 text-muted">
+        {{ $t('search.excluded', { words: quotedList(exclusions.words) }) }}
+      </p>
       <p v-else-if="settled && wanted && !found.length" class="px-3 py-3 text-muted">{{ $t('search.none', { q: wanted }) }}</p>
       <div id="palette-entries" role="listbox" :aria-label="$t('search.title')">
         <template v-for="(entry, index) in entries" :key="`${entry.kind}-${entry.id}`">

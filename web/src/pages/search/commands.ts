@@ -3,13 +3,13 @@ import {
   Trash2, Users, UsersRound,
 } from '@lucide/vue'
 import { computed, type Component } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRouter } from 'vue-router'
 import { useNewNote } from '@/features/actions/newNote'
 import { useSession } from '@/data/session/store'
 import { useSettings } from '@/features/layout/settings'
 import { useSignOut } from '@/features/actions/signOut'
 import { useShell } from '@/features/layout/panels'
+import { t } from '@/i18n'
 
 export interface Command {
   id: string
@@ -20,7 +20,6 @@ export interface Command {
 
 /** The commands of the palette. */
 export function useCommands() {
-  const { t } = useI18n({ useScope: 'global' })
   const router = useRouter()
   const shell = useShell()
   const settings = useSettings()

@@ -1,3 +1,5 @@
+import { t } from '@/i18n'
+
 /** "a phrase", -"a phrase" and -word, as the note service reads them (search.ParseBest). */
 const operators = /(?<=^|\s)(?:([-–—−]?)["“„«]([^"“”»]+)["“”»]|[-–—−](\p{L}\S*))/gu
 
@@ -20,3 +22,5 @@ export function exclusionsIn(query: string): Exclusions | undefined {
   // The service searches for the words of a query that has only exclusions.
   return words.length && rest.trim() ? { words, literal } : undefined
 }
+
+export const quotedList = (words: string[]): string => words.map((text) => t('common.quoted', { text })).join(', ')

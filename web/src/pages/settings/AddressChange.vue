@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { useRoute, useRouter } from 'vue-router'
+import { t } from '@/i18n'
 import { useAttempt } from '@/ui/attempt'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import { useNotices } from '@/ui/notices'
@@ -15,7 +15,6 @@ const notices = useNotices()
 const attempt = useAttempt()
 const route = useRoute()
 const router = useRouter()
-const { t } = useI18n()
 
 const asking = ref(false)
 const email = ref('')

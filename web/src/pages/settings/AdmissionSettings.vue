@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
@@ -13,7 +13,6 @@ import { domainsIn } from '../members/addresses'
 const { query, choose } = useAdmission()
 const admission = query.data
 const notices = useNotices()
-const { t } = useI18n()
 
 const choices = ['open', 'domains', 'invitation', 'closed'] as const
 const choice = ref<(typeof choices)[number]>()

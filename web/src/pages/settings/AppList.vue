@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
-import { useI18n } from 'vue-i18n'
 import { appsApi } from '@/api/apps'
 import type { App } from '@/api/gen/user'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -17,7 +17,6 @@ const { send, people } = useRuntime()
 const api = appsApi(send)
 const notices = useNotices()
 const attempt = useAttempt()
-const { t } = useI18n()
 const list = useQuery({ queryKey: keys.apps, queryFn: ({ signal }) => api.list(signal), staleTime: 0 })
 const have = list.data
 

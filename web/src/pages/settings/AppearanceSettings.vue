@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { languages, type Language } from '@/i18n'
 import { themes, useSettings, type Theme } from '@/features/layout/settings'
+import LanguageSelect from './LanguageSelect.vue'
 
 const settings = useSettings()
 </script>
@@ -17,12 +17,7 @@ const settings = useSettings()
           </label>
         </div>
       </fieldset>
-      <div class="flex flex-col gap-1">
-        <label for="language" class="font-medium">{{ $t('settings.language') }}</label>
-        <select id="language" v-model="settings.saved.language" class="field w-auto!">
-          <option v-for="(label, code) in languages" :key="code" :value="code as Language" :lang="code">{{ label }}</option>
-        </select>
-      </div>
+      <LanguageSelect />
       <label class="touch flex cursor-pointer items-start gap-3">
         <input v-model="settings.saved.singleKeys" type="checkbox" class="mt-1 size-4 accent-(--accent)" />
         <span>

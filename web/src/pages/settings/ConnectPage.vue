@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { computed, ref, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute } from 'vue-router'
 import { appsApi } from '@/api/apps'
 import type { AppConsent, AppQuestion } from '@/api/gen/user'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
@@ -19,7 +18,6 @@ import NotePicker from '@/features/tree/NotePicker.vue'
 const api = appsApi(useRuntime().send)
 const session = useSession()
 const workspace = useWorkspace()
-const { t } = useI18n()
 watchEffect(() => (document.title = t('apps.connect')))
 
 const request = /\?([^#]*)/.exec(useRoute().fullPath)?.[1] ?? ''

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
 import { ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { factorsApi, type FactorProof } from '@/api/factors'
 import type { Factor, FactorOffer } from '@/api/gen/user'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -20,7 +20,6 @@ import PasswordForm from './PasswordForm.vue'
 const api = factorsApi(useRuntime().send)
 const session = useSession()
 const notices = useNotices()
-const { t } = useI18n()
 
 const list = useQuery({ queryKey: keys.factors, queryFn: ({ signal }) => api.list(signal), staleTime: 0 })
 const have = list.data

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useNotices } from '@/ui/notices'
@@ -14,7 +14,6 @@ const { people } = useRuntime()
 const session = useSession()
 const workspace = useWorkspace()
 const notices = useNotices()
-const { t } = useI18n()
 /** Whether the person can sign in only with the identity provider. */
 const withProvider = computed(() => !!workspace.data.value?.identityProvider && (session.user?.hasPassword === false || workspace.data.value.passwordSignIn === false))
 

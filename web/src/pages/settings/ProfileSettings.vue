@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useNotices } from '@/ui/notices'
@@ -16,7 +16,6 @@ const session = useSession()
 const workspace = useWorkspace()
 const names = usePeople()
 const notices = useNotices()
-const { t } = useI18n()
 const name = ref(session.user?.name ?? '')
 const { busy, failure, run } = useSubmit()
 

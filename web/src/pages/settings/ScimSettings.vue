@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { locale } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useAttempt } from '@/ui/attempt'
@@ -13,7 +13,6 @@ import { keys } from '@/data/runtime/keys'
 
 const { people } = useRuntime()
 const attempt = useAttempt()
-const { locale } = useI18n()
 const { data: scim, refetch } = useQuery({ queryKey: keys.scim, queryFn: ({ signal }) => people.scim(signal) })
 const token = ref('')
 const ending = ref(false)

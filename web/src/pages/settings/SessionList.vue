@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { OpenSession } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -18,7 +18,6 @@ const { people } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
 const attempt = useAttempt()
-const { t } = useI18n()
 
 const list = useQuery({ queryKey: keys.sessions, queryFn: ({ signal }) => people.sessions(signal), staleTime: 0 })
 const error = computed(() => (list.error.value instanceof ApiError ? list.error.value : undefined))

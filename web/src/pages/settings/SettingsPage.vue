@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { computed, watchEffect, type Component } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
 import PageFrame from '@/features/layout/PageFrame.vue'
 import PageTabs from '@/features/layout/PageTabs.vue'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
+import { t } from '@/i18n'
 import AdmissionSettings from './AdmissionSettings.vue'
 import AppearanceSettings from './AppearanceSettings.vue'
 import AppList from './AppList.vue'
@@ -26,7 +25,6 @@ const session = useSession()
 const workspace = useWorkspace()
 const route = useRoute()
 const router = useRouter()
-const { t } = useI18n()
 
 const parts = computed<Record<Section, Component[]>>(() => {
   const { apiTokensForbidden, passwordSignIn } = workspace.data.value ?? {}

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { ApiTokenDraft, ApiTokenWithSecret } from '@/api/gen/user'
+import { locale } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { fullDate } from '@/ui/dates'
@@ -16,7 +16,6 @@ const emit = defineEmits<{ created: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const { people } = useRuntime()
 const session = useSession()
-const { locale } = useI18n()
 
 const lifetimes = [7, 30, 90, 365]
 const blank = (): ApiTokenDraft => ({ name: '', scope: 'read', expiresInDays: 30 })
@@ -74,7 +73,7 @@ const submit = () =>
       <div class="flex flex-col gap-1">
         <label for="token-expiry" class="font-medium">{{ $t('tokens.expiry') }}</label>
         <select id="token-expiry" v-model="draft.expiresInDays" class="field">
-          <option v-for="days in lifetimes" :key="days" :value="days">{{ $t('tokens.days', { n: days }) }}</option>
+          <option v-for="days in lifetimes" :key="days" :value="days">{{ $t('tokens.days', days) }}</option>
         </select>
       </div>
       <p v-if="failure?.field === 'name'" role="alert" class="text-danger">{{ $t('error.field.name') }}</p>

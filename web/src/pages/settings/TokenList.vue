@@ -2,10 +2,10 @@
 import { KeyRound } from '@lucide/vue'
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, ref, useTemplateRef } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { addressOf } from '@/api/base'
 import type { ApiToken } from '@/api/gen/user'
 import { ApiError } from '@/api/problem'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { useAttempt } from '@/ui/attempt'
 import { fullDate } from '@/ui/dates'
@@ -24,7 +24,6 @@ const { people, notes } = useRuntime()
 const client = useQueryClient()
 const notices = useNotices()
 const attempt = useAttempt()
-const { t, locale } = useI18n()
 const now = useMinute()
 
 const list = useQuery({ queryKey: keys.tokens, queryFn: ({ signal }) => people.tokens(signal), staleTime: 0 })

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
 import { defineAsyncComponent, ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Webhook } from '@/api/gen/note'
 import { webhooksApi } from '@/api/webhooks'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
@@ -16,7 +16,6 @@ import WebhookLog from './WebhookLog.vue'
 const WebhookDialog = defineAsyncComponent(() => import('./WebhookDialog.vue'))
 
 const api = webhooksApi(useRuntime().send)
-const { t } = useI18n()
 const list = useQuery({ queryKey: keys.webhooks, queryFn: ({ signal }) => api.list(signal), staleTime: 0 })
 const creating = ref(false)
 const shown = ref<Webhook>()

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { useQuery } from '@tanstack/vue-query'
-import { useI18n } from 'vue-i18n'
 import type { Delivery } from '@/api/gen/note'
 import { webhooksApi } from '@/api/webhooks'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { useAttempt } from '@/ui/attempt'
@@ -20,7 +20,6 @@ defineEmits<{ close: [] }>()
 const api = webhooksApi(useRuntime().send)
 const attempt = useAttempt()
 const notices = useNotices()
-const { t, locale } = useI18n()
 const log = useQuery({ queryKey: keys.deliveries(props.id), queryFn: ({ signal }) => api.deliveries(props.id, signal), staleTime: 0, refetchInterval: 3_000 })
 
 const titleOf = ({ noteTitle }: Delivery) => (noteTitle === undefined ? t('webhooks.gone') : noteTitle || t('common.untitled'))

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { CirclePause, CloudOff } from '@lucide/vue'
 import { watch } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 import { useLive } from '@/data/live/store'
 
 const live = useLive()
 const notices = useNotices()
-const { t } = useI18n()
 
 watch(
   () => live.trouble,

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import AppDialog from '@/ui/AppDialog.vue'
 import { isApple, withCommand } from '@/ui/platform'
 import { useSettings } from '@/features/layout/settings'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
 import { useEditing } from '@/data/saving/store'
 import { useSession } from '@/data/session/store'
@@ -9,7 +9,6 @@ import { useShell } from '@/features/layout/panels'
 const shell = useShell()
 const session = useSession()
 const editing = useEditing()
-const { t } = useI18n()
 const unsent = computed(() => editing.unsent.length)
 </script>
 

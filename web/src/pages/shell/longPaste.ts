@@ -1,4 +1,4 @@
-import { pasteWords } from '@/i18n/paste'
+import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
 
 /** Reports a paste that is too long for its field. Browsers cut it at `maxlength` without a sign. */
@@ -8,5 +8,5 @@ export function reportLongPaste({ target: field, clipboardData }: ClipboardEvent
   const pasted = clipboardData?.getData('text/plain').replaceAll('\r\n', '\n').trimEnd() ?? ''
   const replaced = (field.selectionEnd ?? 0) - (field.selectionStart ?? 0)
   const length = field.value.length - replaced + pasted.length
-  if (length > field.maxLength) useNotices().fail(pasteWords().cut(field.maxLength))
+  if (length > field.maxLength) useNotices().fail(t('paste.cut', { limit: field.maxLength }))
 }

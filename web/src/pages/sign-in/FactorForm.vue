@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { Fingerprint } from '@lucide/vue'
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue'
 import type { FactorProof } from '@/api/factors'

@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import '@/i18n/pages'
-import { useI18n } from 'vue-i18n'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import { copyText } from '@/ui/clipboard'
@@ -10,7 +9,6 @@ import { useNotices } from '@/ui/notices'
 const props = defineProps<{ codes: string[] }>()
 const emit = defineEmits<{ done: [] }>()
 const notices = useNotices()
-const { t } = useI18n()
 
 const lines = () => `${props.codes.join('\n')}\n`
 const download = () => saveFile(new Blob([lines()], { type: 'text/plain' }), `recovery-codes-${location.hostname}.txt`)

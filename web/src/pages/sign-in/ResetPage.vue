@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { computed, ref, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
 import type { FactorProof } from '@/api/factors'
 import type { FactorQuestion } from '@/api/gen/user'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useSubmit } from '@/ui/submit'
@@ -13,7 +12,6 @@ import { useSession } from '@/data/session/store'
 import PasswordField from './PasswordField.vue'
 import SecondStep from './SecondStep.vue'
 
-const { t } = useI18n()
 const route = useRoute()
 const router = useRouter()
 const session = useSession()

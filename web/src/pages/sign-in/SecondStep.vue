@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/pages'
 import { ref } from 'vue'
 import type { FactorProof } from '@/api/factors'
 import type { FactorQuestion } from '@/api/gen/user'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
 import { RouterLink, useRoute, useRouter } from 'vue-router'
 import type { FactorProof } from '@/api/factors'
 import type { FactorQuestion } from '@/api/gen/user'
+import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { useSubmit } from '@/ui/submit'
@@ -19,7 +19,6 @@ import WorkspaceMissing from './WorkspaceMissing.vue'
 
 const SecondStep = defineAsyncComponent(() => import('./SecondStep.vue'))
 
-const { t, locale } = useI18n()
 const route = useRoute()
 const router = useRouter()
 const session = useSession()

@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { CirclePause } from '@lucide/vue'
-import { useI18n } from 'vue-i18n'
 import { watchEffect } from 'vue'
+import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { useSuspension } from '@/data/session/suspension'
 
 const suspension = useSuspension()
-const { t } = useI18n()
 watchEffect(() => (document.title = `${t('suspended.title')} · ${t('app.name')}`))
 </script>
 

@@ -1,6 +1,4 @@
 <script setup lang="ts">
-import '@/i18n/pages'
-import '@/i18n/tasks'
 import { ListTodo } from '@lucide/vue'
 import { useIsFetching, useQueryClient } from '@tanstack/vue-query'
 import { computed, nextTick, shallowRef, watch } from 'vue'

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { Plus } from '@lucide/vue'
 import { computed } from 'vue'
-import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
 import { namedAt } from '@/lib/markdown/named'
 import FindPanel from '../find/FindPanel.vue'
@@ -17,7 +16,7 @@ import PictureCard from './PictureCard.vue'
 import TableBar from './TableBar.vue'
 
 /** The buttons around the text of a note. `plain` is the view for people who write the marks themselves. */
-const props = defineProps<{ bars: Bars; words: EditorWords; plain: boolean }>()
+const props = defineProps<{ bars: Bars; plain: boolean }>()
 const { editor, table, format, link, line, search, found } = props.bars
 const keyboard = useKeyboardHeight()
 const isPicture = computed(() => link.value && selectedPicture(link.value.state))
@@ -30,20 +29,27 @@ const note = computed(() => {
 </script>
 
 <template>
-  <Teleport v-if="search" :to="search.element"><FindPanel :editor="search.editor" :found="found" :words="words.find" /></Teleport>
-  <Teleport v-if="format" :to="format.element"><FormatBar :editor="format.editor" :words="words.format" class="mb-1.5" /></Teleport>
+  <Teleport v-if="search" :to="search.element"><FindPanel :editor="search.editor" :found="found" /></Teleport>
+  <Teleport v-if="format" :to="format.element"><FormatBar :editor="format.editor" class="mb-1.5" /></Teleport>
   <div v-if="isTouch && editor" class="above-keyboard" :style="{ bottom: `${keyboard}px` }">
-    <FormatBar :editor="editor" :words="words.format" touch class="overflow-x-auto rounded-none" />
+    <FormatBar :editor="editor" touch class="overflow-x-auto rounded-none" />
   </div>
   <template v-if="!plain">
-    <Teleport v-if="table" :to="table.element"><TableBar :editor="table.editor" :words="words.table" /></Teleport>
+    <Teleport v-if="table" :to="table.element"><TableBar :editor="table.editor" /></Teleport>
     <Teleport v-if="link" :to="link.element">
-      <PictureCard v-if="isPicture" :editor="link.editor" :state="link.state" :words="words.picture" />
-      <NoteLinkCard v-else-if="note" :editor="link.editor" :state="link.state" :address="note" :words="words.link" />
-      <LinkCard v-else :editor="link.editor" :state="link.state" :words="words.link" />
+      <PictureCard v-if="isPicture" :editor="link.editor" :state="link.state" />
+      <NoteLinkCard v-else-if="note" :editor="link.editor" :state="link.state" :address="note" />
+      <LinkCard v-else :editor="link.editor" :state="link.state" />
     </Teleport>
     <Teleport v-if="line" :to="line.element">
-      <IconButton :label="words.format.add" keys="/" class="beside-line" @mousedown.prevent @click="offerBlocks(line.editor)"><Plus class="size-4.5" aria-hidden="true" /></IconButton>
+      <IconButton
+        :label="$t('editor.format.add')"
+        keys="/"
+        class="beside-line"
+        @mousedown.prevent
+        @click="offerBlocks(line.editor)"
+        ><Plus class="size-4.5" aria-hidden="true"
+      /></IconButton>
     </Teleport>
   </template>
 </template>

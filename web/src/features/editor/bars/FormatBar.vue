@@ -18,7 +18,7 @@ import {
   Strikethrough,
   Undo2,
 } from '@lucide/vue'
-import type { EditorWords } from '@/i18n/editor'
+import type { AppTexts } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
 import { withCommand } from '@/ui/platform'
 import { changeBullets, changeHeading, changeNumbers, changeTasks } from '../format/lines'
@@ -31,10 +31,10 @@ import { offerBlocks } from '../menus/blocks'
 import { offerDue, offerPeople } from './offers'
 
 /** Buttons that format the selected text. With `touch`, it also has what a phone has no keys for. */
-const props = defineProps<{ editor: EditorView; words: EditorWords['format']; touch?: boolean }>()
+const props = defineProps<{ editor: EditorView; touch?: boolean }>()
 
 type Button = [
-  name: keyof EditorWords['format'],
+  name: keyof AppTexts['editor']['format'],
   icon: typeof Bold,
   command: (view: EditorView) => unknown,
   keys?: string,
@@ -72,14 +72,14 @@ function run(command: Button[2]) {
 <template>
   <div
     role="toolbar"
-    :aria-label="words.label"
+    :aria-label="$t('editor.format.label')"
     class="flex items-center rounded-lg border border-line bg-raised px-1 shadow-float"
     @mousedown.prevent
   >
     <IconButton
       v-for="[name, icon, command, keys] in buttons"
       :key="name"
-      :label="words[name]"
+      :label="$t(`editor.format.${name}`)"
       :keys="keys"
       @click="run(command)"
     >

@@ -4,7 +4,6 @@ import type { EditorView } from '@codemirror/view'
 import { ExternalLink, Unlink } from '@lucide/vue'
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { base } from '@/api/base'
-import type { EditorWords } from '@/i18n/editor'
 import { useAttempt } from '@/ui/attempt'
 import { saveFile } from '@/ui/file'
 import IconButton from '@/ui/IconButton.vue'
@@ -15,7 +14,7 @@ import { linkAt } from '../marks/links'
 import { writesMarkdown } from '../repair/edit'
 
 /** The address of the link at the cursor: to read, to change and to open. */
-const props = defineProps<{ editor: EditorView; state: EditorState; words: EditorWords['link'] }>()
+const props = defineProps<{ editor: EditorView; state: EditorState }>()
 const field = useTemplateRef('field')
 const files = useFiles()
 const attempt = useAttempt()
@@ -90,16 +89,15 @@ onMounted(() => {
 <template>
   <div
     role="group"
-    :aria-label="words.label"
-    class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line
-      bg-raised p-1 font-sans shadow-float"
+    :aria-label="$t('editor.link.label')"
+    class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
   >
     <input
       ref="field"
       v-model="address"
       class="field min-w-0 flex-1"
       inputmode="url"
-      :aria-label="words.address"
+      :aria-label="$t('editor.link.address')"
       placeholder="https://…"
       @change="change"
       @keydown.enter.prevent="finish"
@@ -112,10 +110,12 @@ onMounted(() => {
       rel="noopener noreferrer"
       @click="openFile"
       class="touch-square inline-flex size-8 shrink-0 items-center justify-center rounded-md text-muted hover:bg-hover hover:text-text"
-      :aria-label="words.open"
-      :title="words.open"
+      :aria-label="$t('editor.link.open')"
+      :title="$t('editor.link.open')"
       ><ExternalLink class="size-4.5" aria-hidden="true"
     /></a>
-    <IconButton :label="words.remove" @click="remove"><Unlink class="size-4.5" aria-hidden="true" /></IconButton>
+    <IconButton :label="$t('editor.link.remove')" @click="remove"
+      ><Unlink class="size-4.5" aria-hidden="true"
+    /></IconButton>
   </div>
 </template>

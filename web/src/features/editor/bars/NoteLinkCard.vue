@@ -3,7 +3,6 @@ import type { EditorState } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { Unlink } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
-import type { EditorWords } from '@/i18n/editor'
 import IconButton from '@/ui/IconButton.vue'
 import { useNames } from '@/data/cache/names'
 import { escaped } from '@/lib/markdown/links'
@@ -12,7 +11,7 @@ import { linkAt } from '../marks/links'
 import { writesMarkdown } from '../repair/edit'
 
 /** The words of the link to a note that is at the cursor. Without words of its own, it has the title. */
-const props = defineProps<{ editor: EditorView; state: EditorState; address: string; words: EditorWords['link'] }>()
+const props = defineProps<{ editor: EditorView; state: EditorState; address: string }>()
 const names = useNames()
 const name = computed(() => names.at(props.address))
 const chosen = computed(() => {
@@ -51,19 +50,20 @@ function remove() {
 <template>
   <div
     role="group"
-    :aria-label="words.label"
-    class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line
-      bg-raised p-1 font-sans shadow-float"
+    :aria-label="$t('editor.link.label')"
+    class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
   >
     <input
       v-model="text"
       class="field min-w-0 flex-1"
-      :aria-label="words.words"
-      :placeholder="words.title"
+      :aria-label="$t('editor.link.words')"
+      :placeholder="$t('editor.link.title')"
       @change="change"
       @keydown.enter.prevent="finish"
       @keydown.esc.stop.prevent="editor.focus()"
     />
-    <IconButton :label="words.remove" @click="remove"><Unlink class="size-4.5" aria-hidden="true" /></IconButton>
+    <IconButton :label="$t('editor.link.remove')" @click="remove"
+      ><Unlink class="size-4.5" aria-hidden="true"
+    /></IconButton>
   </div>
 </template>

@@ -2,11 +2,10 @@
 import type { EditorState } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
-import type { EditorWords } from '@/i18n/editor'
 import { changePicture, minWidth, selectedPicture } from '../format/picture'
 
 /** The description and width of the selected picture. It asks for an address only if there is none. */
-const props = defineProps<{ editor: EditorView; state: EditorState; words: EditorWords['picture'] }>()
+const props = defineProps<{ editor: EditorView; state: EditorState }>()
 const addressField = useTemplateRef('addressField')
 const picture = computed(() => selectedPicture(props.state))
 const lacksAddress = computed(() => /^(?:https?:\/\/)?$/.test(picture.value?.address ?? '/'))
@@ -53,7 +52,7 @@ onMounted(() => addressField.value?.focus())
 <template>
   <div
     role="group"
-    :aria-label="words.label"
+    :aria-label="$t('editor.picture.label')"
     class="mt-1 flex w-96 max-w-[90vw] gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
     @keydown.esc.stop.prevent="editor.focus()"
   >
@@ -63,7 +62,7 @@ onMounted(() => addressField.value?.focus())
       v-model="address"
       class="field min-w-0 flex-1"
       inputmode="url"
-      :aria-label="words.address"
+      :aria-label="$t('editor.picture.address')"
       placeholder="https://…"
       @change="setAddress"
       @keydown.enter.prevent="finish(setAddress)"
@@ -72,8 +71,8 @@ onMounted(() => addressField.value?.focus())
       <input
         v-model="description"
         class="field min-w-0 flex-1"
-        :aria-label="words.description"
-        :placeholder="words.description"
+        :aria-label="$t('editor.picture.description')"
+        :placeholder="$t('editor.picture.description')"
         @change="setDescription"
         @keydown.enter.prevent="finish(setDescription)"
       />
@@ -83,8 +82,8 @@ onMounted(() => addressField.value?.focus())
           type="number"
           class="field w-full"
           :min="minWidth"
-          :aria-label="words.width"
-          :placeholder="words.width"
+          :aria-label="$t('editor.picture.width')"
+          :placeholder="$t('editor.picture.width')"
           @change="setWidth"
           @keydown.enter.prevent="finish(setWidth)"
         />

@@ -1,8 +1,7 @@
 import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { computed, type Ref, ref, shallowRef } from 'vue'
-import { useFileWords } from '@/i18n/files'
-import { pasteWords } from '@/i18n/paste'
+import { t } from '@/i18n'
 import { countLostMedia } from '@/lib/paste/media'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '@/data/saving/session'
@@ -29,7 +28,6 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
   const files = useFiles()
   const live = useLive()
   const notices = useNotices()
-  const words = useFileWords()
   const stripped = shallowRef<{ id: string; file: File }[]>([])
   const linked = ref<{ id: string; name: string }[]>([])
 
@@ -48,7 +46,7 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
   async function insert(chosen: File[]) {
     const editor = view()
     if (!editor || !chosen.length) return
-    if (!session.id && live.state !== 'live') return notices.fail(words.value.newNote)
+    if (!session.id && live.state !== 'live') return notices.fail(t('files.newNote'))
     for (const file of chosen) {
       const { id, markdown } = await files.add(file, note(), false)
       void hasCameraData(file).then((has) => has && (stripped.value = [...stripped.value, { id, file }]), () => undefined)
@@ -68,7 +66,7 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
     const changes = [...editor.state.doc.toString().matchAll(new RegExp(id, 'g'))].map(({ index }) => ({ from: index, to: index + id.length, insert: original.id }))
     editor.dispatch({ changes, userEvent: 'input', annotations: writesMarkdown })
     editor.focus()
-    notices.show(words.value.keepsMetadata(photo.file.name))
+    notices.show(t('files.keepsMetadata', { name: photo.file.name }))
   }
 
   return {
@@ -119,7 +117,7 @@ function reportLostMedia(report: (text: string) => void): Extension {
       const html = clipboardData?.getData('text/html')
       if (!html || html.includes(ownCopy) || view.state.readOnly) return false
       const count = countLostMedia(html)
-      if (count) report(pasteWords().media(count))
+      if (count) report(t('paste.media', count))
       return false
     },
   })

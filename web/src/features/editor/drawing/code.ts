@@ -1,9 +1,9 @@
 import type { Text } from '@codemirror/state'
 import { type EditorView, WidgetType } from '@codemirror/view'
+import { t } from '@/i18n'
 import { copyButton } from '@/lib/markdown/copy'
 import { languageOf, languages } from '@/lib/markdown/languages'
 import { writesMarkdown } from '../repair/edit'
-import { words } from '../words'
 
 /** Chooses the language of a block of code, and copies the code. */
 export class Tools extends WidgetType {
@@ -14,11 +14,11 @@ export class Tools extends WidgetType {
     return info === this.info
   }
   override toDOM(view: EditorView) {
-    const { language, plainText, copy } = view.state.facet(words).code
+    const plainText = t('editor.code.plainText')
     const tools = document.createElement('span')
     tools.className = 'nw-code-tools'
     const choice = document.createElement('select')
-    choice.ariaLabel = language
+    choice.ariaLabel = t('editor.code.language')
     const known = languageOf(this.info)
     choice.append(
       new Option(plainText, ''),
@@ -39,7 +39,7 @@ export class Tools extends WidgetType {
     }
     tools.append(
       choice,
-      copyButton(copy, () => codeAt(view.state.doc, view.posAtDOM(tools))),
+      copyButton(t('editor.code.copy'), () => codeAt(view.state.doc, view.posAtDOM(tools))),
     )
     return tools
   }

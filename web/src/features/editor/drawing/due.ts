@@ -1,7 +1,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
+import { t } from '@/i18n'
 import { formatDay } from '@/lib/markdown/day'
 import { pickDue } from '../menus/due'
-import { words } from '../words'
 
 /** The date of a task. A click opens the picker. */
 export class Chip extends WidgetType {
@@ -19,7 +19,7 @@ export class Chip extends WidgetType {
     chip.className = this.isOverdue ? 'due due-overdue' : 'due'
     chip.role = 'button'
     chip.textContent = formatDay(this.day)
-    chip.ariaLabel = `${view.state.facet(words).due}: ${chip.textContent}`
+    chip.ariaLabel = `${t('editor.due')}: ${chip.textContent}`
     chip.onmousedown = (event) => event.preventDefault() // the cursor stays where it is
     chip.onclick = () => view.dispatch({ effects: pickDue.of(view.posAtDOM(chip)) })
     return chip

@@ -1,4 +1,5 @@
 // Draws the marks that `readMarks` finds. They stay hidden, also at the cursor.
+import { t } from '@/i18n'
 import { calloutIn } from '@/lib/markdown/callouts'
 import { today } from '@/lib/markdown/day'
 import { datesIn } from '@/lib/markdown/due'
@@ -11,7 +12,6 @@ import { depthOf, isEmpty, partOf } from '../marks/prefix'
 import { isItem, type Prefix, type PrefixPart, readMarks, type Wall } from '../marks/read'
 import type { Span } from '../marks/span'
 import { isOpenTask } from '../marks/tasks'
-import { words } from '../words'
 import type { Canvas } from './canvas'
 import { Tools } from './code'
 import { Chip } from './due'
@@ -67,7 +67,7 @@ function widgetFor(part: PrefixPart, prefix: Prefix, { state }: Canvas) {
     case 'task':
       return markerWidget(state, part, prefix)
     case 'heading':
-      return isEmpty(prefix) ? new Hint(state.facet(words).blocks.heading) : undefined
+      return isEmpty(prefix) ? new Hint(t('editor.blocks.heading')) : undefined
     case 'footnote':
       return new Shown(`${numberOf(state, part)}.`, 'nw-item-mark')
     case 'callout': {

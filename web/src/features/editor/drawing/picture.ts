@@ -1,7 +1,7 @@
 // A picture is an object: a click selects it, and its handles change its width.
 import { type EditorView, ViewPlugin } from '@codemirror/view'
+import { t } from '@/i18n'
 import { changePicture, minWidth, pictureAt, selectedPicture } from '../format/picture'
-import { words } from '../words'
 import { Rendered } from './rendered'
 
 export class Picture extends Rendered {
@@ -12,7 +12,7 @@ export class Picture extends Rendered {
     const holder = super.toDOM(view)
     if (!holder.firstElementChild) {
       holder.classList.add('nw-no-picture')
-      holder.dataset.hint = view.state.facet(words).picture.label
+      holder.dataset.hint = t('editor.picture.label')
       if (/^[!<]/.test(holder.textContent)) holder.textContent = '' // it has no usable address
     }
     holder.append(handle(view, holder, -1), handle(view, holder, 1))

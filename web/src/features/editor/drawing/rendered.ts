@@ -1,7 +1,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
 import { furnish } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
-import { readerWords, type Showing, showing } from '../words'
+import { type Showing, showing } from './showing'
 
 /** The remote pictures that the person has chosen to load. */
 const wanted = new Set<string>()
@@ -23,7 +23,7 @@ export class Rendered extends WidgetType {
     const holder = document.createElement('span')
     holder.className = `prose ${this.name}`
     const content = renderMarkdown(this.source)
-    furnish(content, view.state.facet(readerWords), wanted)
+    furnish(content, wanted)
     holder.append(...(content.firstElementChild?.childNodes ?? []))
     if (!holder.firstElementChild && !holder.textContent.trim()) holder.textContent = this.source.trim() // the page shows nothing for it
     shownBy.set(holder, view.state.facet(showing))

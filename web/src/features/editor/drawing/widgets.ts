@@ -1,7 +1,7 @@
 import { type EditorView, WidgetType } from '@codemirror/view'
+import { t } from '@/i18n'
 import { classesOf, isClosed, type TaskState, toggled } from '@/lib/markdown/box'
 import { writesMarkdown } from '../repair/edit'
-import { words } from '../words'
 
 /** What the page shows for some characters, such as `©` for `&copy;`. */
 export class Shown extends WidgetType {
@@ -67,7 +67,7 @@ export class Box extends WidgetType {
     box.className = classesOf('box', this.state)
     box.role = 'checkbox'
     box.ariaChecked = String(isClosed(this.state))
-    box.ariaLabel = view.state.facet(words).done
+    box.ariaLabel = t('editor.done')
     const holder = document.createElement('span')
     holder.className = 'nw-item-mark'
     holder.append(box)

@@ -2,15 +2,15 @@
 import { CompletionContext } from '@codemirror/autocomplete'
 import { EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { expect, it, vi } from 'vitest'
-import words from '@/i18n/editor/en'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { setLanguage } from '@/i18n'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { blockCompletion } from './blocks'
 
 /** The text after choosing a block at a slash that ends it. */
 function chosen(doc: string, label: string, chooseFiles = () => {}): string {
   const view = new EditorView({ doc })
-  const { from, options } = blockCompletion({ words, language: 'en', chooseFiles })(new CompletionContext(view.state, doc.length, true))!
+  const { from, options } = blockCompletion(chooseFiles)(new CompletionContext(view.state, doc.length, true))!
   const option = options.find((one) => one.label === label)!
   if (typeof option.apply === 'function') option.apply(view, option, from, doc.length)
   view.destroy()
@@ -48,9 +48,12 @@ it.each([
   ['/bullet', 'List'],
   ['/list', 'List'],
   ['/toggle', 'Foldable section'],
-  ['/uberschrift', 'Heading'],
-  ['/tabelle', 'Table'],
-])('offers for %s first: %s', (doc, label) => {
+  ['/uberschrift', 'Überschrift', 'de'],
+  ['/tabelle', 'Tabelle', 'de'],
+  ['/heading', 'Überschrift', 'de'],
+])('offers for %s first: %s', async (doc, label, language = 'en') => {
+  await setLanguage(language)
+  onTestFinished(() => setLanguage('en'))
   const context = new CompletionContext(EditorState.create({ doc }), doc.length, true)
-  expect(blockCompletion({ words, language: 'en', chooseFiles() {} })(context)!.options[0]!.label).toBe(label)
+  expect(blockCompletion(() => {})(context)!.options[0]!.label).toBe(label)
 })

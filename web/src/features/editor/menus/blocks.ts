@@ -1,4 +1,10 @@
-import { type Completion, type CompletionContext, type CompletionResult, pickedCompletion, startCompletion } from '@codemirror/autocomplete'
+import {
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+  pickedCompletion,
+  startCompletion,
+} from '@codemirror/autocomplete'
 import type { EditorView } from '@codemirror/view'
 import {
   AtSign,
@@ -27,7 +33,8 @@ import {
   Workflow,
 } from '@lucide/vue'
 import type { Component } from 'vue'
-import { type EditorWords, editorWords } from '@/i18n/editor'
+import { type AppTexts, locale, t } from '@/i18n'
+import { translate } from '@/i18n/catalog'
 import { fencedView, newBoard, newTable } from '@/lib/properties/template'
 import { nodeAround } from '../marks/blocks'
 import { writesMarkdown } from '../repair/edit'
@@ -35,7 +42,7 @@ import { emptyTable } from '../table/commands'
 import type { Illustrated } from './optionParts'
 
 interface Block {
-  name: keyof EditorWords['blocks']
+  name: keyof AppTexts['editor']['blocks']
   icon: Component
   /** What to type in place of using the menu. */
   shortcut?: string
@@ -45,11 +52,7 @@ interface Block {
   then?: (view: EditorView) => unknown
 }
 
-export interface BlockOptions {
-  words: EditorWords
-  language: string
-  chooseFiles(): void
-}
+const groups = ['text', 'files', 'blocks', 'inline'] as const
 
 export const kindIcons = {
   text: Type,
@@ -62,8 +65,9 @@ export const kindIcons = {
   quote: Quote,
 }
 
-function blocks({ words, language, chooseFiles }: BlockOptions, footnote: string): Record<keyof EditorWords['blockGroups'], Block[]> {
-  const board = newBoard(words.blocks.board, words.samples.property, words.samples.columns.split(', '))
+function blocks(chooseFiles: () => void, footnote: string): Record<(typeof groups)[number], Block[]> {
+  const columns = [t('editor.samples.toDo'), t('editor.samples.doing'), t('editor.samples.done')]
+  const board = newBoard(t('editor.blocks.board'), t('editor.samples.property'), columns)
   return {
     text: [
       { name: 'heading', icon: Heading2, shortcut: '##', text: '## ‸' },
@@ -80,21 +84,40 @@ function blocks({ words, language, chooseFiles }: BlockOptions, footnote: string
     ],
     blocks: [
       { name: 'table', icon: Table, shortcut: '| |', text: emptyTable().replace('|  |', '| ‸ |') + '\n' },
-      { name: 'notes', icon: TableProperties, text: `${fencedView(newTable(words.blocks.table))}\n‸` },
+      { name: 'notes', icon: TableProperties, text: `${fencedView(newTable(t('editor.blocks.table')))}\n‸` },
       { name: 'board', icon: SquareKanban, text: `${fencedView(board)}\n‸` },
       { name: 'callout', icon: Info, shortcut: '> [!tip]', text: '> [!tip]\n> ‸' },
-      { name: 'fold', icon: ListCollapse, shortcut: '<details>', text: `<details>\n<summary>‸${words.samples.title}‸</summary>\n\n</details>` },
+      {
+        name: 'fold',
+        icon: ListCollapse,
+        shortcut: '<details>',
+        text: `<details>\n<summary>‸${t('editor.samples.title')}‸</summary>\n\n</details>`,
+      },
       { name: 'code', icon: Code, shortcut: '```', text: '```\n‸\n```' },
       { name: 'formula', icon: Sigma, shortcut: '$$', text: '$$‸a^2 + b^2 = c^2‸$$' },
-      { name: 'diagram', icon: Workflow, shortcut: '```mermaid', text: '```mermaid\n‸flowchart LR\n  A --> B --> C‸\n```' },
+      {
+        name: 'diagram',
+        icon: Workflow,
+        shortcut: '```mermaid',
+        text: '```mermaid\n‸flowchart LR\n  A --> B --> C‸\n```',
+      },
       { name: 'rule', icon: Minus, shortcut: '---', text: '---\n‸' },
     ],
     inline: [
       { name: 'note', icon: Link, shortcut: '[[', text: '[[‸', then: startCompletion },
       { name: 'mention', icon: AtSign, shortcut: '@', text: '@‸', then: startCompletion },
-      { name: 'highlight', icon: Highlighter, shortcut: '==', text: `==‸${words.samples.text}‸==` },
-      { name: 'footnote', icon: Superscript, shortcut: '[^1]', text: `‸${words.samples.text}‸${footnote}\n\n${footnote}: ${words.blocks.footnote}` },
-      { name: 'date', icon: Calendar, text: `${new Intl.DateTimeFormat(language, { dateStyle: 'long' }).format()}‸` },
+      { name: 'highlight', icon: Highlighter, shortcut: '==', text: `==‸${t('editor.samples.text')}‸==` },
+      {
+        name: 'footnote',
+        icon: Superscript,
+        shortcut: '[^1]',
+        text: `‸${t('editor.samples.text')}‸${footnote}\n\n${footnote}: ${t('editor.blocks.footnote')}`,
+      },
+      {
+        name: 'date',
+        icon: Calendar,
+        text: `${new Intl.DateTimeFormat(locale.value, { dateStyle: 'long' }).format()}‸`,
+      },
     ],
   }
 }
@@ -106,33 +129,37 @@ function freeFootnote(text: string): string {
   return `[^${number}]`
 }
 
-const folded = (text: string) => text.toLowerCase().normalize('NFD').replace(/[^\p{L}\d]/gu, '')
+const folded = (text: string) =>
+  text
+    .toLowerCase()
+    .normalize('NFD')
+    .replace(/[^\p{L}\d]/gu, '')
 
-/** 2 if a name or keyword of the block is what was typed, 1 if one begins so, and else 0. All languages count. */
+/** 2 if a name or keyword of the block is what was typed, 1 if one begins so, and else 0. English counts, too. */
 function matchOf(name: Block['name'], typed: string): number {
-  const names = Object.values(editorWords).flatMap(({ blocks, keywords }) => {
-    const words = blocks[name].split(' ')
-    return [...words.map((_, index) => words.slice(index).join('')), ...keywords[name].split(', ')].map(folded)
+  const names = [locale.value, 'en'].flatMap((language) => {
+    const words = translate(language, `editor.blocks.${name}`).split(' ')
+    const keywords = translate(language, `editor.keywords.${name}`).split(',')
+    return [...words.map((_, index) => words.slice(index).join('')), ...keywords].map(folded)
   })
   const wanted = folded(typed)
   return Number(names.includes(wanted)) + Number(names.some((one) => one.startsWith(wanted)))
 }
 
 /** Offers blocks after a slash on an empty line. */
-export function blockCompletion(given: BlockOptions) {
+export function blockCompletion(chooseFiles: () => void) {
   return (context: CompletionContext): CompletionResult | null => {
     const { from, text } = context.state.doc.lineAt(context.pos)
     if (!/^\/[\p{L}\d\s-]*$/u.test(text) || text.length > context.pos - from) return null
     const typed = text.slice(1)
-    const { words } = given
-    const groups = Object.keys(words.blockGroups)
-    const options = Object.entries(blocks(given, freeFootnote(context.state.doc.toString())))
-      .flatMap(([group, all]) => all.map((block) => ({ ...block, group: group as keyof typeof words.blockGroups })))
+    const all = blocks(chooseFiles, freeFootnote(context.state.doc.toString()))
+    const options = groups
+      .flatMap((group) => all[group].map((block) => ({ ...block, group })))
       .filter(({ name }) => matchOf(name, typed) > 0)
       .sort((a, b) => matchOf(b.name, typed) - matchOf(a.name, typed))
       .map(({ group, name, icon, shortcut, text, then }): Illustrated => ({
-        label: words.blocks[name],
-        section: typed ? undefined : { name: words.blockGroups[group], rank: groups.indexOf(group) },
+        label: t(`editor.blocks.${name}`),
+        section: typed ? undefined : { name: t(`editor.blockGroups.${group}`), rank: groups.indexOf(group) },
         icon,
         shortcut,
         apply(view, completion, start, end) {
@@ -147,7 +174,10 @@ export function blockCompletion(given: BlockOptions) {
 function insertBlock(view: EditorView, completion: Completion, from: number, to: number, content: string): void {
   const [start, end] = [content.indexOf('‸'), content.lastIndexOf('‸')]
   // Directly below text, a table would belong to it, and a line would make it a heading.
-  const gap = /^[|`>-]/.test(content) && !/^- /.test(content) && from > 1 && view.state.sliceDoc(from - 2, from) !== '\n\n' ? '\n' : ''
+  const gap =
+    /^[|`>-]/.test(content) && !/^- /.test(content) && from > 1 && view.state.sliceDoc(from - 2, from) !== '\n\n'
+      ? '\n'
+      : ''
   const at = from + gap.length
   view.dispatch({
     changes: { from, to, insert: gap + content.replaceAll('‸', '') },

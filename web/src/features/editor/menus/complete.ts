@@ -10,10 +10,10 @@ import { syntaxTree } from '@codemirror/language'
 import type { Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { randomUUID } from '@/api/random'
+import { t } from '@/i18n'
 import { mentionAddress, mentionLink, noteLink } from '@/lib/markdown/links'
 import type { Mentionable } from '../../comments/mentions'
 import { taskAt } from '../marks/tasks'
-import { words } from '../words'
 import { dueCompletion } from './due'
 import { emojiCompletion } from './emoji'
 import { optionParts } from './optionParts'
@@ -63,7 +63,7 @@ export function completionSources(sources: Sources): CompletionSource[] {
     const { create } = sources
     if (create && wanted && !found.some(({ title }) => title.toLowerCase() === wanted.toLowerCase())) {
       const id = randomUUID()
-      const label = context.state.facet(words).createNote.replace('{title}', () => wanted)
+      const label = t('editor.createNote', { title: wanted })
       options.push(option(label, noteLink(id, wanted), () => create(id, wanted)))
     }
     return { from: typed.from, options, filter: false }

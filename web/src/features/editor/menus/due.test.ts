@@ -30,7 +30,7 @@ const cases = JSON.parse(readFileSync(file, 'utf8')) as [string, string[]][]
 
 it.each(cases)('Read and Write show the tasks and dates that the server finds in %j', (text, tasks) => {
   const page = renderMarkdown(text)
-  furnish(page, (key) => key, new Set())
+  furnish(page, new Set())
   const wanted = tasks.map((task) => task.split(' '))
   for (const shown of [page, editor(text).dom]) {
     expect([...shown.querySelectorAll('.box')].map(stateOfBox)).toEqual(wanted.map(([state]) => state))
@@ -42,7 +42,7 @@ it('Read and Write show the date of an open task as overdue once its day has pas
   const past = addDays(today(), -1)
   const text = `- [x] a 📅 ${past}\n  - [/] b 📅 ${past}\n- [-] c 📅 ${past}\n- [ ] d 📅 ${today()}`
   const page = renderMarkdown(text)
-  furnish(page, (key) => key, new Set())
+  furnish(page, new Set())
   for (const shown of [page, editor(text).dom]) {
     expect(chipsIn(shown).map((chip) => chip.matches('.due-overdue'))).toEqual([false, true, false, false])
   }

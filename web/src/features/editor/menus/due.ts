@@ -3,11 +3,11 @@ import { type CompletionContext, type CompletionResult, pickedCompletion } from 
 import { type Extension, MapMode, StateEffect, StateField } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { CalendarClock } from '@lucide/vue'
+import { t } from '@/i18n'
 import { addDays, today } from '@/lib/markdown/day'
 import { nodeAround } from '../marks/blocks'
 import { dueOf, taskAt, withoutDates } from '../marks/tasks'
 import { writesMarkdown } from '../repair/edit'
-import { words } from '../words'
 import type { Illustrated } from './optionParts'
 
 /** Opens the picker for the task at a position. */
@@ -62,7 +62,7 @@ export function dueCompletion(context: CompletionContext): CompletionResult | nu
   const { state, pos } = context
   const typed = context.matchBefore(/(?<!\S)\/\p{L}+$/u)
   if (!typed) return null
-  const label = state.facet(words).due
+  const label = t('editor.due')
   const matches = ['/due', `/${label.toLowerCase()}`].some((name) => name.startsWith(typed.text.toLowerCase()))
   const isAlone = state.doc.lineAt(pos).text === typed.text
   if (!matches || nodeAround(state, pos, withoutDates) || !(isAlone || taskAt(state, pos))) return null

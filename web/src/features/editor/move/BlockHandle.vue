@@ -11,7 +11,6 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui'
 import { ref, shallowRef, watch } from 'vue'
-import type { EditorWords } from '@/i18n/editor'
 import { kindIcons } from '../menus/blocks'
 import { type Block, movableAt } from './block'
 import { deleteBlock, duplicateBlock, stepBlock } from './commands'
@@ -21,7 +20,7 @@ import { grab, grabbed } from './grab'
 import type { Handle } from './handle'
 
 /** The handle beside a block: it is dragged, or opens the block's menu. */
-const props = defineProps<{ handle: Handle; words: EditorWords }>()
+const props = defineProps<{ handle: Handle }>()
 const { place, asked } = props.handle
 /** The handle stays at its block while the menu is open. */
 const menu = shallowRef<typeof place.value>()
@@ -79,7 +78,7 @@ function returnFocus(event: Event) {
         class="handle"
         :class="{ held: menu || dropLine }"
         :style="{ top: `${(menu ?? place)!.top}px`, left: `${(menu ?? place)!.left}px` }"
-        :title="words.move.hint"
+        :title="$t('editor.move.hint')"
         data-test="block-handle"
         @pointerdown.prevent="press"
         @touchend="$event.cancelable && $event.preventDefault()"
@@ -89,7 +88,7 @@ function returnFocus(event: Event) {
         <DropdownMenuTrigger
           class="pointer-events-none absolute inset-0"
           tabindex="-1"
-          :aria-label="words.move.label"
+          :aria-label="$t('editor.move.label')"
         />
       </div>
       <DropdownMenuPortal>
@@ -100,11 +99,15 @@ function returnFocus(event: Event) {
           @close-auto-focus="returnFocus"
         >
           <DropdownMenuItem v-for="one in actions" :key="one.name" class="row menu-item" @select="run(one.run)">
-            <component :is="one.icon" class="size-4.5 text-muted" aria-hidden="true" />{{ words.move[one.name] }}
+            <component :is="one.icon" class="size-4.5 text-muted" aria-hidden="true" />{{
+              $t(`editor.move.${one.name}`)
+            }}
           </DropdownMenuItem>
           <template v-if="kinds.length">
             <DropdownMenuSeparator class="my-1 h-px bg-line" />
-            <DropdownMenuLabel class="px-2.5 py-1 text-s text-muted">{{ words.move.turnInto }}</DropdownMenuLabel>
+            <DropdownMenuLabel class="px-2.5 py-1 text-s text-muted">{{
+              $t('editor.move.turnInto')
+            }}</DropdownMenuLabel>
             <DropdownMenuItem
               v-for="kind in kinds"
               :key="kind"
@@ -112,7 +115,7 @@ function returnFocus(event: Event) {
               @select="run((view, block) => convertBlock(view, block, kind))"
             >
               <component :is="kindIcons[kind]" class="size-4.5 text-muted" aria-hidden="true" />
-              {{ kind === 'text' ? words.samples.text : words.blocks[kind] }}
+              {{ kind === 'text' ? $t('editor.samples.text') : $t(`editor.blocks.${kind}`) }}
             </DropdownMenuItem>
           </template>
         </DropdownMenuContent>

@@ -1,9 +1,9 @@
 import { syntaxTree } from '@codemirror/language'
 import { type EditorState, type Extension, StateField } from '@codemirror/state'
 import { type Command, Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view'
+import { t } from '@/i18n'
 import { cellAt, tableAt, tableNode } from '../marks/tables'
 import { writesMarkdown } from '../repair/edit'
-import { words } from '../words'
 
 /**
  * An empty line below a table that ends the note. It has a field of its own, because it is no part of the
@@ -17,7 +17,7 @@ class Below extends WidgetType {
     const field = document.createElement('textarea')
     field.rows = 1
     field.tabIndex = -1
-    field.ariaLabel = view.state.facet(words).table.below
+    field.ariaLabel = t('editor.table.below')
     const begin = () => {
       const end = view.state.doc.length
       view.dispatch({

@@ -1,0 +1,23 @@
+// The texts of a rendered note and of public pages. These load neither Vue nor the app's texts.
+import { addTexts, type KeyOf, translate, type Values } from './catalog'
+import { loadTexts, preferredLanguage } from './language'
+import english from './locales/en/reader.json'
+
+addTexts('en', english)
+
+export type ReaderKey = KeyOf<typeof english>
+
+export const pageLanguage = (): string => document.documentElement.lang || 'en'
+
+export const t = (key: ReaderKey, values?: Values): string => translate(pageLanguage(), key, values)
+
+/** Gives a public page the browser's language, or English if that cannot be loaded. */
+export async function followBrowserLanguage(): Promise<void> {
+  const language = preferredLanguage()
+  try {
+    await loadTexts(language, 'reader')
+    document.documentElement.lang = language
+  } catch {
+    document.documentElement.lang = 'en'
+  }
+}
