@@ -1105,6 +1105,7 @@ components:
         actions: { type: array, items: { type: string }, description: "What the caller may do with this person now, such as deactivate; docs/administer/people.md lists all. Missing if nothing." }
         hasPassword: { type: boolean, description: "Whether they can sign in with a password here. Only in answers about oneself." }
         notificationMail: { type: boolean, description: "Whether they get e-mails about unread notifications. Only in answers about oneself." }
+        language: { type: string, description: "The language that they chose, if any. Only in answers about oneself." }
         version: { type: string, description: "The version of Noteworks. Only in answers to the owner and administrators about themselves." }
         jaegerUrl: { type: string, description: "Where a browser reaches Jaeger, if that is set. Only in answers to an owner about themselves." }
     ProfileChange:
@@ -1116,6 +1117,9 @@ components:
         currentPassword: { type: string, maxLength: 1024, description: Needed with newPassword. }
         newPassword: { type: string, minLength: 10, maxLength: 128 }
         notificationMail: { type: boolean, description: Whether to get e-mails about unread notifications. }
+        language:
+          type: string
+          description: "The language of the app, e-mails and push messages, such as pt-BR. Empty follows the browser."
     EmailChange:
       type: object
       required: [email]

@@ -42,7 +42,7 @@ func (s Accounts) RequestEmail(ctx context.Context, by person.Actor, to person.E
 			return nil, person.ErrSessionEnded
 		}
 		me.NextEmail = person.NextEmail{Email: to, Hash: string(code.Hash()), Until: s.DB.Now().Add(proofLife)}
-		return []change.Event{change.EmailChangeRequested{To: to, Code: code, Post: post}}, nil
+		return []change.Event{change.EmailChangeRequested{To: to, Code: code, Post: post.For(*me)}}, nil
 	})
 	return err
 }
@@ -77,7 +77,7 @@ func setEmail(p *person.Person, to person.Email, post mail.Post) []change.Event 
 	if p.Email == to {
 		return nil
 	}
-	changed := change.EmailChanged{Person: p.ID, Previous: p.Email, Post: post}
+	changed := change.EmailChanged{Person: p.ID, Previous: p.Email, Post: post.For(*p)}
 	p.Email = to
 	return []change.Event{changed}
 }

@@ -5,6 +5,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/user/internal/change"
+	"noteworks.dev/services/user/internal/i18n"
 	"noteworks.dev/services/user/internal/person"
 )
 
@@ -13,6 +14,7 @@ type ProfileUpdate struct {
 	Name                         *string
 	CurrentPassword, NewPassword *string
 	NotificationMail             *bool
+	Language                     *string
 }
 
 // UpdateProfile changes the actor's profile. A new password requires the current one.
@@ -20,7 +22,7 @@ func (s Accounts) UpdateProfile(ctx context.Context, by person.Actor, u ProfileU
 	if err := by.RequireSession(); err != nil {
 		return person.Person{}, err
 	}
-	if u.Name == nil && u.NewPassword == nil && u.NotificationMail == nil {
+	if u.Name == nil && u.NewPassword == nil && u.NotificationMail == nil && u.Language == nil {
 		return person.Person{}, errs.Invalid("nothing-to-change", "Enter a name, or a new password with the current one.")
 	}
 	if u.Name != nil {
@@ -28,26 +30,40 @@ func (s Accounts) UpdateProfile(ctx context.Context, by person.Actor, u ProfileU
 			return person.Person{}, err
 		}
 	}
+	if u.Language != nil {
+		if by.Language, err = i18n.Parse(*u.Language); err != nil {
+			return person.Person{}, err
+		}
+	}
 	next, err := s.newPassword(ctx, by, u)
 	if err != nil {
 		return person.Person{}, err
 	}
-	return change.DoPerson(ctx, s.DB, by.Workspace, by.ID, func(me *person.Person) (events []change.Event, _ error) {
-		if u.NotificationMail != nil {
-			me.MailMuted = !*u.NotificationMail
-		}
-		if u.Name != nil {
-			events = rename(me, by.Name)
-		}
-		if next == "" {
-			return events, nil
-		}
-		if me.Password != by.Password {
-			return nil, person.ErrPasswordChanged
-		}
-		me.Password = next
-		return append(events, change.PasswordChanged{Person: me.ID, Keep: by.Session}), nil
+	return change.DoPerson(ctx, s.DB, by.Workspace, by.ID, func(me *person.Person) ([]change.Event, error) {
+		return u.apply(me, by, next)
 	})
+}
+
+// apply changes the locked person. by has the parsed name and language, and next is the new password.
+func (u ProfileUpdate) apply(me *person.Person, by person.Actor, next person.PasswordHash) ([]change.Event, error) {
+	var events []change.Event
+	if u.NotificationMail != nil {
+		me.MailMuted = !*u.NotificationMail
+	}
+	if u.Language != nil {
+		me.Language = by.Language
+	}
+	if u.Name != nil {
+		events = rename(me, by.Name)
+	}
+	if next == "" {
+		return events, nil
+	}
+	if me.Password != by.Password {
+		return nil, person.ErrPasswordChanged
+	}
+	me.Password = next
+	return append(events, change.PasswordChanged{Person: me.ID, Keep: by.Session}), nil
 }
 
 // newPassword returns the hash of the new password, if there is one. Hashing is too slow for a

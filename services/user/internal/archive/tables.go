@@ -27,12 +27,13 @@ func Tables() []pgcopy.Table {
 			Name: "people", Columns: []string{
 				"id", "email", "name", "sort_name", "role", "active", "password_hash", "mail_muted", "version", "created_at",
 				"admin", "guest", "guest_until", "leaving", "sealed_until", "user_name", "external_id", "given_name", "family_name", "unlisted", "deactivated_here",
-				"has_emails",
+				"has_emails", "language",
 			}, Order: "id",
 			In: map[string]string{
 				"admin": "coalesce(r.admin, false)", "guest": "coalesce(r.guest, false)", "leaving": "coalesce(r.leaving, '')", "unlisted": "coalesce(r.unlisted, false)",
 				"user_name": "coalesce(r.user_name, '')", "external_id": "coalesce(r.external_id, '')", "given_name": "coalesce(r.given_name, '')", "family_name": "coalesce(r.family_name, '')",
 				"has_emails":       "coalesce(r.has_emails, false)",
+				"language":         "coalesce(r.language, '')",
 				"deactivated_here": "coalesce(r.deactivated_here, not r.active and coalesce(r.user_name, '') = '' and r.unlisted is not true)",
 				// Somebody may restore an old archive for just these notes.
 				"sealed_until": "case when r.sealed_until is not null then greatest(r.sealed_until, now() + interval '7 days') end",

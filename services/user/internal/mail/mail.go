@@ -1,13 +1,13 @@
-// Package mail writes the messages that people get by e-mail: short plain text in English or German
-// with a secret link. A message is saved, encrypted, in the transaction of its cause, and a job
-// sends it later.
+// Package mail writes the messages that people get by e-mail: short plain text with a secret link.
+// A message is saved, encrypted, in the transaction of its cause, and a job sends it later.
 package mail
 
 import (
-	"fmt"
+	"cmp"
 	"strings"
 	"time"
 
+	"noteworks.dev/services/user/internal/i18n"
 	"noteworks.dev/services/user/internal/onetime"
 	"noteworks.dev/services/user/internal/person"
 )
@@ -39,36 +39,36 @@ func (m Message) Quoting(texts []string) Message {
 	return m
 }
 
-// Language is the language of a message. Others than German are English.
-type Language string
-
-// German is the language code of German.
-const German Language = "de"
-
 // Post says how to write to people. The zero Post means that no e-mail is sent.
 type Post struct {
-	Language Language
+	Language i18n.Language
 	// Origin is the workspace's address for links, such as https://notes.example.org.
 	Origin string
 }
 
+// For returns the Post in the language that a person chose, if they did.
+func (p Post) For(who person.Person) Post {
+	p.Language = cmp.Or(who.Language, p.Language)
+	return p
+}
+
+func (p Post) texts(name string, v i18n.Values) (subject, text string) {
+	return p.Language.Text("mail."+name+".subject", v), p.Language.Text("mail."+name+".text", v) + "\n"
+}
+
 // message returns nil if no e-mail is sent.
-func (p Post) message(to person.Email, subject, text string) *Message {
+func (p Post) message(to person.Email, name string, v i18n.Values) *Message {
 	if p.Origin == "" {
 		return nil
 	}
+	subject, text := p.texts(name, v)
 	return &Message{To: to, Subject: subject, Text: text}
 }
 
 // Invitation returns the message for a person whom by invites.
 func (p Post) Invitation(to person.Email, by person.Name, code onetime.Code) *Message {
 	link := p.Origin + "/sign-up#invitation=" + string(code)
-	if p.Language == German {
-		return p.message(to, "Einladung zu Noteworks", fmt.Sprintf(
-			"%s lädt dich ein, gemeinsam Notizen zu schreiben. Mit diesem Link kannst du innerhalb von sieben Tagen ein Konto anlegen:\n\n%s\n", by, link))
-	}
-	return p.message(to, "Invitation to Noteworks", fmt.Sprintf(
-		"%s invites you to write notes together. With this link, you can create an account within seven days:\n\n%s\n", by, link))
+	return p.message(to, "invitation", i18n.Values{Name: string(by), Link: link})
 }
 
 // ResetPath returns the link for a new password, without the workspace's address.
@@ -78,94 +78,47 @@ func ResetPath(who person.ID, code onetime.Code) string {
 
 // Reset returns the message for a person who forgot the password.
 func (p Post) Reset(to person.Person, code onetime.Code) *Message {
-	link := p.Origin + ResetPath(to.ID, code)
-	if p.Language == German {
-		return p.message(to.Email, "Neues Passwort für Noteworks", fmt.Sprintf(
-			"Mit diesem Link kannst du innerhalb von 24 Stunden ein neues Passwort wählen:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link))
-	}
-	return p.message(to.Email, "New password for Noteworks", fmt.Sprintf(
-		"With this link, you can choose a new password within 24 hours:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link))
+	return p.For(to).message(to.Email, "reset", i18n.Values{Link: p.Origin + ResetPath(to.ID, code)})
 }
 
 // NewAddress returns the message for an address that somebody wants for their account.
 func (p Post) NewAddress(to person.Email, code onetime.Code) *Message {
-	link := p.Origin + "/settings#email=" + string(code)
-	if p.Language == German {
-		return p.message(to, "Deine neue Adresse in Noteworks", fmt.Sprintf(
-			"Öffne diesen Link innerhalb von 24 Stunden, um dich künftig mit dieser Adresse anzumelden:\n\n%s\n\nWenn du das nicht wolltest, musst du nichts tun.\n", link))
-	}
-	return p.message(to, "Your new address in Noteworks", fmt.Sprintf(
-		"Open this link within 24 hours to sign in with this address from then on:\n\n%s\n\nIf you did not ask for this, you need not do anything.\n", link))
+	return p.message(to, "newAddress", i18n.Values{Link: p.Origin + "/settings#email=" + string(code)})
 }
 
 // AddressChanged returns the message for the address that an account had before.
 func (p Post) AddressChanged(to person.Email) *Message {
-	if p.Language == German {
-		return p.message(to, "Deine Adresse in Noteworks wurde geändert", "Dein Konto bei "+p.Origin+" hat jetzt eine andere Adresse. Wenn du das nicht warst, sag sofort denen Bescheid, die den Arbeitsbereich verwalten.\n")
-	}
-	return p.message(to, "Your address in Noteworks has changed", "Your account at "+p.Origin+" has another address now. If that was not you, tell the workspace's owner at once.\n")
+	return p.message(to, "addressChanged", i18n.Values{Link: p.Origin})
 }
 
 // Test returns the text of the owner's test.
 func (p Post) Test() (subject, text string) {
-	if p.Language == German {
-		return "Test von Noteworks", "Die E-Mails von " + p.Origin + " kommen an.\n"
-	}
-	return "Test from Noteworks", "The e-mails of " + p.Origin + " arrive.\n"
+	return p.texts("test", i18n.Values{Link: p.Origin})
 }
 
 // Settings returns the address at which a person switches e-mails off.
 func (p Post) Settings() string { return p.Origin + "/settings/account/notifications" }
 
-// Unread returns the text for a person who has n notifications that they have not read.
-func (p Post) Unread(n int) (subject, text string) {
-	inbox, settings := p.Origin+"/inbox", p.Settings()
-	if p.Language == German {
-		subject = "Eine ungelesene Benachrichtigung"
-		if n > 1 {
-			subject = fmt.Sprintf("%d ungelesene Benachrichtigungen", n)
-		}
-		return subject + " in Noteworks", fmt.Sprintf(
-			"Jemand hat dich erwähnt, dir geantwortet oder eine Notiz mit dir geteilt:\n\n%s\n\nIn den Einstellungen kannst du diese E-Mails abbestellen:\n%s\n", inbox, settings)
-	}
-	subject = "One unread notification"
-	if n > 1 {
-		subject = fmt.Sprintf("%d unread notifications", n)
-	}
-	return subject + " in Noteworks", fmt.Sprintf(
-		"Somebody mentioned you, answered you or shared a note with you:\n\n%s\n\nYou can stop these e-mails in the settings:\n%s\n", inbox, settings)
+// reminder returns a text with a link to path, and one to switch such e-mails off.
+func (p Post) reminder(name, path string, n int) (subject, text string) {
+	subject, text = p.texts(name, i18n.Values{Link: p.Origin + path, Count: n})
+	return subject, text + "\n" + p.Language.Text("mail.unsubscribe", i18n.Values{Link: p.Settings()}) + "\n"
 }
 
+// Unread returns the text for a person who has n notifications that they have not read.
+func (p Post) Unread(n int) (subject, text string) { return p.reminder("unread", "/inbox", n) }
+
 // TasksDue returns the text for a person whose tasks in n notes are due today.
-func (p Post) TasksDue(n int) (subject, text string) {
-	subject, notes, many := "Tasks due today in Noteworks", "one note", "%d notes"
-	text = "Your tasks in %s are due today:\n\n%s\n\nYou can stop these e-mails in the settings:\n%s\n"
-	if p.Language == German {
-		subject, notes, many = "Heute fällige Aufgaben in Noteworks", "einer Notiz", "%d Notizen"
-		text = "Deine Aufgaben in %s sind heute fällig:\n\n%s\n\n" +
-			"In den Einstellungen kannst du diese E-Mails abbestellen:\n%s\n"
-	}
-	if n > 1 {
-		notes = fmt.Sprintf(many, n)
-	}
-	return subject, fmt.Sprintf(text, notes, p.Origin+"/tasks", p.Settings())
-}
+func (p Post) TasksDue(n int) (subject, text string) { return p.reminder("tasksDue", "/tasks", n) }
 
 // Changed returns the wording for a person whose followed notes have changed. If that is one notification,
 // with this id, the link shows its changes.
 func Changed(id string) Wording {
 	return func(p Post, n int) (subject, text string) {
-		link := p.Origin + "/inbox"
+		path := "/inbox"
 		if n == 1 {
-			link += "/" + id
+			path += "/" + id
 		}
-		subject = "Changes in Noteworks"
-		text = "Notes that you follow have changed:\n\n%s\n\nYou can stop these e-mails in the settings:\n%s\n"
-		if p.Language == German {
-			subject = "Änderungen in Noteworks"
-			text = "Notizen, denen du folgst, wurden geändert:\n\n%s\n\n" +
-				"In den Einstellungen kannst du diese E-Mails abbestellen:\n%s\n"
-		}
-		return subject, fmt.Sprintf(text, link, p.Settings())
+		return p.reminder("changes", path, n)
 	}
 }

@@ -64,9 +64,9 @@ func Remember(tx *gorm.DB, who person.ID, p Post) error {
 // Wording is Post.Unread, Post.TasksDue, or what Changed returns.
 type Wording func(p Post, n int) (subject, text string)
 
-// Remind adds a message for a person who has n unread notifications, with the address and the
-// language of their latest session, also if that has ended. If the person has never signed in here, or
-// wants no such messages, it does nothing.
+// Remind adds a message for a person who has n unread notifications. The address, and the language
+// unless they chose one, are those of their latest session, also if that has ended. If the person has
+// never signed in here, or wants no such messages, it does nothing.
 func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int, wording Wording) error {
 	var to []struct {
 		Email person.Email
@@ -74,7 +74,7 @@ func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int, wo
 	}
 	err := tx.Table("people p").
 		Select("p.email", "coalesce(s.origin, p.mail_origin) as origin",
-			"coalesce(s.language, p.mail_language) as language").
+			"coalesce(nullif(p.language, ''), s.language, p.mail_language) as language").
 		Joins("left join sessions s on own(s.workspace_id) and s.person_id = p.id and s.origin <> ''").
 		Where("p.id = ? and p.active and not p.mail_muted and coalesce(s.origin, p.mail_origin) is not null", who).
 		Order("s.created_at desc").Limit(1).Find(&to).Error

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/user/internal/i18n"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 )
@@ -36,6 +37,8 @@ type Person struct {
 	Reset           Reset        `gorm:"embedded;embeddedPrefix:reset_"`
 	// MailMuted means that the person gets no e-mails about notifications.
 	MailMuted bool
+	// Language is empty until the person chooses one.
+	Language i18n.Language
 	// Admin and Guest are never both set. A guest stays one, until GuestUntil unless that is zero.
 	Admin, Guest bool
 	GuestUntil   time.Time

@@ -70,6 +70,7 @@ func (p Person) columns() map[string]any {
 		"next_email": p.NextEmail.Email, "next_email_hash": []byte(p.NextEmail.Hash), "next_email_until": postgres.NullTime(p.NextEmail.Until),
 		"user_name": p.Provisioned.UserName, "external_id": p.Provisioned.ExternalID, "unlisted": p.Provisioned.Unlisted,
 		"given_name": p.Provisioned.GivenName, "family_name": p.Provisioned.FamilyName, "has_emails": p.Provisioned.HasEmails,
+		"language": p.Language,
 	}
 }
 

@@ -1,6 +1,6 @@
 // Package push tells people's devices of notifications that are new, by web push: the browser's maker
-// runs a push service, which wakes the browser. Messages are short texts in English or German, and
-// quote notes only where the workspace allows it.
+// runs a push service, which wakes the browser. Messages are short texts, and quote notes only
+// where the workspace allows it.
 package push
 
 import (
@@ -17,6 +17,7 @@ import (
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/job"
+	"noteworks.dev/services/user/internal/i18n"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
@@ -59,9 +60,9 @@ type Content struct {
 
 // Device is a browser in which the person of a notification is signed in.
 type Device struct {
-	Session      string       `gorm:"column:session_id"`
-	Language     string       // "de" for German; others are English
-	Subscription Subscription `gorm:"embedded"`
+	Session      string        `gorm:"column:session_id"`
+	Language     i18n.Language // the person's choice, or else the browser's
+	Subscription Subscription  `gorm:"embedded"`
 }
 
 // Services are the domains of the push services that may be called.
@@ -141,7 +142,11 @@ func (d Devices) Subscribed(ctx context.Context, by person.Actor) (bool, error) 
 
 // Of returns the subscribed browsers in which a person is signed in.
 func (d Devices) Of(ctx context.Context, in tenant.ID, who person.ID) ([]Device, error) {
-	return postgres.List[Device](ctx, d.DB, in, func(tx *gorm.DB) *gorm.DB { return d.of(tx, who).Select("push_subscriptions.*, language") })
+	return postgres.List[Device](ctx, d.DB, in, func(tx *gorm.DB) *gorm.DB {
+		return d.of(tx, who).
+			Joins("join people on own(people.workspace_id) and people.id = person_id").
+			Select("push_subscriptions.*, coalesce(nullif(people.language, ''), sessions.language) as language")
+	})
 }
 
 func (d Devices) of(tx *gorm.DB, who person.ID) *gorm.DB {

@@ -55,7 +55,8 @@ func (a *API) CreateInvitation(ctx context.Context, request userrest.CreateInvit
 	if err != nil {
 		return nil, err
 	}
-	made, code, err := a.Invitations.Invite(ctx, call.Actor(ctx), request.Body.Email, as, a.PostOf(c))
+	me := call.Actor(ctx)
+	made, code, err := a.Invitations.Invite(ctx, me, request.Body.Email, as, a.PostOf(c).For(me.Person))
 	if err != nil {
 		return nil, err
 	}

@@ -37,6 +37,7 @@ func (a *API) UpdateMe(ctx context.Context, request userrest.UpdateMeRequestObje
 	}
 	changed, err := a.Accounts.UpdateProfile(ctx, me, account.ProfileUpdate{
 		Name: request.Body.Name, CurrentPassword: request.Body.CurrentPassword, NewPassword: request.Body.NewPassword, NotificationMail: request.Body.NotificationMail,
+		Language: request.Body.Language,
 	})
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"noteworks.dev/services/user/internal/change"
+	"noteworks.dev/services/user/internal/i18n"
 	"noteworks.dev/services/user/internal/identity"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/person"
@@ -91,7 +92,7 @@ func (s *Sessions) add(tx *gorm.DB, on Session) ([]change.Event, error) {
 	if err := tx.Where("person_id = ? and (expires_at <= ? or id in (?))", on.Person, on.CreatedAt, oldest).Delete(&row{}).Error; err != nil {
 		return nil, err
 	}
-	post := mail.Post{Origin: on.Client.Origin, Language: mail.Language(on.Client.Language)}
+	post := mail.Post{Origin: on.Client.Origin, Language: i18n.Language(on.Client.Language)}
 	if err := mail.Remember(tx, on.Person, post); err != nil {
 		return nil, err
 	}

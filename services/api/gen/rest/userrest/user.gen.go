@@ -1009,8 +1009,11 @@ type PasswordResetRequest struct {
 type ProfileChange struct {
 	// CurrentPassword Needed with newPassword.
 	CurrentPassword *string `json:"currentPassword,omitempty"`
-	Name            *string `json:"name,omitempty"`
-	NewPassword     *string `json:"newPassword,omitempty"`
+
+	// Language The language of the app, e-mails and push messages, such as pt-BR. Empty follows the browser.
+	Language    *string `json:"language,omitempty"`
+	Name        *string `json:"name,omitempty"`
+	NewPassword *string `json:"newPassword,omitempty"`
 
 	// NotificationMail Whether to get e-mails about unread notifications.
 	NotificationMail *bool `json:"notificationMail,omitempty"`
@@ -1128,6 +1131,9 @@ type User struct {
 
 	// JaegerUrl Where a browser reaches Jaeger, if that is set. Only in answers to an owner about themselves.
 	JaegerUrl *string `json:"jaegerUrl,omitempty"`
+
+	// Language The language that they chose, if any. Only in answers about oneself.
+	Language *string `json:"language,omitempty"`
 
 	// Leaving `started`: their notes wait for a successor. `sealed`: their private notes wait. `done`: nothing waits. Missing for others.
 	Leaving *string `json:"leaving,omitempty"`

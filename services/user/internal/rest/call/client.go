@@ -5,9 +5,9 @@ import (
 	"unicode"
 
 	"github.com/gin-gonic/gin"
-	"golang.org/x/text/language"
 
 	"noteworks.dev/services/internal/httpserver"
+	"noteworks.dev/services/user/internal/i18n"
 	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/session"
 )
@@ -41,14 +41,9 @@ func (s *Site) PostOf(c *gin.Context) mail.Post {
 }
 
 // languageOf returns the language of the request's sender.
-func languageOf(c *gin.Context) mail.Language {
-	if _, index := language.MatchStrings(languages, c.GetHeader("Accept-Language")); index == 1 {
-		return mail.German
-	}
-	return ""
+func languageOf(c *gin.Context) i18n.Language {
+	return i18n.Accepted(c.GetHeader("Accept-Language"))
 }
-
-var languages = language.NewMatcher([]language.Tag{language.English, language.German}) //nolint:gochecknoglobals // a constant
 
 // OnlyCookie returns the value of a request's cookie. If there are two cookies with the name, which
 // a neighbouring domain can cause, it returns "".

@@ -27,6 +27,9 @@ func UserOf(p person.Person) userrest.User {
 func (s *Site) SelfOf(p person.Actor) userrest.User {
 	u := UserOf(p.Person)
 	u.HasPassword, u.NotificationMail = new(p.Password != ""), new(!p.MailMuted)
+	if p.Language != "" {
+		u.Language = new(string(p.Language))
+	}
 	can := []string{}
 	for _, c := range p.Capabilities() {
 		can = append(can, string(c))

@@ -58,7 +58,7 @@ func (h *Handlers) CheckMail(ctx context.Context, _ userrest.CheckMailRequestObj
 		return nil, err
 	}
 	m := mail.Message{ID: uuid.NewString(), To: me.Email}
-	m.Subject, m.Text = h.PostOf(c).Test()
+	m.Subject, m.Text = h.PostOf(c).For(me.Person).Test()
 	said, change := h.TryMail(ctx, m)
 	if change == "" {
 		return userrest.CheckMail200JSONResponse(checkOf(true, said)), nil

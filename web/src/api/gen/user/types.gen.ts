@@ -440,6 +440,10 @@ export type User = {
      */
     notificationMail?: boolean;
     /**
+     * The language that they chose, if any. Only in answers about oneself.
+     */
+    language?: string;
+    /**
      * The version of Noteworks. Only in answers to the owner and administrators about themselves.
      */
     version?: string;
@@ -460,6 +464,10 @@ export type ProfileChange = {
      * Whether to get e-mails about unread notifications.
      */
     notificationMail?: boolean;
+    /**
+     * The language of the app, e-mails and push messages, such as pt-BR. Empty follows the browser.
+     */
+    language?: string;
 };
 
 export type EmailChange = {
