@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { GroupShare, Share } from '@/api/gen/note'
 import { t } from '@/i18n'
+import SlottedText from '@/i18n/SlottedText.vue'
 import TimeAgo from '@/ui/TimeAgo.vue'
 import { usePeople } from '@/data/people/store'
 import { useGroupName } from './queries'
@@ -23,7 +24,7 @@ const why = computed(() => {
 <template>
   <p class="text-s text-muted">
     <bdi v-if="why">{{ why }}</bdi>
-    <I18nT v-else scope="global" text="share.why.sharedBy">
+    <SlottedText v-else text="share.why.sharedBy">
       <template #name><bdi>{{ people.label(share.sharedBy) }}</bdi></template>
       <template #when><TimeAgo :date="share.createdAt" /></template>
     </SlottedText>
