@@ -90,7 +90,10 @@ onMounted(() => {
   <div
     role="group"
     :aria-label="$t('editor.link.label')"
-    class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
+    :class="[
+      'mt-1 flex w-80 max-w-[90vw] items-center gap-1',
+      'rounded-lg border border-line bg-raised p-1 font-sans shadow-float',
+    ]"
   >
     <input
       ref="field"
@@ -109,7 +112,10 @@ onMounted(() => {
       :target="address.startsWith('#') ? undefined : '_blank'"
       rel="noopener noreferrer"
       @click="openFile"
-      class="touch-square inline-flex size-8 shrink-0 items-center justify-center rounded-md text-muted hover:bg-hover hover:text-text"
+      :class="[
+        'touch-square inline-flex size-8 shrink-0 items-center justify-center',
+        'rounded-md text-muted hover:bg-hover hover:text-text',
+      ]"
       :aria-label="$t('editor.link.open')"
       :title="$t('editor.link.open')"
       ><ExternalLink class="size-4.5" aria-hidden="true"

@@ -51,7 +51,10 @@ function remove() {
   <div
     role="group"
     :aria-label="$t('editor.link.label')"
-    class="mt-1 flex w-80 max-w-[90vw] items-center gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
+    :class="[
+      'mt-1 flex w-80 max-w-[90vw] items-center gap-1',
+      'rounded-lg border border-line bg-raised p-1 font-sans shadow-float',
+    ]"
   >
     <input
       v-model="text"

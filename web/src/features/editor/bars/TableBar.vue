@@ -46,7 +46,10 @@ function run(command: StateCommand) {
   <div
     role="toolbar"
     :aria-label="$t('editor.table.label')"
-    class="mb-0.5 flex max-w-[calc(100vw-1rem)] items-center overflow-x-auto rounded-lg border border-line bg-raised px-1 font-sans text-s text-muted shadow-float"
+    :class="[
+      'mb-0.5 flex max-w-[calc(100vw-1rem)] items-center overflow-x-auto',
+      'rounded-lg border border-line bg-raised px-1 font-sans text-s text-muted shadow-float',
+    ]"
     @mousedown.prevent
   >
     <span v-for="{ name, buttons } in groups" :key="name" class="flex shrink-0 items-center">
