@@ -1,5 +1,5 @@
 // Opening a link to a note: what it asks the server, and that it misses nothing.
-import type { Page } from 'playwright-core'
+import type { Page, Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { api } from './api'
 import { eventually, sharedBrowser } from './world'
@@ -14,7 +14,7 @@ async function member() {
   const post = (path: string, body: object) => api<{ id: string }>(accessToken, 'POST', `notes${path}`, body)
   async function create(title: string, body = '', parentId?: string): Promise<string> {
     const { id } = await post('', { title, body, parentId })
-    await ann.row(title).waitFor()
+    await ann.page.getByText(title, { exact: true }).first().waitFor()
     return id
   }
   return { ann, page: ann.page, post, create }
@@ -48,9 +48,32 @@ it('a link takes at most 16 requests, none of them twice, and the next note at m
   expect(requests.join('\n')).not.toMatch(/properties|shares|revisions/)
 
   requests.length = 0
-  await ann.opens('Meals')
+  await page.getByRole('treeitem', { name: 'Meals' }).click()
   await ann.body.getByText('At noon').waitFor()
   expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(6)
+})
+
+it('a link to a note in a tree never shows the list, which stays beside a note that was chosen in it', async () => {
+  const { ann, page, create } = await member()
+  const id = await create('Travel', 'By train', await create('Handbook'))
+  const list = page.getByRole('heading', { name: 'Recent' })
+  const held = new Promise<Route>((resolve) => void page.route(`**/notes/${id}`, resolve, { times: 1 }))
+  await page.goto(`./n/${id}`)
+  await page.getByRole('treeitem', { name: 'Handbook' }).waitFor()
+  expect(await list.count(), 'while the note loads').toBe(0)
+  await (await held).continue()
+  await ann.body.waitFor()
+  expect(await list.count()).toBe(0)
+
+  await page.getByRole('link', { name: 'Recent' }).click()
+  await ann.opens('Travel')
+  await page.reload()
+  await ann.body.waitFor()
+  expect(await list.count()).toBe(1)
+  await page.getByRole('navigation', { name: 'Notes above' }).getByRole('link').click()
+  await list.waitFor({ state: 'detached' })
+  await page.goBack()
+  await list.waitFor()
 })
 
 it('signing in at a link makes no request twice', async () => {

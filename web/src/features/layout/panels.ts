@@ -29,10 +29,14 @@ export const useShell = defineStore('shell', () => {
   const rightRailFits = computed(() => spareWidth.value >= rightRailWidth)
   const listWidth = computed(() => Math.min(360, Math.max(300, 0.24 * windowWidth.value)))
 
+  /** Until a linked note has loaded, it is not known whether it is in a tree. */
+  const awaitsFirstNote = ref(false)
+
   /** Without the rail, the list is the way to other notes. It gives way before the note does. */
   const listBeside = computed(() => {
     const taken = modes.rightRail && rightRailFits.value ? rightRailWidth : 0
-    return (settings.saved.listBeside || !railVisible.value) && spareWidth.value - taken >= listWidth.value
+    const isWanted = settings.saved.listBeside && !awaitsFirstNote.value
+    return (isWanted || !railVisible.value) && spareWidth.value - taken >= listWidth.value
   })
 
   function toggleRail(): void {
@@ -49,6 +53,7 @@ export const useShell = defineStore('shell', () => {
     railVisible,
     rightRailFits,
     listWidth,
+    awaitsFirstNote,
     listBeside,
     toggleRail,
   }

@@ -8,6 +8,7 @@ import TimeAgo from '@/ui/TimeAgo.vue'
 import { preview } from '@/lib/markdown/plain'
 import { usePeople } from '@/data/people/store'
 import { useSession } from '@/data/session/store'
+import { besideList } from './beside'
 
 const props = defineProps<{ item: NoteItem; current: boolean; unread: boolean; trash: boolean }>()
 const session = useSession()
@@ -28,7 +29,7 @@ const excerpt = computed(() => preview(props.item))
 
 <template>
   <RouterLink
-    :to="trash ? { name: 'trash', params: { id: item.id } } : { name: 'note', params: { id: item.id } }"
+    :to="trash ? { name: 'trash', params: { id: item.id } } : besideList(item.id)"
     class="note-row relative block rounded-md px-3.5 py-2.5"
     :class="current ? 'bg-accent-soft' : 'hover:bg-hover'"
     :aria-current="current ? 'true' : undefined"

@@ -7,10 +7,10 @@ import { usePhone } from '@/ui/media'
 import { useNewNote } from '@/features/actions/newNote'
 import InboxLink from '@/features/inbox/InboxLink.vue'
 import { useShell } from '@/features/layout/panels'
-import { useSettings } from '@/features/layout/settings'
 import { useSession } from '@/data/session/store'
 import { useCurrentList } from '@/data/cache/currentList'
 import NotePage from '../note-page/NotePage.vue'
+import { useListBeside } from './beside'
 import NoteList from './NoteList.vue'
 
 const FirstSteps = defineAsyncComponent(() => import('./FirstSteps.vue'))
@@ -22,11 +22,8 @@ const shell = useShell()
 const phone = usePhone()
 const newNote = useNewNote()
 const session = useSession()
-const settings = useSettings()
-watch(route, () => {
-  currentList.follow(route)
-  if (route.meta.view) settings.saved.listBeside = true
-}, { immediate: true })
+watch(route, () => currentList.follow(route), { immediate: true })
+useListBeside()
 
 /** The ids of the selected notes, while somebody selects. */
 const selected = ref<string[]>()

@@ -4,6 +4,7 @@ import { usePhone } from '@/ui/media'
 import { useNoteList } from '@/data/cache/queries'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
+import { besideList } from './beside'
 
 /**
  * When the app starts at `/`, opens the note that the person had open last on this device, or else the
@@ -27,7 +28,7 @@ export function useStartNote(): void {
   watch(query.isSuccess, async (loaded) => {
     if (!loaded || !wanted) return
     const id = last && (await isVisible(last)) ? last : items.value[0]?.id
-    if (id && wanted) await router.replace({ name: 'note', params: { id } })
+    if (id && wanted) await router.replace(besideList(id))
     wanted = false
   }, { immediate: true })
 }
