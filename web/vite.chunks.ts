@@ -18,6 +18,7 @@ const chunks: Record<string, string[]> = {
     'lib/markdown/view.ts',
     'pages/search/highlight.ts',
     'ui/clipboard.ts',
+    'ui/titleIcon.ts',
   ],
   markdown: ['lib/markdown/render.ts', 'lib/markdown/anchors.ts', 'lib/markdown/late.ts'],
   media: [

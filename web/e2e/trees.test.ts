@@ -110,6 +110,14 @@ describe('trees', { timeout: 180_000 }, () => {
     await ben.page.locator('[data-test=path]').getByText('Handbook / Office').waitFor()
   })
 
+  it('an emoji that begins a title is the icon, and a letter jumps to the word after it', async () => {
+    const ann = await signedUp('Ann')
+    for (const title of ['🚀 Launch', 'Budget']) await ann.writes(title, 'text')
+    expect(await row(ann, '🚀 Launch').locator('.emoji-icon, a').allTextContents()).toEqual(['🚀', 'Launch'])
+    await item(rail(ann), 'Budget').press('l')
+    await item(rail(ann), '🚀 Launch').and(ann.page.locator(':focus')).waitFor()
+  })
+
   it('the keyboard does it all, and so does a phone', async () => {
     const ann = await signedUp('Ann')
     const { page } = ann

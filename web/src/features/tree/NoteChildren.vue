@@ -1,9 +1,11 @@
 <script setup lang="ts">
-import { FileText, Lock, Plus } from '@lucide/vue'
+import { Lock, Plus } from '@lucide/vue'
 import { RouterLink } from 'vue-router'
 import type { Note } from '@/api/gen/note'
 import ErrorNote from '@/ui/ErrorNote.vue'
+import { splitIcon } from '@/ui/titleIcon'
 import { useCreating } from './creating'
+import NoteIcon from './NoteIcon.vue'
 import { canEdit, useLevel } from './queries'
 import TemplateMenu from './TemplateMenu.vue'
 
@@ -19,8 +21,8 @@ const { query, items, error } = useLevel(() => props.note.id, () => props.note.h
     <ul v-if="items.length" class="-mx-2.5">
       <li v-for="{ id, title, restricted } in items" :key="id">
         <RouterLink :to="{ name: 'note', params: { id } }" class="row">
-          <FileText class="size-4 shrink-0 text-muted" aria-hidden="true" />
-          <bdi class="min-w-0 truncate">{{ title || $t('common.untitled') }}</bdi>
+          <NoteIcon :title="title" />
+          <bdi class="min-w-0 truncate">{{ splitIcon(title).text || $t('common.untitled') }}</bdi>
           <Lock v-if="restricted" class="size-3.5 shrink-0 text-muted" role="img" :aria-label="$t('tree.restricted')" />
         </RouterLink>
       </li>

@@ -1,13 +1,15 @@
 <script setup lang="ts">
-import { ChevronRight, Ellipsis, FileText, Lock, Plus } from '@lucide/vue'
+import { ChevronRight, Ellipsis, Lock, Plus } from '@lucide/vue'
 import { computed, useTemplateRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import { t } from '@/i18n'
+import { splitIcon } from '@/ui/titleIcon'
 import { useTree } from './context'
 import { useCreating } from './creating'
 import { useDrag } from './drag'
 import { sideways } from './keyboard'
+import NoteIcon from './NoteIcon.vue'
 import { canEdit, canPlace } from './queries'
 import TreeLevel from './TreeLevel.vue'
 
@@ -36,6 +38,12 @@ function choose(event: MouseEvent | KeyboardEvent) {
   if (event.ctrlKey || event.metaKey || event.shiftKey) return // the link opens elsewhere
   event.preventDefault()
   if (!disabled.value) tree.choose(props.item)
+}
+
+function toggle(event: MouseEvent) {
+  if (!props.item.hasChildren) return
+  event.stopPropagation()
+  tree.setOpen(props.item.id, !open.value)
 }
 
 /** From the keyboard, the menu opens at the row. */
@@ -79,10 +87,15 @@ function onKey(event: KeyboardEvent) {
       v-on="tree.rail ? drag.handlers : {}"
       @click="choose"
     >
-      <span v-if="item.hasChildren" class="touch-square grid size-8 shrink-0 place-items-center rounded-md text-muted hover:text-text" data-test="toggle" @click.stop="tree.setOpen(item.id, !open)">
-        <ChevronRight class="size-4" :class="open ? 'rotate-90' : 'rtl:-scale-x-100'" aria-hidden="true" />
+      <span
+        class="touch-square flex h-8 w-10 shrink-0 items-center justify-end pe-1.5 text-muted hover:text-text"
+        :data-test="item.hasChildren ? 'toggle' : undefined"
+        aria-hidden="true"
+        @click="toggle"
+      >
+        <ChevronRight v-if="item.hasChildren" class="me-0.5 size-3.5" :class="open ? 'rotate-90' : 'rtl:rotate-180'" />
+        <NoteIcon :title="title" />
       </span>
-      <span v-else class="touch-square grid size-8 shrink-0 place-items-center text-muted"><FileText class="size-4" aria-hidden="true" /></span>
       <a
         :href="tree.rail ? router.resolve({ name: 'note', params: { id: item.id } }).href : undefined"
         class="min-w-0 flex-1 truncate py-1 outline-none"
@@ -90,7 +103,7 @@ function onKey(event: KeyboardEvent) {
         draggable="false"
         aria-hidden="true"
         :title="title"
-        ><bdi>{{ title }}</bdi></a
+        ><bdi>{{ splitIcon(title).text }}</bdi></a
       >
       <Lock v-if="item.restricted" class="mx-1 size-3.5 shrink-0 text-muted" aria-hidden="true" />
       <!-- For the pointer. The keyboard has the menu key, or Shift F10. -->

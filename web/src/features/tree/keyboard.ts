@@ -1,3 +1,5 @@
+import { splitIcon } from '@/ui/titleIcon'
+
 /**
  * Moves the focus as WAI-ARIA's tree pattern says, through the rows that are drawn. A row handles the keys that
  * open, close and choose it.
@@ -16,12 +18,17 @@ export function moveFocus(event: KeyboardEvent): void {
     ArrowRight: () => row.querySelector<HTMLElement>('[role=treeitem]'),
     ArrowLeft: () => row.parentElement?.closest<HTMLElement>('[role=treeitem]'),
   }
-  const byLetter = () => [...rows.slice(at + 1), ...rows.slice(0, at)].find(({ ariaLabel }) => ariaLabel?.toLocaleLowerCase().startsWith(key.toLocaleLowerCase()))
+  const byLetter = () => [...rows.slice(at + 1), ...rows.slice(0, at)].find((other) => beginsWith(other, key))
   const find = targets[key] ?? (/^[\p{L}\p{N}]$/u.test(key) ? byLetter : undefined)
   if (!find) return
   event.preventDefault()
   event.stopPropagation() // single letters are shortcuts elsewhere
   find()?.focus()
+}
+
+function beginsWith(row: HTMLElement, letter: string): boolean {
+  const { text } = splitIcon(row.ariaLabel ?? '')
+  return text.toLocaleLowerCase().startsWith(letter.toLocaleLowerCase())
 }
 
 /** The key, with left and right as in a text that runs from the left. */

@@ -1,5 +1,6 @@
 import type { LinkedPage } from '@/api/gen/user'
 import { t } from '@/i18n/reader'
+import { splitIcon } from '@/ui/titleIcon'
 import { element, landmark } from './dom'
 import { linkTo } from './navigation'
 
@@ -11,7 +12,9 @@ export function treeOf(pages: LinkedPage[], currentId: string): HTMLElement {
   const top = element('ul', '')
   const listAtDepth = new Map<number, HTMLElement>()
   for (const [index, page] of pages.entries()) {
-    const link = linkTo(page, 'row')
+    const { icon, text } = splitIcon(page.title)
+    const link = linkTo({ ...page, title: text }, 'row')
+    if (icon) link.prepend(element('span', 'emoji-icon', icon))
     if (page.id === currentId) link.setAttribute('aria-current', 'page')
     const item = element('li', index > 0 && page.hasChildren ? 'site-branch' : '', link)
     const list = listAtDepth.get(page.depth) ?? top
