@@ -35,7 +35,7 @@ func TestTheDemoFillsOnlyANewWorkspace(t *testing.T) {
 	}
 	requireSaid(w, w.shown(sam, noteAt(ids["Weekly meeting"], "/threads")), `"quote":"Thursday at 9:00"`, "tablet")
 	servicetest.Eventually(t, "the board and the tasks", func() bool {
-		board := w.shown(sam, noteAt(ids["Roadmap"], "/rows?groupBy=Status"))
+		board := w.shown(sam, noteAt(ids["🧭 Roadmap"], "/rows?groupBy=Status"))
 		return strings.Contains(board, `"value":"Done"`) && strings.Contains(w.shown(sam, "/api/v1/tasks"), "Translate")
 	})
 
@@ -59,7 +59,7 @@ func TestTheDemoStartsAgainOnDataThatIsInUse(t *testing.T) {
 		requireSaid(w, output, skipped...)
 		owner, first := client.New(field(output, "URL"), nil), field(output, "Password")
 		w.must(owner.Login(w.ctx(), field(output, "E-mail"), first))
-		if n := strings.Count(w.shown(owner, "/api/v1/notes"), `"title":"Handbook"`); n != 1 {
+		if n := strings.Count(w.shown(owner, "/api/v1/notes"), `"title":"📘 Handbook"`); n != 1 {
 			t.Errorf("there are %d handbooks", n)
 		}
 		change := map[string]string{"currentPassword": first, "newPassword": "a password of one's own"}

@@ -36,8 +36,7 @@ it('takes the pictures of the manual', async () => {
   }
   const { page } = ann
   const opens = (name: string) => page.getByRole('treeitem', { name, exact: true }).last().click()
-  await opens('Weekly meeting') // a note of a tree has no list beside it
-  await ann.row('Time off').waitFor({ state: 'hidden' })
+  await page.getByRole('treeitem', { name: 'Handbook' }).locator('[data-test=toggle]').click()
 
   await page.getByRole('button', { name: 'Share', exact: true }).first().click()
   await page.locator('[data-test=share]').filter({ hasText: 'Ben' }).waitFor()
@@ -67,7 +66,7 @@ it('takes the pictures of the manual', async () => {
   await save('comments', ann)
 
   await page.getByRole('complementary').getByRole('button', { name: 'Close' }).click()
-  await opens('Roadmap')
+  await opens('🧭 Roadmap')
   await page.getByRole('group', { name: 'Done' }).getByRole('link', { name: 'Status page' }).waitFor()
   await save('board', ann)
 
@@ -79,7 +78,7 @@ it('takes the pictures of the manual', async () => {
 it('takes the picture of a site', async () => {
   const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', stack().owner)
   const { items } = await api<NoteList>(accessToken, 'GET', 'notes')
-  const handbook = items.find(({ title }) => title === 'Handbook')!.id
+  const handbook = items.find(({ title }) => title === '📘 Handbook')!.id
   const { site } = await api<Link>(accessToken, 'POST', `notes/${handbook}/links`, { role: 'viewer', site: 'handbook' })
   const visitor = await at(newAccount('Visitor'), { viewport: { width: 1280, height: 680 } })
   const { page } = visitor

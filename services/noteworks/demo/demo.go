@@ -45,12 +45,12 @@ type page struct {
 // pages returns each note before its children.
 func pages() []page {
 	return []page{
-		{name: "handbook", title: "Handbook", role: "commenter"},
-		{name: "first-week", title: "Your first week", parent: "handbook"},
-		{name: "time-off", title: "Time off", parent: "handbook"},
-		{name: "releases", title: "How we release", parent: "handbook"},
-		{name: "product", title: "Product", role: "editor"},
-		{name: "roadmap", title: "Roadmap", parent: "product"},
+		{name: "handbook", title: "📘 Handbook", role: "commenter"},
+		{name: "first-week", title: "👋 Your first week", parent: "handbook"},
+		{name: "time-off", title: "🌴 Time off", parent: "handbook"},
+		{name: "releases", title: "🚀 How we release", parent: "handbook"},
+		{name: "product", title: "📦 Product", role: "editor"},
+		{name: "roadmap", title: "🧭 Roadmap", parent: "product"},
 		{name: "dark-mode", title: "Dark mode", parent: "roadmap"},
 		{name: "invoices", title: "Invoices as PDF", parent: "roadmap"},
 		{name: "pricing", title: "New pricing page", parent: "roadmap"},
