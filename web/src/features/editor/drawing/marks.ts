@@ -37,13 +37,20 @@ export function drawMarks(canvas: Canvas): void {
   }
 }
 
-function drawPrefix(prefix: Prefix, canvas: Canvas): void {
+function drawCalloutLine({ from, line, containers }: Prefix, canvas: Canvas): void {
   const { state } = canvas
-  const { from, to, parts, containers, block, fence } = prefix
   const quote = containers.findLast((container) => !isItem(container))
   const text = quote?.firstChild!.nextSibling
   const callout = text?.name === 'Paragraph' && calloutIn(state.sliceDoc(text.from, state.doc.lineAt(text.from).to))
-  if (callout) canvas.line(from, `nw-callout nw-callout-${callout.tone}`)
+  if (!quote || !callout) return
+  canvas.line(from, `nw-callout nw-callout-${callout.tone}`)
+  if (quote.from >= line.from) canvas.line(from, 'nw-callout-first')
+  if (quote.to <= line.to) canvas.line(from, 'nw-callout-last')
+}
+
+function drawPrefix(prefix: Prefix, canvas: Canvas): void {
+  const { from, to, parts, block, fence } = prefix
+  drawCalloutLine(prefix, canvas)
   if (block === 'table') return // rows hide their own
 
   const depth = Math.min(maxDepth, depthOf(prefix))

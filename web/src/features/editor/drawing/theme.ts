@@ -8,6 +8,7 @@ const depths = Object.fromEntries(
       `.cm-content .cm-line.nw-code.nw-in-${depth}`,
       { marginInlineStart: `${(depth * 1.5) / 0.875}em`, paddingInlineStart: '0.75rem' },
     ],
+    [`.cm-content .cm-line.nw-callout.nw-in-${depth}`, { paddingInlineStart: `calc(0.875rem + ${depth * 1.5}em)` }],
     [`.nw-table-in-${depth}`, { marginInlineStart: `${depth * 1.5}em` }],
   ]),
 )
@@ -38,7 +39,6 @@ export const theme = EditorView.theme({
     borderBottom: '1px solid var(--line)',
     verticalAlign: 'top',
     unicodeBidi: 'plaintext',
-    fontFamily: 'var(--font-sans)',
     fontSize: 'var(--text-m)',
     wordBreak: 'normal',
     overflowWrap: 'break-word',
@@ -97,12 +97,20 @@ export const theme = EditorView.theme({
     color: 'var(--text-muted)',
   },
   '.cm-line:has(> .nw-code-tools)': { position: 'relative' },
-  '.nw-code-tools select': { maxWidth: '9rem', fontSize: 'var(--text-s)', backgroundColor: 'var(--surface-sunken)' },
+  '.nw-code-tools select': {
+    fieldSizing: 'content',
+    maxWidth: '9rem',
+    fontSize: 'var(--text-s)',
+    backgroundColor: 'var(--surface-sunken)',
+  },
   '.cm-line.nw-callout': {
     borderColor: 'var(--kind)',
     backgroundColor: 'color-mix(in oklab, var(--kind) 7%, transparent)',
     color: 'var(--text)',
+    paddingInline: '0.875rem',
   },
+  '.cm-content .cm-line.nw-callout-first': { paddingBlock: '0.5rem', borderStartEndRadius: '6px' },
+  '.cm-content .cm-line.nw-callout-last': { paddingBottom: '0.5rem', borderEndEndRadius: '6px' },
   '.cm-content .cm-line.nw-whole.nw-code': { padding: '0', backgroundColor: 'transparent' },
   // Not blocks: there would be an empty line above and below.
   '.nw-diagram, .nw-view, .formula-block': { display: 'inline-block', width: '100%', verticalAlign: 'top' },
