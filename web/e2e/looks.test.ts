@@ -1,4 +1,7 @@
+import type { Locator, Route } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
+import type { Link } from '@/api/gen/user'
+import { api } from './api'
 import { eventually, newAccount, stack, sharedBrowser } from './world'
 
 const { at, signedUp } = sharedBrowser({ worker: false })
@@ -181,6 +184,46 @@ it('shows the tails and the stacked accents of a title', async () => {
   }, title)
   await person.screenshot('title')
   expect(Math.min(...room)).toBeGreaterThan(1)
+})
+
+it('a callout has the same padding in Write and in Read', async () => {
+  const person = await signedUp('Ann')
+  await person.writes('Plan', '> [!tip] First\n> Second\n> Third')
+  const paddingOf = (parts: Locator) =>
+    parts.evaluateAll((all) => {
+      const styles = all.map((part) => getComputedStyle(part))
+      return [styles[0]!.paddingTop, styles[0]!.paddingInline, styles.at(-1)!.paddingBottom]
+    })
+  const written = await paddingOf(person.page.locator('.nw-callout'))
+  await person.page.getByRole('button', { name: 'Read', exact: true }).click()
+  await person.page.locator('.callout').waitFor()
+  expect(written).toEqual(await paddingOf(person.page.locator('.callout')))
+})
+
+it('a late typeface moves nothing in the app, a public link or a site, and draws signs as typed', async () => {
+  const person = await at({ name: 'Owner', ...stack().owner })
+  const { page } = person
+  const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', stack().owner)
+  const body = `${'Everybody has thirty days a year, and books them two weeks ahead. '.repeat(8)}\n\n${text}`
+  const { id } = await api<{ id: string }>(accessToken, 'POST', 'notes', { title: 'Typeface', body })
+  const link = await api<Link>(accessToken, 'POST', `notes/${id}/links`, { role: 'viewer' })
+  const { site } = await api<Link>(accessToken, 'POST', `notes/${id}/links`, { role: 'viewer', site: 'typeface' })
+  await person.signsIn()
+  const lastLine = page.getByRole('main').getByText('the retro')
+
+  for (const address of [`./n/${id}`, link.url!, site!.url]) {
+    await page.goto('about:blank')
+    const held = new Promise<Route>((resolve) => void page.route(/inter-latin-wght-normal/, resolve, { times: 1 }))
+    await page.goto(address, { waitUntil: 'commit' })
+    await page.getByRole('button', { name: /example.org/ }).waitFor()
+    const before = (await lastLine.boundingBox())!
+    await (await held).continue()
+    expect(await page.evaluate(async () => (await document.fonts.load('1em "Inter Variable"', 'a')).length)).toBe(1)
+    const after = (await lastLine.boundingBox())!
+    expect.soft(after.y, address).toBe(before.y)
+    expect.soft(Math.abs(after.x + after.width - before.x - before.width), address).toBeLessThan(3)
+    expect(await lastLine.evaluate((line) => getComputedStyle(line).fontVariantLigatures)).toBe('no-contextual')
+  }
 })
 
 describe('by keyboard alone', () => {

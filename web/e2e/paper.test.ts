@@ -76,7 +76,7 @@ it('a note becomes one file that needs nothing else and runs nothing', async () 
   expect(await page.locator(':target').innerText()).toBe('What is new?')
   await page.getByRole('link', { name: '1', exact: true }).click()
   expect(await page.locator(':target').innerText()).toContain('The end')
-  for (const [colorScheme, colour] of [['light', 'rgb(253, 252, 250)'], ['dark', 'rgb(26, 26, 24)']] as const) {
+  for (const [colorScheme, colour] of [['light', 'rgb(255, 255, 255)'], ['dark', 'rgb(24, 25, 29)']] as const) {
     await page.emulateMedia({ colorScheme })
     expect(await page.locator('body').evaluate((body) => getComputedStyle(body).backgroundColor)).toBe(colour)
     await page.screenshot({ path: `screenshots/note-as-html-${colorScheme}.png` })
@@ -176,7 +176,9 @@ const wide = [
   figures(30),
   `[!note] A box\n\n${figures(9)}`.replace(/^/gm, '> '),
   `$$${sum(13)}$$`,
+  `$$${sum(17)}$$`,
   `$$${sum(40)}$$`,
+  `$$y = \\left(${sum(24)}\\right)$$`,
   `1. In a line: $${sum(30)}$\n   - [x] \`${hash}\``,
   `$$\\frac{${sum(20)}}{2}$$`,
   `$$\\begin{pmatrix}${series(24, (n) => `a_{${n}}`).join(' & ')}\\end{pmatrix}$$`,

@@ -5,7 +5,7 @@ withDefaults(defineProps<{ kind?: 'primary' | 'plain' | 'quiet' | 'danger'; busy
 })
 const looks = {
   primary: 'bg-accent text-accent-text hover:opacity-90 border-transparent',
-  plain: 'bg-raised text-text border-control hover:bg-hover',
+  plain: 'bg-raised text-text border-control/45 hover:bg-hover',
   quiet: 'bg-transparent text-text border-transparent hover:bg-hover',
   danger: 'bg-raised text-danger border-danger hover:bg-danger-soft',
 }

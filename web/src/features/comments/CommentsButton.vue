@@ -35,6 +35,11 @@ const open = computed(() => threads.data.value?.filter(({ resolvedAt }) => !reso
     @click="modes.rightRail = modes.rightRail === 'comments' ? undefined : 'comments'"
   >
     <MessageSquare class="size-4.5" aria-hidden="true" />
-    <span v-if="open" class="absolute -end-0.5 -top-0.5 min-w-4 rounded-full bg-accent px-1 text-center text-[0.6875rem] leading-4 text-accent-text" aria-hidden="true">{{ open }}</span>
+    <span
+      v-if="open"
+      class="absolute start-1/2 bottom-1/2 min-w-4 rounded-full bg-accent px-1 text-[0.6875rem]/4 text-accent-text"
+      aria-hidden="true"
+      >{{ open }}</span
+    >
   </IconButton>
 </template>

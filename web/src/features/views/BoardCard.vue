@@ -54,10 +54,10 @@ const grip = 'touch-square flex size-8 shrink-0 items-center justify-center roun
   <div class="flex items-start rounded-md border border-line bg-raised">
     <RouterLink
       :to="{ name: 'note', params: { id: row.id } }"
-      class="flex min-w-0 flex-1 flex-col gap-0.5 py-1 ps-2.5"
+      class="flex min-w-0 flex-1 flex-col gap-0.5 py-1.5 ps-2.5"
       draggable="false"
     >
-      <bdi class="touch flex items-center">{{ titleOf(row) }}</bdi>
+      <bdi class="touch flex items-center font-medium">{{ titleOf(row) }}</bdi>
       <span v-for="{ name, value } in fields" :key="name" class="text-s text-muted" :title="propertyLabel(view, name)">
         <template v-if="isFlag(value)">✓ {{ propertyLabel(view, name) }}</template>
         <template v-else>

@@ -77,7 +77,7 @@ function backspace() {
         <X class="size-3.5" aria-hidden="true" />
       </button>
     </li>
-    <li v-if="!readonly">
+    <li v-if="!readonly" class="flex">
       <input
         v-if="adding"
         ref="input"

@@ -52,11 +52,10 @@ defineExpose({ focus: () => field.value?.focus() })
 <style scoped>
 .grow {
   display: grid;
-  font-family: var(--font-text);
   font-size: var(--text-xl);
   line-height: 1.2;
   font-weight: 700;
-  letter-spacing: -0.015em;
+  letter-spacing: -0.025em;
 }
 .grow::after {
   content: attr(data-value) ' ';

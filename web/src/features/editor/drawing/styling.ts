@@ -7,16 +7,16 @@ import { isClosed, stateOf } from '@/lib/markdown/box'
 import { directionOf, directionReach } from '@/lib/markdown/direction'
 
 const theme = EditorView.theme({
-  '&': { color: 'var(--text)', backgroundColor: 'transparent', fontSize: '1.0625rem' },
+  '&': { color: 'var(--text)', backgroundColor: 'transparent', fontSize: '1rem' },
   '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--font-text)', lineHeight: '1.65', overflow: 'visible' },
+  '.cm-scroller': { fontFamily: 'var(--font-sans)', lineHeight: '1.625', overflow: 'visible' },
   // The editor keeps its lines in their place on the screen only while it has the focus. Otherwise the browser does.
   '&:not(.cm-focused) .cm-scroller': { overflowAnchor: 'auto' },
   '.cm-content': { padding: '0', caretColor: 'var(--accent)' },
   '.cm-line': { padding: '0' },
   '.cm-placeholder': { color: 'var(--text-muted)' },
   '.nw-code': { fontFamily: 'var(--font-mono)', fontSize: '0.875em', backgroundColor: 'var(--surface-sunken)', padding: '0 0.75rem' },
-  '.nw-code span:not(.nw-diagram, .nw-diagram *)': { fontSize: 'inherit' },
+  '.nw-code span:not(.nw-diagram, .nw-diagram *, .nw-view *)': { fontSize: 'inherit' },
   // The bar is on one side for the whole quote, whatever the direction of a line is.
   '.nw-quote': { color: 'var(--text-muted)' },
   '.nw-quote-ltr': { borderLeft: '3px solid var(--line)', paddingLeft: '0.875rem' },
@@ -40,10 +40,10 @@ const theme = EditorView.theme({
 })
 
 const highlight = HighlightStyle.define([
-  { tag: t.heading1, fontWeight: '700', fontSize: '1.45em', lineHeight: '1.3' },
-  { tag: t.heading2, fontWeight: '700', fontSize: '1.2em', lineHeight: '1.4' },
-  { tag: [t.heading3, t.heading4, t.heading5, t.heading6], fontWeight: '700' },
-  { tag: t.strong, fontWeight: '700' },
+  { tag: t.heading1, fontWeight: '600', fontSize: '1.5em', lineHeight: '1.3' },
+  { tag: t.heading2, fontWeight: '600', fontSize: '1.25em', lineHeight: '1.4' },
+  { tag: [t.heading3, t.heading4, t.heading5, t.heading6], fontWeight: '600' },
+  { tag: t.strong, fontWeight: '600' },
   { tag: t.emphasis, fontStyle: 'italic' },
   { tag: t.strikethrough, textDecoration: 'line-through' },
   { tag: t.monospace, fontFamily: 'var(--font-mono)', fontSize: '0.875em' },
