@@ -13,11 +13,12 @@ const viewport = { width: 1280, height: 800 }
 async function save(name: string, { page }: Person, part?: Locator) {
   await page.mouse.move(0, 0)
   const path = resolve(import.meta.dirname, `../../docs/pictures/${name}.png`)
-  await (part ?? page).screenshot({ path, animations: 'disabled' })
+  const scale = part ? 'css' : 'device' // the manual would show a dialog at twice its size
+  await (part ?? page).screenshot({ path, scale, animations: 'disabled' })
 }
 
 async function signedIn(account: Account) {
-  const person = await at(account, { viewport })
+  const person = await at(account, { viewport, deviceScaleFactor: 2 })
   await person.signsIn()
   return person
 }
@@ -50,13 +51,13 @@ it('takes the pictures of the manual', async () => {
   await ann.closesDialog()
 
   await ann.cursorAfter('Before the launch')
-  await ben.cursorAfter('goes out.')
-  await ben.types(' Support is rea')
-  await ann.body.getByText('Support is rea').waitFor()
+  await ben.cursorAfter('On call')
+  await ben.types(' this wee')
+  await ann.body.getByText('this wee').waitFor()
   await page.locator('.nw-cursor').waitFor()
   await save('app', ann)
 
-  await ben.types('dy.')
+  await ben.types('k')
   await ben.sees('Saved')
   await ben.page.goto('about:blank')
   await page.setViewportSize({ width: 1280, height: 680 })
@@ -80,7 +81,7 @@ it('takes the picture of a site', async () => {
   const { items } = await api<NoteList>(accessToken, 'GET', 'notes')
   const handbook = items.find(({ title }) => title === '📘 Handbook')!.id
   const { site } = await api<Link>(accessToken, 'POST', `notes/${handbook}/links`, { role: 'viewer', site: 'handbook' })
-  const visitor = await at(newAccount('Visitor'), { viewport: { width: 1280, height: 680 } })
+  const visitor = await at(newAccount('Visitor'), { viewport: { width: 1280, height: 680 }, deviceScaleFactor: 2 })
   const { page } = visitor
   await page.goto(site!.url)
   await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'How we release' }).click()

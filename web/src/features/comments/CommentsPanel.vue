@@ -73,7 +73,9 @@ async function close() {
       <EmptyState v-if="!sorted.length && !draft" :icon="MessageSquare" :text="$t(canComment ? 'comments.empty' : 'comments.none')">
         <AppButton v-if="canComment" @click="comments.begin(note.id)">{{ $t('comments.onNote') }}</AppButton>
       </EmptyState>
-      <AppButton v-else-if="canComment && !draft" kind="quiet" class="self-start" @click="comments.begin(note.id)">{{ $t('comments.onNote') }}</AppButton>
+      <AppButton v-else-if="canComment && !draft" @click="comments.begin(note.id)">
+        {{ $t('comments.onNote') }}
+      </AppButton>
       <AllSuggestions v-if="['owner', 'editor'].includes(note.role)" :note="note" :session="session" :pending="open.filter(isPending)" />
       <ThreadCard v-for="thread in open.slice(0, limit)" :key="thread.id" :note="note" :session="session" :thread="thread" :gone="isGone(thread)" />
       <AppButton v-if="open.length > limit" kind="quiet" @click="limit += step">{{ $t('common.more') }}</AppButton>

@@ -17,7 +17,7 @@ watchEffect(() => (document.title = `${props.title} · ${t('app.name')}`))
     <div class="mx-auto max-w-[44rem] px-5 pt-3 pb-24 md:px-8 md:pt-10">
       <div class="mb-8 flex items-center gap-1">
         <IconButton v-if="!shell.railVisible" :label="$t('rail.open')" class="-ms-2" @click="shell.toggleRail"><Menu class="size-5" aria-hidden="true" /></IconButton>
-        <h1 class="font-text text-xl font-bold tracking-tight">{{ title }}</h1>
+        <h1 class="text-xl font-bold tracking-tight">{{ title }}</h1>
       </div>
       <slot />
     </div>

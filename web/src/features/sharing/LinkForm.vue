@@ -102,6 +102,8 @@ const submit = () =>
         <AppButton class="min-h-10" @click="open = false">{{ $t('common.cancel') }}</AppButton>
       </div>
     </form>
-    <AppButton v-else @click="open = true"><Link2 class="size-4" aria-hidden="true" />{{ $t(made ? 'links.another' : 'links.new') }}</AppButton>
+    <AppButton v-else class="w-full" @click="open = true">
+      <Link2 class="size-4" aria-hidden="true" />{{ $t(made ? 'links.another' : 'links.new') }}
+    </AppButton>
   </section>
 </template>

@@ -82,7 +82,7 @@ const submit = () =>
       <AppButton class="min-h-10" @click="open = false">{{ $t('common.cancel') }}</AppButton>
     </div>
   </form>
-  <AppButton v-else-if="!hasSite" class="mt-2" @click="start">
+  <AppButton v-else-if="!hasSite" class="mt-2 w-full" @click="start">
     <Globe class="size-4" aria-hidden="true" />{{ $t('sites.new') }}
   </AppButton>
 </template>

@@ -47,7 +47,11 @@ async function keep() {
         <AppButton kind="primary" @click="keep">{{ $t('save.asNewNote') }}</AppButton>
         <AppButton @click="copy">{{ $t('save.copyText') }}</AppButton>
       </div>
-      <pre class="mt-4 max-h-96 overflow-auto rounded-lg border border-line p-4 font-text whitespace-pre-wrap" tabindex="0">{{ kept.body }}</pre>
+      <pre
+        class="mt-4 max-h-96 overflow-auto rounded-lg border border-line p-4 font-sans whitespace-pre-wrap"
+        tabindex="0"
+        >{{ kept.body }}</pre
+      >
     </div>
     <EmptyState v-else :icon="FileX" :text="session ? `${$t('note.gone')}. ${$t('note.goneBody')}` : `${$t('note.missing')}. ${$t('note.missingBody')}`">
       <AskForAccess v-if="id" :id="id" />

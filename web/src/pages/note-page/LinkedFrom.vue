@@ -1,10 +1,11 @@
 <script setup lang="ts">
-import { FileText } from '@lucide/vue'
 import { useQuery } from '@tanstack/vue-query'
 import { computed, watch } from 'vue'
 import { RouterLink } from 'vue-router'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
+import NoteIcon from '@/features/tree/NoteIcon.vue'
+import { splitIcon } from '@/ui/titleIcon'
 
 /** The notes that link to one, of those that the person sees. */
 const props = defineProps<{ noteId: string }>()
@@ -28,7 +29,8 @@ const found = computed(() => (linked.data.value ?? []).filter(({ id }) => id !==
     <ul class="flex flex-col text-s">
       <li v-for="one in found" :key="one.id">
         <RouterLink :to="{ name: 'note', params: { id: one.id } }" class="row">
-          <FileText class="size-4 shrink-0 text-muted" aria-hidden="true" /><bdi class="min-w-0 truncate">{{ one.title || $t('common.untitled') }}</bdi>
+          <NoteIcon :title="one.title" />
+          <bdi class="min-w-0 truncate">{{ splitIcon(one.title).text || $t('common.untitled') }}</bdi>
         </RouterLink>
       </li>
     </ul>

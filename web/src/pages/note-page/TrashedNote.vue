@@ -33,7 +33,7 @@ const deleting = ref(false)
     </div>
     <div class="mx-auto max-w-[42rem] px-6 py-12">
       <NotePath :note="note" />
-      <h1 class="mb-6 font-text text-xl font-bold" dir="auto">{{ note.title || t('common.untitled') }}</h1>
+      <h1 class="mb-6 text-xl font-bold" dir="auto">{{ note.title || t('common.untitled') }}</h1>
       <MarkdownView :source="withoutBlock(note.body)" :label="t('note.body')" />
       <TrashedChildren :id="note.id" />
     </div>

@@ -59,7 +59,9 @@ async function allow() {
       <p class="mb-8 flex items-center gap-2.5 text-s font-medium text-muted">
         <img src="/icon.svg" alt="" width="24" height="24" />{{ workspace.data.value?.title }} · {{ session.user?.email }}
       </p>
-      <h1 class="mb-3 font-text text-xl font-semibold tracking-tight text-balance">{{ question ? $t('apps.question', { name: question.name }) : $t('apps.connect') }}</h1>
+      <h1 class="mb-3 text-xl font-semibold tracking-tight text-balance">
+        {{ question ? $t('apps.question', { name: question.name }) : $t('apps.connect') }}
+      </h1>
       <p v-if="left" role="status">{{ $t('apps.left') }}</p>
       <form v-else-if="question" class="flex flex-col gap-5" @submit.prevent="allow">
         <div class="rounded-lg bg-warn-soft px-3 py-2.5">

@@ -48,7 +48,7 @@ async function submit() {
       <p class="mb-8 flex items-center gap-2.5 text-s font-medium text-muted">
         <img src="/icon.svg" alt="" width="24" height="24" />{{ $t('app.name') }}
       </p>
-      <h1 class="mb-6 font-text text-xl font-semibold tracking-tight text-balance">{{ $t('reset.title') }}</h1>
+      <h1 class="mb-6 text-xl font-semibold tracking-tight text-balance">{{ $t('reset.title') }}</h1>
       <p v-if="useless" role="alert">{{ $t('reset.useless') }}</p>
       <form v-else class="flex flex-col gap-4" @submit.prevent="submit">
         <PasswordField v-model="password" :label="$t('settings.next')" is-new :invalid="weak" />

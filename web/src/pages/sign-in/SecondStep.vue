@@ -31,7 +31,9 @@ async function send(proof: FactorProof) {
       <p class="mb-8 flex items-center gap-2.5 text-s font-medium text-muted">
         <img src="/icon.svg" alt="" width="24" height="24" />{{ $t('app.name') }}
       </p>
-      <h1 class="font-text text-xl font-semibold tracking-tight text-balance">{{ $t(question.offer ? 'factors.setUp' : 'factors.confirm') }}</h1>
+      <h1 class="text-xl font-semibold tracking-tight text-balance">
+        {{ $t(question.offer ? 'factors.setUp' : 'factors.confirm') }}
+      </h1>
       <p v-if="question.offer" class="mt-1 text-muted">{{ $t('factors.setUpHint') }}</p>
       <p v-if="askedAgain" role="status" class="mt-5 rounded-lg bg-warn-soft px-3 py-2.5">{{ $t('factors.again') }}</p>
       <FactorForm class="mt-7" :question="question" :answer="send" />

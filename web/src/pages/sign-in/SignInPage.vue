@@ -141,7 +141,7 @@ async function submit() {
       <p class="mb-8 flex items-center gap-2.5 text-s font-medium text-muted">
         <img src="/icon.svg" alt="" width="24" height="24" />{{ $t('app.name') }}
       </p>
-      <h1 class="font-text text-xl font-semibold tracking-tight text-balance [overflow-wrap:anywhere]">{{ heading }}</h1>
+      <h1 class="text-xl font-semibold tracking-tight text-balance [overflow-wrap:anywhere]">{{ heading }}</h1>
       <p class="mt-1 mb-7 text-muted">{{ $t('signIn.tagline') }}</p>
 
       <div v-if="session.reason !== 'none'" role="status" class="mb-5 rounded-lg bg-warn-soft px-3 py-2.5">

@@ -13,7 +13,7 @@ watchEffect(() => (document.title = `${t('suspended.title')} · ${t('app.name')}
   <main class="grid h-full place-items-center p-6">
     <div role="status" class="flex max-w-md flex-col items-start gap-4">
       <CirclePause class="size-8 text-muted" :stroke-width="1.5" aria-hidden="true" />
-      <h1 class="font-text text-xl font-semibold tracking-tight">{{ $t('suspended.title') }}</h1>
+      <h1 class="text-xl font-semibold tracking-tight">{{ $t('suspended.title') }}</h1>
       <p class="text-muted">{{ $t('suspended.body') }}</p>
       <AppButton @click="suspension.check">{{ $t('network.now') }}</AppButton>
     </div>

@@ -8,7 +8,7 @@ const host = location.host
   <main class="grid h-full place-items-center p-6">
     <div class="flex max-w-md flex-col items-start gap-4">
       <MapPinOff class="size-8 text-muted" :stroke-width="1.5" aria-hidden="true" />
-      <h1 class="font-text text-xl font-semibold tracking-tight">{{ $t('missing.title') }}</h1>
+      <h1 class="text-xl font-semibold tracking-tight">{{ $t('missing.title') }}</h1>
       <p class="text-muted">{{ $t('missing.body', { host }) }}</p>
     </div>
   </main>
