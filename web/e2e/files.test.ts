@@ -43,9 +43,8 @@ describe('files in a note', () => {
     const file = await saved
     expect(file.suggestedFilename()).toBe('report.csv')
 
-    await ben.page.getByRole('button', { name: 'More about this note' }).click()
     const whole = ben.page.waitForEvent('download')
-    await ben.page.getByRole('menuitem', { name: 'Download as Markdown' }).click()
+    await ben.exports('Markdown')
     expect((await whole).suggestedFilename()).toBe(`${title}.zip`)
 
     // Sound opens in place.
@@ -69,8 +68,7 @@ describe('files in a note', () => {
       const [file] = await Promise.all([page.waitForEvent('download'), click()])
       return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'latin1') }
     }
-    await page.getByRole('button', { name: 'More about this note' }).click()
-    expect(await saves(() => page.getByRole('menuitem', { name: 'Download as Markdown' }).click())).toEqual({ name: 'Visit.md', text: '# Visit\n\nFirst\n\nLast' })
+    expect(await saves(() => ann.exports('Markdown'))).toEqual({ name: 'Visit.md', text: '# Visit\n\nFirst\n\nLast' })
 
     expect(await page.getByText('camera data').count()).toBe(0)
     await hand(page.locator('.cm-line', { hasText: 'First' }), 'drop', withPlace(await picture(ann, 'dropped.png')))

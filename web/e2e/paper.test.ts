@@ -39,11 +39,6 @@ async function written(): Promise<Person> {
   return ann
 }
 
-const chooses = async ({ page }: Person, item: string) => {
-  await page.getByRole('button', { name: 'More about this note' }).click()
-  await page.getByRole('menuitem', { name: item }).click()
-}
-
 /** What a page shows that was drawn: pictures with their widths, and how many formulas and coloured words. */
 const drawnOn = (page: Page, within: string) =>
   page.locator(within).evaluate((text) => ({
@@ -57,7 +52,7 @@ const all = { pictures: ['curve.png true', 'Diagram:  true'], formulas: 1, isCol
 it('a note becomes one file that needs nothing else and runs nothing', async () => {
   const ann = await written()
   const saved = ann.page.waitForEvent('download')
-  await chooses(ann, 'Download as HTML')
+  await ann.exports('HTML')
   const file = await saved
   expect(file.suggestedFilename()).toBe('All --title--script-document.title = 1--script-.html')
   const path = await file.path()
@@ -87,7 +82,7 @@ it('a note is printed complete, by the menu and by the keyboard', async () => {
   const ann = await written()
   const { page } = ann
   await page.evaluate(() => (window.print = () => void (document.documentElement.dataset.printed = 'yes'))) // a printer's dialog stops the test
-  for (const print of [() => chooses(ann, 'Print or save as PDF'), () => page.keyboard.press('Control+p')]) {
+  for (const print of [() => ann.exports('Print'), () => page.keyboard.press('Control+p')]) {
     await print()
     await page.locator('html[data-printed]').waitFor({ state: 'attached' })
     expect(await drawnOn(page, '.on-paper')).toEqual(all)
@@ -124,7 +119,7 @@ const contents = ['1 Travel', '1.1 Trains', '2 Meals']
 it('a tree becomes one file with a table of contents, and links that stay in it', async () => {
   const { ann, outside } = await handbook()
   const saved = ann.page.waitForEvent('download')
-  await chooses(ann, 'HTML with the notes below')
+  await ann.exports('HTML', { below: true })
   const file = await saved
   expect(file.suggestedFilename()).toBe('Handbook.html')
 
@@ -152,7 +147,7 @@ it('a tree is printed as one PDF whose links lead to its pages', async () => {
   const { ann, outside } = await handbook()
   const { page } = ann
   await page.evaluate(() => (window.print = () => void (document.documentElement.dataset.printed = 'yes')))
-  await chooses(ann, 'Print with the notes below')
+  await ann.exports('Print', { below: true })
   await page.locator('html[data-printed]').waitFor({ state: 'attached' })
   expect(await page.locator('.on-paper h1').allTextContents()).toEqual(['Handbook', ...contents])
 
@@ -223,10 +218,10 @@ it('wide blocks fit on paper, from the app, a saved file and a public link', asy
   const { id } = await api<{ id: string }>(accessToken, 'POST', 'notes', { title: 'Wide', body: wide })
   await page.goto(`${stack().url}/n/${id}`)
   const saved = page.waitForEvent('download')
-  await chooses(ann, 'Download as HTML')
+  await ann.exports('HTML')
   const body = await readFile(await (await saved).path())
   await page.evaluate(() => (window.print = () => undefined))
-  await chooses(ann, 'Print or save as PDF')
+  await ann.exports('Print')
   await expectFitsOnPaper(page, '.on-paper article', 'wide')
 
   const file = await page.context().newPage()

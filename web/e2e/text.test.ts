@@ -266,7 +266,6 @@ it('a note whose only picture is a tag downloads as a zip file', async () => {
   const { page } = ann
   ann.mayComplain(/404.*\/files\//)
   await ann.writes('Map', '<img src="/files/0190a5b4-0000-7000-8000-000000000001" width="100">')
-  await page.getByRole('button', { name: 'More about this note' }).click()
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: 'Download as Markdown' }).click()])
+  const [download] = await Promise.all([page.waitForEvent('download'), ann.exports('Markdown')])
   expect(download.suggestedFilename()).toBe('Map.zip')
 })

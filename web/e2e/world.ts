@@ -235,6 +235,15 @@ export class Person {
     await dialog.locator('[data-test=share]').filter({ hasText: with_.name }).waitFor()
   }
 
+  /** Chooses a format for the open note. */
+  async exports(format: 'Word' | 'HTML' | 'Markdown' | 'Print', { below = false } = {}): Promise<void> {
+    await this.page.getByRole('button', { name: 'More about this note' }).click()
+    await this.page.getByRole('menuitem', { name: 'Export or print' }).click()
+    const dialog = this.page.getByRole('dialog')
+    if (below) await dialog.getByLabel('With the notes below').check()
+    await dialog.getByRole('button', { name: new RegExp(`^${format}`) }).click()
+  }
+
   /** Returns a new join link. The page of people must be open. */
   async createsJoinLink(): Promise<string> {
     await this.page.getByRole('button', { name: 'Create join link' }).click()

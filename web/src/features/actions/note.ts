@@ -11,12 +11,11 @@ import { entryOf, useNoteCache } from '@/data/cache/cache'
 import { keys } from '@/data/runtime/keys'
 import { useCurrentList } from '@/data/cache/currentList'
 import { useRuntime } from '@/data/runtime'
-import type { Chapter } from '../reader/document'
 import { useBulk } from './bulk'
 
 /** Actions on a whole note. Each shows a message when it is done. */
 export function useNoteActions() {
-  const { notes, send } = useRuntime()
+  const { notes } = useRuntime()
   const client = useQueryClient()
   const cache = useNoteCache()
   const editing = useEditing()
@@ -91,19 +90,5 @@ export function useNoteActions() {
     if (await copyText(text)) notices.show(t('note.markdownCopied'))
   }
 
-  const download = (note: Note, content: { title: string; body: string }) =>
-    attempt(async () => (await import('../export/download')).downloadNote(send, note, content))
-  const downloadHtml = (content: Chapter) =>
-    attempt(async () => (await import('../export/html')).downloadHtml(content))
-  const print = (content: Chapter) => attempt(async () => (await import('../reader/print')).printNote(content))
-
-  /** A large tree takes a while, so a message stays until it is done. */
-  const withTree = (note: Note, content: { title: string; body: string }, use: typeof print) =>
-    attempt(async () => {
-      notices.show(t('note.collecting'))
-      notices.pause()
-      await use(await (await import('../export/tree')).chaptersOf(notes, note, content))
-    }).finally(notices.resume)
-
-  return { pin, archive, trash, trashAll, restore, deleteForGood, copyLink, copyMarkdown, download, downloadHtml, print, withTree }
+  return { pin, archive, trash, trashAll, restore, deleteForGood, copyLink, copyMarkdown }
 }

@@ -1,6 +1,4 @@
-import type { Note } from '@/api/gen/note'
 import type { Send } from '@/api/http'
-import { fileNameOf, saveFile } from '@/ui/file'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { findBlock } from '@/lib/markdown/frontMatter'
 
@@ -10,7 +8,8 @@ export const exportTimeout = 30 * 60_000
 /** ... and that of a whole workspace. */
 export const archiveTimeout = 12 * 60 * 60_000
 
-const hasFiles = (body: string) => !!renderMarkdown(body).querySelector('[data-image^="/files/"], a[href^="/files/"]')
+export const hasFiles = (body: string) =>
+  !!renderMarkdown(body).querySelector('[data-image^="/files/"], a[href^="/files/"]')
 
 /** The title is a heading below the properties. */
 function withTitle(title: string, body: string): string {
@@ -18,11 +17,16 @@ function withTitle(title: string, body: string): string {
   return title ? `${block && `${block.trimEnd()}\n`}# ${title}\n\n${body.slice(block.length)}` : body
 }
 
-/** Saves a note as Markdown; with files or children, as a zip file. */
-export async function downloadNote(send: Send, { id, hasChildren }: Note, { title, body }: { title: string; body: string }): Promise<void> {
-  const name = fileNameOf(title)
-  if (!hasChildren && !hasFiles(body)) {
-    return saveFile(new Blob([withTitle(title, body)], { type: 'text/markdown' }), `${name}.md`)
+/** A note as Markdown. With files or the notes below, it is a zip file that has both. */
+export async function markdownFileOf(
+  send: Send,
+  { id, title, body }: { id: string; title: string; body: string },
+  below: boolean,
+  signal: AbortSignal,
+): Promise<{ file: Blob; extension: string }> {
+  if (!below && !hasFiles(body)) {
+    return { file: new Blob([withTitle(title, body)], { type: 'text/markdown' }), extension: 'md' }
   }
-  saveFile(await send<Blob>('/api/v1/export', { query: { note: id }, file: true, timeout: exportTimeout }), `${name}.zip`)
+  const file = await send<Blob>('/api/v1/export', { query: { note: id }, file: true, timeout: exportTimeout, signal })
+  return { file, extension: 'zip' }
 }

@@ -1,7 +1,5 @@
 import colours from '@/colours.css?inline'
-import { fileNameOf, saveFile } from '@/ui/file'
 import prose from '@/lib/markdown/prose.css?inline'
-import { type Chapter, sectionsOf } from '../reader/document'
 import chapters from '../reader/document.css?inline'
 import print from '../reader/print.css?inline'
 import page from './page.css?inline'
@@ -9,10 +7,8 @@ import page from './page.css?inline'
 /** The file runs nothing and asks no server for anything, whatever is in the note. */
 const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'"
 
-/** Saves a note, with the notes below it if it has any, as one file that any browser shows and that needs nothing else. */
-export async function downloadHtml(top: Chapter): Promise<void> {
-  const { title } = top
-  const sections = await sectionsOf(top)
+/** Makes the result of `sectionsOf` one file that any browser shows and that needs nothing else. */
+export function htmlFileOf(title: string, sections: HTMLElement[]): Blob {
   const rules = colours + page + prose + chapters + print
   const head = [
     '<meta charset="utf-8">',
@@ -22,7 +18,7 @@ export async function downloadHtml(top: Chapter): Promise<void> {
     `<style>${valuesIn(rules)}${rules}</style>`,
   ]
   const file = ['<!doctype html><html><head>', ...head, '</head><body>', ...sections.map(written), '</body></html>']
-  saveFile(new Blob(file, { type: 'text/html' }), `${fileNameOf(title)}.html`)
+  return new Blob(file, { type: 'text/html' })
 }
 
 const written = (element: Element) => new XMLSerializer().serializeToString(element)

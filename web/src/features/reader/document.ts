@@ -28,12 +28,18 @@ function placed(chapter: Chapter, number = ''): Placed[] {
 
 /**
  * Returns a section for each note. With several, the first one has a table of contents, and links among
- * them lead to places in the document. `wanted` has the remote images to show.
+ * them lead to places in the document. `wanted` has the remote images to show. `progress` is awaited before
+ * each note, counted from 1.
  */
-export async function sectionsOf(top: Chapter, wanted?: Set<string>): Promise<HTMLElement[]> {
+export async function sectionsOf(
+  top: Chapter,
+  wanted?: Set<string>,
+  progress?: (at: number, all: number) => Promise<void>,
+): Promise<HTMLElement[]> {
   const all = placed(top)
   const sections: HTMLElement[] = []
   for (const chapter of all) {
+    await progress?.(sections.length + 1, all.length)
     const text = await stillOf(chapter, wanted)
     namePlaces(text, chapter)
     const section = Object.assign(document.createElement('section'), { id: chapter.place, className: /^\d+$/.test(chapter.number) ? 'chapter chapter-main' : 'chapter' })

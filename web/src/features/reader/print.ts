@@ -15,11 +15,15 @@ import { forgetNames, showNames } from './names'
 import { loadProperties, nameFiles, unfold } from './still'
 
 /**
- * Prints a note or a tree, as it reads, from any mode. The page for the printer exists only while the
+ * Prints a note, as it reads, from any mode. The page for the printer exists only while the
  * browser prints; the rules for it are in print.css.
  */
-export async function printNote(top: Chapter): Promise<void> {
-  const page = onPaper(await sectionsOf(top, shownImages()))
+async function printNote(top: Chapter): Promise<void> {
+  printSections(await sectionsOf(top, shownImages()))
+}
+
+export function printSections(sections: HTMLElement[]): void {
+  const page = onPaper(sections)
   addEventListener('afterprint', () => page.remove(), { once: true })
   print()
 }
@@ -43,7 +47,7 @@ export function usePrint(note: () => Chapter): void {
 
   function show() {
     hide()
-    if (document.querySelector('.on-paper')) return // printNote has made it
+    if (document.querySelector('.on-paper')) return // printSections has made it
     const { title, body } = note()
     const text = document.createElement('article')
     text.className = 'prose'
@@ -91,4 +95,4 @@ export function usePrint(note: () => Chapter): void {
 }
 
 /** The images that the person has loaded. Others stay away, because their hosts would learn of it. */
-const shownImages = () => new Set([...document.images].map(({ src }) => src))
+export const shownImages = () => new Set([...document.images].map(({ src }) => src))

@@ -39,8 +39,17 @@ export async function stillOf(
   forgetNames(text)
   for (const button of text.querySelectorAll('button')) button.remove()
   for (const element of text.querySelectorAll('[tabindex]')) element.removeAttribute('tabindex')
+  for (const table of text.querySelectorAll('table')) completeHead(table)
   fitToPaper(text)
   return text
+}
+
+/** A wide table is split by its headings, which would lose the cells that have none. */
+function completeHead(table: HTMLTableElement): void {
+  const [head, ...rows] = table.querySelectorAll('tr')
+  for (const row of rows) {
+    while (head!.childElementCount < row.childElementCount) head!.append(document.createElement('th'))
+  }
 }
 
 /** On paper, nobody can open a folded part. */
@@ -50,7 +59,9 @@ export function unfold(text: ParentNode): void {
 
 /** A file that is no picture stays where the note is. Its name and size take the place of the link. */
 export function nameFiles(text: ParentNode): void {
-  for (const link of text.querySelectorAll<HTMLAnchorElement>('a[href^="/files/"]')) link.replaceWith(link.title ? `${link.textContent} (${link.title})` : link.textContent)
+  for (const link of text.querySelectorAll<HTMLAnchorElement>('a[href^="/files/"]')) {
+    link.replaceWith(...link.childNodes, link.title && ` (${link.title})`)
+  }
 }
 
 function linkTo({ image = '', alt }: DOMStringMap): HTMLAnchorElement {

@@ -1,6 +1,21 @@
 <script setup lang="ts">
-import { Archive, ArchiveRestore, Check, Copy, Download, Ellipsis, FileText, FolderInput, Link, PanelBottom, Pin, PinOff, Printer, Trash2 } from '@lucide/vue'
+import {
+  Archive,
+  ArchiveRestore,
+  Check,
+  Copy,
+  Download,
+  Ellipsis,
+  FileText,
+  FolderInput,
+  Link,
+  PanelBottom,
+  Pin,
+  PinOff,
+  Trash2,
+} from '@lucide/vue'
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuTrigger } from 'reka-ui'
+import { defineAsyncComponent, ref } from 'vue'
 import type { Note } from '@/api/gen/note'
 import type { Content } from '@/lib/merging/merge'
 import { usePhone } from '@/ui/media'
@@ -14,6 +29,8 @@ import { useSession } from '@/data/session/store'
 import { canEdit, canPlace } from '@/features/tree/queries'
 import { isTemplate, marked } from '@/features/tree/template'
 
+const ExportDialog = defineAsyncComponent(() => import('@/features/export/ExportDialog.vue'))
+
 defineProps<{ note: Note; content: Content }>()
 const emit = defineEmits<{ tags: [tags: string[]] }>()
 const creating = useCreating()
@@ -23,6 +40,8 @@ const actions = useNoteActions()
 const modes = useModes()
 const phone = usePhone()
 const { saved } = useSettings()
+/** Counts the openings, so that a dialog that failed to load is tried again; 0 while it is closed. */
+const exporting = ref(0)
 </script>
 
 <template>
@@ -77,23 +96,9 @@ const { saved } = useSettings()
         <DropdownMenuItem class="row menu-item" @select="actions.copyMarkdown(content)">
           <FileText class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.copyMarkdown') }}
         </DropdownMenuItem>
-        <DropdownMenuItem class="row menu-item" @select="actions.download(note, content)">
-          <Download class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.download') }}
+        <DropdownMenuItem class="row menu-item" @select="exporting++">
+          <Download class="size-4.5 text-muted" aria-hidden="true" />{{ $t('export.title') }}…
         </DropdownMenuItem>
-        <DropdownMenuItem class="row menu-item" @select="actions.downloadHtml({ ...content, id: note.id })">
-          <Download class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.downloadHtml') }}
-        </DropdownMenuItem>
-        <DropdownMenuItem class="row menu-item" @select="actions.print({ ...content, id: note.id })">
-          <Printer class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.print') }}
-        </DropdownMenuItem>
-        <template v-if="note.hasChildren">
-          <DropdownMenuItem class="row menu-item" @select="actions.withTree(note, content, actions.downloadHtml)">
-            <Download class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.downloadTree') }}
-          </DropdownMenuItem>
-          <DropdownMenuItem class="row menu-item" @select="actions.withTree(note, content, actions.print)">
-            <Printer class="size-4.5 text-muted" aria-hidden="true" />{{ $t('note.printTree') }}
-          </DropdownMenuItem>
-        </template>
         <template v-if="canPlace(note)">
           <DropdownMenuSeparator class="my-1 h-px bg-line" />
           <DropdownMenuItem class="row menu-item text-danger" @select="actions.trash(note)">
@@ -103,4 +108,5 @@ const { saved } = useSettings()
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>
+  <ExportDialog v-if="exporting" :key="exporting" :note="note" :content="content" @close="exporting = 0" />
 </template>
