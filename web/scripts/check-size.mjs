@@ -40,7 +40,9 @@ check('site', 70_000, ['site.html'])
 
 const ofLinks = new Set(['link.html', 'site.html'])
 for (const key of ofLinks) {
-  const { name, imports = [], dynamicImports = [] } = manifest[key]
-  if (name === 'app') throw new Error('a part of the page for public links loads the app: see vite.chunks.ts')
+  const { file, imports = [], dynamicImports = [] } = manifest[key]
+  if (file.startsWith('assets/app-')) {
+    throw new Error('a part of the page for public links loads the app: see vite.chunks.ts')
+  }
   for (const imported of [...imports, ...dynamicImports]) ofLinks.add(imported)
 }
