@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import JSZip from 'jszip'
+import type { Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { api } from './api'
 import { newAccount, type Person, sharedBrowser } from './world'
@@ -31,7 +32,8 @@ it('a tree becomes a Word file with its links, and with pictures and tables that
   const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', { email, password })
   const [top, annex, gone] = Array.from({ length: 3 }, () => crypto.randomUUID())
   const row = (cell: string) => `${`| ${cell} `.repeat(20)}|\n`
-  const terms = `[Prices](/n/${annex}#prices) [Old](/n/${gone})\n\n${['Department', '-', 'Sum'].map(row).join('')}`
+  const table = `${row('Department')}${row('-')}| Sum ${row('Sum')}` // the last cell has no heading
+  const terms = `[Prices](/n/${annex}#prices) [Old](/n/${gone})\n\n${table}`
   await api(accessToken, 'POST', 'import', { items: [{ id: top, title: 'Terms', body: terms }] })
   async function upload(data: Buffer): Promise<string> {
     const headers = { Authorization: `Bearer ${accessToken}` }
@@ -61,7 +63,7 @@ it('a tree becomes a Word file with its links, and with pictures and tables that
   expect(xml.replace(/<[^>]*>/g, '')).toContain('Old (')
   const parts = xml.match(/<w:tbl>/g)!.length
   expect(parts).toBeGreaterThan(1)
-  expect(xml.match(/>Sum</g)).toHaveLength(19 + parts)
+  expect(xml.match(/>Sum</g)).toHaveLength(20 + parts)
 
   expect((await saved(ann, () => ann.exports('Word'))).xml).not.toContain('Annex')
 })
@@ -77,6 +79,21 @@ it('a diagram is the same picture in the light and in the dark', async () => {
     pictures.add(await zip.file(/png$/)[0]!.async('base64'))
   }
   expect(pictures.size).toBe(1)
+})
+
+it('closing the dialog cancels the export', async () => {
+  const ann = await signedUp('Ann')
+  await ann.writes('Terms', 'Agreed')
+  const names: string[] = []
+  ann.page.on('download', (file) => names.push(file.suggestedFilename()))
+  const held = new Promise<Route>((hold) => void ann.page.route('**/word-*.js', hold))
+  await ann.exports('Word')
+  await ann.page.getByRole('dialog').getByText('Preparing…').waitFor()
+  await ann.closesDialog()
+  await (await held).continue()
+  await ann.title.fill('Later')
+  await saved(ann, () => ann.exports('Word'))
+  expect(names).toEqual(['Later.docx'])
 })
 
 it('a phone says that the export needs a network, and exports once it has one', async () => {
