@@ -74,6 +74,12 @@ it('a link to a note in a tree never shows the list, which stays beside a note t
   await list.waitFor({ state: 'detached' })
   await page.goBack()
   await list.waitFor()
+
+  await page.getByRole('treeitem', { name: 'Travel' }).click()
+  await list.waitFor({ state: 'detached' })
+  await page.reload()
+  await ann.body.waitFor()
+  expect(await list.count()).toBe(0)
 })
 
 it('signing in at a link makes no request twice', async () => {

@@ -7,6 +7,7 @@ export function useOpening() {
   const settings = useSettings()
   return async (id: string) => {
     await router.push({ name: 'note', params: { id } })
+    history.replaceState({ ...history.state, fromList: false }, '') // the note may have been open beside a list
     settings.saved.listBeside = false
   }
 }
