@@ -98,6 +98,8 @@ describe.each(['light', 'dark'] as const)('in %s', (scheme) => {
     await page.keyboard.press('Shift+?')
     await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor()
     await look('09-shortcuts')
+    const dialog = (await page.getByRole('dialog').boundingBox())!
+    expect(dialog.y + dialog.height, 'the end of a long dialog').toBeLessThan(height)
     await person.closesDialog()
 
     await page.goto('/')
@@ -206,12 +208,12 @@ it('a late typeface moves nothing in the app, a public link or a site, and draws
   const { accessToken } = await api<{ accessToken: string }>('', 'POST', 'auth/login', stack().owner)
   const body = `${'Everybody has thirty days a year, and books them two weeks ahead. '.repeat(8)}\n\n${text}`
   const { id } = await api<{ id: string }>(accessToken, 'POST', 'notes', { title: 'Typeface', body })
-  const link = await api<Link>(accessToken, 'POST', `notes/${id}/links`, { role: 'viewer' })
+  const link = await api<{ url: string }>(accessToken, 'POST', `notes/${id}/links`, { role: 'viewer' })
   const { site } = await api<Link>(accessToken, 'POST', `notes/${id}/links`, { role: 'viewer', site: 'typeface' })
   await person.signsIn()
   const lastLine = page.getByRole('main').getByText('the retro')
 
-  for (const address of [`./n/${id}`, link.url!, site!.url]) {
+  for (const address of [`./n/${id}`, link.url, site!.url]) {
     await page.goto('about:blank')
     const held = new Promise<Route>((resolve) => void page.route(/inter-latin-wght-normal/, resolve, { times: 1 }))
     await page.goto(address, { waitUntil: 'commit' })

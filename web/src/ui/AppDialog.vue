@@ -35,7 +35,15 @@ watch(open, (is) => is && leaveMenu(), { immediate: true })
       <DialogOverlay class="fixed inset-0 z-40 bg-[rgb(0_0_0/0.32)]" />
       <DialogContent
         class="float fixed inset-x-0 z-50 mx-auto flex w-[calc(100vw-2rem)] flex-col rounded-lg bg-raised shadow-float outline-none max-md:bottom-4"
-        :class="full ? 'inset-y-4' : ['max-h-[85dvh]', wide ? 'max-w-2xl' : 'max-w-lg', top ? 'md:top-[12vh]' : 'md:top-[18vh]']"
+        :class="
+          full
+            ? 'inset-y-4'
+            : [
+                'max-h-[85dvh]',
+                wide ? 'max-w-2xl' : 'max-w-lg',
+                top ? 'md:top-[12vh]' : 'md:top-[18vh] md:max-h-[79vh]',
+              ]
+        "
         :aria-describedby="description ? undefined : ''"
         @open-auto-focus="focusFirst"
         @close-auto-focus="emit('closed', $event)"

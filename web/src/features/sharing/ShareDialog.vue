@@ -144,7 +144,7 @@ async function submit() {
         <div class="flex flex-wrap gap-2">
           <input
             v-model="text"
-            class="field min-w-40 flex-1"
+            class="field min-w-40 flex-1 max-md:basis-full"
             role="combobox"
             autocomplete="off"
             spellcheck="false"

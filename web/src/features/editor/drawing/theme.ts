@@ -88,7 +88,7 @@ export const theme = EditorView.theme({
   '&:focus-within .nw-selected:has(img) .nw-resize': { display: 'block' },
   '.nw-code-tools': {
     position: 'absolute',
-    top: '0.25rem',
+    top: '0',
     insetInlineEnd: '0.375rem',
     display: 'flex',
     alignItems: 'center',
