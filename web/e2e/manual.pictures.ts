@@ -7,7 +7,8 @@ import type { Link } from '@/api/gen/user'
 import { api } from './api'
 import { type Account, newAccount, type Person, sharedBrowser, stack } from './world'
 
-const { at } = sharedBrowser({ worker: false })
+// Push takes the whole Chromium. Its headless shell spaces letters unevenly.
+const { at } = sharedBrowser({ push: true, worker: false })
 const viewport = { width: 1280, height: 800 }
 
 async function save(name: string, { page }: Person, part?: Locator) {
@@ -32,6 +33,7 @@ it('takes the pictures of the manual', async () => {
   await api(accessToken, 'PUT', `notes/${meeting}/shares/${user.id}`, { role: 'editor' })
   const [ann, ben] = [await signedIn({ name: 'Ann', ...stack().owner }), await signedIn(colleague)]
   for (const person of [ann, ben]) {
+    await person.page.goto('about:blank') // the app starts at this note, and a reload would keep the list
     await person.page.goto(`./n/${meeting}`)
     await person.body.waitFor()
   }
@@ -52,15 +54,14 @@ it('takes the pictures of the manual', async () => {
 
   await ann.cursorAfter('Before the launch')
   await ben.cursorAfter('On call')
-  await ben.types(' this wee')
-  await ann.body.getByText('this wee').waitFor()
+  await ben.types(' this week')
+  await ann.body.getByText('this week').waitFor()
   await page.locator('.nw-cursor').waitFor()
   await save('app', ann)
 
-  await ben.types('k')
   await ben.sees('Saved')
   await ben.page.goto('about:blank')
-  await page.setViewportSize({ width: 1280, height: 680 })
+  await page.setViewportSize({ width: 1280, height: 720 })
   await page.getByRole('button', { name: 'Outline, history and access' }).click()
   await page.getByRole('tab', { name: 'Comments' }).click()
   await page.getByText('Yes, I told them.').waitFor()
