@@ -685,7 +685,9 @@ paths:
     get:
       operationId: exportNotes
       summary: All notes that one sees, with their files, as a zip file of Markdown
-      parameters: [{ name: note, in: query, description: The id of the only note to export., schema: { type: string } }]
+      parameters:
+        - { name: note, in: query, description: "Only this note, and those below it.", schema: { type: string } }
+        - { name: alone, in: query, description: "With `note`: leave out the notes below.", schema: { type: boolean } }
       responses:
         "200":
           description: "The zip file. If it cannot be completed, the connection breaks."

@@ -44,6 +44,22 @@ func (p *person) exports(query string) map[string]string {
 	return all
 }
 
+func TestANoteIsExportedAloneWithItsFiles(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann := w.person("Ann")
+	offer := ann.writes("Offer", "")
+	chart := ann.attaches(offer, "chart.png", []byte("png"))
+	ann.changes(offer, map[string]any{"body": "![](/files/" + chart.Id + ")"})
+	ann.writesBelow(offer, "Our margin", "")
+
+	query := "?alone=true&note=" + offer.Id
+	if got := ann.exports(query); len(got) != 2 || got["Offer.md"] == "" || got["files/chart.png"] != "png" {
+		t.Errorf("got %v", got)
+	}
+	w.person("Bob").do("GET", export+query, nil).Want(http.StatusNotFound)
+}
+
 func TestAPersonLeavesWithAllTheirNotes(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

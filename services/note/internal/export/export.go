@@ -46,17 +46,25 @@ type Archive struct {
 // All returns an archive of all notes that the actor sees.
 func (e *Exporter) All(ctx context.Context, actor note.Actor) (*Archive, error) {
 	if top := actor.Restrictions.Below; top != "" {
-		return e.One(ctx, actor, top)
+		return e.Branch(ctx, actor, top)
 	}
 	return e.archive(ctx, actor, "", `select id from notes_of($1)`)
 }
 
-// One returns an archive of a note and the notes below it, with their files.
-func (e *Exporter) One(ctx context.Context, actor note.Actor, id note.ID) (*Archive, error) {
+// Branch returns an archive of a note and the notes below it, with their files.
+func (e *Exporter) Branch(ctx context.Context, actor note.Actor, id note.ID) (*Archive, error) {
 	if _, err := (access.Notes{DB: e.DB}).Read(ctx, actor, id, note.ToRead); err != nil {
 		return nil, err
 	}
 	return e.archive(ctx, actor, id, `select note_id from (`+access.Below("$2", "$1")+`) below`, id)
+}
+
+// One returns an archive of a single note with its files.
+func (e *Exporter) One(ctx context.Context, actor note.Actor, id note.ID) (*Archive, error) {
+	if _, err := (access.Notes{DB: e.DB}).Read(ctx, actor, id, note.ToRead); err != nil {
+		return nil, err
+	}
+	return e.archive(ctx, actor, id, `select $2::uuid`, id)
 }
 
 // archive returns the notes of a query, whose first parameter is the actor.

@@ -25,8 +25,12 @@ func (a *API) ExportNotes(ctx context.Context, r noterest.ExportNotesRequestObje
 	if err != nil {
 		return nil, err
 	}
-	one, err := a.Export.One(ctx, actor, id)
-	return archive{ctx, one}, err
+	if r.Params.Alone != nil && *r.Params.Alone {
+		one, err := a.Export.One(ctx, actor, id)
+		return archive{ctx, one}, err
+	}
+	branch, err := a.Export.Branch(ctx, actor, id)
+	return archive{ctx, branch}, err
 }
 
 // archive is a response that is written while the notes are read.

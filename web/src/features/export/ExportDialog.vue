@@ -1,21 +1,16 @@
 <script setup lang="ts">
 import { FileCode, FileText, FileType, Printer } from '@lucide/vue'
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import type { Note } from '@/api/gen/note'
 import AppDialog from '@/ui/AppDialog.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { hasFiles } from './download'
-import { type Format, useExporting } from './exporting'
+import { useExporting } from './exporting'
 
-const props = defineProps<{ note: Note; content: { title: string; body: string } }>()
+defineProps<{ note: Note; content: { title: string; body: string } }>()
 const emit = defineEmits<{ close: [] }>()
 const icons = { word: FileText, html: FileCode, markdown: FileType, print: Printer }
 const below = ref(false)
 const { progress, failure, run } = useExporting(() => emit('close'))
-
-/** Only the server makes zip files, and always of a whole tree. */
-const needsTree = computed(() => props.note.hasChildren && !below.value && hasFiles(props.content.body))
-const hintOf = (format: Format) => (format === 'markdown' && needsTree.value ? 'markdownTree' : format)
 </script>
 
 <template>
@@ -42,7 +37,7 @@ const hintOf = (format: Format) => (format === 'markdown' && needsTree.value ? '
         <component :is="icon" class="size-5 shrink-0 text-muted" aria-hidden="true" />
         <span>
           <span class="block font-medium">{{ $t(`export.format.${format}`) }}</span>
-          <span class="block text-s text-muted">{{ $t(`export.hint.${hintOf(format)}`) }}</span>
+          <span class="block text-s text-muted">{{ $t(`export.hint.${format}`) }}</span>
         </span>
       </button>
     </div>

@@ -8,7 +8,7 @@ export const exportTimeout = 30 * 60_000
 /** ... and that of a whole workspace. */
 export const archiveTimeout = 12 * 60 * 60_000
 
-export const hasFiles = (body: string) =>
+const hasFiles = (body: string) =>
   !!renderMarkdown(body).querySelector('[data-image^="/files/"], a[href^="/files/"]')
 
 /** The title is a heading below the properties. */
@@ -17,7 +17,7 @@ function withTitle(title: string, body: string): string {
   return title ? `${block && `${block.trimEnd()}\n`}# ${title}\n\n${body.slice(block.length)}` : body
 }
 
-/** A note as Markdown. With files or the notes below, it is a zip file that has both. */
+/** A note as Markdown. With files or the notes below, it is a zip file. */
 export async function markdownFileOf(
   send: Send,
   { id, title, body }: { id: string; title: string; body: string },
@@ -27,6 +27,7 @@ export async function markdownFileOf(
   if (!below && !hasFiles(body)) {
     return { file: new Blob([withTitle(title, body)], { type: 'text/markdown' }), extension: 'md' }
   }
-  const file = await send<Blob>('/api/v1/export', { query: { note: id }, file: true, timeout: exportTimeout, signal })
+  const query = { note: id, alone: !below }
+  const file = await send<Blob>('/api/v1/export', { query, file: true, timeout: exportTimeout, signal })
   return { file, extension: 'zip' }
 }

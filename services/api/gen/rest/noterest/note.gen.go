@@ -1142,8 +1142,11 @@ type Version = int32
 
 // ExportNotesParams defines parameters for ExportNotes.
 type ExportNotesParams struct {
-	// Note The id of the only note to export.
+	// Note Only this note, and those below it.
 	Note *string `form:"note,omitempty" json:"note,omitempty"`
+
+	// Alone With `note`: leave out the notes below.
+	Alone *bool `form:"alone,omitempty" json:"alone,omitempty"`
 }
 
 // ContinueFileParams defines parameters for ContinueFile.
@@ -1770,6 +1773,14 @@ func (siw *ServerInterfaceWrapper) ExportNotes(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "note", c.Request.URL.Query(), &params.Note, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter note: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "alone" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "alone", c.Request.URL.Query(), &params.Alone, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter alone: %w", err), http.StatusBadRequest)
 		return
 	}
 

@@ -2608,9 +2608,13 @@ export type ExportNotesData = {
     path?: never;
     query?: {
         /**
-         * The id of the only note to export.
+         * Only this note, and those below it.
          */
         note?: string;
+        /**
+         * With `note`: leave out the notes below.
+         */
+        alone?: boolean;
     };
     url: '/api/v1/export';
 };
