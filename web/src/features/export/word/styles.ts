@@ -54,6 +54,9 @@ const callouts = Object.entries(tones).map(([tone, { color, fill }]) => [
   }),
 ])
 
+/** Without the rule, LibreOffice takes the height as fixed, and cuts pictures off. */
+const singleSpaced = { line: 240, lineRule: 'auto' } as const
+
 const code = { font: 'Courier New', noProof: true }
 const codeEdge = edge(sunken, 4, 5)
 
@@ -77,14 +80,14 @@ const paragraphStyles: IParagraphStyleOptions[] = [
       shading: shaded(sunken),
       border: { top: codeEdge, left: codeEdge, bottom: codeEdge, right: codeEdge },
       indent: { left: 110, right: 110 },
-      spacing: { line: 240, before: 120, after: 180 },
+      spacing: { ...singleSpaced, before: 120, after: 180 },
     },
   }),
   style('FoldTitle', 'Fold Title', { next: 'Normal', run: { bold: true }, paragraph: { keepNext: true } }),
   style('Figure', 'Figure', { next: 'Normal', paragraph: { alignment: 'center' } }),
   style('TableText', 'Table Text', {
     run: { size: tableFont * 2 },
-    paragraph: { spacing: { line: 240, before: 50, after: 50 } },
+    paragraph: { spacing: { ...singleSpaced, before: 50, after: 50 } },
   }),
   style('TableHeading', 'Table Heading', { basedOn: 'TableText', run: { bold: true }, paragraph: { keepNext: true } }),
   style('Gap', 'Gap', { next: 'Normal', run: { size: 12 }, paragraph: { spacing: { after: 0 } } }),

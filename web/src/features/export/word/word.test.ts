@@ -132,3 +132,9 @@ it('numbers pages of the size that the region uses', async () => {
   expect(values(text, 'w:pgSz', 'w:w')).toEqual(['12240'])
   expect(paperFor('en-GB').page.size.width).toBe(11_906)
 })
+
+it('lets a line grow with its pictures in every style', async () => {
+  const { parts } = await exported('')
+  const spacings = all(parts['word/styles.xml']!, 'w:spacing').filter((one) => one.hasAttribute('w:line'))
+  expect(new Set(spacings.map((one) => one.getAttribute('w:lineRule')))).toEqual(new Set(['auto']))
+})
