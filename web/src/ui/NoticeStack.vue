@@ -28,7 +28,7 @@ async function dismiss(id: number, action?: () => unknown) {
       :key="notice.id"
       class="pointer-events-auto flex max-w-lg flex-wrap items-center justify-end gap-x-3 rounded-lg bg-text px-4 py-2 text-surface shadow-float"
     >
-      <span class="[overflow-wrap:anywhere]">{{ notice.text }}</span>
+      <span class="grow [overflow-wrap:anywhere]" :class="{ 'basis-0': !notice.action }">{{ notice.text }}</span>
       <button
         v-if="notice.action"
         type="button"

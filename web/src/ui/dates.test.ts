@@ -18,6 +18,10 @@ describe('relative dates', () => {
     expect(ago(seconds)).toBe(words)
   })
 
+  it('are words, not negative numbers', () => {
+    expect(relativeDate(new Date(now - 180_000).toISOString(), now, 'fr', '')).toMatch(/^il y a 3\smin$/)
+  })
+
   it('count the days of the calendar', () => {
     const monday = new Date(2026, 5, 15, 10)
     const seen = (date: number, hours: number) => relativeDate(monday.toISOString(), new Date(2026, 5, date, hours).getTime(), 'en', 'just now')

@@ -18,7 +18,8 @@ export function relativeDate(iso: string, now: number, language: string, justNow
   const then = Date.parse(iso)
   const seconds = Math.max(0, (now - then) / 1000)
   if (seconds < 60) return justNow
-  const ago = new Intl.RelativeTimeFormat(language, { numeric: 'auto', style: 'narrow' })
+  const style = language === 'en' ? 'narrow' : 'short' // in many languages, the narrow one is "-3 min"
+  const ago = new Intl.RelativeTimeFormat(language, { numeric: 'auto', style })
   if (seconds < hour) return ago.format(-Math.floor(seconds / 60), 'minute')
   if (seconds < day) return ago.format(-Math.floor(seconds / hour), 'hour')
   if (seconds < 7 * day) return ago.format(-daysBetween(then, now), 'day')

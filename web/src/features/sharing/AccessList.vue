@@ -127,13 +127,18 @@ async function attempt(action: () => Promise<void>) {
         @role="changeGroupRole(share, $event)"
         @remove="removeGroup(share)"
       />
-      <li v-for="share in shares.data.value" :key="share.userId" class="flex items-center gap-3 py-1.5" data-test="share">
+      <li
+        v-for="share in shares.data.value"
+        :key="share.userId"
+        class="flex flex-wrap items-center gap-x-3 py-1.5"
+        data-test="share"
+      >
         <PersonBadge :id="share.userId" :name="nameOf(share.userId, share.name)" />
-        <div class="min-w-24 flex-1">
+        <div class="min-w-32 flex-1">
           <p class="truncate font-medium"><bdi>{{ nameOf(share.userId, share.name) }}</bdi> <span v-if="isMe(share.userId)" class="font-normal text-muted">({{ $t('common.you') }})</span></p>
           <ShareReason :share="share" />
         </div>
-        <div class="flex items-center gap-1">
+        <div class="ms-auto flex items-center gap-1">
           <RoleSelect
             v-if="canShare && !isMe(share.userId)"
             :model-value="share.role"

@@ -187,7 +187,7 @@ async function submit() {
         <button
           v-if="!text && groupShares.data.value && !hasAccess(wholeWorkspace)"
           type="button"
-          class="touch mt-2 inline-flex items-center gap-2 rounded-md px-1 py-1 text-s text-accent hover:underline"
+          class="touch mt-2 inline-flex items-center gap-2 rounded-md p-1 text-start text-s text-accent hover:underline"
           @click="pick(wholeWorkspace)"
         >
           <Users class="size-4" aria-hidden="true" />{{ $t('share.withEverybody', { name: wholeWorkspace.name }) }}

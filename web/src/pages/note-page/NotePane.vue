@@ -158,16 +158,18 @@ async function reveal(heading: { line: number; index: number }) {
                 <template #when><TimeAgo :date="note.updatedAt" /></template>
               </SlottedText>
             </span>
-            <TagField :tags="view.mine.tags" :readonly="!canEdit" @change="session.edit({ tags: $event })" />
-            <button
-              v-if="canEdit"
-              type="button"
-              class="touch-square -ms-3 flex min-h-6 items-center justify-center gap-1 rounded-full px-2 hover:bg-hover"
-              @click="isAddingProperty = true"
-            >
-              <ListPlus class="size-3.5" aria-hidden="true" />
-              <span class="max-md:sr-only">{{ $t('note.addProperty') }}</span>
-            </button>
+            <div class="flex min-w-0 items-center gap-1">
+              <TagField :tags="view.mine.tags" :readonly="!canEdit" @change="session.edit({ tags: $event })" />
+              <button
+                v-if="canEdit"
+                type="button"
+                class="touch-square flex min-h-6 items-center justify-center gap-1 rounded-full px-2 hover:bg-hover"
+                @click="isAddingProperty = true"
+              >
+                <ListPlus class="size-3.5" aria-hidden="true" />
+                <span class="whitespace-nowrap max-md:sr-only">{{ $t('note.addProperty') }}</span>
+              </button>
+            </div>
           </div>
           <div v-if="hasForm && block" class="-mt-5 mb-5" :style="{ minHeight: `${block.entries.length * 2}rem` }">
             <PropertyForm

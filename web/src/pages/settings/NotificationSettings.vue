@@ -25,7 +25,7 @@ async function setMail(event: Event) {
   <section class="border-t border-line py-7">
     <h2 class="mb-4 text-l font-semibold">{{ $t('settings.account.notifications') }}</h2>
     <PushSwitch v-if="workspace.data.value?.sendsPush" />
-    <label v-if="workspace.data.value?.sendsMail" class="touch flex cursor-pointer items-start gap-3">
+    <label v-if="workspace.data.value?.sendsMail" class="touch mt-3 flex cursor-pointer items-start gap-3">
       <input type="checkbox" class="mt-1 size-4 accent-(--accent)" :checked="session.user?.notificationMail !== false" :disabled="mailBusy" @change="setMail" />
       <span>{{ $t('settings.notificationMail') }}</span>
     </label>
