@@ -8,4 +8,8 @@ export function saveFile(content: Blob, name: string): void {
 }
 
 /** The title, without what some systems do not allow in the name of a file. */
-export const fileNameOf = (title: string) => title.replace(/[/\\:*?"<>|\p{Cc}]/gu, '-').slice(0, 100) || 'note'
+export const fileNameOf = (title: string) =>
+  title
+    .replace(/[/\\:*?"<>|\p{Cc}]/gu, '-')
+    .slice(0, 100)
+    .replace(/[. ]+$/, '') || 'note'

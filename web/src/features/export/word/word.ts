@@ -5,6 +5,7 @@ import { htmlToContent } from 'docx/html'
 import { styleBlocks } from './blocks'
 import { markDirections } from './directions'
 import { markFootnotes } from './footnotes'
+import { keepBars } from './formulas'
 import { nameBookmarks, styleOutline } from './outline'
 import { paperFor } from './paper'
 import { takePictures } from './pictures'
@@ -18,6 +19,7 @@ export async function wordFileOf(title: string, sections: HTMLElement[]): Promis
   const { body } = document.implementation.createHTMLDocument() // it loads no pictures
   body.append(...sections)
   spellOut(body)
+  keepBars(body)
   fitTables(body, room.width)
   const images = await takePictures(body, room)
   markFootnotes(body)
