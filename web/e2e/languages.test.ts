@@ -65,3 +65,15 @@ it("a public link is in the visitor's language, or in English if that does not l
   await visitor.page.reload()
   await visitor.page.getByText('This note is empty.').waitFor()
 })
+
+it('a long button wraps on a phone', async () => {
+  const phone = { locale: 'es', viewport: { width: 360, height: 740 }, serviceWorkers: 'block' } as const
+  const { page } = await at(newAccount('Ann'), phone)
+  await page.route('**/api/v1/workspace', async (route) => {
+    const workspace = (await (await route.fetch()).json()) as object
+    await route.fulfill({ json: { ...workspace, sendsMail: true } })
+  })
+  await page.goto('./sign-in')
+  const { x, width } = (await page.getByRole('button', { name: /Recibe un enlace/ }).boundingBox())!
+  expect(x + width).toBeLessThanOrEqual(340)
+})

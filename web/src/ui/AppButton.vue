@@ -14,8 +14,8 @@ const looks = {
 <template>
   <button
     :type="type"
-    class="touch inline-flex min-h-9 items-center justify-center gap-2 rounded-md border px-3 text-m font-medium whitespace-nowrap disabled:opacity-60"
-    :class="looks[kind]"
+    class="touch inline-flex min-h-9 max-w-full shrink-0 items-center justify-center gap-2 rounded-md border px-3"
+    :class="['text-m font-medium disabled:opacity-60', looks[kind]]"
     :aria-busy="busy || undefined"
   >
     <slot />

@@ -41,6 +41,6 @@ watch(
 <template>
   <span class="inline-flex min-w-0 items-center gap-1.5 text-s" :class="looks[shown].tone" data-test="save-state" :data-state="shown">
     <component :is="looks[shown].icon" class="size-4 shrink-0" aria-hidden="true" />
-    <span class="line-clamp-2 leading-4">{{ $t(`save.${shown}`) }}</span>
+    <span class="line-clamp-2 leading-4 hyphens-auto [overflow-wrap:anywhere]">{{ $t(`save.${shown}`) }}</span>
   </span>
 </template>
