@@ -202,6 +202,18 @@ it('a callout has the same padding in Write and in Read', async () => {
   expect(written).toEqual(await paddingOf(person.page.locator('.callout')))
 })
 
+it('a table in a callout stays in its box in Write', async () => {
+  const person = await signedUp('Ann')
+  await person.writes('Plan', '> [!tip]\n> First\n>\n> | a | b |\n> | - | - |\n> | 1 | 2 |\n>\n> Last')
+  const boxOf = (part: Locator) =>
+    part.evaluate((one) => {
+      const { backgroundColor, borderLeft, paddingLeft, width } = getComputedStyle(one)
+      return { backgroundColor, borderLeft, paddingLeft, width }
+    })
+  await person.screenshot('callout-table')
+  expect(await boxOf(person.body.getByRole('table'))).toEqual(await boxOf(person.body.locator('.nw-callout-first')))
+})
+
 it('a late typeface moves nothing in the app, a public link or a site, and draws signs as typed', async () => {
   const person = await at({ name: 'Owner', ...stack().owner })
   const { page } = person

@@ -53,7 +53,7 @@ it('German has every text', () => {
 it('every text is used', () => {
   const source = join(import.meta.dirname, '..')
   const code = readdirSync(source, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(vue|ts)$/.test(name) && !name.startsWith('i18n'))
+    .filter((name) => /\.(vue|ts)$/.test(name) && !name.endsWith('.test.ts'))
     .map((name) => readFileSync(join(source, name), 'utf8'))
     .join('\n')
   const prefixes = [...code.matchAll(/`((?:[a-zA-Z]+\.)+)\$\{/g)].map(([, prefix]) => prefix!)

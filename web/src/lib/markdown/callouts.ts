@@ -57,6 +57,7 @@ export function callouts(md: MarkdownIt): void {
 function headOf({ Token }: StateCore, { fold, name }: Callout, title: string): Token[] {
   const tag = fold ? 'summary' : 'p'
   const open = Object.assign(new Token('title_open', tag, 1), { attrs: [['class', 'callout-head'], ['dir', 'auto']] })
+  if (!title) open.attrJoin('class', 'callout-untitled')
   const head = [open, Object.assign(new Token('inline', '', 0), { content: title || name, children: [] }), Object.assign(new Token('title_close', tag, -1), { block: true })]
   return fold ? [Object.assign(new Token('fold_open', 'details', 1), { attrs: fold === '+' ? [['open', '']] : null }), ...head] : head
 }

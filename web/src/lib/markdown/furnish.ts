@@ -1,5 +1,5 @@
 import { base } from '@/api/base'
-import { t } from '@/i18n/reader'
+import { calloutTitle, t } from '@/i18n/reader'
 import { formatDay, today } from './day'
 import { noteAt } from './named'
 
@@ -28,6 +28,9 @@ export function furnish(content: ParentNode, wanted: Set<string>, tick?: (task: 
   for (const chip of content.querySelectorAll<HTMLElement>('.due[title]')) {
     if (!chip.firstElementChild) chip.textContent = formatDay(chip.title) // a comparison may have marks in it
     chip.classList.toggle('due-overdue', chip.title < today() && !chip.closest('li')?.classList.contains('task-done'))
+  }
+  for (const head of content.querySelectorAll('.callout-untitled')) {
+    if (!head.firstElementChild) head.textContent = calloutTitle(head.textContent)
   }
   // Elements that scroll sideways must be reachable by keyboard.
   for (const wide of content.querySelectorAll<HTMLElement>('pre, table')) wide.tabIndex = 0

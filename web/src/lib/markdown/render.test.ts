@@ -174,10 +174,18 @@ describe('what GitHub adds', () => {
   const htmlOf = (source: string) => new XMLSerializer().serializeToString(renderMarkdown(source)).replace(/ (?:dir|xmlns)="[^"]*"|\n/g, '')
 
   it.each([
-    ['> [!WARNING]\n> Hot!', '<blockquote class="callout callout-warning"><p class="callout-head">Warning</p><p>Hot!</p></blockquote>'],
+    [
+      '> [!WARNING]\n> Hot!',
+      '<blockquote class="callout callout-warning">' +
+        '<p class="callout-head callout-untitled">Warning</p><p>Hot!</p></blockquote>',
+    ],
     ['> [!other] *A*', '<blockquote class="callout callout-note"><p class="callout-head"><em>A</em></p></blockquote>'],
     ['> [!bug]- A\n> > b', '<blockquote class="callout callout-caution"><details><summary class="callout-head">A</summary><blockquote><p>b</p></blockquote></details></blockquote>'],
-    ['> [!tip]+', '<blockquote class="callout callout-tip"><details open=""><summary class="callout-head">Tip</summary></details></blockquote>'],
+    [
+      '> [!tip]+',
+      '<blockquote class="callout callout-tip">' +
+        '<details open=""><summary class="callout-head callout-untitled">Tip</summary></details></blockquote>',
+    ],
     ['> [!a]b', '<blockquote><p>[!a]b</p></blockquote>'],
     ['==a==', '<p><mark>a</mark></p>'],
     ['<details>\n<summary>A</summary>\n\n- b\n</details>\nc', '<details><summary>A</summary><ul><li>b</li></ul></details><p>c</p>'],

@@ -1,5 +1,6 @@
 // Draws the marks that `readMarks` finds. They stay hidden, also at the cursor.
 import { t } from '@/i18n'
+import { calloutTitle } from '@/i18n/reader'
 import { calloutIn } from '@/lib/markdown/callouts'
 import { today } from '@/lib/markdown/day'
 import { datesIn } from '@/lib/markdown/due'
@@ -12,6 +13,7 @@ import { depthOf, isEmpty, partOf } from '../marks/prefix'
 import { isItem, type Prefix, type PrefixPart, readMarks, type Wall } from '../marks/read'
 import type { Span } from '../marks/span'
 import { isOpenTask } from '../marks/tasks'
+import { calloutOf } from './callout'
 import type { Canvas } from './canvas'
 import { Tools } from './code'
 import { Chip } from './due'
@@ -38,10 +40,8 @@ export function drawMarks(canvas: Canvas): void {
 }
 
 function drawCalloutLine({ from, line, containers }: Prefix, canvas: Canvas): void {
-  const { state } = canvas
   const quote = containers.findLast((container) => !isItem(container))
-  const text = quote?.firstChild!.nextSibling
-  const callout = text?.name === 'Paragraph' && calloutIn(state.sliceDoc(text.from, state.doc.lineAt(text.from).to))
+  const callout = quote && calloutOf(canvas.state, quote)
   if (!quote || !callout) return
   canvas.line(from, `nw-callout nw-callout-${callout.tone}`)
   if (quote.from >= line.from) canvas.line(from, 'nw-callout-first')
@@ -50,8 +50,8 @@ function drawCalloutLine({ from, line, containers }: Prefix, canvas: Canvas): vo
 
 function drawPrefix(prefix: Prefix, canvas: Canvas): void {
   const { from, to, parts, block, fence } = prefix
-  drawCalloutLine(prefix, canvas)
   if (block === 'table') return // rows hide their own
+  drawCalloutLine(prefix, canvas)
 
   const depth = Math.min(maxDepth, depthOf(prefix))
   if (depth && (block !== 'code' || fence))
@@ -79,7 +79,10 @@ function widgetFor(part: PrefixPart, prefix: Prefix, { state }: Canvas) {
       return new Shown(`${numberOf(state, part)}.`, 'nw-item-mark')
     case 'callout': {
       const { name, fold } = calloutIn(state.sliceDoc(part.from, part.to))!
-      return new Shown(isEmpty(prefix) ? name : '', fold ? 'nw-callout-head nw-fold-sign' : 'nw-callout-head')
+      return new Shown(
+        isEmpty(prefix) ? calloutTitle(name) : '',
+        fold ? 'nw-callout-head nw-fold-sign' : 'nw-callout-head',
+      )
     }
   }
 }

@@ -103,7 +103,9 @@ export const theme = EditorView.theme({
     fontSize: 'var(--text-s)',
     backgroundColor: 'var(--surface-sunken)',
   },
-  '.cm-line.nw-callout': {
+  '.nw-table-quoted': { borderInlineStart: '3px solid var(--line)', paddingInlineStart: '0.875rem' },
+  '.nw-callout .nw-row': { color: 'inherit' },
+  '.cm-line.nw-callout, .nw-table.nw-callout': {
     borderColor: 'var(--kind)',
     backgroundColor: 'color-mix(in oklab, var(--kind) 7%, transparent)',
     color: 'var(--text)',

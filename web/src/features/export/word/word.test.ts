@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import JSZip from 'jszip'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { setLanguage } from '@/i18n'
 import type { Chapter } from '../../reader/document'
 import { paperFor } from './paper'
 import { wordBytesOf } from './testing'
@@ -72,6 +73,24 @@ it('starts a list again where its numbers jump', async () => {
 it('makes formulas equations', async () => {
   const { text } = await exported('$$\\frac{a}{b}$$')
   expect(all(text, 'm:f').map(({ textContent }) => textContent)).toEqual(['ab'])
+})
+
+it('writes the bars of a formula as text, except those that grow', async () => {
+  const { text } = await exported(String.raw`$$P(A|B) = \lvert x\rvert \rightarrow|y| + \left|z\right|$$`)
+  const asText = all(text, 'm:r').filter((run) => all(run, 'm:nor').length)
+  expect(asText.map(({ textContent }) => textContent).join('')).toBe('|||||')
+  expect(values(text, 'm:begChr', 'm:val')).toContain('|')
+})
+
+it("gives a callout without a title one in the person's language", async () => {
+  await setLanguage('de')
+  onTestFinished(() => setLanguage('en'))
+  const { lines } = await exported('> [!WARNING]\n\n> [!tip] Tip\n\n> [!recipe]')
+  expect(lines.filter((line) => line.startsWith('Callout'))).toEqual([
+    'CalloutTitle-warning: Warnung',
+    'CalloutTitle-tip: Tip',
+    'CalloutTitle-note: Recipe',
+  ])
 })
 
 it('leaves out the characters that XML forbids', async () => {
