@@ -7,6 +7,7 @@ import { renderMarkdown } from './render'
 it.each([
   ['> [!NOTE]\n> Bring a coat', 'Bring a coat'],
   ['> > [!tip]- Weather\n> > cold', 'Weather cold'],
+  ['> | a | b |\n> | - | - |\n> | 1 | 2 |', 'a b 1 2'],
   ['| one<br>two<BR/>three |', 'one two three'],
   ['Area $\\pi r^2$ of $n$ circles\n$$\n\\frac{a}{b}\n$$\nend', 'Area … of n circles … end'],
   ['15$-25$, $5 or $6, $PATH:$HOME', '15$-25$, $5 or $6, $PATH:$HOME'],
@@ -33,4 +34,9 @@ it('drops only the signs that the reader takes for marks', () => {
     }),
     { numRuns: 1_000, seed: 1 },
   )
+})
+
+it('leaves the source of diagrams out of a preview, also where that is cut', () => {
+  const diagram = '```mermaid\nflowchart LR\n  A --> B'
+  expect(preview({ title: '', excerpt: `Before\n${diagram}\n\`\`\`\nAfter\n${diagram}` })).toBe('Before After')
 })

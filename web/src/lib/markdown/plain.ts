@@ -59,10 +59,10 @@ export function oneLine(text: string, isCut = looksCut(text)): string {
   const escaped = (code: string) => code.replace(/[!-/:-@[-`{-~]/g, '\\$&')
   const blocks = replaceViews(text.slice(0, maxLength), () => '')
     .replace(/^ {0,3}(```+|~~~+)[^`\n]*$([^]*?)(?:^ {0,3}\1|(?![^]))/gm, (_, _fence, code: string) => escaped(code))
+    .replace(/^[ \t]*(?:>[ \t]*)+(?:\[![\w-]+\][+-]?)?/gm, '')
     .replace(/^(…?)[ \t]*[|:-][ \t|:-]*$/gm, '$1') // the line below a table's header; a horizontal rule
     .replace(/^(?:=+|\*{3,})[ \t]*$/gm, '') // ... and below a heading
     .replace(/^(?:…|[ \t]*\|).*$/gm, (row) => row.replace(/(?<!\\)\|/g, '\f')) // after …, a row may lack its start
-    .replace(/^[ \t]*(?:>[ \t]*)+(?:\[![\w-]+\][+-]?)?/gm, '')
     .replace(/^[ \t]*(?:#{1,6}|[-*+]|\d+[.)])(?:[ \t]+|$)(?:\[[ xX/-]\](?:[ \t]+|$))?/gm, '\n')
     .split(/(`[^`\n]+`)/) // code stays as it is
     .map((part, i) => (i % 2 ? part : withoutDrawn(part)))
@@ -86,11 +86,12 @@ const withoutDrawn = (text: string) =>
     .replace(/(?<!\\)\[\^[^\]\s]+\]:?/g, '')
     .replace(/(?<!\\)&nbsp;/g, ' ')
 
-/** The excerpt of a note in a list, without a first line that repeats its title. */
+/** The excerpt of a note in a list, without diagrams or a first line that repeats its title. */
 export function preview({ title, excerpt }: { title: string; excerpt: string }): string {
-  const [first = '', ...rest] = excerpt.trimStart().split('\n')
+  const text = excerpt.replace(/^```mermaid\b[^]*?(?:^```|(?![^]))/gm, '')
+  const [first = '', ...rest] = text.trimStart().split('\n')
   const repeats = title && oneLine(first).toLowerCase() === title.trim().toLowerCase()
-  return oneLine(repeats ? rest.join('\n') : excerpt, looksCut(excerpt))
+  return oneLine(repeats ? rest.join('\n') : text, looksCut(excerpt))
 }
 
 /** The start of a note, as the server puts it into lists. */
