@@ -300,6 +300,15 @@ table('Backspace right afterwards takes the format back', [
   ['‸', '**ab** ⌫⌫', '**a‸**'],
 ])
 
+it.each([
+  ['at the cursor', { from: 2, to: 7, insert: '[guide](/u)' }, 'x [guid](/u)'],
+  ['elsewhere', { from: 0, insert: 'y' }, 'yx \\*\\*a\\*\\*'],
+])("Backspace takes back only one's own format after somebody has written %s", (_, changes, result) => {
+  const notes = editor('‸').type('x **a**')
+  notes.view.dispatch({ changes, annotations: Transaction.remote.of(true) })
+  expect(notes.type('⌫').text).toBe(result)
+})
+
 table('the cursor has one place for each visible position', [
   ['‸- Eggs', 'Six ', '- Six ‸Eggs'],
   ['a‸\n- [ ] b', '→', 'a\n- [ ] ‸b'],

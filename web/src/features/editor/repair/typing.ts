@@ -20,7 +20,9 @@ export const typing = StateField.define<Typing>({
   create: () => ({}),
   update(value, tr) {
     for (const effect of tr.effects) if (effect.is(setTyping)) return effect.value
-    return tr.annotation(Transaction.remote) || !(tr.docChanged || tr.selection) ? value : {}
+    if (!tr.annotation(Transaction.remote)) return tr.docChanged || tr.selection ? {} : value
+    // What is before the cursor may now be somebody else's.
+    return tr.changes.touchesRange(tr.startState.selection.main.head) ? { stored: value.stored } : value
   },
 })
 
