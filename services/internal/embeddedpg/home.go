@@ -193,8 +193,10 @@ func writeOwner(f *os.File) error {
 	return nil
 }
 
+// unlock does not only close the file: a child process shares the lock between fork and exec.
 func (h home) unlock() error {
-	if err := h.lock.Close(); err != nil {
+	released := syscall.Flock(int(h.lock.Fd()), syscall.LOCK_UN)
+	if err := errors.Join(released, h.lock.Close()); err != nil {
 		return fmt.Errorf("unlock %s: %w", h.dir, err)
 	}
 	return nil

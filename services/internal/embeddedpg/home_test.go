@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 )
 
@@ -82,4 +83,28 @@ func reachable(t *testing.T) string {
 		t.Fatal(err)
 	}
 	return dir
+}
+
+// A child process has copies of all descriptors between fork and exec.
+func TestUnlockingFreesTheDirectoryWhileACopyOfTheDescriptorIsOpen(t *testing.T) {
+	t.Parallel()
+	path := filepath.Join(t.TempDir(), "lock")
+	lock, err := lockFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	inherited, err := syscall.Dup(int(lock.Fd()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = syscall.Close(inherited) }()
+
+	if err := (home{lock: lock}).unlock(); err != nil {
+		t.Fatal(err)
+	}
+	next, err := lockFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_ = next.Close()
 }

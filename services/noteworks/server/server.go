@@ -156,7 +156,7 @@ func (s *Server) claim(context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.onStop("the lock", func(context.Context) error { return file.Close() })
+	s.onStop("the lock", func(context.Context) error { return unlock(file) })
 	s.secrets, err = loadSecrets(s.options)
 	if err != nil {
 		return err
