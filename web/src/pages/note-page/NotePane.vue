@@ -216,7 +216,7 @@ async function reveal(heading: { line: number; index: number }) {
 }
 /* A table that is wider than the text uses the free width on both sides. */
 @media screen and (width >= 48rem) {
-  :is(.pane, .stage) :deep(:is(.prose > table, .nw-table-in-0:not(.nw-table-quoted))) {
+  :is(.pane, .stage) :deep(:is(.prose > table, .nw-table-in-0:not(.nw-quoted))) {
     position: relative;
     left: 50%;
     translate: -50%;

@@ -88,7 +88,20 @@ describe('a block has the direction of its text, in Write and in Read', () => {
     ['| a | שם |\n| - | - |\n| שם | d |', '.nw-table[dir=ltr] .nw-row[dir=ltr]:last-child', 'table[dir=ltr]'],
     ['> ציטוט\n> a', '.nw-quote-rtl + .nw-quote-rtl', 'blockquote[dir=rtl]'],
     ['> [!tip]\n> ציטוט', '.nw-callout.nw-quote-rtl', '.callout[dir=rtl]'],
+    ['> ציטוט\n> > a', '.nw-quoted[dir=rtl] > .nw-quote-rtl', 'blockquote[dir=rtl] > blockquote'],
     ['```\n// הערה\n```', '.nw-code[dir=ltr] + .nw-code[dir=ltr]', 'pre:not([dir])'],
+  ])('in %j', (text, inWrite, inRead) => {
+    expect([drawn(text).querySelector(inWrite), renderMarkdown(text).querySelector(inRead)]).not.toContain(null)
+  })
+})
+
+describe('a quote stays inside the quote around it, in Write and in Read', () => {
+  it.each([
+    ['> a\n> > b', '.nw-quoted > .nw-quote', 'blockquote > blockquote'],
+    ['> > > a', '.nw-quoted > .nw-quoted > .nw-quote', 'blockquote > blockquote > blockquote'],
+    ['> [!tip]\n> > [!warning]', '.nw-callout-tip > .nw-callout-warning', '.callout-tip > .callout-warning'],
+    ['> [!tip]\n> > > a', '.nw-callout-tip > .nw-quoted > .nw-quote', '.callout-tip > blockquote > blockquote'],
+    ['> [!tip]\n> > | a |\n> > | - |', '.nw-callout-tip > .nw-table.nw-quoted', '.callout-tip > blockquote > table'],
   ])('in %j', (text, inWrite, inRead) => {
     expect([drawn(text).querySelector(inWrite), renderMarkdown(text).querySelector(inRead)]).not.toContain(null)
   })

@@ -87,9 +87,10 @@ export class Canvas {
     if (start < end) this.skipped.push({ from: start, to: end })
   }
 
-  /** Puts one element around all lines that begin between these places. */
-  group(from: number, to: number, name: string, attributes: Record<string, string>): void {
-    this.groups.push(BlockWrapper.create({ tagName: 'div', attributes: { class: name, ...attributes } }).range(from, to))
+  /** Puts one element around all lines that begin between these places. One with a higher rank is further out. */
+  group(from: number, to: number, name: string, attributes: Record<string, string>, rank = 0): void {
+    const wrapper = BlockWrapper.create({ tagName: 'div', attributes: { class: name, ...attributes }, rank })
+    this.groups.push(wrapper.range(from, to))
   }
 
   /** Styles the whole line that begins here. */

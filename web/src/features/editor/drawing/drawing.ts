@@ -8,6 +8,7 @@ import { formula } from './formula'
 import { links } from './links'
 import { drawMarks } from './marks'
 import { pictureSelection } from './picture'
+import { nestedQuote } from './quotes'
 import { definition, drawReferences } from './references'
 import { tables } from './tables'
 import { theme } from './theme'
@@ -18,6 +19,7 @@ const foldTitle: Draw = ({ from, to }, canvas) => canvas.mark(from, to, 'nw-fold
 const draws: Record<string, Draw> = {
   ...links,
   ...tables,
+  Blockquote: nestedQuote,
   Formula: formula,
   LinkReference: definition,
   FoldTitle: foldTitle,

@@ -1,9 +1,8 @@
-import type { SyntaxNode } from '@lezer/common'
 import { directionOf, directionReach } from '@/lib/markdown/direction'
 import { cellsOf } from '../marks/cells'
-import { calloutOf } from './callout'
 import type { Canvas, Draw } from './canvas'
 import { depthOf } from './lists'
+import { quoteClasses } from './quotes'
 
 /**
  * Draws a row by the browser's own table layout: lines that follow each other and are displayed as
@@ -53,18 +52,9 @@ const table: Draw = ({ node, from, to }, canvas) => {
   const first = doc.lineAt(from)
   const isClose = first.number > 1 && /[^\s>]/.test(doc.line(first.number - 1).text)
   const dir = directionOf(doc.sliceString(from, Math.min(to, from + directionReach)))
-  const classes = ['nw-table', `nw-table-in-${depthOf(node)}`, ...quoteClasses(canvas, node)]
+  const classes = ['nw-table', `nw-table-in-${depthOf(node)}`, ...quoteClasses(canvas.state, node)]
   if (isClose) classes.push('nw-table-close')
   canvas.group(first.from, doc.lineAt(to).from + 1, classes.join(' '), { role: 'table', dir })
-}
-
-/** Rows cannot have the bar and the padding of a quote, so their table has them. */
-function quoteClasses({ state }: Canvas, table: SyntaxNode): string[] {
-  let quote = table.parent
-  while (quote && quote.name !== 'Blockquote') quote = quote.parent
-  if (!quote) return []
-  const callout = calloutOf(state, quote)
-  return callout ? ['nw-table-quoted', 'nw-callout', `nw-callout-${callout.tone}`] : ['nw-table-quoted']
 }
 
 export const tables: Record<string, Draw> = { Table: table, TableHeader: row, TableRow: row, TableDelimiter: rule }

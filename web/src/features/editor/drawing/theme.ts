@@ -103,16 +103,16 @@ export const theme = EditorView.theme({
     fontSize: 'var(--text-s)',
     backgroundColor: 'var(--surface-sunken)',
   },
-  '.nw-table-quoted': { borderInlineStart: '3px solid var(--line)', paddingInlineStart: '0.875rem' },
+  '.nw-quoted': { borderInlineStart: '3px solid var(--line)', paddingInlineStart: '0.875rem' },
   '.nw-callout .nw-row': { color: 'inherit' },
-  '.cm-line.nw-callout, .nw-table.nw-callout': {
+  '.cm-line.nw-callout, .nw-quoted.nw-callout': {
     borderColor: 'var(--kind)',
     backgroundColor: 'color-mix(in oklab, var(--kind) 7%, transparent)',
     color: 'var(--text)',
     paddingInline: '0.875rem',
   },
   '.cm-content .cm-line.nw-callout-first': { paddingBlock: '0.5rem', borderStartEndRadius: '6px' },
-  '.cm-content .cm-line.nw-callout-last': { paddingBottom: '0.5rem', borderEndEndRadius: '6px' },
+  '.cm-content :is(.cm-line, .nw-quoted).nw-callout-last': { paddingBottom: '0.5rem', borderEndEndRadius: '6px' },
   '.cm-content .cm-line.nw-whole.nw-code': { padding: '0', backgroundColor: 'transparent' },
   // Not blocks: there would be an empty line above and below.
   '.nw-diagram, .nw-view, .formula-block': { display: 'inline-block', width: '100%', verticalAlign: 'top' },
