@@ -22,8 +22,9 @@ function styleOf(block: HTMLElement): string | undefined {
   const quote = block.closest('blockquote')
   if (quote) {
     const tone = /callout-(\w+)/.exec(quote.className)?.[1]
-    if (!tone) return 'Quote'
-    return block.matches('.callout-head') ? `CalloutTitle-${tone}` : `Callout-${tone}`
+    const suffix = quote.dir === 'rtl' ? '-rtl' : ''
+    if (!tone) return `Quote${suffix}`
+    return `${block.matches('.callout-head') ? 'CalloutTitle' : 'Callout'}-${tone}${suffix}`
   }
   if (block.matches('summary')) return 'FoldTitle'
   return block.matches('.formula-block') ? 'Figure' : undefined

@@ -3,7 +3,11 @@ import { directionOf } from '@/lib/markdown/direction'
 /** Word does not find the direction of a text. Each paragraph needs one, and so do words that run against it. */
 export function markDirections(body: HTMLElement): void {
   if (![...new Set(body.textContent)].some((letter) => directionOf(letter) === 'rtl')) return
-  for (const block of body.querySelectorAll<HTMLElement>('[dir=auto]')) block.dir = directionOf(block.textContent)
+  for (const block of body.querySelectorAll<HTMLElement>('[dir=auto]')) {
+    // Without letters, such as a number in a cell, it follows the block around it.
+    const around = block.parentElement!.closest<HTMLElement>('[dir]')
+    block.dir = around && !/\p{L}/u.test(block.textContent) ? around.dir : directionOf(block.textContent)
+  }
   for (const code of body.querySelectorAll('pre')) code.dir = 'ltr'
   const walker = document.createTreeWalker(body, NodeFilter.SHOW_TEXT)
   const texts: Text[] = []

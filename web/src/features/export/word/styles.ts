@@ -21,9 +21,6 @@ const style = (id: string, name: string, look: Look) => ({ id, name, basedOn: 'N
 const shaded = (fill: string) => ({ type: 'clear', color: 'auto', fill }) as const
 const edge = (color: string, size: number, space: number) => ({ style: 'single', color, size, space }) as const
 
-/** It indents as far as the marks of a list, so that the bar is straight. */
-const barred = (color: string) => ({ indent: { left: 360 }, border: { left: edge(color, 18, 8) } })
-
 const levels = Array.from({ length: deepestLevel }, (_, at) => [
   style(`Heading${at + 1}`, `heading ${at + 1}`, {
     next: 'Normal',
@@ -39,20 +36,27 @@ const levels = Array.from({ length: deepestLevel }, (_, at) => [
   style(`TOC${at + 1}`, `toc ${at + 1}`, { paragraph: { indent: { left: 280 * at }, spacing: { after: 60 } } }),
 ])
 
-function boxed(color: string, fill: string) {
-  const { indent, border } = barred(color)
-  return { indent, border: { ...border, top: edge(fill, 4, 4), bottom: edge(fill, 4, 4) }, shading: shaded(fill) }
+/** Each direction has its own styles, because the borders of a paragraph do not follow its direction. */
+function quoteStyles(direction: 'ltr' | 'rtl'): IParagraphStyleOptions[] {
+  const [side, id, name] = direction === 'rtl' ? ['right', '-rtl', ' RTL'] : ['left', '', '']
+  const indent = { left: 360 } // as far as the marks of a list, so that the bar is straight
+  const bar = (color: string) => ({ [side]: edge(color, 18, 8) })
+  const callouts = Object.entries(tones).flatMap(([tone, { color, fill }]) => {
+    const callout = `Callout-${tone}${id}`
+    const border = { ...bar(color), top: edge(fill, 4, 4), bottom: edge(fill, 4, 4) }
+    return [
+      style(callout, `Callout (${tone})${name}`, { paragraph: { indent, border, shading: shaded(fill) } }),
+      style(`CalloutTitle-${tone}${id}`, `Callout Title (${tone})${name}`, {
+        basedOn: callout,
+        next: callout,
+        run: { bold: true, color },
+        paragraph: { keepNext: true, spacing: { after: 60 } },
+      }),
+    ]
+  })
+  const quote = { quickFormat: direction === 'ltr', run: { color: muted }, paragraph: { indent, border: bar(line) } }
+  return [style(`Quote${id}`, `Quote${name}`, quote), ...callouts]
 }
-
-const callouts = Object.entries(tones).map(([tone, { color, fill }]) => [
-  style(`Callout-${tone}`, `Callout (${tone})`, { paragraph: boxed(color, fill) }),
-  style(`CalloutTitle-${tone}`, `Callout Title (${tone})`, {
-    basedOn: `Callout-${tone}`,
-    next: `Callout-${tone}`,
-    run: { bold: true, color },
-    paragraph: { keepNext: true, spacing: { after: 60 } },
-  }),
-])
 
 /** Without the rule, LibreOffice takes the height as fixed, and cuts pictures off. */
 const singleSpaced = { line: 240, lineRule: 'auto' } as const
@@ -62,7 +66,8 @@ const codeEdge = edge(sunken, 4, 5)
 
 const paragraphStyles: IParagraphStyleOptions[] = [
   ...levels.flat(),
-  ...callouts.flat(),
+  ...quoteStyles('ltr'),
+  ...quoteStyles('rtl'),
   style('Title', 'Title', {
     next: 'Normal',
     quickFormat: true,
@@ -73,7 +78,6 @@ const paragraphStyles: IParagraphStyleOptions[] = [
     run: { bold: true, size: 28 },
     paragraph: { keepNext: true, spacing: { after: 0 } },
   }),
-  style('Quote', 'Quote', { quickFormat: true, run: { color: muted }, paragraph: barred(line) }),
   style('SourceCode', 'Source Code', {
     run: { ...code, size: 18 },
     paragraph: {

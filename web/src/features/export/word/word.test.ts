@@ -145,6 +145,19 @@ it('marks the paragraphs and the words that run from right to left', async () =>
   expect(runs.map(({ textContent }) => textContent)).toEqual(['שלום ', ' סוף', 'עם עברית'])
 })
 
+it('puts the bar of a quote on the side where its text begins', async () => {
+  const { parts, lines } = await exported('> ציטוט\n\n> [!tip] שם\n> טקסט')
+  const names = ['Quote-rtl', 'CalloutTitle-tip-rtl', 'Callout-tip-rtl']
+  expect(lines.filter((line) => !line.startsWith('Gap')).map((line) => line.split(':')[0])).toEqual(names)
+  const quote = all(parts['word/styles.xml']!, 'w:style').find((one) => one.getAttribute('w:styleId') === names[0])!
+  expect([...all(quote, 'w:pBdr')[0]!.children].map(({ nodeName }) => nodeName)).toEqual(['w:right'])
+})
+
+it('gives a cell without letters the direction of its table', async () => {
+  const { text } = await exported('| שם | b |\n| - | - |\n| 5 | c |')
+  expect(all(text, 'w:tc').map((cell) => all(cell, 'w:bidi').length)).toEqual([1, 0, 1, 0])
+})
+
 it('numbers pages of the size that the region uses', async () => {
   const { parts, text } = await exported('a')
   expect(linesOf(parts['word/footer1.xml']!)).toEqual(['Footer: PAGE / NUMPAGES'])

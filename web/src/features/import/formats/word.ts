@@ -11,7 +11,13 @@ import { applyNumbers } from './wordLists'
 import { lostMargins, seenInWord } from './wordSeen'
 import { insertMark, prepare } from './wordXml'
 
-const styleMap = ['comment-reference => sup', 'highlight => mark', "p[style-name='Title'] => h1:fresh", "p[style-name='Quote'] => blockquote:fresh"]
+const styleMap = [
+  'comment-reference => sup',
+  'highlight => mark',
+  "p[style-name='Title'] => h1:fresh",
+  "p[style-name='Quote'] => blockquote:fresh",
+  "p[style-name='Quote RTL'] => blockquote:fresh", // of our own export
+]
 
 /** Reads a Word document. Its comments become footnotes. */
 export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): Promise<Found> {
