@@ -280,6 +280,7 @@ describe('no text is lost', () => {
     await ann.page.reload()
     await ann.page.getByText('You are offline.').waitFor()
     await eventually(async () => expect(await ann.text()).toBe('Before. Inside.'))
+    await ann.page.getByRole('treeitem', { name: 'Timetable' }).waitFor()
     await ann.row('Timetable').click()
     await eventually(async () => expect(await ann.text()).toBe('Trains.'))
     await offline(ann, false)

@@ -4,7 +4,18 @@ import { createStore, del, entries, get, set } from 'idb-keyval'
 import { ours } from '@/api/base'
 
 /** The first parts of the keys of what is kept on the device. */
-const kinds = ['notes', 'note', 'tags', 'shares', 'groupShares', 'threads', 'notifications', 'workspace']
+const kinds = [
+  'notes',
+  'note',
+  'tree',
+  'path',
+  'tags',
+  'shares',
+  'groupShares',
+  'threads',
+  'notifications',
+  'workspace',
+]
 /** Milliseconds between writes, because typing changes a note often. */
 const pause = 2_000
 const maxAge = 14 * 24 * 3_600_000
