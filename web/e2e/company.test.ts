@@ -134,7 +134,7 @@ it('a person is told who has joined their group, and changes their address', asy
   await dora.page.getByLabel('New address').fill('dora@new.example')
   await dora.page.getByLabel('Your password').fill(dora.account.password)
   await dora.expectAccessibleInLightAndDark('a new address')
-  await dora.page.getByRole('button', { name: 'Send link' }).click()
+  await dora.page.getByLabel('Your password').press('Enter')
   await dora.page.goto(await mail.linkTo('dora@new.example'))
   await dora.page.getByText('dora@new.example', { exact: true }).waitFor()
 })

@@ -17,11 +17,19 @@ const confirmed = () =>
 
 <template>
   <AppDialog v-model:open="open" :title="title" :description="body">
-    <div v-if="$slots.default" class="scroll flex min-h-0 flex-col gap-3 px-5 pb-4"><slot /></div>
-    <ErrorNote v-if="failure" :error="failure" class="mx-5 mb-3" />
-    <footer class="flex flex-wrap justify-end gap-2 border-t border-line px-5 py-3">
-      <AppButton kind="quiet" @click="open = false">{{ $t('common.cancel') }}</AppButton>
-      <AppButton :kind="harmless ? 'primary' : 'danger'" :busy="busy" :disabled="busy || incomplete" @click="confirmed">{{ confirm }}</AppButton>
-    </footer>
+    <!-- Enter in a field confirms only what is harmless. -->
+    <form class="contents" novalidate @submit.prevent="harmless && confirmed()">
+      <div v-if="$slots.default" class="scroll flex min-h-0 flex-col gap-3 px-5 pb-4"><slot /></div>
+      <ErrorNote v-if="failure" :error="failure" class="mx-5 mb-3" />
+      <footer class="flex flex-wrap justify-end gap-2 border-t border-line px-5 py-3">
+        <AppButton kind="quiet" @click="open = false">{{ $t('common.cancel') }}</AppButton>
+        <AppButton v-if="harmless" type="submit" kind="primary" :busy="busy" :disabled="busy || incomplete">
+          {{ confirm }}
+        </AppButton>
+        <AppButton v-else kind="danger" :busy="busy" :disabled="busy || incomplete" @click="confirmed">
+          {{ confirm }}
+        </AppButton>
+      </footer>
+    </form>
   </AppDialog>
 </template>
