@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Archive, Clock, CloudUpload, ListTodo, PanelLeftClose, Pin, Plus, Search, Trash2 } from '@lucide/vue'
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { RouterLink, useRoute } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
 import { useMedia } from '@/ui/media'
@@ -27,6 +27,7 @@ const workspace = useWorkspace()
 const tags = useTags()
 /** Inbox and Tasks stay in place, unless that leaves no room for the rest. */
 const short = useMedia('(max-height: 500px)')
+const isScrolled = ref(false)
 
 const views = [
   { view: 'all', icon: Clock },
@@ -92,7 +93,11 @@ function write() {
           </RouterLink>
         </li>
       </ul>
-      <div class="px-2 pb-4" :class="{ 'scroll min-h-0 flex-1': !short }">
+      <div
+        class="-mt-px border-t px-2 pb-4"
+        :class="[!short && 'scroll min-h-0 flex-1', isScrolled ? 'border-line' : 'border-transparent']"
+        @scroll.passive="isScrolled = ($event.target as HTMLElement).scrollTop > 0"
+      >
         <ul class="flex flex-col gap-px">
           <li v-for="{ view, icon } in views" :key="view">
             <RouterLink :to="{ name: view }" class="row" :class="isCurrent(view) && current" :aria-current="isCurrent(view) ? 'page' : undefined">
