@@ -5,6 +5,7 @@ import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import { isName } from '@/lib/properties/set'
 import { isFlag, isSameName, type Value } from '@/lib/properties/value'
+import { hasTyped } from '@/ui/fold'
 
 /** Asks for the name and the kind of a property. `taken` are the note's own names. */
 const props = defineProps<{ offers: PropertyOffer[]; taken: string[] }>()
@@ -17,10 +18,7 @@ const name = ref('')
 const kind = ref<keyof typeof emptyValues>('text')
 const problem = ref('')
 const isTaken = (wanted: string) => props.taken.some((one) => isSameName(one, wanted))
-const choices = computed(() => {
-  const wanted = name.value.trim().toLowerCase()
-  return props.offers.filter((one) => !isTaken(one.name) && one.name.toLowerCase().includes(wanted))
-})
+const choices = computed(() => props.offers.filter((one) => !isTaken(one.name) && hasTyped(one.name, name.value)))
 
 function choose({ name, list, values }: PropertyOffer): void {
   emit('add', name, emptyValues[list ? 'list' : values.length && values.every(isFlag) ? 'flag' : 'text'])

@@ -2,6 +2,7 @@ import { computed, type ComputedRef, type Ref, shallowRef, watch } from 'vue'
 import { mentionAddress, mentionLink, noteLink } from '@/lib/markdown/links'
 import { labelOf } from '@/lib/properties/value'
 import { useRuntime } from '@/data/runtime'
+import { hasTyped } from '@/ui/fold'
 
 const most = 8
 /** Milliseconds after a keystroke before the server is asked. */
@@ -36,9 +37,8 @@ export function useChoices(typed: Readonly<Ref<string>>, offered: () => string[]
 
   return computed(() => {
     if (isSearch(typed.value)) return found.value
-    const wanted = typed.value.trim().toLowerCase()
     return offered()
-      .filter((text) => labelOf(text).toLowerCase().includes(wanted))
+      .filter((text) => hasTyped(labelOf(text), typed.value))
       .slice(0, most)
   })
 }

@@ -18,6 +18,7 @@ import { usePeople } from '@/data/people/store'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
+import { hasTyped } from '@/ui/fold'
 import AccessList from './AccessList.vue'
 import AccessRequests from './AccessRequests.vue'
 import GuestInvite from './GuestInvite.vue'
@@ -71,10 +72,9 @@ function hasAccess({ id, group }: Recipient): boolean {
 }
 
 const matchingGroups = computed<Recipient[]>(() => {
-  const wanted = text.value.trim().toLocaleLowerCase()
-  if (!wanted) return []
+  if (!text.value.trim()) return []
   const all = (groups.data.value ?? []).map(({ id, name, memberCount }) => ({ id, name, detail: t('groups.count', memberCount), group: true }))
-  return [wholeWorkspace.value, ...all].filter(({ name }) => name.toLocaleLowerCase().includes(wanted)).slice(0, 5)
+  return [wholeWorkspace.value, ...all].filter(({ name }) => hasTyped(name, text.value)).slice(0, 5)
 })
 const results = computed<Recipient[]>(() => {
   if (picked.value) return []

@@ -1,4 +1,5 @@
 import { splitIcon } from '@/ui/titleIcon'
+import { fold } from '@/ui/fold'
 
 /**
  * Moves the focus as WAI-ARIA's tree pattern says, through the rows that are drawn. A row handles the keys that
@@ -28,7 +29,7 @@ export function moveFocus(event: KeyboardEvent): void {
 
 function beginsWith(row: HTMLElement, letter: string): boolean {
   const { text } = splitIcon(row.ariaLabel ?? '')
-  return text.toLocaleLowerCase().startsWith(letter.toLocaleLowerCase())
+  return fold(text).text.startsWith(fold(letter).text)
 }
 
 /** The key, with left and right as in a text that runs from the left. */

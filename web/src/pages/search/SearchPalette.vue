@@ -13,6 +13,7 @@ import { useNotices } from '@/ui/notices'
 import { unique } from '@/data/cache/queries'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
+import { hasTyped } from '@/ui/fold'
 import { useCommands, type Command } from './commands'
 import { exclusionsIn, quotedList } from './exclusions'
 import HitText from './HitText.vue'
@@ -79,8 +80,8 @@ function withHeld(results: NoteItem[]): NoteItem[] {
 }
 const matching = computed(() => {
   const q = text.value.trim()
-  const words = q.toLocaleLowerCase().split(/\s+/).filter(Boolean)
-  const named = commands.value.filter((command) => words.every((word) => command.label.toLocaleLowerCase().includes(word)))
+  const words = q.split(/\s+/)
+  const named = commands.value.filter((command) => words.every((word) => hasTyped(command.label, word)))
   const all = { id: 'results', label: t('search.all'), icon: Search, run: () => router.push({ name: 'search', query: { q } }) }
   return q && found.value.length ? [all, ...named] : named
 })

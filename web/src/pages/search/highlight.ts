@@ -1,4 +1,4 @@
-import { fold } from './fold'
+import { fold } from '@/ui/fold'
 
 export interface Segment {
   text: string

@@ -3,7 +3,7 @@ import type { NoteItem } from '@/api/gen/note'
 import { itemsOf, type Pages } from '@/data/cache/lists'
 import { unique } from '@/data/cache/queries'
 import { keys } from '@/data/runtime/keys'
-import { fold } from './fold'
+import { fold } from '@/ui/fold'
 
 /** The notes in this page's lists and trees that have all words in their titles. Those that begin so come first. */
 export function knownByTitle(client: QueryClient, query: string): NoteItem[] {

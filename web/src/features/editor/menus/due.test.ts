@@ -6,6 +6,7 @@ import { CompletionContext } from '@codemirror/autocomplete'
 import { forceParsing } from '@codemirror/language'
 import type { EditorView } from '@codemirror/view'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { setLanguage } from '@/i18n'
 import { addDays, formatDay, today } from '@/lib/markdown/day'
 import { furnish } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
@@ -92,4 +93,10 @@ it.each([
 
 it.each(['a /due', '- a /due', '- [ ] a/due', '- [ ] a /dev', '```\n/due'])('offers no date in %j', (text) => {
   expect(offered(editor(text))).toBeNull()
+})
+
+it('offers a date by its name in the language of the app, also without accents', async () => {
+  await setLanguage('fr')
+  onTestFinished(() => setLanguage('en'))
+  expect(offered(editor('- [ ] a /echeance'))?.options.map(({ label }) => label)).toEqual(['Échéance'])
 })

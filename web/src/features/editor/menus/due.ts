@@ -5,6 +5,7 @@ import { EditorView } from '@codemirror/view'
 import { CalendarClock } from '@lucide/vue'
 import { t } from '@/i18n'
 import { addDays, today } from '@/lib/markdown/day'
+import { fold } from '@/ui/fold'
 import { nodeAround } from '../marks/blocks'
 import { dueOf, taskAt, withoutDates } from '../marks/tasks'
 import { writesMarkdown } from '../repair/edit'
@@ -63,7 +64,7 @@ export function dueCompletion(context: CompletionContext): CompletionResult | nu
   const typed = context.matchBefore(/(?<!\S)\/\p{L}+$/u)
   if (!typed) return null
   const label = t('editor.due')
-  const matches = ['/due', `/${label.toLowerCase()}`].some((name) => name.startsWith(typed.text.toLowerCase()))
+  const matches = ['/due', `/${label}`].some((name) => fold(name).text.startsWith(fold(typed.text).text))
   const isAlone = state.doc.lineAt(pos).text === typed.text
   if (!matches || nodeAround(state, pos, withoutDates) || !(isAlone || taskAt(state, pos))) return null
   const option: Illustrated = {
