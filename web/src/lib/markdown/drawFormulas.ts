@@ -1,10 +1,12 @@
 import katex from 'katex'
 import { drawer } from './formulas'
+import { toMathCore } from './mathCore'
 
-/** Draws a formula as MathML, which needs neither styles nor fonts. A wrong one stays as it was written. */
+/** Draws a formula as MathML, in a font of the system. A wrong one stays as it was written. */
 export function drawFormula(holder: HTMLElement, tex: string, isBlock: boolean): void {
   try {
     katex.render(tex, holder, { output: 'mathml', displayMode: isBlock, trust: false, maxExpand: 200, maxSize: 20 })
+    toMathCore(holder)
   } catch (err) {
     if (!(err instanceof katex.ParseError)) throw err
     holder.textContent = tex
