@@ -1,4 +1,5 @@
 import colours from '@/colours.css?inline'
+import { pageLanguage } from '@/i18n/reader'
 import prose from '@/lib/markdown/prose.css?inline'
 import chapters from '../reader/document.css?inline'
 import print from '../reader/print.css?inline'
@@ -17,7 +18,8 @@ export function htmlFileOf(title: string, sections: HTMLElement[]): Blob {
     written(Object.assign(document.createElement('title'), { textContent: title })),
     `<style>${valuesIn(rules)}${rules}</style>`,
   ]
-  const file = ['<!doctype html><html><head>', ...head, '</head><body>', ...sections.map(written), '</body></html>']
+  const start = `<!doctype html><html lang="${pageLanguage()}"><head>`
+  const file = [start, ...head, '</head><body>', ...sections.map(written), '</body></html>']
   return new Blob(file, { type: 'text/html' })
 }
 

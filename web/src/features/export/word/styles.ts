@@ -151,6 +151,7 @@ export const stylesheet = `
   hr { border-top: 1px solid #${line} }
   article > ul, article > ol { margin-bottom: 7pt }
   ul > .task { list-style: none }
+  a code { color: #${accent}; text-decoration: underline }
   nav a { text-decoration: none }
   .chapter-main { break-before: page }
   .formula-block { display: block; text-align: center }

@@ -105,6 +105,11 @@ it('links to remote pictures, unless they are in a link', async () => {
   expect(targets.filter((target) => target!.startsWith('http'))).toEqual(['https://a.test/a.png', 'https://b.test/'])
 })
 
+it('underlines a link whose text is code', async () => {
+  const { text } = await exported('[`make up`](https://a.test/)')
+  expect(all(all(text, 'w:hyperlink')[0]!, 'w:u')).toHaveLength(1)
+})
+
 it('gives a tree an outline, contents, and the footnotes of each note', async () => {
   const trains = { title: 'Trains', body: '## Prices\n\nb[^1]\n\n[^1]: Second' }
   const below = [{ title: 'Travel', body: '', below: [trains] }]
