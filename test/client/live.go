@@ -106,6 +106,11 @@ func (l *Live) View(ctx context.Context, note string) error {
 	return wsjson.Write(ctx, l.conn, map[string]string{"type": "viewing", "note": note})
 }
 
+// ReportFault reports a fault of a page, such as an uncaught-error.
+func (l *Live) ReportFault(ctx context.Context, kind string) error {
+	return wsjson.Write(ctx, l.conn, map[string]any{"type": "fault", "fault": map[string]string{"kind": kind}})
+}
+
 // Next waits for the next frame.
 func (l *Live) Next(ctx context.Context) (Frame, error) {
 	var f Frame

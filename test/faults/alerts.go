@@ -33,6 +33,7 @@ func alertings() map[string]alerting {
 		"Jaeger short of memory":                {690 * time.Second, []string{"NoteworksSpansRefused"}, nil},
 		"a note's row locked":                   {12 * time.Minute, []string{"NoteworksRequestsShed"}, []string{"NoteworksRequestsFail"}},
 		"PostgreSQL stopped":                    {330 * time.Second, []string{"NoteworksServiceAway", "NoteworksReplicaNotReady", "NoteworksRequestsFail", "NoteworksOutboxWithoutRelay"}, []string{"NoteworksConsumerStuck"}},
+		"a page that keeps failing":             {8 * time.Minute, []string{"NoteworksPageFaults"}, nil},
 		"the user service down": {
 			100 * time.Second, []string{"NoteworksServiceAway"}, []string{"NoteworksBreakerOpen"},
 		},

@@ -27,6 +27,10 @@ func peopleFaults() []scenario {
 			name: "browsers that do not read", needsLoad: true, row: "a live client that stops reading, forty of them",
 			lasts: 40 * time.Second, breaks: nothing, during: readNothing, holds: writesWentOn,
 		},
+		{
+			name: "a page that keeps failing", row: "a page that reports an error after each reload",
+			lasts: 15 * time.Second, breaks: nothing, during: reportErrors, holds: writesWentOn,
+		},
 	}
 }
 
@@ -127,4 +131,38 @@ func readNothing(ctx context.Context, r *round) error {
 		}
 	}
 	return fmt.Errorf("not all of %d sockets that are not read were cut within %v", deafSockets, cutWithin)
+}
+
+// reportErrors reports an error of one person's page each second, on a new socket. Only some may count.
+func reportErrors(ctx context.Context, r *round) error {
+	const faults, burst = "noteworks_page_faults_total", 5
+	before, err := r.total(ctx, "gateway", faults)
+	if err != nil {
+		return err
+	}
+	began, reported := time.Now(), 0
+	for ; time.Since(began) < r.lasts; reported++ {
+		if err := reportError(ctx, r.crew.Ann.Client); err != nil {
+			return err
+		}
+	}
+	after, err := r.total(ctx, "gateway", faults)
+	if err != nil {
+		return err
+	}
+	counted := int(after - before)
+	most := len(r.Names("gateway")) * (burst + int(time.Since(began).Minutes()))
+	r.check(counted > 0 && counted <= most, "%d of %d reports were counted", counted, reported)
+	return nil
+}
+
+func reportError(ctx context.Context, person *client.Client) error {
+	page, err := person.WatchAsPage(ctx)
+	if err != nil {
+		return err
+	}
+	defer page.Close()
+	err = page.ReportFault(ctx, "uncaught-error")
+	wait(ctx, time.Second)
+	return err
 }
