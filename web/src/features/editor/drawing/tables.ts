@@ -1,3 +1,4 @@
+import type { SyntaxNode } from '@lezer/common'
 import { directionOf, directionReach } from '@/lib/markdown/direction'
 import { cellsOf } from '../marks/cells'
 import type { Canvas, Draw } from './canvas'
