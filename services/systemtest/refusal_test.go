@@ -25,6 +25,7 @@ func (a *attacked) requireRefusal(what string, got answered, statuses ...int) (c
 		Status                     int
 	}
 	err := json.Unmarshal([]byte(got.text), &p)
+	withoutID := strings.ReplaceAll(got.text, p.TraceID, "") // random hex digits can spell ed25519
 	switch {
 	case !slices.Contains(statuses, got.status):
 		a.t.Errorf("%s: answered %d, not %v: %.300s", what, got.status, statuses, got.text)
@@ -36,8 +37,8 @@ func (a *attacked) requireRefusal(what string, got answered, statuses ...int) (c
 		a.t.Errorf("%s: docs/reference/errors.md does not know the code %q", what, p.Code)
 	case !traceID.MatchString(p.TraceID):
 		a.t.Errorf("%s: no trace can be found by %q", what, p.TraceID)
-	case leaks.MatchString(got.text):
-		a.t.Errorf("%s: tells of its insides by %q: %s", what, leaks.FindString(got.text), got.text)
+	case leaks.MatchString(withoutID):
+		a.t.Errorf("%s: tells of its insides by %q: %s", what, leaks.FindString(withoutID), got.text)
 	case got.header.Get("Cache-Control") != "no-store" || got.header.Get("X-Content-Type-Options") != "nosniff":
 		a.t.Errorf("%s: a refusal that may be kept or guessed at: %v", what, got.header)
 	}
