@@ -175,10 +175,6 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 	return db, nil
 }
 
-// AcquireTimeout is how long the server may be silent before callers fail. Queues in front of the
-// pool use the same limit.
-func (db *DB) AcquireTimeout() time.Duration { return db.cfg.AcquireTimeout }
-
 // Pool returns the pool itself, for sessions that outlive a transaction (advisory locks) and for
 // COPY. Its connections have no workspace set, so they see no tenant rows.
 func (db *DB) Pool() *pgxpool.Pool { return db.pool }

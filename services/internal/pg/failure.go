@@ -101,9 +101,13 @@ func meaning(ctx context.Context, err error) error {
 	case sqlState(err) == codeLockNotAvailable, retryable(err):
 		return errs.Unavailable(codeBusy, "the same data is being changed; try again").WithRetryAfter(retryAfter).WithCause(err)
 	case unavailable(err):
-		return errs.Unavailable(codeUnavailable, "the data is unavailable; try again").WithRetryAfter(retryAfter).WithCause(err)
+		return errUnavailable(err)
 	}
 	return err
+}
+
+func errUnavailable(cause error) error {
+	return errs.Unavailable(codeUnavailable, "the data is unavailable; try again").WithRetryAfter(retryAfter).WithCause(cause)
 }
 
 // unavailable reports whether err concerns the connection to the server, not the statement.

@@ -44,8 +44,15 @@ func (db *DB) awaitTurn(ctx context.Context) (release func(), err error) {
 	if flow.Interactive {
 		share = db.shares.interactive
 	}
-	ctx, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
+	ctx, stop := db.WhileAnswering(ctx)
+	defer stop()
+	return share.Acquire(ctx, 1)
+}
+
+// WhileAnswering returns the context for a wait in front of the pool. It ends when the server has been silent for
+// Config.AcquireTimeout, and its cause is then errs.Unavailable.
+func (db *DB) WhileAnswering(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, end := context.WithCancelCause(ctx)
 	watcher := time.AfterFunc(db.queue.interval(), func() {
 		watch := silenceWatch{queue: db.queue}
 		for ctx.Err() == nil && !watch.tick() {
@@ -54,8 +61,10 @@ func (db *DB) awaitTurn(ctx context.Context) (release func(), err error) {
 			case <-time.After(db.queue.interval()):
 			}
 		}
-		stop(errNoConnection)
+		end(errUnavailable(errNoConnection))
 	})
-	defer watcher.Stop()
-	return share.Acquire(ctx, 1)
+	return ctx, func() {
+		watcher.Stop()
+		end(nil)
+	}
 }

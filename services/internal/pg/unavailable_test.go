@@ -196,11 +196,11 @@ func TestANewConnectionMayTakeLongerThanTheServerMayBeSilent(t *testing.T) {
 	if err := line.DB.Await(t.Context(), (&told{}).say, func(context.Context) error { return nil }); err != nil {
 		t.Fatal(err)
 	}
-	line.Handshake.Set(2 * line.DB.AcquireTimeout())
+	line.Handshake.Set(2 * pgtest.LineTimeout)
 	servicetest.Eventually(t, "a caller who needs a new connection is served", func() bool {
 		line.DB.Pool().Reset()
 		began := time.Now()
-		return line.DB.InWorkspace(t.Context(), here, nothing) == nil && time.Since(began) > 2*line.DB.AcquireTimeout()
+		return line.DB.InWorkspace(t.Context(), here, nothing) == nil && time.Since(began) > 2*pgtest.LineTimeout
 	})
 }
 

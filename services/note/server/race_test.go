@@ -276,6 +276,27 @@ func TestACommitThatHangsStopsOnlyTheNotesOfItsLane(t *testing.T) {
 	(<-again).Want(http.StatusOK) // it would have failed before the others, if they had waited for it
 }
 
+func TestAWriteWaitsForASlowOneWhileTheDatabaseResponds(t *testing.T) {
+	t.Parallel()
+	testenv.Long(t, "a write takes two seconds")
+	w := startWorld(t, patient, func(c *server.Config) { c.Database.AcquireTimeout = time.Second })
+	ann := w.person("Ann")
+	slow, next := ann.writes("Slow", ""), ann.writes("Next", "")
+	release := w.locks("select pg_advisory_xact_lock($1, $2)", laneClass, event.LaneOf(slow.Id))
+	answers := make(chan answer, 2)
+	for _, n := range []noterest.Note{slow, next} {
+		go func() { answers <- ann.do("PATCH", notes+"/"+n.Id, map[string]any{"body": "x"}, ifMatch(1)) }()
+		servicetest.Eventually(t, "the slow write", func() bool { return w.waiting() == 1 })
+	}
+	servicetest.Eventually(t, "twice the acquire timeout", func() bool {
+		return len(answers) > 0 || w.db.Count(t, `select count(*) from pg_stat_activity
+where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '2s'`) > 0
+	})
+	release()
+	(<-answers).Want(http.StatusOK)
+	(<-answers).Want(http.StatusOK)
+}
+
 func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)

@@ -14,12 +14,15 @@ import (
 	"noteworks.dev/test/proxy"
 )
 
+// LineTimeout is the acquire timeout of a Line, and that of production.
+const LineTimeout = 250 * time.Millisecond
+
 // Line is a separate network path to a world's database. It can simulate the loss of the server's
 // machine.
 type Line struct {
 	*proxy.Proxy
 
-	// DB is connected over it as the service's role. Its acquire timeout is that of production.
+	// DB is connected over it as the service's role.
 	DB *pg.DB
 
 	// Handshake delays each new connection, as TLS does with a distant server.
@@ -43,7 +46,7 @@ func (w *World) Line(t testing.TB) *Line {
 		Host: l.Addr(), Path: "/" + server.Database, RawQuery: "sslmode=disable",
 	}
 	cfg := w.Config
-	cfg.URL, cfg.AcquireTimeout = config.Secret(to.String()), 250*time.Millisecond
+	cfg.URL, cfg.AcquireTimeout = config.Secret(to.String()), LineTimeout
 	l.DB = w.Open(t, cfg, telemetry.Discard())
 	t.Cleanup(func() {
 		l.Close()

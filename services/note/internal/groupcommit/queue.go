@@ -7,14 +7,15 @@
 //   - Entries with the same key run in the order of their calls, and are in the same group only if
 //     Together allows it.
 //   - An entry whose caller leaves before its group begins has no effect.
-//   - An entry waits for its group as long as groups end, up to a number of entries. When none has
-//     ended for Timeout, or a group finds the database unavailable, all waiting entries fail.
+//   - A limited number of entries wait for their group, each for as long as Config.Wait allows. If a
+//     group finds the database unavailable, all of them fail.
 //   - No goroutine remains after the last entry.
 //
 // Imports the standard library and errs; knows no database.
 package groupcommit
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -34,9 +35,9 @@ type Config[T any] struct {
 	// MaxWaiting is the number of entries that wait at the same time. More fail with
 	// errs.Unavailable.
 	MaxWaiting int
-	// Timeout is how long an entry waits while no group ends. Then it fails with errs.Unavailable,
-	// so that callers do not pile up when the database hangs.
-	Timeout time.Duration
+	// Wait returns the context in which an entry waits for its group. If that ends first, the entry
+	// fails with its cause, so that callers do not pile up when the database hangs.
+	Wait func(context.Context) (context.Context, context.CancelFunc)
 	// Pause returns the least time from the start of this group to that of the next, unless the next is
 	// full already; nil means none. This resembles PostgreSQL's commit_delay, which applies only to commits.
 	Pause func(group []*Entry[T]) time.Duration
@@ -51,7 +52,6 @@ type Queue[T any] struct {
 	mu      sync.Mutex
 	waiting []*Entry[T]
 	running bool
-	ended   time.Time // when the last group ended, or the first one of a series began
 }
 
 // New returns an empty queue. run executes a group and calls Done for each entry. If it returns an
@@ -77,29 +77,24 @@ func (e *Entry[T]) Done(err error) { e.done <- err }
 func (q *Queue[T]) Do(ctx context.Context, value T) error {
 	e := &Entry[T]{Context: ctx, Value: value, done: make(chan error, 1)}
 	if !q.join(e) {
-		return errBusy()
+		return errs.Unavailable("busy", "Too many changes at the moment. Please try again.").WithRetryAfter(time.Second)
 	}
-	timeout := time.NewTimer(q.cfg.Timeout)
-	defer timeout.Stop()
-	for {
-		select {
-		case err := <-e.done:
-			return err
-		case <-ctx.Done():
-			q.leave(e)
-			return ctx.Err()
-		case <-timeout.C:
-			if left := q.cfg.Timeout - q.idle(); left > 0 {
-				timeout.Reset(left)
-			} else if q.leave(e) { // otherwise its group has begun, and gives the answer
-				return errBusy()
-			}
-		}
+	waiting, stop := q.cfg.Wait(ctx)
+	defer stop()
+	select {
+	case err := <-e.done:
+		return err
+	case <-waiting.Done():
 	}
-}
-
-func errBusy() error {
-	return errs.Unavailable("busy", "Too many changes at the moment. Please try again.").WithRetryAfter(time.Second)
+	if q.leave(e) {
+		return cmp.Or(ctx.Err(), context.Cause(waiting))
+	}
+	select { // its group has begun, and gives the answer
+	case err := <-e.done:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 // join adds e to the queue, unless it is full.
@@ -111,17 +106,10 @@ func (q *Queue[T]) join(e *Entry[T]) bool {
 	}
 	q.waiting = append(q.waiting, e)
 	if !q.running {
-		q.running, q.ended = true, time.Now()
+		q.running = true
 		go q.work()
 	}
 	return true
-}
-
-// idle returns for how long no group has ended.
-func (q *Queue[T]) idle() time.Duration {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	return time.Since(q.ended)
 }
 
 // leave removes e from the queue, and reports whether it was still there.
@@ -149,7 +137,9 @@ func (q *Queue[T]) work() {
 		if q.cfg.Pause != nil {
 			q.due = time.Now().Add(q.cfg.Pause(group))
 		}
-		q.end(q.run(group))
+		if away := q.run(group); away != nil {
+			q.failWaiting(away)
+		}
 	}
 }
 
@@ -186,14 +176,9 @@ func (q *Queue[T]) length() int {
 	return len(q.waiting)
 }
 
-// end records that a group has ended. If the database is away, all waiting entries fail.
-func (q *Queue[T]) end(away error) {
+func (q *Queue[T]) failWaiting(away error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.ended = time.Now()
-	if away == nil {
-		return
-	}
 	for _, e := range q.waiting {
 		e.Done(away)
 	}

@@ -26,11 +26,16 @@ type line struct {
 // delay applies after groups of two or more.
 const delay = 2 * time.Millisecond
 
+var errSilent = errors.New("the database is silent")
+
 // newLine returns a queue with the first letter of a value as its key.
 func newLine(most int) *line {
 	l := &line{groups: make(chan []*entry), ends: make(chan error)}
 	l.Queue = groupcommit.New(groupcommit.Config[string]{
-		MaxKeys: most, MaxWaiting: 9, Timeout: time.Second,
+		MaxKeys: most, MaxWaiting: 9,
+		Wait: func(ctx context.Context) (context.Context, context.CancelFunc) {
+			return context.WithTimeoutCause(ctx, time.Second, errSilent)
+		},
 		Key: func(v string) string { return v[:1] },
 		Pause: func(group []*entry) time.Duration {
 			if len(group) < 2 {
@@ -150,24 +155,6 @@ func TestEachIsToldTheirOwnEnd(t *testing.T) {
 	})
 }
 
-func TestEntriesWaitAsLongAsGroupsEnd(t *testing.T) {
-	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
-		l := newLine(1)
-		answers := []<-chan error{l.asks(t.Context(), "a"), l.asks(t.Context(), "b"), l.asks(t.Context(), "c"), l.asks(t.Context(), "d")}
-		for range answers {
-			group := <-l.groups
-			<-time.After(900 * time.Millisecond) // the last one waits for 2.7 s
-			l.finish(group, nil, nil)
-		}
-		for _, answer := range answers {
-			if err := <-answer; err != nil {
-				t.Fatal(err)
-			}
-		}
-	})
-}
-
 func TestEntriesThatGoTogetherShareAGroupInTheirOrder(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -204,7 +191,7 @@ func TestOneTooManyIsToldAtOnce(t *testing.T) {
 	})
 }
 
-func TestNobodyWaitsLongerThanTheTimeoutWhileNoGroupEnds(t *testing.T) {
+func TestAnEntryFailsWhenItsWaitEndsUnlessItsGroupHasBegun(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		l := newLine(9)
@@ -212,10 +199,11 @@ func TestNobodyWaitsLongerThanTheTimeoutWhileNoGroupEnds(t *testing.T) {
 		first := <-l.groups
 		waits := l.asks(t.Context(), "b")
 		asked := time.Now()
-		if err := <-waits; errs.CodeOf(err) != "busy" || errs.As(err).RetryAfter == 0 || time.Since(asked) != time.Second {
+		if err := <-waits; !errors.Is(err, errSilent) || time.Since(asked) != time.Second {
 			t.Fatalf("after %s: %v", time.Since(asked), err)
 		}
-		l.finish(first, nil, nil) // callers wait for a group that has begun
+		synctest.Wait()
+		l.finish(first, nil, nil)
 		if err := <-began; err != nil {
 			t.Fatal(err)
 		}

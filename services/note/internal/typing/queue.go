@@ -90,7 +90,7 @@ func newWrites(db *postgres.DB) *writes {
 
 func (w *writes) newQueue() *groupcommit.Queue[*write] {
 	return groupcommit.New(groupcommit.Config[*write]{
-		MaxKeys: maxNotes, MaxWaiting: maxWriters, Timeout: w.db.AcquireTimeout(), Pause: newPacer().pause,
+		MaxKeys: maxNotes, MaxWaiting: maxWriters, Wait: w.db.WhileAnswering, Pause: newPacer().pause,
 		Key:      func(one *write) string { return one.subject },
 		Together: func(a, b *write) bool { return a.types() && b.types() },
 	}, w.run)
@@ -140,7 +140,8 @@ func (w *writes) alone(ctx context.Context, one *write) error {
 }
 
 // run does a group in one transaction. If the transaction fails because of one write, each runs
-// alone, unless it may have been committed. The returned error means that the database is unavailable.
+// alone, unless it may have been committed. It returns an error if the next groups would fail, too:
+// the database is unavailable, or somebody keeps a lock that many notes need.
 func (w *writes) run(group []*entry) error {
 	ctx, cancel := context.WithTimeout(carrier(group), writeTimeout)
 	defer cancel()
@@ -155,7 +156,7 @@ func (w *writes) run(group []*entry) error {
 			one.Done(err)
 		}
 	}
-	if pg.IsUnavailable(err) {
+	if pg.IsUnavailable(err) || pg.IsBlocked(err) {
 		return err
 	}
 	return nil
