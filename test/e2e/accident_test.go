@@ -58,18 +58,18 @@ func (a *accident) works(t *testing.T) {
 	must(t, err)
 }
 
-// advises waits until the message of DataMissing ends with a command that begins like this, and returns that.
-func (a *accident) advises(t *testing.T, beginning string) (command string) {
+// advises waits until the message of DataMissing contains these words, and returns the command at its end.
+func (a *accident) advises(t *testing.T, words string) (command string) {
 	t.Helper()
-	eventually(t, 4*time.Minute, "the status advises "+beginning, func(ctx context.Context) error {
+	eventually(t, 4*time.Minute, "the status says "+words, func(ctx context.Context) error {
 		if err := a.api.Get(ctx, ctrl.ObjectKeyFromObject(a.w), a.w); err != nil {
 			return err
 		}
 		c := meta.FindStatusCondition(a.w.Status.Conditions, v1alpha1.ConditionStalled)
-		if c == nil || c.Reason != "DataMissing" || !strings.Contains(c.Message, beginning) {
+		if c == nil || c.Reason != "DataMissing" || !strings.Contains(c.Message, words) {
 			return fmt.Errorf("the conditions are %+v", a.w.Status.Conditions)
 		}
-		command = c.Message[strings.Index(c.Message, beginning):]
+		command = c.Message[strings.LastIndex(c.Message, "kubectl "):]
 		return nil
 	})
 	return command
@@ -86,7 +86,7 @@ func TestAccidentOfALostVolume(t *testing.T) {
 	a.podWatch.expect(a.ns, "postgres")
 	term.expect("kubectl delete pvc,pod --selector app.kubernetes.io/name=postgres --namespace "+a.ns, 0)
 	term.expect(a.advises(t, "kubectl rollout restart"), 0)
-	recovery := a.advises(t, "kubectl noteworks recover")
+	recovery := a.advises(t, archive) // once the archives are listed
 	term.expect("kubectl noteworks status "+name, 1, archive, recovery)
 	const code = "workspace-unavailable"
 	requireProblem(t, "an open page", a.ann.Refresh(t.Context()), http.StatusServiceUnavailable, code)
