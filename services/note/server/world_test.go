@@ -120,8 +120,6 @@ func (w *world) start() {
 func (w *world) restart() {
 	w.t.Helper()
 	servicetest.Stop(w.t, w.srv)
-	// A job that was fetched at the moment of the stop would run again only after a minute.
-	w.db.Exec(w.t, "update river_job set state = 'available' where state = 'running'")
 	w.start()
 }
 

@@ -83,8 +83,12 @@ func (db *DB) DeleteInBatches(ctx context.Context, in note.WorkspaceID, table, c
 	return job.Repeat(ctx, func() (bool, error) {
 		return Get(ctx, db, in, func(tx *gorm.DB) (bool, error) {
 			batch := tx.Table(table).Select("ctid").Where(condition, args...).Limit(Batch)
-			deleted := tx.Table(table).Where("ctid = any(array(?))", batch).Delete(nil)
-			return deleted.RowsAffected == Batch, deleted.Error
+			// A short batch is not the last: a row that is updated meanwhile gets a new ctid, and stays.
+			var found bool
+			if err := tx.Raw("select exists (?)", batch).Scan(&found).Error; err != nil || !found {
+				return false, err
+			}
+			return true, tx.Table(table).Where("ctid = any(array(?))", batch).Delete(nil).Error
 		})
 	})
 }
