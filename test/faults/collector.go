@@ -5,10 +5,11 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
-	"noteworks.dev/test/faults/history"
 	"noteworks.dev/test/local"
 )
 
@@ -30,7 +31,10 @@ type collector struct {
 	server  *http.Server
 }
 
-// shape starts the collector and makes the services trace every request.
+// wellPath is where the collector never fails.
+const wellPath = "/well"
+
+// shape starts the collector and makes the services trace every request. The spans of note-2 always arrive.
 func (c *collector) shape(w *world, o *local.SpreadOptions) error {
 	c.behave(takes)
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -38,6 +42,10 @@ func (c *collector) shape(w *world, o *local.SpreadOptions) error {
 		return err
 	}
 	c.server = &http.Server{ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(rw http.ResponseWriter, req *http.Request) {
+		if strings.HasPrefix(req.URL.Path, wellPath) {
+			takes(rw, req)
+			return
+		}
 		c.served.Add(1)
 		(*c.behaves.Load())(rw, req)
 	})}
@@ -48,6 +56,7 @@ func (c *collector) shape(w *world, o *local.SpreadOptions) error {
 	}
 	o.Settings["OTEL_EXPORTER_OTLP_ENDPOINT"] = "http://" + addr
 	o.Settings["TRACES_PER_MINUTE"] = "0"
+	o.Of["note-2"] = map[string]string{"OTEL_EXPORTER_OTLP_ENDPOINT": "http://" + listener.Addr().String() + wellPath}
 	return nil
 }
 
@@ -70,33 +79,45 @@ func never(_ http.ResponseWriter, r *http.Request) {
 	<-r.Context().Done()
 }
 
-// suffers tries each problem for a part of the time and compares the latency of writes.
+// suffers tries each problem for a part of the time.
 func (c *collector) suffers(ctx context.Context, r *round) error {
 	defer func() { _ = c.server.Close() }()
 	part := r.lasts / 4
 	wait(ctx, part)
-	well, before := r.shift.Now(), r.measure(ctx)
+	before := r.measure(ctx)
 	r.check(c.served.Load() > 0, "%d batches of spans before", c.served.Load())
 	r.links.Cut(r.links.Match("services to collector"))
-	wait(ctx, part)
+	r.must("down", r.compareReplicas(ctx, "down", part))
 	if err := r.links.Heal(); err != nil {
 		return err
 	}
 	c.behave(never)
-	wait(ctx, part)
+	r.must("slow", r.compareReplicas(ctx, "slow", part))
 	c.behave(tooMany)
-	wait(ctx, part)
-	var good, bad []history.Write
-	for _, w := range r.shift.History.Writes() {
-		if w.Begin < well && w.Begin > r.broken {
-			good = append(good, w)
-		} else if w.Begin >= well {
-			bad = append(bad, w)
-		}
-	}
-	was, is := percentile(good, history.Acknowledged, 0.5), percentile(bad, history.Acknowledged, 0.5)
-	r.check(is < was+2*time.Millisecond*r.leniency(), "median write %v before, %v during it", was.Round(100*time.Microsecond), is.Round(100*time.Microsecond))
+	r.must("flooded", r.compareReplicas(ctx, "flooded", part))
 	grown := r.grown(ctx, before)
 	r.check(grown < 48<<20, "memory grew by %.0f MB at most", grown/(1<<20))
+	return nil
+}
+
+// compareReplicas checks that note-1 responds as quickly as note-2. It asks them in turns, because the speed of
+// a shared machine changes by far more than a millisecond from one moment to the next.
+func (r *round) compareReplicas(ctx context.Context, problem string, lasts time.Duration) error {
+	var delays []time.Duration
+	for end := time.Now().Add(lasts); time.Now().Before(end); wait(ctx, 10*time.Millisecond) {
+		var took [2]time.Duration
+		for _, replica := range r.random.Perm(len(took)) {
+			ann := r.crew.Ann.At("http://" + r.Notes.Replica(replica))
+			began := time.Now()
+			if _, err := ann.Note(ctx, r.shift.Notes[0]); err != nil {
+				return err
+			}
+			took[replica] = time.Since(began)
+		}
+		delays = append(delays, took[0]-took[1])
+	}
+	slices.Sort(delays)
+	median := delays[len(delays)/2]
+	r.check(median < time.Millisecond*r.leniency(), "%s: a request takes %v longer", problem, median.Round(time.Microsecond))
 	return nil
 }

@@ -47,6 +47,9 @@ func serveEndpoints(replicas []replica) (*Endpoints, error) {
 	return e, nil
 }
 
+// Replica returns the own address of a replica. The first has the index 0.
+func (e *Endpoints) Replica(index int) string { return e.replicas[index].addr }
+
 // check updates the list of ready replicas until ctx ends.
 func (e *Endpoints) check(ctx context.Context) {
 	for tick := time.NewTicker(checkInterval); ctx.Err() == nil; {

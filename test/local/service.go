@@ -106,7 +106,7 @@ func (s *Spread) settingsOf(one, user, note service) (map[string]string, error) 
 	if err != nil {
 		return nil, err
 	}
-	for _, all := range []map[string]string{more, s.options.Settings, s.options.Of[one.kind]} {
+	for _, all := range []map[string]string{more, s.options.Settings, s.options.Of[one.kind], s.options.Of[one.name]} {
 		maps.Copy(settings, all)
 	}
 	return settings, nil

@@ -25,7 +25,7 @@ type SpreadOptions struct {
 	// Via can put a proxy between two parts: it returns the address to use instead of upstream. The
 	// link's name contains both parts, such as "note-1 to postgres". Nil: no proxies.
 	Via func(link, upstream string) (string, error)
-	// Additional settings for all services, and for single services.
+	// Additional settings for all services, and for single ones by kind or name: "note", "note-2".
 	Settings map[string]string
 	Of       map[string]map[string]string
 	// Postgres are settings of PostgreSQL.
