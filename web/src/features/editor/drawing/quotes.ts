@@ -2,8 +2,8 @@
 import type { EditorState } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
 import { type Callout, calloutIn } from '@/lib/markdown/callouts'
-import { directionOf, directionReach } from '@/lib/markdown/direction'
 import type { Draw } from './canvas'
+import { directionIn } from './direction'
 import { maxDepth } from './lists'
 
 /** The callout that a quote is, if it is one. */
@@ -37,7 +37,7 @@ export const nestedQuote: Draw = ({ node, from, to }, canvas) => {
   const outermost = around.at(-1)
   if (!outermost || around.length > maxDepth) return
   const { doc } = canvas.state
-  const dir = directionOf(doc.sliceString(outermost.from, Math.min(outermost.to, outermost.from + directionReach)))
+  const dir = directionIn(canvas.state, outermost)
   const classes = quoteClasses(canvas.state, node).join(' ')
   const rank = 1 + maxDepth - around.length // above that of a table
   canvas.group(doc.lineAt(from).from, doc.lineAt(to).from + 1, classes, { dir }, rank)

@@ -4,7 +4,7 @@ import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate
 import { IterMode } from '@lezer/common'
 import { classHighlighter, tags as t } from '@lezer/highlight'
 import { isClosed, stateOf } from '@/lib/markdown/box'
-import { directionOf, directionReach } from '@/lib/markdown/direction'
+import { directionIn } from './direction'
 
 const theme = EditorView.theme({
   '&': { color: 'var(--text)', backgroundColor: 'transparent', fontSize: '1rem' },
@@ -84,7 +84,6 @@ function decorate(view: EditorView): DecorationSet {
       found.set(at, `${found.get(at) ?? ''} ${name}`)
     }
   }
-  const directionAt = (from: number, to: number) => directionOf(view.state.sliceDoc(from, Math.min(to, from + directionReach)))
   for (const { from, to } of view.visibleRanges) {
     let quoteEnd = -1
     add(from, to, '')
@@ -93,13 +92,14 @@ function decorate(view: EditorView): DecorationSet {
       to,
       mode: IterMode.IgnoreMounts, // other languages have nodes with the same names
       enter: (node) => {
+        const addVisible = (name: string) => add(Math.max(node.from, from), Math.min(node.to, to), name)
         const name = lineClasses[node.name]
         if (node.name === 'ListItem') add(node.from, node.from, 'nw-item')
         if (node.name === 'TaskMarker') add(node.from, node.from, 'nw-task')
-        if (name) add(Math.max(node.from, from), Math.min(node.to, to), name)
-        if (node.name === 'Table') add(Math.max(node.from, from), Math.min(node.to, to), `nw-${directionAt(node.from, node.to)}`)
+        if (name) addVisible(name)
+        if (node.name === 'Table') addVisible(`nw-${directionIn(view.state, node)}`)
         if (node.name === 'Blockquote' && node.from > quoteEnd) {
-          add(Math.max(node.from, from), Math.min(node.to, to), `nw-quote-${directionAt(node.from, node.to)}`)
+          addVisible(`nw-quote-${directionIn(view.state, node)}`)
           quoteEnd = node.to
         }
         const isDone = node.name === 'TaskMarker' && isClosed(stateOf(view.state.sliceDoc(node.from, node.to)))

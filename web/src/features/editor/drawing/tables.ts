@@ -1,7 +1,7 @@
 import type { SyntaxNode } from '@lezer/common'
-import { directionOf, directionReach } from '@/lib/markdown/direction'
 import { cellsOf } from '../marks/cells'
 import type { Canvas, Draw } from './canvas'
+import { directionIn } from './direction'
 import { depthOf } from './lists'
 import { quoteClasses } from './quotes'
 
@@ -52,7 +52,7 @@ const table: Draw = ({ node, from, to }, canvas) => {
   const { doc } = canvas.state
   const first = doc.lineAt(from)
   const isClose = first.number > 1 && /[^\s>]/.test(doc.line(first.number - 1).text)
-  const dir = directionOf(doc.sliceString(from, Math.min(to, from + directionReach)))
+  const dir = directionIn(canvas.state, node)
   const classes = ['nw-table', `nw-table-in-${depthOf(node)}`, ...quoteClasses(canvas.state, node)]
   if (isClose) classes.push('nw-table-close')
   canvas.group(first.from, doc.lineAt(to).from + 1, classes.join(' '), { role: 'table', dir })
