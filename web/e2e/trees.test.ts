@@ -116,6 +116,10 @@ describe('trees', { timeout: 180_000 }, () => {
     expect(await row(ann, '🚀 Launch').locator('.emoji-icon, a').allTextContents()).toEqual(['🚀', 'Launch'])
     await item(rail(ann), 'Budget').press('l')
     await item(rail(ann), '🚀 Launch').and(ann.page.locator(':focus')).waitFor()
+    await ann.page.keyboard.press('Control+k')
+    const found = ann.page.getByRole('option', { name: '🚀 Launch' })
+    await found.waitFor()
+    expect(await found.locator('svg, .emoji-icon, bdi').allTextContents()).toEqual(['🚀', 'Launch'])
   })
 
   it('the keyboard does it all, and so does a phone', async () => {

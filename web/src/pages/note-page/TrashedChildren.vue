@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { FileText } from '@lucide/vue'
 import { useInfiniteQuery } from '@tanstack/vue-query'
 import { computed } from 'vue'
 import { RouterLink } from 'vue-router'
@@ -7,7 +6,9 @@ import { ApiError } from '@/api/problem'
 import { itemsOf, pageSize } from '@/data/cache/lists'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
+import NoteIcon from '@/features/tree/NoteIcon.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
+import { splitIcon } from '@/ui/titleIcon'
 
 /** The children of a note in the trash. Deleting the note deletes them too. */
 const props = defineProps<{ id: string }>()
@@ -29,8 +30,8 @@ const items = computed(() => (query.data.value ? itemsOf(query.data.value) : [])
     <ul class="-mx-2.5">
       <li v-for="child in items" :key="child.id">
         <RouterLink :to="{ name: 'trash', params: { id: child.id } }" class="row">
-          <FileText class="size-4 shrink-0 text-muted" aria-hidden="true" />
-          <bdi class="min-w-0 truncate">{{ child.title || $t('common.untitled') }}</bdi>
+          <NoteIcon :title="child.title" />
+          <bdi class="min-w-0 truncate">{{ splitIcon(child.title).text || $t('common.untitled') }}</bdi>
         </RouterLink>
       </li>
     </ul>

@@ -2,11 +2,13 @@
 import { computed } from 'vue'
 import type { NoteItem } from '@/api/gen/note'
 import TimeAgo from '@/ui/TimeAgo.vue'
+import { splitIcon } from '@/ui/titleIcon'
 import { oneLine, preview } from '@/lib/markdown/plain'
 import MarkedText from './MarkedText.vue'
 
-/** A note among results. `short` keeps its excerpt to one line. */
+/** A note among results. `short` is for a row beside the note's icon: no emoji, and an excerpt of one line. */
 const props = defineProps<{ note: NoteItem; short?: boolean }>()
+const title = computed(() => (props.short ? splitIcon(props.note.title).text : props.note.title))
 const words = computed(() => props.note.hit?.words.join(' ') ?? '')
 const excerpt = computed(() => {
   const heading = oneLine(props.note.hit?.heading ?? '')
@@ -18,7 +20,7 @@ const excerpt = computed(() => {
 <template>
   <span class="block min-w-0 flex-1">
     <span class="flex items-baseline gap-2">
-      <MarkedText class="min-w-0 truncate font-medium" :text="note.title || $t('common.untitled')" :query="words" />
+      <MarkedText class="min-w-0 truncate font-medium" :text="title || $t('common.untitled')" :query="words" />
       <span v-if="note.archived" class="shrink-0 rounded-full bg-hover px-2 text-s text-muted">{{ $t('search.archived') }}</span>
       <TimeAgo :date="note.updatedAt" class="ms-auto shrink-0 text-s text-muted" />
     </span>

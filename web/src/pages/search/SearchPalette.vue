@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { FileText, Search, Trash2 } from '@lucide/vue'
+import { Search, Trash2 } from '@lucide/vue'
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
@@ -14,6 +14,7 @@ import { unique } from '@/data/cache/queries'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
 import { hasTyped } from '@/ui/fold'
+import NoteIcon from '@/features/tree/NoteIcon.vue'
 import { useCommands, type Command } from './commands'
 import { exclusionsIn, quotedList } from './exclusions'
 import HitText from './HitText.vue'
@@ -199,7 +200,7 @@ async function choose(entry: Entry) {
             @click="choose(entry)"
           >
             <template v-if="entry.kind === 'note'">
-              <FileText class="size-4.5 shrink-0 text-muted" aria-hidden="true" />
+              <NoteIcon :title="entry.note.title" />
               <HitText :note="entry.note" short />
             </template>
             <template v-else>
