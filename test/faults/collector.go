@@ -117,7 +117,7 @@ func (r *round) compareReplicas(ctx context.Context, problem string, lasts time.
 		delays = append(delays, took[0]-took[1])
 	}
 	slices.Sort(delays)
-	median := delays[len(delays)/2]
-	r.check(median < time.Millisecond*r.leniency(), "%s: a request takes %v longer", problem, median.Round(time.Microsecond))
+	median := delays[len(delays)/2].Round(time.Microsecond)
+	r.check(median < time.Millisecond*r.leniency(), "%s: a request takes %v longer", problem, median)
 	return nil
 }

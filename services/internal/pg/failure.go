@@ -107,7 +107,8 @@ func meaning(ctx context.Context, err error) error {
 }
 
 func errUnavailable(cause error) error {
-	return errs.Unavailable(codeUnavailable, "the data is unavailable; try again").WithRetryAfter(retryAfter).WithCause(cause)
+	return errs.Unavailable(codeUnavailable, "the data is unavailable; try again").
+		WithRetryAfter(retryAfter).WithCause(cause)
 }
 
 // unavailable reports whether err concerns the connection to the server, not the statement.
