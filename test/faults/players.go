@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -14,12 +15,12 @@ import (
 	"noteworks.dev/test/local"
 )
 
-const (
-	// besides is how many long faults are played at the same time, each on its own stack.
-	besides = 4
-	// long is the duration from which a fault counts as long.
-	long = 4 * time.Minute
-)
+// long is the duration from which a fault counts as long.
+const long = 4 * time.Minute
+
+// besides returns how many long faults are played at the same time, each on its own stack. A stack
+// takes half a processor. Without any to spare, writes time out on locks, whatever the fault is.
+func besides() int { return min(4, runtime.NumCPU()+1) }
 
 // besideOthers reports whether a fault is played at the same time as others. With alerts, short
 // faults are too, unless they need the full load: two of those overload two processors.
@@ -50,7 +51,7 @@ func playAll(ctx context.Context, o options, chosen []scenario, out io.Writer) (
 	}
 	slices.SortStableFunc(together, func(a, b scenario) int { return cmp.Compare(o.duration(&b), o.duration(&a)) })
 	report := &report{out: out, results: map[string]result{}}
-	playBy(ctx, besides, together, o, programs, report)
+	playBy(ctx, besides(), together, o, programs, report)
 	playBy(ctx, 1, alone, o, programs, report)
 	return report.of(chosen), ctx.Err()
 }

@@ -26,7 +26,7 @@ func usualPace() crew.Pace { return crew.Pace{Notes: 5, Every: 80 * time.Millise
 // A gateway replays 1,024 events to a reader, and the usual pace makes that many in 13 s.
 func replayable() crew.Pace { return crew.Pace{Notes: 5, Every: 200 * time.Millisecond} }
 
-// leisurely is the load for faults that run beside others. At the usual pace, four stacks would overload two processors.
+// leisurely is the load for faults that run beside others. At the usual pace, they would overload two processors.
 func leisurely() crew.Pace { return crew.Pace{Notes: 5, Every: 400 * time.Millisecond} }
 
 // round is one run of a scenario.
