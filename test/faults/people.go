@@ -142,6 +142,7 @@ func reportErrors(ctx context.Context, r *round) error {
 	}
 	began, reported := time.Now(), 0
 	for ; time.Since(began) < r.lasts; reported++ {
+		r.crew.Ann.Renew(ctx) // as a reload does
 		if err := reportError(ctx, r.crew.Ann.Client); err != nil {
 			return err
 		}

@@ -47,6 +47,9 @@ func (c *Crew) Begin(ctx context.Context, seed uint64, pace Pace) (*Shift, error
 	s := &Shift{History: history.New(), crew: c, pace: pace, began: time.Now(), versions: map[string]int{}, marked: map[string]int{}}
 	setup, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+	for _, p := range []*Person{c.Ann, c.Bob, c.Cat, c.Eve} {
+		p.Renew(setup) // so that no token of an earlier shift expires while a fault uses it
+	}
 	for i := range pace.Notes {
 		if err := s.makeNote(setup, i); err != nil {
 			return nil, fmt.Errorf("set up: %w", err)
