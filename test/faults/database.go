@@ -39,6 +39,7 @@ func databaseFaults() []scenario {
 		},
 		{
 			name: "a note's row locked", row: "a note's row locked 60 s",
+			alone: true, // behind another write, one waits for the lock timeout twice
 			lasts: 60 * time.Second, lastsShort: 5 * time.Second, breaks: nothing, during: lockRow, holds: onlyThatNote,
 		},
 		{

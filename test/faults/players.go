@@ -25,6 +25,9 @@ func besides() int { return min(4, runtime.NumCPU()+1) }
 // besideOthers reports whether a fault is played at the same time as others. With alerts, short
 // faults are too, unless they need the full load: two of those overload two processors.
 func (o options) besideOthers(s *scenario) bool {
+	if s.alone {
+		return false
+	}
 	return o.duration(s) >= long || o.alerts != "" && !s.needsLoad
 }
 

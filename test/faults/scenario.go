@@ -26,6 +26,8 @@ type scenario struct {
 	pace  crew.Pace // zero: the default
 	// needsLoad keeps the pace when the fault runs beside others, because only many changes make it show.
 	needsLoad bool
+	// alone keeps other faults away, because their load would not fit into this one's time limit.
+	alone bool
 	// lasts is the duration of the fault; lastsShort is that in the short round (0: the same).
 	lasts, lastsShort time.Duration
 	// breaks causes the fault and heals ends it, if necessary. during runs meanwhile, and must end
