@@ -203,7 +203,7 @@ describe('trees', { timeout: 180_000 }, () => {
     const { page } = ann
     await ann.writes('Summer party', 'In July.')
     await addsBelow(ann, 'Summer party', 'Menu')
-    await addsBelow(ann, 'Summer party', 'Guests')
+    await addsBelow(ann, 'Summer party', '🎈 Guests')
     await chooses(ann, 'Move to trash')
     await shows(ann, 'private', ['Summer party', '-Menu'])
     await opens(ann, 'Summer party')
@@ -214,7 +214,8 @@ describe('trees', { timeout: 180_000 }, () => {
     await ann.row('Guests').filter({ hasText: 'From “Summer party”' }).click()
     await page.getByRole('navigation', { name: 'Notes above' }).getByRole('link', { name: 'Summer party' }).click()
     const below = page.getByRole('region', { name: 'Notes below' }).getByRole('link')
-    await eventually(async () => expect(await below.allInnerTexts()).toEqual(['Menu', 'Guests']))
+    await eventually(async () => expect(await below.locator('bdi').allInnerTexts()).toEqual(['Menu', 'Guests']))
+    expect(await below.locator('svg, .emoji-icon').allTextContents()).toEqual(['', '🎈'])
     await ann.screenshot('trash-tree')
     await below.first().click()
     await page.getByRole('heading', { name: 'Menu' }).waitFor()

@@ -3,9 +3,8 @@ import { Lock, Plus } from '@lucide/vue'
 import { RouterLink } from 'vue-router'
 import type { Note } from '@/api/gen/note'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { splitIcon } from '@/ui/titleIcon'
 import { useCreating } from './creating'
-import NoteIcon from './NoteIcon.vue'
+import NoteLabel from './NoteLabel.vue'
 import { canEdit, useLevel } from './queries'
 import TemplateMenu from './TemplateMenu.vue'
 
@@ -21,8 +20,7 @@ const { query, items, error } = useLevel(() => props.note.id, () => props.note.h
     <ul v-if="items.length" class="-mx-2.5">
       <li v-for="{ id, title, restricted } in items" :key="id">
         <RouterLink :to="{ name: 'note', params: { id } }" class="row">
-          <NoteIcon :title="title" />
-          <bdi class="min-w-0 truncate">{{ splitIcon(title).text || $t('common.untitled') }}</bdi>
+          <NoteLabel :title="title" />
           <Lock v-if="restricted" class="size-3.5 shrink-0 text-muted" role="img" :aria-label="$t('tree.restricted')" />
         </RouterLink>
       </li>

@@ -4,8 +4,7 @@ import { computed, watch } from 'vue'
 import { RouterLink } from 'vue-router'
 import { keys } from '@/data/runtime/keys'
 import { useRuntime } from '@/data/runtime'
-import NoteIcon from '@/features/tree/NoteIcon.vue'
-import { splitIcon } from '@/ui/titleIcon'
+import NoteLabel from '@/features/tree/NoteLabel.vue'
 
 /** The notes that link to one, of those that the person sees. */
 const props = defineProps<{ noteId: string }>()
@@ -29,8 +28,7 @@ const found = computed(() => (linked.data.value ?? []).filter(({ id }) => id !==
     <ul class="flex flex-col text-s">
       <li v-for="one in found" :key="one.id">
         <RouterLink :to="{ name: 'note', params: { id: one.id } }" class="row">
-          <NoteIcon :title="one.title" />
-          <bdi class="min-w-0 truncate">{{ splitIcon(one.title).text || $t('common.untitled') }}</bdi>
+          <NoteLabel :title="one.title" />
         </RouterLink>
       </li>
     </ul>

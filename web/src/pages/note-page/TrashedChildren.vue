@@ -6,9 +6,8 @@ import { ApiError } from '@/api/problem'
 import { itemsOf, pageSize } from '@/data/cache/lists'
 import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
-import NoteIcon from '@/features/tree/NoteIcon.vue'
+import NoteLabel from '@/features/tree/NoteLabel.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
-import { splitIcon } from '@/ui/titleIcon'
 
 /** The children of a note in the trash. Deleting the note deletes them too. */
 const props = defineProps<{ id: string }>()
@@ -30,8 +29,7 @@ const items = computed(() => (query.data.value ? itemsOf(query.data.value) : [])
     <ul class="-mx-2.5">
       <li v-for="child in items" :key="child.id">
         <RouterLink :to="{ name: 'trash', params: { id: child.id } }" class="row">
-          <NoteIcon :title="child.title" />
-          <bdi class="min-w-0 truncate">{{ splitIcon(child.title).text || $t('common.untitled') }}</bdi>
+          <NoteLabel :title="child.title" />
         </RouterLink>
       </li>
     </ul>
