@@ -3,6 +3,7 @@ import { FileText, Paperclip } from '@lucide/vue'
 import { computed, watchEffect } from 'vue'
 import { RouterLink } from 'vue-router'
 import { shortDate } from '@/ui/dates'
+import { splitIcon } from '@/ui/titleIcon'
 import { formatDay, isDay } from '@/lib/markdown/day'
 import { isTime, linkIn, webLinkIn } from '@/lib/properties/value'
 import { useNames } from '@/data/cache/names'
@@ -15,6 +16,7 @@ const names = useNames()
 const link = computed(() => linkIn(props.text))
 const file = computed(() => link.value && fileAt(link.value.address))
 const label = computed(() => link.value && (names.at(link.value.address)?.present || link.value.label))
+const hasIcon = computed(() => !!splitIcon(label.value ?? '').icon)
 const webLink = computed(() => webLinkIn(props.text))
 const words = computed(() => {
   if (isTime(props.text)) return shortDate(props.text, document.documentElement.lang || 'en')
@@ -35,7 +37,7 @@ watchEffect(() => link.value && !file.value && void names.want(link.value.addres
     :to="linked ? link.address : undefined"
     class="text-accent"
   >
-    <FileText class="me-1 inline size-3.5 align-[-0.1em]" aria-hidden="true" /><bdi>{{ label }}</bdi>
+    <FileText v-if="!hasIcon" class="me-1 inline size-3.5 align-[-0.1em]" aria-hidden="true" /><bdi>{{ label }}</bdi>
   </component>
   <a
     v-else-if="linked && webLink"

@@ -4,11 +4,11 @@ import { createApp } from 'vue'
 import type { Value } from '@/lib/properties/value'
 import ValueView from './ValueView.vue'
 
-vi.mock('@/data/cache/names', () => ({ useNames: () => ({}) }))
+vi.mock('@/data/cache/names', () => ({ useNames: () => ({ at: () => undefined, want: () => {} }) }))
 
-function shown(value: Value, labelled = false): HTMLElement {
+function shown(value: Value, labelled = false, linked = true): HTMLElement {
   const host = document.createElement('div')
-  createApp(ValueView, { value, labelled, linked: true }).mount(host)
+  createApp(ValueView, { value, labelled, linked }).mount(host)
   return host
 }
 
@@ -16,6 +16,12 @@ it('shows a link to the web by its words, and opens no script', () => {
   const link = shown('[Our shop](https://example.org/)').querySelector('a')!
   expect([link.text, link.href]).toEqual(['Our shop', 'https://example.org/'])
   expect(shown('[Run](javascript:run)').querySelector('a')).toBeNull()
+})
+
+it('shows the generic icon only for a linked note whose title has no emoji', () => {
+  const icons = (title: string) => shown(`[${title}](/n/${crypto.randomUUID()})`, false, false).querySelectorAll('svg')
+  expect(icons('Launch')).toHaveLength(1)
+  expect(icons('🚀 Launch')).toHaveLength(0)
 })
 
 it('shows a date with its time', () => {
