@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"noteworks.dev/test/client"
 	"noteworks.dev/test/faults/history"
 )
 
@@ -74,10 +73,6 @@ func (c *Crew) Begin(ctx context.Context, seed uint64, pace Pace) (*Shift, error
 
 func (s *Shift) makeNote(ctx context.Context, i int) error {
 	n, err := s.crew.Ann.Create(ctx, fmt.Sprintf("Note %d", i), "begin")
-	if client.StatusOf(err) == 401 {
-		s.crew.Ann.Renew(ctx)
-		n, err = s.crew.Ann.Create(ctx, fmt.Sprintf("Note %d", i), "begin")
-	}
 	if err != nil {
 		return err
 	}
