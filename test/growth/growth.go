@@ -128,8 +128,15 @@ func measure(read func(string), s Shape) (ratio float64, cost time.Duration) {
 			break
 		}
 	}
+	if ratio > maxRatio && cost < 20*noise && isStep(cost, costOf(read, s.Text(3*size), 1)) {
+		return 0, cost
+	}
 	return ratio, cost
 }
+
+// isStep reports whether the cost grows in proportion from here. A long text may be read in another way: regexp has a
+// faster engine for short ones.
+func isStep(cost, ofTriple time.Duration) bool { return ofTriple > 2*cost && ofTriple < 5*cost }
 
 // costOf returns the mean of some calls. It leaves out the garbage collector, which small texts never start.
 func costOf(read func(string), text string, calls int) time.Duration {
