@@ -97,10 +97,9 @@ func (w *world) tell(c *client.Client, method, path string, body any) {
 
 func (w *world) upload(c *client.Client, noteID, name, content string) (id string) {
 	w.t.Helper()
-	var made struct{ ID string }
-	_, err := c.Do(w.ctx(), http.MethodPost, "/api/v1/notes/"+noteID+"/files?name="+name, http.Header{"Content-Type": {"application/octet-stream"}}, []byte(content), &made)
+	id, err := c.Upload(w.ctx(), noteID, name, []byte(content))
 	w.must(err)
-	return made.ID
+	return id
 }
 
 // edit returns the part of a change that keeps a text.

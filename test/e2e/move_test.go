@@ -237,7 +237,7 @@ func (v *moving) fills(t *testing.T) {
 	for i := range 100 {
 		content := make([]byte, 1<<20)
 		_, _ = rand.Read(content)
-		_, err := v.owner.Do(t.Context(), http.MethodPost, fmt.Sprintf("/api/v1/notes/%s/files?name=%d.bin", top.ID, i), http.Header{"Content-Type": {"application/octet-stream"}}, content, nil)
+		_, err := v.owner.Upload(t.Context(), top.ID, fmt.Sprint(i, ".bin"), content)
 		must(t, err)
 	}
 }

@@ -97,16 +97,9 @@ func (m *team) fill(t *testing.T, w *v1alpha1.NoteWorkspace) belongings {
 	pieces := make([]byte, 600_000) // more than two
 	_, _ = rand.Read(pieces[1:])    // never fails; a file that begins with 0 is no picture
 	for name, content := range map[string][]byte{"a.txt": []byte("attached"), "b.bin": pieces} {
-		var file struct {
-			ID       string
-			Received int
-		}
-		_, err := ann.Do(t.Context(), http.MethodPost, "/api/v1/notes/"+b.plan.ID+"/files?name="+name, http.Header{"Content-Type": {"application/octet-stream"}}, content, &file)
+		id, err := ann.Upload(t.Context(), b.plan.ID, name, content)
 		must(t, err)
-		if file.Received != len(content) {
-			t.Fatalf("%d of %d bytes of %s were received", file.Received, len(content), name)
-		}
-		b.files[file.ID] = content
+		b.files[id] = content
 	}
 	b.entries = entriesOf(t, ann)
 	return b

@@ -36,7 +36,26 @@ func (p *person) sends(method, path string, content []byte, headers ...header) a
 
 func (p *person) attaches(n noterest.Note, name string, content []byte) noterest.File {
 	p.t.Helper()
-	return read[noterest.File](p.sends("POST", notes+"/"+n.Id+"/files?name="+url.QueryEscape(name), content).Want(http.StatusCreated))
+	return p.uploads(notes+"/"+n.Id+"/files?name="+url.QueryEscape(name), content)
+}
+
+func (p *person) uploads(path string, content []byte) noterest.File {
+	p.t.Helper()
+	return p.completes(read[noterest.File](p.sends("POST", path, content).Want(http.StatusCreated)), content)
+}
+
+// completes sends the rest of a file. A busy service takes only the beginning of a request.
+func (p *person) completes(f noterest.File, content []byte) noterest.File {
+	p.t.Helper()
+	for f.Received < f.Size {
+		next := fmt.Sprintf("%s%s?offset=%d", files, f.Id, f.Received)
+		before := f.Received
+		f = read[noterest.File](p.sends("PATCH", next, content[before:]).Want(http.StatusOK))
+		if f.Received <= before {
+			p.t.Fatalf("the upload does not advance: %+v", f)
+		}
+	}
+	return f
 }
 
 // noise returns content that no other call returns.
@@ -77,7 +96,7 @@ func TestAFileIsSentInPartsAndReadInAny(t *testing.T) {
 		t.Errorf("it does not say where to go on: %s", refused.Body)
 	}
 	ann.sends("PATCH", fmt.Sprintf("%s%s?offset=%d", files, id, f.Received), content[f.Received:][:1000]).Problem(http.StatusBadRequest, "part-too-small")
-	f = read[noterest.File](ann.sends("PATCH", fmt.Sprintf("%s%s?offset=%d", files, id, f.Received), content[f.Received:]).Want(http.StatusOK))
+	f = ann.completes(f, content)
 	if f.Received != f.Size {
 		t.Fatalf("after the last part: %+v", f)
 	}
@@ -202,7 +221,7 @@ func TestADeletedFileComesBackWithItsId(t *testing.T) {
 
 	again := ann.writes("Again", "")
 	for id, text := range map[string][]byte{first.Id: noise(file.PieceSize + 1), alone.Id: noise(10)} {
-		ann.sends("POST", notes+"/"+again.Id+"/files?name=new&id="+id, text).Want(http.StatusCreated)
+		ann.uploads(notes+"/"+again.Id+"/files?name=new&id="+id, text)
 		if got := ann.do("GET", files+id, nil).Want(http.StatusOK); !bytes.Equal(got.Body, text) {
 			t.Error("the file has another content than was sent")
 		}
