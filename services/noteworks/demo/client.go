@@ -7,7 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strconv"
 	"strings"
+	"time"
 )
 
 type object = map[string]any
@@ -40,16 +42,7 @@ func (c *client) call(ctx context.Context, method, path string, body, response a
 			return err
 		}
 	}
-	req, err := http.NewRequestWithContext(ctx, method, c.url+"/api/v1/"+path, &content)
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Content-Type", "application/json")
-	req.Header.Set("User-Agent", "noteworks demo")
-	if c.AccessToken != "" {
-		req.Header.Set("Authorization", "Bearer "+c.AccessToken)
-	}
-	res, err := http.DefaultClient.Do(req)
+	res, err := c.sendWithRetries(ctx, method, path, content.Bytes())
 	if err != nil {
 		return err
 	}
@@ -57,13 +50,56 @@ func (c *client) call(ctx context.Context, method, path string, body, response a
 	if res.StatusCode >= http.StatusMultipleChoices {
 		var problem struct{ Detail string }
 		_ = json.NewDecoder(res.Body).Decode(&problem) // without one, the status has to do
+		detail := strings.TrimSuffix(problem.Detail, ".")
 		if res.StatusCode < http.StatusInternalServerError {
-			return fmt.Errorf("%w with %s: %s", errRefused, res.Status, problem.Detail)
+			return fmt.Errorf("%w with %s: %s", errRefused, res.Status, detail)
 		}
-		return fmt.Errorf("%s: %s", res.Status, problem.Detail)
+		return fmt.Errorf("%s: %s", res.Status, detail)
 	}
 	if response == nil {
 		return nil
 	}
 	return json.NewDecoder(res.Body).Decode(response)
+}
+
+// sendWithRetries repeats a request that gets 503, as it can while a slow machine starts the services.
+func (c *client) sendWithRetries(ctx context.Context, method, path string, body []byte) (*http.Response, error) {
+	const tries, longestWait = 10, 5 * time.Second
+	for try := 1; ; try++ {
+		res, err := c.send(ctx, method, path, body)
+		if err != nil {
+			return nil, err
+		}
+		wait := retryAfter(res)
+		if res.StatusCode != http.StatusServiceUnavailable || try == tries || wait > longestWait {
+			return res, nil
+		}
+		_ = res.Body.Close() // it is not needed
+		select {
+		case <-time.After(wait):
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+}
+
+func retryAfter(res *http.Response) time.Duration {
+	seconds, err := strconv.Atoi(res.Header.Get("Retry-After"))
+	if err != nil {
+		return time.Second
+	}
+	return time.Duration(seconds) * time.Second
+}
+
+func (c *client) send(ctx context.Context, method, path string, body []byte) (*http.Response, error) {
+	req, err := http.NewRequestWithContext(ctx, method, c.url+"/api/v1/"+path, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("User-Agent", "noteworks demo")
+	if c.AccessToken != "" {
+		req.Header.Set("Authorization", "Bearer "+c.AccessToken)
+	}
+	return http.DefaultClient.Do(req)
 }
