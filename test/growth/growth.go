@@ -7,6 +7,7 @@ package growth
 import (
 	"cmp"
 	"maps"
+	"math"
 	"math/rand/v2"
 	"os"
 	"runtime"
@@ -117,8 +118,9 @@ func Check(b *testing.B, functions map[string]func(text string)) {
 // measure returns the cost of the larger text, and its ratio to that of a tenth; 0 if it is too cheap to tell. A high
 // ratio is measured again, because other programs can disturb it.
 func measure(read func(string), s Shape) (ratio float64, cost time.Duration) {
+	cost = math.MaxInt64
 	for range 3 {
-		cost = costOf(read, s.Text(size), 1)
+		cost = min(cost, costOf(read, s.Text(size), 1))
 		if cost < noise {
 			return 0, cost
 		}
