@@ -96,7 +96,7 @@ func TestAFileIsSentInPartsAndReadInAny(t *testing.T) {
 		t.Errorf("it does not say where to go on: %s", refused.Body)
 	}
 	ann.sends("PATCH", fmt.Sprintf("%s%s?offset=%d", files, id, f.Received), content[f.Received:][:1000]).Problem(http.StatusBadRequest, "part-too-small")
-	f = ann.completes(f, content)
+	f = read[noterest.File](ann.sends("PATCH", fmt.Sprintf("%s%s?offset=%d", files, id, f.Received), content[f.Received:]).Want(http.StatusOK))
 	if f.Received != f.Size {
 		t.Fatalf("after the last part: %+v", f)
 	}
