@@ -7,11 +7,8 @@ package mention
 
 import (
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
-	"unicode"
 
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/note"
@@ -56,15 +53,6 @@ func mentionsOf(in note.WorkspaceID, found []markdown.Mention) (all []mention) {
 		all = append(all, mention{content: c, Line: m.Line, Ordinal: counts[c], Property: m.Property})
 	}
 	return all
-}
-
-var mentionLink = regexp.MustCompile(`\[(?:[^\]\[\\]|\\.)*\]\(/(?:people|groups)/[\w-]*\)`)
-
-// hasWords reports whether a text has a letter or a digit besides its mentions.
-func hasWords(text string) bool {
-	return strings.ContainsFunc(mentionLink.ReplaceAllString(text, ""), func(r rune) bool {
-		return unicode.IsLetter(r) || unicode.IsNumber(r)
-	})
 }
 
 // InComment adds those whom a new comment mentions to its notice. A guest mentions nobody: anybody with a public
