@@ -5,8 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"regexp"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"noteworks.dev/services/internal/config"
@@ -41,6 +46,42 @@ func TestTheDemoFillsOnlyANewWorkspace(t *testing.T) {
 
 	if _, err := demo.Fill(w.ctx(), w.url(), owner); !errors.Is(err, demo.ErrNotNew) {
 		t.Errorf("a second time: %v", err)
+	}
+}
+
+func TestTheDemoWritesEachCommentOnceWhenResponsesAreLost(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, nil)
+	target, err := url.Parse(w.url())
+	w.must(err)
+	var writes atomic.Int32
+	lossy := httptest.NewServer(&httputil.ReverseProxy{
+		Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(target) },
+		ModifyResponse: func(res *http.Response) error {
+			isWrite := res.Request.Method != http.MethodGet && strings.Contains(res.Request.URL.Path, "/notes")
+			if isWrite && writes.Add(1)%2 == 1 {
+				res.StatusCode = http.StatusServiceUnavailable
+				res.Header.Set("Retry-After", "0")
+			}
+			return nil
+		},
+	})
+	t.Cleanup(lossy.Close)
+	var owner demo.Account
+	owner.Email, owner.Password = w.stack.Owner("default")
+	sample, err := demo.Fill(w.ctx(), lossy.URL, owner)
+	w.must(err)
+
+	sam := client.New(w.url(), nil)
+	w.must(sam.Login(w.ctx(), sample.Email, sample.Password))
+	notes, err := sam.List(w.ctx(), "")
+	w.must(err)
+	meeting := notes[slices.IndexFunc(notes, func(n client.Note) bool { return n.Title == "Weekly meeting" })]
+	threads := w.shown(sam, noteAt(meeting.ID, "/threads"))
+	for _, words := range []string{"Does support know the time?", "Yes, I told them.", "tablet"} {
+		if n := strings.Count(threads, words); n != 1 {
+			t.Errorf("%q is there %d times", words, n)
+		}
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // busyFor returns the URL of a service that is unavailable for some requests, and then responds with their body.
-func busyFor(t *testing.T, requests int32) string {
+func busyFor(t *testing.T, requests int32, retryAfter string) string {
 	t.Helper()
 	var seen atomic.Int32
 	service := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -18,7 +18,7 @@ func busyFor(t *testing.T, requests int32) string {
 			_, _ = io.Copy(w, r.Body)
 			return
 		}
-		w.Header().Set("Retry-After", "0")
+		w.Header().Set("Retry-After", retryAfter)
 		http.Error(w, `{"detail": "Please try again."}`, http.StatusServiceUnavailable)
 	}))
 	t.Cleanup(service.Close)
@@ -27,7 +27,7 @@ func busyFor(t *testing.T, requests int32) string {
 
 func TestARequestIsRepeatedWhileTheServiceIsBusy(t *testing.T) {
 	t.Parallel()
-	c, err := signIn(t.Context(), busyFor(t, 2), "login", object{"accessToken": "sent again"})
+	c, err := signIn(t.Context(), busyFor(t, 2, "0"), "login", object{"accessToken": "sent again"})
 	if err != nil || c.AccessToken != "sent again" {
 		t.Errorf("got %+v, %v", c, err)
 	}
@@ -35,8 +35,13 @@ func TestARequestIsRepeatedWhileTheServiceIsBusy(t *testing.T) {
 
 func TestAServiceThatStaysBusyIsReported(t *testing.T) {
 	t.Parallel()
-	_, err := signIn(t.Context(), busyFor(t, 100), "login", object{})
-	if err == nil || !strings.HasSuffix(err.Error(), "503 Service Unavailable: Please try again") {
-		t.Errorf("got %v", err)
+	for name, url := range map[string]string{
+		"for many requests": busyFor(t, 100, "0"),
+		"for a long time":   busyFor(t, 1, "60"),
+	} {
+		_, err := signIn(t.Context(), url, "login", object{})
+		if err == nil || !strings.HasSuffix(err.Error(), "503 Service Unavailable: Please try again") {
+			t.Errorf("%s: got %v", name, err)
+		}
 	}
 }

@@ -152,7 +152,8 @@ func (s samples) write(ctx context.Context, p page) error {
 	return s.owner.call(ctx, http.MethodPut, "notes/"+s.ids[p.name]+"/groups/everybody", object{"role": p.role}, nil)
 }
 
-// discuss adds a comment with a reply, and a suggestion, to the meeting.
+// discuss adds a comment with a reply, and a suggestion, to the meeting. With their ids, a repeated request adds
+// nothing.
 func (s samples) discuss(ctx context.Context) error {
 	text, err := s.textOf("meeting")
 	if err != nil {
@@ -164,10 +165,11 @@ func (s samples) discuss(ctx context.Context) error {
 	}
 	threads, thread := "notes/"+s.ids["meeting"]+"/threads", uuid.NewString()
 	question := object{"id": thread, "body": "Does support know the time?", "anchor": anchor("Thursday at 9:00")}
+	reply := object{"id": uuid.NewString(), "body": "Yes, I told them."}
+	suggestion := object{"id": uuid.NewString(), "replacement": "tablet", "anchor": anchor("phone")}
 	return errors.Join(
 		s.colleague.call(ctx, http.MethodPost, threads, question, nil),
-		s.owner.call(ctx, http.MethodPost, threads+"/"+thread+"/comments", object{"body": "Yes, I told them."}, nil),
-		s.colleague.call(ctx, http.MethodPost, threads, object{"replacement": "tablet", "anchor": anchor("phone")},
-			nil),
+		s.owner.call(ctx, http.MethodPost, threads+"/"+thread+"/comments", reply, nil),
+		s.colleague.call(ctx, http.MethodPost, threads, suggestion, nil),
 	)
 }
