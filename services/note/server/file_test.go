@@ -39,14 +39,10 @@ func (p *person) attaches(n noterest.Note, name string, content []byte) noterest
 	return p.uploads(notes+"/"+n.Id+"/files?name="+url.QueryEscape(name), content)
 }
 
+// uploads goes on until the file is whole. A busy service takes only the beginning of a request.
 func (p *person) uploads(path string, content []byte) noterest.File {
 	p.t.Helper()
-	return p.completes(read[noterest.File](p.sends("POST", path, content).Want(http.StatusCreated)), content)
-}
-
-// completes sends the rest of a file. A busy service takes only the beginning of a request.
-func (p *person) completes(f noterest.File, content []byte) noterest.File {
-	p.t.Helper()
+	f := read[noterest.File](p.sends("POST", path, content).Want(http.StatusCreated))
 	for f.Received < f.Size {
 		next := fmt.Sprintf("%s%s?offset=%d", files, f.Id, f.Received)
 		before := f.Received
