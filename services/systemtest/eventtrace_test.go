@@ -77,8 +77,8 @@ func startEventStory(t *testing.T) *eventStory {
 	}
 	s.workspace = w.claims(s.ann.Token()).WorkspaceID
 	s.exec("select set_config('noteworks.workspace_id', $1, false)", s.workspace)
-	w.watch(s.ann, "")
-	w.watch(s.bob, "")
+	w.stayConnected(s.ann)
+	w.stayConnected(s.bob)
 	return s
 }
 

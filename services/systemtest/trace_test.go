@@ -108,7 +108,7 @@ func TestTheTraceOfASharedNoteHasTheSpansThatTheManualExplains(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)
 	ann, bob := w.owner(), w.signUp("bob")
-	w.watch(bob, "")
+	w.stayConnected(bob)
 	n, err := ann.Create(w.ctx(), "Hello", "hello")
 	w.must(err)
 	share := w.click(ann, http.MethodPut, "/api/v1/notes/"+n.ID+"/shares/"+bob.User().ID, map[string]string{"role": "editor"}, nil)

@@ -405,6 +405,19 @@ func (w *world) watch(c *client.Client, since string) *client.Live {
 	return l
 }
 
+// stayConnected opens a socket and discards its frames. The gateway closes one that nobody reads after 20 s.
+func (w *world) stayConnected(c *client.Client) {
+	w.t.Helper()
+	l := w.watch(c, "")
+	go func() {
+		for {
+			if _, err := l.Next(w.t.Context()); err != nil {
+				return
+			}
+		}
+	}()
+}
+
 // waitFor returns the first frame of an event of a note.
 func (w *world) waitFor(l *client.Live, event, noteID string) client.Frame {
 	w.t.Helper()
