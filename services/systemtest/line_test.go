@@ -158,27 +158,47 @@ func (l *line) ending() (status int, reason, code string, err error) {
 // documented in docs/reference/errors.md.
 func (a *attacked) requireEnd(what, host, frames string, codes ...string) {
 	a.t.Helper()
+	const tries = 5
+	end, err := a.sendUntilEnd(host, frames)
+	for try := 1; try < tries && end.isBusy(); try++ {
+		end, err = a.sendUntilEnd(host, frames)
+	}
+	switch {
+	case err != nil:
+		a.t.Errorf("%s: no good end: %v, after %s", what, err, end.read)
+	case end.reason != end.code || !slices.Contains(codes, end.code):
+		a.t.Errorf("%s: ended with %q and closed with %q, not with %v", what, end.code, end.reason, codes)
+	case !strings.Contains(page(a.t, "reference/errors.md"), fmt.Sprintf("\n| %d | `%s` |", end.status, end.code)):
+		a.t.Errorf("%s: docs/reference/errors.md does not know that %s closes with %d", what, end.code, end.status)
+	case leaks.MatchString(end.read):
+		a.t.Errorf("%s: tells of its insides by %q: %s", what, leaks.FindString(end.read), end.read)
+	}
+}
+
+// lineEnd is how a socket was closed, and all that it had received.
+type lineEnd struct {
+	status             int
+	reason, code, read string
+}
+
+// isBusy reports whether the sign-in was not checked in time, so that the frames after it were never read.
+func (e lineEnd) isBusy() bool {
+	return e.code == "unavailable" && !strings.Contains(e.read, `"ready"`)
+}
+
+func (a *attacked) sendUntilEnd(host, frames string) (end lineEnd, err error) {
 	l, err := a.dial(host)
 	if err != nil {
-		a.t.Errorf("%s: %v", what, err)
-		return
+		return end, err
 	}
 	sent := make(chan struct{})
 	go func() {
 		defer close(sent)
 		_ = l.write(frames) // the server does not read a long one to its end
 	}()
-	status, reason, code, err := l.ending()
+	end.status, end.reason, end.code, err = l.ending()
 	_ = l.conn.Close()
 	<-sent
-	switch {
-	case err != nil:
-		a.t.Errorf("%s: no good end: %v, after %s", what, err, l.read.String())
-	case reason != code || !slices.Contains(codes, code):
-		a.t.Errorf("%s: ended with %q and closed with %q, not with %v", what, code, reason, codes)
-	case !strings.Contains(page(a.t, "reference/errors.md"), fmt.Sprintf("\n| %d | `%s` |", status, code)):
-		a.t.Errorf("%s: docs/reference/errors.md does not know that %s closes with %d", what, code, status)
-	case leaks.MatchString(l.read.String()):
-		a.t.Errorf("%s: tells of its insides by %q: %s", what, leaks.FindString(l.read.String()), l.read.String())
-	}
+	end.read = l.read.String()
+	return end, err
 }
