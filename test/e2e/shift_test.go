@@ -28,8 +28,11 @@ func (s *stack) shifts(t *testing.T, n int) *shifts {
 	t.Helper()
 	all := &shifts{}
 	for range n {
-		d, err := desk.New(t.Context(), s.gateway(t), strings.ToLower(rand.Text()[:8]))
-		must(t, err)
+		var d *desk.Desk
+		eventually(t, healing, "people sign up after the previous fault", func(ctx context.Context) (err error) {
+			d, err = desk.New(ctx, s.gateway(t), strings.ToLower(rand.Text()[:8]))
+			return err
+		})
 		all.desks = append(all.desks, d)
 	}
 	for _, d := range all.desks {
