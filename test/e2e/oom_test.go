@@ -56,6 +56,10 @@ func runOutOfMemory(t *testing.T) {
 
 func TestNATSPostgreSQLOrJaegerRunsOutOfMemory(t *testing.T) {
 	s := sharedStack(t)
+	// A new Jaeger grows with each trace. One that has served other tests reuses its memory, and outlives the limit.
+	killed, err := s.kill(t.Context(), "jaeger")
+	must(t, err)
+	s.requireReplaced(t, "jaeger", killed)
 	for _, chart := range []string{"nats", "postgres", "jaeger"} {
 		t.Run(chart, func(t *testing.T) { s.outlives(t, func() { s.starve(t, chart) }) })
 	}
