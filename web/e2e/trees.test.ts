@@ -221,6 +221,20 @@ describe('trees', { timeout: 180_000 }, () => {
     await page.getByRole('heading', { name: 'Menu' }).waitFor()
   })
 
+  it('an old link leads the owner of a trashed note to the trash', async () => {
+    const ann = await signedUp('Ann')
+    await ann.writes('Old plan', 'No longer needed.')
+    await shows(ann, 'private', ['Old plan'])
+    const link = ann.page.url()
+    await chooses(ann, 'Move to trash')
+    await shows(ann, 'private', [])
+
+    await ann.page.goto(link)
+    await ann.page.getByText('This note is in the trash').waitFor()
+    await ann.page.getByRole('button', { name: 'Restore' }).click()
+    await shows(ann, 'private', ['Old plan'])
+  })
+
   it('templates, duplicates, many notes at once, tags, and a public link with the notes below', async () => {
     const ann = await signedUp('Ann')
     const { page } = ann

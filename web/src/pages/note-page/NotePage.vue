@@ -12,7 +12,8 @@ import { usePhone } from '@/ui/media'
 import SkeletonLines from '@/ui/SkeletonLines.vue'
 import type { EditSession } from '@/data/saving/session'
 import { useEditing } from '@/data/saving/store'
-import { useNote } from '@/data/cache/queries'
+import { useNoteCache } from '@/data/cache/cache'
+import { useNote, useNoteReader } from '@/data/cache/queries'
 import { useSeen } from '@/data/cache/seen'
 import { useCurrentList } from '@/data/cache/currentList'
 import { useNewNote } from '@/features/actions/newNote'
@@ -25,6 +26,8 @@ import { useSessionView } from './view'
 const props = defineProps<{ id: string; trashed: boolean }>()
 const router = useRouter()
 const editing = useEditing()
+const cache = useNoteCache()
+const read = useNoteReader()
 const seen = useSeen()
 const currentList = useCurrentList()
 const newNote = useNewNote()
@@ -68,6 +71,13 @@ onBeforeUnmount(() => release())
 watch(
   () => !!session.value && error.value?.status === 404 && !query.isFetching.value,
   (isGone) => isGone && editing.lost(noteId.value),
+  { immediate: true },
+)
+
+// An old link may lead into the person's trash. If it does not, the page goes on saying that the note is not found.
+watch(
+  () => (error.value?.status === 404 && !props.trashed && !session.value ? noteId.value : undefined),
+  (id) => id && void read(id, { trashed: true }).then(cache.store, () => {}),
   { immediate: true },
 )
 
