@@ -75,8 +75,9 @@ watch(
 )
 
 // An old link may lead into the person's trash. If it does not, the page goes on saying that the note is not found.
+const isUnknownHere = computed(() => editing.adopted && !note.value && !session.value)
 watch(
-  () => (error.value?.status === 404 && !props.trashed && !session.value ? noteId.value : undefined),
+  () => (error.value?.status === 404 && !props.trashed && isUnknownHere.value ? noteId.value : undefined),
   (id) => id && void read(id, { trashed: true }).then(cache.store, () => {}),
   { immediate: true },
 )

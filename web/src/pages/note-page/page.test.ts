@@ -10,7 +10,9 @@ import NotePage from './NotePage.vue'
 const note = { id: 'n1', version: 1, trashedAt: null as string | null }
 const answer = { data: ref<typeof note>(), error: ref<ApiError>(), isStale: ref(false), isFetching: ref(false) }
 vi.mock('@/ui/media', () => ({ usePhone: () => ref(true) }))
-vi.mock('@/data/cache/queries', () => ({ useNote: () => answer }))
+const readInTrash = vi.fn(() => Promise.reject(new ApiError(404, 'not-found', '', 't')))
+vi.mock('@/data/cache/queries', () => ({ useNote: () => answer, useNoteReader: () => readInTrash }))
+vi.mock('@/data/cache/cache', () => ({ useNoteCache: () => ({ store: () => undefined }) }))
 vi.mock('@/data/cache/seen', () => ({ useSeen: () => ({ markSeen: () => undefined }) }))
 vi.mock('@/data/cache/currentList', () => ({ useCurrentList: () => reactive({ title: '', location: '/' }) }))
 const session = ref<object>()
@@ -72,6 +74,7 @@ it('a cached note is lost once the server says that it is gone', async () => {
   expect(lost).not.toHaveBeenCalled()
   answer.isFetching.value = false
   await vi.waitFor(() => expect(lost).toHaveBeenCalledWith('n1'))
+  expect(readInTrash).not.toHaveBeenCalled() // unsent text stays on the screen
 })
 
 it.each([
