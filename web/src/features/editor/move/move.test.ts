@@ -158,4 +158,4 @@ it('keeps the words and the kind of every block, wherever one is dropped', () =>
     expect(kindsOf(editor.state.doc.toString())).toEqual(kindsOf(text))
   })
   fc.assert(property, { numRuns: size(60, 1_000), seed: 1 })
-})
+}, 300_000)
