@@ -21,6 +21,7 @@ func All() []Release {
 		{Commit: "fb75aaf0", Version: "0.4.0", DataFormat: 11},
 		{Commit: "d4dede8f", Version: "0.5.0", DataFormat: 12},
 		{Commit: "f3a4ff3d", Version: "0.6.0", DataFormat: 13},
+		{Commit: "dd748ea5", Version: "0.7.0", DataFormat: 14},
 	}
 }
 
