@@ -12,6 +12,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/faults/link"
 )
@@ -59,7 +60,7 @@ func requireUnbroken(t *testing.T, bus *event.Bus) (count int) {
 
 func TestAClusterTakesEventsInAtomicBatches(t *testing.T) {
 	t.Parallel()
-	servers := startCluster(t, 3)
+	servers := natstest.StartCluster(t, 3)
 	bus := replicatedStream(t, servers)
 	stream := noteStream(t, servers[0])
 
@@ -75,7 +76,7 @@ func TestAClusterTakesEventsInAtomicBatches(t *testing.T) {
 
 func TestAFencedBatchStoresNothing(t *testing.T) {
 	t.Parallel()
-	bus := replicatedStream(t, startCluster(t, 3))
+	bus := replicatedStream(t, natstest.StartCluster(t, 3))
 	stale := available(t, bus)
 	within(t, func(ctx context.Context) error { return tryPublish(ctx, t, bus, 1) })
 
@@ -97,7 +98,7 @@ func TestAFencedBatchStoresNothing(t *testing.T) {
 // Version 0.5.0 created its streams without the setting.
 func TestAnExistingStreamIsAllowedAtomicBatches(t *testing.T) {
 	t.Parallel()
-	servers := startCluster(t, 3)
+	servers := natstest.StartCluster(t, 3)
 	bus := replicatedStream(t, servers)
 	config := noteStream(t, servers[0]).CachedInfo().Config
 	config.AllowAtomicPublish = false
@@ -121,7 +122,7 @@ func BenchmarkAChainAcrossZones(b *testing.B) {
 		}
 		return via
 	}
-	servers := startClusterVia(b, 3, delayed)
+	servers := natstest.StartClusterVia(b, 3, delayed)
 	replicatedStream(b, servers)
 	follower := servers[0] // two of three services are connected to one
 	if noteStream(b, follower).CachedInfo().Cluster.Leader == follower.Name() {

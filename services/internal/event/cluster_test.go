@@ -3,7 +3,6 @@ package event_test
 import (
 	"context"
 	"fmt"
-	"net/url"
 	"testing"
 	"time"
 
@@ -13,8 +12,6 @@ import (
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/telemetry"
-	"noteworks.dev/services/internal/testing/servicetest"
-	"noteworks.dev/test/port"
 )
 
 func clusterBus(t testing.TB, servers []*server.Server, replicas int) *event.Bus {
@@ -97,50 +94,4 @@ func within(t testing.TB, do func(context.Context) error) {
 			t.Fatalf("not within a minute: %v", err)
 		}
 	}
-}
-
-// startCluster starts a cluster of servers with JetStream.
-func startCluster(t testing.TB, n int) []*server.Server {
-	t.Helper()
-	return startClusterVia(t, n, func(address string) string { return address })
-}
-
-// startClusterVia lets the servers reach each other at the addresses that via returns.
-func startClusterVia(t testing.TB, n int, via func(address string) string) []*server.Server {
-	t.Helper()
-	ports := make([]int, n)
-	var routes []*url.URL
-	for i := range ports {
-		ports[i] = servicetest.ReservePort(t)
-		routes = append(routes, &url.URL{Scheme: "nats", Host: via(port.Address(ports[i]))})
-	}
-	servers := make([]*server.Server, n)
-	for i := range servers {
-		s, err := server.NewServer(&server.Options{
-			ServerName: fmt.Sprintf("nats-%d", i), Host: "127.0.0.1", Port: server.RANDOM_PORT, NoSigs: true,
-			NoLog:     true,
-			JetStream: true, StoreDir: t.TempDir(), JetStreamMaxStore: 1 << 40, JetStreamMaxMemory: 64 << 20,
-			Cluster: server.ClusterOpts{Name: "test", Host: "127.0.0.1", Port: ports[i], Advertise: routes[i].Host},
-			Routes:  routes,
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.Start()
-		t.Cleanup(func() {
-			s.Shutdown()
-			s.WaitForShutdown()
-		})
-		servers[i] = s
-	}
-	within(t, func(context.Context) error {
-		for _, s := range servers {
-			if listens := s.ReadyForConnections(time.Second); !listens || !s.JetStreamIsCurrent() {
-				return fmt.Errorf("%s has not found the others: it listens: %v, and has %d routes", s.Name(), listens,
-					s.NumRoutes())
-			}
-		}
-		return nil
-	})
-	return servers
 }

@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/testing/natstest"
 	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // Without a setting, a manual choice remains.
 func TestStreamsAreKeptOnAsManyServersAsTheSettingsSay(t *testing.T) {
 	t.Parallel()
-	servers := startCluster(t, 3)
+	servers := natstest.StartCluster(t, 3)
 	for _, c := range []struct{ set, want int }{{1, 1}, {3, 3}, {0, 3}, {1, 1}} {
 		bus := clusterBus(t, servers, c.set)
 		// A cluster refuses an update while it lacks peers. The relay repeats it, too.
@@ -31,7 +32,7 @@ func TestStreamsAreKeptOnAsManyServersAsTheSettingsSay(t *testing.T) {
 
 func TestOfThreeServersOneMayFail(t *testing.T) {
 	t.Parallel()
-	servers := startCluster(t, 3)
+	servers := natstest.StartCluster(t, 3)
 	b := clusterBus(t, servers, 3)
 	ensure(t, b)
 	replicas(t, servers)
@@ -44,7 +45,7 @@ func TestOfThreeServersOneMayFail(t *testing.T) {
 // The second publish of the late chain expects the sequence that the other chain has left.
 func TestAFencedChainLeavesAReplicatedStreamWorking(t *testing.T) {
 	t.Parallel()
-	servers := startCluster(t, 3)
+	servers := natstest.StartCluster(t, 3)
 	b := clusterBus(t, servers, 3)
 	ensure(t, b)
 	replicas(t, servers)
@@ -74,7 +75,7 @@ func TestAFencedChainLeavesAReplicatedStreamWorking(t *testing.T) {
 // A new replica copies the messages, and does not learn the id of the last.
 func TestAChainGoesOnAfterItsStreamHasGrownToThreeReplicas(t *testing.T) {
 	t.Parallel()
-	servers := startCluster(t, 3)
+	servers := natstest.StartCluster(t, 3)
 	b := clusterBus(t, servers, 1)
 	ensure(t, b)
 	var chain *event.Chain
