@@ -29,6 +29,9 @@ type TailConfig struct {
 	// OnPosition, if set, is called with the position of a stream's outbox when following begins
 	// and the stream contains only events older than Since.
 	OnPosition func(stream string, at Cursor)
+	// OnGap, if set, is called before an event if earlier ones may be missing: the stream was
+	// trimmed before the tail had read them.
+	OnGap func(stream string)
 }
 
 const (
@@ -42,9 +45,9 @@ const (
 // ctx ends. It returns ctx's error. It survives restarts of NATS: it continues after the last
 // handled event. If that event is no longer at its position because the stream was lost and
 // refilled, it starts again from Since before the loss. So events may arrive more than once, but no
-// event published while Tail runs is missing. Callers that must not act twice compare Lane and
-// Position with the last ones of that Source. Tail logs and skips messages that are not events. The
-// functions of cfg, except Ready, also never run at the same time as handle.
+// event published while Tail runs is missing without a call of OnGap. Callers that must not act
+// twice compare Lane and Position with the last ones of that Source. Tail logs and skips messages
+// that are not events. The functions of cfg, except Ready, also never run at the same time as handle.
 func (b *Bus) Tail(ctx context.Context, cfg TailConfig, handle func(Event)) error {
 	var one sync.Mutex
 	var caughtUp, done sync.WaitGroup
@@ -85,6 +88,8 @@ type tail struct {
 	until    uint64 // last sequence of the stream when the session began, or 0 if there was nothing to handle; after it, the tail has caught up
 	seen     Mark
 	lost     time.Time // when the last session ended
+
+	continuity continuity
 }
 
 func (t *tail) run(ctx context.Context) {
@@ -124,6 +129,7 @@ func (t *tail) follow(ctx context.Context) error {
 	stream, err := t.bus.lookUp(api, t.stream)
 	roundTrip := time.Since(began)
 	if errors.Is(err, ErrNoStream) {
+		t.continuity.expect(1, Cursor{})
 		t.isCurrent()
 	}
 	if err != nil {
@@ -152,7 +158,7 @@ func (t *tail) follow(ctx context.Context) error {
 	if t.until == 0 {
 		t.isCurrent()
 	}
-	err = t.drain(ctx, s)
+	err = t.drain(ctx, s, stream)
 	t.lost = time.Now()
 	return err
 }
@@ -168,6 +174,7 @@ func (t *tail) resume(ctx context.Context, stream jetstream.Stream) error {
 	}
 	t.bus.log.WarnContext(ctx, "tail starts over: the stream was replaced", slog.String("stream", t.stream), slog.Uint64("at", t.seen.Seq))
 	t.seen = Mark{}
+	t.continuity.replaced = true
 	t.begin = t.lost.Add(-t.cfg.Since - clockSkew)
 	return nil
 }
@@ -192,7 +199,7 @@ func (t *tail) consumerConfig() jetstream.ConsumerConfig {
 
 const tailBatch = 64
 
-func (t *tail) drain(ctx context.Context, s *Session) error {
+func (t *tail) drain(ctx context.Context, s *Session, stream jetstream.Stream) error {
 	var expect uint64 = 1
 	for {
 		batch, err := s.Batch(ctx, tailBatch)
@@ -204,9 +211,24 @@ func (t *tail) drain(ctx context.Context, s *Session) error {
 				return fmt.Errorf("%w: delivery %d came in place of %d", ErrSessionOver, d.consumerSeq, expect)
 			}
 			expect++
+			if err := t.reportGap(ctx, stream, d); err != nil {
+				return err
+			}
 			t.take(ctx, d)
 		}
 	}
+}
+
+// reportGap calls OnGap if events before d may be missing.
+func (t *tail) reportGap(ctx context.Context, stream jetstream.Stream, d Delivery) error {
+	gap, err := t.continuity.isGapBefore(ctx, stream, d)
+	if err != nil || !gap || t.cfg.OnGap == nil {
+		return err
+	}
+	t.one.Lock()
+	defer t.one.Unlock()
+	t.cfg.OnGap(t.stream)
+	return nil
 }
 
 func (t *tail) take(ctx context.Context, d Delivery) {
@@ -216,6 +238,7 @@ func (t *tail) take(ctx context.Context, d Delivery) {
 		t.handle(d.Event)
 	}
 	t.seen = d.Mark()
+	t.continuity.pass(d)
 	// Messages are not counted, because forgotten ones never arrive. A later message always does.
 	if d.Seq >= t.until {
 		t.isCurrent()
@@ -224,18 +247,21 @@ func (t *tail) take(ctx context.Context, d Delivery) {
 
 // reportPosition reports the outbox's position when no event is due that would carry it.
 func (t *tail) reportPosition(ctx context.Context, stream jetstream.Stream) error {
-	if t.cfg.OnPosition == nil || t.until > 0 || t.seen.Seq > 0 {
+	if t.until > 0 || t.seen.Seq > 0 {
 		return nil
 	}
 	var at Cursor
-	if last := stream.CachedInfo().State.LastSeq; last > 0 {
+	last := stream.CachedInfo().State.LastSeq
+	if last > 0 {
 		var err error
 		if at, err = cursorAt(ctx, stream, last); err != nil {
 			return err
 		}
-		if at == (Cursor{}) {
-			return nil // the newest event has expired, so the position is unknown
-		}
+	}
+	t.continuity.expect(last+1, at)
+	expired := last > 0 && at == (Cursor{}) // the position is unknown then
+	if expired || t.cfg.OnPosition == nil {
+		return nil
 	}
 	t.one.Lock()
 	defer t.one.Unlock()

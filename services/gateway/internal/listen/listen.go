@@ -91,6 +91,7 @@ func (l *Listener) run(ctx context.Context) {
 		Since:      Since,
 		Following:  l.following,
 		OnPosition: l.locate,
+		OnGap:      l.gap,
 	}, l.take)
 	if !errors.Is(err, context.Canceled) {
 		l.log.ErrorContext(ctx, "stopped following the streams", telemetry.Err(err))
@@ -108,6 +109,10 @@ func (l *Listener) following(stream string, caughtUp bool) {
 
 func (l *Listener) locate(stream string, at event.Cursor) {
 	l.hub.Locate(streamOf(stream), live.Position(at))
+}
+
+func (l *Listener) gap(stream string) {
+	l.hub.MarkGap(streamOf(stream))
 }
 
 func streamOf(name string) live.Stream {

@@ -55,6 +55,7 @@ type Hub struct {
 	at    Cursor        // position up to which all events were read
 	floor Cursor        // replays are complete from here on
 	met   [streams]bool // at and floor are valid for this stream
+	gap   [streams]bool // events before the next one are missing
 	ring  ring
 	rooms map[string]*room
 	open  map[noteKey]*viewers // viewers of each open note
@@ -252,6 +253,13 @@ func (h *Hub) Locate(s Stream, outbox Position) {
 	}
 }
 
+// MarkGap records that events before the next one of a stream are missing.
+func (h *Hub) MarkGap(s Stream) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.gap[s] = true
+}
+
 // rewind moves the hub's position back to just before e. A new event at a known position means that
 // the database was recovered to an earlier time. The ring has events that are lost now, and all
 // clients must resync.
@@ -268,17 +276,19 @@ func (h *Hub) rewind(e *Event) {
 	h.resyncAll()
 }
 
-// advance moves the hub's position past e. If the outbox's position shows that events of other
-// lanes are missing, which happens when a stream has lost messages, all clients must resync.
+// advance moves the hub's position past e. If events are missing, all clients must resync. That
+// happens when a stream has lost messages, or was trimmed before this process had read it.
 func (h *Hub) advance(e *Event) {
 	at := &h.at[e.Stream]
 	prior := e.prior()
-	switch {
-	case !h.met[e.Stream]:
+	missing := h.gap[e.Stream] || h.met[e.Stream] && h.skipped(e)
+	h.gap[e.Stream] = false
+	if !h.met[e.Stream] {
 		h.met[e.Stream] = true
 		h.floor[e.Stream] = prior
 		h.welcomeHeld()
-	case h.skipped(e):
+	}
+	if missing {
 		h.stats.gaps.Add(1)
 		h.floor[e.Stream] = h.floor[e.Stream].merge(prior)
 		h.reloadGroups()

@@ -180,3 +180,28 @@ func TestGroupsAreLoadedOnceAndAgainIfTheyChangeMeanwhile(t *testing.T) {
 		t.Errorf("after an hour without a socket, asked %d times: %v", asked, err)
 	}
 }
+
+// The cursors of one lane show no gap.
+func TestAfterAGapClientsResyncAndGroupsAreLoadedAgain(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, live.Limits{})
+	bob := w.member("bob", "", design(1, 1))
+	ready(bob)
+	w.happen("before", "n1", "bob")
+	bob.mustRead("before")
+	behind := w.next.String()
+	w.event("trimmed", "n1", "bob")
+	w.hub.MarkGap(live.NoteStream)
+	w.happen("after", "n1", "bob")
+	bob.mustRead("resync", "cursor", "after")
+	w.browserAs(bob.who, behind).mustRead("ready", "resync", "cursor")
+
+	loaded := false
+	err := w.hub.LoadGroups(bob.who, func() ([]audience.Membership, error) {
+		loaded = true
+		return nil, nil
+	})
+	if err != nil || !loaded {
+		t.Errorf("the groups are loaded again: %v, %v", loaded, err)
+	}
+}
