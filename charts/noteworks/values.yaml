@@ -54,8 +54,8 @@ global:
     # Number of NATS servers, and of copies of each stream: 1, 3 or 5.
     replicas: 1
     # Maximum size of each of the three streams on each server. nats.persistence.size must be more
-    # than three times as large. A stream keeps seven days of events of about 1 kB each. A full
-    # stream rejects events, which then wait in the outboxes.
+    # than three times as large. Processed events are trimmed from half of it on. It fills up only
+    # while a consumer is stuck; new events, of about 1 kB each, then wait in the outboxes.
     streamSize: 1Gi
   # Objects for the Prometheus Operator and Grafana's sidecar, which must be installed.
   monitoring:

@@ -21,6 +21,7 @@ func crossing() map[string][]string {
 		// The relay publishes the events of all workspaces, deletes old ones, and keeps a list of those to erase.
 		"internal/outbox/journal.go": slices.Repeat([]string{"from outbox"}, 5),
 		"internal/outbox/status.go":  {"from outbox", "from outbox"},
+		"internal/outbox/trim.go":    {"delete from outbox", "from outbox"},
 		"internal: outbox_rotate":    {"from outbox", "from outbox", "delete from outbox"},
 		"internal/outbox/forget.go": {
 			"update outbox_forgotten", "from outbox_forgotten",

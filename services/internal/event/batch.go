@@ -14,8 +14,8 @@ const (
 	headerBatchCommit   = "Nats-Batch-Commit"
 )
 
-// A batch has up to maxBatch messages; a server's default limit is 1,000. maxBatchBytes limits their bodies, which
-// the stream's leader holds in memory.
+// A batch has up to maxBatch messages; a server's default limit is 1,000. maxBatchBytes limits their size, because
+// the stream's leader holds them in memory.
 const maxBatch, maxBatchBytes = 512, 1 << 20
 
 // leaderVersionKey is the metadata in which a stream's leader reports its version.
@@ -36,14 +36,19 @@ func versionAtLeast(version string, wantMajor, wantMinor int) (bool, error) {
 	return major > wantMajor || major == wantMajor && minor >= wantMinor, nil
 }
 
-// batchLength returns how many of the publishes fit into one batch; at least one.
-func batchLength(unsent []pending) int {
-	bytes := 0
+// batchLength returns how many of the publishes fit into one batch; at least one. A stream refuses a
+// batch as a whole, so it must fit into the half of the stream's limit that trimming leaves free.
+func batchLength(unsent []pending, streamLimit uint64) int {
+	limit := uint64(maxBatchBytes)
+	if streamLimit > 0 {
+		limit = min(limit, streamLimit/4)
+	}
+	var bytes uint64
 	for i, p := range unsent {
-		if i == maxBatch || bytes >= maxBatchBytes {
+		bytes += p.size
+		if i == maxBatch || i > 0 && bytes > limit {
 			return i
 		}
-		bytes += len(p.msg.Data)
 	}
 	return len(unsent)
 }

@@ -61,6 +61,7 @@ type Chain struct {
 // pending is a publish that is not acknowledged.
 type pending struct {
 	msg    *nats.Msg
+	size   uint64
 	sentAt time.Time
 	done   func(error)
 }
@@ -107,7 +108,7 @@ func (c *Chain) Publish(ctx context.Context, e Event, done func(error)) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	next, err := c.enqueue(pending{msg: messageOf(e), done: done})
+	next, err := c.enqueue(pending{msg: messageOf(e), size: e.Size(), done: done})
 	if err != nil {
 		return err
 	}
@@ -136,7 +137,7 @@ func (c *Chain) takeNext() []*nats.Msg {
 	if len(unsent) == 0 || c.begin.Clustered && inFlight > 0 {
 		return nil
 	}
-	batch := make([]*nats.Msg, batchLength(unsent))
+	batch := make([]*nats.Msg, batchLength(unsent, c.begin.Limit))
 	now := time.Now()
 	for i := range batch {
 		batch[i] = unsent[i].msg

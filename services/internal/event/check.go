@@ -165,10 +165,11 @@ func (c *checker) checkJetStream(ctx context.Context) preflight.Results {
 			"enable JetStream on the server and for the account; in a cluster, most servers must run")}
 	}
 	results := preflight.Results{preflight.Pass(name, "enabled"), c.checkInstallation(streams)}
-	switch {
-	case c.cfg.Name == "gateway": // it creates no streams, and does not know their size
+	if c.cfg.Name == "gateway" { // it creates no streams, and does not know their size
 		return results
-	case accountErr != nil:
+	}
+	results = append(results, checkTrimming(streams))
+	if accountErr != nil {
 		return append(results, preflight.Warn(limitsCheck, "not checked: "+accountErr.Error(), permissionsCure))
 	}
 	return append(results, c.checkLimits(account, streams)...)
@@ -205,4 +206,17 @@ func (c *checker) checkInstallation(streams []jetstream.StreamConfig) preflight.
 		}
 	}
 	return preflight.Pass(name, "none belongs to another installation")
+}
+
+// checkTrimming cannot warn of other programs' consumers, because a service may not list them.
+func checkTrimming(streams []jetstream.StreamConfig) preflight.Result {
+	const name = "NATS trimming"
+	for _, stream := range streams {
+		if stream.DenyPurge && stream.Name != StreamDead {
+			return preflight.Warn(name,
+				"the stream "+stream.Name+" denies purges, so live updates stop if a week's events fill it",
+				"delete the stream, and its service creates and refills it")
+		}
+	}
+	return preflight.Pass(name, "processed events are purged, without waiting for the consumers of other programs")
 }

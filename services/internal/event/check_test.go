@@ -127,3 +127,13 @@ func TestAServiceLogsAForeignStreamWithItsCureAndIsReady(t *testing.T) {
 	log.Await(t, "a NATS account of its own")
 	servicetest.Eventually(t, "readiness", func() bool { return bus.Ready() == nil })
 }
+
+func TestTheCheckWarnsOfAStreamThatCannotBeTrimmed(t *testing.T) {
+	t.Parallel()
+	server := natstest.Start(t)
+	requireCheck(t, server.Config("note"), preflight.Passed, "without waiting for the consumers of other programs")
+	cfg := must(event.StreamConfig(event.StreamNote, 0))
+	cfg.DenyPurge = true
+	must(server.Admin(t).CreateStream(t.Context(), cfg))
+	requireCheck(t, server.Config("note"), preflight.Warning, "the stream NOTE denies purges")
+}

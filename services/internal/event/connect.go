@@ -15,7 +15,6 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
-	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/metric"
 
 	"noteworks.dev/services/internal/config"
@@ -114,6 +113,7 @@ type Bus struct {
 	end     context.CancelFunc
 
 	refusedUpdates sync.Map // by stream: the last logged reason
+	sizes          sync.Map // by stream: its streamSize
 
 	mu        sync.Mutex
 	connected bool
@@ -373,27 +373,6 @@ func (b *Bus) Connected() (is bool, since time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.connected, b.since
-}
-
-func (b *Bus) observe() error {
-	meter := b.tel.Meters.Meter("noteworks.dev/services/internal/event")
-	gauge, err := meter.Int64ObservableGauge("nats_connected", metric.WithDescription("1 while connected to NATS. Without NATS, changes are still saved, and events wait in the outbox."))
-	if err != nil {
-		return fmt.Errorf("metric nats_connected: %w", err)
-	}
-	b.metrics, err = meter.RegisterCallback(func(_ context.Context, o metric.Observer) error {
-		is, _ := b.Connected()
-		value := int64(0)
-		if is {
-			value = 1
-		}
-		o.ObserveInt64(gauge, value, metric.WithAttributes(attribute.String("client", b.cfg.Name)))
-		return nil
-	}, gauge)
-	if err != nil {
-		return fmt.Errorf("metric nats_connected: %w", err)
-	}
-	return nil
 }
 
 // Close ends the connection. Unacknowledged publishes are lost.

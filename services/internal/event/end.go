@@ -25,8 +25,10 @@ type End struct {
 	// messages.
 	Before   Cursor
 	Messages uint64
-	// Bytes is the size of the messages on disk.
-	Bytes uint64
+	// Bytes is the size of the messages on disk. Limit is the size at which the stream refuses more, or 0.
+	Bytes, Limit uint64
+	// PurgeDenied means that the stream's configuration keeps it from being trimmed.
+	PurgeDenied bool
 	// Missing is the number of messages that were forgotten or lost between the oldest and the
 	// newest, the newest included.
 	Missing uint64
@@ -90,6 +92,8 @@ func readEnd(ctx context.Context, s jetstream.Stream, state jetstream.StreamStat
 	cluster := s.CachedInfo().Cluster
 	end.Clustered = cluster != nil && cluster.Name != ""
 	config := s.CachedInfo().Config
+	end.Limit = uint64(max(config.MaxBytes, 0))
+	end.PurgeDenied = config.DenyPurge
 	end.Atomic = config.AllowAtomicPublish && supportsBatches(config.Metadata[leaderVersionKey])
 	if state.Msgs == 0 {
 		return end, nil

@@ -120,3 +120,13 @@ func workspaceOf(subject string) (string, error) {
 	}
 	return workspace, checkWorkspace(workspace)
 }
+
+// Size estimates the bytes that the event takes in a stream.
+func (e Event) Size() uint64 {
+	const subjectAndHeaders = 800
+	size := subjectAndHeaders + uint64(len(e.Data))
+	for _, principal := range e.Audience {
+		size += uint64(len(principal))
+	}
+	return size
+}

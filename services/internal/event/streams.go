@@ -24,7 +24,7 @@ const (
 )
 
 // Retention is how long streams keep an event, and the minimum time for outboxes. A stream can be
-// refilled during this time.
+// refilled during this time. The relay trims processed events earlier if the stream grows large.
 const Retention = 7 * 24 * time.Hour
 
 // duplicateWindow is the shortest that the server accepts. Message ids are unique for each publish
@@ -47,8 +47,8 @@ func streamBytes(setting int64) int64 {
 
 // StreamConfig returns the declared configuration of a stream, limited to maxBytes on disk (0 means
 // 8 GiB). A full stream rejects new messages: they stay in the outbox, its metrics show them, and
-// the relay continues when there is space. The stream never drops messages that a slow consumer has
-// not read. An undeclared name is an error.
+// the relay continues when it has trimmed the stream. No message that a slow consumer has not read
+// is dropped for space. An undeclared name is an error.
 func StreamConfig(name string, maxBytes int64) (jetstream.StreamConfig, error) {
 	subjects, ok := map[string][]string{
 		StreamUser: {"ws.*.user.v1.>", "ws.*.workspace.v1.>"},
@@ -113,6 +113,7 @@ func (b *Bus) EnsureStream(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
+	b.recordSize(stream.CachedInfo())
 	have := stream.CachedInfo().Config
 	err = b.updateStream(ctx, have, want)
 	if !isAPIError(err) {

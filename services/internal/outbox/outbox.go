@@ -6,6 +6,7 @@
 //   - Events with the same key are published in the order of their commits.
 //   - The stream contains each event once. If NATS loses acknowledged messages, the relay publishes
 //     them again from the outbox.
+//   - Processed events never block new ones: the relay trims them from the stream and the outbox.
 //   - The trace continues from the transaction to the message.
 //
 // Any part may crash at any time, because only the stream records what is published: each message
@@ -55,11 +56,11 @@ type Config struct {
 	// keep the lock until TCP notices, which takes hours. It must be longer than AuditInterval. The
 	// relay also waits this long for an answer before it reconnects.
 	IdleTimeout time.Duration
-	// AuditInterval is the interval at which the relay checks the stream and measures its backlog
-	// (10 s).
+	// AuditInterval is the interval at which the relay checks and trims the stream, and measures
+	// its backlog (10 s).
 	AuditInterval time.Duration
 	// RotateInterval is the interval for creating and dropping partitions (1 h). Retention is how
-	// long events are kept (event.Retention).
+	// long events are kept unless they are trimmed (event.Retention).
 	RotateInterval, Retention time.Duration
 }
 
@@ -92,6 +93,8 @@ type Outbox struct {
 	handed  chan placed
 	leading atomic.Bool
 	refill  atomic.Uint64 // sequence of a refill request, or 0
+
+	unreadable streak // of the stream's state, in Stall
 
 	life life
 }

@@ -42,6 +42,10 @@ type relay struct {
 	stuck      stuck
 	explained  uint64 // number of messages missing in the stream because they were also forgotten in the outbox
 	forgetting *round // nil if there is none
+
+	inspected   time.Time // zero if the next inspection is due at once
+	allowance   int64     // bytes that may be published before the next inspection
+	trimTrouble trouble
 }
 
 // lead relays over one chain after another. It returns a database error or errStopped.
@@ -80,6 +84,9 @@ func (r *relay) chain(ctx context.Context) error {
 		return err
 	}
 	r.stuck.at(end.Last)
+	if err := r.makeRoom(ctx, end); err != nil { // a full stream would end the chain at once
+		return err
+	}
 	chain, err := r.bus.Chain(r.cfg.Stream, end)
 	if err != nil {
 		return err
@@ -126,19 +133,17 @@ func (r *relay) pump(ctx context.Context, chain *event.Chain) error {
 		if err != nil {
 			return err
 		}
-		if r.refill.Load() > 0 {
-			if err := r.compare(ctx, chain); err != nil {
-				return err
-			}
+		if err := r.inspect(ctx, chain); err != nil {
+			return err
 		}
-		if err := r.audit(ctx, chain, more); err != nil {
+		if err := r.audit(ctx); err != nil {
 			return err
 		}
 		forgetting, err := r.forget(ctx)
 		if err != nil {
 			return err
 		}
-		if more || forgetting {
+		if more || forgetting || r.inspected.IsZero() {
 			continue
 		}
 		if err := r.await(ctx, chain, poll.C); err != nil {
@@ -153,7 +158,8 @@ func (r *relay) await(ctx context.Context, chain *event.Chain, poll <-chan time.
 	for {
 		select {
 		case e := <-r.handed:
-			if inLine, err := r.publishHanded(ctx, chain, e); err != nil || !inLine {
+			inLine, err := r.publishHanded(ctx, chain, e)
+			if err != nil || !inLine || r.allowance <= 0 {
 				return err
 			}
 		case <-r.woken:
@@ -224,6 +230,7 @@ func (r *relay) publish(ctx context.Context, chain *event.Chain, e event.Event) 
 		return err
 	}
 	r.next = cursor
+	r.allowance -= int64(e.Size()) //nolint:gosec // at most 1 MiB
 	return nil
 }
 
@@ -269,26 +276,12 @@ func (r *relay) finish(ctx context.Context, chain *event.Chain) error {
 	return errStopped
 }
 
-// audit checks at the start and then regularly whether the stream still matches the chain, and runs
-// the housekeeping.
-func (r *relay) audit(ctx context.Context, chain *event.Chain, busy bool) error {
-	if time.Since(r.audited) < r.cfg.AuditInterval {
+// inspect checks whether the stream still matches the chain, and trims it. It does so regularly, on
+// a request to refill, and before a small stream can fill up.
+func (r *relay) inspect(ctx context.Context, chain *event.Chain) error {
+	if time.Since(r.inspected) < r.cfg.AuditInterval && r.allowance > 0 && r.refill.Load() == 0 {
 		return nil
 	}
-	first := r.audited.IsZero()
-	r.audited = time.Now()
-	if !first && !busy { // a busy chain detects it itself
-		if err := r.compare(ctx, chain); err != nil {
-			return err
-		}
-	}
-	if err := r.beginForgetting(ctx, first); err != nil {
-		return err
-	}
-	return r.housekeep(ctx)
-}
-
-func (r *relay) compare(ctx context.Context, chain *event.Chain) error {
 	if err := chain.Drain(ctx); err != nil {
 		return err
 	}
@@ -299,7 +292,31 @@ func (r *relay) compare(ctx context.Context, chain *event.Chain) error {
 	if end.Last != chain.Last() || end.Cursor != r.next {
 		return event.ErrFenced
 	}
-	return nil
+	return r.makeRoom(ctx, end)
+}
+
+// makeRoom runs one step of trimming, and schedules the next inspection.
+func (r *relay) makeRoom(ctx context.Context, end event.End) error {
+	more, err := r.trim(ctx, end)
+	r.allowance = int64(kept(end) / 4) //nolint:gosec // at most keepAtMost
+	r.inspected = time.Now()
+	if more {
+		r.inspected = time.Time{}
+	}
+	return err
+}
+
+// audit starts due deletions and runs the housekeeping, at the start and then regularly.
+func (r *relay) audit(ctx context.Context) error {
+	if time.Since(r.audited) < r.cfg.AuditInterval {
+		return nil
+	}
+	first := r.audited.IsZero()
+	r.audited = time.Now()
+	if err := r.beginForgetting(ctx, first); err != nil {
+		return err
+	}
+	return r.housekeep(ctx)
 }
 
 // housekeep measures the backlog and rotates partitions. It returns only database errors.

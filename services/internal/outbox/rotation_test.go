@@ -122,3 +122,38 @@ func TestWritersDoNotFailWhileAPartitionIsMade(t *testing.T) {
 	written.Wait()
 	w.Await(t, "select count(*) from outbox", 1)
 }
+
+// After quiet weeks, the stream has expired, the relay publishes the outbox's old events again, and the
+// rotation then drops them.
+func TestOldEventsThatOnlyTheStreamHasAreNoReasonToRebuildIt(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.write(t, w.writer(), "note", 5)
+	w.Exec(t, "update outbox set occurred_at = now() - interval '14 days', created_at = now() - interval '14 days'")
+	o := w.rotating(t)
+	w.Await(t, "select count(*) from outbox", 0)
+	kill(o)
+	w.write(t, w.relay(t), "note", 1)
+	w.awaitPublished(t)
+	w.requireNotRebuilt(t, 6)
+	if messages := w.stored(t).CachedInfo().State.Msgs; messages != 6 {
+		t.Errorf("the stream has %d of its 6 messages", messages)
+	}
+}
+
+func TestAnOldStreamDoesNotHideNewEventsOfARestoredDatabase(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.write(t, w.writer(), "note", 5)
+	w.Exec(t, "update outbox set occurred_at = now() - interval '14 days'")
+	o := w.relay(t)
+	w.requireOnce(t)
+	kill(o)
+	w.Exec(t, "delete from outbox")
+	w.Exec(t, "select setval('outbox_id', 1, false)")
+	w.committed["note"] = nil
+	w.write(t, w.writer(), "note", 3)
+	w.relay(t)
+	w.awaitStored(t, 3)
+	w.requireOnce(t)
+}

@@ -87,6 +87,9 @@ func (o *Outbox) Flush(ctx context.Context) error {
 	return err
 }
 
+// errStreamUnreadable means that NATS is connected, and does not report the stream's state.
+var errStreamUnreadable = errors.New("read the stream's state")
+
 // readEnd adds the state of NATS, and returns the published cursor.
 func (o *Outbox) readEnd(ctx context.Context, s *Status) (event.Cursor, error) {
 	if s.Connected, _ = o.bus.Connected(); !s.Connected {
@@ -101,7 +104,7 @@ func (o *Outbox) readEnd(ctx context.Context, s *Status) (event.Cursor, error) {
 		s.Connected = false
 		return o.acknowledged(s), nil
 	case err != nil:
-		return event.Cursor{}, err
+		return event.Cursor{}, fmt.Errorf("%w: %w", errStreamUnreadable, err)
 	}
 	s.Stream, s.Known = &end, true
 	return end.Cursor, nil

@@ -61,15 +61,30 @@ func (r *relay) unlike(ctx context.Context, end event.End) (string, error) {
 	}
 	const margin = time.Hour // a younger event must be in both
 	age := min(event.Retention, r.cfg.Retention) - margin
-	if end.Newest.ID != "" && time.Since(end.Stored) < age {
-		if known, err := r.journal.knows(ctx, end.Newest); err != nil || !known {
-			return "the database is another one", err
-		}
+	if other, err := r.isFromAnotherDatabase(ctx, end, age); err != nil || other {
+		return "the database is another one", err
 	}
 	if missing, err := r.journal.missing(ctx, end.Before, age); err != nil || missing {
 		return "the oldest messages are missing", err
 	}
 	return "", nil
+}
+
+// isFromAnotherDatabase reports whether the outbox never had the stream's newest event. An event that
+// is older than age may have expired there, although a refill has just stored it. It then matters
+// only if its cursor would skip younger events.
+func (r *relay) isFromAnotherDatabase(ctx context.Context, end event.End, age time.Duration) (bool, error) {
+	if end.Newest.ID == "" {
+		return false, nil
+	}
+	known, err := r.journal.knows(ctx, end.Newest)
+	if err != nil || known {
+		return false, err
+	}
+	if time.Since(end.Newest.Time) < age {
+		return true, nil
+	}
+	return r.journal.missing(ctx, end.Cursor, age)
 }
 
 // lost reports whether messages are missing whose events are still in the outbox; forgotten ones
