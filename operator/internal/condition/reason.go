@@ -16,7 +16,7 @@ const (
 	ReasonStackRefused = "StackRefused"
 	// StackUnavailable: a part of the dedicated stack is down.
 	ReasonStackUnavailable = "StackUnavailable"
-	// LiveUpdatesPaused: NATS is down. People can still open and save notes.
+	// LiveUpdatesPaused: NATS is down, or events are not published. People can still open and save notes.
 	ReasonLiveUpdatesPaused = "LiveUpdatesPaused"
 
 	// Registered: the user service has the workspace with the values of the spec.

@@ -87,7 +87,7 @@ func (o *observation) ready(done outcome, now time.Time) metav1.Condition {
 	if done.routed.Reason == condition.ReasonRouteByHand {
 		message += "; but " + done.routed.Message
 	}
-	if paused := o.health.About(outage.NATS); paused != "" {
+	if paused := o.health.LiveUpdatesPaused(); paused != "" {
 		message += "; but " + paused
 	}
 	return condition.True(condition.ReasonReady, message)
@@ -148,7 +148,7 @@ func (o *observation) setConditions(all *[]metav1.Condition, done outcome, ready
 		meta.SetStatusCondition(all, c)
 	}
 	var degraded, stalled, reconciling metav1.Condition
-	if paused := o.health.About(outage.NATS); paused != "" && !o.deleted() {
+	if paused := o.health.LiveUpdatesPaused(); paused != "" && !o.deleted() {
 		degraded = condition.True(condition.ReasonLiveUpdatesPaused, paused)
 	}
 	if condition.IsStalled(ready.Reason) {

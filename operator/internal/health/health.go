@@ -51,6 +51,11 @@ func (h Health) Blocking() string {
 	return h.About(outage.Postgres, outage.User, outage.Note, outage.Gateway)
 }
 
+// LiveUpdatesPaused is About for the parts without which people do not see the changes of others.
+func (h Health) LiveUpdatesPaused() string {
+	return h.About(outage.NATS, outage.Outbox)
+}
+
 // UserServiceDown returns why each call to the user service would only wait for its timeout, or nil.
 func (h Health) UserServiceDown() error {
 	if down := h.About(outage.Postgres, outage.User); down != "" {
@@ -88,9 +93,7 @@ func (c Check) Run(ctx context.Context) (Health, error) {
 	}
 	s := outage.Stack{Namespace: c.Namespace, Release: c.Release, Pods: pods.Items}
 	s.Health = c.ask(ctx, s.Of(outage.User), c.User.Audience)
-	if notes := s.Of(outage.Note); !slices.ContainsFunc(notes, outage.IsReady) {
-		s.NoteHealth = c.ask(ctx, notes, c.Note.Audience)
-	}
+	s.NoteHealth = c.ask(ctx, s.Of(outage.Note), c.Note.Audience)
 	return Health{
 		Installed: true, Emptied: s.Health.GetTablesMissing(), outages: s.Find(),
 		Restart: fmt.Sprintf("kubectl rollout restart deployment --namespace %s %s-user %[2]s-note",

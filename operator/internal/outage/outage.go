@@ -22,6 +22,9 @@ const (
 	NATS     = "nats"
 )
 
+// Outbox is the part of the user or the note service that publishes its events.
+const Outbox = "outbox"
+
 // Outage is a part that is down. Its texts stay the same while its cause does.
 type Outage struct {
 	Part string
@@ -44,7 +47,8 @@ type Stack struct {
 	Health, NoteHealth *workspacev1.Health
 }
 
-// Find returns the parts that are down, NATS last. It leaves out services that only wait for a part before them.
+// Find returns the parts that are down, NATS or the outboxes last. It leaves out those that only wait for a part
+// before them.
 func (s Stack) Find() (found []Outage) {
 	down := func(part, effect, cause, todo string) {
 		found = append(found, Outage{part, effect + ": " + cause, todo})
@@ -69,6 +73,24 @@ func (s Stack) Find() (found []Outage) {
 	if s.Health.GetNatsDown() || s.owns(NATS) && !s.serves(NATS) {
 		cause, todo := s.ofServer(NATS)
 		down(NATS, "NATS is down, so live updates are paused", cause, todo)
+		return found
+	}
+	return append(found, s.stalls()...)
+}
+
+// stalls returns an outage for each service whose events are not being published.
+func (s Stack) stalls() (found []Outage) {
+	for _, health := range []*workspacev1.Health{s.Health, s.NoteHealth} {
+		stall := health.GetStall()
+		if stall == nil {
+			continue
+		}
+		logs := fmt.Sprintf("kubectl logs --namespace %s deployment/%s-%s", s.Namespace, s.Release, stall.GetService())
+		found = append(found, Outage{
+			Part: Outbox,
+			What: "events are not being published, so live updates are paused: " + stall.GetCause(),
+			ToDo: stall.GetFix() + ": " + logs,
+		})
 	}
 	return found
 }

@@ -107,3 +107,20 @@ func TestAServiceThatRefusesItsDatabaseIsNamedWithTheCure(t *testing.T) {
 		}
 	}
 }
+
+func TestEventsThatAreNotPublishedAreNamedUnlessNATSIsDown(t *testing.T) {
+	t.Parallel()
+	s := stackOf(states{"postgres": "ready", "nats": "ready", "user": "ready", "note": "ready", "gateway": "ready"})
+	s.NoteHealth = &workspacev1.Health{
+		Stall: &workspacev1.PublishingStall{Cause: "the stream NOTE is full", Fix: "look", Service: "user"},
+	}
+	const want = "events are not being published, so live updates are paused: the stream NOTE is full. " +
+		"To do: look: kubectl logs --namespace notes deployment/prod-user"
+	if found := s.Find(); len(found) != 1 || found[0].String() != want {
+		t.Errorf("found %q; want %q", found, want)
+	}
+	s.Health = &workspacev1.Health{NatsDown: true}
+	if found := s.Find(); len(found) != 1 || found[0].Part != outage.NATS {
+		t.Errorf("found %q; want only NATS", found)
+	}
+}

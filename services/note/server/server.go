@@ -228,7 +228,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 
 	inner := kitrpc.NewServer(callers, s.tel)
 	rpc.MountUsage(inner, usage.Meter{DB: db}, api.Identities, cfg.Now)
-	health.Mount(inner, s.db, s.bus, "operator", "user")
+	health.Mount(inner, s.db, s.bus, s.outbox, "operator", "user")
 	rpc.MountData(inner, api.Identities)
 	rpc.MountLinks(inner, admit, api.Notes, api.Pages)
 	rpc.MountGuests(inner, api.Notes)

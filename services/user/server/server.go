@@ -194,7 +194,7 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	rpc.MountPeople(inner, workspaces, sessions, accounts, factors, cfg.PublicURL, s.tel)
 	rpc.MountTokens(inner, tokens, s.limit("api token", cfg.AddressPerMinute, cfg.AddressBurst))
 	rpc.MountLinks(inner, links)
-	health.Mount(inner, s.db.DB, s.bus, rpc.Operator)
+	health.Mount(inner, s.db.DB, s.bus, s.db.Outbox, rpc.Operator)
 	rpc.MountForwards(inner, forward.Service{DB: s.db.DB, Workspaces: workspaces})
 	admin.Mount(inner, admin.Events{Bus: s.bus, Outbox: s.db.Outbox, Consumers: []string{audited.Consumer(), reminded.Consumer(), added.Consumer()}}, s.tel)
 	inner.Handle("GET /.well-known/jwks.json", accesstoken.JWKS(s.keys, cfg.Now))

@@ -68,7 +68,9 @@ type Health struct {
 	// The database responds, and has lost its tables since the service started.
 	TablesMissing bool `protobuf:"varint,3,opt,name=tables_missing,json=tablesMissing,proto3" json:"tables_missing,omitempty"`
 	// Set if row-level security does not apply to the service's role.
-	Bypass        *RowSecurityBypass `protobuf:"bytes,4,opt,name=bypass,proto3" json:"bypass,omitempty"`
+	Bypass *RowSecurityBypass `protobuf:"bytes,4,opt,name=bypass,proto3" json:"bypass,omitempty"`
+	// Set if the service's events have not been published for half a minute, although both servers are up.
+	Stall         *PublishingStall `protobuf:"bytes,5,opt,name=stall,proto3" json:"stall,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -131,6 +133,75 @@ func (x *Health) GetBypass() *RowSecurityBypass {
 	return nil
 }
 
+func (x *Health) GetStall() *PublishingStall {
+	if x != nil {
+		return x.Stall
+	}
+	return nil
+}
+
+// Its texts stay the same while the cause does.
+type PublishingStall struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Cause string                 `protobuf:"bytes,1,opt,name=cause,proto3" json:"cause,omitempty"`
+	Fix   string                 `protobuf:"bytes,2,opt,name=fix,proto3" json:"fix,omitempty"`
+	// The service whose log has the details: user or note.
+	Service       string `protobuf:"bytes,3,opt,name=service,proto3" json:"service,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PublishingStall) Reset() {
+	*x = PublishingStall{}
+	mi := &file_workspace_v1_health_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PublishingStall) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PublishingStall) ProtoMessage() {}
+
+func (x *PublishingStall) ProtoReflect() protoreflect.Message {
+	mi := &file_workspace_v1_health_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PublishingStall.ProtoReflect.Descriptor instead.
+func (*PublishingStall) Descriptor() ([]byte, []int) {
+	return file_workspace_v1_health_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *PublishingStall) GetCause() string {
+	if x != nil {
+		return x.Cause
+	}
+	return ""
+}
+
+func (x *PublishingStall) GetFix() string {
+	if x != nil {
+		return x.Fix
+	}
+	return ""
+}
+
+func (x *PublishingStall) GetService() string {
+	if x != nil {
+		return x.Service
+	}
+	return ""
+}
+
 type RowSecurityBypass struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Cause string                 `protobuf:"bytes,1,opt,name=cause,proto3" json:"cause,omitempty"`
@@ -143,7 +214,7 @@ type RowSecurityBypass struct {
 
 func (x *RowSecurityBypass) Reset() {
 	*x = RowSecurityBypass{}
-	mi := &file_workspace_v1_health_proto_msgTypes[2]
+	mi := &file_workspace_v1_health_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -155,7 +226,7 @@ func (x *RowSecurityBypass) String() string {
 func (*RowSecurityBypass) ProtoMessage() {}
 
 func (x *RowSecurityBypass) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_health_proto_msgTypes[2]
+	mi := &file_workspace_v1_health_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -168,7 +239,7 @@ func (x *RowSecurityBypass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RowSecurityBypass.ProtoReflect.Descriptor instead.
 func (*RowSecurityBypass) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_health_proto_rawDescGZIP(), []int{2}
+	return file_workspace_v1_health_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *RowSecurityBypass) GetCause() string {
@@ -197,12 +268,17 @@ var File_workspace_v1_health_proto protoreflect.FileDescriptor
 const file_workspace_v1_health_proto_rawDesc = "" +
 	"\n" +
 	"\x19workspace/v1/health.proto\x12\fworkspace.v1\"\x12\n" +
-	"\x10GetHealthRequest\"\xaa\x01\n" +
+	"\x10GetHealthRequest\"\xdf\x01\n" +
 	"\x06Health\x12#\n" +
 	"\rdatabase_down\x18\x01 \x01(\bR\fdatabaseDown\x12\x1b\n" +
 	"\tnats_down\x18\x02 \x01(\bR\bnatsDown\x12%\n" +
 	"\x0etables_missing\x18\x03 \x01(\bR\rtablesMissing\x127\n" +
-	"\x06bypass\x18\x04 \x01(\v2\x1f.workspace.v1.RowSecurityBypassR\x06bypass\"Y\n" +
+	"\x06bypass\x18\x04 \x01(\v2\x1f.workspace.v1.RowSecurityBypassR\x06bypass\x123\n" +
+	"\x05stall\x18\x05 \x01(\v2\x1d.workspace.v1.PublishingStallR\x05stall\"S\n" +
+	"\x0fPublishingStall\x12\x14\n" +
+	"\x05cause\x18\x01 \x01(\tR\x05cause\x12\x10\n" +
+	"\x03fix\x18\x02 \x01(\tR\x03fix\x12\x18\n" +
+	"\aservice\x18\x03 \x01(\tR\aservice\"Y\n" +
 	"\x11RowSecurityBypass\x12\x14\n" +
 	"\x05cause\x18\x01 \x01(\tR\x05cause\x12\x12\n" +
 	"\x04cure\x18\x02 \x01(\tR\x04cure\x12\x1a\n" +
@@ -222,21 +298,23 @@ func file_workspace_v1_health_proto_rawDescGZIP() []byte {
 	return file_workspace_v1_health_proto_rawDescData
 }
 
-var file_workspace_v1_health_proto_msgTypes = make([]protoimpl.MessageInfo, 3)
+var file_workspace_v1_health_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
 var file_workspace_v1_health_proto_goTypes = []any{
 	(*GetHealthRequest)(nil),  // 0: workspace.v1.GetHealthRequest
 	(*Health)(nil),            // 1: workspace.v1.Health
-	(*RowSecurityBypass)(nil), // 2: workspace.v1.RowSecurityBypass
+	(*PublishingStall)(nil),   // 2: workspace.v1.PublishingStall
+	(*RowSecurityBypass)(nil), // 3: workspace.v1.RowSecurityBypass
 }
 var file_workspace_v1_health_proto_depIdxs = []int32{
-	2, // 0: workspace.v1.Health.bypass:type_name -> workspace.v1.RowSecurityBypass
-	0, // 1: workspace.v1.HealthService.GetHealth:input_type -> workspace.v1.GetHealthRequest
-	1, // 2: workspace.v1.HealthService.GetHealth:output_type -> workspace.v1.Health
-	2, // [2:3] is the sub-list for method output_type
-	1, // [1:2] is the sub-list for method input_type
-	1, // [1:1] is the sub-list for extension type_name
-	1, // [1:1] is the sub-list for extension extendee
-	0, // [0:1] is the sub-list for field type_name
+	3, // 0: workspace.v1.Health.bypass:type_name -> workspace.v1.RowSecurityBypass
+	2, // 1: workspace.v1.Health.stall:type_name -> workspace.v1.PublishingStall
+	0, // 2: workspace.v1.HealthService.GetHealth:input_type -> workspace.v1.GetHealthRequest
+	1, // 3: workspace.v1.HealthService.GetHealth:output_type -> workspace.v1.Health
+	3, // [3:4] is the sub-list for method output_type
+	2, // [2:3] is the sub-list for method input_type
+	2, // [2:2] is the sub-list for extension type_name
+	2, // [2:2] is the sub-list for extension extendee
+	0, // [0:2] is the sub-list for field type_name
 }
 
 func init() { file_workspace_v1_health_proto_init() }
@@ -250,7 +328,7 @@ func file_workspace_v1_health_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_workspace_v1_health_proto_rawDesc), len(file_workspace_v1_health_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   3,
+			NumMessages:   4,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
