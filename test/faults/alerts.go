@@ -37,6 +37,10 @@ func alertings() map[string]alerting {
 		"the user service down": {
 			100 * time.Second, []string{"NoteworksServiceAway"}, []string{"NoteworksBreakerOpen"},
 		},
+		"a consumer paused until the stream is full": {
+			4 * time.Minute, []string{"NoteworksStreamFilling"},
+			[]string{"NoteworksOutboxStuck", "NoteworksRelayRestarts", "NoteworksLiveDegraded"},
+		},
 		"the indexer's queue locked": {
 			690 * time.Second, []string{"NoteworksConsumerStuck"}, []string{"NoteworksConsumerLags"},
 		},

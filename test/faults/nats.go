@@ -51,6 +51,11 @@ func natsFaults() []scenario {
 			lasts: 60 * time.Second, breaks: nothing, during: editConsumer, holds: writesWentOn,
 		},
 		{
+			name: "a consumer paused until the stream is full", row: "people type ten times what the stream holds",
+			own: true, needsLoad: true, shape: smallStream, lasts: 60 * time.Second, hushed: true, mayResync: true,
+			breaks: pauseSearch, heals: resumeSearch, within: 2 * time.Minute, holds: writesWentOn,
+		},
+		{
 			name: "messages deleted before they are read", needsLoad: true, row: "the stream loses what no gateway has seen yet, by hand",
 			lasts: 15 * time.Second, breaks: nothing, during: deleteUnread, heals: healLinks, mayResync: true, holds: writesWentOn,
 		},
@@ -172,6 +177,25 @@ func (r *round) byHand(ctx context.Context, do func(jetstream.JetStream) error) 
 
 func deleteStream(ctx context.Context, r *round) error {
 	return r.byHand(ctx, func(js jetstream.JetStream) error { return js.DeleteStream(ctx, stream) })
+}
+
+func smallStream(_ *world, o *local.SpreadOptions) error {
+	o.Settings["NATS_STREAM_MAX_BYTES"] = "1048576"
+	return nil
+}
+
+func pauseSearch(ctx context.Context, r *round) error {
+	return r.byHand(ctx, func(js jetstream.JetStream) error {
+		_, err := js.PauseConsumer(ctx, stream, "note-search", time.Now().Add(time.Hour))
+		return err
+	})
+}
+
+func resumeSearch(ctx context.Context, r *round) error {
+	return r.byHand(ctx, func(js jetstream.JetStream) error {
+		_, err := js.ResumeConsumer(ctx, stream, "note-search")
+		return err
+	})
 }
 
 // editStream changes the stream's configuration, so that it drops and rejects events, and waits

@@ -117,7 +117,16 @@ func scenes() map[string]scene {
 			fires: consumer("0x10 5x19", "7x30"),
 			calm:  consumer("5x30", "0+7x30"), // there is always a backlog, but it is processed
 		},
-		"NoteworksWithoutNATS": {fires: `nats_connected{S,job="note",pod="n",client="note"} 1x20 0x9`, calm: `nats_connected{S,job="note",pod="n",client="note"} 1x26 0 1 1 1`},
+		"NoteworksWithoutNATS":   {fires: `nats_connected{S,job="note",pod="n",client="note"} 1x20 0x9`, calm: `nats_connected{S,job="note",pod="n",client="note"} 1x26 0 1 1 1`},
+		"NoteworksStreamFilling": {fires: streamSize("50x20 75x9"), calm: streamSize("55x27 75 55 55")},
+		"NoteworksVolumeFilling": {
+			fires: volume("data-noteworks-postgres-0", "50x20 19x9"),
+			calm:  volume("data-noteworks-nats-0", "25x30") + volume("data-noteworks-two-postgres-0", "1x30"),
+		},
+		"NoteworksBackupVolumeFilling": { // each has two backups
+			fires: volume("noteworks-operator-backups", "50 _x9 19"),
+			calm:  volume("noteworks-operator-backups", "19 _x9 50"),
+		},
 		"NoteworksLiveDegraded": {
 			fires: `noteworks_live_degraded{S,job="gateway",pod="g"} 0x20 1x9`,
 			calm:  `noteworks_live_degraded{S,job="gateway",pod="g"} 0x20 1 0x8`,
@@ -179,6 +188,18 @@ func consumer(pending, processed string) string {
 		inbox_duplicates_total{S,job="note",pod="n",consumer="note-search",event_type="note.v1.NoteChanged"} 0x30`
 }
 
+func streamSize(percent string) string {
+	const of = `{S,job="note",pod="n",stream="NOTE"} `
+	return "nats_stream_bytes" + of + percent + "\nnats_stream_limit_bytes" + of + "100x30"
+}
+
+// volume returns the kubelet's series of a claim, which have no label stack.
+func volume(claim, percentFree string) string {
+	of := `{namespace="team",job="kubelet",persistentvolumeclaim="` + claim + `"} `
+	return "\nkubelet_volume_stats_available_bytes" + of + percentFree +
+		"\nkubelet_volume_stats_capacity_bytes" + of + "100x30"
+}
+
 func live(cut, sockets string) string {
 	return `noteworks_live_cut_total{S,job="gateway",pod="g"} ` + cut + "\nnoteworks_live_sockets{S,job=\"gateway\",pod=\"g\"} " + sockets
 }
@@ -205,6 +226,8 @@ func TestEachAlertFiresOnlyWhenItShould(t *testing.T) {
 				t.Error("it fires when it should not")
 			}
 			elsewhere := strings.ReplaceAll(s.fires, "S,", `namespace="team",stack="other",`)
+			elsewhere = strings.NewReplacer(`claim="data-noteworks-`, `claim="data-other-`,
+				`claim="noteworks-`, `claim="other-`).Replace(elsewhere)
 			if name != "NoteworksServiceAway" && holds(t, rule.Expr, forOf(rule), elsewhere) { // it fires for missing series
 				t.Error("it fires for another stack")
 			}

@@ -16,7 +16,7 @@ type metric struct {
 var line = regexp.MustCompile("^\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([a-z0-9_ ]*) \\|")
 
 // inventory returns the metrics that queries may use: those of the services, of every Go program,
-// and the ones that we use of Jaeger 2.13.0 and of the operator.
+// and the ones that we use of Jaeger 2.13.0, the kubelet and the operator.
 func inventory(t *testing.T) map[string]metric {
 	t.Helper()
 	text, err := os.ReadFile("../../docs/reference/metrics.md")
@@ -29,6 +29,9 @@ func inventory(t *testing.T) map[string]metric {
 		"process_resident_memory_bytes":         {kind: "gauge"},
 		"otelcol_receiver_accepted_spans_total": {"counter", []string{"receiver", "transport"}},
 		"otelcol_receiver_refused_spans_total":  {"counter", []string{"receiver", "transport"}},
+
+		"kubelet_volume_stats_available_bytes": {"gauge", []string{"persistentvolumeclaim"}},
+		"kubelet_volume_stats_capacity_bytes":  {"gauge", []string{"persistentvolumeclaim"}},
 
 		"controller_runtime_reconcile_errors_total": {"counter", []string{"controller"}},
 		"noteworks_operator_workspaces":             {"gauge", []string{"isolation", "ready", "reason"}},

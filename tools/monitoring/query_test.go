@@ -3,6 +3,7 @@ package monitoring
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/model/labels"
@@ -79,10 +80,14 @@ func has(m metric, label string) bool {
 	return slices.Contains(m.labels, label) || slices.Contains(targets(), label)
 }
 
+// stackOnly reports whether s selects one stack. The kubelet knows a stack only by the names of its claims.
 func stackOnly(s *parser.VectorSelector) bool {
 	named := map[string]bool{}
 	for _, m := range s.LabelMatchers {
-		named[m.Name] = m.Type == labels.MatchEqual
+		named[m.Name] = m.Type == labels.MatchEqual || m.Name == "persistentvolumeclaim"
+	}
+	if strings.HasPrefix(s.Name, "kubelet_") {
+		return named["namespace"] && named["persistentvolumeclaim"]
 	}
 	return named["namespace"] && named["stack"]
 }

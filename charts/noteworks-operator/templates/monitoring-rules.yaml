@@ -47,4 +47,17 @@ spec:
             summary: {{ `"{{ $value | humanize }} workspaces have no recent backup: {{ $labels.reason }}"` }}
             description: {{ `"The last backup of {{ $value | humanize }} workspaces is older than their schedule allows, for the reason {{ $labels.reason }}. Their condition BackedUp says what to do."` }}
             runbook_url: {{ $runbook }}noteworksbackupsmissing
+        # The kubelet measures a volume only while a Job has mounted it.
+        {{- $claim := .Values.backup.volume.existingClaim | default (printf "%s-backups" (include "kit.fullname" .)) }}
+        {{- $volume := printf "namespace=%q,persistentvolumeclaim=%q" .Release.Namespace $claim }}
+        - alert: NoteworksBackupVolumeFilling
+          expr: |-
+            min by (namespace, persistentvolumeclaim) (
+              last_over_time(kubelet_volume_stats_available_bytes{ {{- $volume -}} }[26h])
+                / last_over_time(kubelet_volume_stats_capacity_bytes{ {{- $volume -}} }[26h])) < 0.2
+          labels: {severity: warning, stack: {{ .Release.Name | quote }}}
+          annotations:
+            summary: {{ `"The volume for backups has {{ $value | humanizePercentage }} free"` }}
+            description: {{ `"During a recent backup, less than 20 % of {{ $labels.persistentvolumeclaim }} was free. When it is full, backups fail."` }}
+            runbook_url: {{ $runbook }}noteworksbackupvolumefilling
 {{- end }}

@@ -205,6 +205,35 @@ spec:
             summary: {{ `"{{ $labels.pod }} has no connection to NATS"` }}
             description: {{ `"For two minutes, {{ $labels.pod }} has not reached NATS. Changes are still saved, and events wait in the outbox."` }}
             runbook_url: {{ $runbook }}noteworkswithoutnats
+    - name: {{ .Release.Name }}-storage
+      rules:
+        # The relay trims processed events from half of the limit on.
+        - alert: NoteworksStreamFilling
+          expr: |-
+            max by (namespace, stack, stream) (
+              nats_stream_bytes{ {{- $this -}} } / nats_stream_limit_bytes{ {{- $this -}} }) > 0.7
+          for: 2m
+          labels: {severity: warning}
+          annotations:
+            summary: {{ `"The stream {{ $labels.stream }} is {{ $value | humanizePercentage }} full"` }}
+            description: {{ `"For two minutes, the stream {{ $labels.stream }} has held more than 70 % of its limit. When it is full, it refuses new events."` }}
+            runbook_url: {{ $runbook }}noteworksstreamfilling
+        {{- $claims := printf "(data-)?%s-(postgres|nats|jaeger)(-[0-9]+)?(-wal)?" .Release.Name }}
+        {{- range compact (list .Values.note.files.existingClaim (dig "storage" "badger" "existingClaim" "" .Values.jaeger)) }}
+        {{- $claims = printf "%s|%s" $claims . }}
+        {{- end }}
+        {{- $volumes := printf "namespace=%q,persistentvolumeclaim=~%q" .Release.Namespace $claims }}
+        - alert: NoteworksVolumeFilling
+          expr: |-
+            min by (namespace, persistentvolumeclaim) (
+              kubelet_volume_stats_available_bytes{ {{- $volumes -}} }
+                / kubelet_volume_stats_capacity_bytes{ {{- $volumes -}} }) < 0.2
+          for: 5m
+          labels: {severity: warning, stack: {{ .Release.Name | quote }}}
+          annotations:
+            summary: {{ `"The volume {{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} free"` }}
+            description: {{ `"For five minutes, less than 20 % of {{ $labels.persistentvolumeclaim }} in {{ $labels.namespace }} has been free. Enlarge it before it is full."` }}
+            runbook_url: {{ $runbook }}noteworksvolumefilling
     - name: {{ .Release.Name }}-live
       rules:
         - alert: NoteworksLiveDegraded

@@ -168,6 +168,7 @@ func Open(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*DB, error
 	}
 	db.skew.measure(tel.Meters)
 	db.shares.measure(tel.Meters)
+	db.measureSize(tel.Meters)
 	if err := otelpgx.RecordStats(db.pool, otelpgx.WithStatsMeterProvider(tel.Meters)); err != nil {
 		db.Close()
 		return nil, fmt.Errorf("database metrics: %w", err)
