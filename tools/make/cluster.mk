@@ -24,8 +24,8 @@ e2e-tilt: need-chromium $(TILT) $(WEB_MODULES) ## The real Tilt in the same way:
 	@$(with_browser) $(MAKE) e2e E2E="-run '^$(or $(RUN),TestTilt)'" E2E_TAGS=e2e,tilt E2E_IMAGES=
 
 .PHONY: e2e-upgrade
-e2e-upgrade: ## 0.4.0 and the last release with their operators, upgraded by the manual's commands while people type
-	@$(MAKE) e2e E2E='-run AReleaseIsUpgraded' E2E_TAGS=e2e,upgrade E2E_IMAGES=images
+e2e-upgrade: need-chromium $(WEB_MODULES) ## Releases are upgraded while people type, and with a full stream: RUN=FullStream
+	@$(with_browser) $(MAKE) e2e E2E='-run $(or $(RUN),AReleaseIsUpgraded)' E2E_TAGS=e2e,upgrade E2E_IMAGES=images
 
 .PHONY: e2e-short
 e2e-short: ## The short run on a cluster: the tutorial, in real browsers
