@@ -125,19 +125,40 @@ func (s Store) Of(ctx context.Context, actor note.Actor, id note.ID) ([]File, er
 // ForgetUnused looks for files in their notes, and then deletes those that were not there for a while.
 func (s Store) ForgetUnused(ctx context.Context, in note.WorkspaceID) error {
 	now := s.DB.Now()
-	err := s.DB.Repeat(ctx, in, `
-update note_files f set used_at = $1 where own(f.workspace_id) and id in (
-	select f.id from note_files f
-	where own(f.workspace_id) and f.used_at < $2 and exists (select from (`+notesOf("f")+`) has where
-		exists (select from notes n where n.workspace_id = f.workspace_id and n.id = has.note_id and strpos(n.body, f.id::text) > 0)
-		or exists (select from note_revisions r where r.workspace_id = f.workspace_id and r.note_id = has.note_id and strpos(r.body, f.id::text) > 0))
-	limit $3)`, now, now.Add(-usedInterval))
+	err := s.changeUnseen(ctx, in, now.Add(-usedInterval), `
+update note_files f set used_at = $3
+where own(f.workspace_id) and f.id = any($1::uuid[]) and (f.used_at < $2) is true and exists (
+	select from (`+notesOf("f")+`) has
+	where exists (select from notes n
+			where own(n.workspace_id) and n.id = has.note_id and strpos(n.body, f.id::text) > 0 offset 0)
+		or exists (select from note_revisions r
+			where own(r.workspace_id) and r.note_id = has.note_id and strpos(r.body, f.id::text) > 0 offset 0)
+	offset 0)`, now)
 	if err != nil {
 		return err
 	}
-	return s.DB.Repeat(ctx, in, `
-with unused as materialized (select array(select id from note_files
-	where own(workspace_id) and used_at < $1 limit $2) as ids),
-	uses as (delete from file_uses where own(workspace_id) and file_id = any((select ids from unused)::uuid[]))
-delete from note_files where own(workspace_id) and id = any((select ids from unused)::uuid[])`, now.Add(-keepUnused))
+	return s.changeUnseen(ctx, in, now.Add(-keepUnused), `
+with gone as (delete from note_files
+	where own(workspace_id) and id = any($1::uuid[]) and (used_at < $2) is true returning id)
+delete from file_uses where own(workspace_id) and file_id = any(array(select id from gone))`)
+}
+
+// changeUnseen runs a statement for the files that were last seen before a time. Its parameters are a
+// batch of ids, that time, and args. With "is true", it cannot search all files by the time.
+func (s Store) changeUnseen(
+	ctx context.Context, in note.WorkspaceID, before time.Time, statement string, args ...any,
+) error {
+	after := postgres.BeforeAllIDs
+	find := func(tx *gorm.DB) ([]string, bool, error) {
+		unseen := tx.Table("note_files").Where("used_at < ? and id > ?", before, after)
+		ids, err := postgres.Pluck[string](unseen.Order("id").Limit(postgres.MaxFound), "id")
+		return ids, len(ids) == postgres.MaxFound, err
+	}
+	return postgres.InBatches(ctx, s.DB, in, find, func(ids []string) error {
+		after = ids[len(ids)-1]
+		return s.DB.In(ctx, in, func(tx *gorm.DB) error {
+			_, err := postgres.Exec(tx, statement, append([]any{ids, before}, args...)...)
+			return err
+		})
+	})
 }

@@ -27,9 +27,6 @@ import (
 //go:embed migrations/*.sql
 var Migrations embed.FS
 
-// Batch limits how many rows one transaction of a job changes, and so how long it holds locks.
-const Batch = 100
-
 // SlowQueue is the queue of jobs that go through many notes.
 const SlowQueue = "slow"
 
@@ -72,24 +69,6 @@ func (db *DB) Repeat(ctx context.Context, workspace note.WorkspaceID, statement 
 	return job.Repeat(ctx, func() (bool, error) {
 		changed, err := Get(ctx, db, workspace, func(tx *gorm.DB) (int64, error) { return Exec(tx, statement, append(args, Batch)...) })
 		return changed == Batch, err
-	})
-}
-
-// OfDeletedNote is the condition that a row belongs to a note that is deleted for good.
-const OfDeletedNote = "note_id in (select d.id from deleted_notes d where own(d.workspace_id))"
-
-// DeleteInBatches deletes the workspace's rows of a table that meet a condition, Batch in each transaction.
-func (db *DB) DeleteInBatches(ctx context.Context, in note.WorkspaceID, table, condition string, args ...any) error {
-	return job.Repeat(ctx, func() (bool, error) {
-		return Get(ctx, db, in, func(tx *gorm.DB) (bool, error) {
-			batch := tx.Table(table).Select("ctid").Where(condition, args...).Limit(Batch)
-			// A short batch is not the last: a row that is updated meanwhile gets a new ctid, and stays.
-			var found bool
-			if err := tx.Raw("select exists (?)", batch).Scan(&found).Error; err != nil || !found {
-				return false, err
-			}
-			return true, tx.Table(table).Where("ctid = any(array(?))", batch).Delete(nil).Error
-		})
 	})
 }
 

@@ -11,13 +11,13 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/bucket"
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -168,21 +168,42 @@ const keeping = "dump:"
 // ForgetContents deletes the contents that no file has, unless somebody keeps them. DeleteObjects deletes
 // their objects later.
 func (s *Storage) ForgetContents(ctx context.Context, in note.WorkspaceID) error {
-	return job.Repeat(ctx, func() (bool, error) {
-		return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (bool, error) { return forgetSome(tx, in) })
+	err := s.forget(ctx, in, forgetObjects)
+	if err == nil {
+		err = s.forgetPieces(ctx, in)
+	}
+	if errors.Is(err, errKept) {
+		return nil
+	}
+	return err
+}
+
+var errKept = errors.New("somebody keeps the contents")
+
+// forget runs a deletion while no file can get the content of another, and counts the bytes that it frees.
+func (s *Storage) forget(ctx context.Context, in note.WorkspaceID, deletion func(*gorm.DB) (int64, error)) error {
+	return s.DB.In(ctx, in, func(tx *gorm.DB) error {
+		const tryLock = `select pg_try_advisory_xact_lock(hashtextextended($1, 0))`
+		free, _, err := postgres.Row(tx, postgres.Value[bool], tryLock, keeping+string(in))
+		if err != nil {
+			return err
+		}
+		if !free {
+			return errKept
+		}
+		if err := lockContents(tx, in); err != nil {
+			return err
+		}
+		bytes, err := deletion(tx)
+		if err != nil || bytes == 0 {
+			return err
+		}
+		return usage.Add(tx, in, usage.FilesShard, note.Usage{Bytes: -bytes})
 	})
 }
 
-func forgetSome(tx *gorm.DB, in note.WorkspaceID) (more bool, err error) {
-	const contents = 10 // each may have many pieces
-	free, _, err := postgres.Row(tx, postgres.Value[bool], `select pg_try_advisory_xact_lock(hashtextextended($1, 0))`, keeping+string(in))
-	if err != nil || !free {
-		return false, err
-	}
-	if err := lockContents(tx, in); err != nil {
-		return false, err
-	}
-	objects, _, err := postgres.Row(tx, postgres.Value[int64], `
+func forgetObjects(tx *gorm.DB) (int64, error) {
+	bytes, _, err := postgres.Row(tx, postgres.Value[int64], `
 with lost as (
 	select id, case state when 'used' then size else 0 end as bytes from file_objects o
 	where own(o.workspace_id) and state <> 'unused' and not exists (
@@ -190,18 +211,35 @@ with lost as (
 ), unused as (update file_objects set state = 'unused', since = now()
 	where own(workspace_id) and id in (select id from lost))
 select coalesce(sum(bytes), 0)::bigint from lost`)
+	return bytes, err
+}
+
+func (s *Storage) forgetPieces(ctx context.Context, in note.WorkspaceID) error {
+	const perTransaction = 10 // each content may have many pieces
+	find := func(tx *gorm.DB) ([]string, bool, error) {
+		files := tx.Table("note_files").Where("content_id = file_pieces.content_id")
+		withoutFile := tx.Model(&piece{}).Where("number = 0 and not exists (?)", files)
+		lost, err := postgres.Pluck[string](withoutFile.Limit(postgres.MaxFound), "content_id")
+		return lost, len(lost) == postgres.MaxFound, err
+	}
+	return postgres.InBatches(ctx, s.DB, in, find, func(batch []string) error {
+		for contents := range slices.Chunk(batch, perTransaction) {
+			err := s.forget(ctx, in, func(tx *gorm.DB) (int64, error) { return deleteWithoutFile(tx, contents) })
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// deleteWithoutFile deletes the pieces of those contents that still have no file.
+func deleteWithoutFile(tx *gorm.DB, contents []string) (int64, error) {
+	lost, err := postgres.Rows(tx, postgres.Value[string], `
+select content from unnest($1::uuid[]) content
+where not exists (select from note_files where own(workspace_id) and content_id = content offset 0)`, contents)
 	if err != nil {
-		return false, err
+		return 0, err
 	}
-	files := tx.Table("note_files").Where("content_id = file_pieces.content_id")
-	withoutFile := tx.Model(&piece{}).Where("number = 0 and not exists (?)", files)
-	lost, err := postgres.Pluck[string](withoutFile.Limit(contents), "content_id")
-	if err != nil || len(lost) == 0 && objects == 0 {
-		return false, err
-	}
-	bytes, err := deletePieces(tx, lost...)
-	if err != nil {
-		return false, err
-	}
-	return len(lost) == contents, usage.Add(tx, in, usage.FilesShard, note.Usage{Bytes: -bytes - objects})
+	return deletePieces(tx, lost...)
 }

@@ -10,7 +10,6 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
-	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
@@ -124,26 +123,39 @@ func (t Trash) Destroy(ctx context.Context, actor note.Actor, id note.ID, base n
 
 // Empty permanently deletes the notes that were moved to the trash before the given time.
 func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time) error {
-	return job.Repeat(ctx, func() (bool, error) {
-		some, err := postgres.Get(ctx, t.DB, in, func(tx *gorm.DB) (some []postgres.Note, err error) {
-			err = tx.Select("id", "owner_id").Where("trashed_at < ? and trashed_with is null", before).
-				Limit(postgres.Batch).Find(&some).Error
-			return some, err
-		})
-		for _, one := range some {
-			_, failed := change.DoBranch(ctx, t.DB, note.Actor{Workspace: in, Person: one.OwnerID}, one.ID, note.ToReadTrashed, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
-				if !n.Trashed() || !n.TrashedAt.Before(before) {
-					return nil, nil // restored meanwhile
-				}
-				n.Viewer = "" // nobody did it
-				return change.Destroyed{}, Erase(tx, b.Branch)
-			})
+	find := func(tx *gorm.DB) (found []expired, more bool, err error) {
+		tops := tx.Model(&postgres.Note{}).Where("trashed_at < ? and trashed_with is null", before)
+		err = tops.Limit(postgres.MaxFound).Find(&found).Error
+		return found, len(found) == postgres.MaxFound, err
+	}
+	return postgres.InBatches(ctx, t.DB, in, find, func(batch []expired) (err error) {
+		for _, one := range batch {
+			owner := note.Actor{Workspace: in, Person: one.OwnerID}
+			failed := t.destroyExpired(ctx, owner, one.ID, before)
 			if errs.KindOf(failed) != errs.KindNotFound {
 				err = cmp.Or(err, failed)
 			}
 		}
-		return len(some) == postgres.Batch, err
+		return err
 	})
+}
+
+// expired is a note whose time in the trash is over.
+type expired struct {
+	ID      note.ID
+	OwnerID note.PersonID
+}
+
+func (t Trash) destroyExpired(ctx context.Context, owner note.Actor, id note.ID, before time.Time) error {
+	destroy := func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
+		if !n.Trashed() || !n.TrashedAt.Before(before) {
+			return nil, nil // restored meanwhile
+		}
+		n.Viewer = "" // nobody did it
+		return change.Destroyed{}, Erase(tx, b.Branch)
+	}
+	_, err := change.DoBranch(ctx, t.DB, owner, id, note.ToReadTrashed, destroy)
+	return err
 }
 
 // Erase deletes notes with all that belongs to them, also if they are not in the trash. Their ids
