@@ -149,29 +149,6 @@ func readRevision(s postgres.Scanner) (r Revision, err error) {
 	return r, nil
 }
 
-// thinAfter is how long all revisions are kept before they are thinned. thinWithin is the age up to which
-// they are. It must be longer than the service is ever stopped.
-const thinAfter, thinWithin = 24 * time.Hour, 8 * 24 * time.Hour
-
-// Thin deletes old revisions that the same person replaced within the same five minutes, so that only the
-// last one of a series of automatic saves remains. It never deletes the first and the current version, one
-// with several authors, or the last one with its title, which links may have as their words.
-func (s History) Thin(ctx context.Context, in note.WorkspaceID) error {
-	return s.DB.Repeat(ctx, in, `
-delete from note_revisions where own(workspace_id) and (note_id, version) in (
-	select r.note_id, r.version
-	from note_revisions r, lateral (
-		select next.author_id, next.created_at, next.title, next.credit from note_revisions next
-		where next.workspace_id = r.workspace_id and next.note_id = r.note_id and next.version > r.version
-		order by next.version limit 1
-	) next
-	where own(r.workspace_id) and r.created_at >= $1 and r.created_at < $2 and r.version > 1
-		and next.author_id = r.author_id and r.co_authors is null and next.title = r.title
-		and next.credit - 'version' is not distinct from r.credit - 'version'
-		and date_bin('5 minutes', next.created_at, 'epoch') = date_bin('5 minutes', r.created_at, 'epoch')
-	limit $3)`, s.DB.Now().Add(-thinWithin), s.DB.Now().Add(-thinAfter))
-}
-
 // Expire deletes the revisions that were replaced before the given time, oldest first.
 func (s History) Expire(ctx context.Context, in note.WorkspaceID, before time.Time) error {
 	var since time.Time // where the next batch starts, so that remaining revisions are not read again
