@@ -19,6 +19,11 @@ export type Sync =
   /** The server does not keep the edits since this copy's version, or they do not fit. */
   | { kind: 'outdated' }
   /**
+   * The copy is outdated, and the server cannot say whether it had its text. Unsent edits are merged only
+   * after the history or the person has confirmed their base. `serverNote` is set while the person decides.
+   */
+  | { kind: 'unverifiable'; serverNote?: Note }
+  /**
    * The server's data was recovered to an earlier time, and it has `serverNote` in place of this
    * copy's version. No edit is sent or taken, because both would be applied to another text.
    */
@@ -69,7 +74,11 @@ export class Copy {
   }
 
   get isOutdated(): boolean {
-    return this.status.kind === 'outdated'
+    return this.status.kind === 'outdated' || this.isUnverifiable
+  }
+
+  get isUnverifiable(): boolean {
+    return this.status.kind === 'unverifiable'
   }
 
   get isDiverged(): boolean {
@@ -77,6 +86,7 @@ export class Copy {
   }
 
   get serverNote(): Note | undefined {
+    if (this.status.kind === 'unverifiable' && !this.text.isSaved) return this.status.serverNote
     return this.status.kind === 'diverged' ? this.status.serverNote : undefined
   }
 
@@ -95,6 +105,10 @@ export class Copy {
 
   markOutdated(): void {
     if (!this.isDiverged) this.status = { kind: 'outdated' }
+  }
+
+  markUnverifiable(serverNote?: Note): void {
+    if (!this.isDiverged) this.status = { kind: 'unverifiable', serverNote }
   }
 
   markDiverged(serverNote = this.serverNote): void {
@@ -174,7 +188,7 @@ export class Copy {
   }
 
   /** Whether a note has the text that this copy's unsent edits start from. */
-  isBasedOn({ body }: Note): boolean {
+  isBasedOn({ body }: Pick<Note, 'body'>): boolean {
     return body === stringOf(this.text.saved) || textOf(body).eq(this.text.saved)
   }
 

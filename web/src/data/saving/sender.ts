@@ -25,6 +25,8 @@ export interface Backend {
   changes(id: string, since: number, checksum: string): Promise<Changes>
   /** The present version. Like `type` and `changes`, it rejects if the given one had another text. */
   verify(id: string, version: number, checksum: string): Promise<Pick<Changes, 'version'>>
+  /** Rejects with `revision-not-found` if the history lacks this version. */
+  revision(id: string, version: number): Promise<Pick<Note, 'body'>>
 }
 
 interface Hooks {
@@ -74,21 +76,23 @@ export class Sender {
   next(): Task | undefined {
     const { copy } = this
     if (!this.id) return copy.unsent ? this.unlessBlocked('fields', this.create) : undefined
-    if (copy.isDiverged) return copy.serverNote ? undefined : this.unlessBlocked('news', this.compare)
+    if (copy.serverNote) return undefined
+    if (copy.isDiverged) return this.unlessBlocked('news', this.compare)
     if (this.fieldsWaited && !this.refusal && !copy.fields.isSaved) return this.task('text', this.sendFields)
     if (!copy.text.isSaved) return this.nextForText()
     return this.nextForNews() ?? (copy.fields.isSaved ? undefined : this.unlessBlocked('fields', this.sendFields))
   }
 
   private nextForText(): Task | undefined {
-    const { text, isOutdated } = this.copy
+    const { text, isOutdated, isUnverifiable } = this.copy
+    if (isUnverifiable) return this.unlessBlocked('news', this.findBase)
     if (!isOutdated && !text.isLate && !this.refusal) return this.task('text', this.sendText)
     return this.unlessBlocked(text.isMerging ? 'merge' : 'text', this.sendLate)
   }
 
   private nextForNews(): Task | undefined {
-    const { sync, newer, latest, text } = this.copy
-    if (sync.kind === 'outdated') return this.task('news', this.reload)
+    const { sync, newer, latest, text, isOutdated } = this.copy
+    if (isOutdated) return this.task('news', this.reload)
     if (latest > text.version && !newer) return this.task('news', this.catchUp)
     return sync.kind === 'unverified' ? this.task('news', this.verify) : undefined
   }
@@ -128,9 +132,9 @@ export class Sender {
   rejected(error: ApiError): void {
     const { copy } = this
     if (error.code === 'text-differs') return copy.markDiverged()
-    const isGone = ['changes-gone', 'invalid-since'].includes(error.code)
-    const misfits = error.code === 'change-invalid' && !this.reloaded
-    if (!copy.isOutdated && (isGone || misfits)) return copy.markOutdated()
+    if (error.code === 'changes-gone' && !copy.isOutdated) return copy.markUnverifiable()
+    const misfits = error.code === 'invalid-since' || (error.code === 'change-invalid' && !this.reloaded)
+    if (!copy.isOutdated && misfits) return copy.markOutdated()
 
     const present = copy.text.text.length
     const length = copy.text.unsentLengths.reduce((a, b) => Math.max(a, b), present)
@@ -277,6 +281,19 @@ export class Sender {
     else if (textOf(note.body).eq(copy.text.text)) copy.rewind(note)
     else copy.markDiverged(note)
     this.hooks.rewound(note)
+  }
+
+  /** Looks for the base of the unsent edits in the note and its history. Without it, the person must decide. */
+  private async findBase(): Promise<void> {
+    const { copy } = this
+    const { text } = copy
+    const revision = await this.backend.revision(this.id!, text.version).catch((err: unknown) => {
+      if (!(err instanceof ApiError) || err.code !== 'revision-not-found') throw err
+    })
+    const note = revision && copy.isBasedOn(revision) ? undefined : await this.backend.read(this.id!)
+    if (copy.text !== text) return
+    if (!note || copy.isBasedOn(note) || textOf(note.body).eq(text.text)) copy.markOutdated()
+    else copy.markUnverifiable(note)
   }
 
   private async sendFields(): Promise<void> {

@@ -126,6 +126,16 @@ class Server implements Backend {
     return this.answer({ version: this.note.version })
   }
 
+  /** The texts in the history, by version. */
+  revisions = new Map<number, string>()
+
+  async revision(_: string, version: number): Promise<{ body: string }> {
+    await this.begin('revision')
+    const body = this.revisions.get(version)
+    if (body === undefined) throw error(404, 'revision-not-found')
+    return this.answer({ body })
+  }
+
   /** A server of version 0.4 ignores checksums. */
   knowsChecksums = true
 
@@ -637,12 +647,65 @@ describe('a late change', () => {
     expect([session.mine.body, server.note.body, session.state]).toEqual([merged, merged, 'saved'])
   })
 
-  it('is merged, too, when the server no longer keeps the edits since then', async () => {
-    const { session } = await late()
-    server.note = noteOf(5_000, { body: 'Price: 120 EUR' }, bob)
-    session.retry()
-    await settle()
-    expect([session.mine.body, session.version, session.state]).toEqual(['Price: 120 EUR', 5_001, 'saved'])
+  describe('whose base is older than the edits that the server keeps', () => {
+    async function old(present: string, revision?: string): Promise<EditSession> {
+      const { session } = await late()
+      server.note = noteOf(5_000, { body: present }, bob)
+      if (revision) server.revisions.set(1, revision)
+      session.retry()
+      await settle()
+      return session
+    }
+
+    it.each([
+      ['the history has the base', 'Price: 120 EUR', 'Price: 100 EUR'],
+      ['the note has the base', 'Price: 100 EUR', undefined],
+      ['the note has the change', 'Price: 150 EUR', undefined],
+    ])('is merged if %s', async (_, present, revision) => {
+      const session = await old(present, revision)
+      expect([session.mine.body, session.version, session.state]).toEqual(['Price: 120 EUR', 5_001, 'saved'])
+    })
+
+    it.each([
+      ['lacks its version', undefined],
+      ['has another text', 'Price: 90 EUR'],
+    ])('stays on the device if the history %s', async (_, revision) => {
+      const before = await old('Price: 120 EUR', revision)
+      type(before, '!')
+      await settle()
+      expect([before.state, before.serverNote?.body, before.canMerge]).toEqual(['refused', 'Price: 120 EUR', true])
+      before.close()
+      await vi.waitFor(async () => expect((await stored())?.mine.body).toBe('Price: 150 EUR!'))
+      const session = EditSession.adopt((await stored())!, options())
+      await settle()
+      expect([session.state, session.mine.body, session.canMerge]).toEqual(['refused', 'Price: 150 EUR!', true])
+      expect(server.note.version).toBe(5_000)
+    })
+
+    it('is merged when the person decides so', async () => {
+      const session = await old('Price: 120 EUR')
+      session.merge()
+      await settle()
+      expect([session.mine.body, session.version, session.state]).toEqual(['Price: 120 EUR', 5_001, 'saved'])
+    })
+
+    it('is dropped when the person chooses the text of the server', async () => {
+      const session = await old('Price: 120 EUR')
+      await session.discard()
+      type(session, '!')
+      await settle()
+      expect([server.note.body, session.state, server.late]).toEqual(['Price: 120 EUR!', 'saved', []])
+    })
+
+    it('stays on the device if the person types while the page loads the note', async () => {
+      const session = open()
+      server.note = noteOf(5_000, { body: 'other' }, bob)
+      const read = server.read.bind(server)
+      server.read = () => (session.unsent || type(session, '!'), read())
+      session.hear({ version: 5_000 })
+      await settle()
+      expect([session.state, session.mine.body, server.note.body]).toEqual(['refused', 'one\ntwo\nthree!', 'other'])
+    })
   })
 
   it('stays on the device if no suggestion can be made', async () => {

@@ -137,9 +137,17 @@ export class EditSession {
     return this.sender.error
   }
 
-  /** The server's note if the person's text is based on a version that it has lost. `discard` continues with it. */
+  /**
+   * The server's note if the person's text is based on a version that it has lost or cannot verify. `discard`
+   * continues with it.
+   */
   get serverNote(): Note | undefined {
     return this.copy.serverNote
+  }
+
+  /** Whether the person may choose `merge`: the server cannot verify the base, but has not found it wrong. */
+  get canMerge(): boolean {
+    return this.copy.isUnverifiable
   }
 
   /** The person's title, tags and text. */
@@ -315,6 +323,14 @@ export class EditSession {
   retryNow(): void {
     this.sender.unblock()
     this.requests.retry()
+    this.notify()
+  }
+
+  /** Sends the unsent changes as a late change, although the server cannot verify their base. */
+  merge(): void {
+    if (!this.canMerge) return
+    this.copy.markOutdated()
+    this.requests.later()
     this.notify()
   }
 

@@ -79,6 +79,7 @@ export class Device {
       type: (id, edit, origin) => send(() => service.type(person, id, edit, origin)),
       merge: (id, late, typedAt) => send(() => service.merge(person, id, late, typedAt)),
       changes: (id, since, checksum) => send(() => service.changes(id, since, checksum)),
+      revision: (id, version) => send(() => service.revision(id, version)),
       verify: (id, version, checksum) => send(() => service.changes(id, version, checksum)),
     }
   }

@@ -34,6 +34,7 @@ export class NoteService {
   readonly received: string[] = []
   onEvent: (event: LiveData['note.v1.NoteChanged']) => void = () => undefined
   private readonly kept = new Map<string, Kept[]>()
+  private readonly revisions = new Map<string, string>()
   private readonly editKeys = new Set<string>()
   private readonly createKeys = new Map<string, string>()
 
@@ -60,6 +61,11 @@ export class NoteService {
 
   read(id: string): Note {
     return this.notes.get(id)!
+  }
+
+  /** Every earlier version is a revision here, so nobody has to decide about a late change. */
+  revision(id: string, version: number): { body: string } {
+    return { body: this.revisions.get(`${id} ${version}`) ?? this.read(id).body }
   }
 
   change(by: string, id: string, { title, tags }: Previous, change: NoteChange): Note {
@@ -128,6 +134,7 @@ export class NoteService {
   private commit(by: string, id: string, edits: Edits, typedAt: number, { title, tags }: NoteChange = {}): void {
     const note = this.read(id)
     const version = note.version + 1
+    this.revisions.set(`${id} ${note.version}`, note.body)
     if (edits[0]) edits[0].baseChecksum = checksumOf(textOf(note.body))
     for (const { key } of edits) this.editKeys.add(key)
     const body = edits.reduce((text, { change }) => apply(text, change), note.body)
