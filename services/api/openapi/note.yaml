@@ -452,7 +452,7 @@ paths:
           schema: { type: string }
       responses:
         "200":
-          description: All versions after it. They are kept for a day and for 1,000 versions; before that, the answer is 410.
+          description: All versions after it. They are kept for a day, the latest 1,000 for 30 days; then the answer is 410.
           content: { application/json: { schema: { $ref: "#/components/schemas/Changes" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
     post:

@@ -55,8 +55,8 @@ func (v Versions) With(key string) (Versions, bool) {
 	return nil, false
 }
 
-// The edits of a version are kept for KeepEdits, and those of the latest KeepVersions.
-const KeepEdits, KeepVersions = 24 * time.Hour, 1_000
+// The edits of a version are kept for KeepEdits, and those of the latest KeepVersions for keepLatestEdits.
+const KeepEdits, KeepVersions, keepLatestEdits = 24 * time.Hour, 1_000, 30 * 24 * time.Hour
 
 // Versions returns the versions after the given one, with their edits.
 func (s History) Versions(ctx context.Context, actor note.Actor, id note.ID, since Base) (Versions, error) {

@@ -17,7 +17,6 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/event"
-	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/note"
 )
@@ -62,14 +61,6 @@ func Get[T any](ctx context.Context, db *DB, workspace note.WorkspaceID, fn func
 		return err
 	})
 	return result, err
-}
-
-// Repeat runs a statement, whose last parameter is Batch, until it changes fewer rows than that.
-func (db *DB) Repeat(ctx context.Context, workspace note.WorkspaceID, statement string, args ...any) error {
-	return job.Repeat(ctx, func() (bool, error) {
-		changed, err := Get(ctx, db, workspace, func(tx *gorm.DB) (int64, error) { return Exec(tx, statement, append(args, Batch)...) })
-		return changed == Batch, err
-	})
 }
 
 // WorkspacesWith returns the ids of the workspaces in which a model has a row that meets a condition. The

@@ -66,6 +66,9 @@ func (s Notes) Merge(ctx context.Context, actor note.Actor, id note.ID, late Lat
 			return nil, err
 		}
 		done := late.saved(missed, older)
+		if len(missed) > 0 && missed[0].Version != int(late.Version)+1 {
+			missed = nil // the authors of the deleted edits are unknown
+		}
 		if m, err = earlier(tx, actor, id, late.Edits[:done], missed); err != nil || done == len(late.Edits) {
 			return nil, err
 		}

@@ -2,11 +2,11 @@ package thread
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/history"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -26,14 +26,14 @@ where own(t.workspace_id) and t.note_id = $1 and t.id = i.id and t.anchor_versio
 
 // followed reads the threads of a note, or one of them, and moves their anchors to the present text.
 // It stores those that have moved by at least so many versions, and those whose words are gone or
-// back. n may be nil.
-func followed(tx *gorm.DB, id note.ID, n *note.Note, thread ID, store int32) ([]Thread, error) {
+// back.
+func followed(tx *gorm.DB, n *note.Note, thread ID, store int32) ([]Thread, error) {
 	for last := false; ; last = true {
-		all, err := load(tx, id, thread)
+		all, err := load(tx, n.ID, thread)
 		if err != nil {
 			return nil, err
 		}
-		complete, err := follow(tx, id, n, all, store, last)
+		complete, err := follow(tx, n, all, store, last)
 		// Edits are deleted only after the anchors have followed them, so the second attempt succeeds,
 		// unless an earlier release deletes them during an upgrade.
 		if err != nil || complete || last {
@@ -43,24 +43,16 @@ func followed(tx *gorm.DB, id note.ID, n *note.Note, thread ID, store int32) ([]
 }
 
 // follow returns false if edits are missing. With search, it then looks for the words in n.
-func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, search bool) (complete bool, err error) {
+func follow(tx *gorm.DB, n *note.Note, all []Thread, store int32, search bool) (complete bool, err error) {
 	oldest := oldestAnchor(all)
 	if oldest == 0 {
 		return true, nil
 	}
-	before, newest := slices.Clone(all), 0
-	if n != nil {
-		newest = int(n.Version)
-	}
-	err = history.EachKept(tx, id, oldest, func(versions history.Versions) {
-		if n != nil {
-			versions = versions.Until(n.Version)
-		}
+	before := slices.Clone(all)
+	err = history.EachKept(tx, n.ID, oldest, func(versions history.Versions) {
+		versions = versions.Until(n.Version)
 		for i := range all {
 			all[i].Follow(versions)
-		}
-		if len(versions) > 0 {
-			newest = max(newest, versions[len(versions)-1].Version)
 		}
 	})
 	if err != nil {
@@ -74,8 +66,8 @@ func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, se
 		}
 		had := before[i].Anchor
 		switch {
-		case int(t.Anchor.Version) >= newest:
-		case search && n != nil:
+		case t.Anchor.Version >= n.Version:
+		case search:
 			t.Search(n)
 		default:
 			return false, nil
@@ -84,7 +76,7 @@ func follow(tx *gorm.DB, id note.ID, n *note.Note, all []Thread, store int32, se
 			moved.add(t, had.Version)
 		}
 	}
-	return true, moved.save(tx, id)
+	return true, moved.save(tx, n.ID)
 }
 
 // oldestAnchor returns the version of the oldest anchor, or 0 without any.
@@ -131,19 +123,29 @@ func place(a *Anchor) (version, from, to *int32) {
 
 // MoveAnchors makes anchors independent of the edits that history.ForgetEdits deletes.
 func (s Threads) MoveAnchors(ctx context.Context, in note.WorkspaceID) error {
-	return job.Repeat(ctx, func() (bool, error) {
-		return postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (bool, error) {
-			ids, err := postgres.Rows(tx, postgres.Value[note.ID], `
-select distinct t.note_id
-from note_threads t
-	join notes n on n.workspace_id = t.workspace_id and n.id = t.note_id
-	join note_edits e on e.workspace_id = t.workspace_id and e.note_id = t.note_id and e.version = t.anchor_version + 1
-where own(t.workspace_id) and e.created_at < $1 and e.version <= n.version - $2 limit $3`,
-				s.DB.Now().Add(-history.KeepEdits), history.KeepVersions, postgres.Batch)
-			for i := 0; err == nil && i < len(ids); i++ {
-				_, err = followed(tx, ids[i], nil, "", 1)
+	return history.History{DB: s.DB}.WithExpiredEdits(ctx, in, func(ids []note.ID) error {
+		return s.DB.In(ctx, in, func(tx *gorm.DB) error {
+			for _, id := range ids {
+				if err := moveToPresent(tx, id); err != nil {
+					return fmt.Errorf("move the anchors of note %s: %w", id, err)
+				}
 			}
-			return len(ids) == postgres.Batch, err
+			return nil
 		})
 	})
+}
+
+// moveToPresent stores the places that a note's anchors have in its present text.
+func moveToPresent(tx *gorm.DB, id note.ID) error {
+	n := &note.Note{ID: id}
+	_, isBehind, err := postgres.Row(tx, func(s postgres.Scanner) (*note.Note, error) {
+		return n, s.Scan(&n.Version, &n.Body)
+	}, `-- SELECT notes
+select version, body from notes where own(workspace_id) and id = $1 and version > (
+	select min(anchor_version) from note_threads where own(workspace_id) and note_id = $1)`, id)
+	if err != nil || !isBehind {
+		return err
+	}
+	_, err = followed(tx, n, "", 1)
+	return err
 }

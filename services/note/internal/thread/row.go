@@ -82,7 +82,7 @@ func load(tx *gorm.DB, id note.ID, thread ID) ([]Thread, error) {
 
 // read returns the threads of a note, or one of them, with names, and anchors in the present text.
 func read(tx *gorm.DB, n *note.Note, thread ID) ([]Thread, error) {
-	all, err := followed(tx, n.ID, n, thread, longWay)
+	all, err := followed(tx, n, thread, longWay)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}

@@ -42,6 +42,8 @@ func (l *locked) edited(happened change.Changed, trace string) edited {
 	}
 	since, now := l.typingSince, l.UpdatedAt
 	e.step = since.IsZero() || happened.Cleared || l.before.by != l.UpdatedBy && now.Sub(since) >= minTyping
+	// history.Text applies edits to the last revision. Those before a long pause may be deleted.
+	e.step = e.step || now.Sub(l.before.at) >= history.KeepEdits
 	e.timed = !e.step && (now.Sub(l.before.at) >= typingPause || now.Sub(since) >= maxTyping)
 	if e.step || e.timed {
 		since = now

@@ -2101,7 +2101,7 @@ export type ListChangesError = ListChangesErrors[keyof ListChangesErrors];
 
 export type ListChangesResponses = {
     /**
-     * All versions after it. They are kept for a day and for 1,000 versions; before that, the answer is 410.
+     * All versions after it. They are kept for a day, the latest 1,000 for 30 days; then the answer is 410.
      */
     200: Changes;
 };
