@@ -45,6 +45,14 @@ bench-tasks: $(POSTGRES) ## Measure a page of the list of tasks, with 100,000 no
 bench-rows: $(POSTGRES) ## Measure a page of a table and of a board with 10,000 children
 	@go test -run '^$$' -bench Rows -benchtime 100x ./services/note/server
 
+.PHONY: bench-cleanup
+bench-cleanup: $(POSTGRES) ## Measure each step of the hourly clean-up with a million rows that stay
+	@go test -run '^$$' -bench Cleanup -benchtime 1x -timeout 30m ./services/note/server
+
+.PHONY: bench-disk
+bench-disk: $(POSTGRES) ## Measure the bytes of an edit and of a note, in the database and the stream
+	@go test -run '^$$' -bench DiskOf -benchtime 1x ./services/note/server
+
 .PHONY: bench-events
 bench-events: ## Measure publishing to three NATS servers with 2 ms on every link, in batches and one at a time
 	@go test -run '^$$' -bench AcrossZones -benchtime 3s ./services/internal/event
