@@ -43,7 +43,7 @@ const (
 	startWithin = time.Minute
 	maxPayload  = 1 << 20
 	maxMemory   = 64 << 20 // for consumers in memory
-	maxStore    = 1 << 42  // practically no limit: each stream has its own, and a full disk causes errors
+	maxStore    = 1 << 60  // practically no limit: each stream has its own, and a full disk causes errors
 )
 
 // Server is a running server.

@@ -52,6 +52,24 @@ func connect(t *testing.T, s *embeddednats.Server, opts ...nats.Option) *nats.Co
 	return nc
 }
 
+func TestStreamsOfAnySizeFitIntoTheServer(t *testing.T) {
+	t.Parallel()
+	js, err := jetstream.New(connect(t, start(t, embeddednats.Config{}), nats.UserInfo("all", "secret")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const petabyte = 1 << 50
+	for _, name := range []string{event.StreamUser, event.StreamNote, event.StreamDead} {
+		cfg, err := event.StreamConfig(name, petabyte)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := js.CreateStream(t.Context(), cfg); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
 func TestWhatIsStoredIsThereAfterARestart(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

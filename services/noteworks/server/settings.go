@@ -147,6 +147,9 @@ func environment(own map[string]string, process config.LookupFunc) config.Lookup
 }
 
 func passesThrough(key string) bool {
+	if strings.TrimSuffix(key, "_FILE") == "NATS_STREAM_MAX_BYTES" {
+		return true
+	}
 	if strings.HasPrefix(key, "TRACES_") || strings.HasPrefix(key, "PAGE_") {
 		return true
 	}

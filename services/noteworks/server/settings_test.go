@@ -55,6 +55,7 @@ func TestSettingsFromFilesReplaceTheProgramsDefaults(t *testing.T) {
 		Burst   string `env:"RATE_LIMIT_ACCOUNT_BURST"`
 		Proxies string `env:"TRUSTED_PROXIES"`
 		Origins string `env:"ALLOWED_ORIGINS"`
+		Stream  string `env:"NATS_STREAM_MAX_BYTES"`
 	}
 	file := filepath.Join(t.TempDir(), "setting")
 	if err := os.WriteFile(file, []byte("given\n"), 0o600); err != nil {
@@ -62,13 +63,14 @@ func TestSettingsFromFilesReplaceTheProgramsDefaults(t *testing.T) {
 	}
 	process, err := resolved(config.Map(map[string]string{
 		"LOG_LEVEL_FILE": file, "RATE_LIMIT_ACCOUNT_BURST_FILE": file, "TRUSTED_PROXIES_FILE": file, "ALLOWED_ORIGINS_FILE": file,
+		"NATS_STREAM_MAX_BYTES_FILE": file,
 	}))
 	if err != nil {
 		t.Fatal(err)
 	}
 	private, public := New(Options{}, process, nil, nil), New(Options{URL: "https://notes.example.org"}, process, nil, nil)
 	for _, of := range environments(addresses{}, "", func(_, _, _ string) string { return "" }, &secrets{}, "", public.door(), private.limits()) {
-		want := settings{"given", "given", "127.0.0.0/8", ""}
+		want := settings{"given", "given", "127.0.0.0/8", "", "given"}
 		if of.service == "gateway" {
 			want.Proxies, want.Origins = "given", "https://notes.example.org,given"
 		}
