@@ -15,6 +15,7 @@ import (
 	"gocloud.dev/blob/fileblob"
 	"gocloud.dev/gcerrors"
 
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/errs"
 )
 
@@ -85,11 +86,9 @@ func (p *Places) Size(ctx context.Context, place, key string) (size int64, err e
 // Write stores a blob of this size. When it returns, the blob is there also after a power failure;
 // after an error, it is there as a whole or not at all. An error of from is returned unchanged.
 func (p *Places) Write(ctx context.Context, place, key string, size int64, from io.Reader) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	reader := &source{Reader: from, cancel: cancel}
+	reader := &source{Reader: from}
 	err := p.do(ctx, place, answerTime+time.Duration(size/slowest)*time.Second, func(ctx context.Context, b *blob.Bucket) error {
-		if err := b.Upload(ctx, key, reader, &blob.WriterOptions{ContentType: "application/octet-stream", MaxConcurrency: 1}); err != nil {
+		if err := upload(ctx, b, key, reader); err != nil {
 			return err
 		}
 		return flush(place, key)
@@ -100,11 +99,27 @@ func (p *Places) Write(ctx context.Context, place, key string, size int64, from 
 	return err
 }
 
-// source cancels a write when it cannot be read. Otherwise a folder would keep the first part.
+// upload writes a blob, or nothing. After a failed read or write, Bucket.Upload would leave the first
+// part in a folder, in place of an earlier blob.
+func upload(ctx context.Context, b *blob.Bucket, key string, from io.Reader) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	w, err := b.NewWriter(ctx, key, &blob.WriterOptions{ContentType: "application/octet-stream", MaxConcurrency: 1})
+	if err != nil {
+		return err
+	}
+	if _, err := io.Copy(w, from); err != nil {
+		cancel()
+		_ = w.Close() // it reports the cancellation
+		return err
+	}
+	return w.Close()
+}
+
+// source records why it cannot be read.
 type source struct {
 	io.Reader
-	cancel context.CancelFunc
-	err    error
+	err error
 }
 
 // Read implements io.Reader.
@@ -112,13 +127,12 @@ func (s *source) Read(p []byte) (int, error) {
 	n, err := s.Reader.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
 		s.err = err
-		s.cancel()
 	}
 	return n, err
 }
 
-// folder returns the path of a place that is a folder.
-func folder(place string) (path string, is bool) {
+// Folder returns the path of a place that is a folder.
+func Folder(place string) (path string, is bool) {
 	u, err := url.Parse(place)
 	if err != nil || u.Scheme != fileblob.Scheme {
 		return "", false
@@ -128,7 +142,7 @@ func folder(place string) (path string, is bool) {
 
 // flush has the operating system write a file, and the folders that it is in, to the disk.
 func flush(place, key string) error {
-	root, is := folder(place)
+	root, is := Folder(place)
 	if !is {
 		return nil
 	}
@@ -159,7 +173,7 @@ func (p *Places) Delete(ctx context.Context, place, key string) error {
 // Tidy deletes what writes to a folder have left that were broken off by a crash before this time. S3
 // servers hide such parts, and delete them by a rule of the bucket.
 func (p *Places) Tidy(place string, before time.Time) error {
-	root, is := folder(place)
+	root, is := Folder(place)
 	if !is {
 		return nil
 	}
@@ -198,6 +212,8 @@ func (p *Places) do(ctx context.Context, place string, limit time.Duration, with
 		return nil
 	case ctx.Err() != nil: // the caller has left
 		return errors.Join(ctx.Err(), err)
+	case disk.IsFull(err):
+		return disk.ErrFull().WithCause(err)
 	}
 	return errs.Unavailable(CodeUnavailable, "The file storage is unavailable. Please try again later.").WithCause(err)
 }

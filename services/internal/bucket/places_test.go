@@ -1,6 +1,8 @@
 package bucket_test
 
 import (
+	"syscall"
+	"os/exec"
 	"bytes"
 	"errors"
 	"io"
@@ -71,6 +73,36 @@ func TestAWriteThatBreaksOffLeavesNoBlob(t *testing.T) {
 				t.Errorf("there are %d bytes, %v", size, err)
 			}
 		})
+	}
+}
+
+// A limit on the size of files stands in for the full disk. It holds for a whole process, so the test
+// starts itself again.
+func TestAWriteThatFillsTheDiskLeavesTheEarlierBlob(t *testing.T) {
+	t.Parallel()
+	const variable, limit = "BUCKET_TEST_LIMITED", 1 << 20
+	if os.Getenv(variable) == "" {
+		limited := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$")
+		limited.Env = append(os.Environ(), variable+"=1")
+		if out, err := limited.CombinedOutput(); err != nil {
+			t.Errorf("%v\n%s", err, out)
+		}
+		return
+	}
+	if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: limit, Max: limit}); err != nil {
+		t.Fatal(err)
+	}
+	var p bucket.Places
+	place := "file://" + t.TempDir()
+	if err := p.Write(t.Context(), place, "key", 5, bytes.NewReader(make([]byte, 5))); err != nil {
+		t.Fatal(err)
+	}
+	err := p.Write(t.Context(), place, "key", 2*limit, bytes.NewReader(make([]byte, 2*limit)))
+	if !errors.Is(err, syscall.EFBIG) {
+		t.Errorf("the error is %v", err)
+	}
+	if size, err := p.Size(t.Context(), place, "key"); err != nil || size != 5 {
+		t.Errorf("there are %d bytes, %v", size, err)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/errs"
 )
 
@@ -28,6 +29,7 @@ const (
 	codeSerializationFailure = "40001"
 	codeDeadlock             = "40P01"
 	codeUndefinedTable       = "42P01"
+	codeDiskFull             = "53100"
 	codeTooManyConnections   = "53300"
 	codeLockNotAvailable     = "55P03"
 	codeNotSupported         = "0A000"
@@ -38,6 +40,7 @@ const (
 	codeCannotConnectNow     = "57P03"
 	codeIdleSessionTimeout   = "57P05"
 	codeIdleInTransaction    = "25P03"
+	codeInternalError        = "XX000"
 
 	classConnection = "08"
 	classResources  = "53" // too many connections, disk full, out of memory
@@ -49,9 +52,12 @@ const (
 	codeBusy        = "busy"
 )
 
-// IsUnavailable reports whether a transaction failed because the database cannot be reached. Other
-// transactions then fail as well.
-func IsUnavailable(err error) bool { return errs.CodeOf(err) == codeUnavailable }
+// IsUnavailable reports whether a transaction failed because the database cannot be reached, or its
+// disk is full. Other transactions then fail as well.
+func IsUnavailable(err error) bool {
+	code := errs.CodeOf(err)
+	return code == codeUnavailable || code == disk.CodeFull
+}
 
 // IsBlocked reports whether a transaction gave up waiting for a lock.
 func IsBlocked(err error) bool { return sqlState(err) == codeLockNotAvailable }
@@ -100,10 +106,23 @@ func meaning(ctx context.Context, err error) error {
 		return ErrMoving().WithCause(err)
 	case sqlState(err) == codeLockNotAvailable, retryable(err):
 		return errs.Unavailable(codeBusy, "the same data is being changed; try again").WithRetryAfter(retryAfter).WithCause(err)
+	case diskFull(err):
+		return disk.ErrFull().WithCause(err)
 	case unavailable(err):
 		return errUnavailable(err)
 	}
 	return err
+}
+
+// diskFull reports whether the server could not write for lack of space. PostgreSQL has no SQLSTATE
+// for a used-up quota, so only the system's message shows that.
+func diskFull(err error) bool {
+	var answer *pgconn.PgError
+	if !errors.As(err, &answer) {
+		return false
+	}
+	overQuota := answer.Code == codeInternalError && strings.HasSuffix(answer.Message, " quota exceeded")
+	return answer.Code == codeDiskFull || overQuota
 }
 
 func errUnavailable(cause error) error {

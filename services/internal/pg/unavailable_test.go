@@ -53,6 +53,23 @@ func requireUnavailable(t *testing.T, what string, do func() error) {
 	}
 }
 
+func TestAFullDiskHasItsOwnCode(t *testing.T) {
+	t.Parallel()
+	w := pgtest.New(t, schema())
+	for raise, want := range map[string]string{
+		`disk_full`: "disk-full",
+		`internal_error using message = 'could not extend file "base/1/2": Disk quota exceeded'`: "disk-full",
+		`out_of_memory`: "database-unavailable",
+	} {
+		err := w.DB.Tx(t.Context(), func(tx *gorm.DB) error {
+			return tx.Exec("do $$ begin raise " + raise + "; end $$").Error
+		})
+		if errs.CodeOf(err) != want || errs.KindOf(err) != errs.KindUnavailable || !pg.IsUnavailable(err) {
+			t.Errorf("%s: %v, want %s", raise, err, want)
+		}
+	}
+}
+
 func TestCallersAreToldAtOnceWhenTheServerIsDown(t *testing.T) {
 	t.Parallel()
 	w := pgtest.NewPrivate(t, schema())
