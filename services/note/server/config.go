@@ -10,6 +10,7 @@ import (
 
 	"noteworks.dev/services/internal/bucket"
 	"noteworks.dev/services/internal/config"
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/outbound"
 	"noteworks.dev/services/internal/pg"
@@ -38,6 +39,9 @@ type Config struct {
 	FilesPreviousURL string `env:"FILES_PREVIOUS_URL"`
 	// FilesRetention is how far back the database can be recovered and still find its files.
 	FilesRetention time.Duration `env:"FILES_RETENTION" envDefault:"720h"`
+	// Reserve is the space that files must leave free on the database's disk; nil for none. Only the
+	// single binary sets it, because no other program can see that disk.
+	Reserve *disk.Reserve `env:"-"`
 	// UploadRate and BackupRate limit all uploads and all backups of this replica, in MB a second. 0 is
 	// no limit.
 	UploadRate int `env:"UPLOAD_MB_PER_SECOND" envDefault:"20"`

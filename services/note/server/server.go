@@ -123,6 +123,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	db := &postgres.DB{DB: s.db, Outbox: s.outbox, Clock: cfg.Now}
 	contents := &storage.Storage{
 		DB: db, Home: cfg.FilesURL, Previous: cfg.FilesPreviousURL, Retention: cfg.FilesRetention, Log: tel.Log,
+		Reserve: cfg.Reserve,
 	}
 	s.listen(db)
 	s.work(db, contents)

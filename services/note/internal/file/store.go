@@ -53,7 +53,11 @@ select $1, $2, $3, $4, $5, $6, 0, coalesce($7, ''::bytea), case when exists (
 		if err != nil {
 			return File{}, fmt.Errorf("insert file %s: %w", f.ID, err)
 		}
-		return find(tx, tx.Where("id = ? and note_id = ?", f.ID, f.Note), actor, note.ToEdit)
+		started, err := find(tx, tx.Where("id = ? and note_id = ?", f.ID, f.Note), actor, note.ToEdit)
+		if err != nil {
+			return File{}, err
+		}
+		return started, s.Storage.CheckRoom(started.Size - started.Received)
 	})
 }
 
@@ -67,11 +71,14 @@ func find(tx, query *gorm.DB, actor note.Actor, want note.Act) (File, error) {
 }
 
 // AddPiece locks a file, calls receive, and saves the changed file and the piece, if the workspace has
-// room for it. receive may run again after a deadlock.
+// room for it, and the disk for the rest of the file. receive may run again after a deadlock.
 func (s Store) AddPiece(ctx context.Context, actor note.Actor, id ID, piece []byte, receive func(*File, Pieces) error) (File, error) {
 	return postgres.Get(ctx, s.DB, actor.Workspace, func(tx *gorm.DB) (File, error) {
 		f, err := find(tx, tx.Clauses(clause.Locking{Strength: clause.LockingStrengthUpdate}).Where("id = ?", id), actor, note.ToEdit)
 		if err != nil {
+			return File{}, err
+		}
+		if err := s.Storage.CheckRoom(f.Size - f.Received); err != nil {
 			return File{}, err
 		}
 		pieces, number, more := storage.Pieces{Tx: tx, Workspace: actor.Workspace, Content: f.ContentID}, f.Received/PieceSize, note.Usage{Bytes: int64(len(piece))}

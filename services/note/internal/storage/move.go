@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/bucket"
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/telemetry"
@@ -50,9 +51,16 @@ func (s *Storage) Move(ctx context.Context, in note.WorkspaceID, j Move) error {
 	return s.move(ctx, object{WorkspaceID: in, ContentID: j.Content})
 }
 
-// write copies a content to an object that was begun.
+// write copies a content to an object that was begun. It checks the reserve for each part, because uploads
+// and other copies use the same space meanwhile.
 func (s *Storage) write(ctx context.Context, o object) error {
-	content := s.Content(ctx, o.WorkspaceID, o.ContentID, o.Size)
+	folder, isFolder := bucket.Folder(o.Place)
+	content := NewReader(o.Size, func(offset, size int64) ([]byte, error) {
+		if isFolder && !s.Reserve.AllowsIn(folder, o.Size-offset) {
+			return nil, disk.ErrFull()
+		}
+		return s.part(ctx, o.WorkspaceID, partOfContent, o.ContentID, offset, size)
+	})
 	if err := s.places.Write(ctx, o.Place, o.key(), o.Size, content); err != nil {
 		return err
 	}

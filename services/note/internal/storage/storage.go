@@ -17,6 +17,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/bucket"
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/note"
@@ -37,13 +38,24 @@ type Storage struct {
 	Previous string
 	// Retention delays the deletion of each object, so that a recovered database finds its files.
 	Retention time.Duration
-	Log       *slog.Logger
+	// Reserve is the space that contents must leave free on the database's disk; may be nil.
+	Reserve *disk.Reserve
+	Log     *slog.Logger
 
 	places bucket.Places
 }
 
 // ErrNoFile is the error for a file that does not exist, or whose note the person cannot see.
 func ErrNoFile() error { return errs.NotFound("not-found", "There is no such file.") }
+
+// CheckRoom returns an error if so many more bytes in the database would use the reserve.
+func (s *Storage) CheckRoom(bytes int64) error {
+	if s.Reserve.Allows(bytes) {
+		return nil
+	}
+	return errs.Forbidden("disk-limit-reached",
+		"The server's disk is too full for this file. Ask its administrator to make room.")
+}
 
 // piece is a part of a content in the database.
 type piece struct {
