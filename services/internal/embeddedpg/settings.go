@@ -2,8 +2,28 @@ package embeddedpg
 
 import (
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
+	"strconv"
 )
+
+// maxWAL is the size in bytes at which the write-ahead log stops growing. Under load, it can exceed
+// that by a few files.
+const maxWAL = 256 << 20
+
+// WALGrowth returns by how many bytes the write-ahead log may still grow, with the default settings.
+func (s *Server) WALGrowth() int64 {
+	const fileSize = 16 << 20
+	entries, _ := os.ReadDir(filepath.Join(s.home.cluster(), "pg_wal")) // after an error, all of it counts
+	growth := int64(maxWAL)
+	for _, entry := range entries {
+		if entry.Type().IsRegular() {
+			growth -= fileSize
+		}
+	}
+	return max(growth, 0)
+}
 
 // defaults suit a server on one small machine: durable, quiet, and with little memory of its own,
 // because the operating system's cache does the rest.
@@ -11,7 +31,7 @@ func defaults(major int) map[string]string {
 	all := map[string]string{
 		"shared_buffers":                  "32MB",
 		"max_connections":                 "200",
-		"max_wal_size":                    "256MB",
+		"max_wal_size":                    strconv.Itoa(maxWAL>>20) + "MB",
 		"min_wal_size":                    "32MB",
 		"wal_level":                       "minimal", // the server never has replicas
 		"max_wal_senders":                 "0",

@@ -45,6 +45,7 @@ type Server struct {
 	addresses addresses
 	listeners map[string]net.Listener // by address
 	nats      atomic.Pointer[embeddednats.Server]
+	postgres  *embeddedpg.Server
 	database  func(name, role, password string) string
 	log       *slog.Logger
 	tls       *tls.Config              // for certificates by ACME
@@ -68,7 +69,8 @@ func New(o Options, lookup config.LookupFunc, progress, logs io.Writer) *Server 
 	return &Server{options: o, lookup: lookup, progress: progress, logs: logs, ops: map[string]func() string{}}
 }
 
-// run starts the stack, prints how to sign in, and stops the stack when ctx ends.
+// run starts the stack, prints how to sign in, and stops the stack when ctx ends. It also stops it, and
+// fails, when PostgreSQL has ended and does not start again.
 func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stderr io.Writer) error {
 	lookup, err := resolved(lookup)
 	if err != nil {
@@ -79,15 +81,15 @@ func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stder
 		if ctx.Err() != nil { // Ctrl-C during the start is not a failure
 			return nil
 		}
-		return err
+		return s.explainFullDisk(err)
 	}
 	s.welcome(stdout)
 	debug.FreeOSMemory() // the start has hashed passwords, and nothing else makes an idle program collect that
-	<-ctx.Done()
+	failure := s.explainFullDisk(s.postgres.KeepRunning(ctx))
 	say(stdout, "\nstopping")
 	within, cancel := context.WithTimeout(context.Background(), stopTimeout)
 	defer cancel()
-	return s.Stop(within)
+	return errors.Join(failure, s.Stop(within))
 }
 
 // Start returns when people can sign in. After a failure it stops the parts that had started.
@@ -237,6 +239,7 @@ func (s *Server) LaunchInProcess(
 			cfg.NATS.InProcess = s
 			cfg.Now = s.options.Now
 			cfg.Listeners = s.listeners
+			cfg.Reserve = s.reserve()
 			made, err := noteserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
 			return made, err
@@ -265,6 +268,7 @@ func (s *Server) startPostgres(ctx context.Context) error {
 		return errors.Join(err, s.lastWriter())
 	}
 	s.onStop("PostgreSQL", pg.Stop)
+	s.postgres = pg
 	s.database = pg.URL
 	for role, password := range s.secrets.Database {
 		if err := pg.EnsureRole(ctx, role, password); err != nil {
