@@ -17,6 +17,7 @@ import (
 	"go.opentelemetry.io/otel/propagation"
 
 	"noteworks.dev/services/internal/archive"
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/retry"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/noteworks/command"
@@ -168,7 +169,7 @@ func checkRoom(ctx context.Context, path string, bytes int64) error {
 		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 			return fmt.Errorf("the place for the archive: %w", err)
 		}
-		if free, known := freeBytes(filepath.Dir(file)); known && free < bytes {
+		if free, known := disk.Free(filepath.Dir(file)); known && free < bytes {
 			return fmt.Errorf("the volume for backups has %d MB free, and the archive may need %d MB", free>>20, bytes>>20)
 		}
 	}

@@ -73,9 +73,12 @@ func checkListable(path string, levels int) error {
 	return nil
 }
 
-// markDeleted leaves an empty folder alone.
+// markDeleted leaves an empty folder alone. It deletes leftovers, because no backup follows.
 func markDeleted(ctx context.Context, s *session) error {
 	return withFolder(ctx, s, func(folder *blob.Bucket) (listing, error) {
+		if file, is := local(s.words[0]); is {
+			deleteLeftovers(filepath.Dir(file))
+		}
 		files, _, err := folder.ListPage(ctx, blob.FirstPageToken, 1, nil)
 		if err != nil || len(files) == 0 {
 			return listing{}, err

@@ -17,6 +17,7 @@ import (
 
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/bucket"
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/noteworks/command"
 )
 
@@ -78,17 +79,30 @@ func (s *session) write(ctx context.Context, name string, fill func(io.Writer) e
 	if !is {
 		return s.upload(ctx, name, fill)
 	}
+	written, err := s.writeFile(ctx, name, file, fill)
+	if disk.IsFull(err) {
+		return nil, fmt.Errorf("the disk for backups is full, so no archive was written; "+
+			"enlarge it, or delete archives that you do not need: %w", err)
+	}
+	return written, err
+}
+
+// writeFile is write for a local file. name is its path or URL.
+func (s *session) writeFile(
+	ctx context.Context, name, file string, fill func(io.Writer) error,
+) (*archive.Reader, error) {
 	if file != name { // a URL's folders are only names, as in a bucket
 		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 			return nil, fmt.Errorf("write the archive: %w", err)
 		}
 	}
-	part, err := os.CreateTemp(filepath.Dir(file), "."+filepath.Base(file)+".part-*")
+	deleteLeftovers(filepath.Dir(file))
+	part, err := createPart(file)
 	if err != nil {
 		return nil, fmt.Errorf("write the archive: %w", err)
 	}
-	defer func() { _ = os.Remove(part.Name()) }() // after a success, it is not there any more
-	err = fill(&steady{File: part})
+	defer part.release()
+	err = fill(&steady{File: part.File})
 	if err == nil {
 		err = part.Sync()
 	}

@@ -11,6 +11,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"noteworks.dev/services/internal/disk"
 )
 
 // files are those that the script knows, by their numbers.
@@ -104,7 +106,7 @@ func (f *files) gunzip(ctx context.Context, number int, from, length, most int64
 	if err != nil {
 		return "", err
 	}
-	whole, err := os.CreateTemp("", "noteworks-import-*")
+	whole, err := disk.TempFile()
 	if err != nil {
 		return "", err
 	}
@@ -178,7 +180,7 @@ func (d *deflatedFile) begin() {
 }
 
 func (d *deflatedFile) spool() (err error) {
-	if d.whole, err = os.CreateTemp("", "noteworks-import-*"); err != nil {
+	if d.whole, err = disk.TempFile(); err != nil {
 		return err
 	}
 	d.begin()
@@ -191,5 +193,5 @@ func (d *deflatedFile) Close() error {
 	if d.whole == nil {
 		return nil
 	}
-	return errors.Join(d.whole.Close(), os.Remove(d.whole.Name()))
+	return d.whole.Close()
 }

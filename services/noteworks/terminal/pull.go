@@ -6,9 +6,10 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 
 	"github.com/spf13/cobra"
+
+	"noteworks.dev/services/internal/disk"
 )
 
 func (s *session) pull() *cobra.Command {
@@ -50,11 +51,11 @@ func (a *api) pull(ctx context.Context, below, dir string) (pulled, error) {
 		return pulled{}, err
 	}
 	defer func() { _ = export.Close() }() // it was only read
-	spool, err := os.CreateTemp("", "noteworks-*.zip")
+	spool, err := disk.TempFile()
 	if err != nil {
 		return pulled{}, err
 	}
-	defer func() { _, _ = spool.Close(), os.Remove(spool.Name()) }() // it is in the folder for temporary files
+	defer func() { _ = spool.Close() }() // it is temporary
 	size, err := io.Copy(spool, export)
 	if err != nil {
 		return pulled{}, fmt.Errorf("the download was interrupted, and the folder is unchanged: %w", err)
