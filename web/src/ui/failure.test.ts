@@ -20,6 +20,7 @@ describe('a failure', () => {
     expect(told(403, 'owner-only').text).toBe('Only the owner of the workspace can do that.')
     expect(told(403, 'something-new').text).toBe('You do not have permission to do that.')
     expect(told(503, 'upstream-unavailable').text).toBe('The service is busy or restarting. Try again in a moment.')
+    expect(told(503, 'disk-full').text).toMatch('The server’s disk is full.')
     expect(told(0, 'unreachable').text).toMatch(/does not respond/)
     expect(told(400, 'invalid-reaction', 'People can react with 👍.').text).toBe('People can react with 👍.')
   })

@@ -3,6 +3,8 @@ import { QueryClient, QueryObserver, VueQueryPlugin } from '@tanstack/vue-query'
 import { createPinia } from 'pinia'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createApp } from 'vue'
+import { ApiError } from '@/api/problem'
+import { WritePause } from '@/api/writePause'
 import { i18n } from '@/i18n'
 import { keys } from '../runtime/keys'
 import { runtimeKey, type Runtime } from '../runtime'
@@ -39,6 +41,7 @@ async function page(random: number) {
     keeper: { subscribe: () => undefined, token: () => Promise.resolve('token') },
     suspension: { on: false, listen: () => undefined, check: () => Promise.resolve() },
     moving: {},
+    diskFull: new WritePause('disk-full', 45_000),
     drafts: { all: () => Promise.resolve([]) },
   }
   const app = createApp(() => {
@@ -62,7 +65,7 @@ async function page(random: number) {
   await vi.advanceTimersByTimeAsync(10_000)
   for (const kind of Object.keys(asked)) delete asked[kind]
   since = Date.now()
-  return { client, asked, opened }
+  return { client, asked, opened, runtime }
 }
 
 beforeEach(() => {
@@ -110,4 +113,15 @@ it('pages whose requests failed do not repeat them in the same second', async ()
   await Socket.last.greets('11')
   await vi.advanceTimersByTimeAsync(10_000)
   expect(asked).toEqual({ tags: 4_000 })
+})
+
+it('says that the disk is full from a refused change until one is accepted', async () => {
+  const { runtime } = await page(0.5)
+  const refusing = runtime.diskFull.watching(() => Promise.reject(new ApiError(503, 'disk-full', '', 't')))
+  await expect(refusing('/api/v1/notes/n/changes', { method: 'POST' })).rejects.toMatchObject({ temporary: true })
+  expect(useLive().trouble).toBe('diskFull')
+
+  const accepting = runtime.diskFull.watching(() => Promise.resolve(undefined as never))
+  await accepting('/api/v1/notes/n/changes', { method: 'POST' })
+  expect(useLive().trouble).toBeUndefined()
 })

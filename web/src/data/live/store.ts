@@ -106,7 +106,7 @@ export const useLive = defineStore('live', () => {
   const report = watchFaults((fault) => socket.report(fault))
   const staysUnsaved = unsavedCheck()
   const checking = setInterval(() => {
-    const canSave = state.value === 'live' && !suspension.moving
+    const canSave = state.value === 'live' && !suspension.moving && !suspension.diskFull
     if (staysUnsaved(canSave ? editing.unsent.filter((one) => one.state !== 'refused') : [])) report('unsaved')
   }, checkEvery)
   onScopeDispose(() => clearInterval(checking))
@@ -229,6 +229,7 @@ export const useLive = defineStore('live', () => {
     if (!online.value) return 'offline'
     if (suspension.on) return 'suspended'
     if (suspension.moving) return 'moving'
+    if (suspension.diskFull) return 'diskFull'
     if (overdue.value) return 'waiting'
     return lacking.value && session.can('manage-settings') ? 'slow' : undefined
   })

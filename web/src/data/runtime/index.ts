@@ -4,8 +4,8 @@ import { notesApi, type NotesApi } from '@/api/notes'
 import { peopleApi, readWorkspace, type PeopleApi } from '@/api/people'
 import { randomHex } from '@/api/random'
 import { acrossTabs, SessionKeeper } from '@/api/session'
-import { Moving } from '@/api/moving'
 import { Suspension } from '@/api/suspension'
+import { WritePause } from '@/api/writePause'
 import { indexedDrafts, type DraftStore } from '../offline/drafts'
 
 /** Objects that the features share; one set per page. */
@@ -16,7 +16,8 @@ export interface Runtime {
   send: Send
   keeper: SessionKeeper
   suspension: Suspension
-  moving: Moving
+  moving: WritePause
+  diskFull: WritePause
   notes: NotesApi
   people: PeopleApi
   drafts: DraftStore
@@ -30,8 +31,9 @@ export const runtimeKey = key
 export function createRuntime(): Runtime {
   const plain = sender()
   const suspension = new Suspension(() => readWorkspace(plain))
-  const moving = new Moving()
-  const anonymous = suspension.watching(moving.watching(plain))
+  const moving = new WritePause('workspace-moving', 20_000)
+  const diskFull = new WritePause('disk-full', 45_000)
+  const anonymous = suspension.watching(moving.watching(diskFull.watching(plain)))
   const keeper = new SessionKeeper(anonymous, acrossTabs)
   const send = authorized(anonymous, keeper)
   return {
@@ -40,6 +42,7 @@ export function createRuntime(): Runtime {
     keeper,
     suspension,
     moving,
+    diskFull,
     notes: notesApi(send),
     people: peopleApi(send),
     drafts: indexedDrafts(),

@@ -88,7 +88,8 @@ export const useFiles = defineStore('files', () => {
       await upload(send, one, (sent) => progress.set(id, { sent, size: content.size }))
     } catch (err) {
       const failure = apiErrorOf(err)
-      if (failure.temporary) throw failure
+      // A full disk ends without a new connection, so the person gets the reason and can try again.
+      if (failure.temporary && failure.code !== 'disk-full') throw failure
       const refused = findText(`reasons.${failure.code}`) ?? failure.detail
       progress.set(id, { sent: 0, size: content.size, refused })
       return

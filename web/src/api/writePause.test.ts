@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { sender } from './http'
-import { Moving } from './moving'
+import { WritePause } from './writePause'
 
 afterEach(() => vi.useRealTimers())
 
@@ -8,12 +8,15 @@ it('lasts from a refused change until one is accepted, or none has been refused 
   vi.useFakeTimers()
   let refuses = true
   let on = false
-  const moving = new Moving()
+  const moving = new WritePause('workspace-moving', 20_000)
   moving.onchange = (now) => (on = now)
   const send = moving.watching(
     sender(async (url, { method } = {}) =>
       refuses && method !== 'GET' && !String(url).includes('/auth/')
-        ? Response.json({ code: 'workspace-moving', status: 503 }, { status: 503, headers: { 'Content-Type': 'application/problem+json' } })
+        ? Response.json(
+            { code: 'workspace-moving', status: 503 },
+            { status: 503, headers: { 'Content-Type': 'application/problem+json' } },
+          )
         : Response.json({}),
     ),
   )
