@@ -39,6 +39,15 @@ func TestDataSurvivesAKill(t *testing.T) {
 	}
 }
 
+func TestTheWriteAheadLogMayGrowByWhatItHasNotTakenYet(t *testing.T) {
+	t.Parallel()
+	s := start(t, dataDir(t))
+	const rest = "select pg_size_bytes(current_setting('max_wal_size')) - sum(size)::bigint from pg_ls_waldir()"
+	if got, want := s.WALGrowth(), int64(count(t, connect(t, s.AdminURL()), rest)); got != want {
+		t.Errorf("it may grow by %d bytes, want %d", got, want)
+	}
+}
+
 func TestABusyServerGetsAMinuteToAcceptAConnection(t *testing.T) {
 	t.Parallel()
 	conn := connect(t, start(t, dataDir(t)).AdminURL())

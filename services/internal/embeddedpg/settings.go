@@ -14,12 +14,12 @@ const maxWAL = 256 << 20
 
 // WALGrowth returns by how many bytes the write-ahead log may still grow, with the default settings.
 func (s *Server) WALGrowth() int64 {
-	const fileSize = 16 << 20
 	entries, _ := os.ReadDir(filepath.Join(s.home.cluster(), "pg_wal")) // after an error, all of it counts
 	growth := int64(maxWAL)
 	for _, entry := range entries {
-		if entry.Type().IsRegular() {
-			growth -= fileSize
+		info, err := entry.Info()
+		if err == nil && info.Mode().IsRegular() {
+			growth -= info.Size()
 		}
 	}
 	return max(growth, 0)

@@ -21,7 +21,7 @@ func (s *Server) reserve() *disk.Reserve {
 // explainFullDisk adds to a failure that the disk of the data directory is full, if it is. PostgreSQL
 // cannot write that into its log then.
 func (s *Server) explainFullDisk(err error) error {
-	const needed = 32 << 20 // a start may write two files of the write-ahead log
+	const needed = 32 << 20 // more than a start writes
 	free, known := disk.Free(s.options.Data)
 	if err == nil || !known || free >= needed {
 		return err
