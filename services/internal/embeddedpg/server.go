@@ -22,6 +22,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"regexp"
 	"sync"
 	"syscall"
 	"time"
@@ -321,19 +322,23 @@ func (h home) openLog() (*os.File, int64, error) {
 	return f, info.Size(), nil
 }
 
-// logTail returns the log since offset for an error message. A long one loses its beginning.
+// logTail returns the log since offset for an error message. A long one loses its beginning. It
+// omits the refusals of connections during the start, which would bury the reason.
 func (h home) logTail(offset int64) string {
 	f, err := os.Open(h.logFile())
 	if err != nil {
 		return ""
 	}
 	defer func() { _ = f.Close() }()
+	const most = 1 << 20
 	if info, err := f.Stat(); err == nil {
-		offset = max(offset, info.Size()-logTailBytes)
+		offset = max(offset, info.Size()-most)
 	}
-	text, err := io.ReadAll(io.NewSectionReader(f, offset, logTailBytes))
+	text, err := io.ReadAll(io.NewSectionReader(f, offset, most))
+	text = regexp.MustCompile(`.*FATAL: +the database system is .*\n`).ReplaceAll(text, nil)
 	if err != nil || len(text) == 0 {
 		return ""
 	}
+	text = text[max(0, len(text)-logTailBytes):]
 	return "\nits log (" + h.logFile() + ") ends:\n" + string(text)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"noteworks.dev/services/internal/disk"
 	"noteworks.dev/services/internal/errs"
 )
 
@@ -25,6 +26,9 @@ func (db *DB) Reserve(ctx context.Context, lock, name string) (release func(), f
 		return nil, false, fmt.Errorf("reserve %s: %w", name, err)
 	}
 	conn, err := pgx.ConnectConfig(ctx, cfg)
+	if diskFull(err) {
+		return nil, false, disk.ErrFull().WithCause(err)
+	}
 	if err != nil {
 		return nil, false, errs.Unavailable("database-unavailable", "The data is unavailable. Please try again.").WithCause(err)
 	}

@@ -4,6 +4,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -89,7 +90,8 @@ func run(ctx context.Context, o Options, lookup config.LookupFunc, stdout, stder
 	say(stdout, "\nstopping")
 	within, cancel := context.WithTimeout(context.Background(), stopTimeout)
 	defer cancel()
-	return errors.Join(failure, s.Stop(within))
+	err = s.Stop(within)
+	return cmp.Or(failure, err) // without the database, a stop has errors that only repeat the failure
 }
 
 // Start returns when people can sign in. After a failure it stops the parts that had started.
