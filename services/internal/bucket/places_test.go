@@ -1,15 +1,15 @@
 package bucket_test
 
 import (
-	"syscall"
-	"os/exec"
 	"bytes"
 	"errors"
 	"io"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
+	"syscall"
 	"testing"
 	"testing/iotest"
 	"time"
