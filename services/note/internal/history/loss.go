@@ -2,7 +2,7 @@ package history
 
 import "strings"
 
-// maxLostBytes is a few words, as in a corrected typing mistake. The address of a file is longer.
+// maxLostBytes is a few words, as in a corrected typing mistake. A link to a file is one longer word.
 const maxLostBytes = 40
 
 // losesLittle reports whether a later text lacks at most maxLostBytes and a tenth of an earlier one.
@@ -14,12 +14,7 @@ func losesLittle(earlier, later string) bool {
 // end, a word counts as lost unless it still follows the same word. So moved text is not lost, and other
 // sentences with the same words do not replace it.
 func lostBytes(earlier, later string) (lost int) {
-	for earlier != "" && later != "" && earlier[0] == later[0] {
-		earlier, later = earlier[1:], later[1:]
-	}
-	for earlier != "" && later != "" && earlier[len(earlier)-1] == later[len(later)-1] {
-		earlier, later = earlier[:len(earlier)-1], later[:len(later)-1]
-	}
+	earlier, later = differingWords(earlier, later)
 	type pair struct{ previous, word string }
 	missing := map[pair]int{}
 	var p pair
@@ -37,4 +32,29 @@ func lostBytes(earlier, later string) (lost int) {
 		}
 	}
 	return lost
+}
+
+// differingWords returns the texts without the words that both begin and end with. A word that was
+// changed counts whole, so that another file's address does not pass for a corrected letter. If text
+// was only inserted, it returns nothing.
+func differingWords(earlier, later string) (before, after string) {
+	shorter := min(len(earlier), len(later))
+	head, tail := 0, 0
+	for head < shorter && earlier[head] == later[head] {
+		head++
+	}
+	for head+tail < shorter && earlier[len(earlier)-1-tail] == later[len(later)-1-tail] {
+		tail++
+	}
+	if head+tail == len(earlier) {
+		return "", ""
+	}
+	const spaces = " \t\r\n"
+	head = strings.LastIndexAny(earlier[:head], spaces) + 1
+	if space := strings.IndexAny(earlier[len(earlier)-tail:], spaces); space >= 0 {
+		tail -= space
+	} else {
+		tail = 0
+	}
+	return earlier[head : len(earlier)-tail], later[head : len(later)-tail]
 }

@@ -35,6 +35,10 @@ func TestALaterTextReplacesAnEarlierOneOnlyIfLittleIsLost(t *testing.T) {
 			second, "high.\n\ntoo still is price the whether asks and Monday, on customer the calls Ann", false,
 		},
 		"a file was removed": {long + "![](/files/0198c5a0-0000-7000-8000-000000000001)", long, false},
+		"a file was replaced": {
+			long + "![](/files/0198c5a0-0000-7000-8000-000000000001)\n" + text,
+			long + "![](/files/0198c5a0-0000-7000-8000-000000000002)\n" + text, false,
+		},
 	} {
 		if got := losesLittle(c.earlier, c.later); got != c.little {
 			t.Errorf("%s: got %t, with %d bytes lost", name, got, lostBytes(c.earlier, c.later))
