@@ -232,6 +232,9 @@ func (s *Server) Restart(ctx context.Context) error {
 	if err := s.home.endOrphan(ctx, s.socket, s.log); err != nil {
 		return err
 	}
+	if err := s.home.remakeSocketDir(s.socket); err != nil {
+		return fmt.Errorf("directory for PostgreSQL's socket: %w", err)
+	}
 	return s.boot(ctx)
 }
 
@@ -290,6 +293,17 @@ func (h home) makeSocketDir() (string, error) {
 		return "", errors.Join(err, os.RemoveAll(dir))
 	}
 	return dir, nil
+}
+
+// remakeSocketDir replaces the directory, which may have been deleted, or made by another account since.
+func (h home) remakeSocketDir(dir string) error {
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	if err := os.Mkdir(dir, 0o700); err != nil {
+		return err
+	}
+	return h.account.own(dir)
 }
 
 const (

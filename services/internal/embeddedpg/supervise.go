@@ -22,13 +22,14 @@ func (s *Server) KeepRunning(ctx context.Context) error {
 	return nil
 }
 
-// awaitEnd returns true when the server has ended or is shutting down, and false when ctx ends.
-// After SIGTERM, PostgreSQL refuses new connections, and waits without a limit for the open ones.
+// awaitEnd returns true when the server has ended, is shutting down or has lost its socket, and false
+// when ctx ends. After SIGTERM, PostgreSQL refuses new connections, and waits without a limit for
+// the open ones.
 func (s *Server) awaitEnd(ctx context.Context) bool {
 	done := s.Done()
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
-	for done != nil && !s.home.isStopping() {
+	for done != nil && !s.home.isStopping() && s.hasSocket() {
 		select {
 		case <-ctx.Done():
 			return false
@@ -38,6 +39,12 @@ func (s *Server) awaitEnd(ctx context.Context) bool {
 		}
 	}
 	return ctx.Err() == nil
+}
+
+// hasSocket is false after somebody has cleared the folder for temporary files.
+func (s *Server) hasSocket() bool {
+	sockets, _ := filepath.Glob(filepath.Join(s.socket, ".s.PGSQL.*[0-9]")) // the pattern is valid
+	return len(sockets) > 0
 }
 
 // isStopping reads the server's state from the last line of its lock file.

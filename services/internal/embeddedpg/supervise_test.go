@@ -74,3 +74,28 @@ func TestAServerThatDoesNotStartAgainGivesTheReason(t *testing.T) {
 		t.Errorf("the reason is %v", err)
 	}
 }
+
+func TestAServerWhoseSocketIsDeletedIsStartedAgain(t *testing.T) {
+	t.Parallel()
+	s := start(t, dataDir(t))
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	ended := make(chan error, 1)
+	go func() { ended <- s.KeepRunning(ctx) }()
+	folder, err := os.ReadFile(filepath.Join(s.DataDir(), "socket"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.RemoveAll(strings.TrimSpace(string(folder))); err != nil {
+		t.Fatal(err)
+	}
+
+	servicetest.Eventually(t, "the server takes connections again", func() bool {
+		conn, err := pgx.Connect(ctx, s.AdminURL())
+		return err == nil && conn.Close(ctx) == nil
+	})
+	cancel()
+	if err := <-ended; err != nil {
+		t.Error(err)
+	}
+}
