@@ -2,6 +2,7 @@ package cli
 
 import (
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -60,7 +61,7 @@ func deleteFile(f *os.File) {
 // because they must not prevent a backup, and the next one tries again.
 func deleteLeftovers(folder string) {
 	entries, _ := os.ReadDir(folder)
-	partOrLock := regexp.MustCompile(`^\..+\.part-\d+(\.lock)?$`)
+	partOrLock := regexp.MustCompile(`^\..+\.part-\d{5,10}(\.lock)?$`) // os.CreateTemp chooses the number
 	for _, entry := range entries {
 		if entry.Type().IsRegular() && partOrLock.MatchString(entry.Name()) {
 			deleteIfAbandoned(strings.TrimSuffix(filepath.Join(folder, entry.Name()), lockSuffix))
@@ -73,6 +74,9 @@ func deleteIfAbandoned(path string) {
 	_, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		deleteIfOld(path + lockSuffix) // a new one may be about to be locked
+		return
+	}
+	if !beginsAsAnArchive(path) {
 		return
 	}
 	lock, err := os.OpenFile(path+lockSuffix, os.O_RDWR, 0)
@@ -88,6 +92,18 @@ func deleteIfAbandoned(path string) {
 	}
 	_ = os.Remove(path)
 	deleteFile(lock)
+}
+
+// beginsAsAnArchive reports whether a file is empty or begins as a zip file. Others belong to another program.
+func beginsAsAnArchive(path string) bool {
+	file, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = file.Close() }() // it was only read
+	const signature = "PK\x03\x04"
+	head, err := io.ReadAll(io.LimitReader(file, int64(len(signature))))
+	return err == nil && strings.HasPrefix(signature, string(head))
 }
 
 func deleteIfOld(path string) {

@@ -36,18 +36,24 @@ func TestABackupFirstDeletesWhatKilledBackupsHaveLeft(t *testing.T) {
 		age   time.Duration
 		stays bool
 	}{
-		".killed.zip.part-1":               {0, false},
-		".killed.zip.part-1.lock":          {0, false},
-		".killed-without-lock.zip.part-2":  {old, false},
-		".running-without-lock.zip.part-3": {time.Hour, true},
-		".killed-at-once.zip.part-4.lock":  {old, false},
-		".starting.zip.part-5.lock":        {0, true},
-		"good.zip":                         {old, true},
-		"good.zip.part-6":                  {old, true},
-		".hidden.part-7.zip":               {old, true},
+		".killed.zip.part-123456781":               {0, false},
+		".killed.zip.part-123456781.lock":          {0, false},
+		".killed-without-lock.zip.part-123456782":  {old, false},
+		".running-without-lock.zip.part-123456783": {time.Hour, true},
+		".killed-at-once.zip.part-123456784.lock":  {old, false},
+		".starting.zip.part-123456785.lock":        {0, true},
+		".download.zip.part-1":                     {old, true},
+		".film.mkv.part-123456788":                 {old, true},
+		"good.zip":                                 {old, true},
+		"good.zip.part-123456786":                  {old, true},
+		".hidden.part-123456787.zip":               {old, true},
 	} {
 		path, changed := filepath.Join(folder, name), time.Now().Add(-file.age)
-		if err := errors.Join(os.WriteFile(path, nil, 0o600), os.Chtimes(path, changed, changed)); err != nil {
+		content := []byte("PK\x03\x04 is how a zip file begins")
+		if strings.Contains(name, ".mkv") {
+			content = []byte("another program's file")
+		}
+		if err := errors.Join(os.WriteFile(path, content, 0o600), os.Chtimes(path, changed, changed)); err != nil {
 			t.Fatal(err)
 		}
 		if file.stays {
