@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -23,6 +24,9 @@ const ackTimeout = 5 * time.Second
 // ErrFenced means that the stream's end changed: another writer published, or messages were lost.
 // Open a new chain.
 var ErrFenced = errors.New("another writer changed the stream")
+
+// ErrFull means that a publish does not fit into the stream's limit.
+var ErrFull = errors.New("the stream is full")
 
 // ErrNoAck means that NATS is connected but did not acknowledge a publish.
 var ErrNoAck = errors.New("no acknowledgement")
@@ -229,6 +233,9 @@ func refusal(m *nats.Msg) error {
 	switch ack.Error.ErrorCode {
 	case jetstream.JSErrCodeStreamWrongLastSequence, jetstream.JSErrCodeStreamWrongLastSequenceConstant, errCodeWrongLastMsgID:
 		return fmt.Errorf("publish: %w: %w", ErrFenced, ack.Error)
+	}
+	if strings.Contains(ack.Error.Description, "maximum bytes exceeded") { // its code is that of any failure to store
+		return fmt.Errorf("publish: %w: %w", ErrFull, ack.Error)
 	}
 	return fmt.Errorf("publish: %w", ack.Error)
 }

@@ -45,6 +45,7 @@ type relay struct {
 
 	inspected   time.Time // zero if the next inspection is due at once
 	allowance   int64     // bytes that may be published before the next inspection
+	refused     bool      // the last chain ended at a full stream, which has not been trimmed since
 	trimTrouble trouble
 }
 
@@ -58,6 +59,7 @@ func (r *relay) lead(ctx context.Context) error {
 		if ctx.Err() != nil || errors.Is(err, errStopped) || errors.As(err, &lost) {
 			return err
 		}
+		r.refused = errors.Is(err, event.ErrFull)
 		r.meter.failures.Add(ctx, 1, r.meter.attrs)
 		r.log.WarnContext(ctx, "relay restarts from the stream's last message", telemetry.Err(err))
 		if why := r.stuck.after(err, time.Now()); why != "" {
@@ -298,6 +300,7 @@ func (r *relay) inspect(ctx context.Context, chain *event.Chain) error {
 // makeRoom runs one step of trimming, and schedules the next inspection.
 func (r *relay) makeRoom(ctx context.Context, end event.End) error {
 	more, err := r.trim(ctx, end)
+	r.refused = false
 	r.allowance = int64(kept(end) / 4) //nolint:gosec // at most keepAtMost
 	r.inspected = time.Now()
 	if more {

@@ -69,7 +69,7 @@ func (o *Outbox) explainFull(ctx context.Context, end event.End) *Stall {
 
 func (o *Outbox) notAccepted() *Stall {
 	return o.stall("NATS refuses events for the stream %s, or the relay is still catching up",
-		"check NATS's disk, and the relay's last error")
+		"check NATS's disk, the stream's limit and the relay's last error")
 }
 
 // stall returns a stall of this service. cause has a verb for the stream's name.

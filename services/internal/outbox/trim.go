@@ -31,7 +31,7 @@ func excess(end event.End) uint64 {
 	if end.Bytes <= kept(end) {
 		return 0
 	}
-	return (end.Bytes - kept(end)) / (end.Bytes / end.Messages)
+	return min((end.Bytes-kept(end))/(end.Bytes/end.Messages), end.Messages-1)
 }
 
 // trim removes some of the oldest events from a stream that has grown too large, and from the
@@ -53,7 +53,11 @@ func (r *relay) trim(ctx context.Context, end event.End) (more bool, err error) 
 // trimStep deletes rows before messages, so it may stop anywhere. In the other order, the relay
 // would find the oldest messages missing, and refill the stream.
 func (r *relay) trimStep(ctx context.Context, end event.End) (more bool, err error) {
-	messages := min(excess(end), trimRows)
+	wanted := excess(end)
+	if wanted == 0 && r.refused && end.Messages > 0 { // the next event is larger than the free half
+		wanted = end.Messages - 1
+	}
+	messages := min(wanted, trimRows)
 	if messages == 0 {
 		return false, nil
 	}
@@ -78,7 +82,7 @@ func (r *relay) trimStep(ctx context.Context, end event.End) (more bool, err err
 		return false, err
 	}
 	r.log.DebugContext(ctx, "stream trimmed", slog.Uint64("first_sequence", cut.Seq))
-	return excess(end) > messages || end.Missing > 0, nil
+	return wanted > messages || end.Missing > 0, nil
 }
 
 // chooseCut returns the cut after so many sequences from the first, or after fewer if a consumer

@@ -219,6 +219,24 @@ func TestASmallStreamIsTrimmedBeforeItRefusesAnEvent(t *testing.T) {
 	}
 }
 
+func TestProcessedEventsMakeRoomForOneThatIsLargerThanHalfOfTheStream(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	o, _ := w.smallRelay(t)
+	search, _ := w.followAll(t)
+	w.typeEvents(t, o, streamful)
+	w.requireFollowed(t, search)
+	large := newEvent(t, "note", strings.Repeat("x", smallStream*8/10))
+	err := w.DB.InWorkspace(t.Context(), workspace, func(tx *gorm.DB) error { return o.Append(tx, large) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.remember(large)
+	w.requireFollowed(t, search)
+	w.typeEvents(t, o, streamful)
+	w.requireFollowed(t, search)
+}
+
 func TestAStoppedConsumerMissesNothingAndIsNamedAsTheCause(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
