@@ -10,28 +10,15 @@ func losesLittle(earlier, later string) bool {
 	return lostBytes(earlier, later) <= min(maxLostBytes, len(earlier)/10)
 }
 
-// lostBytes estimates how much of a text is missing in a later one. Between their common beginning and
-// end, a word counts as lost unless it still follows the same word. So moved text is not lost, and other
-// sentences with the same words do not replace it.
-func lostBytes(earlier, later string) (lost int) {
-	earlier, later = differingWords(earlier, later)
-	type pair struct{ previous, word string }
-	missing := map[pair]int{}
-	var p pair
-	for word := range strings.FieldsSeq(earlier) {
-		p = pair{p.word, word}
-		missing[p]++
-		lost += len(word)
+// lostBytes returns how much of a text may be missing in a later one: all from the first to the last
+// difference, unless the later text has that in one piece. Moved text counts as lost, because the same
+// words in another order can say something else.
+func lostBytes(earlier, later string) int {
+	before, after := differingWords(earlier, later)
+	if strings.Contains(after, before) {
+		return 0
 	}
-	p = pair{}
-	for word := range strings.FieldsSeq(later) {
-		p = pair{p.word, word}
-		if missing[p] > 0 {
-			missing[p]--
-			lost -= len(word)
-		}
-	}
-	return lost
+	return len(before)
 }
 
 // differingWords returns the texts without the words that both begin and end with. A word that was

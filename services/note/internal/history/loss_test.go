@@ -25,7 +25,7 @@ func TestALaterTextReplacesAnEarlierOneOnlyIfLittleIsLost(t *testing.T) {
 		"Japanese was inserted":       {"明日は会議です。", "明日は大事な会議です。", true},
 		"a mistake was corrected":     {text + "Tpyo", text + "Typo", true},
 		"text was added at both ends": {text, "Notes\n\n" + text + "More.", true},
-		"a paragraph was moved":       {text, second + third + first, true},
+		"a paragraph was moved":       {text, second + third + first, false},
 		"all was deleted":             {text, "", false},
 		"a short note was replaced":   {"PIN 4711", "PIN 1234", false},
 		"a paragraph was replaced":    {text, first + third + strings.ToUpper(text), false},
@@ -35,6 +35,13 @@ func TestALaterTextReplacesAnEarlierOneOnlyIfLittleIsLost(t *testing.T) {
 			second, "high.\n\ntoo still is price the whether asks and Monday, on customer the calls Ann", false,
 		},
 		"a file was removed": {long + "![](/files/0198c5a0-0000-7000-8000-000000000001)", long, false},
+		"a column was shifted by a row": {
+			strings.Repeat("| apples | 10 |\n| pears | 20 |\n| plums | 30 |\n", 10),
+			strings.Repeat("| apples | 20 |\n| pears | 30 |\n| plums | 10 |\n", 10), false,
+		},
+		"lines were put in another order": {
+			text + strings.Repeat("- 10\n- 20\n- 30\n", 10), text + strings.Repeat("- 30\n- 20\n- 10\n", 10), false,
+		},
 		"a file was replaced": {
 			long + "![](/files/0198c5a0-0000-7000-8000-000000000001)\n" + text,
 			long + "![](/files/0198c5a0-0000-7000-8000-000000000002)\n" + text, false,
