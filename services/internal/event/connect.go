@@ -67,6 +67,12 @@ func (c *Config) Validate() error {
 	default: // an even number tolerates no more failures than the odd number below it
 		all = append(all, &config.SettingError{Name: "NATS_STREAM_REPLICAS", Problem: "is another number", Should: "1, 3 or 5"})
 	}
+	if c.StreamBytes > 0 && c.StreamBytes < minStreamBytes {
+		all = append(all, &config.SettingError{
+			Name: "NATS_STREAM_MAX_BYTES", Problem: "is too small for the events of a note",
+			Should: "a number of bytes, such as 1073741824 for 1 GiB",
+		})
+	}
 	if (c.CertFile == "") != (c.KeyFile == "") {
 		all = append(all, &config.SettingError{
 			Name: "NATS_TLS_KEY_FILE", Problem: "and NATS_TLS_CERT_FILE are not both set",

@@ -291,3 +291,11 @@ func TestPingsReachTheOtherReplica(t *testing.T) {
 		}
 	}
 }
+
+func TestAStreamLimitThatHoldsNoNoteIsRefused(t *testing.T) {
+	t.Parallel()
+	cfg := event.Config{URL: "nats://nats:4222", StreamBytes: 1000}
+	if err := cfg.Validate(); err == nil || !strings.Contains(err.Error(), "NATS_STREAM_MAX_BYTES") {
+		t.Errorf("the error is %v", err)
+	}
+}

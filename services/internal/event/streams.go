@@ -38,6 +38,9 @@ const maxMessage = 1 << 20
 // defaultStreamBytes limits a stream's size on disk when no setting does.
 const defaultStreamBytes = 8 << 30
 
+// minStreamBytes catches a limit that was meant in another unit.
+const minStreamBytes = 64 << 10
+
 func streamBytes(setting int64) int64 {
 	if setting <= 0 {
 		return defaultStreamBytes
