@@ -68,14 +68,6 @@ func TestAReleaseIsUpgradedWithAFullStreamAndHeals(t *testing.T) {
 	term.expect(status, 0, "All pods")
 }
 
-// background runs a script until the test ends.
-func (s *stack) background(t *testing.T, script string) {
-	t.Helper()
-	cmd := s.command(t.Context(), t, t.TempDir(), script)
-	must(t, cmd.Start())
-	t.Cleanup(func() { _ = cmd.Wait() }) // the end of the test's context has killed it
-}
-
 func typeKeys(t *testing.T, typist *client.Client, keystrokes int) {
 	t.Helper()
 	note, err := typist.Create(t.Context(), "Diary", ".")

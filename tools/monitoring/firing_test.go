@@ -124,8 +124,8 @@ func scenes() map[string]scene {
 			calm:  volume("data-noteworks-nats-0", "25x30") + volume("data-noteworks-two-postgres-0", "1x30"),
 		},
 		"NoteworksBackupVolumeFilling": { // each has two backups
-			fires: volume("noteworks-operator-backups", "50 _x9 19"),
-			calm:  volume("noteworks-operator-backups", "19 _x9 50"),
+			fires: volume("noteworks-noteworks-operator-backups", "50 _x9 19"),
+			calm:  volume("noteworks-noteworks-operator-backups", "19 _x9 50"),
 		},
 		"NoteworksLiveDegraded": {
 			fires: `noteworks_live_degraded{S,job="gateway",pod="g"} 0x20 1x9`,
