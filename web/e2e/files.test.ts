@@ -140,6 +140,29 @@ describe('files in a note', () => {
     await sent
   })
 
+  it('that the disk has no room for say so in view, also after a reload, and can be sent later', async () => {
+    const ann = await at(newAccount('Ann'), { serviceWorkers: 'block' }) // it would respond instead of the route
+    const { page } = ann
+    await ann.signsUp()
+    await ann.writes('Budget', 'Figures.')
+    const refusal = { status: 403, code: 'disk-limit-reached', title: 'Forbidden', detail: 'Too full.' }
+    await page.route('**/api/v1/**/files**', (route) =>
+      route.fulfill({ status: 403, contentType: 'application/problem+json', json: refusal }),
+    )
+    const notice = page.getByText('“report.csv” is only on this device. The server’s disk is too full').first()
+    await adds(ann, { name: 'report.csv', mimeType: 'text/csv', buffer: Buffer.from('a,b\n1,2\n') })
+    await notice.waitFor()
+    await eventually(async () => expect(await ann.text()).toContain('report.csv'))
+
+    await page.reload()
+    await notice.waitFor()
+    await ann.screenshot('files-refused')
+    await page.unrouteAll()
+    const retry = page.getByRole('button', { name: 'Try again' })
+    await Promise.all([page.waitForResponse((one) => one.url().includes('/files') && one.ok()), retry.click()])
+    await retry.waitFor({ state: 'detached' })
+  })
+
   it('that were added offline are sent when the network is back, also after the page was closed', async () => {
     const ann = await signedUp('Ann')
     ann.mayComplain(/ERR_INTERNET_DISCONNECTED|WebSocket/)

@@ -86,6 +86,9 @@ function clicked({ target }: MouseEvent) {
 .picture {
   display: block;
 }
+.picture > .state {
+  display: block;
+}
 img {
   max-width: 100%;
   height: auto;

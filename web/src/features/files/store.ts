@@ -3,8 +3,9 @@ import { defineStore } from 'pinia'
 import { reactive } from 'vue'
 import { ours } from '@/api/base'
 import { randomUUID } from '@/api/random'
-import { findText } from '@/i18n'
+import { findText, t } from '@/i18n'
 import { apiErrorOf } from '@/ui/failure'
+import { useNotices } from '@/ui/notices'
 import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import { download, type NewFile, upload } from './api'
@@ -29,10 +30,14 @@ export interface Progress {
 /** How many files are held after they were shown or sent. */
 const maxHeld = 40
 
+/** The refusals that end when somebody makes room. They get a notice, because the file's place may be out of view. */
+const lackOfRoom = ['disk-full', 'disk-limit-reached', 'storage-limit-reached']
+
 /** Sends new files, and has the content of those in the texts that this person reads. */
 export const useFiles = defineStore('files', () => {
   const { send, keeper } = useRuntime()
   const session = useSession()
+  const notices = useNotices()
   const device = createStore(ours('noteworks-files'), 'files')
   const waiting = new Map<string, Waiting>()
   const progress = reactive(new Map<string, Progress>())
@@ -92,6 +97,7 @@ export const useFiles = defineStore('files', () => {
       if (failure.temporary && failure.code !== 'disk-full') throw failure
       const refused = findText(`reasons.${failure.code}`) ?? failure.detail
       progress.set(id, { sent: 0, size: content.size, refused })
+      if (lackOfRoom.includes(failure.code)) notices.fail(t('files.refusedName', { name: one.name, reason: refused }))
       return
     }
     hold(id, Promise.resolve(content))
@@ -109,6 +115,11 @@ export const useFiles = defineStore('files', () => {
     const { size } = waiting.get(id)!.content
     progress.set(id, { sent: 0, size })
     void sendAll()
+  }
+
+  /** The files of a note that have not arrived, also those of earlier visits. */
+  function unsentIn(note: string | undefined): NewFile[] {
+    return [...progress.keys()].flatMap((id) => waiting.get(id) ?? []).filter((one) => one.note === note)
   }
 
   /** The content of a file, from the device if it was not sent yet. */
@@ -154,5 +165,5 @@ export const useFiles = defineStore('files', () => {
     if (contents.size > maxHeld) contents.delete(contents.keys().next().value!)
   }
 
-  return { add, resume, retry, forget, read, typeOf, lend, progress }
+  return { add, resume, retry, forget, read, typeOf, lend, progress, unsentIn }
 })

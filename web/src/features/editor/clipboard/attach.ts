@@ -69,11 +69,17 @@ export function useAttachments(view: () => EditorView | undefined, session: Edit
     notices.show(t('files.keepsMetadata', { name: photo.file.name }))
   }
 
+  const unsent = computed(() => {
+    const earlier = files.unsentIn(session.id).filter(({ content }) => !content.type.startsWith('image/'))
+    const all = new Map([...earlier, ...linked.value].map(({ id, name }) => [id, { id, name }]))
+    return [...all.values()].filter(({ id }) => files.progress.has(id))
+  })
+
   return {
     take,
     stripped,
     keepMetadata,
-    unsent: computed(() => linked.value.filter(({ id }) => files.progress.has(id))),
+    unsent,
     extension: [takeFiles(take), reportLostMedia(notices.fail)],
   }
 }
