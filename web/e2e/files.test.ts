@@ -145,6 +145,7 @@ describe('files in a note', () => {
     const { page } = ann
     await ann.signsUp()
     await ann.writes('Budget', 'Figures.')
+    ann.mayComplain(/status of 403/)
     const refusal = { status: 403, code: 'disk-limit-reached', title: 'Forbidden', detail: 'Too full.' }
     await page.route('**/api/v1/**/files**', (route) =>
       route.fulfill({ status: 403, contentType: 'application/problem+json', json: refusal }),

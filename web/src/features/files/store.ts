@@ -97,21 +97,31 @@ export const useFiles = defineStore('files', () => {
       if (failure.temporary && failure.code !== 'disk-full') throw failure
       const refused = findText(`reasons.${failure.code}`) ?? failure.detail
       progress.set(id, { sent: 0, size: content.size, refused })
-      if (lackOfRoom.includes(failure.code)) notices.fail(t('files.refusedName', { name: one.name, reason: refused }))
+      if (lackOfRoom.includes(failure.code)) notices.fail(noticeFor(one, refused))
       return
     }
     hold(id, Promise.resolve(content))
     forget(id)
   }
 
+  const noticeFor = ({ name }: NewFile, reason: string) => t('files.refusedName', { name, reason })
+
+  function dismissNotice(id: string) {
+    const [one, reason] = [waiting.get(id), progress.get(id)?.refused]
+    const notice = one && reason && notices.shown.find(({ text }) => text === noticeFor(one, reason))
+    if (notice) notices.dismiss(notice.id)
+  }
+
   /** Gives up sending a file. Its link stays in the text. */
   function forget(id: string) {
+    dismissNotice(id)
     waiting.delete(id)
     progress.delete(id)
     void del(id, device).catch(() => undefined)
   }
 
   function retry(id: string) {
+    dismissNotice(id)
     const { size } = waiting.get(id)!.content
     progress.set(id, { sent: 0, size })
     void sendAll()
