@@ -11,8 +11,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
 
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/testing/natstest"
@@ -33,7 +31,7 @@ func TestPeopleTypeTenTimesWhatTheStreamHoldsAndOthersMissNothing(t *testing.T) 
 	t.Run("one NATS server", func(t *testing.T) {
 		t.Parallel()
 		server := natstest.Start(t)
-		d := startTypingDay(t, server.Admin(t), map[string]string{
+		d := startTypingDay(t, server.Consumers(t), map[string]string{
 			"NATS_URL": server.URL, "NATS_PASSWORD": natstest.Password,
 		})
 		d.work(3 * streamful)
@@ -46,7 +44,9 @@ func TestPeopleTypeTenTimesWhatTheStreamHoldsAndOthersMissNothing(t *testing.T) 
 	t.Run("three NATS servers", func(t *testing.T) {
 		t.Parallel()
 		url := natstest.StartCluster(t, 3)[0].ClientURL()
-		d := startTypingDay(t, adminOf(t, url), map[string]string{"NATS_URL": url, "NATS_STREAM_REPLICAS": "3"})
+		d := startTypingDay(t, natstest.ConsumersAt(t, url), map[string]string{
+			"NATS_URL": url, "NATS_STREAM_REPLICAS": "3",
+		})
 		d.work(3 * streamful)
 		d.stopAConsumer()
 		d.killTheRelayDuringATrim()
@@ -58,10 +58,10 @@ func TestPeopleTypeTenTimesWhatTheStreamHoldsAndOthersMissNothing(t *testing.T) 
 // typingDay is a stack with a small stream. Somebody types in one workspace, and two people share notes in another.
 type typingDay struct {
 	*world
-	nats     jetstream.JetStream
-	database string // the note service's, as its owner
-	killNote func()
-	runNote  func()
+	consumers natstest.Consumers
+	database  string // the note service's, as its owner
+	killNote  func()
+	runNote   func()
 
 	typist     *client.Client
 	typed      client.Note
@@ -73,12 +73,14 @@ type typingDay struct {
 	received int         // how many of them were taken from arrived
 }
 
-func startTypingDay(t *testing.T, admin jetstream.JetStream, natsSettings map[string]string) *typingDay {
+func startTypingDay(t *testing.T, consumers natstest.Consumers, natsSettings map[string]string) *typingDay {
 	t.Helper()
-	d := &typingDay{nats: admin}
+	d := &typingDay{consumers: consumers}
 	programs := launchPrograms(t)
 	d.world = startWorld(t, func(w *world) launcher {
-		return func(ctx context.Context, service string, settings map[string]string) (func(context.Context) error, error) {
+		return func(
+			ctx context.Context, service string, settings map[string]string,
+		) (func(context.Context) error, error) {
 			maps.Copy(settings, natsSettings)
 			settings["NATS_STREAM_MAX_BYTES"] = fmt.Sprint(smallStream)
 			if service == "note" {
@@ -116,20 +118,6 @@ func (d *typingDay) launchNote(
 	return func(ctx context.Context) error { return stop(ctx) }, err
 }
 
-func adminOf(t *testing.T, url string) jetstream.JetStream {
-	t.Helper()
-	conn, err := nats.Connect(url)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(conn.Close)
-	admin, err := jetstream.New(conn)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return admin
-}
-
 // work types, and requires that a share reaches Bob after each 100 keystrokes.
 func (d *typingDay) work(keystrokes int) {
 	d.t.Helper()
@@ -148,7 +136,8 @@ func (d *typingDay) press(keystrokes int) {
 		if d.keystrokes == 0 {
 			change = change[1:]
 		}
-		edit := map[string]any{"version": d.typed.Version + d.keystrokes, "change": change, "key": fmt.Sprint(d.keystrokes)}
+		version := d.typed.Version + d.keystrokes
+		edit := map[string]any{"version": version, "change": change, "key": fmt.Sprint(d.keystrokes)}
 		_, err := d.typist.Do(ctx, http.MethodPost, "/api/v1/notes/"+d.typed.ID+"/changes", nil, edit, nil)
 		d.must(err)
 		d.keystrokes++
@@ -198,15 +187,13 @@ func (d *typingDay) requireShares() {
 // stopAConsumer pauses the search's consumer until the stream refuses events.
 func (d *typingDay) stopAConsumer() {
 	d.t.Helper()
-	_, err := d.nats.PauseConsumer(d.ctx(), event.StreamNote, "note-search", time.Now().Add(time.Hour))
-	d.must(err)
+	resume := d.consumers.Pause(d.t, event.StreamNote, "note-search")
 	d.share()
 	d.requireShares()
 	d.press(2 * streamful)
 	d.share()
 	d.logs.Await(d.t, "maximum bytes exceeded")
-	_, err = d.nats.ResumeConsumer(d.ctx(), event.StreamNote, "note-search")
-	d.must(err)
+	resume()
 	d.requireShares()
 }
 
@@ -274,15 +261,7 @@ func (d *typingDay) requireAllFoundAndStoresBounded() {
 func (d *typingDay) requireDeclaredConsumers() {
 	d.t.Helper()
 	for _, name := range []string{event.StreamUser, event.StreamNote} {
-		stream, err := d.nats.Stream(d.ctx(), name)
-		d.must(err)
-		var durable []string
-		for consumer := range stream.ListConsumers(d.ctx()).Info() {
-			if consumer.Config.Durable != "" {
-				durable = append(durable, consumer.Name)
-			}
-		}
-		slices.Sort(durable)
+		durable := d.consumers.Durable(d.t, name)
 		if declared := event.ConsumersOf(name); !slices.Equal(durable, declared) {
 			d.t.Errorf("%s has the consumers %v, and event.ConsumersOf declares %v", name, durable, declared)
 		}

@@ -30,7 +30,8 @@ func TestUploadsLeaveTheReserveForTypingAndDeleting(t *testing.T) {
 	ann := w.person("Ann")
 	n, other := ann.writes("Plan", ""), ann.writes("Old", "")
 	begin := func(size int) answer {
-		return ann.sends("POST", fmt.Sprintf("%s/%s/files?name=a.bin&size=%d", notes, n.Id, size), noise(file.PieceSize))
+		path := fmt.Sprintf("%s/%s/files?name=a.bin&size=%d", notes, n.Id, size)
+		return ann.sends("POST", path, noise(file.PieceSize))
 	}
 
 	room.Store(file.MaxSize / 2)
