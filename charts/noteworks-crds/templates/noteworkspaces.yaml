@@ -145,8 +145,8 @@ spec:
                 - schedule
                 type: object
               dedicated:
-                description: 'Settings of a dedicated stack. Only with isolation:
-                  Dedicated.'
+                description: 'Settings of a dedicated stack. They have no effect with
+                  isolation: Shared.'
                 properties:
                   nats:
                     description: Your own NATS with JetStream instead of one in the
@@ -665,11 +665,6 @@ spec:
             - owner
             type: object
             x-kubernetes-validations:
-            - message: 'dedicated requires isolation: Dedicated; remove it, or set
-                isolation to Dedicated'
-              optionalOldSelf: true
-              rule: self.isolation == 'Dedicated' || !has(self.dedicated) || oldSelf.hasValue()
-                && has(oldSelf.value().dedicated)
             - message: 'restoreFrom fills only a new workspace: create another NoteWorkspace
                 with it'
               rule: '!has(self.restoreFrom) || has(oldSelf.restoreFrom)'
@@ -1085,8 +1080,8 @@ spec:
                 - schedule
                 type: object
               dedicated:
-                description: 'Settings of a dedicated stack. Only with isolation:
-                  Dedicated.'
+                description: 'Settings of a dedicated stack. They have no effect with
+                  isolation: Shared.'
                 properties:
                   nats:
                     description: Your own NATS with JetStream instead of one in the
@@ -1605,11 +1600,6 @@ spec:
             - owner
             type: object
             x-kubernetes-validations:
-            - message: 'dedicated requires isolation: Dedicated; remove it, or set
-                isolation to Dedicated'
-              optionalOldSelf: true
-              rule: self.isolation == 'Dedicated' || !has(self.dedicated) || oldSelf.hasValue()
-                && has(oldSelf.value().dedicated)
             - message: 'restoreFrom fills only a new workspace: create another NoteWorkspace
                 with it'
               rule: '!has(self.restoreFrom) || has(oldSelf.restoreFrom)'

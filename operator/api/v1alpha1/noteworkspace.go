@@ -49,7 +49,6 @@ type NoteWorkspaceList struct {
 
 // NoteWorkspaceSpec is the desired state of a workspace.
 //
-// +kubebuilder:validation:XValidation:rule="self.isolation == 'Dedicated' || !has(self.dedicated) || oldSelf.hasValue() && has(oldSelf.value().dedicated)",optionalOldSelf=true,message="dedicated requires isolation: Dedicated; remove it, or set isolation to Dedicated"
 // +kubebuilder:validation:XValidation:rule="!has(self.restoreFrom) || has(oldSelf.restoreFrom)",message="restoreFrom fills only a new workspace: create another NoteWorkspace with it"
 type NoteWorkspaceSpec struct {
 	// The first label of the address, <slug>.<base domain>. Default: the object's name. Cannot be
@@ -136,7 +135,7 @@ type NoteWorkspaceSpec struct {
 	// +optional
 	Suspended bool `json:"suspended,omitempty"`
 
-	// Settings of a dedicated stack. Only with isolation: Dedicated.
+	// Settings of a dedicated stack. They have no effect with isolation: Shared.
 	// +optional
 	Dedicated *Dedicated `json:"dedicated,omitempty"`
 }

@@ -25,6 +25,10 @@ func risks(stacks []*stack) []risk {
 			"set spec.access.signUp, or the operator's value defaults.signUp, to Invite",
 		},
 		{
+			ignoresDedicated, "spec.dedicated has no effect in the shared stack",
+			"remove it, or set spec.isolation to Dedicated",
+		},
+		{
 			hasNoSchedule, "no backups are scheduled",
 			"set spec.backup.schedule, or the operator's value defaults.backup.schedule",
 		},
@@ -64,6 +68,10 @@ func isOpenToStrangers(ws *v1alpha1.NoteWorkspace) bool {
 	address, err := url.Parse(ws.Status.URL)
 	isLocal := err == nil && strings.HasSuffix(address.Hostname(), ".localhost") && ws.Spec.Host == ""
 	return ws.Status.SignUp == v1alpha1.SignUpOpen && !isLocal
+}
+
+func ignoresDedicated(ws *v1alpha1.NoteWorkspace) bool {
+	return ws.Spec.Dedicated != nil && ws.Spec.Isolation != v1alpha1.IsolationDedicated && !isDedicated(ws)
 }
 
 func hasNoSchedule(ws *v1alpha1.NoteWorkspace) bool { return ws.Status.BackupSchedule == "" }
