@@ -15,6 +15,7 @@ import (
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/metrics"
 	"noteworks.dev/operator/internal/platformtest"
+	"noteworks.dev/operator/internal/record"
 	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/transfer"
 )
@@ -266,6 +267,33 @@ func TestANewWorkspaceIsFilledBeforePeopleEnter(t *testing.T) {
 	w.transfers.set(transfer.State{Done: true, Failed: true})
 	w.reconcile(ws)
 	w.ready(ws) // and is not filled again
+}
+
+func TestASecondCopyWithTheSameNameDoesNotOpenTheFirst(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	w.transfers.set(complete())
+	var ws *v1alpha1.NoteWorkspace
+	applyCopy := func(id string) {
+		if ws != nil {
+			w.must(w.Client.Delete(t.Context(), ws))
+		}
+		ws = w.apply("drill", restored, func(ws *v1alpha1.NoteWorkspace) {
+			metav1.SetMetaDataAnnotation(&ws.ObjectMeta, record.CopyAnnotation, id)
+		})
+		w.reconcile(ws)
+	}
+	applyCopy("first")
+	w.ready(ws)
+
+	applyCopy("second")
+	c := w.notReady(ws, condition.ReasonRestoreFailed)
+	if !strings.Contains(c.Message, "retained data") || !w.suspended() {
+		t.Errorf("it is closed: %v, and says %s", w.suspended(), c.Message)
+	}
+
+	applyCopy("first") // the same object, such as from a backup of the cluster
+	w.ready(ws)
 }
 
 func TestAWorkspaceWithDataIsNotFilled(t *testing.T) {

@@ -178,6 +178,8 @@ func (f Facts) action(state State) Action {
 		return ContinueMove
 	case rec.AfterRecovery != "":
 		return BackUpRecovered
+	case f.Occupied():
+		return ""
 	case f.Restoring() && f.inUse():
 		return SkipRestore
 	case f.Restoring():
@@ -272,7 +274,12 @@ func (f Facts) Restoring() bool {
 }
 
 // Closed reports whether nobody may enter, although the data is there.
-func (f Facts) Closed() bool { return f.Workspace.Spec.Suspended || f.Restoring() && !f.inUse() }
+func (f Facts) Closed() bool {
+	return f.Workspace.Spec.Suspended || f.Occupied() || f.Restoring() && !f.inUse()
+}
+
+// Occupied reports whether a copy has found retained data in place of room for its archive.
+func (f Facts) Occupied() bool { return f.Workspace.Spec.RestoreFrom != nil && f.Record.Occupied }
 
 // Frozen reports whether a database refuses the workspace's writes.
 func (f Facts) Frozen() bool {

@@ -154,7 +154,15 @@ func TestARestoredWorkspaceHasTheRulesOfTheOriginalAndNotItsAddressOrDatabase(t 
 		w.must(w.Client.Get(t.Context(), client.ObjectKey{Namespace: w.namespace, Name: name}, &ws))
 		return ws.Spec
 	}
-	w.expect("restore copy acme/1.zip", 0)
+	w.expect("restore copy acme/1.zip", 0, `{"spec":{"publicLinks":"Allowed"}}`)
+	if s := specOf("copy"); s.PublicLinks != v1alpha1.PublicLinksForbidden || s.APITokens != "" {
+		t.Errorf("the copy has the public links %q and the tokens %q", s.PublicLinks, s.APITokens)
+	}
+	w.workspace("returned", "Ready", spec{Isolation: v1alpha1.IsolationShared, Dedicated: &v1alpha1.Dedicated{}})
+	w.expect("restore shared returned/1.zip", 0)
+	if s := specOf("shared"); s.Dedicated != nil {
+		t.Errorf("the copy of a shared workspace has %+v", s.Dedicated)
+	}
 	if s := specOf("copy"); s.RestoreFrom.Archive != "acme/1.zip" || s.Access.SignUp != v1alpha1.SignUpClosed || s.Slug+s.Host != "" || s.Dedicated.Postgres != nil {
 		t.Errorf("the copy is %+v", s)
 	}

@@ -3,6 +3,7 @@ package plugin
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"path"
@@ -15,6 +16,7 @@ import (
 
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/condition"
+	"noteworks.dev/operator/internal/record"
 )
 
 func (p *plugin) restore() *cobra.Command {
@@ -49,6 +51,7 @@ func (p *plugin) orderRestore(ctx context.Context, name, archive, owner string, 
 		return errors.New("the archive's workspace is not in this namespace: name its owner with --owner")
 	}
 	ws := &v1alpha1.NoteWorkspace{ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: name}, Spec: spec}
+	metav1.SetMetaDataAnnotation(&ws.ObjectMeta, record.CopyAnnotation, rand.Text())
 	if err := p.custom.Create(ctx, ws); apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("the workspace %s exists, and restore only fills a new one: choose another name, "+
 			"or replace its data with: %s recover %[1]s %[3]s", name, program, archive)
@@ -56,6 +59,9 @@ func (p *plugin) orderRestore(ctx context.Context, name, archive, owner string, 
 		return err
 	}
 	say(p.out, "The workspace %s has been requested: %s status --namespace %s %[1]s\n", name, program, p.namespace)
+	say(p.out, "The copy serves no sites or public links. To allow them:\n"+
+		`  kubectl patch nw --namespace %s %s --type merge --patch '{"spec":{"publicLinks":"Allowed"}}'`+"\n",
+		p.namespace, name)
 	if !wait.wanted {
 		return nil
 	}
@@ -75,7 +81,7 @@ func (p *plugin) orderRestore(ctx context.Context, name, archive, owner string, 
 }
 
 // specFor returns the spec for a copy of the workspace after which the archive's folder is named: with its
-// rules, and without its addresses and its own servers. If it is gone, only invited people can join.
+// rules, and without its addresses, its own servers and its public links. If it is gone, only invited people can join.
 func (p *plugin) specFor(ctx context.Context, archive string) (spec v1alpha1.NoteWorkspaceSpec, err error) {
 	spec.Access.SignUp = v1alpha1.SignUpInvite
 	if folder := path.Dir(archive); folder != "." && path.Dir(folder) == "." {
@@ -88,6 +94,10 @@ func (p *plugin) specFor(ctx context.Context, archive string) (spec v1alpha1.Not
 	}
 	spec.Slug, spec.Host, spec.Suspended = "", "", false
 	spec.Recover = nil
+	spec.PublicLinks = v1alpha1.PublicLinksForbidden
+	if spec.Isolation != v1alpha1.IsolationDedicated { // it may be left from a move
+		spec.Dedicated = nil
+	}
 	if spec.Dedicated != nil {
 		spec.Dedicated.Postgres, spec.Dedicated.NATS = nil, nil
 	}

@@ -17,6 +17,13 @@ func (r *Record) Take(ws *v1alpha1.NoteWorkspace) {
 	r.Owner = Owner{Name: ws.Name, UID: ws.UID}
 	r.LastBackupDone = condition.Of(ws, v1alpha1.ConditionBackedUp).Reason == condition.ReasonLastBackup &&
 		ws.DeletionTimestamp != nil
+
+	copyID := ws.Annotations[CopyAnnotation]
+	isNewCopy := copyID != "" && copyID != r.CopyID && ws.Status.WorkspaceID == ""
+	r.Occupied = isNewCopy && r.Known() && r.Restore != condition.ReasonRestoreFailed
+	if !r.Occupied {
+		r.CopyID = copyID
+	}
 }
 
 // Release ends the ownership. The record of retained data stays for the next object, and any other ends.

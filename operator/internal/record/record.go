@@ -45,6 +45,10 @@ type Record struct {
 	// Restore is the outcome of spec.restoreFrom so far, as a reason of the condition Restored.
 	Restore      string `json:"restore,omitempty"`
 	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// CopyID is the annotation of the copy that got this data. Occupied means that the owner is another copy,
+	// which has found retained data.
+	CopyID   string `json:"copyID,omitempty"`
+	Occupied bool   `json:"occupied,omitempty"`
 	// LastBackupDone means that BackUpAndDelete may delete the data.
 	LastBackupDone bool      `json:"lastBackupDone,omitempty"`
 	Move           *Move     `json:"move,omitempty"`
@@ -53,6 +57,10 @@ type Record struct {
 	stored *corev1.ConfigMap // nil before the first write
 	ended  bool              // Save deletes it
 }
+
+// CopyAnnotation marks a NoteWorkspace that `kubectl noteworks restore` has created, with a random value. Unlike an
+// object from Git, it is never meant for retained data.
+const CopyAnnotation = "noteworks.dev/copy"
 
 // Owner is a NoteWorkspace in the record's namespace.
 type Owner struct {

@@ -57,6 +57,9 @@ func Restored(f plan.Facts) metav1.Condition {
 	switch from := f.Workspace.Spec.RestoreFrom; {
 	case from == nil:
 		return metav1.Condition{}
+	case f.Occupied():
+		return condition.False(condition.ReasonRestoreFailed, "this name has retained data, which stays closed: "+
+			"restore under another name, or first delete that data with deletionPolicy: Delete")
 	case f.Restoring():
 		const message = "the archive is restored as soon as the workspace is registered"
 		return condition.False(condition.ReasonWaitingForRegistration, message)
