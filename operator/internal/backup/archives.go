@@ -89,3 +89,11 @@ func Advice(ws *v1alpha1.NoteWorkspace, folder plan.Folder) string {
 	return advice + "see its archives with kubectl noteworks backups " + name +
 		", and name one, or --empty to start without notes: kubectl noteworks recover " + name + " ARCHIVE"
 }
+
+// EarlierArchiveAdvice asks for a decision about the result of plan.EarlierArchive.
+func EarlierArchiveAdvice(ws *v1alpha1.NoteWorkspace, archive *v1alpha1.Archive) string {
+	name := ws.Name + " --namespace " + ws.Namespace
+	return "it has other data than its earlier archive " + archive.Name + outage.BeforeToDo +
+		"recover from that: kubectl noteworks recover " + name + " " + archive.Name +
+		", or keep the present data: kubectl annotate nw " + name + " " + plan.IgnoreEarlierArchives + "=true"
+}

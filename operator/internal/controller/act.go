@@ -207,9 +207,11 @@ func (r *Reconciler) listArchives(ctx context.Context, o *observation, state pla
 	done.status.Archives = list
 	folder := plan.FolderOf(list, rec.DataID)
 	isOther := func(a v1alpha1.Archive) bool { return a.Error == "" && a.DataID != rec.DataID }
+	hasEarlier := folder.Archive == nil && list != nil && slices.ContainsFunc(list.Items, isOther) ||
+		plan.EarlierArchive(ws, list, rec.DataID) != nil
 	if missing {
 		done.registered.Message += "; " + backup.Advice(ws, folder)
-	} else if list != ws.Status.Archives && folder.Archive == nil && slices.ContainsFunc(list.Items, isOther) {
+	} else if list != ws.Status.Archives && hasEarlier {
 		report.Warning(ctx, condition.EventEarlierArchives, "The backup storage has archives of an earlier workspace "+
 			"with this name: kubectl noteworks backups "+ws.Name+" --namespace "+ws.Namespace)
 	}

@@ -173,6 +173,43 @@ func TestARestoreThatBeganWithTheWrongStorageYieldsToTheWorkspacesOwnArchives(t 
 	m.serves("a")
 }
 
+func TestAWorkspaceThatOpenedEmptyNamesItsEarlierArchiveUntilSomebodyDecides(t *testing.T) {
+	t.Parallel()
+	for name, decide := range map[string]func(m *mover, archive string){
+		"by a recovery": func(m *mover, archive string) {
+			m.recover("first", archive)
+			m.serves("a")
+		},
+		"by the annotation": func(m *mover, _ string) {
+			m.change(m.ws, func(ws *v1alpha1.NoteWorkspace) {
+				metav1.SetMetaDataAnnotation(&ws.ObjectMeta, plan.IgnoreEarlierArchives, "true")
+			})
+			m.reconcile(m.ws)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := startMover(t, route.None, shared)
+			m.write("a")
+			archive := m.backUpNow()
+			m.loseCluster()
+			m.reconciler.Config.BackupStore = wrongStore
+			m.until(condition.ReasonReady)
+			m.reconciler.Config.BackupStore = "s3://backups"
+			m.backUpNow()
+			m.listAgain()
+			message := func() string { return condition.Of(m.get(m.ws), v1alpha1.ConditionReady).Message }
+			if m.folder().Archive.Name == archive || !strings.Contains(message(), archive) {
+				t.Errorf("after a backup of the new data, it says: %s", message())
+			}
+			decide(m, archive)
+			if strings.Contains(message(), "earlier archive") {
+				t.Errorf("after the decision, it says: %s", message())
+			}
+		})
+	}
+}
+
 func TestACorrectedStorageIsSurveyedAgain(t *testing.T) {
 	t.Parallel()
 	m := startMover(t, route.None, shared)

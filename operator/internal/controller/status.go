@@ -13,8 +13,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/outage"
+	"noteworks.dev/operator/internal/plan"
 	"noteworks.dev/operator/internal/report"
 	"noteworks.dev/operator/internal/site"
 	"noteworks.dev/operator/internal/stack"
@@ -86,6 +88,12 @@ func (o *observation) ready(done outcome, now time.Time) metav1.Condition {
 	message := "people can use the workspace at " + done.status.URL
 	if done.routed.Reason == condition.ReasonRouteByHand {
 		message += "; but " + done.routed.Message
+	}
+	if o.Workspace.Spec.Dedicated != nil && o.Workspace.Spec.Isolation != v1alpha1.IsolationDedicated {
+		message += "; spec.dedicated has no effect without isolation: Dedicated"
+	}
+	if earlier := plan.EarlierArchive(o.Workspace, done.status.Archives, o.Record.DataID); earlier != nil {
+		message += "; but " + backup.EarlierArchiveAdvice(o.Workspace, earlier)
 	}
 	if paused := o.health.LiveUpdatesPaused(); paused != "" {
 		message += "; but " + paused

@@ -59,3 +59,24 @@ func FolderOf(list *v1alpha1.Archives, dataID string) Folder {
 	}
 	return Folder{Nothing, nil, "there is no archive"}
 }
+
+// IgnoreEarlierArchives is the annotation of a NoteWorkspace by which a person keeps its new data.
+const IgnoreEarlierArchives = "noteworks.dev/ignore-earlier-archives"
+
+// EarlierArchive returns the newest archive of the data that a workspace had before it began anew, as after a wrong
+// prefix, or nil. It is also nil once a person has decided: by a deletion, a recovery or the annotation.
+func EarlierArchive(ws *v1alpha1.NoteWorkspace, list *v1alpha1.Archives, dataID string) *v1alpha1.Archive {
+	beganAnew := dataID == string(ws.UID)
+	if list == nil || !beganAnew || ws.Annotations[IgnoreEarlierArchives] == "true" {
+		return nil
+	}
+	for _, a := range list.Items {
+		if list.DeletedAt != nil && !a.Time.After(list.DeletedAt.Time) {
+			return nil
+		}
+		if a.Error == "" && !retention.SameData(a.DataID, dataID) {
+			return &a
+		}
+	}
+	return nil
+}

@@ -143,6 +143,7 @@ func TestRecoverAllSaysWhyItTakesNoArchiveAndListsAnUnknownFolderAgain(t *testin
 
 	w.setStatus("well", func(ws *v1alpha1.NoteWorkspace) { ws.Status.DataID = string(ws.UID) })
 	w.expect("recover --all --timeout 1ms", 1, "are being listed")
+	w.expect("status well", 1, "its earlier archive well/a.zip", "ignore-earlier-archives=true")
 }
 
 func TestStatusWarnsOfOpenDoorsAndMissingBackupsWithoutFailing(t *testing.T) {

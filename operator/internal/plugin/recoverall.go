@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/plan"
 	dedicated "noteworks.dev/operator/internal/stack"
@@ -182,8 +183,12 @@ func progressBeforeRecovery(ws *v1alpha1.NoteWorkspace, ready metav1.Condition) 
 
 // progressWithData also finds a workspace that opened empty, because the operator had the wrong storage then.
 func progressWithData(ws *v1alpha1.NoteWorkspace, ready metav1.Condition) progress {
+	if earlier := plan.EarlierArchive(ws, ws.Status.Archives, ws.Status.DataID); earlier != nil {
+		return progress{failed, backup.EarlierArchiveAdvice(ws, earlier)}
+	}
 	newest := plan.FolderOf(ws.Status.Archives, "")
-	if a := newest.Archive; a != nil && !retention.SameData(a.DataID, ws.Status.DataID) {
+	isIgnored := ws.Annotations[plan.IgnoreEarlierArchives] == "true"
+	if a := newest.Archive; a != nil && !isIgnored && !retention.SameData(a.DataID, ws.Status.DataID) {
 		return progress{failed, "it has other data than its newest archive " + a.Name +
 			": recover from that by its name, or keep the present data by backing it up"}
 	}

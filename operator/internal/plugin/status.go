@@ -16,8 +16,10 @@ import (
 
 	"noteworks.dev/docs"
 	"noteworks.dev/operator/api/v1alpha1"
+	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/outage"
+	"noteworks.dev/operator/internal/plan"
 )
 
 // errWrong is the result of a status that has printed problems.
@@ -114,7 +116,7 @@ func printWorkspaces(out io.Writer, all []v1alpha1.NoteWorkspace) {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	say(table, "NAMESPACE\tNAME\tSTATE\tURL\tLAST BACKUP\n")
 	for _, ws := range all {
-		state, backup := "New", "-"
+		state, backedUp := "New", "-"
 		if ready := meta.FindStatusCondition(ws.Status.Conditions, v1alpha1.ConditionReady); ready != nil {
 			state = ready.Reason
 		}
@@ -123,9 +125,9 @@ func printWorkspaces(out io.Writer, all []v1alpha1.NoteWorkspace) {
 			state = degraded.Reason
 		}
 		if last := ws.Status.Backup; last != nil && last.Time != nil {
-			backup = last.Time.UTC().Format(time.RFC3339)
+			backedUp = last.Time.UTC().Format(time.RFC3339)
 		}
-		say(table, "%s\t%s\t%s\t%s\t%s\n", ws.Namespace, ws.Name, state, cmp.Or(ws.Status.URL, "-"), backup)
+		say(table, "%s\t%s\t%s\t%s\t%s\n", ws.Namespace, ws.Name, state, cmp.Or(ws.Status.URL, "-"), backedUp)
 	}
 	say(table, "\n")
 	_ = table.Flush() // errors are ignored, as in say
@@ -140,6 +142,10 @@ func workspaceProblems(ws *v1alpha1.NoteWorkspace, known []problem) (found []pro
 			subject, "the operator has not seen the present spec",
 			"If this lasts, check that it runs: kubectl get pods --all-namespaces --selector " + labelPart + "=" + operatorPart,
 		})
+	}
+	if earlier := plan.EarlierArchive(ws, ws.Status.Archives, ws.Status.DataID); earlier != nil {
+		what, todo, _ := strings.Cut(backup.EarlierArchiveAdvice(ws, earlier), outage.BeforeToDo)
+		found = append(found, problem{subject, what, todo})
 	}
 	for _, name := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionDegraded, v1alpha1.ConditionBackedUp} {
 		c := meta.FindStatusCondition(ws.Status.Conditions, name)
