@@ -1,9 +1,12 @@
 package released
 
 import (
+	"archive/zip"
 	"bytes"
 	"context"
+	"io/fs"
 	"maps"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,6 +19,7 @@ import (
 	project "noteworks.dev"
 	"noteworks.dev/services/noteworks/cli"
 	noteworks "noteworks.dev/services/noteworks/server"
+	"noteworks.dev/test/client"
 	"noteworks.dev/test/testenv"
 )
 
@@ -78,6 +82,7 @@ func TestAnArchiveOfAReleaseIsRestoredWholeAndPeopleGoOn(t *testing.T) {
 		m := machineAt(t, release)
 		m.start()
 		m.command("restore", filepath.Join(release, "archive.zip"), "--compare", "--compare-for", "10s") // the operator compares, too
+		m.reopenSignUp()
 		expected := m.answered()
 		for _, seen := range expected {
 			for _, path := range []string{auditUntil(m.keys.Written), "/api/v1/me/apps", "/api/v1/webhooks"} { // in no archive
@@ -87,6 +92,25 @@ func TestAnArchiveOfAReleaseIsRestoredWholeAndPeopleGoOn(t *testing.T) {
 		answers(t, m.stack.URL(), m.keys, expected)
 		goOn(t, m.stack.URL(), m.keys)
 	})
+}
+
+// reopenSignUp requires that an archive without rules admits no stranger. The owner then chooses the rule that
+// the release's workspace had.
+func (m *machine) reopenSignUp() {
+	m.t.Helper()
+	from, err := zip.OpenReader(filepath.Join(m.release, "archive.zip"))
+	must(m.t, err)
+	defer func() { _ = from.Close() }()
+	if _, err := fs.Stat(from, "rules.json"); err == nil {
+		return
+	}
+	err = client.New(m.stack.URL(), nil).Register(m.t.Context(), "stranger@example.org", "Stranger", password)
+	if err == nil || !strings.Contains(err.Error(), "invitation-needed") {
+		m.t.Fatalf("a stranger signs up: %v", err)
+	}
+	owner := person{client.New(m.stack.URL(), nil), m.t}
+	must(m.t, owner.Login(m.t.Context(), ownerEmail, m.keys.Passwords[ownerEmail]))
+	owner.sends(http.MethodPut, "/api/v1/admission", fields{"signUp": "open"})
 }
 
 // machine runs today's stack on one data folder, at the time when a release's data was written.

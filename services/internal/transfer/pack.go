@@ -33,6 +33,7 @@ notes/         every note as Markdown, with its comments at the top
 trash/         the notes in the trash
 files/         pictures and other files in the notes
 data/          everything as lines of JSON, from which Noteworks restores it
+rules.json     the rules for sign-up, second factors and apps
 manifest.json  the size and SHA-256 of each file
 
 data/ has hashes of passwords. Give it only to people who may administer the workspace.

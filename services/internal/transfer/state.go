@@ -3,6 +3,7 @@ package transfer
 import (
 	"context"
 	"io"
+	"strings"
 	"time"
 
 	"noteworks.dev/services/internal/freeze"
@@ -19,6 +20,9 @@ type State struct {
 }
 
 func stateEntry(t pgcopy.Table) string { return "state/" + t.Name + ".jsonl" }
+
+// IsState reports whether an entry belongs to a State, and not to an archive.
+func IsState(entry string) bool { return strings.HasPrefix(entry, "state/") }
 
 // Loaders returns how to load each entry.
 func (s State) Loaders() map[string]pgcopy.Table {

@@ -78,6 +78,10 @@ type Reader interface {
 // TableEntry returns the name of the entry with a table's rows.
 func TableEntry(table string) string { return "data/" + table + ".jsonl" }
 
+// RulesEntry has the owner's rules for sign-up, second factors and apps. It is outside data/, which commands
+// of all releases compare by hashes, because a restore can make a rule stricter.
+const RulesEntry = "rules.json"
+
 // Each calls load for each entry.
 func Each(from Reader, load func(name string, content io.Reader) error) error {
 	for {

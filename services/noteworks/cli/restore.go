@@ -90,7 +90,7 @@ var errNotEmpty = errors.New("the workspace is not empty. An archive can only fi
 
 // checkKnown returns an error if nobody would read some of the data.
 func checkKnown(from *archive.Reader, services ...service) error {
-	for _, e := range from.Below("data/") {
+	for _, e := range slices.Concat(from.Below("data/"), from.Below(transfer.RulesEntry)) {
 		if !slices.ContainsFunc(services, func(s service) bool { return slices.Contains(s.Entries, e.Name) }) {
 			return fmt.Errorf("it was written by a newer Noteworks (%s): this one does not know %s", command.Printable(from.Manifest.Program), command.Printable(e.Name))
 		}

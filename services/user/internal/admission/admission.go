@@ -43,6 +43,25 @@ func (r Rules) AtMost(ceiling SignUp) Rules {
 	return r
 }
 
+// Stricter returns rules that admit only people whom both r and other admit.
+func (r Rules) Stricter(other Rules) Rules {
+	switch {
+	case r.AtMost(other.SignUp).SignUp != r.SignUp:
+		return other
+	case r.SignUp != Open || len(other.EmailDomains) == 0:
+		return r
+	case len(r.EmailDomains) == 0:
+		return other
+	}
+	common := slices.DeleteFunc(slices.Clone(r.EmailDomains), func(domain string) bool {
+		return !slices.Contains(other.EmailDomains, domain)
+	})
+	if len(common) == 0 {
+		return Rules{SignUp: Invited}
+	}
+	return Rules{SignUp: Open, EmailDomains: common}
+}
+
 // JoinRequest is a request to join.
 type JoinRequest struct {
 	Email person.Email

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
@@ -92,6 +93,7 @@ func (a Part) Describe(ctx context.Context, slug, _ string) (d transfer.Descript
 	for _, t := range Tables() {
 		d.Entries = append(d.Entries, transfer.TableEntry(t.Name))
 	}
+	d.Entries = append(d.Entries, transfer.RulesEntry)
 	err = a.DB.In(ctx, w.ID, func(tx *gorm.DB) error {
 		return tx.Table("people").Order("id").Limit(2).Pluck("id", &d.People).Error
 	})
@@ -113,7 +115,7 @@ func (a Part) Dump(ctx context.Context, id string, begun func() error, to transf
 				return err
 			}
 		}
-		return nil
+		return dumpRules(tx, to)
 	})
 }
 
@@ -125,14 +127,15 @@ var ErrNotEmpty = errs.Conflict("workspace-not-empty",
 // about them, because the note service gets the same entries.
 func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Reader, commit func() error) error {
 	return a.DB.Fill(ctx, target.Workspace, func(tx *gorm.DB) error {
-		if _, err := workspace.LockPolicy(tx); err != nil {
+		in, err := a.Workspaces.Lock(tx, tenant.ID(target.Workspace))
+		if err != nil {
 			return err
 		}
 		first, err := removeFirstOwner(tx)
 		if err != nil {
 			return err
 		}
-		if err := a.load(tx, target.Workspace, from); err != nil {
+		if err := a.load(tx, in, from); err != nil {
 			return err
 		}
 		if err := a.replaced(tx, first); err != nil {
@@ -145,18 +148,28 @@ func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Re
 	})
 }
 
-func (a Part) load(tx *gorm.DB, id string, from transfer.Reader) error {
+func (a Part) load(tx *gorm.DB, in workspace.Workspace, from transfer.Reader) error {
+	archived, isMove := unknownRules(), false
 	tables := a.State.Loaders()
 	for _, t := range Tables() {
 		tables[transfer.TableEntry(t.Name)] = t
 	}
-	return transfer.Each(from, func(name string, content io.Reader) error {
+	err := transfer.Each(from, func(name string, content io.Reader) (err error) {
+		if name == transfer.RulesEntry {
+			archived, err = decodeRules(content)
+			return err
+		}
+		isMove = isMove || transfer.IsState(name)
 		t, known := tables[name]
 		if !known {
 			return transfer.ErrUnknown(name)
 		}
-		return t.Load(tx, id, content)
+		return t.Load(tx, string(in.ID), content)
 	})
+	if err != nil || isMove { // a move has copied the settings as they are
+		return err
+	}
+	return a.restoreRules(tx, in, archived)
 }
 
 // removeFirstOwner deletes the owner of a new workspace, with their sessions.

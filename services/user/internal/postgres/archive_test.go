@@ -89,7 +89,7 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	from, to := w.apply(t, "from"), w.apply(t, "to")
 	w.db.Exec(t, `insert into identities (workspace_id, issuer, subject, person_id, link_hash)
 		select workspace_id, 'https://login.example.org', s, id, h::bytea from people, (values ('1', ''), ('waits', 'x')) v (s, h) where workspace_id = $1`, from)
-	part, nothing := archive.Part{DB: w.data}, func() error { return nil }
+	part, nothing := archive.Part{DB: w.data, Workspaces: w.workspaces}, func() error { return nil }
 	dump := func(id string) *entries {
 		all := &entries{}
 		if err := part.Dump(t.Context(), id, nothing, all); err != nil {
@@ -117,7 +117,7 @@ func TestLinesThatAreNoRowsChangeNothing(t *testing.T) {
 	t.Parallel()
 	w := startWorld(t)
 	id := w.apply(t, "to")
-	part := archive.Part{DB: w.data}
+	part := archive.Part{DB: w.data, Workspaces: w.workspaces}
 	for lines, want := range map[string]string{
 		"":                       "invalid-archive", // no owner
 		"[]":                     "invalid-archive",

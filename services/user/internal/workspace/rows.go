@@ -91,7 +91,7 @@ func (w *Workspaces) locked(ctx context.Context, claim tenant.ID, slug Slug, new
 			return err
 		}
 		err = w.DB.In(ctx, home, func(tx *gorm.DB) error {
-			if err := tx.Exec("select pg_advisory_xact_lock(hashtextextended(?, 0))", "workspace:"+string(home)).Error; err != nil {
+			if err := lockSettings(tx, home); err != nil {
 				return err
 			}
 			if now, err := homeOf(tx, claim, slug, newID); err != nil || now != home {
@@ -110,6 +110,11 @@ func (w *Workspaces) locked(ctx context.Context, claim tenant.ID, slug Slug, new
 		}
 	}
 	return ErrChanged
+}
+
+// lockSettings makes other changes of a workspace wait for tx. Take it before the lock on its row.
+func lockSettings(tx *gorm.DB, id tenant.ID) error {
+	return tx.Exec("select pg_advisory_xact_lock(hashtextextended(?, 0))", "workspace:"+string(id)).Error
 }
 
 // update lets do change a locked workspace. It saves a new version, and the first owner if do returns

@@ -1,0 +1,119 @@
+package postgres_test
+
+import (
+	"bytes"
+	"slices"
+	"testing"
+
+	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/transfer"
+	"noteworks.dev/services/user/internal/admission"
+	"noteworks.dev/services/user/internal/archive"
+	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/tenant"
+	"noteworks.dev/services/user/internal/workspace"
+)
+
+func proceed() error { return nil }
+
+// archiveOf returns a workspace's entries with other rules, or without any if rules is empty.
+func (w *world) archiveOf(t *testing.T, id tenant.ID, rules string) *entries {
+	t.Helper()
+	all := &entries{}
+	if err := (archive.Part{DB: w.data}).Dump(t.Context(), string(id), proceed, all); err != nil {
+		t.Fatal(err)
+	}
+	i := slices.Index(all.names, transfer.RulesEntry)
+	all.contents[i] = bytes.NewBufferString(rules)
+	if rules == "" {
+		all.names, all.contents = slices.Delete(all.names, i, i+1), slices.Delete(all.contents, i, i+1)
+	}
+	return all
+}
+
+func TestARestoreKeepsTheStricterRuleForJoining(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	from, part := w.apply(t, "from"), archive.Part{DB: w.data, Workspaces: w.workspaces}
+	at := func(domains ...string) admission.Rules {
+		return admission.Rules{SignUp: admission.Open, EmailDomains: domains}
+	}
+	open, invited := at(), admission.Rules{SignUp: admission.Invited}
+	closed := admission.Rules{SignUp: admission.Closed}
+	const (
+		wasOpen, wasClosed = `{"sign_up":"open"}`, `{"sign_up":"closed"}`
+		hadDomains         = `{"sign_up":"open","email_domains":["a.org","b.org"]}`
+	)
+	for slug, c := range map[string]struct {
+		archived string
+		chosen   admission.Rules // zero in a recovery, whose target has no owner
+		enforced workspace.Policy
+		want     admission.Rules
+	}{
+		"both-open":         {archived: wasOpen, chosen: open, want: open},
+		"archive-closed":    {archived: wasClosed, chosen: invited, want: closed},
+		"target-closed":     {archived: wasOpen, chosen: closed, want: closed},
+		"archive-domains":   {archived: hadDomains, chosen: open, want: at("a.org", "b.org")},
+		"target-domains":    {archived: wasOpen, chosen: at("c.org"), want: at("c.org")},
+		"common-domains":    {archived: hadDomains, chosen: at("b.org", "c.org"), want: at("b.org")},
+		"other-domains":     {archived: hadDomains, chosen: at("c.org"), want: invited},
+		"older-archive":     {chosen: open, want: invited},
+		"older-into-closed": {chosen: closed, want: closed},
+		"recovery":          {archived: wasOpen, want: open},
+		"older-recovery":    {want: invited},
+		"enforced":          {wasClosed, open, workspace.Policy{Admission: open}, open},
+		"ceiling":           {archived: wasOpen, enforced: workspace.Policy{SignUpCeiling: "closed"}, want: closed},
+	} {
+		spec := specOf(postgres.NewID[tenant.ID](), slug)
+		if c.chosen.SignUp == "" {
+			spec.NewID, spec.BeginsByInvitation = spec.ID, true
+		}
+		_, err := w.workspaces.Apply(t.Context(), spec)
+		if err == nil && c.chosen.SignUp != "" {
+			_, err = w.workspaces.ChooseAdmission(t.Context(), w.ownerOf(t, spec.ID), c.chosen)
+		}
+		spec.Policy = c.enforced
+		if _, failed := w.workspaces.Apply(t.Context(), spec); err != nil || failed != nil {
+			t.Fatal(slug, err, failed)
+		}
+		target := transfer.Target{Workspace: string(spec.ID)}
+		err = part.Load(t.Context(), target, w.archiveOf(t, from, c.archived), proceed)
+		if err != nil {
+			t.Fatal(slug, err)
+		}
+		got, err := w.workspaces.Get(t.Context(), spec.ID)
+		if err != nil || !got.Policy.Admission.Same(c.want) || got.AdmissionFixed != (slug == "enforced") {
+			t.Errorf("%s: %+v, fixed %t, %v; want %+v", slug, got.Policy.Admission, got.AdmissionFixed, err, c.want)
+		}
+		got, err = w.workspaces.Apply(t.Context(), spec)
+		if err != nil || !got.Policy.Admission.Same(c.want) {
+			t.Errorf("%s, applied again: %+v, %v; want %+v", slug, got.Policy.Admission, err, c.want)
+		}
+	}
+}
+
+func TestARestoreKeepsTheTargetsRulesForFactorsAndApps(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	from, to, part := w.apply(t, "from"), w.apply(t, "to"), archive.Part{DB: w.data, Workspaces: w.workspaces}
+	w.db.Exec(t, "update workspaces set second_factor = true, apps_forbidden = true where id = $1", to)
+	lax := w.archiveOf(t, from, `{"sign_up":"open"}`)
+	if err := part.Load(t.Context(), transfer.Target{Workspace: string(to)}, lax, proceed); err != nil {
+		t.Fatal(err)
+	}
+	if w.db.Count(t, "select count(*) from workspaces where id = $1 and second_factor and apps_forbidden", to) != 1 {
+		t.Error("the archive has lifted a rule")
+	}
+}
+
+func TestAnArchiveWithRulesThatCannotBeReadIsRefused(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	from, to, part := w.apply(t, "from"), w.apply(t, "to"), archive.Part{DB: w.data, Workspaces: w.workspaces}
+	for _, rules := range []string{"{", "{}", `{"sign_up":"later"}`, `{"sign_up":"open","guests_forbidden":true}`} {
+		err := part.Load(t.Context(), transfer.Target{Workspace: string(to)}, w.archiveOf(t, from, rules), proceed)
+		if errs.CodeOf(err) != "invalid-archive" {
+			t.Errorf("%s: %v", rules, err)
+		}
+	}
+}
