@@ -107,11 +107,14 @@ func resolved(process config.LookupFunc) (config.LookupFunc, error) {
 	read, err := config.Load[struct {
 		Proxies string `env:"TRUSTED_PROXIES"`
 		Origins string `env:"ALLOWED_ORIGINS"`
+		Keys    string `env:"SIGNING_KEYS_SECRET"`
 	}](process)
 	if err != nil {
 		return nil, err
 	}
-	values := map[string]string{"TRUSTED_PROXIES": read.Proxies, "ALLOWED_ORIGINS": read.Origins}
+	values := map[string]string{
+		"TRUSTED_PROXIES": read.Proxies, "ALLOWED_ORIGINS": read.Origins, "SIGNING_KEYS_SECRET": read.Keys,
+	}
 	if !isSet(process, "LOG_LEVEL") {
 		values["LOG_LEVEL"] = "warn"
 	}
@@ -124,12 +127,14 @@ func resolved(process config.LookupFunc) (config.LookupFunc, error) {
 }
 
 // environment looks up a setting first in the service's own ones. Those that passesThrough names can
-// also come from the process's environment, which also adds to ALLOWED_ORIGINS. The service's name always
-// comes from its own settings: a shared name would merge the services in traces.
+// also come from the process's environment, which also adds to ALLOWED_ORIGINS and
+// SIGNING_KEYS_SECRET. The data folder's key stays the first, so the data never depends on an added
+// one for long. The service's name always comes from its own settings: a shared name would merge the
+// services in traces.
 func environment(own map[string]string, process config.LookupFunc) config.LookupFunc {
 	return func(key string) (string, bool) {
 		if v, ok := own[key]; ok {
-			if key == "ALLOWED_ORIGINS" {
+			if key == "ALLOWED_ORIGINS" || key == "SIGNING_KEYS_SECRET" {
 				more, _ := process(key)
 				v = strings.Trim(v+","+more, ",")
 			}

@@ -79,3 +79,27 @@ func TestSettingsFromFilesReplaceTheProgramsDefaults(t *testing.T) {
 		}
 	}
 }
+
+func TestTheKeyOfAnotherInstallationIsAddedAfterTheFoldersOwn(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "signing-keys")
+	if err := os.WriteFile(file, []byte("other\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct{ value, want string }{
+		"LOG_LEVEL":                {"warn", "own"},
+		"SIGNING_KEYS_SECRET":      {"other", "own,other"},
+		"SIGNING_KEYS_SECRET_FILE": {file, "own,other"},
+	} {
+		process, err := resolved(config.Map(map[string]string{name: c.value}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := config.Load[struct {
+			Keys string `env:"SIGNING_KEYS_SECRET"`
+		}](environment(map[string]string{"SIGNING_KEYS_SECRET": "own"}, process))
+		if err != nil || got.Keys != c.want {
+			t.Errorf("with %s, the keys are %q, want %q: %v", name, got.Keys, c.want, err)
+		}
+	}
+}
