@@ -78,6 +78,8 @@ type Part struct {
 	DB         *postgres.DB
 	Workspaces *workspace.Workspaces
 	State      transfer.State
+	// PublicURL is the service's setting, which may be empty.
+	PublicURL string
 }
 
 // Describe implements transfer.Store.
@@ -167,6 +169,9 @@ func (a Part) load(tx *gorm.DB, in workspace.Workspace, from transfer.Reader) er
 		return t.Load(tx, string(in.ID), content)
 	})
 	if err != nil || isMove { // a move has copied the settings as they are
+		return err
+	}
+	if err := a.resumeReminders(tx, in); err != nil {
 		return err
 	}
 	return a.restoreRules(tx, in, archived)

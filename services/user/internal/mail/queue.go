@@ -66,7 +66,7 @@ type Wording func(p Post, n int) (subject, text string)
 
 // Remind adds a message for a person who has n unread notifications. The address, and the language
 // unless they chose one, are those of their latest session, also if that has ended. If the person has
-// never signed in here, or wants no such messages, it does nothing.
+// never signed in here and was not restored, or wants no such messages, it does nothing.
 func Remind(tx *gorm.DB, db *postgres.DB, in tenant.ID, who person.ID, n int, wording Wording) error {
 	var to []struct {
 		Email person.Email

@@ -3,12 +3,16 @@ package postgres_test
 import (
 	"bytes"
 	"slices"
+	"strings"
 	"testing"
+
+	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/admission"
 	"noteworks.dev/services/user/internal/archive"
+	"noteworks.dev/services/user/internal/mail"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
@@ -114,6 +118,49 @@ func TestAnArchiveWithRulesThatCannotBeReadIsRefused(t *testing.T) {
 		err := part.Load(t.Context(), transfer.Target{Workspace: string(to)}, w.archiveOf(t, from, rules), proceed)
 		if errs.CodeOf(err) != "invalid-archive" {
 			t.Errorf("%s: %v", rules, err)
+		}
+	}
+}
+
+func TestRestoredPeopleGetRemindersBeforeTheySignIn(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	w.workspaces.Base = "example.org"
+	from := w.apply(t, "from")
+	olga := w.ownerOf(t, from).ID
+	for slug, c := range map[string]struct {
+		publicURL                string
+		isRecovery, forbidsLinks bool
+		link                     string
+	}{
+		"restored":  {link: "https://restored.example.org/inbox"},
+		"machine":   {publicURL: "https://example.com/notes", link: "https://example.com/notes/inbox"},
+		"recovered": {isRecovery: true, forbidsLinks: true, link: "https://recovered.example.org/inbox"},
+		"drill":     {forbidsLinks: true},
+	} {
+		spec := specOf(postgres.NewID[tenant.ID](), slug)
+		spec.Policy.PublicLinksForbidden = c.forbidsLinks
+		if c.isRecovery {
+			spec.NewID = spec.ID
+		}
+		if _, err := w.workspaces.Apply(t.Context(), spec); err != nil {
+			t.Fatal(err)
+		}
+		part := archive.Part{DB: w.data, Workspaces: w.workspaces, PublicURL: c.publicURL}
+		err := part.Load(t.Context(), transfer.Target{Workspace: string(spec.ID)}, w.archiveOf(t, from, ""), proceed)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var texts []string // without a key, the database has them in plain text
+		err = w.data.In(t.Context(), spec.ID, func(tx *gorm.DB) error {
+			if err := mail.Remind(tx, w.data, spec.ID, olga, 2, mail.Post.Unread); err != nil {
+				return err
+			}
+			return tx.Raw("select encode(body, 'escape') from mail where own(workspace_id)").Scan(&texts).Error
+		})
+		text := strings.Join(texts, "")
+		if err != nil || !strings.Contains(text, c.link) || c.link == "" && text != "" {
+			t.Errorf("%s: the e-mails are %q, want the link %q: %v", slug, texts, c.link, err)
 		}
 	}
 }
