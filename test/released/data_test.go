@@ -81,8 +81,9 @@ func TestAnArchiveOfAReleaseIsRestoredWholeAndPeopleGoOn(t *testing.T) {
 	eachRelease(t, "archive.zip", func(t *testing.T, release string) {
 		m := machineAt(t, release)
 		m.start()
-		m.command("restore", filepath.Join(release, "archive.zip"), "--compare", "--compare-for", "10s") // the operator compares, too
-		m.reopenSignUp()
+		// The operator compares, too.
+		said := m.command("restore", filepath.Join(release, "archive.zip"), "--compare", "--compare-for", "10s")
+		m.reopenSignUp(said)
 		expected := m.answered()
 		for _, seen := range expected {
 			for _, path := range []string{auditUntil(m.keys.Written), "/api/v1/me/apps", "/api/v1/webhooks"} { // in no archive
@@ -96,13 +97,16 @@ func TestAnArchiveOfAReleaseIsRestoredWholeAndPeopleGoOn(t *testing.T) {
 
 // reopenSignUp requires that an archive without rules admits no stranger. The owner then chooses the rule that
 // the release's workspace had.
-func (m *machine) reopenSignUp() {
+func (m *machine) reopenSignUp(report string) {
 	m.t.Helper()
 	from, err := zip.OpenReader(filepath.Join(m.release, "archive.zip"))
 	must(m.t, err)
 	defer func() { _ = from.Close() }()
 	if _, err := fs.Stat(from, "rules.json"); err == nil {
 		return
+	}
+	if !strings.Contains(report, "are unknown") {
+		m.t.Errorf("the restore does not say that it lacks the rules: %s", report)
 	}
 	err = client.New(m.stack.URL(), nil).Register(m.t.Context(), "stranger@example.org", "Stranger", password)
 	if err == nil || !strings.Contains(err.Error(), "invitation-needed") {

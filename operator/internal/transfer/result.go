@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/services/noteworks/retention"
 )
 
@@ -30,6 +31,20 @@ type Result struct {
 	DeletedAt time.Time `json:"deletedAt,omitzero"`
 	// Folders are those of the store, as namespace/name, without the number Omitted.
 	Folders []string `json:"folders,omitempty"`
+	// Report says what works after a restore or a recovery, and what does not.
+	Report []string `json:"report,omitempty"`
+	// UnusableFactors counts the authenticator apps and passkeys that do not work after it.
+	UnusableFactors int32 `json:"unusableFactors,omitempty"`
+}
+
+// WithReport returns an event's message, followed by the report about a workspace.
+func (r Result) WithReport(message string, ws *v1alpha1.NoteWorkspace) string {
+	lines := append([]string{message}, r.Report...)
+	if r.UnusableFactors > 0 {
+		lines = append(lines, "If somebody cannot sign in: kubectl noteworks reset-password EMAIL "+
+			"--remove-second-factor --namespace "+ws.Namespace+" --workspace "+ws.Name)
+	}
+	return strings.Join(lines, " ")
 }
 
 // maxMessage is what Kubernetes keeps of a termination message in a pod with up to four containers.

@@ -132,26 +132,27 @@ func (w Workflow) replacePresent(ctx context.Context) error {
 	return w.recoveryTarget().create(ctx, site.Unavailable, r.StepStartedAt)
 }
 
-func (w Workflow) fillRecovered(ctx context.Context) (err error) {
+func (w Workflow) fillRecovered(ctx context.Context) (state transfer.State, err error) {
 	r, to := w.Record.Recovery, w.recoveryTarget()
 	task := w.copyTask(to, r.Archive)
 	task.Recoveries = append(task.Recoveries, r.RequestID)
 	switch {
 	case !r.Empty:
-		_, err = w.run(ctx, task)
+		state, err = w.run(ctx, task)
 	case w.Have.GetWorkspaceId() == r.WorkspaceID:
 		identity := &workspacev1.DataIdentity{Id: r.DataID, Recoveries: task.Recoveries}
 		_, err = w.Site.Apply(ctx, w.Have, site.Options{Access: site.Unavailable, Identity: identity})
 	}
 	if err != nil {
-		return err
+		return state, err
 	}
-	return to.verify(ctx)
+	return state, to.verify(ctx)
 }
 
 // finishRecovery loads and records the new data. The next reconcile opens and thaws it.
 func (w Workflow) finishRecovery(ctx context.Context) error {
-	if err := w.fillRecovered(ctx); err != nil {
+	state, err := w.fillRecovered(ctx)
+	if err != nil {
 		return err
 	}
 	r := w.Record.Recovery
@@ -162,7 +163,7 @@ func (w Workflow) finishRecovery(ctx context.Context) error {
 	if r.Backup != "" {
 		message += " The archive " + r.Backup + " has the notes from before."
 	}
-	report.Event(ctx, condition.ReasonRecovered, message)
+	report.Event(ctx, condition.ReasonRecovered, state.Result.WithReport(message, w.Workspace))
 	if w.Restoring() {
 		w.Record.EndRestore(condition.ReasonNotRestored, "")
 	}

@@ -40,7 +40,8 @@ func (w Workflow) Restore(ctx context.Context) (metav1.Condition, error) {
 		return metav1.Condition{}, err
 	}
 	w.Record.EndRestore(condition.ReasonRestored, from.Archive)
-	report.Event(ctx, condition.ReasonRestored, "People sign in with their passwords from "+from.Archive+".")
+	message := "People sign in with their passwords from " + from.Archive + "."
+	report.Event(ctx, condition.ReasonRestored, state.Result.WithReport(message, w.Workspace))
 	return Restored(w.Facts), nil
 }
 

@@ -46,7 +46,7 @@ func (s service) DescribeWorkspace(ctx context.Context, req *connect.Request[arc
 	}
 	return connect.NewResponse(&archivev1.WorkspaceDescription{
 		Service: s.name, Entries: d.Entries, WorkspaceId: d.Workspace, Title: d.Title, PersonIds: d.People,
-		Version: version.Of(), IdentityProvider: d.IdentityProvider,
+		Version: version.Of(), IdentityProvider: d.IdentityProvider, Access: d.Access,
 		Data: d.Data, Indexing: d.Indexing, HasWebhooks: d.HasWebhooks, WebhooksDisabled: d.WebhooksDisabled,
 	}), nil
 }

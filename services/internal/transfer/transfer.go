@@ -20,6 +20,7 @@ import (
 	"strings"
 	"time"
 
+	archivev1 "noteworks.dev/services/api/gen/archive/v1"
 	"noteworks.dev/services/api/gen/archive/v1/archivev1connect"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/errs"
@@ -35,6 +36,8 @@ type Description struct {
 	People           []string
 	// IdentityProvider is its issuer, if there is one.
 	IdentityProvider string
+	// Access is only from the user service, and nil from 0.7.0 and earlier releases.
+	Access *archivev1.Access
 	// Version is that of the service. Only the client gets it.
 	Version string
 	// Data is nil from releases before 0.5.0.

@@ -197,6 +197,7 @@ type summary struct {
 	archive.Manifest
 	Bytes int64 `json:"bytes"`
 	listing
+	report
 }
 
 func summaryOf(r *archive.Reader) summary {
@@ -225,5 +226,6 @@ func (s *session) summarize(path string, m summary) error {
 		say(s.out, "%s has %d notes, over twice as many as the next archive. It stays until %s.\n",
 			a.Name, a.Notes, a.HeldUntil.Format(time.DateOnly))
 	}
+	s.printReport(m.report)
 	return nil
 }

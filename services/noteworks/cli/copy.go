@@ -76,7 +76,7 @@ func copyWorkspace(ctx context.Context, s *session) error {
 	if err := s.compareCopy(ctx, written.Manifest, sent, to); err != nil {
 		return err
 	}
-	return s.finishCopy(ctx, path, written, to)
+	return s.finishCopy(ctx, path, summaryOf(written), to)
 }
 
 func (s *session) copyFromArchive(ctx context.Context, path string) error {
@@ -104,7 +104,11 @@ func (s *session) copyFromArchive(ctx context.Context, path string) error {
 	if err := s.compareWith(ctx, from, to.user, to.note); err != nil {
 		return err
 	}
-	return s.finishCopy(ctx, path, from, to)
+	result, err := s.restoredSummary(ctx, from, to.user)
+	if err != nil {
+		return err
+	}
+	return s.finishCopy(ctx, path, result, to)
 }
 
 // fillTarget loads the archive, unless an earlier run has done so: people are committed last.
@@ -121,14 +125,14 @@ func (s *session) fillTarget(ctx context.Context, from *archive.Reader, to stack
 var errOtherTarget = errors.New("the target has another workspace with this slug")
 
 // finishCopy waits until the target's search finds all notes.
-func (s *session) finishCopy(ctx context.Context, path string, from *archive.Reader, to stack) error {
+func (s *session) finishCopy(ctx context.Context, path string, result summary, to stack) error {
 	for {
 		_, now, err := to.note.archives.Describe(ctx, s.workspace, to.user.Workspace)
 		switch {
 		case err != nil:
 			return to.note.explain(err)
 		case !now.Indexing:
-			return s.summarize(path, summaryOf(from))
+			return s.summarize(path, result)
 		case !retry.Wait(ctx, time.Second/2):
 			return ctx.Err()
 		}

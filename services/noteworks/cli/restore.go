@@ -55,7 +55,7 @@ func restore(ctx context.Context, s *session) error {
 	if err != nil {
 		return err
 	}
-	return s.restored(path, from)
+	return s.restored(ctx, path, from, user)
 }
 
 // leave reports a workspace that had data already. With --compare, it may turn out to be that of the
@@ -67,7 +67,7 @@ func (s *session) leave(ctx context.Context, path string, from *archive.Reader, 
 			return err
 		}
 		if len(differences(from.Manifest, now)) == 0 {
-			return s.restored(path, from)
+			return s.restored(ctx, path, from, user)
 		}
 	}
 	if s.format == "json" {
@@ -77,11 +77,16 @@ func (s *session) leave(ctx context.Context, path string, from *archive.Reader, 
 	return nil
 }
 
-func (s *session) restored(path string, from *archive.Reader) error {
+func (s *session) restored(ctx context.Context, path string, from *archive.Reader, user service) error {
+	result, err := s.restoredSummary(ctx, from, user)
+	if err != nil {
+		return err
+	}
 	if s.format == "json" {
-		return s.summarize(path, summaryOf(from))
+		return s.summarize(path, result)
 	}
 	say(s.out, "The workspace %s has everything of %s. People sign in with the e-mail addresses and passwords that they had there.\n", s.workspace, path)
+	s.printReport(result.report)
 	return nil
 }
 

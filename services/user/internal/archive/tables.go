@@ -97,6 +97,9 @@ func (a Part) Describe(ctx context.Context, slug, _ string) (d transfer.Descript
 	}
 	d.Entries = append(d.Entries, transfer.RulesEntry)
 	err = a.DB.In(ctx, w.ID, func(tx *gorm.DB) error {
+		if d.Access, err = a.access(tx, w); err != nil {
+			return err
+		}
 		return tx.Table("people").Order("id").Limit(2).Pluck("id", &d.People).Error
 	})
 	return d, err

@@ -103,8 +103,10 @@ type WorkspaceDescription struct {
 	HasWebhooks bool `protobuf:"varint,10,opt,name=has_webhooks,json=hasWebhooks,proto3" json:"has_webhooks,omitempty"`
 	// The service sends none.
 	WebhooksDisabled bool `protobuf:"varint,11,opt,name=webhooks_disabled,json=webhooksDisabled,proto3" json:"webhooks_disabled,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// Only from the user service. Not set by 0.7.0 and earlier releases.
+	Access        *Access `protobuf:"bytes,12,opt,name=access,proto3" json:"access,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *WorkspaceDescription) Reset() {
@@ -214,6 +216,167 @@ func (x *WorkspaceDescription) GetWebhooksDisabled() bool {
 	return false
 }
 
+func (x *WorkspaceDescription) GetAccess() *Access {
+	if x != nil {
+		return x.Access
+	}
+	return nil
+}
+
+// Access is the ways into a workspace, for the report of a restore.
+type Access struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// These count what works: nothing that has expired or is forbidden.
+	Accounts    int32 `protobuf:"varint,1,opt,name=accounts,proto3" json:"accounts,omitempty"`
+	Sites       int32 `protobuf:"varint,2,opt,name=sites,proto3" json:"sites,omitempty"`
+	Links       int32 `protobuf:"varint,3,opt,name=links,proto3" json:"links,omitempty"`
+	ApiTokens   int32 `protobuf:"varint,4,opt,name=api_tokens,json=apiTokens,proto3" json:"api_tokens,omitempty"`
+	Invitations int32 `protobuf:"varint,5,opt,name=invitations,proto3" json:"invitations,omitempty"`
+	// People from SCIM, if the workspace has no token for it.
+	PeopleWithoutScim int32 `protobuf:"varint,6,opt,name=people_without_scim,json=peopleWithoutScim,proto3" json:"people_without_scim,omitempty"`
+	// Authenticator apps whose secrets the service cannot decrypt.
+	UnusableAuthenticators int32 `protobuf:"varint,7,opt,name=unusable_authenticators,json=unusableAuthenticators,proto3" json:"unusable_authenticators,omitempty"`
+	// Passkeys of other host names.
+	UnusablePasskeys int32 `protobuf:"varint,8,opt,name=unusable_passkeys,json=unusablePasskeys,proto3" json:"unusable_passkeys,omitempty"`
+	// The others are the rules that hold, whoever has set them. This one is open, invitation or closed.
+	SignUp               string `protobuf:"bytes,9,opt,name=sign_up,json=signUp,proto3" json:"sign_up,omitempty"`
+	HasEmailDomains      bool   `protobuf:"varint,10,opt,name=has_email_domains,json=hasEmailDomains,proto3" json:"has_email_domains,omitempty"`
+	SecondFactorRequired bool   `protobuf:"varint,11,opt,name=second_factor_required,json=secondFactorRequired,proto3" json:"second_factor_required,omitempty"`
+	AppsForbidden        bool   `protobuf:"varint,12,opt,name=apps_forbidden,json=appsForbidden,proto3" json:"apps_forbidden,omitempty"`
+	ApiTokensForbidden   bool   `protobuf:"varint,13,opt,name=api_tokens_forbidden,json=apiTokensForbidden,proto3" json:"api_tokens_forbidden,omitempty"`
+	PublicLinksForbidden bool   `protobuf:"varint,14,opt,name=public_links_forbidden,json=publicLinksForbidden,proto3" json:"public_links_forbidden,omitempty"`
+	unknownFields        protoimpl.UnknownFields
+	sizeCache            protoimpl.SizeCache
+}
+
+func (x *Access) Reset() {
+	*x = Access{}
+	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Access) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Access) ProtoMessage() {}
+
+func (x *Access) ProtoReflect() protoreflect.Message {
+	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Access.ProtoReflect.Descriptor instead.
+func (*Access) Descriptor() ([]byte, []int) {
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Access) GetAccounts() int32 {
+	if x != nil {
+		return x.Accounts
+	}
+	return 0
+}
+
+func (x *Access) GetSites() int32 {
+	if x != nil {
+		return x.Sites
+	}
+	return 0
+}
+
+func (x *Access) GetLinks() int32 {
+	if x != nil {
+		return x.Links
+	}
+	return 0
+}
+
+func (x *Access) GetApiTokens() int32 {
+	if x != nil {
+		return x.ApiTokens
+	}
+	return 0
+}
+
+func (x *Access) GetInvitations() int32 {
+	if x != nil {
+		return x.Invitations
+	}
+	return 0
+}
+
+func (x *Access) GetPeopleWithoutScim() int32 {
+	if x != nil {
+		return x.PeopleWithoutScim
+	}
+	return 0
+}
+
+func (x *Access) GetUnusableAuthenticators() int32 {
+	if x != nil {
+		return x.UnusableAuthenticators
+	}
+	return 0
+}
+
+func (x *Access) GetUnusablePasskeys() int32 {
+	if x != nil {
+		return x.UnusablePasskeys
+	}
+	return 0
+}
+
+func (x *Access) GetSignUp() string {
+	if x != nil {
+		return x.SignUp
+	}
+	return ""
+}
+
+func (x *Access) GetHasEmailDomains() bool {
+	if x != nil {
+		return x.HasEmailDomains
+	}
+	return false
+}
+
+func (x *Access) GetSecondFactorRequired() bool {
+	if x != nil {
+		return x.SecondFactorRequired
+	}
+	return false
+}
+
+func (x *Access) GetAppsForbidden() bool {
+	if x != nil {
+		return x.AppsForbidden
+	}
+	return false
+}
+
+func (x *Access) GetApiTokensForbidden() bool {
+	if x != nil {
+		return x.ApiTokensForbidden
+	}
+	return false
+}
+
+func (x *Access) GetPublicLinksForbidden() bool {
+	if x != nil {
+		return x.PublicLinksForbidden
+	}
+	return false
+}
+
 type DumpWorkspaceRequest struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
@@ -226,7 +389,7 @@ type DumpWorkspaceRequest struct {
 
 func (x *DumpWorkspaceRequest) Reset() {
 	*x = DumpWorkspaceRequest{}
-	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	mi := &file_archive_v1_archive_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -238,7 +401,7 @@ func (x *DumpWorkspaceRequest) String() string {
 func (*DumpWorkspaceRequest) ProtoMessage() {}
 
 func (x *DumpWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	mi := &file_archive_v1_archive_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -251,7 +414,7 @@ func (x *DumpWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DumpWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*DumpWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{2}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *DumpWorkspaceRequest) GetWorkspaceId() string {
@@ -283,7 +446,7 @@ type FreezeWorkspaceRequest struct {
 
 func (x *FreezeWorkspaceRequest) Reset() {
 	*x = FreezeWorkspaceRequest{}
-	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	mi := &file_archive_v1_archive_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -295,7 +458,7 @@ func (x *FreezeWorkspaceRequest) String() string {
 func (*FreezeWorkspaceRequest) ProtoMessage() {}
 
 func (x *FreezeWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	mi := &file_archive_v1_archive_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -308,7 +471,7 @@ func (x *FreezeWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FreezeWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*FreezeWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{3}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *FreezeWorkspaceRequest) GetWorkspaceId() string {
@@ -347,7 +510,7 @@ type FreezeWorkspaceResponse struct {
 
 func (x *FreezeWorkspaceResponse) Reset() {
 	*x = FreezeWorkspaceResponse{}
-	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	mi := &file_archive_v1_archive_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -359,7 +522,7 @@ func (x *FreezeWorkspaceResponse) String() string {
 func (*FreezeWorkspaceResponse) ProtoMessage() {}
 
 func (x *FreezeWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	mi := &file_archive_v1_archive_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -372,7 +535,7 @@ func (x *FreezeWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FreezeWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*FreezeWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{4}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{5}
 }
 
 // Part is a piece of an entry.
@@ -389,7 +552,7 @@ type Part struct {
 
 func (x *Part) Reset() {
 	*x = Part{}
-	mi := &file_archive_v1_archive_proto_msgTypes[5]
+	mi := &file_archive_v1_archive_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -401,7 +564,7 @@ func (x *Part) String() string {
 func (*Part) ProtoMessage() {}
 
 func (x *Part) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[5]
+	mi := &file_archive_v1_archive_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -414,7 +577,7 @@ func (x *Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Part.ProtoReflect.Descriptor instead.
 func (*Part) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{5}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Part) GetEntry() string {
@@ -455,7 +618,7 @@ type LoadWorkspaceRequest struct {
 
 func (x *LoadWorkspaceRequest) Reset() {
 	*x = LoadWorkspaceRequest{}
-	mi := &file_archive_v1_archive_proto_msgTypes[6]
+	mi := &file_archive_v1_archive_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -467,7 +630,7 @@ func (x *LoadWorkspaceRequest) String() string {
 func (*LoadWorkspaceRequest) ProtoMessage() {}
 
 func (x *LoadWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[6]
+	mi := &file_archive_v1_archive_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -480,7 +643,7 @@ func (x *LoadWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*LoadWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{6}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *LoadWorkspaceRequest) GetWorkspaceId() string {
@@ -533,7 +696,7 @@ type LoadWorkspaceResponse struct {
 
 func (x *LoadWorkspaceResponse) Reset() {
 	*x = LoadWorkspaceResponse{}
-	mi := &file_archive_v1_archive_proto_msgTypes[7]
+	mi := &file_archive_v1_archive_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -545,7 +708,7 @@ func (x *LoadWorkspaceResponse) String() string {
 func (*LoadWorkspaceResponse) ProtoMessage() {}
 
 func (x *LoadWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[7]
+	mi := &file_archive_v1_archive_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -558,7 +721,7 @@ func (x *LoadWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*LoadWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{7}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{8}
 }
 
 var File_archive_v1_archive_proto protoreflect.FileDescriptor
@@ -569,7 +732,7 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"archive.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\"Q\n" +
 	"\x18DescribeWorkspaceRequest\x12\x12\n" +
 	"\x04slug\x18\x01 \x01(\tR\x04slug\x12!\n" +
-	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\x82\x03\n" +
+	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\xae\x03\n" +
 	"\x14WorkspaceDescription\x12\x18\n" +
 	"\aservice\x18\x01 \x01(\tR\aservice\x12\x18\n" +
 	"\aentries\x18\x02 \x03(\tR\aentries\x12!\n" +
@@ -583,7 +746,25 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\bindexing\x18\t \x01(\bR\bindexing\x12!\n" +
 	"\fhas_webhooks\x18\n" +
 	" \x01(\bR\vhasWebhooks\x12+\n" +
-	"\x11webhooks_disabled\x18\v \x01(\bR\x10webhooksDisabled\"O\n" +
+	"\x11webhooks_disabled\x18\v \x01(\bR\x10webhooksDisabled\x12*\n" +
+	"\x06access\x18\f \x01(\v2\x12.archive.v1.AccessR\x06access\"\xb1\x04\n" +
+	"\x06Access\x12\x1a\n" +
+	"\baccounts\x18\x01 \x01(\x05R\baccounts\x12\x14\n" +
+	"\x05sites\x18\x02 \x01(\x05R\x05sites\x12\x14\n" +
+	"\x05links\x18\x03 \x01(\x05R\x05links\x12\x1d\n" +
+	"\n" +
+	"api_tokens\x18\x04 \x01(\x05R\tapiTokens\x12 \n" +
+	"\vinvitations\x18\x05 \x01(\x05R\vinvitations\x12.\n" +
+	"\x13people_without_scim\x18\x06 \x01(\x05R\x11peopleWithoutScim\x127\n" +
+	"\x17unusable_authenticators\x18\a \x01(\x05R\x16unusableAuthenticators\x12+\n" +
+	"\x11unusable_passkeys\x18\b \x01(\x05R\x10unusablePasskeys\x12\x17\n" +
+	"\asign_up\x18\t \x01(\tR\x06signUp\x12*\n" +
+	"\x11has_email_domains\x18\n" +
+	" \x01(\bR\x0fhasEmailDomains\x124\n" +
+	"\x16second_factor_required\x18\v \x01(\bR\x14secondFactorRequired\x12%\n" +
+	"\x0eapps_forbidden\x18\f \x01(\bR\rappsForbidden\x120\n" +
+	"\x14api_tokens_forbidden\x18\r \x01(\bR\x12apiTokensForbidden\x124\n" +
+	"\x16public_links_forbidden\x18\x0e \x01(\bR\x14publicLinksForbidden\"O\n" +
 	"\x14DumpWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\bR\x05state\"\x8a\x01\n" +
@@ -626,38 +807,40 @@ func file_archive_v1_archive_proto_rawDescGZIP() []byte {
 	return file_archive_v1_archive_proto_rawDescData
 }
 
-var file_archive_v1_archive_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_archive_v1_archive_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_archive_v1_archive_proto_goTypes = []any{
 	(*DescribeWorkspaceRequest)(nil), // 0: archive.v1.DescribeWorkspaceRequest
 	(*WorkspaceDescription)(nil),     // 1: archive.v1.WorkspaceDescription
-	(*DumpWorkspaceRequest)(nil),     // 2: archive.v1.DumpWorkspaceRequest
-	(*FreezeWorkspaceRequest)(nil),   // 3: archive.v1.FreezeWorkspaceRequest
-	(*FreezeWorkspaceResponse)(nil),  // 4: archive.v1.FreezeWorkspaceResponse
-	(*Part)(nil),                     // 5: archive.v1.Part
-	(*LoadWorkspaceRequest)(nil),     // 6: archive.v1.LoadWorkspaceRequest
-	(*LoadWorkspaceResponse)(nil),    // 7: archive.v1.LoadWorkspaceResponse
-	(*v1.DataState)(nil),             // 8: workspace.v1.DataState
-	(*timestamppb.Timestamp)(nil),    // 9: google.protobuf.Timestamp
-	(*v1.DataIdentity)(nil),          // 10: workspace.v1.DataIdentity
+	(*Access)(nil),                   // 2: archive.v1.Access
+	(*DumpWorkspaceRequest)(nil),     // 3: archive.v1.DumpWorkspaceRequest
+	(*FreezeWorkspaceRequest)(nil),   // 4: archive.v1.FreezeWorkspaceRequest
+	(*FreezeWorkspaceResponse)(nil),  // 5: archive.v1.FreezeWorkspaceResponse
+	(*Part)(nil),                     // 6: archive.v1.Part
+	(*LoadWorkspaceRequest)(nil),     // 7: archive.v1.LoadWorkspaceRequest
+	(*LoadWorkspaceResponse)(nil),    // 8: archive.v1.LoadWorkspaceResponse
+	(*v1.DataState)(nil),             // 9: workspace.v1.DataState
+	(*timestamppb.Timestamp)(nil),    // 10: google.protobuf.Timestamp
+	(*v1.DataIdentity)(nil),          // 11: workspace.v1.DataIdentity
 }
 var file_archive_v1_archive_proto_depIdxs = []int32{
-	8,  // 0: archive.v1.WorkspaceDescription.data:type_name -> workspace.v1.DataState
-	9,  // 1: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
-	5,  // 2: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
-	10, // 3: archive.v1.LoadWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
-	0,  // 4: archive.v1.ArchiveService.DescribeWorkspace:input_type -> archive.v1.DescribeWorkspaceRequest
-	2,  // 5: archive.v1.ArchiveService.DumpWorkspace:input_type -> archive.v1.DumpWorkspaceRequest
-	6,  // 6: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
-	3,  // 7: archive.v1.ArchiveService.FreezeWorkspace:input_type -> archive.v1.FreezeWorkspaceRequest
-	1,  // 8: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
-	5,  // 9: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
-	7,  // 10: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
-	4,  // 11: archive.v1.ArchiveService.FreezeWorkspace:output_type -> archive.v1.FreezeWorkspaceResponse
-	8,  // [8:12] is the sub-list for method output_type
-	4,  // [4:8] is the sub-list for method input_type
-	4,  // [4:4] is the sub-list for extension type_name
-	4,  // [4:4] is the sub-list for extension extendee
-	0,  // [0:4] is the sub-list for field type_name
+	9,  // 0: archive.v1.WorkspaceDescription.data:type_name -> workspace.v1.DataState
+	2,  // 1: archive.v1.WorkspaceDescription.access:type_name -> archive.v1.Access
+	10, // 2: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
+	6,  // 3: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
+	11, // 4: archive.v1.LoadWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
+	0,  // 5: archive.v1.ArchiveService.DescribeWorkspace:input_type -> archive.v1.DescribeWorkspaceRequest
+	3,  // 6: archive.v1.ArchiveService.DumpWorkspace:input_type -> archive.v1.DumpWorkspaceRequest
+	7,  // 7: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
+	4,  // 8: archive.v1.ArchiveService.FreezeWorkspace:input_type -> archive.v1.FreezeWorkspaceRequest
+	1,  // 9: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
+	6,  // 10: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
+	8,  // 11: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
+	5,  // 12: archive.v1.ArchiveService.FreezeWorkspace:output_type -> archive.v1.FreezeWorkspaceResponse
+	9,  // [9:13] is the sub-list for method output_type
+	5,  // [5:9] is the sub-list for method input_type
+	5,  // [5:5] is the sub-list for extension type_name
+	5,  // [5:5] is the sub-list for extension extendee
+	0,  // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_archive_v1_archive_proto_init() }
@@ -671,7 +854,7 @@ func file_archive_v1_archive_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_archive_v1_archive_proto_rawDesc), len(file_archive_v1_archive_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
