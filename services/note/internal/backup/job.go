@@ -24,6 +24,14 @@ import (
 // see. jobsEntry has it, and earlierJobsEntry in the archives of earlier releases.
 const jobsEntry, earlierJobsEntry = "data/jobs.jsonl", "data/chores.jsonl"
 
+// ArchivedJobs returns the kinds of job that an archive has.
+func ArchivedJobs() []string {
+	return []string{
+		share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Pending{}.Kind(), notification.Cause{}.Kind(),
+		access.ForgetGroup{}.Kind(),
+	}
+}
+
 // dumpJobs writes a line for each job. The group of everybody is null in it.
 func dumpJobs(tx *gorm.DB, to io.Writer) error {
 	return postgres.Each(tx, func(s postgres.Scanner) error {
@@ -35,7 +43,7 @@ func dumpJobs(tx *gorm.DB, to io.Writer) error {
 	}, `
 select replace(json_build_object('kind', kind, 'args', args)::text, '"' || workspace_id || '"', 'null')
 from river_job where own(workspace_id) and finalized_at is null and kind = any($1::text[]) order by id`,
-		[]string{share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Pending{}.Kind(), notification.Cause{}.Kind(), access.ForgetGroup{}.Kind()})
+		ArchivedJobs())
 }
 
 // jobLine is a line of either entry.

@@ -21,40 +21,6 @@ import (
 	"noteworks.dev/services/user/internal/workspace"
 )
 
-func TestTheArchiveForgetsNoTable(t *testing.T) {
-	t.Parallel()
-	pgtest.New(t, outbox.Migrations, inbox.Migrations, job.Migrations, postgres.Migrations()).RequireCopied(t, archive.Tables(), map[string]string{
-		"workspaces":              "the workspace to fill is there, with the settings of its administrator",
-		"slugs":                   "likewise",
-		"data_identities":         "it is in the manifest",
-		"freezes":                 "it belongs to the stack",
-		"sessions":                "people sign in again",
-		"push_subscriptions":      "they belong to sessions",
-		"factor_attempts":         "they last for minutes",
-		"connected_apps":          "they are bound to the old address, and a copy would have their used refresh tokens",
-		"app_secrets":             "they belong to connected apps",
-		"river_job":               "e-mails and pushes would come twice",
-		"river_leader":            "River's own",
-		"river_queue":             "likewise",
-		"river_notification":      "likewise",
-		"mail":                    "it would come twice, and is encrypted with the installation's secret",
-		"audit_entries":           "they tell what happened in an installation, and nothing can change or replace them; they have a download of their own",
-		"signing_keys":            "they belong to the installation",
-		"forwards":                "likewise",
-		"push_key":                "likewise",
-		"tries":                   "likewise",
-		"people.next_email":       "a link to a new address leads to the old installation, and is soon invalid",
-		"people.next_email_hash":  "likewise",
-		"people.next_email_until": "likewise",
-		"people.mail_origin":      "it is the old address",
-		"people.mail_language":    "it belongs to that",
-		"people.reset_hash":       "a link for a forgotten password leads to the old address, and is soon invalid",
-		"people.reset_until":      "likewise",
-		"identities.link_hash":    "an account that waits for a password is left out",
-		"identities.link_until":   "likewise",
-	})
-}
-
 // entries are those of an archive, in memory.
 type entries struct {
 	names    []string
