@@ -33,6 +33,7 @@ const (
 	Version = 1
 
 	manifestName = "manifest.json"
+	dataFolder   = "data/"
 )
 
 // Manifest says what an archive holds.
@@ -43,7 +44,7 @@ type Manifest struct {
 	Program   string    `json:"program"`
 	CreatedAt time.Time `json:"createdAt"`
 	Workspace Workspace `json:"workspace"`
-	// Counts has the number of lines in each entry of JSON lines, by its name without folder and ending.
+	// Counts has the number of lines in each entry of data/, by its name without folder and ending.
 	Counts  map[string]int64 `json:"counts"`
 	Entries []Entry          `json:"entries"`
 }
@@ -111,11 +112,14 @@ func (w *Writer) finish() {
 	}
 	w.open.entry.SHA256 = hex.EncodeToString(w.open.hash.Sum(nil))
 	w.manifest.Entries = append(w.manifest.Entries, w.open.entry)
-	if table, is := strings.CutSuffix(path.Base(w.open.entry.Name), ".jsonl"); is {
+	if table, isLines := tableOf(w.open.entry); isLines && strings.HasPrefix(w.open.entry.Name, dataFolder) {
 		w.manifest.Counts[table] = w.open.lines
 	}
 	w.open = nil
 }
+
+// tableOf returns an entry's name without folder and ending, and whether that is the ending of JSON lines.
+func tableOf(e Entry) (string, bool) { return strings.CutSuffix(path.Base(e.Name), ".jsonl") }
 
 // Close writes the manifest, and returns it. It does not close the underlying writer.
 func (w *Writer) Close() (Manifest, error) {

@@ -76,7 +76,35 @@ func (r *Reader) open() error {
 	if err := r.list(z); err != nil {
 		return err
 	}
-	return r.match()
+	if err := r.match(); err != nil {
+		return err
+	}
+	return r.correctCounts()
+}
+
+// correctCounts repairs the manifests of releases up to 0.7.0. They also counted the lines of attached files, so
+// a file named people.jsonl replaced the number of people.
+func (r *Reader) correctCounts() error {
+	doubtful := map[string]bool{}
+	for _, e := range r.Below("files/") {
+		table, isLines := tableOf(e)
+		if _, isCounted := r.Manifest.Counts[table]; isLines && isCounted {
+			doubtful[table] = true
+			delete(r.Manifest.Counts, table)
+		}
+	}
+	for _, e := range r.Below(dataFolder) {
+		table, _ := tableOf(e)
+		if !doubtful[table] {
+			continue
+		}
+		content := &counted{to: io.Discard, hash: sha256.New()}
+		if err := r.Read(e, content); err != nil {
+			return err
+		}
+		r.Manifest.Counts[table] = content.lines
+	}
+	return nil
 }
 
 // explain tells a part of an archive from another file.
