@@ -3,6 +3,7 @@ package transfer
 import (
 	"context"
 	"io"
+	"strings"
 	"time"
 
 	"noteworks.dev/services/internal/freeze"
@@ -18,7 +19,12 @@ type State struct {
 	Tables []pgcopy.Table
 }
 
-func stateEntry(t pgcopy.Table) string { return "state/" + t.Name + ".jsonl" }
+const stateFolder = "state/"
+
+func stateEntry(t pgcopy.Table) string { return stateFolder + t.Name + ".jsonl" }
+
+// IsState reports whether an entry belongs to the State. Only a move sends such entries.
+func IsState(entry string) bool { return strings.HasPrefix(entry, stateFolder) }
 
 // Loaders returns how to load each entry.
 func (s State) Loaders() map[string]pgcopy.Table {

@@ -43,6 +43,10 @@ type Description struct {
 	Indexing, HasWebhooks, WebhooksDisabled bool
 }
 
+// Grace is how long a restore keeps sealed notes and the trash at least, because somebody may restore an old archive
+// for just these notes. A move gives no grace.
+const Grace = 7 * 24 * time.Hour
+
 // Target is the workspace to fill.
 type Target struct {
 	Workspace string

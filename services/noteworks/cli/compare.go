@@ -20,11 +20,10 @@ import (
 func (s *session) compareWith(ctx context.Context, from *archive.Reader, user, note service) error {
 	const pause = 2 * time.Second
 	for began := time.Now(); ; {
-		now, err := s.collect(ctx, user, note, io.Discard)
+		different, err := s.readBack(ctx, from, stack{user, note})
 		if err != nil {
 			return err
 		}
-		different := differences(from.Manifest, now)
 		if len(different) == 0 {
 			return nil
 		}
@@ -37,6 +36,28 @@ func (s *session) compareWith(ctx context.Context, from *archive.Reader, user, n
 			return ctx.Err()
 		}
 	}
+}
+
+// readBack returns the differences between a workspace and an archive that no adjustment explains.
+func (s *session) readBack(ctx context.Context, from *archive.Reader, in stack) ([]string, error) {
+	now, err := s.collect(ctx, in.user, in.note, io.Discard)
+	if err != nil || len(differences(from.Manifest, now)) == 0 {
+		return nil, err
+	}
+	allowed, err := adjustmentsOf(from, time.Now())
+	if err != nil {
+		return nil, err
+	}
+	before, err := allowed.applyToArchive(from)
+	if err != nil {
+		return nil, err
+	}
+	for _, part := range []service{in.user, in.note} {
+		if err := allowed.applyToService(ctx, part, in.user.Workspace, &now); err != nil {
+			return nil, part.explain(err)
+		}
+	}
+	return differences(before, now), nil
 }
 
 // differences returns the restored entries that are not equal. Another version of the program may write
@@ -74,13 +95,13 @@ const jobs, earlierJobs = "jobs", "chores"
 
 // changedByRestore returns the tables whose number of rows or hash may differ from an archive's. Tables of
 // earlier releases are converted into others. Jobs come and go at any time, and a restore causes some. Those
-// in the archive run after the restore: they remove grants, notify people, and give the notes of a deleted
-// person to another one.
+// in the archive run after the restore: they remove grants, notify people, give the notes of a deleted
+// person to another one, and split the trees of a leaver.
 func changedByRestore(m archive.Manifest) (count, hash []string) {
 	always := []string{jobs, earlierJobs, "note_access", "note_groups"}
 	if m.Counts[jobs]+m.Counts[earlierJobs] == 0 {
 		return always, always
 	}
 	count = slices.Concat(always, []string{"grants", "note_marks", "notifications"})
-	return count, slices.Concat(count, []string{"notes"})
+	return count, slices.Concat(count, []string{"notes", "places"})
 }

@@ -224,6 +224,9 @@ type nowhere struct{}
 // Create implements transfer.Writer.
 func (nowhere) Create(string, time.Time) (io.Writer, error) { return io.Discard, nil }
 
+// mentionsState is not compared, because the indexer updates it from the notes' texts in a frozen workspace, too.
+const mentionsState = "note state/note_mentions.jsonl"
+
 // compareCopy reads everything back. Both workspaces are frozen, so all hashes are equal, except that of the
 // factors: their secrets are encrypted anew, and are compared as a part of the state.
 func (s *session) compareCopy(ctx context.Context, written archive.Manifest, sent hashes, to stack) error {
@@ -237,7 +240,7 @@ func (s *session) compareCopy(ctx context.Context, written archive.Manifest, sen
 	}
 	different := slices.DeleteFunc(differences(written, now), func(name string) bool { return name == transfer.TableEntry("factors") })
 	for _, name := range slices.Sorted(maps.Keys(sent)) {
-		if state[name] != sent[name] {
+		if state[name] != sent[name] && name != mentionsState {
 			different = append(different, command.Printable(name))
 		}
 	}

@@ -62,11 +62,11 @@ func restore(ctx context.Context, s *session) error {
 // archive: an earlier run was stopped before it could say so.
 func (s *session) leave(ctx context.Context, path string, from *archive.Reader, user, note service) error {
 	if s.compare {
-		now, err := s.collect(ctx, user, note, io.Discard)
+		different, err := s.readBack(ctx, from, stack{user, note})
 		if err != nil {
 			return err
 		}
-		if len(differences(from.Manifest, now)) == 0 {
+		if len(different) == 0 {
 			return s.restored(path, from)
 		}
 	}

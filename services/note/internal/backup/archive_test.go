@@ -48,6 +48,7 @@ func TestTheArchiveForgetsNoTable(t *testing.T) {
 		"file_pieces":              "they are the folder files",
 		"file_objects":             "likewise",
 		"notes.access_version":     "only earlier releases name it",
+		"notes.kept_until":         "each restore sets it",
 		"notes.trace_id":           "traces stay with their installation",
 		"note_revisions.trace_id":  "likewise",
 		"notifications.told":       "no e-mail repeats what was told",

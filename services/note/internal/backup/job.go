@@ -50,7 +50,7 @@ type jobLine struct {
 	At        time.Time      `json:"created_at"`
 }
 
-func loadJobs(tx *gorm.DB, in note.WorkspaceID, from io.Reader) error {
+func (l *loaded) readJobs(in note.WorkspaceID, from io.Reader) error {
 	for lines := json.NewDecoder(from); ; {
 		var line jobLine
 		err := lines.Decode(&line)
@@ -64,11 +64,8 @@ func loadJobs(tx *gorm.DB, in note.WorkspaceID, from io.Reader) error {
 		if err != nil {
 			return errs.Invalid("invalid-archive", "The archive has a job that cannot be read.").WithCause(err)
 		}
-		if j == nil {
-			continue
-		}
-		if err := job.Add(tx, j); err != nil {
-			return err
+		if j != nil {
+			l.jobs = append(l.jobs, j)
 		}
 	}
 }
@@ -102,7 +99,6 @@ func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 			cause.Note = l.Notes[0]
 		}
 		err := args(&cause)
-		cause.Version = 0 // the archive has no index of mentions
 		for i := range cause.Groups {
 			cause.Groups[i] = cmp.Or(cause.Groups[i], note.Everybody(in))
 		}

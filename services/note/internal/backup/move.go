@@ -17,8 +17,14 @@ func Moved() []pgcopy.Table {
 		pgcopy.Table{Name: "webhooks", Order: "id", Encrypted: "encrypted"}.Whole(),
 		pgcopy.Table{Name: "webhook_deliveries", Order: "webhook_id, id"}.Whole(),
 		pgcopy.Table{Name: "idempotency_keys", Order: `person_id, key collate "C"`}.Whole(),
-		pgcopy.Table{Name: "notifications", Columns: []string{"person_id", "id", "told"}, Where: "not told", Order: "person_id, id"}.
-			Updating("person_id", "id"),
+		pgcopy.Table{
+			Name: "notes", Columns: []string{"id", "kept_until"}, Where: "kept_until is not null", Order: "id",
+		}.Updating("id"),
+		pgcopy.Table{Name: "note_mentions", Order: "note_id, id"}.Whole(), // notifications quote them
+		pgcopy.Table{
+			Name: "notifications", Columns: []string{"person_id", "id", "told", "version", "mention_id"},
+			Where: "not told or version is not null or mention_id is not null", Order: "person_id, id",
+		}.Updating("person_id", "id"),
 		pgcopy.Table{Name: "followed_changes", Order: "note_id, person_id"}.Whole(),
 		pgcopy.Jobs(webhook.Send{}.Kind()),
 	}

@@ -37,7 +37,7 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 		if err := a.clearForgotten(tx, target); err != nil {
 			return err
 		}
-		hasUses, err := a.load(tx, workspace, from)
+		found, err := a.load(tx, workspace, from)
 		if err != nil {
 			return err
 		}
@@ -49,7 +49,10 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 		} else if err != nil {
 			return fmt.Errorf("derive the roles: %w", err)
 		}
-		if err := derive(tx, workspace, hasUses); err != nil {
+		if err := derive(tx, workspace, found.entries); err != nil {
+			return err
+		}
+		if err := found.adjust(tx, a.DB.Now()); err != nil {
 			return err
 		}
 		if err := dataid.Add(tx, target.Workspace, target.Identity); err != nil {
@@ -60,14 +63,16 @@ func (a Archive) Load(ctx context.Context, target transfer.Target, from transfer
 }
 
 // derive calculates what an archive does not hold, or did not in earlier releases.
-func derive(tx *gorm.DB, workspace note.WorkspaceID, hasUses bool) error {
-	if !hasUses {
+func derive(tx *gorm.DB, workspace note.WorkspaceID, entries map[string]bool) error {
+	if !entries[transfer.TableEntry("file_uses")] {
 		if _, err := postgres.Exec(tx, `select find_file_uses()`); err != nil {
 			return fmt.Errorf("find the files that notes show: %w", err)
 		}
 	}
-	if _, err := postgres.Exec(tx, `select repair_deleted_notes()`); err != nil {
-		return fmt.Errorf("retire the ids of deleted notes: %w", err)
+	if !entries[transfer.TableEntry("deleted_notes")] { // in later archives, it would move files that are in place
+		if _, err := postgres.Exec(tx, `select repair_deleted_notes()`); err != nil {
+			return fmt.Errorf("retire the ids of deleted notes: %w", err)
+		}
 	}
 	if err := index.Restored(tx); err != nil {
 		return fmt.Errorf("index the notes: %w", err)
@@ -100,23 +105,28 @@ func (a Archive) clearForgotten(tx *gorm.DB, target transfer.Target) error {
 	return a.Storage.DropObjects(tx)
 }
 
-// load loads all entries. Archives of earlier releases do not say which notes use the files of others.
-func (a Archive) load(tx *gorm.DB, workspace note.WorkspaceID, from transfer.Reader) (hasUses bool, err error) {
+// load writes the tables and the files. The jobs are left to adjust.
+func (a Archive) load(tx *gorm.DB, workspace note.WorkspaceID, from transfer.Reader) (*loaded, error) {
+	found := &loaded{entries: map[string]bool{}}
 	tables := a.State.Loaders()
 	for _, t := range slices.Concat(copied(), Archived(), earlier()) {
 		tables[transfer.TableEntry(t.Name)] = t
 	}
-	err = transfer.Each(from, func(name string, content io.Reader) error {
+	err := transfer.Each(from, func(name string, content io.Reader) error {
+		found.isMove = found.isMove || transfer.IsState(name)
+		if name == transfer.TableEntry("people") {
+			content = io.TeeReader(content, &found.owner)
+		}
 		if t, known := tables[name]; known {
-			hasUses = hasUses || t.Name == "file_uses"
+			found.entries[name] = true
 			return t.Load(tx, string(workspace), content)
 		}
 		if name == jobsEntry || name == earlierJobsEntry {
-			return loadJobs(tx, workspace, content)
+			return found.readJobs(workspace, content)
 		}
 		return a.loadContent(tx, workspace, name, content)
 	})
-	return hasUses, err
+	return found, err
 }
 
 func (a Archive) loadContent(tx *gorm.DB, workspace note.WorkspaceID, name string, from io.Reader) error {

@@ -71,7 +71,7 @@ func (t Trash) Restore(ctx context.Context, actor note.Actor, id note.ID, base n
 		n.Touch(t.DB.Now())
 		n.TrashedAt, n.TrashedBy = time.Time{}, ""
 		below := postgres.Notes(tx, b.IDs()[1:]).Where("trashed_with = ?", id).
-			Updates(map[string]any{"trashed_at": nil, "trashed_by": nil, "trashed_with": nil})
+			Updates(map[string]any{"trashed_at": nil, "trashed_by": nil, "trashed_with": nil, "kept_until": nil})
 		if err := below.Error; err != nil {
 			return nil, fmt.Errorf("restore the notes below %s: %w", id, err)
 		}
@@ -102,7 +102,7 @@ with r as (`+history.KeepRevision+`
 	select n.workspace_id, n.id, $3, '[]', $4 from notes n where own(n.workspace_id) and n.id = $1
 )
 update notes set trashed_at = $2, trashed_by = $7, version = $3, updated_at = $4, updated_by = $5, typing_since = null,
-	trace_id = nullif($6, '')::uuid where own(workspace_id) and id = $1`,
+	kept_until = null, trace_id = nullif($6, '')::uuid where own(workspace_id) and id = $1`,
 		n.ID, postgres.NullTime(n.TrashedAt), n.Version, n.UpdatedAt, n.UpdatedBy, telemetry.RecordedTraceID(tx.Statement.Context), postgres.NullID(n.TrashedBy))
 	if err != nil {
 		return fmt.Errorf("move note %s: %w", n.ID, err)
@@ -121,10 +121,16 @@ func (t Trash) Destroy(ctx context.Context, actor note.Actor, id note.ID, base n
 	return err
 }
 
-// Empty permanently deletes the notes that were moved to the trash before the given time.
+// Keep makes Empty spare the notes that are in the trash now, until the given time.
+func Keep(tx *gorm.DB, until time.Time) error {
+	return tx.Model(&postgres.Note{}).Where("trashed_at is not null").UpdateColumn("kept_until", until).Error
+}
+
+// Empty permanently deletes the notes that were moved to the trash before the given time. See also Keep.
 func (t Trash) Empty(ctx context.Context, in note.WorkspaceID, before time.Time) error {
 	find := func(tx *gorm.DB) (found []expired, more bool, err error) {
-		tops := tx.Model(&postgres.Note{}).Where("trashed_at < ? and trashed_with is null", before)
+		tops := tx.Model(&postgres.Note{}).Where("trashed_at < ? and trashed_with is null", before).
+			Where("kept_until is null or kept_until <= ?", t.DB.Now())
 		err = tops.Limit(postgres.MaxFound).Find(&found).Error
 		return found, len(found) == postgres.MaxFound, err
 	}

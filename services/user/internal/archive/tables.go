@@ -35,8 +35,6 @@ func Tables() []pgcopy.Table {
 				"has_emails":       "coalesce(r.has_emails, false)",
 				"language":         "coalesce(r.language, '')",
 				"deactivated_here": "coalesce(r.deactivated_here, not r.active and coalesce(r.user_name, '') = '' and r.unlisted is not true)",
-				// Somebody may restore an old archive for just these notes.
-				"sealed_until": "case when r.sealed_until is not null then greatest(r.sealed_until, now() + interval '7 days') end",
 			},
 		},
 		// An account that still waits for its person's password is left out.
@@ -150,13 +148,20 @@ func (a Part) load(tx *gorm.DB, id string, from transfer.Reader) error {
 	for _, t := range Tables() {
 		tables[transfer.TableEntry(t.Name)] = t
 	}
-	return transfer.Each(from, func(name string, content io.Reader) error {
+	isMove := false
+	err := transfer.Each(from, func(name string, content io.Reader) error {
+		isMove = isMove || transfer.IsState(name)
 		t, known := tables[name]
 		if !known {
 			return transfer.ErrUnknown(name)
 		}
 		return t.Load(tx, id, content)
 	})
+	if err != nil || isMove {
+		return err
+	}
+	until := a.DB.Now().Add(transfer.Grace)
+	return tx.Model(&person.Person{}).Where("sealed_until < ?", until).Update("sealed_until", until).Error
 }
 
 // removeFirstOwner deletes the owner of a new workspace, with their sessions.
