@@ -19,12 +19,10 @@ type State struct {
 	Tables []pgcopy.Table
 }
 
-const stateFolder = "state/"
+func stateEntry(t pgcopy.Table) string { return "state/" + t.Name + ".jsonl" }
 
-func stateEntry(t pgcopy.Table) string { return stateFolder + t.Name + ".jsonl" }
-
-// IsState reports whether an entry belongs to the State. Only a move sends such entries.
-func IsState(entry string) bool { return strings.HasPrefix(entry, stateFolder) }
+// IsState reports whether an entry belongs to a State, and not to an archive.
+func IsState(entry string) bool { return strings.HasPrefix(entry, "state/") }
 
 // Loaders returns how to load each entry.
 func (s State) Loaders() map[string]pgcopy.Table {

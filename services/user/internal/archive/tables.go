@@ -160,8 +160,7 @@ func (a Part) load(tx *gorm.DB, id string, from transfer.Reader) error {
 	if err != nil || isMove {
 		return err
 	}
-	until := a.DB.Now().Add(transfer.Grace)
-	return tx.Model(&person.Person{}).Where("sealed_until < ?", until).Update("sealed_until", until).Error
+	return a.keepSealed(tx)
 }
 
 // removeFirstOwner deletes the owner of a new workspace, with their sessions.
