@@ -39,6 +39,7 @@ type world struct {
 	stack     *server.Server
 	collector *collector
 	logs      *servicetest.Log
+	now       func() time.Time // the services' clock, if a launcher has set one
 }
 
 // The stacks that tests share: the services in this process, and as separate programs.
@@ -168,6 +169,7 @@ func (w *world) start(launch func(*world) launcher) error {
 		o.Launch = patiently(w.inThisProcess())
 		settings["FILES_URL"] = "file://" + w.filesDir()
 	}
+	o.Now = w.now
 	w.stack = server.New(o, config.Map(settings), w.logs, w.logs)
 	ctx, cancel := context.WithTimeout(context.Background(), 3*timeout)
 	defer cancel()
