@@ -33,6 +33,9 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"followed_changes": "note_id person_id top_id since authors first_at last_at traceparent moved trashed",
 			"notifications":    "told",
 		}},
+		{Is: pgtest.Moved, Why: "the line that a notification about a mention quotes", Columns: columns{
+			"notifications": "version mention_id",
+		}},
 
 		{Is: pgtest.Derived, Why: "from the user service's entries", Columns: columns{
 			"people":      "id name name_version active active_version deleted guest",
@@ -48,6 +51,7 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"places":      "scope_id roles_changed_at",
 			"note_usage":  "shard notes bytes",
 			"note_files":  "used_at",
+			"notes":       "kept_until",
 		}},
 		{Is: pgtest.Derived, Why: "all notes are indexed again", Jobs: "reindex-3", Columns: columns{
 			"note_search":       "note_id version title doc at",
@@ -72,9 +76,6 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			delete-old delete-objects delete-leftovers encrypt-webhooks`},
 		{Is: pgtest.Derived, Why: "a deleted workspace has no archive", Jobs: "delete-workspace"},
 
-		{Is: pgtest.Dropped, Why: "the line that a notification about a mention quotes", Columns: columns{
-			"notifications": "version mention_id",
-		}},
 		{Is: pgtest.Dropped, Why: "unfinished uploads", Columns: columns{"note_files": "received keep_metadata"}},
 		{Is: pgtest.Dropped, Why: "links to traces", Columns: columns{
 			"notes":          "trace_id",

@@ -36,8 +36,6 @@ func Tables() []pgcopy.Table {
 				"has_emails":       "coalesce(r.has_emails, false)",
 				"language":         "coalesce(r.language, '')",
 				"deactivated_here": "coalesce(r.deactivated_here, not r.active and coalesce(r.user_name, '') = '' and r.unlisted is not true)",
-				// Somebody may restore an old archive for just these notes.
-				"sealed_until": "case when r.sealed_until is not null then greatest(r.sealed_until, now() + interval '7 days') end",
 			},
 		},
 		// An account that still waits for its person's password is left out.
@@ -172,6 +170,9 @@ func (a Part) load(tx *gorm.DB, in workspace.Workspace, from transfer.Reader) er
 		return t.Load(tx, string(in.ID), content)
 	})
 	if err != nil || isMove { // a move has copied the settings as they are
+		return err
+	}
+	if err := a.keepSealed(tx); err != nil {
 		return err
 	}
 	if err := a.resumeReminders(tx, in); err != nil {
