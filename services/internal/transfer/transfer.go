@@ -20,6 +20,7 @@ import (
 	"strings"
 	"time"
 
+	archivev1 "noteworks.dev/services/api/gen/archive/v1"
 	"noteworks.dev/services/api/gen/archive/v1/archivev1connect"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/errs"
@@ -35,6 +36,8 @@ type Description struct {
 	People           []string
 	// IdentityProvider is its issuer, if there is one.
 	IdentityProvider string
+	// Access is only from the user service, and nil from 0.7.0 and earlier releases.
+	Access *archivev1.Access
 	// Version is that of the service. Only the client gets it.
 	Version string
 	// Data is nil from releases before 0.5.0.
@@ -42,6 +45,10 @@ type Description struct {
 	// The others are only from the note service. Indexing means that restored notes wait for the search index.
 	Indexing, HasWebhooks, WebhooksDisabled bool
 }
+
+// Grace is how long a restore keeps sealed notes and the trash at least, because somebody may restore an old archive
+// for just these notes. A move gives no grace.
+const Grace = 7 * 24 * time.Hour
 
 // Target is the workspace to fill.
 type Target struct {
@@ -77,6 +84,10 @@ type Reader interface {
 
 // TableEntry returns the name of the entry with a table's rows.
 func TableEntry(table string) string { return "data/" + table + ".jsonl" }
+
+// RulesEntry has the owner's rules for sign-up, second factors and apps. It is outside data/, which commands
+// of all releases compare by hashes, because a restore can make a rule stricter.
+const RulesEntry = "rules.json"
 
 // Each calls load for each entry.
 func Each(from Reader, load func(name string, content io.Reader) error) error {

@@ -24,6 +24,14 @@ import (
 // see. jobsEntry has it, and earlierJobsEntry in the archives of earlier releases.
 const jobsEntry, earlierJobsEntry = "data/jobs.jsonl", "data/chores.jsonl"
 
+// ArchivedJobs returns the kinds of job that an archive has.
+func ArchivedJobs() []string {
+	return []string{
+		share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Pending{}.Kind(), notification.Cause{}.Kind(),
+		access.ForgetGroup{}.Kind(),
+	}
+}
+
 // dumpJobs writes a line for each job. The group of everybody is null in it.
 func dumpJobs(tx *gorm.DB, to io.Writer) error {
 	return postgres.Each(tx, func(s postgres.Scanner) error {
@@ -35,7 +43,7 @@ func dumpJobs(tx *gorm.DB, to io.Writer) error {
 	}, `
 select replace(json_build_object('kind', kind, 'args', args)::text, '"' || workspace_id || '"', 'null')
 from river_job where own(workspace_id) and finalized_at is null and kind = any($1::text[]) order by id`,
-		[]string{share.HandOver{}.Kind(), leaving.Leave{}.Kind(), share.Pending{}.Kind(), notification.Cause{}.Kind(), access.ForgetGroup{}.Kind()})
+		ArchivedJobs())
 }
 
 // jobLine is a line of either entry.
@@ -50,7 +58,7 @@ type jobLine struct {
 	At        time.Time      `json:"created_at"`
 }
 
-func loadJobs(tx *gorm.DB, in note.WorkspaceID, from io.Reader) error {
+func (l *loaded) readJobs(in note.WorkspaceID, from io.Reader) error {
 	for lines := json.NewDecoder(from); ; {
 		var line jobLine
 		err := lines.Decode(&line)
@@ -64,11 +72,8 @@ func loadJobs(tx *gorm.DB, in note.WorkspaceID, from io.Reader) error {
 		if err != nil {
 			return errs.Invalid("invalid-archive", "The archive has a job that cannot be read.").WithCause(err)
 		}
-		if j == nil {
-			continue
-		}
-		if err := job.Add(tx, j); err != nil {
-			return err
+		if j != nil {
+			l.jobs = append(l.jobs, j)
 		}
 	}
 }
@@ -102,7 +107,6 @@ func (l jobLine) job(in note.WorkspaceID) (job.Job, error) {
 			cause.Note = l.Notes[0]
 		}
 		err := args(&cause)
-		cause.Version = 0 // the archive has no index of mentions
 		for i := range cause.Groups {
 			cause.Groups[i] = cmp.Or(cause.Groups[i], note.Everybody(in))
 		}
