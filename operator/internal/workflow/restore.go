@@ -40,7 +40,8 @@ func (w Workflow) Restore(ctx context.Context) (metav1.Condition, error) {
 		return metav1.Condition{}, err
 	}
 	w.Record.EndRestore(condition.ReasonRestored, from.Archive)
-	report.Event(ctx, condition.ReasonRestored, "People sign in with their passwords from "+from.Archive+".")
+	message := "People sign in with their passwords from " + from.Archive + "."
+	report.Event(ctx, condition.ReasonRestored, state.Result.WithReport(message, w.Workspace))
 	return Restored(w.Facts), nil
 }
 
@@ -57,6 +58,9 @@ func Restored(f plan.Facts) metav1.Condition {
 	switch from := f.Workspace.Spec.RestoreFrom; {
 	case from == nil:
 		return metav1.Condition{}
+	case f.Occupied():
+		return condition.False(condition.ReasonRestoreFailed, "this name has retained data, which stays closed: "+
+			"restore under another name, or first delete that data with deletionPolicy: Delete")
 	case f.Restoring():
 		const message = "the archive is restored as soon as the workspace is registered"
 		return condition.False(condition.ReasonWaitingForRegistration, message)

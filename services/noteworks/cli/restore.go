@@ -55,19 +55,19 @@ func restore(ctx context.Context, s *session) error {
 	if err != nil {
 		return err
 	}
-	return s.restored(path, from)
+	return s.restored(ctx, path, from, user)
 }
 
 // leave reports a workspace that had data already. With --compare, it may turn out to be that of the
 // archive: an earlier run was stopped before it could say so.
 func (s *session) leave(ctx context.Context, path string, from *archive.Reader, user, note service) error {
 	if s.compare {
-		now, err := s.collect(ctx, user, note, io.Discard)
+		different, err := s.readBack(ctx, from, stack{user, note})
 		if err != nil {
 			return err
 		}
-		if len(differences(from.Manifest, now)) == 0 {
-			return s.restored(path, from)
+		if len(different) == 0 {
+			return s.restored(ctx, path, from, user)
 		}
 	}
 	if s.format == "json" {
@@ -77,11 +77,16 @@ func (s *session) leave(ctx context.Context, path string, from *archive.Reader, 
 	return nil
 }
 
-func (s *session) restored(path string, from *archive.Reader) error {
+func (s *session) restored(ctx context.Context, path string, from *archive.Reader, user service) error {
+	result, err := s.restoredSummary(ctx, from, user)
+	if err != nil {
+		return err
+	}
 	if s.format == "json" {
-		return s.summarize(path, summaryOf(from))
+		return s.summarize(path, result)
 	}
 	say(s.out, "The workspace %s has everything of %s. People sign in with the e-mail addresses and passwords that they had there.\n", s.workspace, path)
+	s.printReport(result.report)
 	return nil
 }
 
@@ -90,7 +95,7 @@ var errNotEmpty = errors.New("the workspace is not empty. An archive can only fi
 
 // checkKnown returns an error if nobody would read some of the data.
 func checkKnown(from *archive.Reader, services ...service) error {
-	for _, e := range from.Below("data/") {
+	for _, e := range slices.Concat(from.Below("data/"), from.Below(transfer.RulesEntry)) {
 		if !slices.ContainsFunc(services, func(s service) bool { return slices.Contains(s.Entries, e.Name) }) {
 			return fmt.Errorf("it was written by a newer Noteworks (%s): this one does not know %s", command.Printable(from.Manifest.Program), command.Printable(e.Name))
 		}

@@ -17,6 +17,7 @@ import (
 	"noteworks.dev/services/user/internal/change"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
+	"noteworks.dev/services/user/internal/tenant"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
@@ -35,8 +36,6 @@ func Tables() []pgcopy.Table {
 				"has_emails":       "coalesce(r.has_emails, false)",
 				"language":         "coalesce(r.language, '')",
 				"deactivated_here": "coalesce(r.deactivated_here, not r.active and coalesce(r.user_name, '') = '' and r.unlisted is not true)",
-				// Somebody may restore an old archive for just these notes.
-				"sealed_until": "case when r.sealed_until is not null then greatest(r.sealed_until, now() + interval '7 days') end",
 			},
 		},
 		// An account that still waits for its person's password is left out.
@@ -77,6 +76,8 @@ type Part struct {
 	DB         *postgres.DB
 	Workspaces *workspace.Workspaces
 	State      transfer.State
+	// PublicURL is the service's setting, which may be empty.
+	PublicURL string
 }
 
 // Describe implements transfer.Store.
@@ -92,7 +93,11 @@ func (a Part) Describe(ctx context.Context, slug, _ string) (d transfer.Descript
 	for _, t := range Tables() {
 		d.Entries = append(d.Entries, transfer.TableEntry(t.Name))
 	}
+	d.Entries = append(d.Entries, transfer.RulesEntry)
 	err = a.DB.In(ctx, w.ID, func(tx *gorm.DB) error {
+		if d.Access, err = a.access(tx, w); err != nil {
+			return err
+		}
 		return tx.Table("people").Order("id").Limit(2).Pluck("id", &d.People).Error
 	})
 	return d, err
@@ -113,7 +118,7 @@ func (a Part) Dump(ctx context.Context, id string, begun func() error, to transf
 				return err
 			}
 		}
-		return nil
+		return dumpRules(tx, to)
 	})
 }
 
@@ -125,14 +130,15 @@ var ErrNotEmpty = errs.Conflict("workspace-not-empty",
 // about them, because the note service gets the same entries.
 func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Reader, commit func() error) error {
 	return a.DB.Fill(ctx, target.Workspace, func(tx *gorm.DB) error {
-		if _, err := workspace.LockPolicy(tx); err != nil {
+		in, err := a.Workspaces.Lock(tx, tenant.ID(target.Workspace))
+		if err != nil {
 			return err
 		}
 		first, err := removeFirstOwner(tx)
 		if err != nil {
 			return err
 		}
-		if err := a.load(tx, target.Workspace, from); err != nil {
+		if err := a.load(tx, in, from); err != nil {
 			return err
 		}
 		if err := a.replaced(tx, first); err != nil {
@@ -145,18 +151,34 @@ func (a Part) Load(ctx context.Context, target transfer.Target, from transfer.Re
 	})
 }
 
-func (a Part) load(tx *gorm.DB, id string, from transfer.Reader) error {
+func (a Part) load(tx *gorm.DB, in workspace.Workspace, from transfer.Reader) error {
+	archived, isMove := unknownRules(), false
 	tables := a.State.Loaders()
 	for _, t := range Tables() {
 		tables[transfer.TableEntry(t.Name)] = t
 	}
-	return transfer.Each(from, func(name string, content io.Reader) error {
+	err := transfer.Each(from, func(name string, content io.Reader) (err error) {
+		if name == transfer.RulesEntry {
+			archived, err = decodeRules(content)
+			return err
+		}
+		isMove = isMove || transfer.IsState(name)
 		t, known := tables[name]
 		if !known {
 			return transfer.ErrUnknown(name)
 		}
-		return t.Load(tx, id, content)
+		return t.Load(tx, string(in.ID), content)
 	})
+	if err != nil || isMove { // a move has copied the settings as they are
+		return err
+	}
+	if err := a.keepSealed(tx); err != nil {
+		return err
+	}
+	if err := a.resumeReminders(tx, in); err != nil {
+		return err
+	}
+	return a.restoreRules(tx, in, archived)
 }
 
 // removeFirstOwner deletes the owner of a new workspace, with their sessions.
