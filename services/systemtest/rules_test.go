@@ -55,7 +55,7 @@ func TestARestoreSaysWhatWorksAgainAndWhatDoesNot(t *testing.T) {
 	requireSaid(w, w.command("restore", path, "--workspace", newRestoreTarget(t).slug),
 		works, "webhooks, connected apps, SCIM.", "Sign-up is open.")
 	requireSaid(w, to.command("restore", path, "--workspace", "other"),
-		works, "1 authenticator app", "reset-password EMAIL --remove-second-factor --workspace other")
+		works, "1 authenticator app", "reset-password EMAIL --remove-second-factor --workspace other --data '"+to.data)
 
 	to.becomesTarget()
 	expired := w.rewritten(path, "data/api_tokens.jsonl", `"expires_at":"2`, `"expires_at":"1`)

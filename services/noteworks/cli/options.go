@@ -43,7 +43,7 @@ type options struct {
 
 // serviceFlags adds the flags that say where the services are.
 func serviceFlags(o *options, f *pflag.FlagSet) {
-	f.StringVar(&o.data, "data", "data", "data directory of the local Noteworks")
+	f.StringVar(&o.data, "data", defaultData, "data directory of the local Noteworks")
 	f.StringArrayVar(&o.servers, "server", nil, "use this service's internal port instead, such as http://localhost:8082 (may be repeated)")
 	f.StringArrayVar(&o.tokenFiles, "token-file", nil, "file with the token for --server; the first one is for the first --server")
 }
@@ -75,3 +75,6 @@ func (o *options) numbers() ([]uint64, error) {
 	}
 	return all, nil
 }
+
+// defaultData is the data directory of `make up`.
+const defaultData = "data"

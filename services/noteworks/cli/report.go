@@ -36,8 +36,17 @@ func (s *session) printReport(r report) {
 	}
 	if r.UnusableFactors > 0 {
 		say(s.out, "If somebody cannot sign in, remove their factors:\n\n")
-		say(s.out, "  %s reset-password EMAIL --remove-second-factor --workspace %s\n", s.program, s.workspace)
+		say(s.out, "  %s reset-password EMAIL --remove-second-factor --workspace %s%s\n",
+			s.program, s.workspace, s.dataFlag())
 	}
+}
+
+// dataFlag repeats --data for a printed command, unless it has its default.
+func (s *session) dataFlag() string {
+	if s.data == "" || s.data == defaultData {
+		return ""
+	}
+	return " --data '" + strings.ReplaceAll(s.data, "'", `'\''`) + "'"
 }
 
 func reportOf(a *archivev1.Access, hasRules bool) report {
@@ -73,7 +82,7 @@ func lostLine(a *archivev1.Access) string {
 	if n := a.GetUnusablePasskeys(); n > 0 {
 		lost = append(lost, counted(n, "passkey")+" (of another host name)")
 	}
-	return "These do not work until they are set up again: " + strings.Join(lost, ", ") + "."
+	return "These do not work until they are set up again, if you used them: " + strings.Join(lost, ", ") + "."
 }
 
 func rulesLine(a *archivev1.Access) string {

@@ -232,6 +232,7 @@ func (s *Server) LaunchInProcess(
 			cfg.Now = s.options.Now
 			cfg.Listeners = s.listeners
 			cfg.CheapPasswords = s.options.CheapPasswords
+			_, cfg.LocalPort, _ = net.SplitHostPort(s.addresses.gateway)
 			made, err := userserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr
 			return made, err

@@ -38,6 +38,9 @@ type Config struct {
 	// PublicURL is for an installation with one workspace. It then answers at every host, and e-mails
 	// and identity providers lead to this address.
 	PublicURL string `env:"PUBLIC_URL" should:"an address such as https://notes.example.org or https://example.org/notes"`
+	// LocalPort is the port of the workspaces below localhost, for links that are made without a
+	// request. Only the single binary sets it.
+	LocalPort string `env:"-"`
 
 	// JaegerURL is where a browser reaches Jaeger's pages. With it, owners get links to traces.
 	JaegerURL string `env:"JAEGER_URL" should:"an address such as https://jaeger.example.org"`

@@ -161,9 +161,12 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 	links := link.Links{DB: s.db, Notes: s.linked(), Hasher: hasher, Visits: visits}
 	tokens := apitoken.Tokens{DB: s.db, Signer: signer}
 
-	part := archive.Part{DB: s.db, Workspaces: workspaces, PublicURL: cfg.PublicURL, State: transfer.State{
+	state := transfer.State{
 		Freeze: freeze.Switch{DB: s.db.DB, Outbox: s.db.Outbox, Inboxes: []*inbox.Inbox{audited, reminded, added}}, Keys: s.db.Secrets, Tables: archive.Moved(),
-	}}
+	}
+	part := archive.Part{
+		DB: s.db, Workspaces: workspaces, State: state, PublicURL: cfg.PublicURL, LocalPort: cfg.LocalPort,
+	}
 
 	api := rest.API{
 		Handlers: credential.Handlers{

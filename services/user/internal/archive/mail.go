@@ -19,16 +19,16 @@ func (a Part) resumeReminders(tx *gorm.DB, in workspace.Workspace) error {
 	if in.Policy.PublicLinksForbidden && !isRecovery {
 		return nil
 	}
-	origin := cmp.Or(a.PublicURL, usualURL(a.Workspaces.HostOf(in)))
+	origin := cmp.Or(a.PublicURL, a.usualURL(a.Workspaces.HostOf(in)))
 	return tx.Exec(`
 update people set mail_origin = ?, mail_language = '' where own(workspace_id)
 	and (password_hash <> '' or id in (select person_id from identities where own(workspace_id)))`, origin).Error
 }
 
-// usualURL returns the address of a host: by https, or at the default port of this machine.
-func usualURL(host string) string {
+// usualURL returns the address of a host: by https, or at the port of this machine.
+func (a Part) usualURL(host string) string {
 	if strings.HasSuffix("."+host, ".localhost") {
-		return "http://" + host + ":8080"
+		return "http://" + host + ":" + cmp.Or(a.LocalPort, "8080")
 	}
 	return "https://" + host
 }

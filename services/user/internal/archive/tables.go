@@ -76,8 +76,8 @@ type Part struct {
 	DB         *postgres.DB
 	Workspaces *workspace.Workspaces
 	State      transfer.State
-	// PublicURL is the service's setting, which may be empty.
-	PublicURL string
+	// PublicURL and LocalPort are the service's settings, which may be empty.
+	PublicURL, LocalPort string
 }
 
 // Describe implements transfer.Store.

@@ -2,6 +2,7 @@ package postgres_test
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -129,7 +130,7 @@ func TestRestoredPeopleGetRemindersBeforeTheySignIn(t *testing.T) {
 	from := w.apply(t, "from")
 	olga := w.ownerOf(t, from).ID
 	for slug, c := range map[string]struct {
-		publicURL                string
+		publicURL, base          string
 		isRecovery, forbidsLinks bool
 		link                     string
 	}{
@@ -137,7 +138,9 @@ func TestRestoredPeopleGetRemindersBeforeTheySignIn(t *testing.T) {
 		"machine":   {publicURL: "https://example.com/notes", link: "https://example.com/notes/inbox"},
 		"recovered": {isRecovery: true, forbidsLinks: true, link: "https://recovered.example.org/inbox"},
 		"drill":     {forbidsLinks: true},
+		"local":     {base: "localhost", link: "http://local.localhost:9000/inbox"},
 	} {
+		w.workspaces.Base = cmp.Or(c.base, "example.org")
 		spec := specOf(postgres.NewID[tenant.ID](), slug)
 		spec.Policy.PublicLinksForbidden = c.forbidsLinks
 		if c.isRecovery {
@@ -146,7 +149,7 @@ func TestRestoredPeopleGetRemindersBeforeTheySignIn(t *testing.T) {
 		if _, err := w.workspaces.Apply(t.Context(), spec); err != nil {
 			t.Fatal(err)
 		}
-		part := archive.Part{DB: w.data, Workspaces: w.workspaces, PublicURL: c.publicURL}
+		part := archive.Part{DB: w.data, Workspaces: w.workspaces, PublicURL: c.publicURL, LocalPort: "9000"}
 		err := part.Load(t.Context(), transfer.Target{Workspace: string(spec.ID)}, w.archiveOf(t, from, ""), proceed)
 		if err != nil {
 			t.Fatal(err)
