@@ -50,6 +50,7 @@ func (a adjustments) rules() map[string]rule {
 		"api_tokens":    a.issuedBy("person_id"),
 		"links":         a.issuedBy("person_id"),
 		"invitations":   a.issuedBy("created_by"),
+		"factors":       factor,
 		"notes":         a.note,
 		"grants":        a.grant,
 		"notifications": a.notification,
@@ -83,6 +84,15 @@ func (a adjustments) issuedBy(field string) rule {
 		}
 		return asWritten
 	}
+}
+
+// factor allows that the secret of an authenticator app is encrypted again, with this installation's key.
+func factor(r row) treatment {
+	if r.text("kind") != "app" || r.text("secret") == "" {
+		return asWritten
+	}
+	r.set("secret", "encrypted")
+	return byFields
 }
 
 // note allows that the workspace's owner gets the note of a deleted person, who stays its author.
