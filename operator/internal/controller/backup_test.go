@@ -292,6 +292,15 @@ func TestASecondCopyWithTheSameNameDoesNotOpenTheFirst(t *testing.T) {
 		t.Errorf("it is closed: %v, and says %s", w.suspended(), c.Message)
 	}
 
+	w.change(ws, func(ws *v1alpha1.NoteWorkspace) { ws.Spec.DeletionPolicy = v1alpha1.DeletionDelete })
+	w.reconcile(ws)
+	w.must(w.Client.Delete(t.Context(), ws))
+	w.reconcile(ws)
+	if !w.gone(ws) || w.records() != 1 {
+		t.Fatalf("after the deletion of the refused copy, there are %d records", w.records())
+	}
+
+	ws = nil
 	applyCopy("first") // the same object, such as from a backup of the cluster
 	w.ready(ws)
 }

@@ -74,7 +74,11 @@ func EarlierArchive(ws *v1alpha1.NoteWorkspace, list *v1alpha1.Archives, dataID 
 		if list.DeletedAt != nil && !a.Time.After(list.DeletedAt.Time) {
 			return nil
 		}
-		if a.Error == "" && !retention.SameData(a.DataID, dataID) {
+		isOther := !retention.SameData(a.DataID, dataID)
+		if a.Error != "" { // its data is unknown
+			isOther = a.Time.Before(&ws.CreationTimestamp)
+		}
+		if isOther {
 			return &a
 		}
 	}

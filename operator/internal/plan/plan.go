@@ -219,6 +219,8 @@ func (f Facts) deletion(state State) Action {
 		return f.moveBeforeSwitch(state)
 	case rec.Moving() && state == Present:
 		return ContinueMove
+	case f.Occupied(): // its policy is not about this data
+		return Retain
 	case f.NeedsLastBackup() && (rec.Known() || f.Have != nil):
 		return BackUpLast
 	case policy.RemovesData():
@@ -279,7 +281,10 @@ func (f Facts) Closed() bool {
 }
 
 // Occupied reports whether a copy has found retained data in place of room for its archive.
-func (f Facts) Occupied() bool { return f.Workspace.Spec.RestoreFrom != nil && f.Record.Occupied }
+func (f Facts) Occupied() bool {
+	wasOpened := f.Record.CopyID != "" && f.Restoring() && f.inUse() // an earlier copy, without its archive
+	return f.Workspace.Spec.RestoreFrom != nil && f.Record.Occupied || wasOpened
+}
 
 // Frozen reports whether a database refuses the workspace's writes.
 func (f Facts) Frozen() bool {

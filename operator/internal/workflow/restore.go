@@ -30,7 +30,8 @@ func (w Workflow) Restore(ctx context.Context) (metav1.Condition, error) {
 		return condition.False(condition.ReasonRestoreFailed, state.Message), nil
 	case !state.Done:
 		return condition.False(condition.ReasonRestoring, from.Archive+" is being restored: "+state.Message), nil
-	case hadData && w.Record.Restore == condition.ReasonRestoreFailed:
+	case hadData && (w.Record.Restore == condition.ReasonRestoreFailed || w.Record.CopyID != ""):
+		w.Record.EndRestore(condition.ReasonRestoreFailed, "")
 		return condition.False(condition.ReasonRestoreFailed, "the workspace has other data than "+from.Archive+
 			": remove spec.restoreFrom to open it as it is, or delete it and create it again"), nil
 	case hadData:
@@ -60,7 +61,7 @@ func Restored(f plan.Facts) metav1.Condition {
 		return metav1.Condition{}
 	case f.Occupied():
 		return condition.False(condition.ReasonRestoreFailed, "this name has retained data, which stays closed: "+
-			"restore under another name, or first delete that data with deletionPolicy: Delete")
+			"delete this object, which keeps that data, and restore under another name")
 	case f.Restoring():
 		const message = "the archive is restored as soon as the workspace is registered"
 		return condition.False(condition.ReasonWaitingForRegistration, message)
