@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/operator/internal/route"
 	"noteworks.dev/operator/internal/stack"
 	"noteworks.dev/operator/internal/transfer"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/noteworks/retention"
 )
 
@@ -263,4 +264,23 @@ func TestAWorkspaceIsNotReadyWhileTheNoteServiceCannotConfirmItsNotes(t *testing
 	if m.suspended() {
 		t.Error("an outage has closed it")
 	}
+}
+
+func TestARecoveryGivesItsTargetTheRulesOfTheReplacedData(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, shared)
+	m.write("a")
+	archive := m.backUpNow()
+	m.platform.Rows(func(rows map[string]*platformtest.Row) {
+		rows[string(m.ws.UID)].OwnerRules = &workspacev1.OwnerRules{SignUp: "closed", SecondFactor: true}
+	})
+	m.recover("first", archive)
+	m.serves("a")
+	id := m.get(m.ws).Status.WorkspaceID
+	m.platform.Rows(func(rows map[string]*platformtest.Row) {
+		got := rows[id].GetOwnerRules()
+		if id == string(m.ws.UID) || got.GetSignUp() != "closed" || !got.GetSecondFactor() {
+			t.Errorf("the workspace %s has the rules %v", id, got)
+		}
+	})
 }

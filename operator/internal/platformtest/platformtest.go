@@ -193,6 +193,7 @@ func (p *Platform) create(m *workspacev1.ApplyWorkspaceRequest) *Row {
 	r := &Row{Workspace: &workspacev1.Workspace{
 		WorkspaceId: cmp.Or(m.GetNewId(), m.GetWorkspaceId()), CreatedAt: timestamppb.Now(),
 		Usage: &workspacev1.Usage{AsOf: timestamppb.Now()}, UserData: &workspacev1.DataState{},
+		OwnerRules: m.GetOwnerRules(),
 	}}
 	p.rows[r.GetWorkspaceId()] = r
 	return r

@@ -10,6 +10,7 @@ import (
 	"noteworks.dev/operator/api/v1alpha1"
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/transfer"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
 // Take makes ws the owner.
@@ -20,7 +21,8 @@ func (r *Record) Take(ws *v1alpha1.NoteWorkspace) {
 
 	copyID := ws.Annotations[CopyAnnotation]
 	isNewCopy := copyID != "" && copyID != r.CopyID && ws.Status.WorkspaceID == ""
-	r.Occupied = isNewCopy && r.Known() && r.Restore != condition.ReasonRestoreFailed
+	isUnfilled := r.Restore == condition.ReasonRestoreFailed || r.CopyID != "" && r.Restore == ""
+	r.Occupied = isNewCopy && r.Known() && !isUnfilled
 	if !r.Occupied {
 		r.CopyID = copyID
 	}
@@ -132,6 +134,11 @@ func (r *Record) AdvanceRecovery(step RecoveryStep, now time.Time) {
 // RecoverAs chooses the identity of the recovered data.
 func (r *Record) RecoverAs(dataID string) { r.Recovery.DataID = dataID }
 
+// KeepOwnerRules remembers the rules of the data from before the recovery, unless they are nil.
+func (r *Record) KeepOwnerRules(rules *workspacev1.OwnerRules) {
+	r.OwnerRules = cmp.Or(rules, r.OwnerRules)
+}
+
 // SavePresent names the archive with the data from before the recovery.
 func (r *Record) SavePresent(archive string) { r.Recovery.Backup = archive }
 
@@ -151,7 +158,8 @@ func (r *Record) EndRecovery(now time.Time) {
 func (r *Record) FinishRecovery(archive string) {
 	r.DataID, r.AfterRecovery = r.Recovery.DataID, archive
 	r.Identify(r.Recovery.WorkspaceID, r.DataID, r.Recovery.RequestID)
-	r.Recovery = nil
+	r.Recovery, r.OwnerRules = nil, nil
+	r.Occupied = false
 }
 
 // EndAfterRecovery forgets that order.

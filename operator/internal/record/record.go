@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"noteworks.dev/operator/api/v1alpha1"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
 // Record is what the operator knows about one slug in one namespace. Only the methods in change.go change it.
@@ -37,6 +38,8 @@ type Record struct {
 	// SeenWithoutRequest means that the object has waited for its storage without spec.recover. So a request is
 	// a person's decision, and not an old one from Git.
 	SeenWithoutRequest bool `json:"seenWithoutRequest,omitempty"`
+	// OwnerRules are those of the data that a recovery replaces. They outlast a recovery that fails.
+	OwnerRules *workspacev1.OwnerRules `json:"ownerRules,omitempty"`
 	// AfterRecovery is the archive that the last recovery has yet to write.
 	AfterRecovery string `json:"afterRecovery,omitempty"`
 	// ScheduledAt is when the schedule last began a backup.

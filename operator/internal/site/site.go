@@ -106,6 +106,8 @@ type Options struct {
 	ID string
 	// Identity is for data that has none. A workspace without an owner gets that, too.
 	Identity *workspacev1.DataIdentity
+	// OwnerRules are for a workspace that is created with ID.
+	OwnerRules *workspacev1.OwnerRules
 }
 
 // Apply registers the spec, unless have matches it. The caller must own the workspace's record, because Apply
@@ -115,6 +117,7 @@ func (s Site) Apply(ctx context.Context, have *workspacev1.Workspace, o Options)
 	if err != nil {
 		return nil, err
 	}
+	want.OwnerRules = o.OwnerRules
 	if o.Identity == nil && fits(have, want) {
 		return have, nil
 	}

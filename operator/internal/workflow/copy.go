@@ -9,6 +9,7 @@ import (
 	"noteworks.dev/operator/internal/plan"
 	"noteworks.dev/operator/internal/site"
 	"noteworks.dev/operator/internal/transfer"
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 )
 
 // A move and a recovery copy in the same way. The target is an empty workspace with a new id, closed and frozen. A
@@ -22,6 +23,8 @@ const pauseTimeout = 45 * time.Second
 type target struct {
 	site                site.Site
 	workspaceID, dataID string
+	// rules are those that a recovery keeps; nil for a move.
+	rules *workspacev1.OwnerRules
 }
 
 // pause freezes the source, in a step that began at since.
@@ -35,7 +38,8 @@ func (w Workflow) pause(ctx context.Context, id string, since time.Time) error {
 
 // create makes the empty target.
 func (t target) create(ctx context.Context, access site.Access, decided time.Time) error {
-	if _, err := t.site.Apply(ctx, nil, site.Options{Access: access, ID: t.workspaceID}); err != nil {
+	options := site.Options{Access: access, ID: t.workspaceID, OwnerRules: t.rules}
+	if _, err := t.site.Apply(ctx, nil, options); err != nil {
 		return failIfRefused(err)
 	}
 	return failIfRefused(t.site.Freeze(ctx, t.workspaceID, decided))

@@ -29,7 +29,7 @@ const (
 
 // moveTarget is valid before the switch.
 func (w Workflow) moveTarget() target {
-	return target{w.Site.Other(), w.Record.Move.WorkspaceID, w.Record.DataID}
+	return target{site: w.Site.Other(), workspaceID: w.Record.Move.WorkspaceID, dataID: w.Record.DataID}
 }
 
 func (w Workflow) prepareTarget(ctx context.Context) error {

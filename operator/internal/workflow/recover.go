@@ -52,7 +52,12 @@ func (w Workflow) continueRecovery(ctx context.Context) Progress {
 }
 
 func (w Workflow) recoveryTarget() target {
-	return target{w.Site, w.Record.Recovery.WorkspaceID, w.Record.Recovery.DataID}
+	r := w.Record.Recovery
+	to := target{site: w.Site, workspaceID: r.WorkspaceID, dataID: r.DataID}
+	if !r.Empty { // without earlier rules, those of the archive hold
+		to.rules = cmp.Or(w.Record.OwnerRules, &workspacev1.OwnerRules{SignUp: "open"})
+	}
+	return to
 }
 
 // checkArchive also chooses the identity: the archive's, or a new one.
@@ -98,6 +103,7 @@ func (w Workflow) hasNotes() bool {
 
 func (w Workflow) backUpPresent(ctx context.Context) error {
 	r := w.Record.Recovery
+	w.Record.KeepOwnerRules(w.Have.GetOwnerRules())
 	if !w.hasNotes() {
 		return nil // replacePresent checks again
 	}

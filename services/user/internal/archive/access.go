@@ -20,7 +20,8 @@ select
 		where own(workspace_id) and site <> '' and coalesce(expires_at > @now, true)) as sites,
 	(select count(*) from links
 		where own(workspace_id) and site = '' and coalesce(expires_at > @now, true)) as links,
-	(select count(*) from api_tokens where own(workspace_id) and expires_at > @now) as tokens,
+	(select count(*) from api_tokens where own(workspace_id) and expires_at > @now and person_id in (
+		select id from people where own(workspace_id) and active and coalesce(guest_until > @now, true))) as tokens,
 	(select count(*) from invitations where own(workspace_id) and expires_at > @now) as invitations,
 	(select count(*) from people
 		where own(workspace_id) and user_name <> '' and not unlisted and w.scim_hash is null) as without_scim

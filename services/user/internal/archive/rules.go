@@ -11,11 +11,10 @@ import (
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/admission"
-	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/workspace"
 )
 
-// rules are what the owner has chosen in the app. What the administrator enforces is not part of them.
+// rules are what the owner has chosen in the app. For joining, a stricter rule of the administrator counts.
 type rules struct {
 	SignUp        admission.SignUp `json:"sign_up"`
 	EmailDomains  []string         `json:"email_domains"`
@@ -27,12 +26,11 @@ type rules struct {
 func unknownRules() rules { return rules{SignUp: admission.Invited} }
 
 func readRules(tx *gorm.DB) (rules, error) {
-	own, err := workspace.ReadOwnAdmission(tx)
+	own, err := workspace.ReadStrictestAdmission(tx)
 	if err != nil {
 		return rules{}, err
 	}
-	query := postgres.ThisWorkspace(tx).Select("second_factor, apps_forbidden")
-	row, err := postgres.Take[struct{ SecondFactor, AppsForbidden bool }](query, workspace.ErrNotFound)
+	row, err := workspace.ReadRestrictions(tx)
 	return rules{
 		SignUp: own.SignUp, EmailDomains: append([]string{}, own.EmailDomains...),
 		SecondFactor: row.SecondFactor, AppsForbidden: row.AppsForbidden,
@@ -65,11 +63,8 @@ func decodeRules(from io.Reader) (r rules, err error) {
 
 // restoreRules applies the stricter of each archived rule and the target's.
 func (a Part) restoreRules(tx *gorm.DB, in workspace.Workspace, archived rules) error {
-	err := postgres.ThisWorkspace(tx).Where("own(id)").Updates(map[string]any{
-		"second_factor":  gorm.Expr("second_factor or ?", archived.SecondFactor),
-		"apps_forbidden": gorm.Expr("apps_forbidden or ?", archived.AppsForbidden),
-	}).Error
-	if err != nil {
+	restrictions := workspace.Restrictions{SecondFactor: archived.SecondFactor, AppsForbidden: archived.AppsForbidden}
+	if err := restrictions.AddTo(tx); err != nil {
 		return fmt.Errorf("write the rules: %w", err)
 	}
 	joining := admission.Rules{SignUp: archived.SignUp, EmailDomains: archived.EmailDomains}

@@ -7,8 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"google.golang.org/protobuf/proto"
 	"gorm.io/gorm"
 
+	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/user/internal/admission"
@@ -72,6 +74,7 @@ func TestARestoreKeepsTheStricterRuleForJoining(t *testing.T) {
 		spec := specOf(postgres.NewID[tenant.ID](), slug)
 		if c.chosen.SignUp == "" {
 			spec.NewID, spec.BeginsByInvitation = spec.ID, true
+			spec.OwnerRules = &workspacev1.OwnerRules{SignUp: "open"} // as for a workspace whose data is lost
 		}
 		_, err := w.workspaces.Apply(t.Context(), spec)
 		if err == nil && c.chosen.SignUp != "" {
@@ -108,6 +111,47 @@ func TestARestoreKeepsTheTargetsRulesForFactorsAndApps(t *testing.T) {
 	}
 	if w.db.Count(t, "select count(*) from workspaces where id = $1 and second_factor and apps_forbidden", to) != 1 {
 		t.Error("the archive has lifted a rule")
+	}
+}
+
+func TestARecoveryKeepsRulesThatWereMadeStricterAfterTheBackup(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	from, part := w.apply(t, "from"), archive.Part{DB: w.data, Workspaces: w.workspaces}
+	spec := specOf(postgres.NewID[tenant.ID](), "target")
+	spec.NewID = spec.ID
+	spec.OwnerRules = &workspacev1.OwnerRules{SignUp: "closed", SecondFactor: true, AppsForbidden: true}
+	if _, err := w.workspaces.Apply(t.Context(), spec); err != nil {
+		t.Fatal(err)
+	}
+	lax := w.archiveOf(t, from, `{"sign_up":"open"}`)
+	if err := part.Load(t.Context(), transfer.Target{Workspace: string(spec.ID)}, lax, proceed); err != nil {
+		t.Fatal(err)
+	}
+	recovered, err := w.workspaces.Get(t.Context(), spec.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := w.workspaces.OwnerRules(t.Context(), recovered); !proto.Equal(got, spec.OwnerRules) {
+		t.Errorf("the rules are %v: %v", got, err)
+	}
+}
+
+func TestAnArchiveHasTheSignUpThatTheAdministratorEnforces(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	spec := specOf(postgres.NewID[tenant.ID](), "enforced")
+	spec.Policy.Admission.SignUp = admission.Closed
+	if _, err := w.workspaces.Apply(t.Context(), spec); err != nil {
+		t.Fatal(err)
+	}
+	all := &entries{}
+	if err := (archive.Part{DB: w.data}).Dump(t.Context(), string(spec.ID), proceed, all); err != nil {
+		t.Fatal(err)
+	}
+	rules := all.contents[slices.Index(all.names, transfer.RulesEntry)].String()
+	if !strings.Contains(rules, `"sign_up":"closed"`) {
+		t.Errorf("the rules are %s", rules)
 	}
 }
 

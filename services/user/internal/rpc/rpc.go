@@ -81,7 +81,7 @@ func specOf(m *workspacev1.ApplyWorkspaceRequest) (workspace.Spec, error) {
 	spec := workspace.Spec{
 		ID: id, Slug: m.GetSlug(), Title: m.GetTitle(), Host: m.GetHost(), Administrator: m.GetAdministrator(), Policy: workspace.ParseDesiredPolicy(m.GetPolicy()),
 		SignIn: workspace.ParseSignIn(m.GetSignIn()), BeginsByInvitation: m.GetBeginsByInvitation(), TakeOver: m.GetTakeOver(),
-		Identity: m.GetIdentity(),
+		Identity: m.GetIdentity(), OwnerRules: m.GetOwnerRules(),
 	}
 	if m.GetNewId() != "" && err == nil {
 		spec.NewID, err = tenantID(m.GetNewId())
@@ -132,13 +132,17 @@ func (s *workspaceService) CheckOwner(
 	}), nil
 }
 
-// measured returns w with its usage.
+// measured returns w with its usage and its owner's rules.
 func (s *workspaceService) measured(ctx context.Context, w workspace.Workspace) (*connect.Response[workspacev1.Workspace], error) {
 	used, err := s.workspaces.Usage(ctx, w.ID)
 	if err != nil {
 		return nil, err
 	}
-	return connect.NewResponse(messageOf(w, used)), nil
+	message := messageOf(w, used)
+	if message.OwnerRules, err = s.workspaces.OwnerRules(ctx, w); err != nil {
+		return nil, err
+	}
+	return connect.NewResponse(message), nil
 }
 
 func (s *workspaceService) ReleaseWorkspace(

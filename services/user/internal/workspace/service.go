@@ -57,6 +57,8 @@ type Spec struct {
 	Owner *person.Registration
 	// NewID makes it the target of a move: it gets this id, adopts nothing, and needs no owner.
 	NewID tenant.ID
+	// OwnerRules, with NewID, are those of the workspace that a recovery replaces; may be nil.
+	OwnerRules *workspacev1.OwnerRules
 	// Identity is stored in both databases, unless it is nil or the workspace has one.
 	Identity *workspacev1.DataIdentity
 }
@@ -141,6 +143,10 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 	if err != nil {
 		return Workspace{}, err
 	}
+	first, err := spec.firstAdmission()
+	if err != nil {
+		return Workspace{}, err
+	}
 	release, err := w.requireIsolation(ctx, d)
 	if err != nil {
 		return Workspace{}, err
@@ -153,15 +159,12 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 	if d.identity, err = w.identifyNotes(ctx, spec, d); err != nil {
 		return Workspace{}, err
 	}
-	return w.update(pg.DespiteFreeze(ctx), d.claim, d.slug, spec.NewID, func(have *Workspace) (*person.Person, error) {
+	apply := func(have *Workspace) (*person.Person, error) {
 		if spec.NewID != "" && have.ID != spec.NewID {
 			return nil, errExists
 		}
 		if have.Version == 0 {
-			have.CreatedAt, have.OwnAdmission.SignUp = w.DB.Now(), admission.Open
-			if spec.BeginsByInvitation {
-				have.OwnAdmission.SignUp = admission.Invited
-			}
+			have.CreatedAt, have.OwnAdmission = w.DB.Now(), first
 		}
 		if err := have.accepts(d); err != nil {
 			return nil, err
@@ -174,7 +177,12 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 		}
 		have.OwnerID, have.Members = owner.ID, have.Members+1
 		return owner, nil
-	})
+	}
+	applied, err := w.update(pg.DespiteFreeze(ctx), d.claim, d.slug, spec.NewID, apply)
+	if err != nil {
+		return Workspace{}, err
+	}
+	return applied, w.inheritRestrictions(ctx, spec)
 }
 
 // identifyNotes stores a new identity in the note service, and returns it. That comes first, because an

@@ -106,7 +106,10 @@ type ApplyWorkspaceRequest struct {
 	TakeOver bool `protobuf:"varint,11,opt,name=take_over,json=takeOver,proto3" json:"take_over,omitempty"`
 	// Is written to both databases, unless the user service has an identity for the workspace already.
 	// UNAVAILABLE while the note service is down.
-	Identity      *DataIdentity `protobuf:"bytes,12,opt,name=identity,proto3" json:"identity,omitempty"`
+	Identity *DataIdentity `protobuf:"bytes,12,opt,name=identity,proto3" json:"identity,omitempty"`
+	// With new_id, for the target of a recovery: the rules of the workspace that it replaces. They take the
+	// place of begins_by_invitation, and an archive can only make them stricter.
+	OwnerRules    *OwnerRules `protobuf:"bytes,13,opt,name=owner_rules,json=ownerRules,proto3" json:"owner_rules,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -225,6 +228,83 @@ func (x *ApplyWorkspaceRequest) GetIdentity() *DataIdentity {
 	return nil
 }
 
+func (x *ApplyWorkspaceRequest) GetOwnerRules() *OwnerRules {
+	if x != nil {
+		return x.OwnerRules
+	}
+	return nil
+}
+
+// OwnerRules are what a workspace's owner has chosen in the app.
+type OwnerRules struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// open, invitation or closed.
+	SignUp        string   `protobuf:"bytes,1,opt,name=sign_up,json=signUp,proto3" json:"sign_up,omitempty"`
+	EmailDomains  []string `protobuf:"bytes,2,rep,name=email_domains,json=emailDomains,proto3" json:"email_domains,omitempty"`
+	SecondFactor  bool     `protobuf:"varint,3,opt,name=second_factor,json=secondFactor,proto3" json:"second_factor,omitempty"`
+	AppsForbidden bool     `protobuf:"varint,4,opt,name=apps_forbidden,json=appsForbidden,proto3" json:"apps_forbidden,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OwnerRules) Reset() {
+	*x = OwnerRules{}
+	mi := &file_workspace_v1_workspace_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OwnerRules) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OwnerRules) ProtoMessage() {}
+
+func (x *OwnerRules) ProtoReflect() protoreflect.Message {
+	mi := &file_workspace_v1_workspace_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OwnerRules.ProtoReflect.Descriptor instead.
+func (*OwnerRules) Descriptor() ([]byte, []int) {
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *OwnerRules) GetSignUp() string {
+	if x != nil {
+		return x.SignUp
+	}
+	return ""
+}
+
+func (x *OwnerRules) GetEmailDomains() []string {
+	if x != nil {
+		return x.EmailDomains
+	}
+	return nil
+}
+
+func (x *OwnerRules) GetSecondFactor() bool {
+	if x != nil {
+		return x.SecondFactor
+	}
+	return false
+}
+
+func (x *OwnerRules) GetAppsForbidden() bool {
+	if x != nil {
+		return x.AppsForbidden
+	}
+	return false
+}
+
 // How people sign in to one workspace.
 type SignIn struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -240,7 +320,7 @@ type SignIn struct {
 
 func (x *SignIn) Reset() {
 	*x = SignIn{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[1]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -252,7 +332,7 @@ func (x *SignIn) String() string {
 func (*SignIn) ProtoMessage() {}
 
 func (x *SignIn) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[1]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -265,7 +345,7 @@ func (x *SignIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignIn.ProtoReflect.Descriptor instead.
 func (*SignIn) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{1}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *SignIn) GetPassword() PasswordSignIn {
@@ -314,7 +394,7 @@ type IdentityProvider struct {
 
 func (x *IdentityProvider) Reset() {
 	*x = IdentityProvider{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[2]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -326,7 +406,7 @@ func (x *IdentityProvider) String() string {
 func (*IdentityProvider) ProtoMessage() {}
 
 func (x *IdentityProvider) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[2]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -339,7 +419,7 @@ func (x *IdentityProvider) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IdentityProvider.ProtoReflect.Descriptor instead.
 func (*IdentityProvider) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{2}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *IdentityProvider) GetIssuer() string {
@@ -418,7 +498,7 @@ type Owner struct {
 
 func (x *Owner) Reset() {
 	*x = Owner{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[3]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -430,7 +510,7 @@ func (x *Owner) String() string {
 func (*Owner) ProtoMessage() {}
 
 func (x *Owner) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[3]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -443,7 +523,7 @@ func (x *Owner) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Owner.ProtoReflect.Descriptor instead.
 func (*Owner) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{3}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Owner) GetEmail() string {
@@ -479,7 +559,7 @@ type GetWorkspaceRequest struct {
 
 func (x *GetWorkspaceRequest) Reset() {
 	*x = GetWorkspaceRequest{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[4]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -491,7 +571,7 @@ func (x *GetWorkspaceRequest) String() string {
 func (*GetWorkspaceRequest) ProtoMessage() {}
 
 func (x *GetWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[4]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -504,7 +584,7 @@ func (x *GetWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*GetWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{4}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *GetWorkspaceRequest) GetWorkspaceId() string {
@@ -538,7 +618,7 @@ type CheckOwnerRequest struct {
 
 func (x *CheckOwnerRequest) Reset() {
 	*x = CheckOwnerRequest{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[5]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -550,7 +630,7 @@ func (x *CheckOwnerRequest) String() string {
 func (*CheckOwnerRequest) ProtoMessage() {}
 
 func (x *CheckOwnerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[5]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -563,7 +643,7 @@ func (x *CheckOwnerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckOwnerRequest.ProtoReflect.Descriptor instead.
 func (*CheckOwnerRequest) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{5}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *CheckOwnerRequest) GetWorkspaceId() string {
@@ -592,7 +672,7 @@ type CheckedOwner struct {
 
 func (x *CheckedOwner) Reset() {
 	*x = CheckedOwner{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[6]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -604,7 +684,7 @@ func (x *CheckedOwner) String() string {
 func (*CheckedOwner) ProtoMessage() {}
 
 func (x *CheckedOwner) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[6]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -617,7 +697,7 @@ func (x *CheckedOwner) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckedOwner.ProtoReflect.Descriptor instead.
 func (*CheckedOwner) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{6}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *CheckedOwner) GetEmail() string {
@@ -650,7 +730,7 @@ type ReleaseWorkspaceRequest struct {
 
 func (x *ReleaseWorkspaceRequest) Reset() {
 	*x = ReleaseWorkspaceRequest{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[7]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -662,7 +742,7 @@ func (x *ReleaseWorkspaceRequest) String() string {
 func (*ReleaseWorkspaceRequest) ProtoMessage() {}
 
 func (x *ReleaseWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[7]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -675,7 +755,7 @@ func (x *ReleaseWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleaseWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*ReleaseWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{7}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ReleaseWorkspaceRequest) GetWorkspaceId() string {
@@ -693,7 +773,7 @@ type ReleaseWorkspaceResponse struct {
 
 func (x *ReleaseWorkspaceResponse) Reset() {
 	*x = ReleaseWorkspaceResponse{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -705,7 +785,7 @@ func (x *ReleaseWorkspaceResponse) String() string {
 func (*ReleaseWorkspaceResponse) ProtoMessage() {}
 
 func (x *ReleaseWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -718,7 +798,7 @@ func (x *ReleaseWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleaseWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*ReleaseWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{8}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{9}
 }
 
 type DeleteWorkspaceRequest struct {
@@ -730,7 +810,7 @@ type DeleteWorkspaceRequest struct {
 
 func (x *DeleteWorkspaceRequest) Reset() {
 	*x = DeleteWorkspaceRequest{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -742,7 +822,7 @@ func (x *DeleteWorkspaceRequest) String() string {
 func (*DeleteWorkspaceRequest) ProtoMessage() {}
 
 func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -755,7 +835,7 @@ func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{9}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *DeleteWorkspaceRequest) GetWorkspaceId() string {
@@ -773,7 +853,7 @@ type DeleteWorkspaceResponse struct {
 
 func (x *DeleteWorkspaceResponse) Reset() {
 	*x = DeleteWorkspaceResponse{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -785,7 +865,7 @@ func (x *DeleteWorkspaceResponse) String() string {
 func (*DeleteWorkspaceResponse) ProtoMessage() {}
 
 func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -798,7 +878,7 @@ func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{10}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{11}
 }
 
 type Workspace struct {
@@ -828,13 +908,15 @@ type Workspace struct {
 	NoteData *DataState `protobuf:"bytes,15,opt,name=note_data,json=noteData,proto3" json:"note_data,omitempty"`
 	// False if the service is of an earlier release, which ignores policy.sign_up_ceiling.
 	KnowsSignUpCeiling bool `protobuf:"varint,16,opt,name=knows_sign_up_ceiling,json=knowsSignUpCeiling,proto3" json:"knows_sign_up_ceiling,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// Not set without an owner, or by releases before 0.8.0.
+	OwnerRules    *OwnerRules `protobuf:"bytes,17,opt,name=owner_rules,json=ownerRules,proto3" json:"owner_rules,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Workspace) Reset() {
 	*x = Workspace{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -846,7 +928,7 @@ func (x *Workspace) String() string {
 func (*Workspace) ProtoMessage() {}
 
 func (x *Workspace) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -859,7 +941,7 @@ func (x *Workspace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Workspace.ProtoReflect.Descriptor instead.
 func (*Workspace) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{11}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Workspace) GetWorkspaceId() string {
@@ -974,6 +1056,13 @@ func (x *Workspace) GetKnowsSignUpCeiling() bool {
 	return false
 }
 
+func (x *Workspace) GetOwnerRules() *OwnerRules {
+	if x != nil {
+		return x.OwnerRules
+	}
+	return nil
+}
+
 type Usage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The number of active people.
@@ -989,7 +1078,7 @@ type Usage struct {
 
 func (x *Usage) Reset() {
 	*x = Usage{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1001,7 +1090,7 @@ func (x *Usage) String() string {
 func (*Usage) ProtoMessage() {}
 
 func (x *Usage) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1014,7 +1103,7 @@ func (x *Usage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Usage.ProtoReflect.Descriptor instead.
 func (*Usage) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{12}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Usage) GetMembers() int32 {
@@ -1049,7 +1138,7 @@ var File_workspace_v1_workspace_proto protoreflect.FileDescriptor
 
 const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\n" +
-	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\x1a\x19workspace/v1/policy.proto\"\xc4\x03\n" +
+	"\x1cworkspace/v1/workspace.proto\x12\fworkspace.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\x1a\x19workspace/v1/policy.proto\"\xff\x03\n" +
 	"\x15ApplyWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -1063,7 +1152,15 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x06new_id\x18\n" +
 	" \x01(\tR\x05newId\x12\x1b\n" +
 	"\ttake_over\x18\v \x01(\bR\btakeOver\x126\n" +
-	"\bidentity\x18\f \x01(\v2\x1a.workspace.v1.DataIdentityR\bidentity\"\xc5\x01\n" +
+	"\bidentity\x18\f \x01(\v2\x1a.workspace.v1.DataIdentityR\bidentity\x129\n" +
+	"\vowner_rules\x18\r \x01(\v2\x18.workspace.v1.OwnerRulesR\n" +
+	"ownerRules\"\x96\x01\n" +
+	"\n" +
+	"OwnerRules\x12\x17\n" +
+	"\asign_up\x18\x01 \x01(\tR\x06signUp\x12#\n" +
+	"\remail_domains\x18\x02 \x03(\tR\femailDomains\x12#\n" +
+	"\rsecond_factor\x18\x03 \x01(\bR\fsecondFactor\x12%\n" +
+	"\x0eapps_forbidden\x18\x04 \x01(\bR\rappsForbidden\"\xc5\x01\n" +
 	"\x06SignIn\x128\n" +
 	"\bpassword\x18\x01 \x01(\x0e2\x1c.workspace.v1.PasswordSignInR\bpassword\x12K\n" +
 	"\x11identity_provider\x18\x02 \x01(\v2\x1e.workspace.v1.IdentityProviderR\x10identityProvider\x124\n" +
@@ -1100,7 +1197,7 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x18ReleaseWorkspaceResponse\";\n" +
 	"\x16DeleteWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x19\n" +
-	"\x17DeleteWorkspaceResponse\"\x91\x05\n" +
+	"\x17DeleteWorkspaceResponse\"\xcc\x05\n" +
 	"\tWorkspace\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -1120,7 +1217,9 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x05claim\x18\r \x01(\tR\x05claim\x124\n" +
 	"\tuser_data\x18\x0e \x01(\v2\x17.workspace.v1.DataStateR\buserData\x124\n" +
 	"\tnote_data\x18\x0f \x01(\v2\x17.workspace.v1.DataStateR\bnoteData\x121\n" +
-	"\x15knows_sign_up_ceiling\x18\x10 \x01(\bR\x12knowsSignUpCeilingB\x10\n" +
+	"\x15knows_sign_up_ceiling\x18\x10 \x01(\bR\x12knowsSignUpCeiling\x129\n" +
+	"\vowner_rules\x18\x11 \x01(\v2\x18.workspace.v1.OwnerRulesR\n" +
+	"ownerRulesB\x10\n" +
 	"\x0e_sign_up_fixed\"~\n" +
 	"\x05Usage\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x05R\amembers\x12\x14\n" +
@@ -1152,57 +1251,60 @@ func file_workspace_v1_workspace_proto_rawDescGZIP() []byte {
 }
 
 var file_workspace_v1_workspace_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_workspace_v1_workspace_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_workspace_v1_workspace_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_workspace_v1_workspace_proto_goTypes = []any{
 	(PasswordSignIn)(0),              // 0: workspace.v1.PasswordSignIn
 	(*ApplyWorkspaceRequest)(nil),    // 1: workspace.v1.ApplyWorkspaceRequest
-	(*SignIn)(nil),                   // 2: workspace.v1.SignIn
-	(*IdentityProvider)(nil),         // 3: workspace.v1.IdentityProvider
-	(*Owner)(nil),                    // 4: workspace.v1.Owner
-	(*GetWorkspaceRequest)(nil),      // 5: workspace.v1.GetWorkspaceRequest
-	(*CheckOwnerRequest)(nil),        // 6: workspace.v1.CheckOwnerRequest
-	(*CheckedOwner)(nil),             // 7: workspace.v1.CheckedOwner
-	(*ReleaseWorkspaceRequest)(nil),  // 8: workspace.v1.ReleaseWorkspaceRequest
-	(*ReleaseWorkspaceResponse)(nil), // 9: workspace.v1.ReleaseWorkspaceResponse
-	(*DeleteWorkspaceRequest)(nil),   // 10: workspace.v1.DeleteWorkspaceRequest
-	(*DeleteWorkspaceResponse)(nil),  // 11: workspace.v1.DeleteWorkspaceResponse
-	(*Workspace)(nil),                // 12: workspace.v1.Workspace
-	(*Usage)(nil),                    // 13: workspace.v1.Usage
-	(*Policy)(nil),                   // 14: workspace.v1.Policy
-	(*DataIdentity)(nil),             // 15: workspace.v1.DataIdentity
-	(*timestamppb.Timestamp)(nil),    // 16: google.protobuf.Timestamp
-	(*DataState)(nil),                // 17: workspace.v1.DataState
+	(*OwnerRules)(nil),               // 2: workspace.v1.OwnerRules
+	(*SignIn)(nil),                   // 3: workspace.v1.SignIn
+	(*IdentityProvider)(nil),         // 4: workspace.v1.IdentityProvider
+	(*Owner)(nil),                    // 5: workspace.v1.Owner
+	(*GetWorkspaceRequest)(nil),      // 6: workspace.v1.GetWorkspaceRequest
+	(*CheckOwnerRequest)(nil),        // 7: workspace.v1.CheckOwnerRequest
+	(*CheckedOwner)(nil),             // 8: workspace.v1.CheckedOwner
+	(*ReleaseWorkspaceRequest)(nil),  // 9: workspace.v1.ReleaseWorkspaceRequest
+	(*ReleaseWorkspaceResponse)(nil), // 10: workspace.v1.ReleaseWorkspaceResponse
+	(*DeleteWorkspaceRequest)(nil),   // 11: workspace.v1.DeleteWorkspaceRequest
+	(*DeleteWorkspaceResponse)(nil),  // 12: workspace.v1.DeleteWorkspaceResponse
+	(*Workspace)(nil),                // 13: workspace.v1.Workspace
+	(*Usage)(nil),                    // 14: workspace.v1.Usage
+	(*Policy)(nil),                   // 15: workspace.v1.Policy
+	(*DataIdentity)(nil),             // 16: workspace.v1.DataIdentity
+	(*timestamppb.Timestamp)(nil),    // 17: google.protobuf.Timestamp
+	(*DataState)(nil),                // 18: workspace.v1.DataState
 }
 var file_workspace_v1_workspace_proto_depIdxs = []int32{
-	4,  // 0: workspace.v1.ApplyWorkspaceRequest.owner:type_name -> workspace.v1.Owner
-	14, // 1: workspace.v1.ApplyWorkspaceRequest.policy:type_name -> workspace.v1.Policy
-	2,  // 2: workspace.v1.ApplyWorkspaceRequest.sign_in:type_name -> workspace.v1.SignIn
-	15, // 3: workspace.v1.ApplyWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
-	0,  // 4: workspace.v1.SignIn.password:type_name -> workspace.v1.PasswordSignIn
-	3,  // 5: workspace.v1.SignIn.identity_provider:type_name -> workspace.v1.IdentityProvider
-	16, // 6: workspace.v1.Workspace.created_at:type_name -> google.protobuf.Timestamp
-	13, // 7: workspace.v1.Workspace.usage:type_name -> workspace.v1.Usage
-	14, // 8: workspace.v1.Workspace.policy:type_name -> workspace.v1.Policy
-	16, // 9: workspace.v1.Workspace.released_at:type_name -> google.protobuf.Timestamp
-	2,  // 10: workspace.v1.Workspace.sign_in:type_name -> workspace.v1.SignIn
-	17, // 11: workspace.v1.Workspace.user_data:type_name -> workspace.v1.DataState
-	17, // 12: workspace.v1.Workspace.note_data:type_name -> workspace.v1.DataState
-	16, // 13: workspace.v1.Usage.as_of:type_name -> google.protobuf.Timestamp
-	1,  // 14: workspace.v1.WorkspaceService.ApplyWorkspace:input_type -> workspace.v1.ApplyWorkspaceRequest
-	5,  // 15: workspace.v1.WorkspaceService.GetWorkspace:input_type -> workspace.v1.GetWorkspaceRequest
-	6,  // 16: workspace.v1.WorkspaceService.CheckOwner:input_type -> workspace.v1.CheckOwnerRequest
-	8,  // 17: workspace.v1.WorkspaceService.ReleaseWorkspace:input_type -> workspace.v1.ReleaseWorkspaceRequest
-	10, // 18: workspace.v1.WorkspaceService.DeleteWorkspace:input_type -> workspace.v1.DeleteWorkspaceRequest
-	12, // 19: workspace.v1.WorkspaceService.ApplyWorkspace:output_type -> workspace.v1.Workspace
-	12, // 20: workspace.v1.WorkspaceService.GetWorkspace:output_type -> workspace.v1.Workspace
-	7,  // 21: workspace.v1.WorkspaceService.CheckOwner:output_type -> workspace.v1.CheckedOwner
-	9,  // 22: workspace.v1.WorkspaceService.ReleaseWorkspace:output_type -> workspace.v1.ReleaseWorkspaceResponse
-	11, // 23: workspace.v1.WorkspaceService.DeleteWorkspace:output_type -> workspace.v1.DeleteWorkspaceResponse
-	19, // [19:24] is the sub-list for method output_type
-	14, // [14:19] is the sub-list for method input_type
-	14, // [14:14] is the sub-list for extension type_name
-	14, // [14:14] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	5,  // 0: workspace.v1.ApplyWorkspaceRequest.owner:type_name -> workspace.v1.Owner
+	15, // 1: workspace.v1.ApplyWorkspaceRequest.policy:type_name -> workspace.v1.Policy
+	3,  // 2: workspace.v1.ApplyWorkspaceRequest.sign_in:type_name -> workspace.v1.SignIn
+	16, // 3: workspace.v1.ApplyWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
+	2,  // 4: workspace.v1.ApplyWorkspaceRequest.owner_rules:type_name -> workspace.v1.OwnerRules
+	0,  // 5: workspace.v1.SignIn.password:type_name -> workspace.v1.PasswordSignIn
+	4,  // 6: workspace.v1.SignIn.identity_provider:type_name -> workspace.v1.IdentityProvider
+	17, // 7: workspace.v1.Workspace.created_at:type_name -> google.protobuf.Timestamp
+	14, // 8: workspace.v1.Workspace.usage:type_name -> workspace.v1.Usage
+	15, // 9: workspace.v1.Workspace.policy:type_name -> workspace.v1.Policy
+	17, // 10: workspace.v1.Workspace.released_at:type_name -> google.protobuf.Timestamp
+	3,  // 11: workspace.v1.Workspace.sign_in:type_name -> workspace.v1.SignIn
+	18, // 12: workspace.v1.Workspace.user_data:type_name -> workspace.v1.DataState
+	18, // 13: workspace.v1.Workspace.note_data:type_name -> workspace.v1.DataState
+	2,  // 14: workspace.v1.Workspace.owner_rules:type_name -> workspace.v1.OwnerRules
+	17, // 15: workspace.v1.Usage.as_of:type_name -> google.protobuf.Timestamp
+	1,  // 16: workspace.v1.WorkspaceService.ApplyWorkspace:input_type -> workspace.v1.ApplyWorkspaceRequest
+	6,  // 17: workspace.v1.WorkspaceService.GetWorkspace:input_type -> workspace.v1.GetWorkspaceRequest
+	7,  // 18: workspace.v1.WorkspaceService.CheckOwner:input_type -> workspace.v1.CheckOwnerRequest
+	9,  // 19: workspace.v1.WorkspaceService.ReleaseWorkspace:input_type -> workspace.v1.ReleaseWorkspaceRequest
+	11, // 20: workspace.v1.WorkspaceService.DeleteWorkspace:input_type -> workspace.v1.DeleteWorkspaceRequest
+	13, // 21: workspace.v1.WorkspaceService.ApplyWorkspace:output_type -> workspace.v1.Workspace
+	13, // 22: workspace.v1.WorkspaceService.GetWorkspace:output_type -> workspace.v1.Workspace
+	8,  // 23: workspace.v1.WorkspaceService.CheckOwner:output_type -> workspace.v1.CheckedOwner
+	10, // 24: workspace.v1.WorkspaceService.ReleaseWorkspace:output_type -> workspace.v1.ReleaseWorkspaceResponse
+	12, // 25: workspace.v1.WorkspaceService.DeleteWorkspace:output_type -> workspace.v1.DeleteWorkspaceResponse
+	21, // [21:26] is the sub-list for method output_type
+	16, // [16:21] is the sub-list for method input_type
+	16, // [16:16] is the sub-list for extension type_name
+	16, // [16:16] is the sub-list for extension extendee
+	0,  // [0:16] is the sub-list for field type_name
 }
 
 func init() { file_workspace_v1_workspace_proto_init() }
@@ -1212,14 +1314,14 @@ func file_workspace_v1_workspace_proto_init() {
 	}
 	file_workspace_v1_data_proto_init()
 	file_workspace_v1_policy_proto_init()
-	file_workspace_v1_workspace_proto_msgTypes[11].OneofWrappers = []any{}
+	file_workspace_v1_workspace_proto_msgTypes[12].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_workspace_v1_workspace_proto_rawDesc), len(file_workspace_v1_workspace_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   13,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
