@@ -26,6 +26,11 @@ func TestAYearLaterAWorkspaceIsRecoveredAndMovedThereAndBack(t *testing.T) {
 	source.exec("user", `update people set guest_until = now() + interval '1 month' where id = '`+gus.User().ID+`'`)
 	l.page(leo, "Diary", "")
 	l.tell(l.ann, http.MethodDelete, userAt(leo, "?successor=", l.bob.User().ID), nil)
+	var scim struct{ Token string }
+	l.code(l.ann, http.MethodPost, "/api/v1/scim-token", nil, &scim)
+	l.tell(l.ann.WithToken(scim.Token), http.MethodPost, "/scim/v2/Users", fields{"userName": "sam@example.com"})
+	l.tell(l.ann, http.MethodPut, "/api/v1/admission", fields{"signUp": "invitation"})
+	l.tell(l.ann, http.MethodPut, "/api/v1/connected-apps", fields{"rule": "forbidden"})
 	l.must(source.freeze(true, 1)) // which waits for all events
 	l.must(source.freeze(false, 2))
 	path, _ := l.backup("default")
@@ -36,6 +41,10 @@ func TestAYearLaterAWorkspaceIsRecoveredAndMovedThereAndBack(t *testing.T) {
 	here.runJob("user", "end-overdue", "default")
 	here.runJob("note", "delete-old", "slow")
 	l.requireAnswers(here, "the recovery", before)
+	_, err := client.New(here.url(), nil).WithToken(scim.Token).Do(l.ctx(), "GET", "/scim/v2/Users", nil, nil, nil)
+	if client.StatusOf(err) != http.StatusUnauthorized {
+		t.Errorf("the token for SCIM is a declared loss, but: %v", err)
+	}
 	here.moveTo(there)
 	l.requireAnswers(there, "the move", before)
 	there.moveTo(here)
@@ -64,11 +73,12 @@ func (w identified) moveTo(to identified) {
 	to.applyWith(&workspacev1.ApplyWorkspaceRequest{})
 }
 
-// answersIn returns what the owner, a member, a guest and a stranger read in a stack. It leaves out notifications
-// and the history, which the clean-up shortens.
+// answersIn returns what the owner, a member, a guest and a stranger read in a stack. It leaves out the inbox,
+// which the clean-up shortens.
 func (l *lived) answersIn(w *world) map[string]string {
 	w.t.Helper()
 	paths := []string{"/api/v1/tags", "/api/v1/groups", "/api/v1/tasks", "/api/v1/notes?q=because"}
+	paths = append(paths, "/api/v1/admission", "/api/v1/users?email=sam@example.com", noteAt(l.plan.ID, "/revisions"))
 	for _, view := range []string{"all", "mine", "shared", "pinned", "archived", "trash"} {
 		paths = append(paths, "/api/v1/notes?view="+view)
 	}
@@ -113,6 +123,11 @@ func (l *lived) requireAnswers(w identified, after string, want map[string]strin
 	requireSaid(w.world, string(w.bytesAt(ann, "/api/v1/files/"+l.file)), "a,b\n1,2\n")
 	if !strings.Contains(w.fetch("/robots.txt"), "/s/plan/sitemap.xml") {
 		w.t.Errorf("after %s, the site is missing", after)
+	}
+	eve := fields{"email": "eve@example.com", "name": "Eve", "password": password}
+	w.refused(client.New(w.url(), nil), "invitation-needed", http.MethodPost, "/api/v1/auth/register", eve)
+	if !w.isTrue("user", "(select apps_forbidden from workspaces where own(id))") {
+		w.t.Errorf("after %s, apps are allowed", after)
 	}
 	err := client.New(w.url(), nil).Join(w.ctx(), l.invited.Code, "eve@example.com", "Eve", password)
 	if err == nil {
