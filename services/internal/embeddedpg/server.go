@@ -232,8 +232,10 @@ func (s *Server) Restart(ctx context.Context) error {
 	if err := s.home.endOrphan(ctx, s.socket, s.log); err != nil {
 		return err
 	}
-	if err := s.home.remakeSocketDir(s.socket); err != nil {
-		return fmt.Errorf("directory for PostgreSQL's socket: %w", err)
+	if !s.hasSocket() {
+		if err := s.home.remakeSocketDir(s.socket); err != nil {
+			return fmt.Errorf("directory for PostgreSQL's socket: %w", err)
+		}
 	}
 	return s.boot(ctx)
 }
