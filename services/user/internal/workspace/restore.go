@@ -53,7 +53,10 @@ func (w *Workspaces) OwnerRules(ctx context.Context, of Workspace) (*workspacev1
 // firstAdmission returns the owner's rules for joining in a new workspace.
 func (spec Spec) firstAdmission() (admission.Rules, error) {
 	switch {
-	case spec.NewID != "" && spec.OwnerRules != nil:
+	case spec.OwnerRules != nil && spec.NewID == "":
+		const detail = "Only the target of a recovery takes the owner's rules."
+		return admission.Rules{}, errs.Invalid("invalid-policy", detail).WithField("owner_rules")
+	case spec.OwnerRules != nil:
 		rules := admission.Rules{
 			SignUp: admission.SignUp(spec.OwnerRules.GetSignUp()), EmailDomains: spec.OwnerRules.GetEmailDomains(),
 		}
@@ -66,7 +69,7 @@ func (spec Spec) firstAdmission() (admission.Rules, error) {
 
 // inheritRestrictions gives the target of a recovery those of the workspace that it replaces.
 func (w *Workspaces) inheritRestrictions(ctx context.Context, spec Spec) error {
-	if spec.NewID == "" || spec.OwnerRules == nil {
+	if spec.OwnerRules == nil {
 		return nil
 	}
 	r := Restrictions{spec.OwnerRules.GetSecondFactor(), spec.OwnerRules.GetAppsForbidden()}
