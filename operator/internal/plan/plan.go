@@ -280,7 +280,7 @@ func (f Facts) Closed() bool {
 	return f.Workspace.Spec.Suspended || f.Occupied() || f.Restoring() && !f.inUse()
 }
 
-// Occupied reports whether a copy has found retained data in place of room for its archive.
+// Occupied reports whether the name of a copy has retained data, so that its archive cannot be restored.
 func (f Facts) Occupied() bool {
 	wasOpened := f.Record.CopyID != "" && f.Restoring() && f.inUse() // an earlier copy, without its archive
 	return f.Workspace.Spec.RestoreFrom != nil && f.Record.Occupied || wasOpened

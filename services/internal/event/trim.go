@@ -20,8 +20,8 @@ type Cut struct {
 // ErrNoCut means that the stream has no event in the given range of sequences.
 var ErrNoCut = errors.New("no event to cut at")
 
-// CutAt returns the first cut before which all messages up to the sequence from are, and none after
-// the sequence limit.
+// CutAt returns the first cut after the sequence from. It skips foreign messages, which have no cursor,
+// but no message after the sequence limit.
 func (b *Bus) CutAt(ctx context.Context, stream string, from, limit uint64) (cut Cut, err error) {
 	err = b.ask(ctx, func(ctx context.Context) error {
 		s, err := b.lookUp(ctx, stream)
