@@ -66,3 +66,18 @@ func TestAnUnreadableArchiveCountsAsEarlierIfItIsOlderThanTheObject(t *testing.T
 		t.Errorf("the earlier archive is %+v", got)
 	}
 }
+
+func TestAnEarlierArchiveCountsForAReplacedObjectUntilARecovery(t *testing.T) {
+	t.Parallel()
+	ws := &v1alpha1.NoteWorkspace{ObjectMeta: metav1.ObjectMeta{UID: "second"}}
+	list := &v1alpha1.Archives{Items: []v1alpha1.Archive{
+		{Name: "own.zip", DataID: "first"}, {Name: "earlier.zip", DataID: "lost"},
+	}}
+	if got := plan.EarlierArchive(ws, list, "first"); got == nil || got.Name != "earlier.zip" {
+		t.Errorf("the earlier archive is %+v", got)
+	}
+	list.Items[0].Name = "20261224T030000Z-after-recovery.zip"
+	if got := plan.EarlierArchive(ws, list, "first"); got != nil {
+		t.Errorf("after a recovery, the earlier archive is %+v", got)
+	}
+}

@@ -66,8 +66,8 @@ const IgnoreEarlierArchives = "noteworks.dev/ignore-earlier-archives"
 // EarlierArchive returns the newest archive of the data that a workspace had before it began anew, as after a wrong
 // prefix, or nil. It is also nil once a person has decided: by a deletion, a recovery or the annotation.
 func EarlierArchive(ws *v1alpha1.NoteWorkspace, list *v1alpha1.Archives, dataID string) *v1alpha1.Archive {
-	beganAnew := dataID == string(ws.UID)
-	if list == nil || !beganAnew || ws.Annotations[IgnoreEarlierArchives] == "true" {
+	isRecovered := ws.Spec.Recover != nil && dataID != string(ws.UID)
+	if list == nil || dataID == "" || isRecovered || ws.Annotations[IgnoreEarlierArchives] == "true" {
 		return nil
 	}
 	for _, a := range list.Items {
@@ -80,6 +80,9 @@ func EarlierArchive(ws *v1alpha1.NoteWorkspace, list *v1alpha1.Archives, dataID 
 		}
 		if isOther {
 			return &a
+		}
+		if retention.HasPurpose(a.Name, retention.AfterRecovery) { // it outlasts the object and its request
+			return nil
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -66,9 +67,22 @@ func TerminationMessage(output []byte) string {
 			return message
 		}
 		had := len(r.Archives) + len(r.Folders)
-		r.Archives, r.Folders = r.Archives[:len(r.Archives)*19/20], r.Folders[:len(r.Folders)*19/20]
+		r.Archives, r.Folders = withoutOldest(r.Archives), r.Folders[:len(r.Folders)*19/20]
 		r.Omitted += int32(had - len(r.Archives) - len(r.Folders))
 	}
+}
+
+// withoutOldest omits a twentieth of the archives. It keeps the first one that is not an ordinary archive of the
+// newest data, because that decides whether the operator warns about earlier data.
+func withoutOldest(all []retention.Archive) []retention.Archive {
+	keep := len(all) * 19 / 20
+	decisive := slices.IndexFunc(all, func(a retention.Archive) bool {
+		return a.DataID != all[0].DataID || retention.HasPurpose(a.Name, retention.AfterRecovery)
+	})
+	if keep < 2 || decisive < keep {
+		return all[:keep]
+	}
+	return append(all[:keep-1], all[decisive])
 }
 
 func decode(message string) (r Result, err error) {

@@ -86,6 +86,7 @@ func TestAThousandArchivesAreCutToTheNewestThatFit(t *testing.T) {
 			Notes: 90_000 - 37*i, Bytes: 9_000_000_000 - 7_654_321*i,
 		})
 	}
+	printed.Archives[900].DataID = "earlier"
 	text, err := json.Marshal(printed)
 	w.must(err)
 	message := transfer.TerminationMessage(text)
@@ -95,5 +96,8 @@ func TestAThousandArchivesAreCutToTheNewestThatFit(t *testing.T) {
 	n := len(got.Archives)
 	if len(message) > 4096 || n < 60 || n+int(got.Omitted) != 1000 || got.Archives[0] != printed.Archives[0] {
 		t.Errorf("%d bytes have %d archives, and omit %d", len(message), n, got.Omitted)
+	}
+	if last := got.Archives[n-1]; last != printed.Archives[900] {
+		t.Errorf("the list ends with %+v, not with the archive of earlier data", last)
 	}
 }
