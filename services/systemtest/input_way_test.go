@@ -48,16 +48,19 @@ func (a *attacked) throughProvider(c *client.Client, password string) *client.Cl
 	a.provider.Set(func() {
 		a.provider.Account = oidctest.Account{Subject: c.User().ID, Email: c.User().Email, Verified: true}
 	})
-	linking, linked := client.New(c.Base(), nil), client.New(c.Base(), nil)
-	visit := func(browser *client.Client) { // follows all redirects
-		_, err := browser.Do(a.ctx(), http.MethodGet, "/api/v1/auth/oidc/start", http.Header{"Accept": {"text/html"}}, nil, nil)
-		a.must(err)
-	}
-	visit(linking)
-	a.must(linking.Login(a.ctx(), c.User().Email, password))
-	visit(linked)
+	a.must(a.visitProvider(c.Base()).Login(a.ctx(), c.User().Email, password))
+	linked := a.visitProvider(c.Base())
 	a.must(linked.Refresh(a.ctx()))
 	return linked
+}
+
+// visitProvider returns a new browser that has followed all redirects of a sign-in at the identity provider.
+func (w *world) visitProvider(base string) *client.Client {
+	w.t.Helper()
+	browser, asPage := client.New(base, nil), http.Header{"Accept": {"text/html"}}
+	_, err := browser.Do(w.ctx(), http.MethodGet, "/api/v1/auth/oidc/start", asPage, nil, nil)
+	w.must(err)
+	return browser
 }
 
 // ofNote reports whether a role in a note decides about the operation.

@@ -106,6 +106,8 @@ func TestARecoveryBringsBackTheNotesWithTheirIdentityAndCanRunAgain(t *testing.T
 	w.command("backup", file)
 	requireSaid(w.world, w.command("copy", file, "--check", "1", "-o", "json"), `"dataId": "first"`)
 	w.fails("another workspace", "copy", file, "--to-id", uuid.NewString())
+	w.page(w.owner(), "Storks", "")
+	w.fails("the target was not empty", "copy", file, "--to-id", w.id)
 
 	w.becomesTarget()
 	for range 2 { // as after an eviction

@@ -49,11 +49,12 @@ func TestARestoreSaysWhatWorksAgainAndWhatDoesNot(t *testing.T) {
 	w.apiToken(ann, "read")
 	w.invite(ann, "eve@example.com")
 	w.addApp(w.signUp("bob"))
+	w.webhook(ann)
 	path, _ := w.backup(w.slug)
 	const works = "2 accounts, 1 site, 2 public links, 1 API token, 1 invitation."
 
 	requireSaid(w, w.command("restore", path, "--workspace", newRestoreTarget(t).slug),
-		works, "webhooks, connected apps, SCIM.", "Sign-up is open.")
+		works, "1 webhook, 0 connected apps, SCIM.", "Sign-up is open.")
 	requireSaid(w, to.command("restore", path, "--workspace", "other"),
 		works, "1 authenticator app", "reset-password EMAIL --remove-second-factor --workspace other --data '"+to.data)
 

@@ -55,6 +55,14 @@ type Workspace struct {
 	Title string `json:"title"`
 	// DataID is the identity of its data. It is empty without the operator, and before release 0.5.0.
 	DataID string `json:"dataId,omitempty"`
+	// NotArchived is nil in archives of 0.7.0 and earlier releases.
+	NotArchived *NotArchived `json:"notArchived,omitempty"`
+}
+
+// NotArchived counts what the workspace had, and people must set up again after a restore.
+type NotArchived struct {
+	Webhooks      int32 `json:"webhooks"`
+	ConnectedApps int32 `json:"connectedApps"`
 }
 
 // Entry is a file in the archive.

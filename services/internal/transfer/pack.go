@@ -26,6 +26,15 @@ func NewPack(to io.Writer, of archive.Workspace) (Pack, error) {
 	return p, nil
 }
 
+// Source returns what an archive says about its workspace, from the descriptions of the two services.
+func Source(slug string, user, note Description) archive.Workspace {
+	source := archive.Workspace{Slug: slug, Title: user.Title, DataID: user.Data.GetIdentity().GetId()}
+	if canCount := user.Access != nil && note.HasWebhooks == (note.Webhooks > 0); canCount {
+		source.NotArchived = &archive.NotArchived{Webhooks: note.Webhooks, ConnectedApps: user.Access.GetConnectedApps()}
+	}
+	return source
+}
+
 // about explains the archive to whoever unpacks it.
 const about = `This is a workspace of Noteworks, a program for sharing notes.
 

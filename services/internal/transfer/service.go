@@ -48,6 +48,7 @@ func (s service) DescribeWorkspace(ctx context.Context, req *connect.Request[arc
 		Service: s.name, Entries: d.Entries, WorkspaceId: d.Workspace, Title: d.Title, PersonIds: d.People,
 		Version: version.Of(), IdentityProvider: d.IdentityProvider, Access: d.Access,
 		Data: d.Data, Indexing: d.Indexing, HasWebhooks: d.HasWebhooks, WebhooksDisabled: d.WebhooksDisabled,
+		Webhooks: d.Webhooks,
 	}), nil
 }
 

@@ -44,6 +44,8 @@ type Description struct {
 	Data *workspacev1.DataState
 	// The others are only from the note service. Indexing means that restored notes wait for the search index.
 	Indexing, HasWebhooks, WebhooksDisabled bool
+	// Webhooks is their number. It is 0 from 0.7.0 and earlier releases.
+	Webhooks int32
 }
 
 // Grace is how long a restore keeps sealed notes and the trash at least, because somebody may restore an old archive

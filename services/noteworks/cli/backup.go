@@ -142,9 +142,8 @@ func (s *session) collect(ctx context.Context, user, note service, to io.Writer)
 	if err != nil {
 		return m, user.explain(err)
 	}
-	out, err := transfer.NewPack(io.MultiWriter(to, s.progress.Of("written")), archive.Workspace{
-		Slug: s.workspace, Title: user.Title, DataID: user.Data.GetIdentity().GetId(),
-	})
+	source := transfer.Source(s.workspace, user.Description, note.Description)
+	out, err := transfer.NewPack(io.MultiWriter(to, s.progress.Of("written")), source)
 	if err != nil {
 		return m, err
 	}

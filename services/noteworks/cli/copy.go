@@ -74,7 +74,7 @@ func copyWorkspace(ctx context.Context, s *session) error {
 		return err
 	}
 	if err := s.compareCopy(ctx, written.Manifest, sent, to); err != nil {
-		return err
+		return to.explainDifference(err)
 	}
 	return s.finishCopy(ctx, path, summaryOf(written), to)
 }
@@ -102,7 +102,7 @@ func (s *session) copyFromArchive(ctx context.Context, path string) error {
 		return err
 	}
 	if err := s.compareWith(ctx, from, to.user, to.note); err != nil {
-		return err
+		return to.explainDifference(err)
 	}
 	result, err := s.restoredSummary(ctx, from, to.user)
 	if err != nil {
@@ -120,6 +120,14 @@ func (s *session) fillTarget(ctx context.Context, from *archive.Reader, to stack
 		return nil
 	}
 	return s.fill(ctx, from, to.user, to.note, more)
+}
+
+// explainDifference says so if fillTarget has loaded nothing into this target.
+func (s stack) explainDifference(err error) error {
+	if len(s.user.People) == 0 {
+		return err
+	}
+	return fmt.Errorf("the target was not empty, so nothing was loaded: %w", err)
 }
 
 var errOtherTarget = errors.New("the target has another workspace with this slug")

@@ -26,7 +26,7 @@ func (s *session) restoredSummary(ctx context.Context, from *archive.Reader, use
 		return summary{}, fmt.Errorf("the archive is restored, but its report is missing: %w", user.explain(err))
 	}
 	m := summaryOf(from)
-	m.report = reportOf(now.Access, len(from.Below(transfer.RulesEntry)) > 0)
+	m.report = reportOf(now.Access, from)
 	return m, nil
 }
 
@@ -49,14 +49,14 @@ func (s *session) dataFlag() string {
 	return " --data '" + strings.ReplaceAll(s.data, "'", `'\''`) + "'"
 }
 
-func reportOf(a *archivev1.Access, hasRules bool) report {
+func reportOf(a *archivev1.Access, from *archive.Reader) report {
 	if a == nil {
 		return report{Lines: []string{
 			"The services are too old to say what works again. Check who can sign up, and the links and tokens.",
 		}}
 	}
-	lines := []string{workingLine(a), lostLine(a), rulesLine(a)}
-	if !hasRules {
+	lines := []string{workingLine(a), lostLine(a, from.Manifest.Workspace.NotArchived), rulesLine(a)}
+	if len(from.Below(transfer.RulesEntry)) == 0 {
 		lines = append(lines, `The archive is older and counts as "by invitation". `+
 			"Its rules for second factors and apps are unknown: the owner should check them.")
 	}
@@ -70,12 +70,15 @@ func workingLine(a *archivev1.Access) string {
 	}, ", ") + "."
 }
 
-func lostLine(a *archivev1.Access) string {
+func lostLine(a *archivev1.Access, had *archive.NotArchived) string {
 	scim := "SCIM"
 	if n := a.GetPeopleWithoutScim(); n > 0 {
 		scim += " (" + counted(n, "account") + ")"
 	}
 	lost := []string{"webhooks", "connected apps", scim}
+	if had != nil {
+		lost = []string{counted(had.Webhooks, "webhook"), counted(had.ConnectedApps, "connected app"), scim}
+	}
 	if n := a.GetUnusableAuthenticators(); n > 0 {
 		lost = append(lost, counted(n, "authenticator app")+" (of another SIGNING_KEYS_SECRET)")
 	}

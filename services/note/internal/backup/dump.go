@@ -55,7 +55,8 @@ func (a Archive) Describe(ctx context.Context, _, workspace string) (d transfer.
 		if d.Indexing, err = index.IsRestoring(tx); err != nil {
 			return err
 		}
-		d.HasWebhooks, err = webhook.Any(tx)
+		d.Webhooks, err = webhook.Count(tx)
+		d.HasWebhooks = d.Webhooks > 0
 		return err
 	})
 	return d, err

@@ -49,6 +49,12 @@ func (deliveryRow) TableName() string { return "webhook_deliveries" }
 // Any reports whether the workspace has a webhook.
 func Any(tx *gorm.DB) (bool, error) { return postgres.Exists(tx.Model(&hookRow{})) }
 
+// Count returns the number of the workspace's webhooks.
+func Count(tx *gorm.DB) (n int32, err error) {
+	err = tx.Model(&hookRow{}).Select("count(*)").Scan(&n).Error
+	return n, err
+}
+
 // locking makes a query lock its webhooks.
 func locking(tx *gorm.DB) *gorm.DB { return tx.Clauses(clause.Locking{Strength: "NO KEY UPDATE"}) }
 

@@ -23,6 +23,8 @@ select
 	(select count(*) from api_tokens where own(workspace_id) and expires_at > @now and person_id in (
 		select id from people where own(workspace_id) and active and coalesce(guest_until > @now, true))) as tokens,
 	(select count(*) from invitations where own(workspace_id) and expires_at > @now) as invitations,
+	(select count(*) from api_tokens where own(workspace_id) and expires_at > @now and id in (
+		select token_id from connected_apps where own(workspace_id) and challenge = '')) as apps,
 	(select count(*) from people
 		where own(workspace_id) and user_name <> '' and not unlisted and w.scim_hash is null) as without_scim
 from workspaces w where own(w.id)`
@@ -33,13 +35,13 @@ func (a Part) access(tx *gorm.DB, in workspace.Workspace) (*archivev1.Access, er
 	if err != nil {
 		return nil, err
 	}
-	var n struct{ Accounts, Sites, Links, Tokens, Invitations, WithoutScim int32 }
+	var n struct{ Accounts, Sites, Links, Tokens, Invitations, Apps, WithoutScim int32 }
 	if err := tx.Raw(countAccess, map[string]any{"now": a.DB.Now()}).Scan(&n).Error; err != nil {
 		return nil, err
 	}
 	policy := in.Policy
 	access := &archivev1.Access{
-		Accounts: n.Accounts, PeopleWithoutScim: n.WithoutScim,
+		Accounts: n.Accounts, PeopleWithoutScim: n.WithoutScim, ConnectedApps: n.Apps,
 		SignUp: string(policy.Admission.SignUp), HasEmailDomains: len(policy.Admission.EmailDomains) > 0,
 		SecondFactorRequired: chosen.SecondFactor || in.SignIn.SecondFactor, AppsForbidden: chosen.AppsForbidden,
 		PublicLinksForbidden: policy.PublicLinksForbidden, ApiTokensForbidden: policy.APITokensForbidden,

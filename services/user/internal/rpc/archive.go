@@ -4,7 +4,8 @@ import (
 	"context"
 	"io"
 
-	"noteworks.dev/services/internal/archive"
+	"connectrpc.com/connect"
+
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/transfer"
@@ -19,14 +20,23 @@ func NewArchive(people transfer.Store, cfg rpc.Config, tel *telemetry.Telemetry)
 	return func(ctx context.Context, of workspace.Workspace, to io.Writer) error {
 		ctx, cancel := context.WithCancel(ctx) // ends the stream
 		defer cancel()
+		user, err := people.Describe(ctx, string(of.Slug), "")
+		if err != nil {
+			return err
+		}
+		_, note, err := notes.Describe(ctx, string(of.Slug), string(of.ID))
+		source := transfer.Source(string(of.Slug), user, note)
+		if connect.CodeOf(err) == connect.CodePermissionDenied { // by a note service of 0.7.0
+			source.NotArchived = nil
+		} else if err != nil {
+			return err
+		}
 		// The note service begins, so that the archive has everybody who wrote or got a note in it.
 		dump, err := notes.Dump(ctx, string(of.ID))
 		if err != nil {
 			return err
 		}
-		out, err := transfer.NewPack(to, archive.Workspace{
-			Slug: string(of.Slug), Title: of.Title, DataID: of.Data.GetIdentity().GetId(),
-		})
+		out, err := transfer.NewPack(to, source)
 		if err != nil {
 			return err
 		}

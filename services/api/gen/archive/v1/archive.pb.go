@@ -104,7 +104,9 @@ type WorkspaceDescription struct {
 	// The service sends none.
 	WebhooksDisabled bool `protobuf:"varint,11,opt,name=webhooks_disabled,json=webhooksDisabled,proto3" json:"webhooks_disabled,omitempty"`
 	// Only from the user service. Not set by 0.7.0 and earlier releases.
-	Access        *Access `protobuf:"bytes,12,opt,name=access,proto3" json:"access,omitempty"`
+	Access *Access `protobuf:"bytes,12,opt,name=access,proto3" json:"access,omitempty"`
+	// The number of webhooks, only from the note service. Not set by 0.7.0 and earlier releases.
+	Webhooks      int32 `protobuf:"varint,13,opt,name=webhooks,proto3" json:"webhooks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -223,6 +225,13 @@ func (x *WorkspaceDescription) GetAccess() *Access {
 	return nil
 }
 
+func (x *WorkspaceDescription) GetWebhooks() int32 {
+	if x != nil {
+		return x.Webhooks
+	}
+	return 0
+}
+
 // Access is the ways into a workspace, for the report of a restore.
 type Access struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -245,8 +254,10 @@ type Access struct {
 	AppsForbidden        bool   `protobuf:"varint,12,opt,name=apps_forbidden,json=appsForbidden,proto3" json:"apps_forbidden,omitempty"`
 	ApiTokensForbidden   bool   `protobuf:"varint,13,opt,name=api_tokens_forbidden,json=apiTokensForbidden,proto3" json:"api_tokens_forbidden,omitempty"`
 	PublicLinksForbidden bool   `protobuf:"varint,14,opt,name=public_links_forbidden,json=publicLinksForbidden,proto3" json:"public_links_forbidden,omitempty"`
-	unknownFields        protoimpl.UnknownFields
-	sizeCache            protoimpl.SizeCache
+	// The apps that people have connected.
+	ConnectedApps int32 `protobuf:"varint,15,opt,name=connected_apps,json=connectedApps,proto3" json:"connected_apps,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Access) Reset() {
@@ -375,6 +386,13 @@ func (x *Access) GetPublicLinksForbidden() bool {
 		return x.PublicLinksForbidden
 	}
 	return false
+}
+
+func (x *Access) GetConnectedApps() int32 {
+	if x != nil {
+		return x.ConnectedApps
+	}
+	return 0
 }
 
 type DumpWorkspaceRequest struct {
@@ -732,7 +750,7 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"archive.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\"Q\n" +
 	"\x18DescribeWorkspaceRequest\x12\x12\n" +
 	"\x04slug\x18\x01 \x01(\tR\x04slug\x12!\n" +
-	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\xae\x03\n" +
+	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\xca\x03\n" +
 	"\x14WorkspaceDescription\x12\x18\n" +
 	"\aservice\x18\x01 \x01(\tR\aservice\x12\x18\n" +
 	"\aentries\x18\x02 \x03(\tR\aentries\x12!\n" +
@@ -747,7 +765,8 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\fhas_webhooks\x18\n" +
 	" \x01(\bR\vhasWebhooks\x12+\n" +
 	"\x11webhooks_disabled\x18\v \x01(\bR\x10webhooksDisabled\x12*\n" +
-	"\x06access\x18\f \x01(\v2\x12.archive.v1.AccessR\x06access\"\xb1\x04\n" +
+	"\x06access\x18\f \x01(\v2\x12.archive.v1.AccessR\x06access\x12\x1a\n" +
+	"\bwebhooks\x18\r \x01(\x05R\bwebhooks\"\xd8\x04\n" +
 	"\x06Access\x12\x1a\n" +
 	"\baccounts\x18\x01 \x01(\x05R\baccounts\x12\x14\n" +
 	"\x05sites\x18\x02 \x01(\x05R\x05sites\x12\x14\n" +
@@ -764,7 +783,8 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\x16second_factor_required\x18\v \x01(\bR\x14secondFactorRequired\x12%\n" +
 	"\x0eapps_forbidden\x18\f \x01(\bR\rappsForbidden\x120\n" +
 	"\x14api_tokens_forbidden\x18\r \x01(\bR\x12apiTokensForbidden\x124\n" +
-	"\x16public_links_forbidden\x18\x0e \x01(\bR\x14publicLinksForbidden\"O\n" +
+	"\x16public_links_forbidden\x18\x0e \x01(\bR\x14publicLinksForbidden\x12%\n" +
+	"\x0econnected_apps\x18\x0f \x01(\x05R\rconnectedApps\"O\n" +
 	"\x14DumpWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\bR\x05state\"\x8a\x01\n" +
