@@ -386,7 +386,7 @@ func (f *facts) publishIn(trace, workspace, key string, msg proto.Message, audie
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	e.TraceParent = trace
+	e.Time, e.TraceParent = time.Now(), trace
 	stream := event.StreamUser
 	if strings.HasPrefix(e.Type, "note.") {
 		stream = event.StreamNote

@@ -22,7 +22,7 @@ func noteEvent(t testing.TB, lane int, position int64, cursor event.Cursor) even
 	if err != nil {
 		t.Fatal(err)
 	}
-	e.Type = "note.v1.Tested"
+	e.Type, e.Time = "note.v1.Tested", time.Now().UTC()
 	e.Source, e.Lane, e.Position, e.Cursor = "note", lane, position, cursor.After(lane, position).String()
 	return e
 }

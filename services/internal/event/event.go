@@ -21,7 +21,7 @@ type Event struct {
 	// Type is the full name of the protobuf message in Data: "note.v1.NoteShared".
 	Type        string
 	WorkspaceID string
-	// Source is the service that publishes the event. The outbox sets it.
+	// Source is the service that publishes the event. The outbox sets it, and the Time.
 	Source string
 	Time   time.Time
 	// Key is the aggregate's id. Events with the same key keep their order, because they share a
@@ -76,7 +76,6 @@ func New(workspaceID, key string, msg proto.Message, audience ...string) (Event,
 		ID:          id.String(),
 		Type:        string(msg.ProtoReflect().Descriptor().FullName()),
 		WorkspaceID: workspaceID,
-		Time:        time.Now().UTC().Truncate(time.Microsecond), // the precision of the database
 		Key:         key,
 		Audience:    audience,
 		Data:        data,

@@ -34,7 +34,7 @@ var ErrTooLarge = errors.New("event too large")
 
 // Append adds events to the transaction, in order, and passes them to the relay after the commit
 // (if tx belongs to pg). Call it last in the transaction: it locks the events' lanes until the
-// commit. Events without a trace context get that of tx's context.
+// commit. Events without a trace context get that of tx's context, and those without a time the present one.
 func (o *Outbox) Append(tx *gorm.DB, events ...event.Event) error {
 	if len(events) == 0 {
 		return nil
@@ -55,7 +55,7 @@ func (o *Outbox) insert(tx *gorm.DB, events []event.Event) (*rows, error) {
 			traced[i] = o.Traced(ctx, e)
 		}
 	}
-	rows, err := rowsOf(traced)
+	rows, err := o.rowsOf(traced)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (o *Outbox) AppendLast(last *pg.Last, events ...event.Event) error {
 	}
 	parts := byWorkspace(events)
 	for _, part := range parts {
-		rows, err := rowsOf(part)
+		rows, err := o.rowsOf(part)
 		if err != nil {
 			return err
 		}
@@ -189,9 +189,15 @@ func (r *rows) place(found interface {
 	return found.Err()
 }
 
-func rowsOf(events []event.Event) (*rows, error) {
-	r := &rows{events: events}
+// rowsOf also dates the events that have no time.
+func (o *Outbox) rowsOf(events []event.Event) (*rows, error) {
+	now := o.cfg.Now().UTC().Truncate(time.Microsecond) // the precision of the database
+	r := &rows{events: make([]event.Event, 0, len(events))}
 	for _, e := range events {
+		if e.Time.IsZero() {
+			e.Time = now
+		}
+		r.events = append(r.events, e)
 		audience := strings.Join(e.Audience, ",")
 		if len(audience) > maxAudience || len(e.Data) > maxData {
 			return nil, fmt.Errorf("append %s: %w: %d bytes for %d people", e.Type, ErrTooLarge, len(e.Data), len(e.Audience))

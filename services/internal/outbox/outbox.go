@@ -62,6 +62,8 @@ type Config struct {
 	// RotateInterval is the interval for creating and dropping partitions (1 h). Retention is how
 	// long events are kept unless they are trimmed (event.Retention).
 	RotateInterval, Retention time.Duration
+	// Now is the service's clock, which dates events (time.Now).
+	Now func() time.Time
 }
 
 func (c Config) withDefaults() Config {
@@ -76,6 +78,9 @@ func (c Config) withDefaults() Config {
 	orDefault(&c.AuditInterval, 10*time.Second)
 	orDefault(&c.RotateInterval, time.Hour)
 	orDefault(&c.Retention, event.Retention)
+	if c.Now == nil {
+		c.Now = time.Now
+	}
 	return c
 }
 

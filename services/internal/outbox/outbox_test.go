@@ -252,7 +252,7 @@ func TestAnEventCarriesWhatItWasGiven(t *testing.T) {
 	w := newWorld(t)
 	o := w.relay(t)
 	e := newEvent(t, "note", "hello")
-	e.Audience = []string{"ann", "bob"}
+	e.Audience, e.Time = []string{"ann", "bob"}, time.Now()
 	if err := w.DB.InWorkspace(t.Context(), workspace, func(tx *gorm.DB) error { return o.Append(tx, e) }); err != nil {
 		t.Fatal(err)
 	}

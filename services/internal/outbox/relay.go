@@ -208,7 +208,7 @@ func (r *relay) publishNext(ctx context.Context, chain *event.Chain) (more bool,
 
 func (r *relay) publish(ctx context.Context, chain *event.Chain, e event.Event) error {
 	cursor := r.next.After(e.Lane, e.Position)
-	if r.backlog.Before(cursor) && time.Since(e.Time) > behindAfter {
+	if r.backlog.Before(cursor) && r.cfg.Now().Sub(e.Time) > behindAfter {
 		end, err := r.journal.end(ctx)
 		if err != nil {
 			return &databaseError{err}

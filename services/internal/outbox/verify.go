@@ -81,7 +81,7 @@ func (r *relay) isFromAnotherDatabase(ctx context.Context, end event.End, age ti
 	if err != nil || known {
 		return false, err
 	}
-	if time.Since(end.Newest.Time) < age {
+	if r.cfg.Now().Sub(end.Newest.Time) < age {
 		return true, nil
 	}
 	return r.journal.missing(ctx, end.Cursor, age)

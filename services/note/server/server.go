@@ -119,7 +119,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		return nil, err
 	}
 	s.bus.CheckInBackground()
-	s.outbox = outbox.New(s.db, s.bus, outbox.Config{Stream: event.StreamNote, Source: name}, tel)
+	s.outbox = outbox.New(s.db, s.bus, outbox.Config{Stream: event.StreamNote, Source: name, Now: cfg.Now}, tel)
 	db := &postgres.DB{DB: s.db, Outbox: s.outbox, Clock: cfg.Now}
 	contents := &storage.Storage{
 		DB: db, Home: cfg.FilesURL, Previous: cfg.FilesPreviousURL, Retention: cfg.FilesRetention, Log: tel.Log,

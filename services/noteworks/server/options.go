@@ -58,6 +58,8 @@ type Options struct {
 	Demo bool
 	// Now is the clock of the services in this process; nil means time.Now. Only tests set it.
 	Now func() time.Time
+	// JobPollInterval is how often the services in this process read idle job queues. Only tests set it.
+	JobPollInterval time.Duration
 	// NATSPort is the port of the embedded NATS server; 0 takes a free one. Only tests set it.
 	NATSPort int
 	// CheapPasswords makes the user service in this process hash fast and worthlessly. Only tests set it.

@@ -231,6 +231,7 @@ func (s *Server) LaunchInProcess(
 			cfg.NATS.InProcess = s
 			cfg.Now = s.options.Now
 			cfg.Listeners = s.listeners
+			cfg.JobPollInterval = s.options.JobPollInterval
 			cfg.CheapPasswords = s.options.CheapPasswords
 			_, cfg.LocalPort, _ = net.SplitHostPort(s.addresses.gateway)
 			made, err := userserver.New(ctx, cfg, tel)
@@ -242,6 +243,7 @@ func (s *Server) LaunchInProcess(
 			cfg.NATS.InProcess = s
 			cfg.Now = s.options.Now
 			cfg.Listeners = s.listeners
+			cfg.JobPollInterval = s.options.JobPollInterval
 			cfg.Reserve = s.reserve()
 			made, err := noteserver.New(ctx, cfg, tel)
 			s.ops[service] = made.OpsAddr

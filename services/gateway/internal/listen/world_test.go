@@ -113,7 +113,7 @@ func (o *outbox) write(key string, msg proto.Message, audience ...string) event.
 	if err != nil {
 		o.t.Fatal(err)
 	}
-	e.Lane = event.LaneOf(key)
+	e.Time, e.Lane = time.Now(), event.LaneOf(key)
 	e.Position = o.at[e.Lane] + 3 // positions have gaps
 	o.at = o.at.After(e.Lane, e.Position)
 	e.Source, e.Cursor = o.stream, o.at.String()

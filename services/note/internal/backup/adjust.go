@@ -12,6 +12,7 @@ import (
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/internal/cleanup"
+	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
@@ -43,6 +44,9 @@ func (l *loaded) adjust(tx *gorm.DB, now time.Time) error {
 		if err := l.add(tx, j); err != nil {
 			return err
 		}
+	}
+	if err := file.Restored(tx, now); err != nil {
+		return fmt.Errorf("keep the unused files: %w", err)
 	}
 	if l.isMove {
 		return nil

@@ -47,7 +47,7 @@ func Archived() []pgcopy.Table {
 		{Name: "access_requests", Columns: []string{"note_id", "person_id", "requested_at"}, Order: "note_id, person_id"},
 		{
 			Name: "note_files", Columns: []string{"id", "note_id", "name", "type", "size", "hash", "content_id", "created_at", "created_by"}, Order: "id",
-			Where: "received = size", In: map[string]string{"received": "r.size", "used_at": "now()"},
+			Where: "received = size", In: map[string]string{"received": "r.size", "used_at": "r.created_at"},
 		},
 		{Name: "deleted_notes", Columns: []string{"id", "created_by"}, Order: "id"},
 		{Name: "file_uses", Columns: []string{"note_id", "file_id"}, Order: "note_id, file_id"},

@@ -129,6 +129,11 @@ func (s Store) Of(ctx context.Context, actor note.Actor, id note.ID) ([]File, er
 	})
 }
 
+// Restored counts all files as used now, because an archive does not say when a note last showed them.
+func Restored(tx *gorm.DB, now time.Time) error {
+	return postgres.AllRows(tx).Table("note_files").Update("used_at", now).Error
+}
+
 // ForgetUnused looks for files in their notes, and then deletes those that were not there for a while.
 func (s Store) ForgetUnused(ctx context.Context, in note.WorkspaceID) error {
 	now := s.DB.Now()

@@ -180,7 +180,7 @@ const keeping = "dump:"
 // ForgetContents deletes the contents that no file has, unless somebody keeps them. DeleteObjects deletes
 // their objects later.
 func (s *Storage) ForgetContents(ctx context.Context, in note.WorkspaceID) error {
-	err := s.forget(ctx, in, forgetObjects)
+	err := s.forget(ctx, in, s.forgetObjects)
 	if err == nil {
 		err = s.forgetPieces(ctx, in)
 	}
@@ -214,15 +214,15 @@ func (s *Storage) forget(ctx context.Context, in note.WorkspaceID, deletion func
 	})
 }
 
-func forgetObjects(tx *gorm.DB) (int64, error) {
+func (s *Storage) forgetObjects(tx *gorm.DB) (int64, error) {
 	bytes, _, err := postgres.Row(tx, postgres.Value[int64], `
 with lost as (
 	select id, case state when 'used' then size else 0 end as bytes from file_objects o
 	where own(o.workspace_id) and state <> 'unused' and not exists (
 		select from note_files f where f.workspace_id = o.workspace_id and f.content_id = o.content_id)
-), unused as (update file_objects set state = 'unused', since = now()
+), unused as (update file_objects set state = 'unused', since = $1
 	where own(workspace_id) and id in (select id from lost))
-select coalesce(sum(bytes), 0)::bigint from lost`)
+select coalesce(sum(bytes), 0)::bigint from lost`, s.DB.Now())
 	return bytes, err
 }
 

@@ -94,7 +94,7 @@ func (d CreateParams) token(by person.Actor, now time.Time) (Token, error) {
 		return Token{}, errs.Invalid("invalid-expiry", "An API token expires after 1 to %d days.", maxDays).WithField("expiresInDays")
 	}
 	return Token{
-		ID: postgres.NewID[ID](), Workspace: by.Workspace, Person: by.ID, Name: name, Scope: Scope(d.Scope), Restrictions: d.Restrictions,
-		CreatedAt: now, ExpiresAt: now.Add(time.Duration(d.Days) * day),
+		ID: postgres.NewIDAt[ID](now), Workspace: by.Workspace, Person: by.ID, Name: name, Scope: Scope(d.Scope),
+		Restrictions: d.Restrictions, CreatedAt: now, ExpiresAt: now.Add(time.Duration(d.Days) * day),
 	}, nil
 }

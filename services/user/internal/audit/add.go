@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
-	"time"
 
 	"gorm.io/gorm"
 
@@ -51,7 +50,7 @@ func Add(tx *gorm.DB, db *postgres.DB, entries ...Entry) error {
 		return nil
 	}
 	ctx := tx.Statement.Context
-	from, now := OriginOf(ctx), time.Now()
+	from, now := OriginOf(ctx), db.Now()
 	complete := make([]Entry, len(entries))
 	for i, e := range entries {
 		details := map[string]string{}

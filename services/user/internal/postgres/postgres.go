@@ -10,6 +10,7 @@ import (
 	"context"
 	"database/sql"
 	"embed"
+	"encoding/binary"
 	"errors"
 	"io/fs"
 	"log/slog"
@@ -108,6 +109,15 @@ func (db *DB) Workspaces(ctx context.Context) (all []string, err error) {
 // NewID returns a UUIDv7. Its order by time suits database indexes.
 func NewID[ID ~string]() ID {
 	return ID(uuid.Must(uuid.NewV7()).String()) // crypto/rand never fails
+}
+
+// NewIDAt returns an id that begins with this time. Gateways read from the id of a session or of an API token
+// whether it is older than a revocation.
+func NewIDAt[ID ~string](now time.Time) ID {
+	id := uuid.Must(uuid.NewV7())                                               // crypto/rand never fails
+	milliseconds := binary.BigEndian.AppendUint64(nil, uint64(now.UnixMilli())) //nolint:gosec // it is after 1970
+	copy(id[:6], milliseconds[2:])
+	return ID(id.String())
 }
 
 // NullTime returns NULL for the zero time.

@@ -107,7 +107,7 @@ func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by iden
 	})
 	switch {
 	case errors.Is(err, person.ErrNotFound):
-		return s.open(ctx, postgres.NewID[ID](), person.New(in, r.Email, by.PersonName(r.Email), r.At), from, &by, admit(r))
+		return s.open(ctx, s.newID(), person.New(in, r.Email, by.PersonName(r.Email), r.At), from, &by, admit(r))
 	case err != nil:
 		return SignedIn{}, err
 	case !p.Active:
@@ -120,7 +120,7 @@ func (s *Sessions) enter(ctx context.Context, in tenant.ID, from Client, by iden
 			return SignedIn{}, err
 		}
 	}
-	return s.open(ctx, postgres.NewID[ID](), p, from, &by, unchanged(p.Password))
+	return s.open(ctx, s.newID(), p, from, &by, unchanged(p.Password))
 }
 
 // offerLink returns a LinkError.

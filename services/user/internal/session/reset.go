@@ -109,7 +109,7 @@ func (s *Sessions) Reset(
 		return SignedIn{}, err
 	}
 	// The new session is spared by its id: it may begin in the millisecond in which the others end.
-	keep := postgres.NewID[string]()
+	keep := string(s.newID())
 	p, err = change.DoPerson(ctx, s.DB, in, id, func(p *person.Person) ([]change.Event, error) {
 		if err := p.MayReset(code, s.DB.Now()); err != nil {
 			return nil, err

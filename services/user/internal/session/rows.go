@@ -85,6 +85,8 @@ func (s *Sessions) update(ctx context.Context, in tenant.ID, id ID, do func(*Ses
 	return p, err
 }
 
+func (s *Sessions) newID() ID { return postgres.NewIDAt[ID](s.DB.Now()) }
+
 // add saves a new session, and links the account that it began with. It deletes the person's expired
 // sessions, and the oldest ones above the limit.
 func (s *Sessions) add(tx *gorm.DB, on Session) ([]change.Event, error) {

@@ -102,7 +102,7 @@ func (s *Sessions) SignUp(ctx context.Context, in tenant.ID, from Client, r pers
 		return SignedIn{}, err
 	}
 	if !needed {
-		return s.open(ctx, postgres.NewID[ID](), p, from, nil, admit(request))
+		return s.open(ctx, s.newID(), p, from, nil, admit(request))
 	}
 	if err := change.Do(ctx, s.DB, in, func(tx *gorm.DB) ([]change.Event, error) { return invitation.Admit(tx, &p, request) }); err != nil {
 		return SignedIn{}, err
@@ -164,7 +164,7 @@ func (s *Sessions) afterPassword(ctx context.Context, p person.Person, from Clie
 	if err != nil {
 		return SignedIn{}, err
 	}
-	signed, err := s.open(ctx, postgres.NewID[ID](), p, from, nil, unchanged(rehashed))
+	signed, err := s.open(ctx, s.newID(), p, from, nil, unchanged(rehashed))
 	signed.RecoveryCodes = codes
 	return signed, err
 }
