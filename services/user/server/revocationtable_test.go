@@ -89,7 +89,7 @@ func statusChanges() map[string]statusChange {
 		}},
 		"expires as a guest": {"guest", func(i *issuer) {
 			i.w.clock.Move(day)
-			i.w.endOverdue(i.owner.workspaceID())
+			i.w.runJob("end-overdue", i.owner.workspaceID())
 		}},
 		"is dismissed as an administrator": {"admin", func(i *issuer) { i.owner.patch(at(i), fields{"admin": false}).Want(http.StatusOK) }},
 		"hands the workspace over": {"owner", func(i *issuer) {

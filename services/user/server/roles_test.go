@@ -31,12 +31,13 @@ func (b *browser) statusOf(id string) personStatus {
 	return read[struct{ Items []personStatus }](b.get("/api/v1/users?ids=" + id).Want(http.StatusOK)).Items[0]
 }
 
-// endOverdue runs the hourly job now.
-func (w *world) endOverdue(workspace string) {
+// runJob runs an hourly job now.
+func (w *world) runJob(kind, workspace string) {
 	w.t.Helper()
-	w.db.Exec(w.t, `insert into river_job (kind, args, max_attempts, metadata) values ('end-overdue', '{}', 1, jsonb_build_object('workspace', $1::text))`, workspace)
+	w.db.Exec(w.t, `insert into river_job (kind, args, max_attempts, metadata)
+		values ($1, '{}', 1, jsonb_build_object('workspace', $2::text))`, kind, workspace)
 	servicetest.Eventually(w.t, "the job has run", func() bool {
-		return w.db.Count(w.t, `select count(*) from river_job where kind = 'end-overdue' and finalized_at is null`) == 0
+		return w.db.Count(w.t, `select count(*) from river_job where kind = $1 and finalized_at is null`, kind) == 0
 	})
 }
 
@@ -126,7 +127,7 @@ func TestAGuestsAccessEndsOnTime(t *testing.T) {
 	w.clock.Move(time.Minute)
 	gwen.refresh().Problem(http.StatusUnauthorized, "guest-expired")
 	gwen.login("gwen@example.org", password).Problem(http.StatusUnauthorized, "guest-expired")
-	w.endOverdue(owner.workspaceID())
+	w.runJob("end-overdue", owner.workspaceID())
 	if owner.refresh().Want(http.StatusOK); owner.statusOf(gwen.user.ID).Active {
 		t.Error("she is still active")
 	}
@@ -144,7 +145,7 @@ func TestSealedNotesAreDeletedAfter30DaysUnlessTheirPersonIsBack(t *testing.T) {
 	}
 	owner.post("/api/v1/users/"+cleo.user.ID+"/reactivate", nil).Want(http.StatusNoContent)
 	owner.do(http.MethodDelete, "/api/v1/users/"+cleo.user.ID+"?successor="+bob.user.ID, nil).Problem(http.StatusConflict, "is-deactivated")
-	run := func() { w.endOverdue(owner.workspaceID()) }
+	run := func() { w.runJob("end-overdue", owner.workspaceID()) }
 	w.clock.Move(30*day - time.Second)
 	requireTypes(t, w.since(run), "")
 	w.clock.Move(time.Second)
@@ -217,7 +218,7 @@ func TestAnExpiredGuestIsReactivatedFor30Days(t *testing.T) {
 	owner := w.owner("default")
 	gwen := owner.guest("gwen@example.org", 1)
 	w.clock.Move(day)
-	w.endOverdue(owner.workspaceID())
+	w.runJob("end-overdue", owner.workspaceID())
 	w.owner("default").post("/api/v1/users/"+gwen.user.ID+"/reactivate", nil).Want(http.StatusNoContent)
 	w.clock.Move(29 * day)
 	gwen.login("gwen@example.org", password).Want(http.StatusOK)

@@ -118,7 +118,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 		return nil, err
 	}
 	s.bus.CheckInBackground()
-	s.db.Outbox = outbox.New(s.db.DB, s.bus, outbox.Config{Stream: event.StreamUser, Source: name}, tel)
+	s.db.Outbox = outbox.New(s.db.DB, s.bus, outbox.Config{Stream: event.StreamUser, Source: name, Now: cfg.Now}, tel)
 	if cfg.NoteURL != "" {
 		s.notes = rpc.NewNotes(cfg.note(), tel)
 	}
@@ -148,6 +148,8 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		DB: s.db, Hasher: hasher, Signer: signer, Lifetimes: cfg.lifetimes(), Defaults: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
 		Refusals: s.limit("refusal", refusalsPerMinute, refusalsAtOnce),
 	}
+	job.Handle(jobs, job.Short, sessions.DeleteExpired)
+	jobs.InEach(time.Hour, session.DeleteExpired{}, s.db.Workspaces)
 	workspaces := &workspace.Workspaces{
 		DB: s.db, Hasher: hasher, Notes: s.noteService(), Base: cfg.BaseDomain,
 		AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),

@@ -47,6 +47,21 @@ func TestAPersonSeesWhereTheyAreSignedIn(t *testing.T) {
 	}
 }
 
+func TestAnExpiredSessionIsDeletedAlsoIfItsPersonNeverComesBack(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t)
+	w.signUp("Ann")
+	w.clock.Move(31 * 24 * time.Hour)
+	bob := w.signUp("Bob")
+
+	w.runJob("delete-expired-sessions", bob.workspaceID())
+
+	if n := w.db.Count(t, "select count(*) from sessions"); n != 1 {
+		t.Errorf("%d sessions are left", n)
+	}
+	bob.refresh().Want(http.StatusOK)
+}
+
 func TestAPersonSignsOutElsewhere(t *testing.T) {
 	t.Parallel()
 	w := newWorkspace(t)

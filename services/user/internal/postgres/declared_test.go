@@ -60,7 +60,8 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"signing_keys": "id seed created_at signs_from",
 			"push_key":     "id key",
 		}},
-		{Is: pgtest.Derived, Why: "they run every hour", Jobs: "encrypt-factors delete-old-audit end-overdue"},
+		{Is: pgtest.Derived, Why: "they run every hour", Jobs: `encrypt-factors delete-old-audit end-overdue
+			delete-expired-sessions`},
 		{Is: pgtest.Derived, Why: "the target has announced itself", Jobs: "announce-workspace"},
 
 		{Is: pgtest.Dropped, Why: "push subscriptions and waiting push messages", Jobs: "push", Columns: columns{
