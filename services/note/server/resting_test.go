@@ -64,6 +64,21 @@ func TestANoteAtRestLosesItsEditsAfterThirtyDaysAndGoesOnWorking(t *testing.T) {
 	}
 }
 
+func TestKeysThatWereKeptWhileTheirNoteWasDeletedGoAtTheNextCleanUp(t *testing.T) {
+	t.Parallel()
+	w, ann, _ := startResting(t)
+	for _, id := range []string{ann.writes("Offer", "").Id, newID()} {
+		w.db.Exec(t, `insert into note_edit_keys (workspace_id, note_id, person_id, keys) values ($1, $2, $3, '{k}')`,
+			w.workspace, id, ann.id)
+	}
+
+	w.passes(time.Hour)
+
+	if keys := w.rows("note_edit_keys"); keys != 1 {
+		t.Errorf("%d rows of keys are left", keys)
+	}
+}
+
 func TestAnAssistantEditsWhileSomebodyTypesInANoteThatHasRested(t *testing.T) {
 	t.Parallel()
 	w, ann, _ := startResting(t)

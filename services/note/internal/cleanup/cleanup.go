@@ -68,6 +68,7 @@ func (c Cleanup) DeleteOld(ctx context.Context, in note.WorkspaceID, _ DeleteOld
 		thread.Threads{DB: c.DB}.MoveAnchors(ctx, in),
 		c.Indexes.ForgetDeleted(ctx, c.DB, in),
 		past.ForgetEdits(ctx, in),
+		past.ForgetKeysOfDeleted(ctx, in),
 		webhook.Webhooks{DB: c.DB}.ForgetOld(ctx, in),
 		file.Store{DB: c.DB}.ForgetUnused(ctx, in),
 		c.Storage.ForgetContents(ctx, in),

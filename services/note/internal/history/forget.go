@@ -115,6 +115,11 @@ func (s History) forgetEditsOf(ctx context.Context, in note.WorkspaceID, id note
 	})
 }
 
+// ForgetKeysOfDeleted deletes the keys that ForgetEdits wrote while their note was being deleted.
+func (s History) ForgetKeysOfDeleted(ctx context.Context, in note.WorkspaceID) error {
+	return s.DB.DeleteInBatches(ctx, in, "note_edit_keys", postgres.OfDeletedNote)
+}
+
 // OlderKeys returns the last keys of a person's edits that ForgetEdits has deleted. Call it after
 // reading the kept edits, so that no key is missed while it moves.
 func OlderKeys(tx *gorm.DB, id note.ID, person note.PersonID) ([]string, error) {
