@@ -172,7 +172,7 @@ test: need-go need-npm ### The features of the services, the operator and the we
 STAGES := test-generated lint test-faults test-race test-e2e test-full
 SLOW_STAGES := test-limits test-stress 'test-race RACE="./services/note/... ./services/user/..."' test-workflows \
 	test-monitoring test-images 'test-e2e STORIES= TIME_LIMITS=1' test-upgrade test-oldest-postgres test-proxies \
-	test-saving fuzz faults faults-alerts faults-operator e2e-tilt e2e-upgrade e2e
+	test-saving test-year fuzz faults faults-alerts faults-operator e2e-tilt e2e-upgrade e2e
 
 .PHONY: check
 check: need-go need-npm ### All that a change must pass, in stages: linters, faults, the race detector, Chromium, all tests
@@ -294,6 +294,12 @@ test-web: $(WEB_MODULES) ### Unit tests of the web app: VITEST=src/data/saving
 test-saving: $(WEB_MODULES) ## The model of saving in the browser, with 1,000 seeds: SEED=7 repeats one
 	@$(say) 'the model of saving'
 	@SAVING_SEEDS=1000 npm run --prefix web --silent test -- --reporter=dot saving/model -t 'seed $(if $(SEED),$(SEED)$$)'
+
+.PHONY: test-year
+test-year: $(POSTGRES) ## A simulated year with a new seed: SEED=7 repeats one, SEED='1 2' runs two, DAYS=60 is shorter
+	@$(say) 'a simulated year'
+	@go test -count=1 -timeout 0 -v -run ATeamKeepsItsWorkspace ./services/systemtest \
+		-year-seeds "$(or $(SEED),$$RANDOM)" -year-days $(or $(DAYS),365)
 
 .PHONY: test-e2e
 test-e2e: $(if $(filter programs,$(or $(STORIES),programs)),.tools/mailpit/mailpit $(MCP_REMOTE))

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/jackc/pgx/v5"
-
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/archive"
 	"noteworks.dev/services/internal/testing/servicetest"
@@ -21,7 +19,19 @@ import (
 func (w identified) recoverFrom(path string) {
 	w.t.Helper()
 	w.becomesTarget()
-	w.command("copy", path, "--to-id", w.id, "--data-id", "first")
+	w.fillAndOpen(path)
+}
+
+// recoverAsNew is recoverFrom in a cluster that does not have the workspace.
+func (w identified) recoverAsNew(path string) {
+	w.t.Helper()
+	w.createTarget()
+	w.fillAndOpen(path)
+}
+
+func (w identified) fillAndOpen(path string) {
+	w.t.Helper()
+	w.command("copy", path, "--workspace", w.slug, "--to-id", w.id, "--data-id", "first")
 	w.must(w.freeze(false, 2))
 	w.applyWith(&workspacev1.ApplyWorkspaceRequest{})
 }
@@ -35,15 +45,9 @@ func (w *world) signInWhenOpen(email, secret string) *client.Client {
 }
 
 // isTrue returns the result of a condition in a service's database.
-func (w identified) isTrue(service, condition string) (result bool) {
+func (w identified) isTrue(service, condition string) bool {
 	w.t.Helper()
-	db, err := pgx.Connect(w.ctx(), w.settings.of[service]["DATABASE_URL"])
-	w.must(err)
-	defer func() { _ = db.Close(w.ctx()) }()
-	_, err = db.Exec(w.ctx(), "set noteworks.workspace_id = '"+w.id+"'")
-	w.must(err)
-	w.must(db.QueryRow(w.ctx(), "select "+condition).Scan(&result))
-	return result
+	return w.query(service, "select ("+condition+")::text")[0] == "true"
 }
 
 // runJob runs a periodic job now, also if it was postponed, and waits for its end.

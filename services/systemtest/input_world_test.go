@@ -11,6 +11,8 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+
 	"noteworks.dev/services/internal/testing/oidctest"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/test/client"
@@ -42,6 +44,8 @@ type settings struct {
 	mu     sync.Mutex
 	of     map[string]map[string]string
 	issuer string
+	// connections are forgotten when a service starts, because PostgreSQL may have restarted.
+	connections map[string]*pgx.Conn
 }
 
 func (s *settings) around(launch launcher) launcher {
@@ -54,7 +58,7 @@ func (s *settings) around(launch launcher) launcher {
 			given["OIDC_ISSUER"], given["OIDC_CLIENT_ID"], given["OIDC_CLIENT_SECRET"] = s.issuer, oidctest.ClientID, oidctest.ClientSecret
 		}
 		s.mu.Lock()
-		s.of[service] = given
+		s.of[service], s.connections = given, map[string]*pgx.Conn{}
 		s.mu.Unlock()
 		return launch(ctx, service, given)
 	}

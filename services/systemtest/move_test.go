@@ -32,7 +32,7 @@ type operated struct {
 	*world
 	admin      cli.Access
 	workspaces workspacev1connect.WorkspaceServiceClient
-	id         string // of the default workspace
+	id         string // of the workspace
 }
 
 func operate(w *world) *operated {
@@ -42,14 +42,26 @@ func operate(w *world) *operated {
 	text, err := os.ReadFile(filepath.Join(w.data, "admin.json"))
 	w.must(err)
 	w.must(json.Unmarshal(text, &o.admin))
-	o.id = w.do(client.New(w.stack.URL(), nil), http.MethodGet, "/api/v1/workspace", nil)
+	o.id = w.do(client.New(w.url(), nil), http.MethodGet, "/api/v1/workspace", nil)
 	return o
 }
 
 func (o *operated) freeze(frozen bool, decided int64) error {
-	for _, service := range []string{"note", "user", "note", "user"} {
-		calls := archivev1connect.NewArchiveServiceClient(&http.Client{Transport: bearer{o.admin.Token, http.DefaultTransport}}, o.admin.Services[service])
-		if _, err := calls.FreezeWorkspace(o.ctx(), connect.NewRequest(&archivev1.FreezeWorkspaceRequest{WorkspaceId: o.id, Frozen: frozen, Settle: frozen, DecidedAt: decided})); err != nil {
+	return o.sendFreeze(&archivev1.FreezeWorkspaceRequest{Frozen: frozen, Settle: frozen, DecidedAt: decided},
+		"note", "user", "note", "user")
+}
+
+// awaitEvents returns when the note service has processed the user service's events. The workspace stays open.
+func (o *operated) awaitEvents() error {
+	return o.sendFreeze(&archivev1.FreezeWorkspaceRequest{Settle: true, DecidedAt: 2}, "user", "note")
+}
+
+func (o *operated) sendFreeze(request *archivev1.FreezeWorkspaceRequest, services ...string) error {
+	request.WorkspaceId = o.id
+	asAdmin := &http.Client{Transport: bearer{o.admin.Token, http.DefaultTransport}}
+	for _, service := range services {
+		calls := archivev1connect.NewArchiveServiceClient(asAdmin, o.admin.Services[service])
+		if _, err := calls.FreezeWorkspace(o.ctx(), connect.NewRequest(request)); err != nil {
 			return err
 		}
 	}
@@ -58,19 +70,31 @@ func (o *operated) freeze(frozen bool, decided int64) error {
 
 func (o *operated) apply(newID string, closed bool) error {
 	_, err := o.workspaces.ApplyWorkspace(o.ctx(), connect.NewRequest(&workspacev1.ApplyWorkspaceRequest{
-		WorkspaceId: o.id, NewId: newID, Slug: "default", Title: "Noteworks", Policy: &workspacev1.Policy{Suspended: closed, Moving: closed},
+		WorkspaceId: o.id, NewId: newID, Slug: o.slug, Title: "Noteworks",
+		Policy: &workspacev1.Policy{Suspended: closed, Moving: closed},
 	}))
 	return err
 }
 
-// becomesTarget replaces the default workspace by an empty one that is closed and frozen.
+// becomesTarget replaces the workspace by an empty one that is closed and frozen.
 func (o *operated) becomesTarget() {
 	o.t.Helper()
 	if err := o.apply(uuid.NewString(), true); connect.CodeOf(err) != connect.CodeFailedPrecondition {
 		o.t.Fatalf("a move into a workspace that exists: %v", err)
 	}
-	_, err := o.workspaces.DeleteWorkspace(o.ctx(), connect.NewRequest(&workspacev1.DeleteWorkspaceRequest{WorkspaceId: o.id}))
+	o.remove()
+	o.createTarget()
+}
+
+func (o *operated) remove() {
+	o.t.Helper()
+	request := connect.NewRequest(&workspacev1.DeleteWorkspaceRequest{WorkspaceId: o.id})
+	_, err := o.workspaces.DeleteWorkspace(o.ctx(), request)
 	o.must(err)
+}
+
+func (o *operated) createTarget() {
+	o.t.Helper()
 	o.id = uuid.NewString()
 	o.must(o.apply(o.id, true))
 	o.must(o.freeze(true, 1))

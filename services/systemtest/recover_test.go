@@ -1,6 +1,7 @@
 package systemtest
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"os"
@@ -36,7 +37,7 @@ func startIdentified(t *testing.T) identified {
 
 func (w identified) applyWith(req *workspacev1.ApplyWorkspaceRequest) *workspacev1.Workspace {
 	w.t.Helper()
-	req.WorkspaceId, req.Slug, req.Administrator = w.id, "default", "team"
+	req.WorkspaceId, req.Slug, req.Administrator = w.id, w.slug, "team"
 	res, err := w.workspaces.ApplyWorkspace(w.ctx(), connect.NewRequest(req))
 	w.must(err)
 	return res.Msg
@@ -49,6 +50,30 @@ func (w identified) exec(service, statement string) {
 	defer func() { _ = db.Close(w.ctx()) }()
 	_, err = db.Exec(w.ctx(), "set noteworks.workspace_id = '"+w.id+"';"+statement)
 	w.must(err)
+}
+
+// query returns the texts that a statement selects in the workspace. It sees the jobs of all workspaces.
+func (w identified) query(service, statement string, args ...any) []string {
+	w.t.Helper()
+	db := w.settings.connection(w.world, service)
+	_, err := db.Exec(w.t.Context(), "set noteworks.jobs = on; set noteworks.workspace_id = '"+w.id+"'")
+	w.must(err)
+	rows, _ := db.Query(w.t.Context(), statement, args...) // CollectRows returns its error
+	texts, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	w.must(err)
+	return texts
+}
+
+// connection returns the test's connection to the database of a service, as that service.
+func (s *settings) connection(w *world, service string) *pgx.Conn {
+	w.t.Helper()
+	if s.connections[service] == nil {
+		db, err := pgx.Connect(w.ctx(), s.of[service]["DATABASE_URL"])
+		w.must(err)
+		w.t.Cleanup(func() { _ = db.Close(context.Background()) })
+		s.connections[service] = db
+	}
+	return s.connections[service]
 }
 
 func (w identified) fails(want string, words ...string) {

@@ -83,7 +83,10 @@ func noteAt(id string, more ...string) string { return "/api/v1/notes/" + id + s
 
 func anyOf[T any](g *garden, all []T) T { return all[g.random.IntN(len(all))] }
 
-func (g *garden) gardeners() []*client.Client { return g.people[:4] }
+func (g *garden) gardeners() []*client.Client { return g.people[:len(g.people)-1] }
+
+// admin is the workspace's owner.
+func (g *garden) admin() *client.Client { return g.people[len(g.people)-1] }
 
 func (g *garden) client(id string) *client.Client {
 	return g.people[slices.IndexFunc(g.people, func(c *client.Client) bool { return c.User().ID == id })]
@@ -193,7 +196,7 @@ func (g *garden) regroup(c *client.Client, p *node) {
 	if g.groups[group] = slices.DeleteFunc(members, func(id string) bool { return id == who }); joins {
 		g.groups[group], verb = append(members, who), "add"
 	}
-	g.tell(g.people[4], http.MethodPatch, "/api/v1/groups/"+group, map[string]any{verb: []string{who}})
+	g.tell(g.admin(), http.MethodPatch, "/api/v1/groups/"+group, map[string]any{verb: []string{who}})
 	g.await(c, group, joins)
 }
 

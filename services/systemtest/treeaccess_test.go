@@ -54,7 +54,7 @@ type credential struct {
 }
 
 func newCompany(g *garden) *company {
-	c := &company{garden: g, gwen: g.world.guest(g.people[4], "gwen@example.com", nil), assistants: map[string]assistant{}}
+	c := &company{garden: g, gwen: g.world.guest(g.admin(), "gwen@example.com", nil), assistants: map[string]assistant{}}
 	g.forest.guest = c.gwen.User().ID
 	return c
 }
@@ -119,7 +119,7 @@ func (c *company) reuseID(by *client.Client, p *node) {
 	p.leave()
 	c.pages, c.deleted = slices.DeleteFunc(c.pages, func(other *node) bool { return other == p }), append(c.deleted, p)
 	c.tries(by, "id-taken", http.MethodPost, "/api/v1/notes", fields{"id": p.id}, nil)
-	c.tries(c.people[4], "id-taken", http.MethodPost, "/api/v1/import", fields{"items": []fields{{"id": anyOf(c.garden, c.deleted).id}}}, nil)
+	c.tries(c.admin(), "id-taken", http.MethodPost, "/api/v1/import", fields{"items": []fields{{"id": anyOf(c.garden, c.deleted).id}}}, nil)
 }
 
 func (c *company) duplicate(by *client.Client, p *node) {
@@ -242,7 +242,7 @@ func (c *company) leaves() {
 	waiting := []string{c.page(leaver, "probe", "")}
 	c.tell(leaver, http.MethodPut, noteAt(waiting[0], "/groups/everybody"), fields{"role": "viewer"})
 	c.keeps(c.active(), func() {
-		c.tell(c.people[4], http.MethodDelete, userAt(leaver, "?successor=", successor.User().ID), nil)
+		c.tell(c.admin(), http.MethodDelete, userAt(leaver, "?successor=", successor.User().ID), nil)
 		for _, p := range c.depart(leaver.User().ID, successor.User().ID, c.active()) {
 			waiting = append(waiting, p.id)
 			c.met["handed over"]++

@@ -40,6 +40,8 @@ type world struct {
 	collector *collector
 	logs      *servicetest.Log
 	now       func() time.Time // the services' clock, if a launcher has set one
+	// adjust changes the options of each start, if a launcher has set it.
+	adjust func(*server.Options)
 }
 
 // The stacks that tests share: the services in this process, and as separate programs.
@@ -170,6 +172,9 @@ func (w *world) start(launch func(*world) launcher) error {
 		settings["FILES_URL"] = "file://" + w.filesDir()
 	}
 	o.Now = w.now
+	if w.adjust != nil {
+		w.adjust(&o)
+	}
 	w.stack = server.New(o, config.Map(settings), w.logs, w.logs)
 	ctx, cancel := context.WithTimeout(context.Background(), 3*timeout)
 	defer cancel()
