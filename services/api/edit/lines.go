@@ -23,17 +23,27 @@ func (d *difference) compare(before, after string) {
 		d.replace(before, after)
 		return
 	}
-	d.compareLines(strings.SplitAfter(before, "\n"), strings.SplitAfter(after, "\n"))
+	had, has := strings.SplitAfter(before, "\n"), strings.SplitAfter(after, "\n")
+	d.compareLines(had, has, Matches(terminated(had), terminated(has)))
 }
 
-func (d *difference) compareLines(before, after []string) {
+func (d *difference) compareLines(before, after []string, matches []Match) {
 	var from Match
-	for _, at := range Matches(before, after) {
+	for _, at := range matches {
 		d.replaceLines(before[from.Before:at.Before], after[from.After:at.After])
-		d.keep(before[at.Before])
+		d.replace(before[at.Before], after[at.After]) // at most their line breaks differ
 		from = at.next()
 	}
 	d.replaceLines(before[from.Before:], after[from.After:])
+}
+
+// terminated gives the last line a line break, so that it matches itself when text is added below it.
+func terminated(lines []string) []string {
+	last := len(lines) - 1
+	if lines[last] == "" {
+		return lines
+	}
+	return append(lines[:last:last], lines[last]+"\n")
 }
 
 // replaceLines replaces lines one by one if their number stays the same: most of them then have
@@ -103,11 +113,12 @@ func equalLines(before, after []string) []Match {
 }
 
 // uniqueLines returns the lines that occur once before and once after, ordered by the index after.
+// An empty line says nothing, and could displace the paragraph beside it.
 func uniqueLines(before, after []string) []Match {
 	inBefore, inAfter := places(before), places(after)
 	var unique []Match
 	for i, line := range after {
-		if at, ok := inBefore[line]; ok && at != repeated && inAfter[line] != repeated {
+		if at, ok := inBefore[line]; ok && at != repeated && inAfter[line] != repeated && line != "\n" {
 			unique = append(unique, Match{Before: at, After: i})
 		}
 	}

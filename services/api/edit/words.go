@@ -17,7 +17,8 @@ func BetweenWords(before, after string) Change {
 		if at = p.To; len(replaced)+len(p.Text) > maxLines {
 			d.replace(replaced, p.Text)
 		} else {
-			d.compareLines(wordOrMark.FindAllString(replaced, -1), wordOrMark.FindAllString(p.Text, -1))
+			had, has := wordOrMark.FindAllString(replaced, -1), wordOrMark.FindAllString(p.Text, -1)
+			d.compareLines(had, has, Matches(had, has))
 		}
 	}
 	d.keep(before[old.at:])

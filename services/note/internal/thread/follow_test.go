@@ -2,6 +2,7 @@ package thread
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -38,6 +39,29 @@ func TestAnAnchorFollowsItsWords(t *testing.T) {
 		}
 		if text != c.After {
 			t.Errorf("%s: got %q, want %q", c.Name, text, c.After)
+		}
+	}
+}
+
+func TestAnAnchorStaysInItsParagraphWhenASavedTextHasOtherParagraphsAroundIt(t *testing.T) {
+	t.Parallel()
+	const paragraphs, commented, words = 5, 2, "Item 2"
+	textWith := func(others int) (text string) {
+		for i := range paragraphs {
+			if i == commented || others&(1<<i) != 0 {
+				text += fmt.Sprintf("\n\nItem %d was agreed.", i)
+			}
+		}
+		return "Minutes" + text
+	}
+	for had := range 1 << paragraphs {
+		for has := range 1 << paragraphs {
+			before, after, a := textWith(had), textWith(has), Anchor{}
+			a.place(strings.Index(before, words), words)
+			a.follow(edit.Between(before, after), words)
+			if got := after[a.From:a.To]; got != words {
+				t.Fatalf("from %q to %q, it moves to %q", before, after, got)
+			}
 		}
 	}
 }
