@@ -72,12 +72,13 @@ func TerminationMessage(output []byte) string {
 	}
 }
 
-// withoutOldest omits a twentieth of the archives. It keeps the first one that is not an ordinary archive of the
-// newest data, because that decides whether the operator warns about earlier data.
+// withoutOldest omits a twentieth of the archives. It keeps the first readable one that is not an ordinary archive
+// of the newest data, because that decides whether the operator warns about earlier data.
 func withoutOldest(all []retention.Archive) []retention.Archive {
 	keep := len(all) * 19 / 20
+	newest := slices.IndexFunc(all, func(a retention.Archive) bool { return a.Error == "" })
 	decisive := slices.IndexFunc(all, func(a retention.Archive) bool {
-		return a.DataID != all[0].DataID || retention.HasPurpose(a.Name, retention.AfterRecovery)
+		return a.Error == "" && (a.DataID != all[newest].DataID || retention.HasPurpose(a.Name, retention.AfterRecovery))
 	})
 	if keep < 2 || decisive < keep {
 		return all[:keep]

@@ -86,6 +86,7 @@ func TestAThousandArchivesAreCutToTheNewestThatFit(t *testing.T) {
 			Notes: 90_000 - 37*i, Bytes: 9_000_000_000 - 7_654_321*i,
 		})
 	}
+	printed.Archives[1].DataID, printed.Archives[1].Error = "", "damaged"
 	printed.Archives[900].DataID = "earlier"
 	text, err := json.Marshal(printed)
 	w.must(err)
