@@ -89,11 +89,13 @@ func TestARecoveryGivesLeaversAndTheTrashAWeekAndAMoveExtendsNothing(t *testing.
 	w.tell(ann, http.MethodDelete, noteAt(w.page(ann, "Thrown away", "")), nil)
 	gwen := w.guest(ann, "gwen@example.com", nil)
 	w.apiToken(gwen, "read")
+	w.invite(ann, "eve@example.com")
 	w.must(w.freeze(true, 1)) // which waits for all events
 	w.must(w.freeze(false, 2))
 	w.backup("default")
 	w.exec("user", `update people set sealed_until = now() - interval '1 year' where sealed_until is not null;
-update people set guest_until = now() - interval '1 year' where guest`)
+update people set guest_until = now() - interval '1 year' where guest;
+update invitations set expires_at = now() - interval '1 year'`)
 	w.exec("note", `update notes set trashed_at = trashed_at - interval '1 year'`)
 	trash := w.text(ann, "/api/v1/notes?view=trash")
 	path, _ := w.backup("default")
@@ -104,6 +106,7 @@ update people set guest_until = now() - interval '1 year' where guest`)
 		t.Error("an expired guest signs in")
 	}
 	w.runJob("user", "end-overdue", "default")
+	w.runJob("user", "delete-expired", "default")
 	requireSaid(w.world, w.command("restore", path, "--if-new", "--compare"), "of "+path)
 	w.runJob("note", "delete-old", "slow")
 	ann = w.signInWhenOpen(w.firstOwner())

@@ -32,6 +32,7 @@ func TestAYearLaterAWorkspaceIsRecoveredAndMovedThereAndBack(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "it copies a whole workspace between three stacks")
 	provider := oidctest.Start(t)
+	provider.ClockAhead = 366 * day
 	source := startWithProvider(t, provider, 0)
 	e := useEverything(source, provider)
 	e.must(source.freeze(true, 1)) // which waits for all events

@@ -48,6 +48,10 @@ type Description struct {
 	Webhooks int32
 }
 
+// KeepExpired is how long API tokens, public links and invitations are stored after they have expired. The
+// comparison of a restore allows that older ones are gone.
+const KeepExpired = 30 * 24 * time.Hour
+
 // Grace is how long a restore keeps sealed notes and the trash at least, because somebody may restore an old archive
 // for just these notes. A move gives no grace.
 const Grace = 7 * 24 * time.Hour

@@ -24,8 +24,10 @@ import (
 // The rows of both sides pass the rule of their table, which removes the allowed difference. All else must be equal.
 type adjustments struct {
 	written time.Time // the archive
-	owner   string
-	people  map[string]row
+	// forgotten is the time before which expired credentials may be deleted.
+	forgotten time.Time
+	owner     string
+	people    map[string]row
 	// expired are the guests whose time is over, and whom the archive has as active.
 	expired map[string]bool
 	// orphans has the owner of each note whose owner was deleted during the backup.
@@ -76,10 +78,12 @@ func (a adjustments) person(r row) treatment {
 	return asWritten
 }
 
-// issuedBy allows that the deactivation of an expired guest revokes what they have issued.
+// issuedBy allows that the deactivation of an expired guest revokes what they have issued, and that
+// credentials are deleted long after they have expired.
 func (a adjustments) issuedBy(field string) rule {
 	return func(r row) treatment {
-		if a.expired[r.text(field)] {
+		expiry := r.time("expires_at")
+		if a.expired[r.text(field)] || !expiry.IsZero() && expiry.Before(a.forgotten) {
 			return ignored
 		}
 		return asWritten
@@ -130,8 +134,8 @@ func (a adjustments) notification(r row) treatment {
 
 func adjustmentsOf(from *archive.Reader, now time.Time) (adjustments, error) {
 	a := adjustments{
-		written: from.Manifest.CreatedAt,
-		people:  map[string]row{}, expired: map[string]bool{}, orphans: map[string]string{},
+		written: from.Manifest.CreatedAt, forgotten: now.Add(-transfer.KeepExpired),
+		people: map[string]row{}, expired: map[string]bool{}, orphans: map[string]string{},
 	}
 	_, err := digestOfTable(from, "people", func(r row) treatment {
 		id, until := r.text("id"), r.time("guest_until")

@@ -39,6 +39,7 @@ import (
 	"noteworks.dev/services/user/internal/archive"
 	"noteworks.dev/services/user/internal/argon2id"
 	"noteworks.dev/services/user/internal/audit"
+	"noteworks.dev/services/user/internal/expiry"
 	"noteworks.dev/services/user/internal/forward"
 	"noteworks.dev/services/user/internal/group"
 	"noteworks.dev/services/user/internal/invitation"
@@ -148,8 +149,6 @@ func (s *Server) build(callers kitrpc.CallerVerifier) {
 		DB: s.db, Hasher: hasher, Signer: signer, Lifetimes: cfg.lifetimes(), Defaults: cfg.SignIn.methods(), Providers: providers, Factors: factors, Log: s.tel.Log,
 		Refusals: s.limit("refusal", refusalsPerMinute, refusalsAtOnce),
 	}
-	job.Handle(jobs, job.Short, sessions.DeleteExpired)
-	jobs.InEach(time.Hour, session.DeleteExpired{}, s.db.Workspaces)
 	workspaces := &workspace.Workspaces{
 		DB: s.db, Hasher: hasher, Notes: s.noteService(), Base: cfg.BaseDomain,
 		AnyHost: cfg.PublicURL != "", Methods: cfg.SignIn.methods(),
@@ -224,7 +223,7 @@ func (s *Server) consumer(name string, of proto.Message) *inbox.Inbox {
 	return inbox.New(s.db.DB, s.bus, inbox.Config{Consumer: name, Stream: event.StreamNote, Filter: event.SubjectsOf(of)}, s.tel)
 }
 
-// jobs returns the runner of the jobs for mail and the audit log.
+// jobs returns the runner of the jobs for mail, the audit log and expired credentials.
 func (s *Server) jobs() *job.Runner {
 	jobs := job.NewRunner(s.db.DB, s.tel)
 	jobs.PollInterval = s.cfg.JobPollInterval
@@ -241,6 +240,8 @@ func (s *Server) jobs() *job.Runner {
 		return err
 	})
 	jobs.InEach(time.Hour, audit.DeleteOld{}, s.db.Workspaces)
+	job.Handle(jobs, job.Short, expiry.Cleanup{DB: s.db, SessionIdle: s.cfg.SessionIdle}.DeleteExpired)
+	jobs.InEach(time.Hour, expiry.DeleteExpired{}, s.db.Workspaces)
 	return jobs
 }
 

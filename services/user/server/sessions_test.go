@@ -47,19 +47,34 @@ func TestAPersonSeesWhereTheyAreSignedIn(t *testing.T) {
 	}
 }
 
-func TestAnExpiredSessionIsDeletedAlsoIfItsPersonNeverComesBack(t *testing.T) {
+func TestWhatHasExpiredIsDeletedAlsoIfItsPersonNeverComesBack(t *testing.T) {
 	t.Parallel()
+	const day = 24 * time.Hour
 	w := startWorld(t)
-	w.signUp("Ann")
-	w.clock.Move(31 * 24 * time.Hour)
-	bob := w.signUp("Bob")
-
-	w.runJob("delete-expired-sessions", bob.workspaceID())
-
-	if n := w.db.Count(t, "select count(*) from sessions"); n != 1 {
-		t.Errorf("%d sessions are left", n)
+	ann := w.signUp("Ann")
+	workspace := ann.workspaceID()
+	ann.post("/api/v1/me/tokens", fields{"name": "Script", "scope": "read", "expiresInDays": 1}).Want(http.StatusCreated)
+	requireLeft := func(after time.Duration, sessions, tokens int) {
+		t.Helper()
+		w.clock.Move(after)
+		w.runJob("delete-expired", workspace)
+		if n := w.db.Count(t, "select count(*) from sessions"); n != sessions {
+			t.Errorf("%d sessions are left, not %d", n, sessions)
+		}
+		if n := w.db.Count(t, "select count(*) from api_tokens"); n != tokens {
+			t.Errorf("%d tokens are left, not %d", n, tokens)
+		}
 	}
+
+	requireLeft(13*day, 1, 1)
+	bob := w.signUp("Bob")
+	requireLeft(2*day, 1, 1) // Ann's has been idle for two weeks
 	bob.refresh().Want(http.StatusOK)
+	requireLeft(13*day, 1, 1)
+	bob.refresh().Want(http.StatusOK)
+	requireLeft(13*day, 1, 0)
+	bob.refresh().Want(http.StatusOK)
+	requireLeft(3*day, 0, 0) // Bob's is a month old
 }
 
 func TestAPersonSignsOutElsewhere(t *testing.T) {

@@ -43,6 +43,8 @@ type Provider struct {
 	Gone     []string
 	requests map[string]*request // by id, code and refresh token
 	key      key
+	// ClockAhead extends ID tokens for services whose clock a test has moved. Set it before the first sign-in.
+	ClockAhead time.Duration
 	// NoRefresh makes it issue no refresh tokens.
 	NoRefresh bool
 	// Asked counts the refresh tokens that it received.

@@ -197,7 +197,6 @@ func (client) AuthMethod() oidc.AuthMethod          { return oidc.AuthMethodBasi
 func (client) ResponseTypes() []oidc.ResponseType   { return []oidc.ResponseType{oidc.ResponseTypeCode} }
 func (client) LoginURL(id string) string            { return "/login?id=" + id }
 func (client) AccessTokenType() op.AccessTokenType  { return op.AccessTokenTypeBearer }
-func (client) IDTokenLifetime() time.Duration       { return idTokenLife }
 func (client) DevMode() bool                        { return true }
 func (client) IsScopeAllowed(string) bool           { return false }
 func (client) IDTokenUserinfoClaimsAssertion() bool { return false }
@@ -219,5 +218,4 @@ func (c client) GrantTypes() []oidc.GrantType {
 	return []oidc.GrantType{oidc.GrantTypeCode, oidc.GrantTypeRefreshToken}
 }
 
-// idTokenLife lets services accept a token also if a test has moved their clock by a year.
-const idTokenLife = 2 * 365 * 24 * time.Hour
+func (c client) IDTokenLifetime() time.Duration { return time.Hour + c.p.ClockAhead }
