@@ -32,6 +32,7 @@ func (y *year) actions() []action {
 		{"move a card", 6, y.editing(y.moveCard)},
 		{"attach", 5, y.editing(y.attach)},
 		{"link a file", 12, y.editing(y.linkFile)},
+		{"start a note afresh", 3, y.editing(y.startAfresh)},
 		{"abandon an upload", 1, y.editing(y.abandonUpload)},
 		{"comment", 8, y.editing(y.comment)},
 		{"follow", 2, y.editing(y.follow)},
@@ -47,8 +48,10 @@ func (y *year) actions() []action {
 		{"publish a site", 2, y.publishSite},
 		{"trash", 4, y.trash},
 		{"restore", 2, y.restore},
-		{"delete for good", 2, y.deleteForGood},
+		{"delete for good", 1, y.deleteForGood},
 		{"publish for a week", 1, y.editing(y.publishForAWeek)},
+		{"create a note by mistake", 2, y.createByMistake},
+		{"forget a browser", 1, y.forgetBrowser},
 		{"create a token", 1, y.createToken},
 		{"invite in vain", 1, y.inviteInVain},
 		{"invite a guest for ten days", 1, y.inviteGuest},
@@ -123,6 +126,7 @@ func (y *year) saves(by *client.Client, p *node, body string) {
 	y.must(err)
 	y.texts[p].acknowledge(n.Version, body)
 	y.texts[p].promise()
+	y.texts[p].saved = append(y.texts[p].saved, n.Version)
 	y.clock.Move(10 * time.Second)
 }
 
@@ -225,15 +229,33 @@ func (y *year) attach(by *client.Client, p *node) {
 	y.showFile(by, p, file)
 }
 
-// linkFile copies the address of one of the first files that the person sees, so that some are in many notes.
+// linkFile copies the address of a file that the person sees. It prefers one that has outlived its note.
 func (y *year) linkFile(by *client.Client, p *node) {
 	var files []string
 	for _, other := range y.where(func(other *node) bool { return other != p && y.sees(by.User().ID, other) }) {
 		files = append(files, filesIn(y.texts[other].body)...)
 	}
-	if len(files) > 0 {
-		y.showFile(by, p, anyOf(y.garden, files[:min(len(files), 8)]))
+	outlived := slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !y.outlived[file] })
+	if len(outlived) > 0 && y.random.IntN(2) == 0 {
+		files = outlived
 	}
+	if len(files) > 0 {
+		y.showFile(by, p, anyOf(y.garden, files))
+	}
+}
+
+// startAfresh shows a note's first file in a new note, and deletes the old one.
+func (y *year) startAfresh(by *client.Client, p *node) {
+	if len(p.children) > 0 {
+		return
+	}
+	y.createNote(by, nil)
+	fresh := y.pages[len(y.pages)-1]
+	y.tries(by, "", http.MethodPut, noteAt(fresh.id, "/groups/everybody"), fields{"role": "editor"}, nil)
+	fresh.given["everybody"] = editor
+	y.showFile(by, fresh, p.file)
+	y.outlived[p.file] = true
+	y.deleteForGood(by, p)
 }
 
 func (y *year) showFile(by *client.Client, p *node, file string) {
@@ -280,14 +302,7 @@ func (y *year) publishSite(_ *client.Client, p *node) {
 	}
 }
 
-// deleteForGood prefers a note whose file other notes show.
 func (y *year) deleteForGood(_ *client.Client, p *node) {
-	for _, other := range y.pages {
-		users := y.where(func(user *node) bool { return slices.Contains(user.files, other.file) })
-		if len(users) > 1 && other.trashed == nil && len(other.children) == 0 {
-			p = other
-		}
-	}
 	if len(p.children) == 0 {
 		y.tell(y.client(p.top().owner), http.MethodDelete, noteAt(p.id), nil)
 		y.tell(y.client(p.top().owner), http.MethodDelete, noteAt(p.id, "?permanently=true"), nil)
@@ -301,7 +316,7 @@ func (y *year) expiresIn(days time.Duration, what string, works func(in *world) 
 		y.t.Fatalf("%s does not work", what)
 	}
 	what = fmt.Sprintf("%s of day %d", what, y.day)
-	y.expiring = append(y.expiring, expiring{what, y.clock.Now().Add(days * day), works})
+	y.expiring = append(y.expiring, expiring{what: what, until: y.clock.Now().Add(days * day), works: works})
 }
 
 func (y *year) publishForAWeek(by *client.Client, p *node) {
@@ -331,6 +346,21 @@ func (y *year) createToken(by *client.Client, _ *node) {
 	y.expiresIn(20, "an API token", func(in *world) bool { return in.acceptsToken(token) })
 }
 
+// createByMistake sends an idempotency key, as the app does.
+func (y *year) createByMistake(by *client.Client, _ *node) {
+	n, err := by.Create(y.ctx(), "Untitled", "")
+	y.must(err)
+	y.tell(by, http.MethodDelete, noteAt(n.ID), nil)
+	y.tell(by, http.MethodDelete, noteAt(n.ID, "?permanently=true"), nil)
+}
+
+// forgetBrowser leaves a session unused, which ends it after two weeks.
+func (y *year) forgetBrowser(by *client.Client, _ *node) {
+	browser := client.New(y.url(), loopback)
+	y.must(browser.Login(y.ctx(), by.User().Email, password))
+	y.expiresIn(14, "an unused session", func(in *world) bool { return browser.At(in.url()).Refresh(in.ctx()) == nil })
+}
+
 // invited returns a new address and its invitation. Nobody can be invited while sign-up is closed.
 func (y *year) invited(invitation fields) (email, code string) {
 	y.setRules(ownerRules{"invitation", y.rules.apps})
@@ -349,7 +379,8 @@ func (w *world) joins(email, code string) error {
 func (y *year) inviteInVain(*client.Client, *node) {
 	email, code := y.invited(fields{})
 	works := func(in *world) bool { return in.joins(email, code) == nil }
-	y.expiring = append(y.expiring, expiring{"the invitation of " + email, y.clock.Now().Add(7 * day), works})
+	until := y.clock.Now().Add(7 * day)
+	y.expiring = append(y.expiring, expiring{what: "the invitation of " + email, until: until, works: works})
 }
 
 func (y *year) inviteGuest(*client.Client, *node) {

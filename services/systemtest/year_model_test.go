@@ -24,6 +24,8 @@ type knownText struct {
 	body string
 	// versions has the body of each version that changed it.
 	versions map[int]string
+	// saved has the versions that were saved whole. Each was a revision at first.
+	saved []int
 	// promised has the words that must stay in the history.
 	promised map[string]bool
 	// comments has the word of each thread, as long as the text has had it without a break.
@@ -103,6 +105,8 @@ type expiring struct {
 	what  string
 	until time.Time
 	works func(in *world) bool
+	// isChecked is true after the first night after that time.
+	isChecked bool
 }
 
 // ownerRules are the owner's choices in the words of the API.

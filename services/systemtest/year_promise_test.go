@@ -91,6 +91,9 @@ func (y *year) checkHistory(p *node) {
 	if len(missing) > 0 || kept[len(kept)-1] != 1 {
 		y.t.Errorf("the history of %s has the versions %v, and has lost %v", p.name, kept, missing)
 	}
+	if slices.ContainsFunc(t.saved, func(version int) bool { return !slices.Contains(kept, version) }) {
+		y.done["a version is thinned"]++
+	}
 	version := anyOf(y.garden, kept)
 	var revision client.Note
 	y.tries(y.ownerOf(p), "", http.MethodGet, noteAt(p.id, fmt.Sprint("/revisions/", version)), nil, &revision)
@@ -300,6 +303,20 @@ func (y *year) checkExpired(in *world) {
 	for _, e := range y.expiring {
 		if e.until.Before(y.clock.Now()) && e.works(in) {
 			y.t.Errorf("%s still works", e.what)
+		}
+	}
+}
+
+// checkNewlyExpired runs each night, because the monthly check would miss an expiry that is some days late.
+func (y *year) checkNewlyExpired() {
+	for i, e := range y.expiring {
+		if e.isChecked || e.until.After(y.clock.Now()) {
+			continue
+		}
+		y.expiring[i].isChecked = true
+		y.done["a credential expires"]++
+		if e.works(y.world) {
+			y.t.Fatalf("%s still works", e.what)
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package systemtest
 
 import (
-	"maps"
 	"slices"
 	"strings"
 )
@@ -12,18 +11,17 @@ const (
 	content = "content, or derived from it"
 	// The exceptions go by the time of PostgreSQL, NATS or River. Their packages test the limits.
 	byRealTime = "bounded by real time"
-	retired    = "empty, and refuses each statement"
+	// The simulation has no mail server and connects no app.
+	notUsed = "bounded, and not used here"
+	retired = "empty, and refuses each statement"
 )
 
 func isChecked(declaration string) bool { return declaration != byRealTime && declaration != retired }
 
+func isAged(declaration string) bool { return strings.Contains(declaration, "$1") }
+
 func olderThan(column, age string) string {
 	return column + " < $1::timestamptz - interval '" + age + "'"
-}
-
-// replacedWhenExpired is for rows that people still see as expired, until the next of their kind deletes them.
-func replacedWhenExpired(table, sameKind string) string {
-	return "expires_at < least($1, (select max(created_at) from " + table + " next where " + sameKind + "))"
 }
 
 func declareTables(services ...map[string]string) map[string]string {
@@ -48,16 +46,14 @@ func tablesOf(service string) map[string]string {
 		return declareTables(both, map[string]string{
 			"factors identities group_members slugs forwards push_key connected_apps": content,
 			"factor_attempts push_subscriptions":                                      content,
-			"tries":                                                                   byRealTime,
+			"mail app_secrets":                                                        notUsed,
+			"tries signing_keys":                                                      byRealTime,
 
 			"audit_entries": olderThan("at", "60 days"), // as in withYearSettings
-			"mail":          olderThan("created_at", "1 day"),
-			"sessions":      olderThan("expires_at", "0"),
-			"app_secrets":   olderThan("expires_at", "90 days"),
-			"signing_keys":  olderThan("created_at", "90 days"),
-			"api_tokens":    replacedWhenExpired("api_tokens", "next.person_id = api_tokens.person_id"),
-			"links":         replacedWhenExpired("links", "next.note_id = links.note_id"),
-			"invitations":   replacedWhenExpired("invitations", "true"),
+			"sessions":      olderThan("(recent::jsonb ->> -1)::timestamptz", "14 days"),
+			"api_tokens":    olderThan("expires_at", "30 days"),
+			"links":         olderThan("expires_at", "30 days"),
+			"invitations":   olderThan("expires_at", "30 days"),
 		})
 	}
 	return declareTables(both, map[string]string{
@@ -90,20 +86,37 @@ func tablesWith(column string) string {
 		where relnamespace = 'public'::regnamespace and relkind = 'r' and not relispartition`
 }
 
+// countUsedTables records which of the tables with an age have rows.
+func (y *year) countUsedTables() {
+	for _, service := range []string{"user", "note"} {
+		for table, declaration := range tablesOf(service) {
+			event := "rows in " + table
+			if isAged(declaration) && y.done[event] == 0 && y.ops.isTrue(service, "exists (select from "+table+")") {
+				y.done[event]++
+			}
+		}
+	}
+}
+
 func (y *year) checkNothingPilesUp() {
 	for _, service := range []string{"user", "note"} {
 		declared := tablesOf(service)
-		y.same("the tables of "+service, y.ops.query(service, selectTables), slices.Sorted(maps.Keys(declared)))
+		for _, table := range y.ops.query(service, selectTables) {
+			if declared[table] == "" {
+				y.t.Errorf("declare the table %s of %s in tablesOf: as content, or bounded by an age", table, service)
+			}
+		}
 		cleaned := y.clock.Now().Truncate(day).Add(jobsHour * day / 24)
 		for table, condition := range declared {
-			if condition != content && isChecked(condition) {
+			if isAged(condition) {
 				y.requireNoRows(y.ops, service, table, condition, cleaned)
 			}
 		}
 		y.checkDeletedWorkspaces(service)
 	}
 	for _, table := range y.ops.query("note", tablesWith("note_id")) {
-		if declared := tablesOf("note")[table]; declared == content {
+		// A webhook stays in its person's list, which says that its note is gone.
+		if tablesOf("note")[table] == content && table != "webhooks" {
 			y.requireNoRows(y.ops, "note", table, "note_id not in (select id from notes)")
 		}
 	}

@@ -20,7 +20,7 @@ import (
 
 //nolint:gochecknoglobals // flags are parsed before tests run
 var (
-	yearSeeds = flag.String("year-seeds", "1", "the seeds of the simulated year, separated by blanks")
+	yearSeeds = flag.String("year-seeds", "2", "the seeds of the simulated year, separated by blanks")
 	yearDays  = flag.Int("year-days", 90, "how many days it lasts")
 )
 
@@ -38,7 +38,11 @@ const (
 func TestATeamKeepsItsWorkspaceForMonths(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t, "it simulates months")
-	for word := range strings.FieldsSeq(*yearSeeds) {
+	seeds := strings.Fields(*yearSeeds)
+	if len(seeds) == 0 || *yearDays < 1 {
+		t.Fatal("the simulation needs a seed, and at least one day")
+	}
+	for _, word := range seeds {
 		seed, err := strconv.ParseUint(word, 10, 64)
 		if err != nil {
 			t.Fatalf("the seed %q is no number", word)
@@ -53,8 +57,28 @@ func TestATeamKeepsItsWorkspaceForMonths(t *testing.T) {
 					y.checkPromises()
 				}
 			}
+			if seed == 2 && y.day >= 90 {
+				y.requireRareEvents()
+			}
 			t.Logf("%d days, %d notes at the end: %v", y.day, len(y.pages), y.done)
 		})
+	}
+}
+
+// requireRareEvents keeps the run of `make check` from passing because nothing was there to check.
+func (y *year) requireRareEvents() {
+	rare := []string{"restart", "drill", "leave", "the trash expires", "a credential expires", "a version is thinned"}
+	for _, service := range []string{"user", "note"} {
+		for table, declaration := range tablesOf(service) {
+			if isAged(declaration) {
+				rare = append(rare, "rows in "+table)
+			}
+		}
+	}
+	for _, event := range rare {
+		if y.done[event] == 0 {
+			y.t.Errorf("%q never happened", event)
+		}
 	}
 }
 
@@ -65,8 +89,6 @@ type year struct {
 	clock *servicetest.Clock
 	// launch starts the services again.
 	launch func(*world) launcher
-	// periodic has the kinds of job that each service schedules.
-	periodic map[string][]string
 
 	day, checked int
 	recent       []string       // the last actions
@@ -74,6 +96,7 @@ type year struct {
 
 	texts    map[*node]*knownText
 	content  map[string]string // of each file
+	outlived map[string]bool   // files whose first note is deleted
 	words    int               // counts the words that were ever written
 	expiry   map[*node]time.Time
 	leavers  []*leaver
@@ -85,12 +108,14 @@ type year struct {
 
 func beginYear(t *testing.T, seed uint64) *year {
 	y := &year{
-		clock: servicetest.NewClock(), periodic: map[string][]string{}, done: map[string]int{},
-		texts: map[*node]*knownText{}, content: map[string]string{}, expiry: map[*node]time.Time{},
+		clock: servicetest.NewClock(), done: map[string]int{},
+		texts: map[*node]*knownText{}, content: map[string]string{}, outlived: map[string]bool{},
+		expiry: map[*node]time.Time{},
 	}
 	t.Cleanup(func() {
 		if t.Failed() {
-			t.Logf("make test-year SEED=%d fails on day %d, after:\n%s", seed, y.day, strings.Join(y.recent, "\n"))
+			t.Logf("`make test-year SEED=%d DAYS=%d` fails on day %d, after:\n%s",
+				seed, *yearDays, y.day, strings.Join(y.recent, "\n"))
 		}
 	})
 	y.setClock(jobsHour)
@@ -107,6 +132,7 @@ func beginYear(t *testing.T, seed uint64) *year {
 	for range 3 {
 		y.join()
 	}
+	y.forgetBrowser(y.people[0], nil)
 	return y
 }
 
@@ -134,10 +160,25 @@ func (y *year) startStack(t *testing.T, filesInAFolder bool) *world {
 	w := startWorld(t, y.launch)
 	*w = *w.newWorkspace(t)
 	y.ops = identified{operate(w), given}
-	for _, service := range []string{"user", "note"} {
-		y.periodic[service] = y.ops.query(service, "select distinct kind from river_job where workspace_id is null")
+	for service, known := range periodicJobs() {
+		for _, kind := range y.ops.query(service, "select distinct kind from river_job where workspace_id is null") {
+			if !slices.Contains(known, kind) {
+				t.Fatalf("add %s to periodicJobs", kind)
+			}
+		}
 	}
 	return w
+}
+
+// periodicJobs returns the kinds of job that each service schedules.
+func periodicJobs() map[string][]string {
+	return map[string][]string{
+		"user": {"schedule-encrypt-factors", "schedule-end-overdue", "schedule-delete-old-audit", "schedule-delete-expired"},
+		"note": {
+			"schedule-remind", "schedule-notify-followers", "schedule-remind-of-tasks", "schedule-delete-old",
+			"schedule-encrypt-webhooks", "schedule-delete-objects", "delete-leftovers",
+		},
+	}
 }
 
 func withYearSettings(launch launcher) launcher {
@@ -146,7 +187,7 @@ func withYearSettings(launch launcher) launcher {
 			"OTEL_TRACES_SAMPLER":       "parentbased_always_off",
 			"OUTBOUND_PRIVATE_NETWORKS": "127.0.0.1/32", // for the receiver of webhooks
 			"AUDIT_RETENTION":           "1440h",
-			"NATS_STREAM_MAX_BYTES":     "4194304", // so that the stream is trimmed
+			"NATS_STREAM_MAX_BYTES":     "1048576", // unless it is trimmed, it is full after 75 days
 		})
 		return launch(ctx, service, given)
 	}
@@ -163,6 +204,7 @@ func (y *year) work() {
 		y.noteTrash()
 		y.clock.Move(actionInterval)
 	}
+	y.countUsedTables()
 }
 
 func (y *year) record(what string) {
@@ -190,6 +232,7 @@ func (y *year) passNight() {
 	}
 	y.runPeriodicJobs()
 	y.expire()
+	y.checkNewlyExpired()
 }
 
 func (y *year) restartAfter(days int) {
@@ -202,7 +245,7 @@ func (y *year) restartAfter(days int) {
 }
 
 func (y *year) runPeriodicJobs() {
-	for service, kinds := range y.periodic {
+	for service, kinds := range periodicJobs() {
 		y.ops.query(service, `insert into river_job (kind, args, max_attempts)
 			select unnest($1::text[]), '{}', 1000`, kinds)
 	}
@@ -222,8 +265,8 @@ func (y *year) settle() {
 const selectUnfinished = `with due as (
 		update river_job set state = 'available', scheduled_at = now()
 		where finalized_at is null and state <> 'running' and scheduled_at > now())
-	select case when cardinality(errors) > 2 then kind || ': ' || errors[1]::text else '' end
-	from river_job where finalized_at is null`
+	select case when cardinality(errors) > 2 or state = 'discarded' then concat(kind, ': ', errors[1]) else '' end
+	from river_job where finalized_at is null or state = 'discarded'`
 
 func (y *year) awaitJobs(service string) {
 	y.waitUntil("the jobs of "+service, func() bool {
