@@ -48,7 +48,7 @@ ALSO ?=
 # How many percent of the processors `make test-stress` gets
 STRESS ?= 33
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= sharing opening link site nothing-lost late tabs conflict imitation blocks boards
+STORIES ?= day sharing opening link site nothing-lost late tabs conflict imitation blocks boards
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet. The tag nomsgpack leaves a large codec out of gin; a -tags on the command line
@@ -298,7 +298,8 @@ test-saving: $(WEB_MODULES) ## The model of saving in the browser, with 1,000 se
 .PHONY: test-year
 test-year: $(POSTGRES) ## A simulated year with a new seed: SEED=7 repeats one, SEED='1 2' runs two, DAYS=60 is shorter
 	@$(say) 'a simulated year'
-	@go test -count=1 -timeout 0 -v -run ATeamKeepsItsWorkspace ./services/systemtest \
+	@export TMPDIR=$$(mktemp -d); trap 'rm -rf "$$TMPDIR"' EXIT; chmod 755 "$$TMPDIR"; \
+		go test -count=1 -timeout 0 -v -run ATeamKeepsItsWorkspace ./services/systemtest \
 		-year-seeds "$(or $(SEED),$$RANDOM)" -year-days $(or $(DAYS),365)
 
 .PHONY: test-e2e

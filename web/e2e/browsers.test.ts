@@ -1,26 +1,28 @@
 // The main job in the other engines, with a colleague in Chromium.
-import { mkdir, writeFile } from 'node:fs/promises'
 import { expect, it, onTestFinished } from 'vitest'
+import { spendsADay } from './day'
 import { drive, type Engine, keys } from './webDriver'
-import { eventually, newAccount, screenshots, stack, sharedBrowser } from './world'
+import { eventually, newAccount, stack, sharedBrowser } from './world'
 
 const { signedUp } = sharedBrowser({ worker: false })
 
 const field = (label: string) => `//input[@id=//label[normalize-space()="${label}"]/@for] | //label[normalize-space()="${label}"]//input`
 const text = '//*[@aria-label="Text of the note"]'
 
+async function start(engine: Engine) {
+  const browser = await drive(engine)
+  onTestFinished(() => browser.screenshot('end').finally(browser.close).then(() => {}))
+  return browser
+}
+
+it.each<Engine>(['Firefox', 'WebKit'])('a day of work in %s loses no key and no click', async (engine) => {
+  await spendsADay(await start(engine), await signedUp('Ben'), `Budget${engine}`)
+})
+
 it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, gets a note at once, and writes in it with a colleague', async (engine) => {
   const ann = await signedUp('Ann')
   const account = newAccount('ben')
-  const ben = await drive(engine)
-  onTestFinished(async () => {
-    try {
-      await mkdir(screenshots, { recursive: true })
-      await writeFile(`${screenshots}/browsers-${engine}.png`, await ben.screenshot())
-    } finally {
-      await ben.close()
-    }
-  })
+  const ben = await start(engine)
   await ben.open(`${stack().url}/sign-up`)
   for (const [label, value] of [['E-mail', account.email], ['Your name', account.name], ['Password', account.password]] as const) {
     await ben.click(field(label))

@@ -1,9 +1,10 @@
 // Drives Firefox and WebKit as their makers ship them, by the W3C protocol. Playwright needs builds of its own.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { reservePort } from './port'
-import { eventually } from './world'
+import { eventually, screenshots } from './world'
 
 const geckodriver = resolve(import.meta.dirname, '../../.tools/geckodriver/geckodriver')
 
@@ -20,6 +21,7 @@ export const keys = {
   release: '\ue000',
   backspace: '\ue003',
   enter: '\ue007',
+  escape: '\ue00c',
   end: '\ue010',
   home: '\ue011',
   left: '\ue012',
@@ -57,7 +59,8 @@ export async function drive(engine: Engine) {
   return {
     find,
     open: (url: string) => call('POST', `${session}/url`, { url }),
-    click: async (path: string) => call('POST', `${await find(path)}/click`, {}),
+    /** Tries again if the element is drawn anew at that moment. */
+    click: (path: string) => eventually(async () => call('POST', `${await find(path)}/click`, {})),
     /** Types where the cursor is. The keys `control` and `shift` stay down until `release`. */
     type(text: string) {
       const held: string[] = []
@@ -69,7 +72,18 @@ export async function drive(engine: Engine) {
       })
       return call('POST', `${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] })
     },
-    screenshot: async () => Buffer.from(await call<string>('GET', `${session}/screenshot`), 'base64'),
+    reload: () => call('POST', `${session}/refresh`, {}),
+    /** The protocol cannot answer the system's dialog, so the file goes to the input beside the button. */
+    async choosesFile(button: string, file: string) {
+      await call('POST', `${await find(`${button}/..//input[@type="file"]`)}/value`, { text: file })
+    },
+    reads: <T>(expression: string) =>
+      call<T>('POST', `${session}/execute/sync`, { script: `return ${expression}`, args: [] }),
+    async screenshot(name: string) {
+      await mkdir(screenshots, { recursive: true })
+      const picture = Buffer.from(await call<string>('GET', `${session}/screenshot`), 'base64')
+      await writeFile(resolve(screenshots, `${engine}-${name}.png`), picture)
+    },
     close: () => call('DELETE', session).finally(stop),
   }
 }

@@ -67,7 +67,10 @@ func TestANoteAtRestLosesItsEditsAfterThirtyDaysAndGoesOnWorking(t *testing.T) {
 func TestKeysThatWereKeptWhileTheirNoteWasDeletedGoAtTheNextCleanUp(t *testing.T) {
 	t.Parallel()
 	w, ann, _ := startResting(t)
-	for _, id := range []string{ann.writes("Offer", "").Id, newID()} {
+	kept, deleted := ann.writes("Offer", "").Id, ann.writes("Draft", "").Id
+	ann.trashes(deleted)
+	ann.destroys(deleted)
+	for _, id := range []string{kept, deleted} {
 		w.db.Exec(t, `insert into note_edit_keys (workspace_id, note_id, person_id, keys) values ($1, $2, $3, '{k}')`,
 			w.workspace, id, ann.id)
 	}

@@ -6,14 +6,28 @@ import AppButton from '@/ui/AppButton.vue'
 import { useChoice } from '@/ui/choice'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { hasCommand } from '@/ui/platform'
+import { isForInputMethod } from '@/ui/inputMethod'
 import { mentionAddress } from '@/lib/markdown/links'
 import MentionBadge from './MentionBadge.vue'
 import { useMentionable } from './mentionable'
 import { wantedName, withLinks, withNames, type Mentionable } from './mentions'
 
-/** `ready` says whether it can be sent, if that does not depend on the text. */
+/**
+ * `ready` says whether it can be sent, if that does not depend on the text. With `isDraft`, Esc keeps a text, and
+ * is left to the panel, which closes.
+ */
 const props = withDefaults(
-  defineProps<{ note: Note; label: string; submit: string; busy: boolean; waits?: boolean; failure?: ApiError; focused?: boolean; ready?: boolean }>(),
+  defineProps<{
+    note: Note
+    label: string
+    submit: string
+    busy: boolean
+    waits?: boolean
+    failure?: ApiError
+    focused?: boolean
+    ready?: boolean
+    isDraft?: boolean
+  }>(),
   { ready: undefined, failure: undefined },
 )
 /** Markdown. The field shows names in place of links to people and groups. */
@@ -36,7 +50,7 @@ watch(wanted, async (now) => {
   const found = await people.find(now).catch(() => [])
   if (wanted.value === now) offered.value = found
 })
-const { active, onKey } = useChoice(offered, mention)
+const { active, onKey, option } = useChoice(offered, mention)
 
 function typed() {
   const { value, selectionStart } = field.value!
@@ -60,12 +74,12 @@ async function mention(one: Mentionable) {
 }
 
 function press(event: KeyboardEvent) {
-  if (event.isComposing) return
+  if (isForInputMethod(event)) return
   if (offered.value.length && !hasCommand(event)) {
     if (event.key === 'Escape') wanted.value = undefined
     else onKey(event)
     if (event.key !== 'Escape' && !event.defaultPrevented) return
-  } else if (event.key === 'Escape') emit('cancel')
+  } else if (event.key === 'Escape' && !(props.isDraft && (props.ready || body.value.trim()))) emit('cancel')
   else if (event.key === 'Enter' && hasCommand(event)) send()
   else return
   event.preventDefault()
@@ -102,11 +116,9 @@ defineExpose({ focus: () => field.value?.focus() })
         v-for="(one, index) in offered"
         :id="`${list}-${index}`"
         :key="one.id"
-        role="option"
-        :aria-selected="index === active"
+        v-bind="option(index)"
         class="row cursor-pointer"
         :class="index === active && 'bg-hover'"
-        @pointerdown.prevent="mention(one)"
       >
         <MentionBadge :one="one" /><bdi class="min-w-0 flex-1 truncate">{{ one.name }}</bdi>
         <span v-if="one.outside" class="text-s text-muted">{{ $t('comments.noAccess') }}</span>

@@ -16,7 +16,7 @@ import { useNewThread } from './begin'
 import { boxOf, pageText, rangeOf, wordBelow, wordsIn } from './page'
 import { useThreads } from './queries'
 import SelectionButton from './SelectionButton.vue'
-import { useComments } from './store'
+import { newThread as draftId, useComments } from './store'
 import './suggested.css'
 import { insertedElement, isPending, type Suggested, useSuggested } from './suggestions'
 
@@ -24,7 +24,7 @@ import { insertedElement, isPending, type Suggested, useSuggested } from './sugg
 const props = defineProps<{ session: EditSession; source: string; label: string; noteId?: string; canComment: boolean; canEdit: boolean }>()
 const comments = useComments()
 const threads = useThreads(() => props.noteId).data
-const anchors = useAnchors(props.session, () => threads.value)
+const anchors = useAnchors(props.session, () => threads.value, () => comments.draftOf(props.noteId ?? ''))
 const newThread = useNewThread(() => props.session)
 const suggested = useSuggested(() => threads.value, anchors)
 const view = useTemplateRef('view')
@@ -45,13 +45,14 @@ function align() {
 let marked = new Map<string, Range>()
 function mark() {
   const open = (threads.value ?? []).filter((thread) => thread.anchor && !thread.resolvedAt && !isPending(thread))
+  const ids = [...open.map(({ id }) => id), ...(anchors.placeOf(draftId) ? [draftId] : [])]
   const suggestions = suggested()
   const struck = new Map<string, Range>()
   marked = new Map()
   page.value?.querySelectorAll('.nw-suggested').forEach((old) => old.remove())
-  if (page.value && open.length + suggestions.length) {
+  if (page.value && ids.length + suggestions.length) {
     const aligned = align()
-    for (const { id } of open) {
+    for (const id of ids) {
       const place = anchors.placeOf(id)
       const words = place && aligned.words.inRendered(place)
       const range = words && rangeOf(aligned, words)
@@ -69,7 +70,7 @@ function mark() {
   highlight('nw-comments', [...marked.values()])
   highlight('nw-struck', [...struck.values()])
   marked = new Map([...marked, ...struck])
-  const active = marked.get(comments.active ?? '')
+  const active = marked.get(comments.active ?? draftId)
   highlight('nw-comment-active', active ? [active] : [])
 }
 
@@ -105,11 +106,18 @@ onMounted(() => {
 onBeforeUnmount(() => unfollow())
 usePrint(() => ({ ...props.session.mine, id: props.noteId }))
 watch([anchors.news, () => comments.active], mark, { flush: 'post' })
-watch(
-  () => comments.shown,
-  () => reveal(page.value?.querySelector(`[data-thread="${comments.active}"]`) ?? marked.get(comments.active ?? '')?.startContainer.parentElement, 'center'),
-  { flush: 'post' },
-)
+watch(() => comments.shown, showWords, { flush: 'post' })
+
+/** Scrolls to the words of the active thread, also in a paragraph that is higher than the screen. */
+function showWords() {
+  const words = marked.get(comments.active ?? draftId)
+  const inserted = page.value?.querySelector(`[data-thread="${comments.active}"]`)
+  reveal(inserted ?? words?.startContainer.parentElement, 'center')
+  const pane = page.value?.closest('.scroll')
+  if (!words || !pane) return
+  const { top, height } = pane.getBoundingClientRect()
+  pane.scrollTop += words.getBoundingClientRect().top - top - height / 2
+}
 onBeforeUnmount(() => ['nw-comments', 'nw-comment-active', 'nw-struck', 'nw-passage'].forEach((name) => highlight(name, [])))
 
 function open({ clientX: x, clientY: y, target }: MouseEvent) {

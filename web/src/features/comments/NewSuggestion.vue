@@ -2,6 +2,7 @@
 import { computed, onMounted, useTemplateRef } from 'vue'
 import type { Note } from '@/api/gen/note'
 import { hasCommand } from '@/ui/platform'
+import { isForInputMethod } from '@/ui/inputMethod'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
 import { type CommentDraft, newThread, useComments } from './store'
@@ -21,8 +22,8 @@ async function send() {
   if (ready.value && (await actions.send(newThread, props.draft))) comments.choose(id)
 }
 function press(event: KeyboardEvent) {
-  if (event.isComposing) return
-  if (event.key === 'Escape') emit('close')
+  if (isForInputMethod(event)) return
+  if (event.key === 'Escape' && !ready.value && !body.value) emit('close')
   else if (event.key === 'Enter' && hasCommand(event)) void send()
   else return
   event.preventDefault()
@@ -49,6 +50,7 @@ onMounted(() => {
       :label="$t('suggestions.why')"
       :submit="$t('suggestions.suggest')"
       :ready="ready"
+      is-draft
       :busy="actions.busy.value"
       :waits="draft.waits"
       :failure="actions.failure.value"

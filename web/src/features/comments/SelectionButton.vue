@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { MessageSquarePlus, PencilLine } from '@lucide/vue'
-import { onBeforeUnmount, onMounted, shallowRef } from 'vue'
+import { onBeforeUnmount, onMounted, shallowRef, useTemplateRef } from 'vue'
 
 /** Buttons beside the text that is selected inside an element. */
 const props = defineProps<{ inside: HTMLElement | null }>()
 const emit = defineEmits<{ comment: [suggests: boolean] }>()
 const place = shallowRef<{ left: string; top: string }>()
+const bar = useTemplateRef('bar')
 let pressed = false
 
 /** Pixels between the selection and the buttons, and their size with some room. */
@@ -22,6 +23,7 @@ function update() {
   place.value = { left: `${Math.max(8, Math.min(last.right, innerWidth - width))}px`, top: `${top}px` }
 }
 function press(event: PointerEvent) {
+  if (bar.value?.contains(event.target as Node)) return
   pressed = event.type === 'pointerdown'
   if (!pressed) setTimeout(update) // the selection changes after the event
 }
@@ -38,7 +40,14 @@ onBeforeUnmount(() => listeners.forEach(([type, listener]) => document.removeEve
 </script>
 
 <template>
-  <div v-if="place" class="fixed z-20 flex overflow-hidden rounded-md border border-line bg-raised text-s font-medium shadow-float" :style="place" @pointerdown.stop.prevent @mousedown.prevent>
+  <div
+    v-if="place"
+    ref="bar"
+    class="fixed z-20 flex overflow-hidden rounded-md border border-line bg-raised text-s font-medium shadow-float"
+    :style="place"
+    @pointerdown.stop
+    @mousedown.prevent
+  >
     <button type="button" class="touch inline-flex min-h-8 items-center gap-1.5 px-2.5 hover:bg-hover" data-test="comment-on-selection" @click="emit('comment', false)">
       <MessageSquarePlus class="size-4" aria-hidden="true" />{{ $t('comments.comment') }}
     </button>

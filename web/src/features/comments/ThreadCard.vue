@@ -141,6 +141,7 @@ watch(() => comments.active, show, { flush: 'post' })
       ref="form"
       :note="note"
       v-model="body"
+      is-draft
       :label="$t('comments.reply')"
       :submit="$t('comments.reply')"
       :busy="actions.busy.value"

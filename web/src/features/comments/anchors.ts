@@ -4,6 +4,7 @@ import { soon, useRefresh } from '@/data/cache/refresh'
 import type { Anchor, Words } from '@/lib/merging/words'
 import { keys } from '@/data/runtime/keys'
 import type { EditSession } from '@/data/saving/session'
+import { type CommentDraft, newThread } from './store'
 
 interface Followed {
   /** In the server's text of `version`. */
@@ -18,10 +19,20 @@ interface Followed {
   isPending?: boolean
 }
 
-/** Where the words of threads are in the text of a session. */
-export function useAnchors(session: EditSession, threads: () => readonly Thread[] | undefined) {
+function followedDraft({ anchor, quote }: Partial<CommentDraft> = {}): Followed | undefined {
+  if (!anchor || !quote) return undefined
+  return { anchor: { from: anchor.from, to: anchor.to, quote, text: quote }, version: anchor.version }
+}
+
+/** Where the words of threads are in the text of a session. Those of a `draft` have the id `newThread`. */
+export function useAnchors(
+  session: EditSession,
+  threads: () => readonly Thread[] | undefined,
+  draft: () => CommentDraft | undefined = () => undefined,
+) {
   const refresh = useRefresh()
   let all = new Map<string, Followed>()
+  let drafted: Followed | undefined
   /** Counts up when words were found, edited, moved or deleted. Their places change with each edit. */
   const news = ref(0)
   const shapeOf = (place?: Anchor) => place && `${place.gone} ${place.to - place.from} ${place.jumps}`
@@ -31,10 +42,10 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
     let changed = false
     let outdated = false
     let touched = false
-    for (const one of all.values()) {
+    for (const one of drafted ? [...all.values(), drafted] : all.values()) {
       const anchor = session.follow(one.anchor, one.version)
       if (anchor) Object.assign(one, { anchor, version: session.version })
-      else outdated ||= one.version < session.version
+      else if (one !== drafted) outdated ||= one.version < session.version
       const place = anchor && session.place(anchor)
       changed ||= shapeOf(place) !== shapeOf(one.place)
       one.place = place
@@ -76,13 +87,22 @@ export function useAnchors(session: EditSession, threads: () => readonly Thread[
     },
     { immediate: true },
   )
+  watch(
+    () => draft()?.id,
+    () => {
+      drafted = followedDraft(draft())
+      follow()
+      news.value++
+    },
+    { immediate: true },
+  )
   onScopeDispose(session.listen({ changed: follow }))
 
   return {
     news,
     /** Undefined if the words are gone, if there are none, or if their place is not known yet. */
     placeOf(thread: string): Words | undefined {
-      const one = all.get(thread)
+      const one = thread === newThread ? drafted : all.get(thread)
       const anchor = one && session.follow(one.anchor, one.version)
       const place = anchor && session.place(anchor)
       return place && !place.gone ? { from: place.from, to: place.to } : undefined

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia'
 import { reactive, ref } from 'vue'
 import type { TextRange } from '@/api/gen/note'
 import { randomUUID } from '@/api/random'
+import { usePhone } from '@/ui/media'
 import { useSession } from '@/data/session/store'
 import { useModes } from '../layout/modes'
 
@@ -26,6 +27,7 @@ export const newThread = 'new'
 export const useComments = defineStore('comments', () => {
   const modes = useModes()
   const session = useSession()
+  const phone = usePhone()
   const active = ref<string>()
   /** Count up when the text has to show the active thread's words, and when a new thread begins. */
   const shown = ref(0)
@@ -66,14 +68,20 @@ export const useComments = defineStore('comments', () => {
   function begin(note: string, anchor?: TextRange, quote = '', replacement?: string): void {
     keep(note, newThread, { id: randomUUID(), body: draftOf(note)?.body ?? '', anchor, quote, replacement })
     active.value = undefined
-    modes.rightRail = 'comments'
+    openPanel()
     begun.value++
   }
 
   /** Opens the thread of words that somebody clicked in the text. */
   function open(thread: string): void {
     active.value = thread
+    openPanel()
+  }
+
+  /** On a phone, the panel takes the place where the words were. */
+  function openPanel(): void {
     modes.rightRail = 'comments'
+    if (phone.value) shown.value++
   }
 
   /** Chooses a thread in the list, and shows its words in the text. */

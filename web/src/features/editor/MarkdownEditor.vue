@@ -17,7 +17,7 @@ import { useNewThread } from '../comments/begin'
 import { useMentionable } from '../comments/mentionable'
 import { useThreads } from '../comments/queries'
 import SelectionButton from '../comments/SelectionButton.vue'
-import { useComments } from '../comments/store'
+import { newThread as draftId, useComments } from '../comments/store'
 import { isPending, useSuggested } from '../comments/suggestions'
 import AttachButton from '../files/AttachButton.vue'
 import { mountFiles, unmountFiles } from '../files/mount'
@@ -83,7 +83,7 @@ usePrint(() => ({ ...props.session.mine, id: props.noteId }))
 
 const discussion = useComments()
 const threads = useThreads(() => props.noteId).data
-const anchors = useAnchors(props.session, () => threads.value)
+const anchors = useAnchors(props.session, () => threads.value, () => discussion.draftOf(props.noteId ?? ''))
 const newThread = useNewThread(() => props.session)
 const comment = (suggests: boolean) => newThread(() => view && inNote(view.state.selection.main), suggests)
 const suggested = useSuggested(() => threads.value, anchors)
@@ -120,16 +120,18 @@ function returnFocus(event: Event): void {
   if (view) focusOnScreen(view)
 }
 
-/** The words of open threads. */
+/** The words of open threads, and of the one that this person is writing. */
 function commented(): Commented[] {
-  return (threads.value ?? []).flatMap((thread) => {
+  const drafted = anchors.placeOf(draftId)
+  const open = (threads.value ?? []).flatMap((thread) => {
     const { id } = thread
     const words = thread.resolvedAt || isPending(thread) ? undefined : anchors.placeOf(id)
     return words ? [{ ...words, thread: id, active: id === discussion.active }] : []
   })
+  return drafted ? [...open, { ...drafted, thread: draftId, active: true }] : open
 }
 function showWords(editor: EditorView) {
-  const words = anchors.placeOf(discussion.active ?? '')
+  const words = anchors.placeOf(discussion.active ?? draftId)
   if (words) editor.dispatch({ effects: EditorView.scrollIntoView(inEditor(words).from, { y: 'center' }) })
 }
 

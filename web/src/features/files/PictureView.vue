@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Maximize2 } from '@lucide/vue'
-import { onBeforeUnmount, ref, shallowRef } from 'vue'
+import { computed, onBeforeUnmount, ref, shallowRef } from 'vue'
 import { apiErrorOf } from '@/ui/failure'
 import { saveFile } from '@/ui/file'
 import { pictureAddressOf } from './address'
@@ -12,6 +12,8 @@ import { useFiles } from './store'
 const props = defineProps<{ id: string; name: string; width?: number; height?: number }>()
 const files = useFiles()
 const address = ref('')
+/** With `:src`, Vue would set an empty address for a moment, which WebKit reports as a broken picture. */
+const source = computed(() => (address.value ? { src: address.value } : {}))
 const failure = ref<'absent' | 'away' | 'unknown'>()
 const content = shallowRef<Blob>()
 /** Undefined until the first preview: a note may have hundreds of pictures. */
@@ -53,7 +55,7 @@ function clicked({ target }: MouseEvent) {
     </button>
     <span v-else class="frame">
       <img
-        :src="address || undefined"
+        v-bind="source"
         :alt="name"
         :width="width"
         :height="height"

@@ -3,6 +3,7 @@ import { ArrowUpRight, X } from '@lucide/vue'
 import { computed, onBeforeUnmount, ref, useTemplateRef } from 'vue'
 import { RouterLink } from 'vue-router'
 import IconButton from '@/ui/IconButton.vue'
+import { handleKey, isForInputMethod } from '@/ui/inputMethod'
 import { isDay } from '@/lib/markdown/day'
 import { identityOf, isSameValue, labelOf, linkIn, textsOf, type Value, webLinkIn } from '@/lib/properties/value'
 import { isSearch, useChoices } from './choices'
@@ -48,7 +49,7 @@ function choose(text: string): void {
 }
 
 function enter(event: KeyboardEvent): void {
-  if (event.isComposing) return
+  if (isForInputMethod(event)) return
   event.preventDefault()
   const first = isSearch(search.value) ? choices.value[0] : undefined
   if (first || isList) choose(first ?? typed.value.trim())
@@ -83,7 +84,7 @@ onBeforeUnmount(() => {
     class="flex flex-col gap-1"
     @keydown.down="step(1)"
     @keydown.up="step(-1)"
-    @keydown.esc.stop.prevent="cancel"
+    @keydown.esc.stop="handleKey($event, cancel)"
   >
     <textarea
       ref="field"
@@ -126,7 +127,7 @@ onBeforeUnmount(() => {
         :value="typed"
         @keydown.down.stop
         @keydown.up.stop
-        @keydown.enter.prevent="emit('close')"
+        @keydown.enter="handleKey($event, () => emit('close'))"
         @change="
           isDay(($event.target as HTMLInputElement).value) && (typed = ($event.target as HTMLInputElement).value)
         "

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Link2 } from '@lucide/vue'
-import { computed, ref, watch } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import type { Note } from '@/api/gen/note'
 import type { LinkRole, LinkWithAddress } from '@/api/gen/user'
 import { locale, t } from '@/i18n'
@@ -42,6 +42,14 @@ watch(open, () => {
   failure.value = undefined
 })
 
+const firstField = useTemplateRef('firstField')
+async function start() {
+  open.value = true
+  await nextTick()
+  firstField.value?.focus()
+  firstField.value?.form?.scrollIntoView({ block: 'nearest' })
+}
+
 const submit = () =>
   run(async () => {
     last.value = await people.createLink(props.note.id, {
@@ -59,12 +67,21 @@ const submit = () =>
 <template>
   <section class="mt-4 border-t border-line pt-4" :aria-label="$t('links.title')">
     <WithheldHint v-if="open || isPublic" :note-id="note.id" />
-    <HandOver v-if="made && !open" :key="made.id" class="-mx-5" :link="made.url" :label="$t('links.address')" :hint="$t('links.handOver')" :ends="ends" />
+    <HandOver
+      v-if="made && !open"
+      :key="made.id"
+      class="-mx-5"
+      :link="made.url"
+      :label="$t('links.address')"
+      :copy-label="$t('links.copy')"
+      :hint="$t('links.handOver')"
+      :ends="ends"
+    />
     <form v-if="open" class="flex flex-col gap-4" @submit.prevent="submit">
       <p class="text-muted">{{ $t('links.hint') }}</p>
       <div class="flex flex-col gap-1">
         <label for="link-role" class="font-medium">{{ $t('links.role') }}</label>
-        <select id="link-role" v-model="role" class="field">
+        <select id="link-role" ref="firstField" v-model="role" class="field">
           <option v-for="value in ['viewer', 'commenter'] as const" :key="value" :value="value">{{ $t(`links.can.${value}`) }}</option>
         </select>
       </div>
@@ -97,12 +114,12 @@ const submit = () =>
         <input v-model="preview" type="checkbox" class="size-4 accent-(--accent)" :disabled="!!password" />{{ $t('links.preview') }}
       </label>
       <ErrorNote v-if="failure && !badPassword" :error="failure" />
-      <div class="flex gap-2">
+      <div class="sticky -bottom-5 -my-2 flex gap-2 bg-raised py-2">
         <AppButton type="submit" kind="primary" class="min-h-10" :busy="busy" :disabled="busy">{{ $t('links.create') }}</AppButton>
         <AppButton class="min-h-10" @click="open = false">{{ $t('common.cancel') }}</AppButton>
       </div>
     </form>
-    <AppButton v-else class="w-full" @click="open = true">
+    <AppButton v-else class="w-full" @click="start">
       <Link2 class="size-4" aria-hidden="true" />{{ $t(made ? 'links.another' : 'links.new') }}
     </AppButton>
   </section>

@@ -21,6 +21,7 @@ import { useWorkspace } from '@/data/session/workspace'
 import { hasTyped } from '@/ui/fold'
 import AccessList from './AccessList.vue'
 import AccessRequests from './AccessRequests.vue'
+import ColleagueLink from './ColleagueLink.vue'
 import GuestInvite from './GuestInvite.vue'
 import LinkForm from './LinkForm.vue'
 import { isAddress, usePersonSearch } from './search'
@@ -81,7 +82,7 @@ const results = computed<Recipient[]>(() => {
   const found = search.found.value.filter((person) => person.active)
   return [...matchingGroups.value, ...found.map(({ id, name, email }) => ({ id, name, detail: email, group: false }))]
 })
-const { active, onKey } = useChoice(results, (one) => !hasAccess(one) && pick(one))
+const { active, onKey, option } = useChoice(results, (one) => !hasAccess(one) && pick(one))
 const nobody = computed(() => search.done.value && !results.value.length && !picked.value)
 
 /** An address without an account, which the person may invite. */
@@ -171,12 +172,10 @@ async function submit() {
             v-for="(one, index) in results"
             :id="`person-${index}`"
             :key="one.id"
-            role="option"
-            :aria-selected="index === active"
+            v-bind="option(index)"
             :aria-disabled="hasAccess(one) || undefined"
             class="row cursor-pointer"
             :class="index === active && 'bg-hover'"
-            @pointerdown.prevent="!hasAccess(one) && pick(one)"
           >
             <span v-if="one.group" class="inline-flex size-6 shrink-0 items-center justify-center text-muted"><Users class="size-4" aria-hidden="true" /></span>
             <PersonBadge v-else :id="one.id" :name="one.name" small />
@@ -201,6 +200,7 @@ async function submit() {
       <RestrictSwitch v-if="canShare && (note.parentId || note.restricted)" :note="note" />
       <p v-if="note.hasChildren" class="mb-4 text-s text-muted">{{ $t('share.below') }}</p>
       <AccessList :note="note" />
+      <ColleagueLink :note="note" />
       <template v-if="canShare && workspace.data.value && !workspace.data.value.publicLinksForbidden">
         <LinkForm :note="note" />
         <SiteForm v-if="session.can('manage-settings')" :note="note" />

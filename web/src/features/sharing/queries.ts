@@ -50,19 +50,25 @@ export function useAccessRequests(note: () => Note) {
 }
 
 /** The public links of a note. Others may have changed them, so they are read again each time. */
-export function useLinks(note: () => Note) {
+export function useLinks(note: () => Note, refetchInterval?: number) {
   const { people } = useRuntime()
-  return useQuery({ queryKey: computed(() => keys.links(note().id)), queryFn: ({ signal }) => people.links(note().id, signal), staleTime: 0 })
+  return useQuery({
+    queryKey: computed(() => keys.links(note().id)),
+    queryFn: ({ signal }) => people.links(note().id, signal),
+    staleTime: 0,
+    refetchInterval,
+  })
 }
 
 /** Whether the public link of a note above shows this one. */
-export function usePublicAbove(note: () => Note, enabled = () => true) {
+export function usePublicAbove(note: () => Note, enabled = () => true, refetchInterval?: number) {
   const { notes } = useRuntime()
   return useQuery({
     queryKey: computed(() => [...keys.publicAbove(note().id), note().parentId]),
     queryFn: ({ signal }) => notes.publicAbove(note().id, signal),
     enabled: computed(enabled),
     staleTime: 0,
+    refetchInterval,
   })
 }
 

@@ -24,7 +24,13 @@ const top = useDropOnTop()
         <h2 :id="`${id}-${section}`" class="flex-1 text-s font-medium text-muted">{{ $t(`tree.sections.${section}`) }}</h2>
         <slot :name="section" />
       </header>
-      <TreeLevel :of="section" :depth="0" :labelled-by="`${id}-${section}`" @empty="empty[section] = $event" />
+      <TreeLevel
+        :of="section"
+        :depth="0"
+        :labelled-by="`${id}-${section}`"
+        :seems-private="section === 'private'"
+        @empty="empty[section] = $event"
+      />
       <p v-if="empty[section] && section !== 'shared'" class="px-2.5 text-s text-muted">{{ $t(`tree.empty.${section}`) }}</p>
     </section>
   </div>

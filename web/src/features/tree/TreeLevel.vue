@@ -6,7 +6,7 @@ import { useCachedNote, useLevel } from './queries'
 import TreeRow from './TreeRow.vue'
 
 /** A section, or the children of a note. */
-const props = defineProps<{ of: string; depth: number; labelledBy?: string }>()
+const props = defineProps<{ of: string; depth: number; labelledBy?: string; seemsPrivate?: boolean }>()
 const emit = defineEmits<{ empty: [is: boolean] }>()
 const tree = useTree()
 const cache = useNoteCache()
@@ -42,7 +42,15 @@ async function read() {
 
 <template>
   <ul v-if="shown.length || more" ref="list" :role="depth ? 'group' : 'tree'" :aria-labelledby="labelledBy">
-    <TreeRow v-for="(item, index) in shown" :key="item.id" :item="item" :depth="depth" :before="shown[index - 1]?.id" :stop="!depth && !index" />
+    <TreeRow
+      v-for="(item, index) in shown"
+      :key="item.id"
+      :item="item"
+      :depth="depth"
+      :before="shown[index - 1]?.id"
+      :stop="!depth && !index"
+      :seems-private="seemsPrivate"
+    />
     <li
       v-if="more"
       role="treeitem"
@@ -56,6 +64,14 @@ async function read() {
     >
       {{ error ? `${$t('error.title.load')}. ${$t('common.retry')}` : $t(query.isFetchingNextPage.value ? 'common.loading' : 'common.more') }}
     </li>
-    <TreeRow v-if="ahead" :key="ahead.id" :item="ahead" :depth="depth" :before="shown.at(-1)?.id" :stop="false" />
+    <TreeRow
+      v-if="ahead"
+      :key="ahead.id"
+      :item="ahead"
+      :depth="depth"
+      :before="shown.at(-1)?.id"
+      :stop="false"
+      :seems-private="seemsPrivate"
+    />
   </ul>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight, Ellipsis, Lock, Plus } from '@lucide/vue'
+import { ChevronRight, Ellipsis, Lock, Plus, Users } from '@lucide/vue'
 import { computed, useTemplateRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
@@ -13,8 +13,11 @@ import NoteIcon from './NoteIcon.vue'
 import { canEdit, canPlace } from './queries'
 import TreeLevel from './TreeLevel.vue'
 
-/** `before` is the sibling above it. `stop` means that the Tab key leads here. */
-const props = defineProps<{ item: NoteItem; depth: number; before?: string; stop: boolean }>()
+/**
+ * `before` is the sibling above it. `stop` means that the Tab key leads here. `seemsPrivate` means that neither the
+ * section nor a note above says that others can see it.
+ */
+const props = defineProps<{ item: NoteItem; depth: number; before?: string; stop: boolean; seemsPrivate?: boolean }>()
 const tree = useTree()
 const router = useRouter()
 const creating = useCreating()
@@ -22,6 +25,7 @@ const row = useTemplateRef('row')
 const title = computed(() => props.item.title || t('common.untitled'))
 const open = computed(() => props.item.hasChildren && tree.isOpen(props.item.id))
 const current = computed(() => tree.current.value === props.item.id)
+const isMarked = computed(() => props.seemsPrivate && props.item.shared)
 const disabled = computed(() => tree.disabled?.(props.item))
 const drag = useDrag(props, open, () => tree.setOpen(props.item.id, true))
 
@@ -71,6 +75,7 @@ function onKey(event: KeyboardEvent) {
     class="outline-none"
     :tabindex="stop ? 0 : -1"
     :aria-label="item.restricted ? `${title}, ${$t('tree.restricted')}` : title"
+    :aria-description="isMarked ? $t('tree.shared') : undefined"
     :aria-expanded="item.hasChildren ? open : undefined"
     :aria-selected="current"
     :aria-disabled="disabled || undefined"
@@ -105,6 +110,9 @@ function onKey(event: KeyboardEvent) {
         :title="title"
         ><bdi>{{ splitIcon(title).text }}</bdi></a
       >
+      <span v-if="isMarked" class="mx-1 shrink-0 text-muted" :title="$t('tree.shared')" data-test="shared-mark">
+        <Users class="size-3.5" aria-hidden="true" />
+      </span>
       <Lock v-if="item.restricted" class="mx-1 size-3.5 shrink-0 text-muted" aria-hidden="true" />
       <!-- For the pointer. The keyboard has the menu key, or Shift F10. -->
       <span
@@ -126,7 +134,7 @@ function onKey(event: KeyboardEvent) {
         <Plus class="size-4" aria-hidden="true" />
       </span>
     </div>
-    <TreeLevel v-if="open" :of="item.id" :depth="depth + 1" />
+    <TreeLevel v-if="open" :of="item.id" :depth="depth + 1" :seems-private="seemsPrivate && !item.shared" />
   </li>
 </template>
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Plus } from '@lucide/vue'
 import { nextTick, ref, useTemplateRef } from 'vue'
+import { isForInputMethod } from '@/ui/inputMethod'
 
 /** A button that becomes a field for a name. `add` returns whether it has taken the name; if not, it stays. */
 const props = defineProps<{
@@ -32,7 +33,7 @@ async function submit(): Promise<void> {
 }
 
 function enter(event: KeyboardEvent): void {
-  if (event.isComposing) return
+  if (isForInputMethod(event)) return
   event.preventDefault()
   void (name.value.trim() ? submit() : show(false))
 }

@@ -28,10 +28,18 @@ export const unseen = [
 /** Converts HTML from a web page or word processor to Markdown that reads the same. */
 export const markdownOf = (html: string): string => markdownIn(new DOMParser().parseFromString(html, 'text/html'))
 
+/** WebKit and Chromium copy an ordinary space beside a link or a format as a no-break space in such an element. */
+function restoreSpaces(root: HTMLElement): void {
+  for (const span of root.querySelectorAll('span.Apple-converted-space, span:not([class], [style])')) {
+    if (!span.children.length && span.textContent === '\u00a0') span.replaceWith(' ')
+  }
+}
+
 /** Converts a page, which it changes. */
 export function markdownIn(page: Document): string {
   keepStyles(page)
   const root = page.body
+  restoreSpaces(root)
   normalizeFormulas(root)
   for (const element of root.querySelectorAll(unseen)) element.remove()
   for (const normalize of [limitDepth, normalizeCode, normalizeDetails, normalizeLines, normalizeLists, normalizeTables, normalizeLinks, normalizeFormats, joinCode, normalizeBreaks]) normalize(root)

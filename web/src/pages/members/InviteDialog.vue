@@ -1,15 +1,12 @@
 <script setup lang="ts">
-import { Copy } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import type { InvitationWithCode } from '@/api/gen/user'
 import { locale, t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
-import { copyText } from '@/ui/clipboard'
 import { fullDate } from '@/ui/dates'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
-import { useNotices } from '@/ui/notices'
 import { useRuntime } from '@/data/runtime'
 import { useWorkspace } from '@/data/session/workspace'
 import GuestDays from '@/features/sharing/GuestDays.vue'
@@ -17,12 +14,12 @@ import { useAdmission } from '@/data/session/admission'
 import HandOver from '@/ui/HandOver.vue'
 import { useSubmit } from '@/ui/submit'
 import { addressesIn, skippedIn } from './addresses'
+import NewInvitations from './NewInvitations.vue'
 
 const emit = defineEmits<{ invited: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const { people } = useRuntime()
 const { linkFor } = useAdmission()
-const notices = useNotices()
 const { data: workspace } = useWorkspace()
 
 const text = ref('')
@@ -36,7 +33,6 @@ const refused = ref<{ email: string; why: string }[]>([])
 const finished = ref(false)
 
 const single = computed(() => (finished.value && made.value.length === 1 && !refused.value.length ? made.value[0] : undefined))
-const links = computed(() => made.value.map(({ email, code }) => `${email}\t${linkFor('invitation', code)}`).join('\n'))
 
 watch(open, (now) => {
   if (!now) return
@@ -72,10 +68,6 @@ async function invite(email: string) {
     if (field !== 'email') throw err
     refused.value.push({ email, why: t(code === 'already-member' ? 'invitations.member' : 'error.field.email') })
   }
-}
-
-async function copy() {
-  if (await copyText(links.value)) notices.show(t('invitations.copied'))
 }
 </script>
 
@@ -116,8 +108,7 @@ async function copy() {
       <p v-if="made.length" role="status" class="font-medium">{{ $t('invitations.count', made.length) }}</p>
       <template v-if="made.length && !busy">
         <p class="text-muted">{{ $t(made[0]!.sent ? 'invitations.allSent' : 'invitations.handOverAll') }}</p>
-        <textarea class="field shrink-0 py-2 font-mono text-s whitespace-pre" rows="5" readonly :value="links" :aria-label="$t('invitations.links')" />
-        <AppButton :kind="finished ? 'primary' : 'plain'" class="min-h-10 w-fit" @click="copy"><Copy class="size-4" aria-hidden="true" />{{ $t('invitations.copy') }}</AppButton>
+        <NewInvitations :invitations="made" />
       </template>
       <div v-if="refused.length" role="alert" class="text-danger [overflow-wrap:anywhere]">
         <p v-for="{ email, why } in refused" :key="email"><bdi class="font-medium">{{ email }}</bdi>: {{ why }}</p>

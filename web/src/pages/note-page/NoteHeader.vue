@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ArrowLeft, BookOpen, PanelRight, Pencil, UserPlus } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
-import { useRouter } from 'vue-router'
 import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import AppButton from '@/ui/AppButton.vue'
@@ -9,8 +8,8 @@ import IconButton from '@/ui/IconButton.vue'
 import { usePhone } from '@/ui/media'
 import { useNotices } from '@/ui/notices'
 import type { EditSession } from '@/data/saving/session'
-import { useCurrentList } from '@/data/cache/currentList'
 import RequestCount from '@/features/sharing/RequestCount.vue'
+import { useBack } from '@/features/layout/back'
 import { useEditorFocus } from '@/features/layout/focus'
 import { useModes } from '@/features/layout/modes'
 import { useShell } from '@/features/layout/panels'
@@ -20,11 +19,11 @@ import { useSessionView } from './view'
 import WhoIsHere from './WhoIsHere.vue'
 
 const CommentsButton = defineAsyncComponent(() => import('@/features/comments/CommentsButton.vue'))
+const PublicMark = defineAsyncComponent(() => import('@/features/sharing/PublicMark.vue'))
 const ShareDialog = defineAsyncComponent(() => import('@/features/sharing/ShareDialog.vue'))
 
 const props = defineProps<{ session: EditSession; note?: Note; canEdit: boolean; showsTitle?: boolean }>()
-const router = useRouter()
-const currentList = useCurrentList()
+const goBack = useBack()
 const modes = useModes()
 const editorFocus = useEditorFocus()
 const phone = usePhone()
@@ -69,14 +68,17 @@ watch(
 
 <template>
   <header ref="header" class="flex h-14 shrink-0 items-center gap-1 border-b border-line ps-5 pe-3 max-md:ps-2 max-md:pe-1">
-    <IconButton v-if="isAlone" :label="$t('common.back')" @click="router.push(currentList.location)">
+    <IconButton v-if="isAlone" :label="$t('common.back')" @click="goBack">
       <ArrowLeft class="size-5 rtl:-scale-x-100" aria-hidden="true" />
     </IconButton>
     <div class="flex min-w-0 flex-1 items-center gap-x-3 max-md:flex-col max-md:items-stretch">
       <bdi v-if="showsTitle" class="min-w-0 truncate font-medium max-md:text-s" data-test="header-title">
         {{ view?.mine.title || $t('common.untitled') }}
       </bdi>
-      <SaveState v-if="view && (canEdit || view.unsent) && (note || view.unsent)" :state="view.state" />
+      <div class="flex min-w-0 flex-wrap items-center gap-x-3">
+        <PublicMark v-if="note && canEdit" :note="note" />
+        <SaveState v-if="view && (canEdit || view.unsent) && (note || view.unsent)" :state="view.state" />
+      </div>
     </div>
     <WhoIsHere v-if="note" :note-id="note.id" />
     <IconButton

@@ -17,6 +17,7 @@ import { useNote, useNoteReader } from '@/data/cache/queries'
 import { useSeen } from '@/data/cache/seen'
 import { useCurrentList } from '@/data/cache/currentList'
 import { useNewNote } from '@/features/actions/newNote'
+import { useBack } from '@/features/layout/back'
 import GoneNote from './GoneNote.vue'
 import NotePane from './NotePane.vue'
 import PartMissing from './PartMissing.vue'
@@ -30,6 +31,7 @@ const cache = useNoteCache()
 const read = useNoteReader()
 const seen = useSeen()
 const currentList = useCurrentList()
+const goBack = useBack()
 const newNote = useNewNote()
 const phone = usePhone()
 
@@ -124,7 +126,7 @@ watch(
     <NotePane v-else-if="session && view && !view.isLost" :key="view.key" :session="session" :note="note" />
     <div v-else class="flex min-w-0 flex-1 flex-col">
       <header v-if="phone" class="flex h-14 shrink-0 items-center ps-2">
-        <IconButton :label="$t('common.back')" @click="router.push(currentList.location)">
+        <IconButton :label="$t('common.back')" @click="goBack">
           <ArrowLeft class="size-5 rtl:-scale-x-100" aria-hidden="true" />
         </IconButton>
       </header>

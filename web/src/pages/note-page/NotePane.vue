@@ -122,7 +122,7 @@ async function reveal(heading: { line: number; index: number }) {
 <template>
   <div v-if="view" class="flex min-w-0 flex-1 flex-col">
     <NoteHeader :session="session" :note="note" :can-edit="canEdit" :shows-title="titleIsAway" />
-    <div class="relative flex min-h-0 flex-1">
+    <div class="panes relative flex min-h-0 flex-1" :class="{ 'with-comments': modes.rightRail === 'comments' }">
       <div
         ref="stage"
         class="stage scroll absolute z-20 h-full bg-surface empty:hidden"
@@ -210,6 +210,18 @@ async function reveal(heading: { line: number; index: number }) {
 </template>
 
 <style scoped>
+.panes {
+  --sheet-height: 70dvh;
+}
+/* On a phone, the note ends above the sheet of comments, so that their words can be scrolled into view. */
+@media (width < 48rem) {
+  .with-comments {
+    --sheet-height: 60dvh;
+  }
+  .with-comments .pane {
+    margin-bottom: var(--sheet-height);
+  }
+}
 /* The note stays in its place behind a version, but takes no focus. */
 .stage:not(:empty) + .pane {
   visibility: hidden;

@@ -4,6 +4,7 @@ import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, nextTick, onMounted, useTemplateRef } from 'vue'
 import type { Note } from '@/api/gen/note'
 import IconButton from '@/ui/IconButton.vue'
+import { isForInputMethod } from '@/ui/inputMethod'
 import CommentsPanel from '@/features/comments/CommentsPanel.vue'
 import type { EditSession } from '@/data/saving/session'
 import HistoryPanel from '@/features/history/HistoryPanel.vue'
@@ -27,11 +28,16 @@ const shell = useShell()
 const tabs: RightTab[] = ['outline', 'comments', 'history', 'access']
 const root = useTemplateRef('root')
 
-// On narrow screens the panel covers the note and takes the focus.
+// A panel that covers the note takes the focus, unless a field in it has done so.
 onMounted(async () => {
   await nextTick()
-  if (root.value && getComputedStyle(root.value).position !== 'static') root.value.querySelector<HTMLElement>('[role=tab][data-state=active]')?.focus()
+  if (shell.rightRailFits || root.value?.contains(document.activeElement)) return
+  root.value?.querySelector<HTMLElement>('[role=tab][data-state=active]')?.focus()
 })
+
+function close(event: KeyboardEvent) {
+  if (!isForInputMethod(event)) modes.rightRail = undefined
+}
 </script>
 
 <template>
@@ -40,7 +46,8 @@ onMounted(async () => {
     class="right-rail flex flex-col bg-surface"
     :class="{ covers: !shell.rightRailFits }"
     :aria-label="$t('rightRail.label')"
-    @keydown.esc.stop="modes.rightRail = undefined"
+    :data-covers="!shell.rightRailFits"
+    @keydown.esc.stop="close"
   >
     <TabsRoot v-model="modes.rightRail" class="flex min-h-0 flex-1 flex-col">
       <div class="flex h-12 shrink-0 items-center border-b border-line ps-2 pe-2">
@@ -88,7 +95,7 @@ onMounted(async () => {
     inset-block: auto 0;
     inset-inline: 0;
     width: auto;
-    height: 70dvh;
+    height: var(--sheet-height);
     border-inline: 0;
     border-top: 1px solid var(--line);
     border-radius: 12px 12px 0 0;

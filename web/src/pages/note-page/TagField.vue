@@ -4,6 +4,7 @@ import { computed, nextTick, ref, useTemplateRef } from 'vue'
 import { RouterLink } from 'vue-router'
 import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
+import { isForInputMethod } from '@/ui/inputMethod'
 import { useTags } from '@/data/cache/queries'
 import { tagLocation } from '@/data/cache/tags'
 
@@ -34,7 +35,7 @@ function add() {
 }
 
 function finish(event: KeyboardEvent) {
-  if (event.isComposing) return
+  if (isForInputMethod(event)) return
   event.preventDefault()
   if (text.value.trim()) return add()
   void end()

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { nextTick, useTemplateRef, watch } from 'vue'
 import { changes, moved } from '@/lib/merging/diff'
+import { handleKey, isForInputMethod } from '@/ui/inputMethod'
 
 const props = defineProps<{ title: string; readonly: boolean }>()
 const emit = defineEmits<{ typed: [title: string]; leave: [] }>()
@@ -43,8 +44,8 @@ defineExpose({ focus: () => field.value?.focus() })
       maxlength="300"
       spellcheck="true"
       @input="typed"
-      @keydown.enter.prevent="!$event.isComposing && emit('leave')"
-      @keydown.esc="!$event.isComposing && field?.blur()"
+      @keydown.enter="handleKey($event, () => emit('leave'))"
+      @keydown.esc="!isForInputMethod($event) && field?.blur()"
     />
   </div>
 </template>

@@ -1,6 +1,7 @@
 import type { LinkedPage, LinkedPageList } from '@/api/gen/user'
 import { t } from '@/i18n/reader'
 import { marked } from '@/pages/search/highlight'
+import { isForInputMethod } from '@/ui/inputMethod'
 import { addressOf } from './addresses'
 import { element, quietButton } from './dom'
 import { titleOf } from './navigation'
@@ -60,8 +61,9 @@ export function searchOf(secret: string, tree: HTMLElement): { box: HTMLElement;
     clearTimeout(timer)
     timer = window.setTimeout(search, field.value ? delay : 0)
   }
-  field.onkeydown = ({ key, isComposing }) => {
-    if (key === 'Enter' && !isComposing && shownQuery === field.value.trim()) results.querySelector('a')?.click()
+  field.onkeydown = (event) => {
+    if (event.key !== 'Enter' || isForInputMethod(event)) return
+    if (shownQuery === field.value.trim()) results.querySelector('a')?.click()
   }
   box.onkeydown = (event) => moveFocus(event, [field, ...results.querySelectorAll('a')])
   return { box, field }
@@ -69,7 +71,7 @@ export function searchOf(secret: string, tree: HTMLElement): { box: HTMLElement;
 
 function moveFocus(event: KeyboardEvent, stops: HTMLElement[]): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-  if (!step || event.isComposing) return
+  if (!step || isForInputMethod(event)) return
   event.preventDefault()
   stops[stops.indexOf(event.target as HTMLElement) + step]?.focus()
 }

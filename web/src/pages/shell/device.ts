@@ -9,6 +9,7 @@ export function useDevice(): void {
   const live = useLive()
   const scope = effectScope()
   loadAhead(async () => {
+    askToKeepStorage()
     const [{ keepReading }, { useFiles }] = await Promise.all([import('@/data/offline/kept'), import('@/features/files/store')])
     scope.run(() => {
       onScopeDispose(keepReading(client))
@@ -16,4 +17,10 @@ export function useDevice(): void {
       watch(() => live.state, (state) => state === 'live' && void files.resume(), { immediate: true })
     })
   })
+}
+
+/** Safari otherwise deletes the storage of a site that is not visited, with its unsent text. It may refuse. */
+function askToKeepStorage(): void {
+  const wouldAskThePerson = navigator.userAgent.includes('Firefox/')
+  if (!wouldAskThePerson) navigator.storage?.persist?.().catch(() => {})
 }

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { effectScope } from 'vue'
 import { shortcutOf, useShortcuts } from './keyboard'
 
-const key = (key: string, more: Partial<KeyboardEvent> = {}) => ({ key, altKey: false, shiftKey: false, ctrlKey: false, metaKey: false, isComposing: false, ...more })
+const key = (key: string, more: KeyboardEventInit = {}) => new KeyboardEvent('keydown', { key, ...more })
 
 describe('shortcuts', () => {
   it('with the command key work everywhere', () => {
@@ -24,6 +24,23 @@ describe('shortcuts', () => {
     expect(shortcutOf(key('e', { altKey: true }), false, false, true)).toBeUndefined()
     expect(shortcutOf(key('n', { isComposing: true }), false, false, true)).toBeUndefined()
   })
+
+  it.each(['<form></form>', '<div role="dialog"></div>', '<aside data-covers="true"></aside>'])(
+    'of one key do nothing while %s is open',
+    (html) => {
+      const [edit, scope] = [vi.fn(), effectScope()]
+      const others = { write: vi.fn(), search: vi.fn(), rail: vi.fn(), help: vi.fn() }
+      scope.run(() => useShortcuts(() => true, { edit, ...others }))
+      document.body.innerHTML = html
+      dispatchEvent(key('e'))
+      expect(edit).not.toHaveBeenCalled()
+      document.body.innerHTML = ''
+      dispatchEvent(key('Escape'))
+      dispatchEvent(key('e'))
+      expect(edit).toHaveBeenCalledOnce()
+      scope.stop()
+    },
+  )
 
   it('of one key wait until whoever lost the field they typed in has noticed', () => {
     const write = vi.fn()

@@ -1,5 +1,6 @@
 import { onScopeDispose } from 'vue'
 import { hasCommand } from '@/ui/platform'
+import { isForInputMethod } from '@/ui/inputMethod'
 
 export interface Shortcuts {
   search(): unknown
@@ -11,12 +12,12 @@ export interface Shortcuts {
 
 /** The shortcut for a key press, if any. Single keys do not count while somebody may be typing. */
 export function shortcutOf(
-  event: Pick<KeyboardEvent, 'key' | 'altKey' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'isComposing'>,
+  event: Pick<KeyboardEvent, 'key' | 'altKey' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'isComposing' | 'keyCode'>,
   command: boolean,
   typing: boolean,
   singleKeys: boolean,
 ): keyof Shortcuts | undefined {
-  if (event.isComposing || event.altKey) return undefined
+  if (isForInputMethod(event) || event.altKey) return undefined
   if (command) return event.shiftKey ? undefined : ({ k: 'search', '.': 'rail' } as const)[event.key.toLowerCase()]
   if (typing || !singleKeys || event.ctrlKey || event.metaKey) return undefined
   return ({ n: 'write', e: 'edit', '?': 'help' } as const)[event.key]
@@ -25,6 +26,9 @@ export function shortcutOf(
 function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.closest('input, textarea, select, [contenteditable="true"], [role="menu"]') !== null
 }
+
+/** Whether a form, a dialog or a panel that covers the note is open. Keys that miss its field then do nothing. */
+const isBusy = () => document.querySelector('form, [role="dialog"], [data-covers="true"]') !== null
 
 /**
  * Milliseconds after a keystroke during which the person is still typing, even if the field has
@@ -40,8 +44,7 @@ export function useShortcuts(singleKeys: () => boolean, actions: Shortcuts): voi
     // Esc leaves a field deliberately.
     typedAt = typing && event.key !== 'Escape' ? event.timeStamp : -Infinity
     if (event.defaultPrevented) return
-    const inDialog = document.querySelector('[role="dialog"]') !== null
-    const name = shortcutOf(event, hasCommand(event), typing || inDialog, singleKeys())
+    const name = shortcutOf(event, hasCommand(event), typing || isBusy(), singleKeys())
     if (!name) return
     event.preventDefault()
     actions[name]()

@@ -7,6 +7,7 @@ import { base } from '@/api/base'
 import { useAttempt } from '@/ui/attempt'
 import { saveFile } from '@/ui/file'
 import IconButton from '@/ui/IconButton.vue'
+import { handleKey } from '@/ui/inputMethod'
 import { destination } from '@/lib/paste/links'
 import { fileAt } from '../../files/link'
 import { useFiles } from '../../files/store'
@@ -103,8 +104,8 @@ onMounted(() => {
       :aria-label="$t('editor.link.address')"
       placeholder="https://…"
       @change="change"
-      @keydown.enter.prevent="finish"
-      @keydown.esc.stop.prevent="cancel"
+      @keydown.enter="handleKey($event, finish)"
+      @keydown.esc.stop="handleKey($event, cancel)"
     />
     <a
       v-if="/^(?:https?:|mailto:|tel:|#|\/(?!\/))/i.test(address)"

@@ -4,6 +4,7 @@ import type { EditorView } from '@codemirror/view'
 import { Unlink } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import IconButton from '@/ui/IconButton.vue'
+import { handleKey } from '@/ui/inputMethod'
 import { useNames } from '@/data/cache/names'
 import { escaped } from '@/lib/markdown/links'
 import { plain } from '@/lib/markdown/plain'
@@ -62,8 +63,8 @@ function remove() {
       :aria-label="$t('editor.link.words')"
       :placeholder="$t('editor.link.title')"
       @change="change"
-      @keydown.enter.prevent="finish"
-      @keydown.esc.stop.prevent="editor.focus()"
+      @keydown.enter="handleKey($event, finish)"
+      @keydown.esc.stop="handleKey($event, () => editor.focus())"
     />
     <IconButton :label="$t('editor.link.remove')" @click="remove"
       ><Unlink class="size-4.5" aria-hidden="true"

@@ -2,6 +2,7 @@
 import type { EditorState } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue'
+import { handleKey } from '@/ui/inputMethod'
 import { changePicture, minWidth, selectedPicture } from '../format/picture'
 
 /** The description and width of the selected picture. It asks for an address only if there is none. */
@@ -54,7 +55,7 @@ onMounted(() => addressField.value?.focus())
     role="group"
     :aria-label="$t('editor.picture.label')"
     class="mt-1 flex w-96 max-w-[90vw] gap-1 rounded-lg border border-line bg-raised p-1 font-sans shadow-float"
-    @keydown.esc.stop.prevent="editor.focus()"
+    @keydown.esc.stop="handleKey($event, () => editor.focus())"
   >
     <input
       v-if="lacksAddress"
@@ -65,7 +66,7 @@ onMounted(() => addressField.value?.focus())
       :aria-label="$t('editor.picture.address')"
       placeholder="https://…"
       @change="setAddress"
-      @keydown.enter.prevent="finish(setAddress)"
+      @keydown.enter="handleKey($event, () => finish(setAddress))"
     />
     <template v-else>
       <input
@@ -74,7 +75,7 @@ onMounted(() => addressField.value?.focus())
         :aria-label="$t('editor.picture.description')"
         :placeholder="$t('editor.picture.description')"
         @change="setDescription"
-        @keydown.enter.prevent="finish(setDescription)"
+        @keydown.enter="handleKey($event, () => finish(setDescription))"
       />
       <span class="w-24 shrink-0">
         <input
@@ -85,7 +86,7 @@ onMounted(() => addressField.value?.focus())
           :aria-label="$t('editor.picture.width')"
           :placeholder="$t('editor.picture.width')"
           @change="setWidth"
-          @keydown.enter.prevent="finish(setWidth)"
+          @keydown.enter="handleKey($event, () => finish(setWidth))"
         />
       </span>
     </template>

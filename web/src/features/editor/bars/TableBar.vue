@@ -47,7 +47,7 @@ function run(command: StateCommand) {
     role="toolbar"
     :aria-label="$t('editor.table.label')"
     :class="[
-      'mb-0.5 flex max-w-[calc(100vw-1rem)] items-center overflow-x-auto',
+      'mb-0.5 flex max-w-[calc(100vw-1rem)] flex-wrap items-center',
       'rounded-lg border border-line bg-raised px-1 font-sans text-s text-muted shadow-float',
     ]"
     @mousedown.prevent

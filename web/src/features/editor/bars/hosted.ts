@@ -9,6 +9,11 @@ export interface Host {
   state: EditorState
 }
 
+/** Safari gives a clicked button or link no focus. The editor would lose it, and hide them before the click. */
+function keepFocus(event: MouseEvent): void {
+  if (!(event.target as Element).closest('input, textarea, select')) event.preventDefault()
+}
+
 /** A tooltip whose content is a Vue component. `host` is undefined while it is closed. */
 export function hostedTooltip(): { host: Ref<Host | undefined>; create(view: EditorView): TooltipView } {
   const host = shallowRef<Host>()
@@ -17,6 +22,7 @@ export function hostedTooltip(): { host: Ref<Host | undefined>; create(view: Edi
     create(editor) {
       const element = document.createElement('div')
       element.className = 'nw-floating'
+      element.onmousedown = keepFocus
       return {
         dom: element,
         mount: () => (host.value = { element, editor, state: editor.state }),

@@ -50,7 +50,8 @@ export function comments({ open, begin }: { open(thread: string): void; begin(su
     EditorView.domEventHandlers({
       click: (event, view) => {
         const thread = (event.target as Element).closest<HTMLElement>('[data-thread]')?.dataset.thread
-        if (thread && view.state.selection.main.empty) open(thread)
+        // After a tap, the editor has not read the new selection yet.
+        if (thread && (view.state.selection.main.empty || getSelection()?.isCollapsed)) open(thread)
       },
     }),
     keymap.of([

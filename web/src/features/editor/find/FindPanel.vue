@@ -5,6 +5,7 @@ import { CaseSensitive, ChevronDown, ChevronUp, Regex, WholeWord, X } from '@luc
 import { computed, onMounted, reactive, useTemplateRef, watch } from 'vue'
 import { t } from '@/i18n'
 import IconButton from '@/ui/IconButton.vue'
+import { handleKey } from '@/ui/inputMethod'
 import { findNext, findPrevious, replaceAll, replaceNext } from './commands'
 import { type Found, maxMatches } from './find'
 import { setQuery } from './matches'
@@ -54,7 +55,7 @@ onMounted(() => field.value!.select())
         class="field min-w-32 flex-1 max-md:basis-full"
         :aria-label="$t('editor.find.find')"
         :placeholder="$t('editor.find.find')"
-        @keydown.enter.prevent="$event.shiftKey ? findPrevious(editor) : findNext(editor)"
+        @keydown.enter="handleKey($event, () => ($event.shiftKey ? findPrevious(editor) : findNext(editor)))"
       />
       <span role="status" class="min-w-14 px-1 text-center text-s text-muted">{{ count }}</span>
       <IconButton :label="$t('editor.find.previous')" @click="findPrevious(editor)"
@@ -82,7 +83,7 @@ onMounted(() => field.value!.select())
         class="field min-w-32 flex-1"
         :aria-label="$t('editor.find.replaceBy')"
         :placeholder="$t('editor.find.replaceBy')"
-        @keydown.enter.prevent="replaceNext(editor)"
+        @keydown.enter="handleKey($event, () => replaceNext(editor))"
       />
       <button type="button" class="touch h-8 rounded-md px-2.5 hover:bg-hover" @click="replaceNext(editor)">
         {{ $t('editor.find.replace') }}

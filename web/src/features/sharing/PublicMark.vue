@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { Globe } from '@lucide/vue'
+import { computed } from 'vue'
+import type { Note } from '@/api/gen/note'
+import { useWorkspace } from '@/data/session/workspace'
+import { useLinks, usePublicAbove } from './queries'
+
+/** Tells the editors of a note that visitors can read it. */
+const props = defineProps<{ note: Note }>()
+
+/** Milliseconds. No event says that a colleague has published the note. */
+const refetchInterval = 60_000
+const links = useLinks(() => props.note, refetchInterval).data
+const isBelow = () => !!props.note.parentId
+const above = usePublicAbove(() => props.note, isBelow, refetchInterval).data
+const workspace = useWorkspace().data
+
+const hasLink = computed(() => links.value?.some(({ expiresAt }) => !expiresAt || Date.parse(expiresAt) > Date.now()))
+const isPublic = computed(() => !workspace.value?.publicLinksForbidden && (hasLink.value || above.value))
+</script>
+
+<template>
+  <span
+    v-if="isPublic"
+    class="flex shrink-0 items-center gap-1 text-s font-medium text-warn"
+    :title="$t('tree.public')"
+    data-test="public-mark"
+  >
+    <Globe class="size-3.5" aria-hidden="true" />{{ $t('share.public') }}
+  </span>
+</template>
