@@ -54,7 +54,8 @@ type credential struct {
 }
 
 func newCompany(g *garden) *company {
-	c := &company{garden: g, gwen: g.world.guest(g.admin(), "gwen@example.com", nil), assistants: map[string]assistant{}}
+	gwen := g.world.guest(g.admin(), "gwen@example.com", nil)
+	c := &company{garden: g, gwen: gwen, assistants: map[string]assistant{}}
 	g.forest.guest = c.gwen.User().ID
 	return c
 }
@@ -119,7 +120,8 @@ func (c *company) reuseID(by *client.Client, p *node) {
 	p.leave()
 	c.pages, c.deleted = slices.DeleteFunc(c.pages, func(other *node) bool { return other == p }), append(c.deleted, p)
 	c.tries(by, "id-taken", http.MethodPost, "/api/v1/notes", fields{"id": p.id}, nil)
-	c.tries(c.admin(), "id-taken", http.MethodPost, "/api/v1/import", fields{"items": []fields{{"id": anyOf(c.garden, c.deleted).id}}}, nil)
+	earlier := fields{"items": []fields{{"id": anyOf(c.garden, c.deleted).id}}}
+	c.tries(c.admin(), "id-taken", http.MethodPost, "/api/v1/import", earlier, nil)
 }
 
 func (c *company) duplicate(by *client.Client, p *node) {

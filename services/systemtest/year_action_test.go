@@ -201,7 +201,8 @@ func (y *year) restoreVersion(by *client.Client, p *node) {
 
 func (y *year) addTask(by *client.Client, p *node) {
 	to, due := anyOf(y.garden, y.gardeners()).User(), y.clock.Now().AddDate(0, 0, y.random.IntN(20))
-	y.types(by, p, "", y.line("- [ ] ", fmt.Sprintf(" [@%s](/people/%s) 📅 %s", to.Name, to.ID, due.Format(time.DateOnly))))
+	assignment := fmt.Sprintf(" [@%s](/people/%s) 📅 %s", to.Name, to.ID, due.Format(time.DateOnly))
+	y.types(by, p, "", y.line("- [ ] ", assignment))
 }
 
 func (y *year) tickTask(by *client.Client, p *node) {
@@ -322,7 +323,8 @@ func (y *year) expiresIn(days time.Duration, what string, works func(in *world) 
 func (y *year) publishForAWeek(by *client.Client, p *node) {
 	var link publicLink
 	y.tries(by, "", http.MethodPost, noteAt(p.id, "/links"), fields{"role": "viewer", "expiresInDays": 7}, &link)
-	y.expiresIn(7, "a link", func(in *world) bool { return in.asStranger(link, "open", map[string]string{}, nil) == "" })
+	opens := func(in *world) bool { return in.asStranger(link, "open", map[string]string{}, nil) == "" }
+	y.expiresIn(7, "a link", opens)
 }
 
 func (y *year) newToken(by *client.Client, days int) string {

@@ -82,8 +82,9 @@ const selectTables = `select relname::text from pg_class
 
 // tablesWith returns the query for the tables that have a column.
 func tablesWith(column string) string {
-	return `select relname::text from pg_class c join pg_attribute a on a.attrelid = c.oid and attname = '` + column + `'
-		where relnamespace = 'public'::regnamespace and relkind = 'r' and not relispartition`
+	return `select relname::text from pg_class c join pg_attribute a on a.attrelid = c.oid
+		where relnamespace = 'public'::regnamespace and relkind = 'r' and not relispartition
+			and attname = '` + column + `'`
 }
 
 // countUsedTables records which of the tables with an age have rows.

@@ -173,7 +173,9 @@ func (y *year) startStack(t *testing.T, filesInAFolder bool) *world {
 // periodicJobs returns the kinds of job that each service schedules.
 func periodicJobs() map[string][]string {
 	return map[string][]string{
-		"user": {"schedule-encrypt-factors", "schedule-end-overdue", "schedule-delete-old-audit", "schedule-delete-expired"},
+		"user": {
+			"schedule-encrypt-factors", "schedule-end-overdue", "schedule-delete-old-audit", "schedule-delete-expired",
+		},
 		"note": {
 			"schedule-remind", "schedule-notify-followers", "schedule-remind-of-tasks", "schedule-delete-old",
 			"schedule-encrypt-webhooks", "schedule-delete-objects", "delete-leftovers",

@@ -112,7 +112,8 @@ func (e everything) signIn(w *world) map[string]*client.Client {
 	})
 	withCode := func(email string) *client.Client {
 		c, codes := client.New(w.url(), nil), e.recoveryCodes[email]
-		w.tell(c, http.MethodPost, "/api/v1/auth/login", fields{"email": email, "password": password, "factorCode": codes[0]})
+		login := fields{"email": email, "password": password, "factorCode": codes[0]}
+		w.tell(c, http.MethodPost, "/api/v1/auth/login", login)
 		e.recoveryCodes[email] = codes[1:]
 		return c
 	}

@@ -19,7 +19,7 @@ it.each<Engine>(['Firefox', 'WebKit'])('a day of work in %s loses no key and no 
   await spendsADay(await start(engine), await signedUp('Ben'), `Budget${engine}`)
 })
 
-it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, gets a note at once, and writes in it with a colleague', async (engine) => {
+it.each<Engine>(['Firefox', 'WebKit'])('somebody in %s signs up, and writes with a colleague', async (engine) => {
   const ann = await signedUp('Ann')
   const account = newAccount('ben')
   const ben = await start(engine)

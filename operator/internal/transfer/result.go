@@ -78,7 +78,8 @@ func withoutOldest(all []retention.Archive) []retention.Archive {
 	keep := len(all) * 19 / 20
 	newest := slices.IndexFunc(all, func(a retention.Archive) bool { return a.Error == "" })
 	decisive := slices.IndexFunc(all, func(a retention.Archive) bool {
-		return a.Error == "" && (a.DataID != all[newest].DataID || retention.HasPurpose(a.Name, retention.AfterRecovery))
+		isRecovery := retention.HasPurpose(a.Name, retention.AfterRecovery)
+		return a.Error == "" && (isRecovery || a.DataID != all[newest].DataID)
 	})
 	if keep < 2 || decisive < keep {
 		return all[:keep]

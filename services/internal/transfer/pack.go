@@ -30,7 +30,8 @@ func NewPack(to io.Writer, of archive.Workspace) (Pack, error) {
 func Source(slug string, user, note Description) archive.Workspace {
 	source := archive.Workspace{Slug: slug, Title: user.Title, DataID: user.Data.GetIdentity().GetId()}
 	if canCount := user.Access != nil && note.HasWebhooks == (note.Webhooks > 0); canCount {
-		source.NotArchived = &archive.NotArchived{Webhooks: note.Webhooks, ConnectedApps: user.Access.GetConnectedApps()}
+		apps := user.Access.GetConnectedApps()
+		source.NotArchived = &archive.NotArchived{Webhooks: note.Webhooks, ConnectedApps: apps}
 	}
 	return source
 }

@@ -245,7 +245,8 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	}
 	transfer.Mount(inner, name, part, state, s.tel)
 	inner.Allow("user", // for the owner of the workspace
-		archivev1connect.ArchiveServiceDescribeWorkspaceProcedure, archivev1connect.ArchiveServiceDumpWorkspaceProcedure)
+		archivev1connect.ArchiveServiceDescribeWorkspaceProcedure,
+		archivev1connect.ArchiveServiceDumpWorkspaceProcedure)
 	s.inner = httpserver.New(name+" rpc", cfg.RPCAddr, inner, s.tel, httpserver.WithH2C(),
 		httpserver.WithListener(cfg.Listeners[cfg.RPCAddr]), httpserver.WithLinger(cfg.ShutdownLinger),
 		httpserver.WithStreams(func(r *http.Request) bool {

@@ -53,7 +53,8 @@ func TestWhatHasExpiredIsDeletedAlsoIfItsPersonNeverComesBack(t *testing.T) {
 	w := startWorld(t)
 	ann := w.signUp("Ann")
 	workspace := ann.workspaceID()
-	ann.post("/api/v1/me/tokens", fields{"name": "Script", "scope": "read", "expiresInDays": 1}).Want(http.StatusCreated)
+	token := fields{"name": "Script", "scope": "read", "expiresInDays": 1}
+	ann.post("/api/v1/me/tokens", token).Want(http.StatusCreated)
 	requireLeft := func(after time.Duration, sessions, tokens int) {
 		t.Helper()
 		w.clock.Move(after)

@@ -29,7 +29,18 @@ async function send() {
     <p class="line-clamp-2 text-s text-muted [overflow-wrap:anywhere]" dir="auto">
       {{ draft.quote ? $t('comments.on', { quote: oneLine(draft.quote) || draft.quote }) : $t('comments.whole') }}
     </p>
-    <CommentForm :note="note" v-model="body" focused is-draft :label="$t('comments.new')" :submit="$t('comments.comment')"
-      :busy="actions.busy.value" :waits="draft.waits" :failure="actions.failure.value" @send="send" @cancel="emit('close')" />
+    <CommentForm
+      v-model="body"
+      :note="note"
+      focused
+      is-draft
+      :label="$t('comments.new')"
+      :submit="$t('comments.comment')"
+      :busy="actions.busy.value"
+      :waits="draft.waits"
+      :failure="actions.failure.value"
+      @send="send"
+      @cancel="emit('close')"
+    />
   </section>
 </template>

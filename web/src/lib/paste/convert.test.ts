@@ -20,7 +20,7 @@ describe('the clipboard of', () => {
 describe('pages', () => {
   it.each([
     ['<b>bold</b> and <em>more</em>', '**bold** and *more*'],
-    ['See<span class="Apple-converted-space">&nbsp;</span><a href="/a">it</a><span>&nbsp;</span>now', 'See [it](/a) now'],
+    ['A<span class="Apple-converted-space">&nbsp;</span><a href="/a">b</a><span>&nbsp;</span>c', 'A [b](/a) c'],
     ['<h2>Title</h2><p>Text</p>', '## Title\n\nText'],
     ['<ul><li>one</li><li>two</li></ul>', '- one\n- two'],
     ['<ol start="3"><li>three</li><li>four</li></ol>', '3. three\n4. four'],
