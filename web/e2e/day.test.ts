@@ -1,4 +1,4 @@
-import { it } from 'vitest'
+import { expect, it } from 'vitest'
 import { type Hands, spendsADay } from './day'
 import { keys } from './webDriver'
 import { newAccount, type Person, sharedBrowser } from './world'
@@ -51,4 +51,30 @@ it.each([
   const ben = await signedUp('Ben')
   const ann = await at(newAccount('Ann'), { viewport: { width, height: 844 }, hasTouch, isMobile: hasTouch })
   await spendsADay(handsOf(ann, width, hasTouch), ben, `Budget${width}`)
+})
+
+it('a comment on an unsent text opens at once, leaves the note alone, and finds its words later', async () => {
+  const ann = await signedUp('Ann')
+  const { page } = ann
+  await ann.writes('Order', 'Please get a laptop')
+  let send = () => {}
+  const sent = new Promise<void>((resolve) => (send = resolve))
+  await page.route('**/changes', (route) => sent.then(() => route.continue()))
+  await page.keyboard.type('s')
+  for (const _ of 'laptops') await page.keyboard.press('Shift+ArrowLeft')
+  await page.locator('[data-test=comment-on-selection]').click()
+  await page.getByText('Your text has not been sent yet.').waitFor()
+  await page.keyboard.insertText('どれ') // as an input method does, without a key
+  send()
+  await page.getByText('Your text has not been sent yet.').waitFor({ state: 'hidden' })
+  await page.keyboard.press('Escape')
+  await ann.body.press('Control+Home')
+  await page.keyboard.type('Ben: ')
+  await ann.sees('Saved')
+
+  await page.reload()
+  await ann.body.locator('.nw-comment', { hasText: 'laptops' }).click()
+  await page.getByRole('button', { name: 'Comment', exact: true }).click()
+  await page.locator('[data-test=thread]').filter({ hasText: 'laptops' }).filter({ hasText: 'どれ' }).waitFor()
+  expect(await ann.text()).toBe('Ben: Please get a laptops')
 })

@@ -46,6 +46,8 @@ function isUncovered(ann: Hands, path: string) {
   return eventually(async () => expect(await ann.reads(isOnTop), path).toBe(true))
 }
 
+const isWide = (ann: Hands) => ann.reads<boolean>('innerWidth >= 768')
+
 const showsPicture = (ann: Hands) =>
   eventually(async () => expect(await ann.reads(`${element(`${text}//img[@alt]`)}.naturalWidth`)).toBe(640))
 
@@ -100,6 +102,7 @@ async function shares(ann: Hands, ben: Person) {
   await ann.find(`${button('Share', dialog)}[not(@disabled)]`) // the tap has only chosen him
   await ann.click(button('Share', dialog))
   await ann.find('//*[@data-test="share"]')
+  if (await isWide(ann)) await ann.find('//*[@data-test="private"]//*[@data-test="shared-mark"]')
   await ann.click(button('Copy link', dialog))
   await ann.find('//*[@data-notices]//*[contains(., "Link copied")]')
   await ann.screenshot('share')
@@ -180,11 +183,11 @@ async function searches(ann: Hands, title: string) {
   await ann.click(card('Done'))
   await ann.find('//nav//a[contains(@href, "/n/")]')
   await ann.find('//*[contains(@aria-label, "Status") or contains(., "Status")]')
-  if (await ann.reads<boolean>('innerWidth < 768')) {
+  if (!(await isWide(ann))) {
     await ann.click(button('Back'))
     await ann.find(card('Done'))
     await ann.click(button('Back'))
-  } else await ann.find('//*[@data-test="private"]//*[@data-test="shared-mark"]')
+  }
   await ann.click('//button[@aria-label="Search" or span[.="Search"]]')
   await ann.find(dialog)
   await ann.type(title)

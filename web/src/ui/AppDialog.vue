@@ -2,6 +2,7 @@
 import { X } from '@lucide/vue'
 import { DialogClose, DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui'
 import { watch } from 'vue'
+import { isForInputMethod } from './inputMethod'
 
 defineProps<{ title: string; description?: string; hideTitle?: boolean; wide?: boolean; full?: boolean; top?: boolean }>()
 /**
@@ -45,6 +46,7 @@ watch(open, (is) => is && leaveMenu(), { immediate: true })
               ]
         "
         :aria-describedby="description ? undefined : ''"
+        @escape-key-down="isForInputMethod($event) && $event.preventDefault()"
         @open-auto-focus="focusFirst"
         @close-auto-focus="emit('closed', $event)"
       >

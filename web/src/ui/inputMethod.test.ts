@@ -16,7 +16,7 @@ it.each([
 
 it('no field decides that by itself', () => {
   const source = join(import.meta.dirname, '..')
-  const decides = /(?<!as InputEvent\))\.isComposing|@keydown\.(?:enter|esc)[.\w]*\.prevent="/
+  const decides = /(?<!as InputEvent\))\.isComposing|@keydown\.(?:enter|esc)[.\w]*\.prevent[.\w]*="/
   const files = readdirSync(source, { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(vue|ts)$/.test(name) && !/\.test\.ts$|inputMethod/.test(name))
     .filter((name) => decides.test(readFileSync(join(source, name), 'utf8')))

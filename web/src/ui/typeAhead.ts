@@ -1,10 +1,12 @@
 import { hasCommand } from './platform'
 
 /**
- * Collects what a person types while a field is about to open, and puts it there when it gets the focus. The keys
- * would otherwise replace the selected words of the note. Call the result if no field opens after all.
+ * Takes the focus from the note while a field is about to open, because text would replace the selected words.
+ * Keys that are pressed meanwhile go into the field when it gets the focus. Esc or a click ends that.
  */
-export function holdKeysForField(): () => void {
+export function holdKeysForField(): void {
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
+  getSelection()?.removeAllRanges()
   const listening = new AbortController()
   const options = { capture: true, signal: listening.signal }
   const stop = () => listening.abort()
@@ -16,6 +18,7 @@ export function holdKeysForField(): () => void {
     event.preventDefault()
     event.stopPropagation()
     if (event.key === 'Backspace') typed.pop()
+    else if (event.key === 'Enter') typed.push('\n')
     else if ([...event.key].length === 1) typed.push(event.key)
   }
 
@@ -29,5 +32,4 @@ export function holdKeysForField(): () => void {
   addEventListener('keydown', hold, options)
   addEventListener('focusin', deliver, options)
   addEventListener('pointerdown', stop, options)
-  return stop
 }

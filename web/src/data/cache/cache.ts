@@ -73,6 +73,7 @@ export function createNoteCache(client: QueryClient, refresh: Refresh) {
 
   /** Changes a note's entry if it is in a cached list. */
   function update(id: string, change: Partial<NoteItem>): void {
+    if (change.shared !== undefined) tree.change(id, { shared: change.shared })
     const item = known(id)
     const isNews = ([field, value]: [string, unknown]) => item?.[field as keyof NoteItem] !== value
     if (item && Object.entries(change).some(isNews)) put({ ...item, ...change })

@@ -12,6 +12,8 @@ const kinds = [
   'tags',
   'shares',
   'groupShares',
+  'links',
+  'publicAbove',
   'threads',
   'notifications',
   'workspace',

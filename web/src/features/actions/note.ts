@@ -42,7 +42,9 @@ export function useNoteActions() {
     await editing.find(note.id)?.flush()
     if (!(await attempt(() => notes.trash(note.id)))) return
     cache.trash(note.id)
-    await router.push(note.parentId ? { name: 'note', params: { id: note.parentId } } : currentList.location)
+    const isOpen = router.currentRoute.value.params.id === note.id // going back must not lead into the trash
+    const next = note.parentId ? { name: 'note', params: { id: note.parentId } } : currentList.location
+    await (isOpen ? router.replace(next) : router.push(next))
     notices.show(t(note.hasChildren ? 'note.trashedWithChildren' : 'note.trashedDone'), { label: t('note.undo'), run: () => restore(note) })
   }
 

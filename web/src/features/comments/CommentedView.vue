@@ -72,6 +72,7 @@ function mark() {
   marked = new Map([...marked, ...struck])
   const active = marked.get(comments.active ?? draftId)
   highlight('nw-comment-active', active ? [active] : [])
+  showWords()
 }
 
 /** Where the new words of a suggestion go. Spaces and punctuation count if the page has the same there. */
@@ -106,12 +107,14 @@ onMounted(() => {
 onBeforeUnmount(() => unfollow())
 usePrint(() => ({ ...props.session.mine, id: props.noteId }))
 watch([anchors.news, () => comments.active], mark, { flush: 'post' })
-watch(() => comments.shown, showWords, { flush: 'post' })
+watch(() => comments.wantsWords, showWords, { flush: 'post' })
 
 /** Scrolls to the words of the active thread, also in a paragraph that is higher than the screen. */
 function showWords() {
   const words = marked.get(comments.active ?? draftId)
   const inserted = page.value?.querySelector(`[data-thread="${comments.active}"]`)
+  if (!comments.wantsWords || !(words ?? inserted)) return
+  comments.wantsWords = false
   reveal(inserted ?? words?.startContainer.parentElement, 'center')
   const pane = page.value?.closest('.scroll')
   if (!words || !pane) return
@@ -135,11 +138,8 @@ function comment(suggests: boolean) {
   const aligned = align()
   const inPage = range && !range.collapsed ? wordsIn(aligned, range) : undefined
   const words = inPage && aligned.words.inSource(inPage)
-  void newThread(() => {
-    if (!words) return undefined
-    const since = changeBetween(textOf(aligned.source), present())
-    return { from: since.mapPos(words.from, 1), to: since.mapPos(words.to, -1) }
-  }, suggests)
+  const since = changeBetween(textOf(aligned.source), present())
+  newThread(words && { from: since.mapPos(words.from, 1), to: since.mapPos(words.to, -1) }, suggests)
 }
 function press(event: KeyboardEvent) {
   const typing = (event.target as Element).closest('input, textarea, select')

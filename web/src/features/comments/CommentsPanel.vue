@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ChevronRight, MessageSquare } from '@lucide/vue'
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, onScopeDispose, ref, useTemplateRef, watch } from 'vue'
 import type { Note, Thread } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import AppButton from '@/ui/AppButton.vue'
@@ -10,10 +10,11 @@ import SkeletonLines from '@/ui/SkeletonLines.vue'
 import type { EditSession } from '@/data/saving/session'
 import AllSuggestions from './AllSuggestions.vue'
 import { useAnchors } from './anchors'
+import { anchored, lacksAnchor } from './draft'
 import NewSuggestion from './NewSuggestion.vue'
 import NewThread from './NewThread.vue'
 import { useThreads } from './queries'
-import { useComments } from './store'
+import { newThread, useComments } from './store'
 import { isPending } from './suggestions'
 import ThreadCard from './ThreadCard.vue'
 
@@ -24,6 +25,14 @@ const anchors = useAnchors(props.session, () => query.data.value)
 const error = computed(() => (query.error.value instanceof ApiError ? query.error.value : undefined))
 const canComment = computed(() => props.note.role !== 'viewer')
 const draft = computed(() => (canComment.value ? comments.draftOf(props.note.id) : undefined))
+
+function anchorDraft() {
+  const { isTextSaved, doc, version } = props.session
+  if (!draft.value || !lacksAnchor(draft.value) || !isTextSaved) return
+  comments.keep(props.note.id, newThread, anchored(draft.value, doc.toString(), version))
+}
+anchorDraft()
+onScopeDispose(props.session.listen({ changed: anchorDraft }))
 
 const isGone = (thread: Thread) => (void anchors.news.value, thread.replacement === undefined ? anchors.isGone(thread) : anchors.isOutdated(thread))
 /** Threads about the whole note come first, then the others in the order of the text. */
@@ -58,7 +67,7 @@ function move(event: KeyboardEvent) {
   threads[at + step]?.focus()
 }
 async function close() {
-  comments.keep(props.note.id, 'new', undefined)
+  comments.keep(props.note.id, newThread, undefined)
   await nextTick()
   list.value?.querySelector<HTMLElement>('button')?.focus()
 }
@@ -67,6 +76,7 @@ async function close() {
 <template>
   <div ref="list" class="flex flex-col gap-3 p-3" @keydown="move">
     <component :is="draft.replacement === undefined ? NewThread : NewSuggestion" v-if="draft" :key="comments.begun" :note="note" :draft="draft" @close="close" />
+    <p v-if="draft && lacksAnchor(draft)" role="status" class="text-s text-muted">{{ $t('comments.textFirst') }}</p>
     <ErrorNote v-if="error" :error="error" :title="$t('error.title.load')" :retry="query.refetch" />
     <SkeletonLines v-else-if="query.isPending.value" :rows="3" />
     <template v-else>

@@ -5,6 +5,7 @@ import { hasCommand } from '@/ui/platform'
 import { isForInputMethod } from '@/ui/inputMethod'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
+import { lacksAnchor } from './draft'
 import { type CommentDraft, newThread, useComments } from './store'
 import SuggestedWords from './SuggestedWords.vue'
 
@@ -19,7 +20,8 @@ const ready = computed(() => replacement.value !== props.draft.quote)
 
 async function send() {
   const { id } = props.draft
-  if (ready.value && (await actions.send(newThread, props.draft))) comments.choose(id)
+  if (!ready.value || lacksAnchor(props.draft)) return
+  if (await actions.send(newThread, props.draft)) comments.choose(id)
 }
 function press(event: KeyboardEvent) {
   if (isForInputMethod(event)) return
@@ -51,7 +53,7 @@ onMounted(() => {
       :submit="$t('suggestions.suggest')"
       :ready="ready"
       is-draft
-      :busy="actions.busy.value"
+      :busy="actions.busy.value || lacksAnchor(draft)"
       :waits="draft.waits"
       :failure="actions.failure.value"
       @send="send"

@@ -5,6 +5,7 @@ import { randomUUID } from '@/api/random'
 import { oneLine } from '@/lib/markdown/plain'
 import { useThreadActions } from './actions'
 import CommentForm from './CommentForm.vue'
+import { lacksAnchor } from './draft'
 import { type CommentDraft, newThread, useComments } from './store'
 
 const props = defineProps<{ note: Note; draft: CommentDraft }>()
@@ -36,7 +37,7 @@ async function send() {
       is-draft
       :label="$t('comments.new')"
       :submit="$t('comments.comment')"
-      :busy="actions.busy.value"
+      :busy="actions.busy.value || lacksAnchor(draft)"
       :waits="draft.waits"
       :failure="actions.failure.value"
       @send="send"

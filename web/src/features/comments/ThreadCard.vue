@@ -81,18 +81,22 @@ function press(event: KeyboardEvent) {
   if (event.target !== card.value || event.ctrlKey || event.metaKey || event.altKey) return
   if (event.key === 'Enter') comments.choose(props.thread.id)
   else if (event.key === 'r' && canComment.value) replying.value = true
-  else if (event.key === 'd') void resolve()
+  else if (event.key === 'd' && !card.value?.querySelector('form')) void resolve()
   else return
   event.preventDefault()
 }
 watch(form, (opened) => opened && !props.thread.resolvedAt && replying.value && !body.value && opened.focus())
 
 const card = useTemplateRef('card')
-/** Shows the card if somebody chose its thread. The focus stays in the text while somebody writes there. */
+/**
+ * Shows the card if somebody chose its thread. The focus stays in the text while somebody writes there,
+ * unless they have begun a reply.
+ */
 function show() {
   if (comments.active !== props.thread.id) return
   card.value?.scrollIntoView({ block: 'nearest' })
-  if (isFocusLost()) card.value?.focus({ preventScroll: true })
+  if (body.value) form.value?.focus()
+  else if (isFocusLost()) card.value?.focus({ preventScroll: true })
 }
 onMounted(show)
 watch(() => comments.active, show, { flush: 'post' })

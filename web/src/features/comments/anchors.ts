@@ -4,6 +4,7 @@ import { soon, useRefresh } from '@/data/cache/refresh'
 import type { Anchor, Words } from '@/lib/merging/words'
 import { keys } from '@/data/runtime/keys'
 import type { EditSession } from '@/data/saving/session'
+import { findWords } from './draft'
 import { type CommentDraft, newThread } from './store'
 
 interface Followed {
@@ -88,7 +89,7 @@ export function useAnchors(
     { immediate: true },
   )
   watch(
-    () => draft()?.id,
+    [() => draft()?.id, () => draft()?.anchor?.version],
     () => {
       drafted = followedDraft(draft())
       follow()
@@ -105,6 +106,9 @@ export function useAnchors(
       const one = thread === newThread ? drafted : all.get(thread)
       const anchor = one && session.follow(one.anchor, one.version)
       const place = anchor && session.place(anchor)
+      // This page does not know the edits since an earlier visit.
+      const unfollowed = thread === newThread && !place && draft()
+      if (unfollowed) return findWords(session.doc.toString(), unfollowed)
       return place && !place.gone ? { from: place.from, to: place.to } : undefined
     },
     /** Whether a suggestion cannot be accepted, because its words have changed. */

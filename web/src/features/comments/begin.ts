@@ -6,28 +6,30 @@ import type { Words } from '@/lib/merging/words'
 import { useComments } from './store'
 
 /**
- * Returns a function that begins a thread about the selected words, or about the whole note. The
- * server must have the text first. A suggestion without selected words inserts at the cursor.
+ * Returns a function that begins a thread about the selected words, or about the whole note. A suggestion without
+ * selected words inserts at the cursor. Its field opens at once, because the next key would replace the words.
  */
 export function useNewThread(session: () => EditSession) {
   const comments = useComments()
   const notices = useNotices()
-  return async (selected: () => Words | undefined, suggests = false): Promise<void> => {
-    const releaseKeys = holdKeysForField()
-    function refuse(why: string): void {
-      releaseKeys()
-      notices.show(why)
-    }
-    await session().flush()
+  return (words: Words | undefined, suggests = false): void => {
     const { id, version, isTextSaved, doc } = session()
-    if (!id || !isTextSaved) return refuse(t('comments.textFirst'))
-    const words = selected()
-    if (suggests && !words) return refuse(t('suggestions.selectFirst'))
-    const { from, to } = words ?? { from: 0, to: 0 }
-    const text = doc.sliceString(from, to)
-    if (suggests) return comments.begin(id, { version, from, to }, text, text)
-    const start = from + text.length - text.trimStart().length
-    const quote = text.trim()
-    comments.begin(id, quote ? { version, from: start, to: start + quote.length } : undefined, quote)
+    if (!id || (suggests && !words)) {
+      notices.show(t(id ? 'suggestions.selectFirst' : 'comments.textFirst'))
+      if (getSelection()?.rangeCount) getSelection()?.collapseToEnd()
+      return
+    }
+    holdKeysForField()
+    const text = words ? doc.sliceString(words.from, words.to) : ''
+    const quote = suggests ? text : text.trim()
+    if (!words || (!suggests && !quote)) return comments.begin(id)
+    const from = words.from + text.indexOf(quote)
+    comments.begin(id, {
+      quote,
+      selected: { from, docLength: doc.length },
+      anchor: isTextSaved ? { version, from, to: from + quote.length } : undefined,
+      replacement: suggests ? quote : undefined,
+    })
+    void session().flush()
   }
 }

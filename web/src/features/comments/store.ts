@@ -5,6 +5,7 @@ import { randomUUID } from '@/api/random'
 import { usePhone } from '@/ui/media'
 import { useSession } from '@/data/session/store'
 import { useModes } from '../layout/modes'
+import { asComment, typedReplacement } from './draft'
 
 /** A comment that has not been sent. */
 export interface CommentDraft {
@@ -14,6 +15,8 @@ export interface CommentDraft {
   /** The words that a new thread is about; missing for the whole note. */
   anchor?: TextRange
   quote?: string
+  /** Where the words were in the person's text. Until the server has that text, there is no `anchor`. */
+  selected?: { from: number; docLength: number }
   /** What a new thread suggests in place of `quote`. */
   replacement?: string
   /** Is sent when there is a connection. */
@@ -29,8 +32,9 @@ export const useComments = defineStore('comments', () => {
   const session = useSession()
   const phone = usePhone()
   const active = ref<string>()
-  /** Count up when the text has to show the active thread's words, and when a new thread begins. */
-  const shown = ref(0)
+  /** The text has to show the words of the active thread, or of the draft. It resets this when it has found them. */
+  const wantsWords = ref(false)
+  /** Counts up when a new thread begins. */
   const begun = ref(0)
   const drafts = reactive(new Map<string, CommentDraft | undefined>())
   const ours = () => `nw-comment:${session.user?.id}:`
@@ -65,8 +69,13 @@ export const useComments = defineStore('comments', () => {
   }
 
   /** Begins a thread about words of a note, or about the whole note, with the text written so far. */
-  function begin(note: string, anchor?: TextRange, quote = '', replacement?: string): void {
-    keep(note, newThread, { id: randomUUID(), body: draftOf(note)?.body ?? '', anchor, quote, replacement })
+  function begin(note: string, about: Omit<CommentDraft, 'id' | 'body'> = {}): void {
+    const earlier = draftOf(note)
+    const written =
+      about.replacement === undefined
+        ? { body: asComment(earlier) }
+        : { body: earlier?.body ?? '', replacement: typedReplacement(earlier) ?? about.replacement }
+    keep(note, newThread, { id: randomUUID(), ...about, ...written })
     active.value = undefined
     openPanel()
     begun.value++
@@ -81,16 +90,16 @@ export const useComments = defineStore('comments', () => {
   /** On a phone, the panel takes the place where the words were. */
   function openPanel(): void {
     modes.rightRail = 'comments'
-    if (phone.value) shown.value++
+    wantsWords.value = phone.value
   }
 
   /** Chooses a thread in the list, and shows its words in the text. */
   function choose(thread: string): void {
     active.value = thread
-    shown.value++
+    wantsWords.value = true
   }
 
-  return { active, shown, begun, draftOf, keep, waiting, begin, open, choose }
+  return { active, wantsWords, begun, draftOf, keep, waiting, begin, open, choose }
 })
 
 function stored(key: string): CommentDraft | undefined {

@@ -85,7 +85,7 @@ const discussion = useComments()
 const threads = useThreads(() => props.noteId).data
 const anchors = useAnchors(props.session, () => threads.value, () => discussion.draftOf(props.noteId ?? ''))
 const newThread = useNewThread(() => props.session)
-const comment = (suggests: boolean) => newThread(() => view && inNote(view.state.selection.main), suggests)
+const comment = (suggests: boolean) => newThread(view && inNote(view.state.selection.main), suggests)
 const suggested = useSuggested(() => threads.value, anchors)
 
 const mentionable = useMentionable(() => props.noteId)
@@ -131,8 +131,10 @@ function commented(): Commented[] {
   return drafted ? [...open, { ...drafted, thread: draftId, active: true }] : open
 }
 function showWords(editor: EditorView) {
-  const words = anchors.placeOf(discussion.active ?? draftId)
-  if (words) editor.dispatch({ effects: EditorView.scrollIntoView(inEditor(words).from, { y: 'center' }) })
+  const words = discussion.wantsWords && anchors.placeOf(discussion.active ?? draftId)
+  if (!words) return
+  discussion.wantsWords = false
+  editor.dispatch({ effects: EditorView.scrollIntoView(inEditor(words).from, { y: 'center' }) })
 }
 
 onMounted(() => {
@@ -159,7 +161,7 @@ onMounted(() => {
       onBusy.of((name) => notices.show(t('editor.move.busy', { name }))),
       tableBorders,
       pasteNoteAddress(titleAt),
-      comments({ open: discussion.open, begin: (suggests) => void comment(suggests) }),
+      comments({ open: discussion.open, begin: comment }),
       duePicker((day) => (due.value = { day, open: true })),
       linkCompletion({
         people: mentionable.find,
@@ -200,7 +202,10 @@ onMounted(() => {
     watch(() => (live.state === 'live' ? live.present : []), (present) => exchange.setPresent(present), { immediate: true }),
     watch(() => live.selections, (moved) => exchange.show(moved), { flush: 'sync' }),
     watch([anchors.news, () => discussion.active], () => shared.whenShown(markThreads), { immediate: true }),
-    watch(() => discussion.shown, () => shared.whenShown(() => showWords(editor)), { flush: 'post' }),
+    watch([anchors.news, () => discussion.wantsWords], () => shared.whenShown(() => showWords(editor)), {
+      flush: 'post',
+      immediate: true,
+    }),
   ]
   close = () => {
     const last = snapshotOf(editor.state)

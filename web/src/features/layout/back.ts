@@ -5,11 +5,14 @@ import { useCurrentList } from '@/data/cache/currentList'
 export function useBack(): () => void {
   const router = useRouter()
   const currentList = useCurrentList()
-  return () => {
+  return function goBack() {
     const { back } = router.options.history.state
-    const previous = typeof back === 'string' ? router.resolve(back) : undefined
-    const isElsewhere = previous && !previous.meta.anonymous && previous.path !== router.currentRoute.value.path
-    if (isElsewhere) router.back()
-    else void router.push(currentList.location)
+    if (typeof back !== 'string' || router.resolve(back).meta.anonymous) return void router.push(currentList.location)
+    // A heading of the same note has an entry of its own.
+    const stop = router.afterEach((to, from) => {
+      stop()
+      if (to.path === from.path) goBack()
+    })
+    router.back()
   }
 }

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import { useNarrow, useWindowWidth } from '@/ui/media'
+import { useNarrow, usePhone, useWindowWidth } from '@/ui/media'
 import { useModes } from './modes'
 import { useSettings } from './settings'
 
@@ -25,8 +25,11 @@ export const useShell = defineStore('shell', () => {
   const spareWidth = computed(
     () => windowWidth.value - leastNoteWidth - (railVisible.value ? settings.saved.railWidth : 0),
   )
-  /** Otherwise the right rail lies over the note. */
-  const rightRailFits = computed(() => spareWidth.value >= rightRailWidth)
+  const phone = usePhone()
+  /** Otherwise the right rail lies over the note. Comments make it narrower instead, so that their words show. */
+  const rightRailFits = computed(
+    () => spareWidth.value >= rightRailWidth || (modes.rightRail === 'comments' && !phone.value),
+  )
   const listWidth = computed(() => Math.min(360, Math.max(300, 0.24 * windowWidth.value)))
 
   /** Until a linked note has loaded, it is not known whether it is in a tree. */

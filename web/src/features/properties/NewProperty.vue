@@ -6,6 +6,7 @@ import AppButton from '@/ui/AppButton.vue'
 import { isName } from '@/lib/properties/set'
 import { isFlag, isSameName, type Value } from '@/lib/properties/value'
 import { hasTyped } from '@/ui/fold'
+import { handleKey } from '@/ui/inputMethod'
 
 /** Asks for the name and the kind of a property. `taken` are the note's own names. */
 const props = defineProps<{ offers: PropertyOffer[]; taken: string[] }>()
@@ -38,7 +39,11 @@ onMounted(() => field.value?.focus())
 </script>
 
 <template>
-  <form class="mt-1 flex flex-col gap-2" @submit.prevent="submit" @keydown.esc.stop.prevent="emit('close')">
+  <form
+    class="mt-1 flex flex-col gap-2"
+    @submit.prevent="submit"
+    @keydown.esc.stop="handleKey($event, () => emit('close'))"
+  >
     <div class="flex flex-wrap gap-2">
       <input
         ref="field"

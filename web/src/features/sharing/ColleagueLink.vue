@@ -16,7 +16,7 @@ const isForEverybody = computed(() => groups.value?.some(({ groupId }) => groupI
 </script>
 
 <template>
-  <div class="mt-4 flex items-center gap-3">
+  <div class="mb-5 flex items-center gap-3">
     <AppButton class="shrink-0" aria-describedby="colleague-link" @click="copyLink(note)">
       <Link2 class="size-4" aria-hidden="true" />{{ $t('note.copyLink') }}
     </AppButton>

@@ -6,7 +6,7 @@ import { useWorkspace } from '@/data/session/workspace'
 import { useLinks, usePublicAbove } from './queries'
 
 /** Tells the editors of a note that visitors can read it. */
-const props = defineProps<{ note: Note }>()
+const props = defineProps<{ note: Note; iconOnly?: boolean }>()
 
 /** Milliseconds. No event says that a colleague has published the note. */
 const refetchInterval = 60_000
@@ -26,6 +26,7 @@ const isPublic = computed(() => !workspace.value?.publicLinksForbidden && (hasLi
     :title="$t('tree.public')"
     data-test="public-mark"
   >
-    <Globe class="size-3.5" aria-hidden="true" />{{ $t('share.public') }}
+    <Globe class="size-3.5" aria-hidden="true" />
+    <span :class="{ 'sr-only': iconOnly }">{{ $t('share.public') }}</span>
   </span>
 </template>

@@ -196,11 +196,11 @@ async function submit() {
         <ErrorNote v-if="failure ?? search.failure.value" :error="(failure ?? search.failure.value)!" class="mt-3" />
       </form>
       <p v-else class="mb-4 text-muted">{{ $t(session.can('share') ? 'share.readOnly' : 'guests.cannotShare') }}</p>
+      <ColleagueLink :note="note" />
       <AccessRequests :note="note" :share="shareWithPerson" />
       <RestrictSwitch v-if="canShare && (note.parentId || note.restricted)" :note="note" />
       <p v-if="note.hasChildren" class="mb-4 text-s text-muted">{{ $t('share.below') }}</p>
       <AccessList :note="note" />
-      <ColleagueLink :note="note" />
       <template v-if="canShare && workspace.data.value && !workspace.data.value.publicLinksForbidden">
         <LinkForm :note="note" />
         <SiteForm v-if="session.can('manage-settings')" :note="note" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Plus } from '@lucide/vue'
 import { nextTick, ref, useTemplateRef } from 'vue'
-import { isForInputMethod } from '@/ui/inputMethod'
+import { handleKey, isForInputMethod } from '@/ui/inputMethod'
 
 /** A button that becomes a field for a name. `add` returns whether it has taken the name; if not, it stays. */
 const props = defineProps<{
@@ -56,7 +56,7 @@ function leave(): void {
     :aria-label="fieldLabel"
     :placeholder="fieldLabel"
     @keydown.enter="enter"
-    @keydown.esc.stop.prevent="show(false)"
+    @keydown.esc.stop="handleKey($event, () => show(false))"
     @blur="leave"
   />
   <button

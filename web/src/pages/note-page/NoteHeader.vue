@@ -75,8 +75,8 @@ watch(
       <bdi v-if="showsTitle" class="min-w-0 truncate font-medium max-md:text-s" data-test="header-title">
         {{ view?.mine.title || $t('common.untitled') }}
       </bdi>
-      <div class="flex min-w-0 flex-wrap items-center gap-x-3">
-        <PublicMark v-if="note && canEdit" :note="note" />
+      <div class="flex min-w-0 items-center gap-x-3" :class="showsTitle ? 'max-md:gap-x-1.5' : 'flex-wrap'">
+        <PublicMark v-if="note && canEdit" :note="note" :icon-only="phone && showsTitle" />
         <SaveState v-if="view && (canEdit || view.unsent) && (note || view.unsent)" :state="view.state" />
       </div>
     </div>

@@ -4,7 +4,7 @@ import { computed, nextTick, ref, useTemplateRef } from 'vue'
 import { RouterLink } from 'vue-router'
 import { t } from '@/i18n'
 import { useNotices } from '@/ui/notices'
-import { isForInputMethod } from '@/ui/inputMethod'
+import { handleKey, isForInputMethod } from '@/ui/inputMethod'
 import { useTags } from '@/data/cache/queries'
 import { tagLocation } from '@/data/cache/tags'
 
@@ -89,7 +89,7 @@ function backspace() {
         maxlength="64"
         @keydown.enter="finish"
         @keydown.,.prevent="add"
-        @keydown.esc.prevent.stop="end"
+        @keydown.esc.stop="handleKey($event, end)"
         @keydown.backspace="backspace"
         @blur="leave"
       />
