@@ -33,7 +33,6 @@ type knownText struct {
 	threads  int
 }
 
-//nolint:gochecknoglobals // compiled once
 var (
 	wordPattern = regexp.MustCompile(`w\d{5}x`)
 	filePattern = regexp.MustCompile(`/files/([0-9a-f-]{36})`)

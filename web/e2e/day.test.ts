@@ -61,7 +61,7 @@ it('a comment on an unsent text opens at once, leaves the note alone, and finds 
   const sent = new Promise<void>((resolve) => (send = resolve))
   await page.route('**/changes', (route) => sent.then(() => route.continue()))
   await page.keyboard.type('s')
-  for (const _ of 'laptops') await page.keyboard.press('Shift+ArrowLeft')
+  for (let i = 0; i < 'laptops'.length; i++) await page.keyboard.press('Shift+ArrowLeft')
   await page.locator('[data-test=comment-on-selection]').click()
   await page.getByText('Your text has not been sent yet.').waitFor()
   await page.keyboard.insertText('どれ') // as an input method does, without a key

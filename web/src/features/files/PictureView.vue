@@ -54,14 +54,7 @@ function clicked({ target }: MouseEvent) {
       {{ $t(`files.${failure}`, { name }) }}
     </button>
     <span v-else class="frame">
-      <img
-        v-bind="source"
-        :alt="name"
-        :width="width"
-        :height="height"
-        @error="failure = 'unknown'"
-        @click="clicked"
-      />
+      <img v-bind="source" :alt="name" :width="width" :height="height" @error="failure = 'unknown'" @click="clicked" />
       <button
         v-if="address"
         type="button"

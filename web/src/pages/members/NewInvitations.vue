@@ -31,7 +31,9 @@ async function copyAll() {
   <ul :aria-label="$t('invitations.links')">
     <li v-for="one in invitations" :key="one.id" class="flex items-center gap-3 border-b border-line py-2">
       <div class="min-w-0 flex-1">
-        <p class="font-medium [overflow-wrap:anywhere]"><bdi>{{ one.email }}</bdi></p>
+        <p class="font-medium [overflow-wrap:anywhere]">
+          <bdi>{{ one.email }}</bdi>
+        </p>
         <p class="truncate font-mono text-s text-muted select-all" dir="ltr">{{ linkOf(one) }}</p>
       </div>
       <AppButton class="shrink-0" :aria-label="$t('invitations.copyOf', { email: one.email })" @click="copy(one)">
