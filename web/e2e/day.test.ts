@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
+import type { Note } from '@/api/gen/note'
+import { api } from './api'
+import { tokenOf } from './command'
 import { type Hands, spendsADay } from './day'
 import { keys } from './webDriver'
-import { newAccount, type Person, sharedBrowser } from './world'
+import { eventually, newAccount, type Person, sharedBrowser } from './world'
 
 const { at, signedUp } = sharedBrowser({ worker: false })
 
@@ -77,4 +80,25 @@ it('a comment on an unsent text opens at once, leaves the note alone, and finds 
   await page.getByRole('button', { name: 'Comment', exact: true }).click()
   await page.locator('[data-test=thread]').filter({ hasText: 'laptops' }).filter({ hasText: 'どれ' }).waitFor()
   expect(await ann.text()).toBe('Ben: Please get a laptops')
+})
+
+it('on a phone, a comment from the inbox shows its words above the sheet, and the arrow leads back', async () => {
+  const ann = await at(newAccount('Ann'), { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  await ann.signsUpByAPI()
+  const ben = await signedUp('Ben')
+  const [annsToken, bensToken] = [await tokenOf(ann), await tokenOf(ben)]
+  const body = `${'A paragraph.\n\n'.repeat(40)}laptop`
+  const { id } = await api<Note>(annsToken, 'POST', 'notes', { title: 'Order', body })
+  const { id: bensId } = await api<{ id: string }>(bensToken, 'GET', 'me')
+  await api(annsToken, 'PUT', `notes/${id}/shares/${bensId}`, { role: 'commenter' })
+  const anchor = { version: 1, from: body.indexOf('laptop'), to: body.length }
+  await api(bensToken, 'POST', `notes/${id}/threads`, { body: 'Which model?', anchor })
+
+  const { page } = ann
+  await page.goto('./inbox')
+  await page.getByText('Which model?').tap()
+  const [words, sheet] = [ann.body.locator('.nw-comment'), page.locator('.right-rail')]
+  await eventually(async () => expect((await words.boundingBox())!.y).toBeLessThan((await sheet.boundingBox())!.y))
+  await page.getByRole('button', { name: 'Back' }).tap()
+  await page.waitForURL(/inbox$/)
 })

@@ -60,7 +60,7 @@ export function useLinks(note: () => Note, refetchInterval?: number) {
   })
 }
 
-/** Whether the public link of a note above shows this one. */
+/** Whether the public link of a note above shows this one. With `refetchInterval`, it starts from the cache. */
 export function usePublicAbove(note: () => Note, enabled = () => true, refetchInterval?: number) {
   const { notes } = useRuntime()
   return useQuery({
@@ -69,6 +69,7 @@ export function usePublicAbove(note: () => Note, enabled = () => true, refetchIn
     enabled: computed(enabled),
     staleTime: 0,
     refetchInterval,
+    refetchOnMount: !refetchInterval,
   })
 }
 
