@@ -18,6 +18,7 @@ const chunks: Record<string, string[]> = {
     'lib/markdown/view.ts',
     'pages/search/highlight.ts',
     'ui/clipboard.ts',
+    'ui/inputMethod.ts',
     'ui/titleIcon.ts',
   ],
   markdown: ['lib/markdown/render.ts', 'lib/markdown/anchors.ts', 'lib/markdown/late.ts'],
@@ -36,6 +37,7 @@ const chunks: Record<string, string[]> = {
   shell: [
     'data/offline/kept.ts',
     'features/comments/CommentsButton.vue',
+    'features/sharing/PublicMark.vue',
     'pages/members/OpenDoorBanner.vue',
     'pages/members/SelfJoinBanner.vue',
     'pages/note-list/FirstSteps.vue',
