@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import type { Note } from '@/api/gen/note'
 import { api } from './api'
@@ -20,6 +21,16 @@ const modifiers = new Map<string, string>([
   [keys.control, 'Control'],
 ])
 
+/**
+ * Keeps the pace of a finger. On Android, CodeMirror ignores an Enter within 50 ms of a change, and handles it in the
+ * next frame.
+ */
+async function tapsEnter(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise((paused) => requestAnimationFrame(() => setTimeout(paused, 150))))
+  await page.keyboard.press('Enter')
+  await page.evaluate(() => new Promise(requestAnimationFrame))
+}
+
 function handsOf(person: Person, width: number, hasTouch: boolean): Hands {
   const { page } = person
   const visible = (path: string) => page.locator(`xpath=${path}`).filter({ visible: true }).first()
@@ -34,6 +45,7 @@ function handsOf(person: Person, width: number, hasTouch: boolean): Hands {
       for (const key of text) {
         if (key === keys.release) held = ''
         else if (modifiers.has(key)) held += `${modifiers.get(key)}+`
+        else if (key === keys.enter && hasTouch) await tapsEnter(page)
         else await page.keyboard.press(held + (keyNames.get(key) ?? key))
       }
     },

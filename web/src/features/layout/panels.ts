@@ -1,11 +1,13 @@
 import { defineStore } from 'pinia'
 import { computed, ref, watch } from 'vue'
-import { useNarrow, usePhone, useWindowWidth } from '@/ui/media'
+import { useNarrow, useWindowWidth } from '@/ui/media'
 import { useModes } from './modes'
 import { useSettings } from './settings'
 
 /** Pixels: a text of 480 with its margins, and the panel beside it. */
-const [leastNoteWidth, rightRailWidth] = [544, 368]
+const [leastNoteWidth, fullRightRailWidth] = [544, 368]
+/** Comments get narrower before they cover the note, so that their words stay in view. */
+const leastCommentsWidth = 296
 
 /** Which panels beside the note are open. */
 export const useShell = defineStore('shell', () => {
@@ -25,11 +27,12 @@ export const useShell = defineStore('shell', () => {
   const spareWidth = computed(
     () => windowWidth.value - leastNoteWidth - (railVisible.value ? settings.saved.railWidth : 0),
   )
-  const phone = usePhone()
-  /** Otherwise the right rail lies over the note. Comments make it narrower instead, so that their words show. */
+  /** Otherwise the right rail lies over the note. */
   const rightRailFits = computed(
-    () => spareWidth.value >= rightRailWidth || (modes.rightRail === 'comments' && !phone.value),
+    () => spareWidth.value >= (modes.rightRail === 'comments' ? leastCommentsWidth : fullRightRailWidth),
   )
+  /** Its width in pixels if it fits. */
+  const rightRailWidth = computed(() => Math.min(fullRightRailWidth, spareWidth.value))
   const listWidth = computed(() => Math.min(360, Math.max(300, 0.24 * windowWidth.value)))
 
   /** Until a linked note has loaded, it is not known whether it is in a tree. */
@@ -37,7 +40,7 @@ export const useShell = defineStore('shell', () => {
 
   /** Without the rail, the list is the way to other notes. It gives way before the note does. */
   const listBeside = computed(() => {
-    const taken = modes.rightRail && rightRailFits.value ? rightRailWidth : 0
+    const taken = modes.rightRail && rightRailFits.value ? rightRailWidth.value : 0
     const isWanted = settings.saved.listBeside && !awaitsFirstNote.value
     return (isWanted || !railVisible.value) && spareWidth.value - taken >= listWidth.value
   })
@@ -55,6 +58,7 @@ export const useShell = defineStore('shell', () => {
     signingOut,
     railVisible,
     rightRailFits,
+    rightRailWidth,
     listWidth,
     awaitsFirstNote,
     listBeside,

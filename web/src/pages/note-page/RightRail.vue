@@ -44,7 +44,8 @@ function close(event: KeyboardEvent) {
   <aside
     ref="root"
     class="right-rail flex flex-col bg-surface"
-    :class="{ covers: !shell.rightRailFits }"
+    :class="{ covers: !shell.rightRailFits, slim: shell.rightRailFits && shell.rightRailWidth < 340 }"
+    :style="{ '--width': `${shell.rightRailWidth}px` }"
     :aria-label="$t('rightRail.label')"
     :data-covers="!shell.rightRailFits"
     @keydown.esc.stop="close"
@@ -77,9 +78,12 @@ function close(event: KeyboardEvent) {
 
 <style scoped>
 .right-rail {
-  width: 23rem;
+  width: var(--width);
   flex-shrink: 0;
   border-inline-start: 1px solid var(--line);
+}
+.slim :deep([role='tab']) {
+  padding-inline: 0.25rem;
 }
 .covers {
   position: absolute;
