@@ -167,8 +167,12 @@ func TestAMovedWorkspaceKeepsItsSessionsAndSecrets(t *testing.T) {
 	l.worksIn(to.world)
 
 	// The archive is an ordinary one.
-	if manifest := l.command("archive", "verify", archive, "-o", "json"); strings.Contains(manifest, "sessions") || strings.Contains(manifest, "webhooks") {
-		t.Errorf("the archive has %s", manifest)
+	var manifest struct{ Counts map[string]int }
+	l.must(json.Unmarshal([]byte(l.command("archive", "verify", archive, "-o", "json")), &manifest))
+	tables := fmt.Sprint(manifest.Counts)
+	requireSaid(l.world, tables, "people")
+	if strings.Contains(tables, "sessions") || strings.Contains(tables, "webhooks") {
+		t.Errorf("the archive has %s", tables)
 	}
 }
 
