@@ -11,10 +11,10 @@ export default defineConfig({
     alias: [
       { find: /^@\/i18n$/, replacement: source('command/i18n.ts') },
       { find: /^js-md5$/, replacement: source('command/md5.ts') },
-      { find: /^\.\.?\/base64$/, replacement: source('command/base64.ts') },
+      { find: /^.*\/read\/base64$/, replacement: source('command/base64.ts') },
       { find: /^\.\/unpack$/, replacement: source('command/unpack.ts') },
       { find: /^\.\/languages$/, replacement: source('command/languages.ts') },
-      { find: /^\.\.\/convert$/, replacement: source('command/convert.ts') },
+      { find: /^\.\.\/toMarkdown$/, replacement: source('command/convert.ts') },
       { find: /^linkedom\/worker$/, replacement: 'linkedom' },
       { find: /^css-select$/, replacement: source('command/select.ts') },
       // Nothing reads style sheets or draws.

@@ -1,5 +1,5 @@
 import { DOMParser as Parser } from 'linkedom/worker'
-import { parseHtml } from '@/features/import/parse'
+import { parseHtml } from '@/features/import/convert/parse'
 
 class DOMParser {
   parseFromString(text: string, type: 'text/html' | 'text/xml') {

@@ -1,7 +1,7 @@
 import type { FileEntry } from '@zip.js/zip.js'
 import { HostBlob } from './blob'
 
-/** Stands for `features/import/unpack.ts`: the command unpacks faster, and keeps no file in memory. */
+/** Stands for `features/import/read/unpack.ts`: the command unpacks faster, and keeps no file in memory. */
 export async function contentOf({ offset, compressionMethod, compressedSize, uncompressedSize: size }: FileEntry, zip: HostBlob): Promise<HostBlob> {
   return HostBlob.ofFile(hostUnpack(zip.file!, zip.start + offset, compressionMethod, compressedSize, size), size)
 }

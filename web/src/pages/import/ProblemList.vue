@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import AppButton from '@/ui/AppButton.vue'
 import { saveFile } from '@/ui/file'
-import type { Problem } from '@/features/import/problem'
-import { sentenceOf } from '@/features/import/sentence'
+import type { Problem } from '@/features/import/report/problem'
+import { sentenceOf } from '@/features/import/report/sentence'
 
 /** How many problems the page lists. The file has all. */
 const shown = 100

@@ -4,9 +4,9 @@ import type { NewNote, NewNotes } from '@/api/gen/note'
 import type { Request, Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { excerptOf } from '@/lib/markdown/plain'
-import { planFor } from '../plan'
-import { Import, type Place } from '../run'
-import { openSources } from '../source'
+import { planFor } from '../plan/plan'
+import { Import, type Place } from '../send/run'
+import { openSources } from '../read/source'
 import { changed } from './zip'
 
 // Those of jsdom cannot be read, and it draws nothing.
