@@ -48,7 +48,7 @@ func TestATokenForASubtreeLearnsNothingOfOtherNotes(t *testing.T) {
 	})
 
 	applyLimits := []string{
-		"getMe", "listNotes", "createNote", "importNotes", "listDeletedImports", "exportNotes",
+		"getMe", "listNotes", "createNote", "importNotes", "listDeletedImports", "listMissingFiles", "exportNotes",
 		"listTitles", "listTags", "listTasks", "listPropertyOffers",
 	}
 	var seen strings.Builder

@@ -217,6 +217,7 @@ paths:
       summary: Whether the public link of a note above shows this one
       parameters:
         - { name: withheld, in: query, description: Also say what a link leaves out of the text., schema: { type: boolean } }
+        - { name: below, in: query, description: Also say whether a link would show a new note below this one., schema: { type: boolean } }
       responses:
         "200":
           description: The answer. The note's own links are at `links`.
@@ -225,7 +226,7 @@ paths:
               schema:
                 type: object
                 required: [above]
-                properties: { above: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
+                properties: { above: { type: boolean }, below: { type: boolean }, withheld: { $ref: "#/components/schemas/Withheld" } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/duplicate:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
@@ -716,6 +717,18 @@ paths:
           description: The UUIDs of version 8 of the notes that one has created, and that are deleted for good.
           content: { application/json: { schema: { $ref: "#/components/schemas/DeletedImports" } } }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/import/missing-files:
+    get:
+      operationId: listMissingFiles
+      summary: The files that notes link to, and that have not arrived
+      description: An importer completes an interrupted import with it.
+      parameters:
+        - { name: ids, in: query, required: true, description: "Up to 100 ids of notes, separated by commas.", schema: { type: string } }
+      responses:
+        "200":
+          description: Only of notes that one has created and can still edit, and that are not in the trash.
+          content: { application/json: { schema: { $ref: "#/components/schemas/MissingFiles" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/notes/{id}/notifications:
     parameters: [{ $ref: "#/components/parameters/NoteId" }]
     get:
@@ -1201,6 +1214,19 @@ components:
           description: Those of such notes whose parent is in the trash. They can be restored only with it.
           type: array
           items: { $ref: "#/components/schemas/TrashedChild" }
+        trashed: { type: array, items: { type: string }, description: All such notes that are in the trash. }
+        defaultParentId: { type: string, description: "For a token that is limited to one note: that note. It gets the new notes that name no parent." }
+    MissingFiles:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/MissingFile" } }
+    MissingFile:
+      type: object
+      required: [id, noteId]
+      properties:
+        id: { type: string }
+        noteId: { type: string }
     TrashedChild:
       type: object
       required: [id, parentId]
@@ -1217,6 +1243,7 @@ components:
       required: [id]
       properties:
         id: { type: string }
+        existed: { type: boolean, description: An earlier request has created it. }
         trashedAt: { type: string, format: date-time, description: It was there already and is in the trash. }
     NoteChange:
       type: object

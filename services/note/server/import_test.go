@@ -71,3 +71,48 @@ func TestAnImporterLearnsWhichOfItsNotesAreBelowOneInTheTrash(t *testing.T) {
 		}
 	}
 }
+
+func TestAnImporterLearnsWhichOfItsNotesExistOrAreInTheTrash(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann, bob := w.person("Ann"), w.person("Bob")
+	id := "0190aaaa-0000-8000-a000-000000000001"
+	for _, want := range []bool{false, true} {
+		response := ann.do("POST", "/api/v1/import", map[string]any{"items": []any{map[string]any{"id": id}}})
+		if got := *read[noterest.ImportedNotes](response.Want(http.StatusOK)).Items[0].Existed; got != want {
+			t.Errorf("existed is %v, want %v", got, want)
+		}
+	}
+	ann.trashes(id)
+	ann.trashes(ann.writes("Written", "").Id)
+	for p, want := range map[*person][]string{ann: {id}, bob: nil} {
+		got := read[noterest.DeletedImports](p.do("GET", "/api/v1/import/deleted", nil).Want(http.StatusOK))
+		if !slices.Equal(*got.Trashed, want) {
+			t.Errorf("%s gets %v, want %v", p.name, *got.Trashed, want)
+		}
+	}
+}
+
+func TestAnImporterLearnsWhichLinkedFilesHaveNotArrived(t *testing.T) {
+	t.Parallel()
+	w := newWorkspace(t)
+	ann, bob := w.person("Ann"), w.person("Bob")
+	whole, begun, absent := newID(), newID(), newID()
+	body := "[a](/files/" + whole + ") [b](/files/" + begun + ") [c](/files/" + absent + ")"
+	n, trashed := ann.writes("Plan", body), ann.writes("Old", "[c](/files/"+absent+")")
+	ann.trashes(trashed.Id)
+	ann.do("POST", notes+"/"+n.Id+"/files?name=a&size=0&id="+whole, nil).Want(http.StatusCreated)
+	ann.do("POST", notes+"/"+n.Id+"/files?name=b&size=9&id="+begun, nil).Want(http.StatusCreated)
+
+	path := "/api/v1/import/missing-files?ids=" + strings.Join([]string{n.Id, trashed.Id, newID()}, ",")
+	for p, want := range map[*person][]string{ann: slices.Sorted(slices.Values([]string{begun, absent})), bob: nil} {
+		var got []string
+		for _, file := range read[noterest.MissingFiles](p.do("GET", path, nil).Want(http.StatusOK)).Items {
+			got = append(got, file.Id)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s gets %v, want %v", p.name, got, want)
+		}
+	}
+	ann.do("GET", path+",x", nil).Problem(http.StatusBadRequest, "invalid-ids")
+}

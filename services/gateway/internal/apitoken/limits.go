@@ -46,6 +46,6 @@ func knowsLimits(route string) bool {
 	}
 	return slices.Contains([]string{
 		"/api/v1/notes", "/api/v1/notes/{id}", "/api/v1/files/{fileId}", "/api/v1/export", "/api/v1/import", "/api/v1/import/deleted", "/api/v1/titles", "/api/v1/tags",
-		"/api/v1/tasks", "/api/v1/properties",
+		"/api/v1/tasks", "/api/v1/properties", "/api/v1/import/missing-files",
 	}, route)
 }

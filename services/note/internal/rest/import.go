@@ -5,6 +5,7 @@ import (
 
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/trash"
 )
@@ -43,8 +44,8 @@ func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.Ne
 		return noterest.ImportedNote{}, err
 	}
 	params.Imported = true
-	n, _, err := a.Typing.Create(ctx, actor, params, "")
-	return noterest.ImportedNote{Id: string(n.ID), TrashedAt: when(n.TrashedAt)}, err
+	n, existed, err := a.Typing.Create(ctx, actor, params, "")
+	return noterest.ImportedNote{Id: string(n.ID), Existed: &existed, TrashedAt: when(n.TrashedAt)}, err
 }
 
 // ListDeletedImports is GET /api/v1/import/deleted.
@@ -54,5 +55,26 @@ func (a *API) ListDeletedImports(ctx context.Context, _ noterest.ListDeletedImpo
 	below := each(all.BelowTrashed, func(c trash.Child) noterest.TrashedChild {
 		return noterest.TrashedChild{Id: c.ID, ParentId: c.ParentID}
 	})
-	return noterest.ListDeletedImports200JSONResponse{Ids: notNull(all.Deleted), BelowTrashed: &below}, err
+	response := noterest.ListDeletedImports200JSONResponse{
+		Ids: notNull(all.Deleted), BelowTrashed: &below, Trashed: new(notNull(all.Trashed)),
+	}
+	if actor.Restrictions.Below != "" {
+		response.DefaultParentId = new(string(actor.Restrictions.Below))
+	}
+	return response, err
+}
+
+// ListMissingFiles is GET /api/v1/import/missing-files.
+func (a *API) ListMissingFiles(
+	ctx context.Context, r noterest.ListMissingFilesRequestObject,
+) (noterest.ListMissingFilesResponseObject, error) {
+	_, ctx, actor := incoming(ctx)
+	ids, err := noteIDs(r.Params.Ids)
+	if err != nil {
+		return nil, err
+	}
+	missing, err := a.Files.Missing(ctx, actor, ids)
+	return noterest.ListMissingFiles200JSONResponse{Items: each(missing, func(m file.Missing) noterest.MissingFile {
+		return noterest.MissingFile{Id: string(m.ID), NoteId: string(m.Note)}
+	})}, err
 }

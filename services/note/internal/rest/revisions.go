@@ -78,13 +78,9 @@ func (a *API) RestoreRevision(ctx context.Context, r noterest.RestoreRevisionReq
 // ListTitles is GET /api/v1/titles.
 func (a *API) ListTitles(ctx context.Context, r noterest.ListTitlesRequestObject) (noterest.ListTitlesResponseObject, error) {
 	_, ctx, actor := incoming(ctx)
-	const most = 100
-	var ids []note.ID
-	for id := range strings.SplitSeq(r.Params.Ids, ",") {
-		if !param.Canonical(id) || len(ids) == most {
-			return nil, errs.Invalid("invalid-ids", "ids should be up to %d ids of notes, separated by commas.", most).WithField("ids")
-		}
-		ids = append(ids, note.ID(id))
+	ids, err := noteIDs(r.Params.Ids)
+	if err != nil {
+		return nil, err
 	}
 	titles, err := a.History.Titles(ctx, actor, ids)
 	if err != nil {
@@ -93,4 +89,17 @@ func (a *API) ListTitles(ctx context.Context, r noterest.ListTitlesRequestObject
 	return noterest.ListTitles200JSONResponse{Items: each(titles, func(t history.Title) noterest.NoteTitle {
 		return noterest.NoteTitle{Id: string(t.Note), Title: t.Present, Earlier: notNull(t.Earlier)}
 	})}, nil
+}
+
+// noteIDs reads the parameter ids.
+func noteIDs(list string) (ids []note.ID, err error) {
+	const most = 100
+	for id := range strings.SplitSeq(list, ",") {
+		if !param.Canonical(id) || len(ids) == most {
+			invalid := errs.Invalid("invalid-ids", "ids should be up to %d ids of notes, separated by commas.", most)
+			return nil, invalid.WithField("ids")
+		}
+		ids = append(ids, note.ID(id))
+	}
+	return ids, nil
 }

@@ -102,14 +102,26 @@ func (a *API) GetPublic(ctx context.Context, r noterest.GetPublicRequestObject) 
 	if err != nil {
 		return nil, err
 	}
-	above, err := a.Trees.PublishedAbove(ctx, actor, id)
-	if err != nil || !isTrue(r.Params.Withheld) {
-		return noterest.GetPublic200JSONResponse{Above: above}, err
+	var response noterest.GetPublic200JSONResponse
+	response.Above, err = a.Trees.PublishedAbove(ctx, actor, id)
+	if err != nil {
+		return nil, err
 	}
-	withheld, err := a.Pages.Withheld(ctx, actor, id)
-	return noterest.GetPublic200JSONResponse{
-		Above: above, Withheld: &noterest.Withheld{Section: withheld.Section, Rows: withheld.Rows},
-	}, err
+	if isTrue(r.Params.Below) {
+		below, err := a.Trees.PublishesBelow(ctx, actor, id)
+		if err != nil {
+			return nil, err
+		}
+		response.Below = &below
+	}
+	if isTrue(r.Params.Withheld) {
+		withheld, err := a.Pages.Withheld(ctx, actor, id)
+		if err != nil {
+			return nil, err
+		}
+		response.Withheld = &noterest.Withheld{Section: withheld.Section, Rows: withheld.Rows}
+	}
+	return response, nil
 }
 
 // DuplicateNote is POST /api/v1/notes/{id}/duplicate.

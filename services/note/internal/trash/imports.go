@@ -15,6 +15,8 @@ import (
 type Imports struct {
 	// Deleted are deleted for good, so their ids stay taken.
 	Deleted []string
+	// Trashed are in the trash.
+	Trashed []string
 	// BelowTrashed come back only with their parent.
 	BelowTrashed []Child
 }
@@ -24,10 +26,15 @@ type Child struct{ ID, ParentID string }
 
 // DeletedImports returns them.
 func (t Trash) DeletedImports(ctx context.Context, actor note.Actor) (Imports, error) {
-	if actor.Restrictions.Below != "" { // they may have been outside
-		return Imports{}, nil
-	}
 	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (all Imports, err error) {
+		all.Trashed, err = postgres.Rows(tx, postgres.Value[string], `-- SELECT notes
+select n.id from notes n
+where own(n.workspace_id) and n.trashed_at is not null and n.created_by = $1 and substr(n.id::text, 15, 1) = '8'
+	and `+access.Sees("n.id", "$1")+` and ($2::uuid is null or `+access.Within("n.id", "$2::uuid")+`)
+order by n.id`, actor.Person, postgres.NullID(actor.Restrictions.Below))
+		if err != nil || actor.Restrictions.Below != "" { // deleted notes may have been outside
+			return all, err
+		}
 		deleted := tx.Table("deleted_notes").Where("created_by = ? and substr(id::text, 15, 1) = '8'", actor.Person)
 		all.Deleted, err = postgres.Pluck[string](deleted.Order("id"), "id")
 		if err != nil {

@@ -23,16 +23,31 @@ func (t Trees) PublishedAbove(ctx context.Context, actor note.Actor, id note.ID)
 }
 
 func (t Trees) publishedAbove(ctx context.Context, actor note.Actor, id note.ID, want note.Act) (bool, error) {
-	path, err := postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (access.Path, error) {
-		if err := access.Check(tx, actor, id, want); err != nil {
-			return nil, err
-		}
-		return access.ReadPath(tx, id)
-	})
+	path, err := t.openPath(ctx, actor, id, want)
 	if err != nil || len(path) == 0 {
 		return false, err
 	}
-	return t.anyPublished(ctx, actor.Workspace, access.IDs(path.Open()[1:]))
+	return t.anyPublished(ctx, actor.Workspace, access.IDs(path[1:]))
+}
+
+// PublishesBelow reports whether a link would show a new note below one that the actor sees.
+func (t Trees) PublishesBelow(ctx context.Context, actor note.Actor, id note.ID) (bool, error) {
+	path, err := t.openPath(ctx, actor, id, note.ToRead)
+	if err != nil {
+		return false, err
+	}
+	return t.anyPublished(ctx, actor.Workspace, access.IDs(path))
+}
+
+// openPath returns a note and those above it whose links can show it.
+func (t Trees) openPath(ctx context.Context, actor note.Actor, id note.ID, want note.Act) (access.Path, error) {
+	return postgres.Get(ctx, t.DB, actor.Workspace, func(tx *gorm.DB) (access.Path, error) {
+		if err := access.Check(tx, actor, id, want); err != nil {
+			return nil, err
+		}
+		path, err := access.ReadPath(tx, id)
+		return path.Open(), err
+	})
 }
 
 // anyPublished reports whether one of the notes has a working link that shows the notes below it.

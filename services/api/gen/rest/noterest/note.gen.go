@@ -262,7 +262,13 @@ type Correction struct {
 type DeletedImports struct {
 	// BelowTrashed Those of such notes whose parent is in the trash. They can be restored only with it.
 	BelowTrashed *[]TrashedChild `json:"belowTrashed,omitempty"`
-	Ids          []string        `json:"ids"`
+
+	// DefaultParentId For a token that is limited to one note: that note. It gets the new notes that name no parent.
+	DefaultParentId *string  `json:"defaultParentId,omitempty"`
+	Ids             []string `json:"ids"`
+
+	// Trashed All such notes that are in the trash.
+	Trashed *[]string `json:"trashed,omitempty"`
 }
 
 // Delivery defines model for Delivery.
@@ -366,7 +372,9 @@ type Hit struct {
 
 // ImportedNote defines model for ImportedNote.
 type ImportedNote struct {
-	Id string `json:"id"`
+	// Existed An earlier request has created it.
+	Existed *bool  `json:"existed,omitempty"`
+	Id      string `json:"id"`
 
 	// TrashedAt It was there already and is in the trash.
 	TrashedAt *time.Time `json:"trashedAt,omitempty"`
@@ -405,6 +413,17 @@ type MergedNote struct {
 
 	// Other The author of the other edits since `version`, if that is one person.
 	Other *externalRef0.Who `json:"other,omitempty"`
+}
+
+// MissingFile defines model for MissingFile.
+type MissingFile struct {
+	Id     string `json:"id"`
+	NoteId string `json:"noteId"`
+}
+
+// MissingFiles defines model for MissingFiles.
+type MissingFiles struct {
+	Items []MissingFile `json:"items"`
 }
 
 // Move defines model for Move.
@@ -1155,6 +1174,12 @@ type ContinueFileParams struct {
 	Offset int64 `form:"offset" json:"offset"`
 }
 
+// ListMissingFilesParams defines parameters for ListMissingFiles.
+type ListMissingFilesParams struct {
+	// Ids Up to 100 ids of notes, separated by commas.
+	Ids string `form:"ids" json:"ids"`
+}
+
 // ListNotesParams defines parameters for ListNotes.
 type ListNotesParams struct {
 	// Q Words anywhere in a note, or a part of its title. Results come best first, otherwise newest change first. For those who see more than 1,000 notes, there are at most 1,000 hits, or 500 with `match=best`; `truncated` then says so.
@@ -1301,6 +1326,9 @@ type MoveNote200JSONResponseBody struct {
 type GetPublicParams struct {
 	// Withheld Also say what a link leaves out of the text.
 	Withheld *bool `form:"withheld,omitempty" json:"withheld,omitempty"`
+
+	// Below Also say whether a link would show a new note below this one.
+	Below *bool `form:"below,omitempty" json:"below,omitempty"`
 }
 
 // RestoreNoteParams defines parameters for RestoreNote.
@@ -1562,6 +1590,9 @@ type ServerInterface interface {
 	// ListDeletedImports The ids that an import cannot use again
 	// (GET /api/v1/import/deleted)
 	ListDeletedImports(c *gin.Context)
+	// ListMissingFiles The files that notes link to, and that have not arrived
+	// (GET /api/v1/import/missing-files)
+	ListMissingFiles(c *gin.Context, params ListMissingFilesParams)
 	// ListNotes List or search notes
 	// (GET /api/v1/notes)
 	ListNotes(c *gin.Context, params ListNotesParams)
@@ -1879,6 +1910,33 @@ func (siw *ServerInterfaceWrapper) ListDeletedImports(c *gin.Context) {
 	}
 
 	siw.Handler.ListDeletedImports(c)
+}
+
+// ListMissingFiles operation middleware
+func (siw *ServerInterfaceWrapper) ListMissingFiles(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListMissingFilesParams
+
+	// ------------- Required query parameter "ids" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, true, "ids", c.Request.URL.Query(), &params.Ids, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter ids: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListMissingFiles(c, params)
 }
 
 // ListNotes operation middleware
@@ -3077,6 +3135,14 @@ func (siw *ServerInterfaceWrapper) GetPublic(c *gin.Context) {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "withheld", c.Request.URL.Query(), &params.Withheld, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
 	if err != nil {
 		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter withheld: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	// ------------- Optional query parameter "below" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "below", c.Request.URL.Query(), &params.Below, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter below: %w", err), http.StatusBadRequest)
 		return
 	}
 
@@ -4330,6 +4396,7 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/export", wrapper.ExportNotes)
 	router.POST(options.BaseURL+"/api/v1/import", wrapper.ImportNotes)
 	router.GET(options.BaseURL+"/api/v1/import/deleted", wrapper.ListDeletedImports)
+	router.GET(options.BaseURL+"/api/v1/import/missing-files", wrapper.ListMissingFiles)
 	router.GET(options.BaseURL+"/api/v1/notes/:id/notifications", wrapper.GetNotificationLevel)
 	router.PUT(options.BaseURL+"/api/v1/notes/:id/notifications", wrapper.SetNotificationLevel)
 	router.GET(options.BaseURL+"/api/v1/notifications", wrapper.ListNotifications)
@@ -4547,6 +4614,45 @@ type ListDeletedImportsdefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response ListDeletedImportsdefaultApplicationProblemPlusJSONResponse) VisitListDeletedImportsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListMissingFilesRequestObject struct {
+	Params ListMissingFilesParams
+}
+
+type ListMissingFilesResponseObject interface {
+	VisitListMissingFilesResponse(w http.ResponseWriter) error
+}
+
+type ListMissingFiles200JSONResponse MissingFiles
+
+func (response ListMissingFiles200JSONResponse) VisitListMissingFilesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListMissingFilesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListMissingFilesdefaultApplicationProblemPlusJSONResponse) VisitListMissingFilesResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -5722,7 +5828,8 @@ type GetPublicResponseObject interface {
 }
 
 type GetPublic200JSONResponse struct {
-	Above bool `json:"above"`
+	Above bool  `json:"above"`
+	Below *bool `json:"below,omitempty"`
 
 	// Withheld What visitors miss although members see it in the text.
 	Withheld *Withheld `json:"withheld,omitempty"`
@@ -7102,6 +7209,9 @@ type StrictServerInterface interface {
 	// ListDeletedImports The ids that an import cannot use again
 	// (GET /api/v1/import/deleted)
 	ListDeletedImports(ctx context.Context, request ListDeletedImportsRequestObject) (ListDeletedImportsResponseObject, error)
+	// ListMissingFiles The files that notes link to, and that have not arrived
+	// (GET /api/v1/import/missing-files)
+	ListMissingFiles(ctx context.Context, request ListMissingFilesRequestObject) (ListMissingFilesResponseObject, error)
 	// ListNotes List or search notes
 	// (GET /api/v1/notes)
 	ListNotes(ctx context.Context, request ListNotesRequestObject) (ListNotesResponseObject, error)
@@ -7487,6 +7597,32 @@ func (sh *strictHandler) ListDeletedImports(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(ListDeletedImportsResponseObject); ok {
 		if err := validResponse.VisitListDeletedImportsResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListMissingFiles operation middleware
+func (sh *strictHandler) ListMissingFiles(ctx *gin.Context, params ListMissingFilesParams) {
+	var request ListMissingFilesRequestObject
+
+	request.Params = params
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListMissingFiles(ctx, request.(ListMissingFilesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListMissingFiles")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListMissingFilesResponseObject); ok {
+		if err := validResponse.VisitListMissingFilesResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

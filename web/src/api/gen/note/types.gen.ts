@@ -245,6 +245,23 @@ export type DeletedImports = {
      * Those of such notes whose parent is in the trash. They can be restored only with it.
      */
     belowTrashed?: Array<TrashedChild>;
+    /**
+     * All such notes that are in the trash.
+     */
+    trashed?: Array<string>;
+    /**
+     * For a token that is limited to one note: that note. It gets the new notes that name no parent.
+     */
+    defaultParentId?: string;
+};
+
+export type MissingFiles = {
+    items: Array<MissingFile>;
+};
+
+export type MissingFile = {
+    id: string;
+    noteId: string;
 };
 
 export type TrashedChild = {
@@ -258,6 +275,10 @@ export type ImportedNotes = {
 
 export type ImportedNote = {
     id: string;
+    /**
+     * An earlier request has created it.
+     */
+    existed?: boolean;
     /**
      * It was there already and is in the trash.
      */
@@ -1509,6 +1530,10 @@ export type GetPublicData = {
          * Also say what a link leaves out of the text.
          */
         withheld?: boolean;
+        /**
+         * Also say whether a link would show a new note below this one.
+         */
+        below?: boolean;
     };
     url: '/api/v1/notes/{id}/public';
 };
@@ -1528,6 +1553,7 @@ export type GetPublicResponses = {
      */
     200: {
         above: boolean;
+        below?: boolean;
         withheld?: Withheld;
     };
 };
@@ -2686,6 +2712,36 @@ export type ListDeletedImportsResponses = {
 };
 
 export type ListDeletedImportsResponse = ListDeletedImportsResponses[keyof ListDeletedImportsResponses];
+
+export type ListMissingFilesData = {
+    body?: never;
+    path?: never;
+    query: {
+        /**
+         * Up to 100 ids of notes, separated by commas.
+         */
+        ids: string;
+    };
+    url: '/api/v1/import/missing-files';
+};
+
+export type ListMissingFilesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListMissingFilesError = ListMissingFilesErrors[keyof ListMissingFilesErrors];
+
+export type ListMissingFilesResponses = {
+    /**
+     * Only of notes that one has created and can still edit, and that are not in the trash.
+     */
+    200: MissingFiles;
+};
+
+export type ListMissingFilesResponse = ListMissingFilesResponses[keyof ListMissingFilesResponses];
 
 export type GetNotificationLevelData = {
     body?: never;
