@@ -60,7 +60,7 @@ export function chunkFileNames({ facadeModuleId }: { facadeModuleId?: string | n
   const id = facadeModuleId ?? ''
   const language = /\/i18n\/locales\/([^/]+)\//.exec(id)?.[1]
   if (language) return `assets/locales/${language}-[name]-[hash].js`
-  const isOptional = /@codemirror\/(?:lang-|legacy-modes)|drawFormulas|gemoji|\/export\/word\//.test(id)
+  const isOptional = /@codemirror\/(?:lang-|legacy-modes)|drawFormulas|gemoji|\/export\/(?:word\/|detect)/.test(id)
   return isOptional ? 'assets/code/[name]-[hash].js' : 'assets/[name]-[hash].js'
 }
 

@@ -1,3 +1,5 @@
+import { withRegion } from '@/i18n/region'
+
 const hour = 3_600
 const day = 24 * hour
 
@@ -6,7 +8,7 @@ const formats = new Map<string, Intl.DateTimeFormat>()
 /** Making a format takes longer than drawing the rest of a row in a list. */
 function formatOf(language: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = language + JSON.stringify(options)
-  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(language, options))
+  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(withRegion(language), options))
   return formats.get(key)!
 }
 

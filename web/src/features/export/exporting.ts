@@ -52,7 +52,7 @@ export function useExporting(close: () => void) {
       save(new Blob([bytes], { type: wordType }), top, 'docx')
     },
     async html(top, below) {
-      const file = htmlFileOf(top.title, await collect(top, below))
+      const file = await htmlFileOf(top.title, await collect(top, below))
       save(file, top, 'html')
     },
     async markdown(top, below) {

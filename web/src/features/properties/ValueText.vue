@@ -2,9 +2,8 @@
 import { FileText, Paperclip } from '@lucide/vue'
 import { computed, watchEffect } from 'vue'
 import { RouterLink } from 'vue-router'
-import { shortDate } from '@/ui/dates'
 import { splitIcon } from '@/ui/titleIcon'
-import { formatDay, isDay } from '@/lib/markdown/day'
+import { formatDay, formatTime, isDay } from '@/lib/markdown/day'
 import { isTime, linkIn, webLinkIn } from '@/lib/properties/value'
 import { useNames } from '@/data/cache/names'
 import FileView from '../files/FileView.vue'
@@ -19,7 +18,7 @@ const label = computed(() => link.value && (names.at(link.value.address)?.presen
 const hasIcon = computed(() => !!splitIcon(label.value ?? '').icon)
 const webLink = computed(() => webLinkIn(props.text))
 const words = computed(() => {
-  if (isTime(props.text)) return shortDate(props.text, document.documentElement.lang || 'en')
+  if (isTime(props.text)) return formatTime(props.text)
   return isDay(props.text) ? formatDay(props.text) : (webLink.value?.label ?? props.text)
 })
 watchEffect(() => link.value && !file.value && void names.want(link.value.address))

@@ -5,6 +5,7 @@ import { computed, ref } from 'vue'
 import type { GroupShare, Note, Share, ShareRole } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
 import { locale, t } from '@/i18n'
+import { withRegion } from '@/i18n/region'
 import AppButton from '@/ui/AppButton.vue'
 import ErrorNote from '@/ui/ErrorNote.vue'
 import { apiErrorOf } from '@/ui/failure'
@@ -68,7 +69,7 @@ async function changeGroupRole(share: GroupShare, role: ShareRole) {
 async function removeGroup(share: GroupShare) {
   await attempt(async () => {
     await notes.unshareWithGroup(props.note.id, share.groupId)
-    const time = new Intl.DateTimeFormat(locale.value, { timeStyle: 'medium' }).format()
+    const time = new Intl.DateTimeFormat(withRegion(locale.value), { timeStyle: 'medium' }).format()
     await reload()
     const stays = groups.data.value?.some(({ groupId }) => groupId === share.groupId)
     notices.show(t(stays ? 'share.stillSees' : 'share.removed', { name: groupName(share), time }))
@@ -90,7 +91,7 @@ async function remove(share: Share) {
     set((known) => known.filter((other) => other.userId !== share.userId))
     if (share.groups || props.note.parentId) await reload()
     if (nobody.value) cache.update(props.note.id, { shared: false })
-    const time = new Intl.DateTimeFormat(locale.value, { timeStyle: 'medium' }).format()
+    const time = new Intl.DateTimeFormat(withRegion(locale.value), { timeStyle: 'medium' }).format()
     const name = nameOf(share.userId, share.name)
     if (share.groups || shares.data.value?.some(({ userId }) => userId === share.userId)) notices.show(t('share.stillSees', { name }))
     else notices.show(isMe(share.userId) ? t('share.left') : t('share.removed', { name, time }))

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import type { Note } from '@/api/gen/note'
 import { locale, t } from '@/i18n'
+import { withRegion } from '@/i18n/region'
 import { today } from '@/lib/markdown/day'
 import { useAttempt } from '@/ui/attempt'
 import { useNotices } from '@/ui/notices'
@@ -34,7 +35,7 @@ export const useCreating = defineStore('creating', () => {
   }
 
   async function fromTemplate(template: string, parentId?: string): Promise<Note> {
-    const date = new Intl.DateTimeFormat(locale.value, { dateStyle: 'long' }).format()
+    const date = new Intl.DateTimeFormat(withRegion(locale.value), { dateStyle: 'long' }).format()
     const fields = { date, day: today(), name: session.user?.name ?? '' }
     const copies = await (await import('./fromTemplate')).copiesOf(notes, template, fields)
     // A note can be restricted only once it exists, so such a tree is built in private and then moved.

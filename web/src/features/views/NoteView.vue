@@ -9,6 +9,7 @@ import { builtIn } from '@/lib/properties/filter'
 import { renameInViews } from '@/lib/properties/rename'
 import { newTable } from '@/lib/properties/template'
 import { changeView, readViews, type Settings, type View } from '@/lib/properties/view'
+import { useNames } from '@/data/cache/names'
 import { useOffers } from '../properties/offers'
 import { useProperties } from '../properties/store'
 import type { ViewProps } from './mount'
@@ -42,14 +43,17 @@ const names = computed(() => {
   return [...new Set([...shown, ...offers.value.map(({ name }) => name)])].filter((name) => !builtIn.includes(name))
 })
 const { api } = useProperties()
+const presentNames = useNames()
 const attempt = useAttempt()
 
 const download = (shown: View) =>
   attempt(async () => {
-    const { csvOf } = await import('./csv')
+    const { addressesIn, csvOf } = await import('./csv')
     const flat = { ...shown, groupBy: undefined }
     const { items } = await readRows(api, props.owner().id!, flat, { rows: Infinity, cards: [] })
-    saveFile(new Blob([csvOf(shown, items)], { type: 'text/csv' }), `${fileNameOf(viewLabel(shown))}.csv`)
+    await Promise.all([...addressesIn(items)].map(presentNames.want))
+    const csv = csvOf(shown, items, (address) => presentNames.at(address)?.present)
+    saveFile(new Blob([csv], { type: 'text/csv' }), `${fileNameOf(viewLabel(shown))}.csv`)
   })
 
 const apply = (settings: Partial<Settings>) => props.change?.(changeView(props.source, index.value, settings))

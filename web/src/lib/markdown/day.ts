@@ -1,4 +1,5 @@
 // A day is written as YYYY-MM-DD, and is the same in every time zone.
+import { withRegion } from '@/i18n/region'
 
 const dayLength = 86_400_000
 const dayAt = (time: number): string => new Date(time).toISOString().slice(0, 10)
@@ -24,10 +25,18 @@ export function addMonths(day: string, months: number): string {
 const formats = new Map<string, Intl.DateTimeFormat>()
 const usual: Intl.DateTimeFormatOptions = { day: 'numeric', month: 'short', year: 'numeric' }
 
-/** A day in the language of the page. */
+/** A day in the language of the page, and the format of the reader's region. */
 export function formatDay(day: string, options: Intl.DateTimeFormatOptions = usual): string {
+  return formatOf({ ...options, timeZone: 'UTC' }).format(Date.parse(day))
+}
+
+/** A day with a time, in the reader's time zone. */
+export const formatTime = (time: string): string =>
+  formatOf({ dateStyle: 'medium', timeStyle: 'short' }).format(Date.parse(time))
+
+function formatOf(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const language = document.documentElement.lang || 'en'
   const key = language + JSON.stringify(options)
-  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(language, { ...options, timeZone: 'UTC' }))
-  return formats.get(key)!.format(Date.parse(day))
+  if (!formats.has(key)) formats.set(key, new Intl.DateTimeFormat(withRegion(language), options))
+  return formats.get(key)!
 }

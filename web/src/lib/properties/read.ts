@@ -1,8 +1,9 @@
 // Reads the values of a block. Each is text, so `no`, `007` and `1.10` stay as they are.
 import { isMap, isScalar, isSeq, parseDocument, type Scalar } from 'yaml'
+import { formatTime } from '../markdown/day'
 import { escaped } from '../markdown/links'
 import { type Block, type Entry, findBlock, maxSize } from '../markdown/frontMatter'
-import { linkIn, textsOf, type Value, webLinkIn } from './value'
+import { isTime, linkIn, textsOf, type Value, webLinkIn } from './value'
 
 export const isTooLarge = (block: string): boolean => new TextEncoder().encode(block).length > maxSize
 
@@ -44,7 +45,10 @@ function valueOf(source: string, head: string): Value | undefined {
 
 /** A value as one line of Markdown. */
 export function markdownOf(value: Value | undefined): string {
-  const written = (text: string) => (linkIn(text) || (text.startsWith('[') && webLinkIn(text)) ? text : escaped(text))
+  function written(text: string): string {
+    if (linkIn(text) || (text.startsWith('[') && webLinkIn(text))) return text
+    return escaped(isTime(text) ? formatTime(text) : text)
+  }
   return textsOf(value)
     .map((text) => written(text.replace(/\s+/g, ' ')))
     .join(', ')

@@ -2,6 +2,7 @@
 import type { LinkedComment, LinkedThread } from '@/api/gen/user'
 import { randomUUID } from '@/api/random'
 import { pageLanguage, t } from '@/i18n/reader'
+import { withRegion } from '@/i18n/region'
 import { furnish, unlink } from '@/lib/markdown/furnish'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { alert, button, element, labelled } from './dom'
@@ -56,7 +57,7 @@ function threadOf(thread: LinkedThread, send: Send): HTMLElement {
 }
 
 function commentOf({ author, guest, body, createdAt }: LinkedComment): HTMLElement {
-  const format = new Intl.DateTimeFormat(pageLanguage(), { dateStyle: 'medium', timeStyle: 'short' })
+  const format = new Intl.DateTimeFormat(withRegion(pageLanguage()), { dateStyle: 'medium', timeStyle: 'short' })
   const time = element('time', '', format.format(Date.parse(createdAt)))
   time.dateTime = createdAt
   const text = element('div', 'prose text-m!', renderMarkdown(body))

@@ -1,6 +1,7 @@
 import type { LinkedNote, LinkedThread } from '@/api/gen/user'
 import { fitToPaper } from '@/features/reader/fit'
 import { pageLanguage, t } from '@/i18n/reader'
+import { withRegion } from '@/i18n/region'
 import { followAnchors, linkHeadings } from '@/lib/markdown/anchors'
 import { furnish, unlink } from '@/lib/markdown/furnish'
 import { drawLate } from '@/lib/markdown/late'
@@ -33,7 +34,7 @@ export function showNote(page: HTMLElement, note: LinkedNote, secret: string): v
 }
 
 function dateOf({ updatedAt }: LinkedNote): HTMLElement {
-  const when = new Intl.DateTimeFormat(pageLanguage(), { dateStyle: 'long' }).format(Date.parse(updatedAt))
+  const when = new Intl.DateTimeFormat(withRegion(pageLanguage()), { dateStyle: 'long' }).format(Date.parse(updatedAt))
   const time = element('time', '', when)
   time.dateTime = updatedAt
   const [before, after] = t('reader.changed', { when: '\n' }).split('\n') as [string, string]

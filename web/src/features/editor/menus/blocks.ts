@@ -34,6 +34,7 @@ import {
 } from '@lucide/vue'
 import type { Component } from 'vue'
 import { type AppTexts, locale, t } from '@/i18n'
+import { withRegion } from '@/i18n/region'
 import { translate } from '@/i18n/catalog'
 import { fencedView, newBoard, newTable } from '@/lib/properties/template'
 import { nodeAround } from '../marks/blocks'
@@ -116,7 +117,7 @@ function blocks(chooseFiles: () => void, footnote: string): Record<(typeof group
       {
         name: 'date',
         icon: Calendar,
-        text: `${new Intl.DateTimeFormat(locale.value, { dateStyle: 'long' }).format()}‸`,
+        text: `${new Intl.DateTimeFormat(withRegion(locale.value), { dateStyle: 'long' }).format()}‸`,
       },
     ],
   }

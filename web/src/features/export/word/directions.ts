@@ -9,10 +9,39 @@ export function markDirections(body: HTMLElement): void {
     block.dir = around && !/\p{L}/u.test(block.textContent) ? around.dir : directionOf(block.textContent)
   }
   for (const code of body.querySelectorAll('pre')) code.dir = 'ltr'
+  for (const cell of body.querySelectorAll<HTMLElement>(':is(td, th)[dir=rtl]')) {
+    if (/\p{N}/u.test(cell.textContent) && !/\p{L}/u.test(cell.textContent)) keepLeftToRight(cell)
+  }
+  for (const code of body.querySelectorAll<HTMLElement>(':not(pre) > code')) {
+    if (code.closest<HTMLElement>('[dir]')?.dir === 'rtl' && directionOf(code.textContent) === 'ltr') isolate(code)
+  }
   const walker = document.createTreeWalker(body, NodeFilter.SHOW_TEXT)
   const texts: Text[] = []
   while (walker.nextNode()) texts.push(walker.currentNode as Text)
   for (const text of texts) if (!text.parentElement!.closest('.formula')) markOpposite(text)
+}
+
+// Word follows the direction of a run. LibreOffice ignores it, and follows only these marks.
+const [leftToRight, rightToLeft] = ['\u200e', '\u200f']
+
+/** Returns a span that runs from left to right, and has the nodes between marks. */
+function spanOf(...nodes: Node[]): HTMLElement {
+  const span = document.createElement('span')
+  span.dir = 'ltr'
+  span.append(leftToRight, ...nodes, leftToRight)
+  return span
+}
+
+/** On the screen, a cell without letters reads from left to right. */
+function keepLeftToRight(cell: HTMLElement): void {
+  cell.append(spanOf(...cell.childNodes))
+}
+
+/** Code keeps its signs in their order, and does not change that of the words around it. */
+function isolate(code: HTMLElement): void {
+  const before = document.createTextNode(rightToLeft)
+  code.replaceWith(before)
+  before.after(spanOf(code), rightToLeft)
 }
 
 function markOpposite(text: Text): void {

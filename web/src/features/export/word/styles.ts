@@ -98,9 +98,9 @@ const paragraphStyles: IParagraphStyleOptions[] = [
   style('Footer', 'footer', { run: { size: 18, color: muted }, paragraph: { alignment: 'center' } }),
 ]
 
-export function stylesFor(text: string): IStylesOptions {
+export function stylesFor(text: string, tag: string): IStylesOptions {
   const font = { ascii: 'Calibri', hAnsi: 'Calibri', cs: 'Arial' }
-  const language = { value: navigator.language, eastAsia: eastAsianLanguageOf(text) }
+  const language = languagesOf(text, tag)
   return {
     default: {
       document: {
@@ -112,6 +112,18 @@ export function stylesFor(text: string): IStylesOptions {
     },
     paragraphStyles,
     characterStyles: [{ id: 'InlineCode', name: 'Inline Code', run: { ...code, shading: shaded(sunken) } }],
+  }
+}
+
+/** Word has one language for each kind of script, and wants a region for it. */
+function languagesOf(text: string, tag: string) {
+  const { language, script, region } = new Intl.Locale(tag).maximize()
+  const own = `${language}-${region}`
+  const rightToLeft = /\p{Script=Hebrew}/u.test(text) ? 'he-IL' : 'ar-SA'
+  return {
+    value: /^(?:Latn|Cyrl|Grek)$/.test(script!) ? own : 'en-US',
+    eastAsia: eastAsianLanguageOf(text),
+    bidirectional: /^(?:Hebr|Arab|Thai|Deva)$/.test(script!) ? own : rightToLeft,
   }
 }
 

@@ -163,6 +163,17 @@ it('gives a cell without letters the direction of its table', async () => {
   expect(all(text, 'w:tc').map((cell) => all(cell, 'w:bidi').length)).toEqual([1, 0, 1, 0])
 })
 
+it('keeps numbers in cells, and code, in their order among words that run from right to left', async () => {
+  const { text } = await exported('| שם |\n| - |\n| 12 500 |\n\nראה `--help` כאן')
+  const fromLeft = all(text, 'w:r').filter((run) => !all(run, 'w:rtl').length)
+  expect(fromLeft.map(({ textContent }) => textContent).join('')).toBe('\u200e12 500\u200e\u200e--help\u200e')
+})
+
+it('has the language of its text', async () => {
+  const { parts } = await exported('Nous avons décidé de repousser la réunion, parce que la moitié est en vacances.')
+  expect(values(parts['word/styles.xml']!, 'w:lang')).toEqual(['fr-FR'])
+})
+
 it('numbers pages of the size that the region uses', async () => {
   const { parts, text } = await exported('a')
   expect(linesOf(parts['word/footer1.xml']!)).toEqual(['Footer: PAGE / NUMPAGES'])

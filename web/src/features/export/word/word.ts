@@ -2,6 +2,7 @@
 // The other files here adapt the document for paper to what the library's HTML reader understands.
 import { Document, type FileChild, Footer, Packer, PageNumber, Paragraph, TableOfContents, TextRun } from 'docx'
 import { htmlToContent } from 'docx/html'
+import { languageOf } from '../language'
 import { styleBlocks } from './blocks'
 import { markDirections } from './directions'
 import { markFootnotes } from './footnotes'
@@ -16,6 +17,7 @@ import { fitTables } from './tables'
 /** Takes the result of `sectionsOf`, and changes it. */
 export async function wordFileOf(title: string, sections: HTMLElement[]): Promise<ArrayBuffer> {
   const { page, room } = paperFor(navigator.language)
+  const language = await languageOf(sections)
   const { body } = document.implementation.createHTMLDocument() // it loads no pictures
   body.append(...sections)
   spellOut(body)
@@ -35,7 +37,7 @@ export async function wordFileOf(title: string, sections: HTMLElement[]): Promis
     title: legalInXml(title),
     creator: '', // or it is "Un-named"
     lastModifiedBy: '',
-    styles: stylesFor(body.textContent),
+    styles: stylesFor(body.textContent, language),
     externalStyles: tableStyle,
     sections: [{ properties: { page }, footers: { default: pageNumbers() }, children }],
   })
