@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,6 +78,14 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	run(0, "With --rows, each of its rows becomes a note.", append(to, "--preview", table)...)
 	run(0, "Imported notes: 3.", append(to, "--rows", "--node", "", table)...)
 
+	write(table, "Name\r\n\xa3\xf3d\x9f\r\n")
+	run(0, "It was read as windows-1252, so check its letters. Use --encoding", append(to, "--preview", table)...)
+	run(2, "--encoding", append(to, "--encoding", "polish", table)...)
+	run(0, "Imported notes: 1.", append(to, "--rows", "--encoding", "cp1250", "--node", "", table)...)
+	if !slices.ContainsFunc(notesOf(w, ann), func(n client.Note) bool { return n.Title == "Łódź" }) {
+		t.Errorf("no row is called Łódź: %v", notesOf(w, ann))
+	}
+
 	elsewhere := httptest.NewServer(http.RedirectHandler("https://team.example.org/api/v1/me", http.StatusMovedPermanently))
 	defer elsewhere.Close()
 	run(1, "--url should name: https://team.example.org", "--url", elsewhere.URL, "--token-file", token, folder)
@@ -86,6 +95,48 @@ func TestAFolderIsImportedOnce(t *testing.T) {
 	run(2, "Another --url needs --token-file", "--url", elsewhere.URL, folder)
 	write(token, "nwt_wrong")
 	run(1, "The API token is incomplete or mistyped.", append(to, folder)...)
+}
+
+func TestDraftsAreLeftOutWhereVisitorsCouldReadThem(t *testing.T) {
+	t.Parallel()
+	web := filepath.Dir(testenv.Make(t, testenv.WebApp))
+	w := startWorld(t, nil)
+	ann := w.signUp("ann")
+	create := func(parent string) string {
+		var n client.Note
+		_, err := ann.Do(w.ctx(), http.MethodPost, "/api/v1/notes", nil, map[string]any{"parentId": parent}, &n)
+		w.must(err)
+		return n.ID
+	}
+	site, err := ann.Create(w.ctx(), "Site", "")
+	w.must(err)
+	_, err = ann.Publish(w.ctx(), site.ID, args{"role": "viewer", "below": true})
+	w.must(err)
+	page, restricted := create(site.ID), create(site.ID)
+	_, err = ann.Do(w.ctx(), http.MethodPut, noteAt(restricted, "/restricted"), nil, nil, nil)
+	w.must(err)
+	draft := filepath.Join(t.TempDir(), "Plan.md")
+	w.must(os.WriteFile(draft, []byte("---\ndraft: true\n---\nSoon"), 0o600))
+	variables := map[string]string{"NOTEWORKS_URL": w.url(), "NOTEWORKS_TOKEN": w.apiToken(ann, "write").Token}
+
+	for _, c := range []struct {
+		args           []string
+		warning, count string
+	}{
+		{[]string{"--below", site.ID}, "are left out", "Imported notes: 0."},
+		{[]string{"--below", page}, "are left out", "Imported notes: 0."},
+		{[]string{"--below", page, "--unpublished"}, "are published", "Imported notes: 1."},
+		{[]string{"--below", restricted}, "", "Imported notes: 1."},
+	} {
+		var out, warnings bytes.Buffer
+		env := terminal.Env{Out: &out, Err: &warnings, Getenv: func(name string) string { return variables[name] }}
+		status := root.Run(w.ctx(), append([]string{"import", "--web", web, draft}, c.args...), env)
+		isNamed := strings.Contains(warnings.String(), c.warning+", unless you give --unpublished:\n  \"Plan.md\"") ||
+			strings.Contains(warnings.String(), c.warning+":\n  \"Plan.md\"")
+		if status != 0 || isNamed != (c.warning != "") || !strings.Contains(out.String(), c.count) {
+			t.Errorf("%v: status %d:\n%s%s", c.args, status, warnings.String(), out.String())
+		}
+	}
 }
 
 func notesOf(w *world, c *client.Client) []client.Note {

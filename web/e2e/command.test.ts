@@ -88,6 +88,7 @@ it('the command imports the same notes as the browser, in both of its engines', 
       'Old.txt: trashed',
       'broken.docx: unreadable',
       'old.md: hidden',
+      'old.txt: partly',
     ])
     expect(await notesOf(token)).toEqual(await notesOf(annsToken))
   }

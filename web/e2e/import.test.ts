@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { BlobReader, BlobWriter, TextReader, ZipReader, ZipWriter } from '@zip.js/zip.js'
 import { describe, expect, it } from 'vitest'
 import type { Note, NoteList } from '@/api/gen/note'
+import type { Session } from '@/api/gen/user'
 import { pixel } from '../src/features/import/testdata/pixel'
 import { zipOf } from '../src/features/import/testdata/zip'
 import { ask, tokenOf } from './command'
@@ -133,6 +134,50 @@ describe('a team moves', () => {
     await page.getByRole('row').filter({ hasText: 'Wall' }).getByText('Ordered').waitFor()
   })
 
+  it('in below a public note, with a draft and a file in an old encoding', async () => {
+    const ann = await signedUp('Ann')
+    const { page } = ann
+    const { accessToken: token } = await ask<Session>('/api/v1/auth/login', '', {
+      email: ann.account.email,
+      password: ann.account.password,
+    })
+    const { id } = await ask<Note>('/api/v1/notes', token, { title: 'Handbook' })
+    await ask(`/api/v1/notes/${id}/links`, token, { role: 'viewer', below: true })
+    const files = { 'Plan.md': '---\ndraft: true\n---\nSoon', 'Towns.csv': Buffer.from('\xa3\xf3d\x9f,1', 'latin1') }
+    await page.goto('/move')
+    await chooses(ann, 'notes.zip', Buffer.from(await zipOf(files)))
+    await page.getByText('It was read as windows-1252').waitFor()
+    await page.getByRole('combobox', { name: 'Encoding' }).selectOption('windows-1250')
+    await page.getByText('Łódź,1').waitFor()
+    await page.getByRole('main').getByRole('treeitem', { name: 'Handbook' }).click()
+    await page.locator('[data-test=unpublished]').filter({ hasText: 'Plan' }).waitFor()
+    await ann.expectAccessibleInLightAndDark('moving-public')
+    await page.getByRole('button', { name: 'Import', exact: true }).click()
+    await page.locator('[data-test=made]').filter({ hasText: '1' }).waitFor()
+    const { items } = await ask<NoteList>(`/api/v1/notes?parent=${id}`, token)
+    expect(items).toMatchObject([{ title: 'Towns', excerpt: expect.stringContaining('Łódź') }])
+  })
+
+  it('in again after the workspace was full, and gets the missing picture', async () => {
+    const ann = await signedUp('Ann')
+    const { page } = ann
+    ann.mayComplain(/403/)
+    const full = { status: 403, json: { code: 'storage-limit-reached' } }
+    await page.route('**/api/v1/notes/*/files?*', (route) => route.fulfill(full), { times: 1 })
+    await page.goto('/move')
+    await chooses(ann, 'vault.zip', await vault())
+    await page.getByRole('button', { name: 'Import', exact: true }).click()
+    await page.getByText('The import has stopped.').waitFor()
+    await page.getByRole('button', { name: 'Choose other files' }).click()
+    await chooses(ann, 'vault.zip', await vault())
+    expect(await page.locator('[data-test=incomplete]').innerText()).toBe('1')
+    await page.getByRole('button', { name: 'Import', exact: true }).click()
+    await page.getByRole('button', { name: 'Show the notes' }).click()
+    await ann.opens('Plan')
+    const width = () => page.locator('.picture img').evaluate((dot) => (dot as HTMLImageElement).naturalWidth)
+    await eventually(async () => expect(await width()).toBe(1))
+  })
+
   it('nothing, by cancelling while a page is converted', async () => {
     const ann = await signedUp('Ann')
     const { page } = ann
@@ -156,7 +201,7 @@ describe('a team moves', () => {
     await page.getByText('notes.zip: ../up.md').waitFor()
     await ann.expectAccessibleInLightAndDark('moving-phone-preview')
 
-    const arrive = await holds(page, '**/api/v1/notes')
+    const arrive = await holds(page, '**/api/v1/import')
     await page.getByRole('button', { name: 'Import', exact: true }).click()
     await page.getByRole('progressbar').waitFor()
     await ann.expectAccessibleInLightAndDark('moving-phone-progress')

@@ -88,6 +88,10 @@ func (h *host) functions() map[string]func(args []any) (any, error) {
 			h.to.Progress(text(args[0]), number(args[1]))
 			return nil, nil
 		},
+		"hostWarn": func(args []any) (any, error) {
+			h.to.Warn(text(args[0]))
+			return nil, nil
+		},
 		"hostEnd": func(args []any) (any, error) {
 			h.ended, h.result, h.failure = true, text(args[0]), text(args[1])
 			return nil, nil

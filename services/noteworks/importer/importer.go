@@ -26,12 +26,22 @@ type Target struct {
 	Flat bool
 	// Rows makes a note of each row of a CSV file.
 	Rows bool
+	// Encoding is that of the files that are not Unicode, from EncodingName. If empty, it is guessed.
+	Encoding string
+	// Copy also imports the notes that an earlier release has imported at another place.
+	Copy bool
+	// Deleted also imports the notes that somebody has deleted since an earlier import.
+	Deleted bool
+	// Unpublished also imports drafts and notes with hidden comments below a public note.
+	Unpublished bool
 	// Node is a program that FindNode has found; empty for the built-in engine.
 	Node string
 	// Preview only counts.
 	Preview bool
 	// Progress is called with what is done and its share, from 0 to 1.
 	Progress func(done string, share float64)
+	// Warn is called with a line that the person should read before anything is sent.
+	Warn func(line string)
 }
 
 // Result says what was found and imported.
@@ -45,6 +55,8 @@ type Result struct {
 	Files    int       `json:"files"`
 	Imported int       `json:"imported"`
 	Problems []Problem `json:"problems"`
+	// Incomplete notes are known, and lack files. The import adds them.
+	Incomplete int `json:"incomplete,omitempty"`
 	// PlainTables is true if there are CSV files whose rows Target.Rows would make notes of.
 	PlainTables bool `json:"plainTables,omitempty"`
 	// Failure says why the import ended early, if it did.
@@ -76,12 +88,16 @@ func Run(ctx context.Context, script string, paths []string, to Target) (result 
 		return result, err
 	}
 	order, err := json.Marshal(struct {
-		Files    any    `json:"files"`
-		OnlyLook bool   `json:"onlyLook"`
-		Below    string `json:"below,omitempty"`
-		IsFlat   bool   `json:"isFlat"`
-		Rows     bool   `json:"hasRowNotes"`
-	}{named, to.Preview, to.Below, to.Flat, to.Rows})
+		Files       any    `json:"files"`
+		OnlyLook    bool   `json:"onlyLook"`
+		Below       string `json:"below,omitempty"`
+		IsFlat      bool   `json:"isFlat"`
+		Rows        bool   `json:"hasRowNotes"`
+		Encoding    string `json:"encoding,omitempty"`
+		Copy        bool   `json:"withElsewhere"`
+		Deleted     bool   `json:"withDeleted"`
+		Unpublished bool   `json:"withUnpublished"`
+	}{named, to.Preview, to.Below, to.Flat, to.Rows, to.Encoding, to.Copy, to.Deleted, to.Unpublished})
 	if err != nil {
 		return result, fmt.Errorf("list the files: %w", err)
 	}

@@ -10,9 +10,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/bep/imagemeta"
-	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/encoding/htmlindex"
 )
 
 var errEncoding = errors.New("the text is not in this encoding")
@@ -23,20 +22,38 @@ func decoded(data, name string, strict bool) (string, error) {
 	if err != nil {
 		return "", errEncoding
 	}
-	others := map[string]encoding.Encoding{
-		"utf-16le":     unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
-		"utf-16be":     unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
-		"windows-1252": charmap.Windows1252,
-		"base64":       charmap.ISO8859_1, // what atob returns
-	}
-	if other, is := others[name]; is {
-		if raw, err = other.NewDecoder().Bytes(raw); err != nil {
-			return "", errEncoding
+	switch name {
+	case "utf-8":
+		if strict && !utf8.Valid(raw) {
+			err = errEncoding
 		}
-	} else if strict && !utf8.Valid(raw) {
+	case "base64": // what atob returns
+		raw, err = charmap.ISO8859_1.NewDecoder().Bytes(raw)
+	default:
+		raw, err = toUTF8(raw, name)
+	}
+	if err != nil {
 		return "", errEncoding
 	}
 	return strings.ToValidUTF8(strings.TrimPrefix(string(raw), "\ufeff"), "\ufffd"), nil
+}
+
+func toUTF8(raw []byte, name string) ([]byte, error) {
+	from, err := htmlindex.Get(name)
+	if err != nil {
+		return nil, err
+	}
+	return from.NewDecoder().Bytes(raw)
+}
+
+// EncodingName returns the name that browsers have for an encoding, such as windows-1250 for cp1250.
+func EncodingName(label string) (name string, known bool) {
+	found, err := htmlindex.Get(label)
+	if err != nil {
+		return "", false
+	}
+	name, err = htmlindex.Name(found)
+	return name, err == nil && name != "replacement" // that one reads nothing
 }
 
 // sizeOf returns the width and height of the picture that begins with data, as it is shown; empty if

@@ -50,6 +50,9 @@ func TestTextIsReadInItsEncoding(t *testing.T) {
 		{"a\xe4\x80", "windows-1252", false, "aä€"},
 		{"\xff\xfe\xe4\x00", "utf-16le", false, "ä"},
 		{"\x00\xe4", "utf-16be", false, "ä"},
+		{"\xa3\xf3d\x9f", "windows-1250", false, "Łódź"},
+		{"\x93\x8c\x8b\x9e", "shift_jis", false, "東京"},
+		{"a", "polish", false, ""},
 	} {
 		got, err := decoded(base64.StdEncoding.EncodeToString([]byte(c.data)), c.encoding, c.strict)
 		if got != c.want || (err != nil) != (c.want == "") {

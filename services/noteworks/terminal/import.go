@@ -24,8 +24,9 @@ func WebDir() string { return program.Beside("web", filepath.Join("web", "dist")
 
 // importOptions are the flags of import.
 type importOptions struct {
-	url, tokenFile, web, below, node string
-	preview, flat, rows              bool
+	url, tokenFile, web, below, node, encoding string
+	preview, flat, rows                        bool
+	copy, deleted, unpublished                 bool
 }
 
 func (s *session) importNotes() *cobra.Command {
@@ -40,6 +41,10 @@ func (s *session) importNotes() *cobra.Command {
 	f.StringVar(&o.below, "below", "", "id or address of the parent note (default: the top level)")
 	f.BoolVar(&o.flat, "flat", false, "turn folders into tags instead of a tree")
 	f.BoolVar(&o.rows, "rows", false, "make a note of each row of a CSV file")
+	f.StringVar(&o.encoding, "encoding", "", "encoding of files that are not Unicode (default: windows-1252)")
+	f.BoolVar(&o.copy, "copy", false, "also import notes that 0.7.0 or earlier has imported at another place")
+	f.BoolVar(&o.deleted, "deleted", false, "also import notes that were deleted since an earlier import")
+	f.BoolVar(&o.unpublished, "unpublished", false, "also import drafts and hidden comments below a public note")
 	f.StringVar(&o.node, "node", "node", "Node.js, which runs the importer faster; empty for the built-in engine")
 	f.BoolVar(&o.preview, "preview", false, "only show what would be imported")
 	f.StringVar(&o.web, "web", WebDir(), "directory of the built web app, which has the importer")
@@ -60,6 +65,10 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 	if below == "" && o.below != "" {
 		return command.Misused("--below %q: it should be the id or the address of a note", o.below)
 	}
+	encoding, known := importer.EncodingName(o.encoding)
+	if !known && o.encoding != "" {
+		return command.Misused("--encoding %q: it should be a name such as windows-1250, shift_jis or gbk", o.encoding)
+	}
 	to, err := s.importAccount(o)
 	if err != nil {
 		return err
@@ -70,7 +79,8 @@ func (s *session) runImport(ctx context.Context, o importOptions, paths []string
 	}
 	result, err := importer.Run(ctx, filepath.Join(o.web, "import.js"), paths, importer.Target{
 		URL: to.URL, Token: to.Token, Preview: o.preview, Progress: command.ProgressOn(s.Err).Share,
-		Below: below, Flat: o.flat, Rows: o.rows, Node: node,
+		Below: below, Flat: o.flat, Rows: o.rows, Node: node, Encoding: encoding,
+		Copy: o.copy, Deleted: o.deleted, Unpublished: o.unpublished, Warn: func(line string) { s.tell("%s", line) },
 	})
 	if err != nil {
 		return err
@@ -133,6 +143,9 @@ func importReport(r importer.Result, preview bool) string {
 	fmt.Fprintf(&b, "New notes: %d. Already here, and left as they are: %d. Other files: %d.\n", r.Notes, r.Known, r.Files)
 	if r.Folders > 0 {
 		fmt.Fprintf(&b, "Folders, which become notes: %d.\n", r.Folders)
+	}
+	if r.Incomplete > 0 {
+		fmt.Fprintf(&b, "Notes of an earlier import that get their missing files: %d.\n", r.Incomplete)
 	}
 	if r.PlainTables {
 		b.WriteString("A CSV file becomes one note. With --rows, each of its rows becomes a note.\n")

@@ -23,6 +23,8 @@ declare global {
   var hostLimit: (id: number) => void
   /** Shows how much is done. */
   var hostProgress: (doing: string, share: number) => void
+  /** Prints a line at once. */
+  var hostWarn: (line: string) => void
   /** Ends the script, with its result or the text of its failure. */
   var hostEnd: (result: string, failure: string) => void
   /** Called with the answer to a request, as JSON, or when a pause is over. */

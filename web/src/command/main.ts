@@ -4,13 +4,16 @@ import './dom'
 import type { Note } from '@/api/gen/note'
 import type { User } from '@/api/gen/user'
 import type { Request, Send } from '@/api/http'
-import { notesApi } from '@/api/notes'
 import { ApiError, problemOf, unreachable } from '@/api/problem'
-import { deletedIn, knownIn } from '@/features/import/plan/existing'
-import { countsOf, hasTables, planFor } from '@/features/import/plan/plan'
-import { sentenceOf } from '@/features/import/report/sentence'
-import { Import, type Place } from '@/features/import/send/run'
+import { Existing } from '@/features/import/plan/existing'
+import { type Choices, placeNotes } from '@/features/import/plan/placement'
+import { hasTables, planFor } from '@/features/import/plan/plan'
+import type { Reading } from '@/features/import/read/folders'
 import { openSources } from '@/features/import/read/source'
+import type { Cause, Problem } from '@/features/import/report/problem'
+import { sentenceOf } from '@/features/import/report/sentence'
+import { askedAbout, countsOf, problemsOf } from '@/features/import/report/summary'
+import { Import } from '@/features/import/send/run'
 import { explain } from '@/ui/failure'
 import { HostBlob, HostFile } from './blob'
 import { later } from './host'
@@ -47,21 +50,39 @@ interface Named {
 }
 
 /** What the command asks for. */
-interface Order extends Place {
+interface Order extends Choices, Reading {
   files: Named[]
   onlyLook: boolean
-  hasRowNotes: boolean
 }
 
+/** The flag that changes what a line of the report says. */
+const flags: Partial<Record<Cause, string>> = {
+  elsewhere: 'Use --copy to import a copy.',
+  deleted: 'Use --deleted to import it again.',
+  draftLeftOut: 'Use --unpublished to publish it.',
+  hiddenCommentsLeftOut: 'Use --unpublished to publish it.',
+  encoding: 'Use --encoding to choose another.',
+  wrongEncoding: 'Use --encoding to choose another.',
+}
+
+const textOf = (problem: Problem) => [sentenceOf(problem), problem.cause && flags[problem.cause]].join(' ').trim()
+
 /** Looks through the files, and imports their notes unless only a preview is wanted. */
-async function bring({ files, onlyLook, below, isFlat, hasRowNotes }: Order) {
+async function bring(order: Order) {
+  const { files, onlyLook, below, isFlat, hasRowNotes } = order
   const chosen = files.map(({ path, file, size, changed }) => HostFile.at(path, file, size, changed))
-  const [me, known] = await Promise.all([send<User>('/api/v1/me'), knownIn(notesApi(send))])
+  const me = await send<User>('/api/v1/me')
   if (below) await checkParent(below)
-  const opened = { ...(await openSources(chosen as unknown as File[])), hasRowNotes }
-  const deleted = await deletedIn(send)
-  const plan = await planFor(opened, me.id, known, deleted, (share) => hostProgress('looked through', share))
-  const run = new Import(plan, { below, isFlat }, send, (share) => hostProgress('imported', share))
+  const opened = await openSources(chosen as unknown as File[])
+  const plan = await planFor(opened, order, (share) => hostProgress('looked through', share))
+  const steps = await placeNotes(plan, await Existing.read(send, me.id), order)
+  const unpublished = onlyLook ? [] : askedAbout(steps, 'unpublished')
+  if (unpublished.length) {
+    const fate = order.withUnpublished ? 'are published' : 'are left out, unless you give --unpublished'
+    hostWarn(`Visitors can read this place. These drafts and notes with hidden comments ${fate}:`)
+    for (const { note } of unpublished) hostWarn(`  ${JSON.stringify(note.path)}`)
+  }
+  const run = new Import(plan, steps, send, { isFlat, progress: (share) => hostProgress('imported', share) })
   let failure = ''
   try {
     if (!onlyLook) await run.run()
@@ -69,14 +90,13 @@ async function bring({ files, onlyLook, below, isFlat, hasRowNotes }: Order) {
     failure = reasonFor(err)
   }
   return {
-    ...countsOf(plan),
-    ...(isFlat ? { folders: 0 } : {}),
+    ...countsOf(plan, steps),
     plainTables: !hasRowNotes && hasTables(plan),
     imported: run.outcome.made,
-    problems: [...plan.problems, ...run.outcome.problems].map((problem) => ({
+    problems: [...problemsOf(plan, steps), ...run.outcome.problems].map((problem) => ({
       path: problem.path,
       why: problem.why,
-      text: sentenceOf(problem),
+      text: textOf(problem),
     })),
     failure,
   }

@@ -47,6 +47,7 @@ describe('a column', () => {
     ['May 4, 2031', 'May 9, 2031', 'soon'],
     ['Yes', 'Maybe'],
     ['007', '1.10'],
+    ['Thanks, we will call', 'Thanks, not this year'],
   ])('stays text with %s', async (...cells) => {
     expect(await column(...cells)).toMatchObject({ values: cells.map((Due) => ({ Due })), report: [] })
   })

@@ -40,7 +40,7 @@ const oneLine = (text: string) => text.replace(/[\p{Cc}\s]+/gu, ' ').trim()
 const cut = (text: string, letters: number) => (text.length > letters ? [...text].slice(0, letters).join('') : text)
 
 /** Dates that the API takes: in their order, and not in the future. */
-export function datesOf({ createdAt, updatedAt }: Found): { createdAt: Date; updatedAt: Date } {
+export function datesOf({ createdAt, updatedAt }: Partial<Found>): { createdAt: Date; updatedAt: Date } {
   const now = Date.now() - 60_000 // this clock may be ahead of the server's
   const updated = Math.min((updatedAt ?? createdAt)?.getTime() ?? now, now)
   return { createdAt: new Date(Math.min(createdAt?.getTime() ?? updated, updated)), updatedAt: new Date(updated) }

@@ -56,6 +56,14 @@ export interface Found {
   position?: number
   /** It only holds other notes. */
   isFolder?: boolean
+  /** It has a view of its rows, which are the notes below it. */
+  isTable?: boolean
+  /** Of a row: its cells as they are written. Its properties also depend on the other rows. */
+  cells?: string
+  /** Its source did not publish it. */
+  isDraft?: boolean
+  /** It shows text that its source hid from readers. */
+  hasHiddenComments?: boolean
   /** It is the note of the folder that it is in, as `README.md` is. */
   isIndex?: boolean
   /** Its title is only made of its path. A table of contents may have a better one. */

@@ -29,7 +29,6 @@ import { unknownKind } from '../read/unsupported'
 import { fitted } from './limits'
 import { withPropertyLosses } from './properties'
 import type { Source } from '../read/source'
-import { textOf } from '../read/encoding'
 
 /** Whether a file may hold notes. Others are attached to the notes that link to them. */
 export const holdsNotes = ({ path }: Source): boolean => /^(?:mdx?|markdown|mdown|txt|html?|enex|json|csv|docx)$/.test(endingOf(path)) && !unknownKind(path)
@@ -61,8 +60,8 @@ export async function* notesIn(source: Source, folders: Folders): AsyncGenerator
     return
   }
   const dated = (row: Found) => finished({ ...row, updatedAt: source.changedAt })
-  if (folders.hasRowNotes && isPlainCsv(source.path)) {
-    for (const note of csvNotes(source.path, textOf(await source.bytes()))) yield dated(note)
+  if (folders.reading.hasRowNotes && isPlainCsv(source.path)) {
+    for (const note of csvNotes(source.path, await folders.textOf(source))) yield dated(note)
     return
   }
   const found = await noteIn(source, folders)
@@ -80,7 +79,7 @@ const finished = (note: Found): Found => withPropertyLosses(withTaskLosses(check
 async function noteIn(source: Source, folders: Folders): Promise<Found | undefined> {
   const { path, bytes } = source
   if (endingOf(path) === 'docx') return wordNote(path, await bytes())
-  const text = textOf(await bytes())
+  const text = await folders.textOf(source)
   if (isBundled(path, folders)) return bundleNote(path, text, folders)
   switch (endingOf(path)) {
     case 'json':

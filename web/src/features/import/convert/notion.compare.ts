@@ -5,7 +5,7 @@ import { basename, join } from 'node:path'
 import Papa from 'papaparse'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { idFor } from '../plan/id'
+import { familyFor, parseId } from '../plan/id'
 import { openSources } from '../read/source'
 import { Workspace } from '../testdata/workspace'
 
@@ -14,7 +14,7 @@ type Properties = Record<string, string | string[] | undefined>
 const folder = process.env.EXPORTS
 if (!folder) throw new Error('EXPORTS should name a folder with exports of Notion')
 
-const noteId = (path: string) => idFor(`${idFor(`ann ${path}`)} in a tree`)
+const familyOf = (path: string) => familyFor(`ann the top ${path}`)
 const oneLine = (text = '') => text.replace(/\s+/g, ' ').trim()
 const propertiesOf = (body = '') =>
   (parse(/^---\n([^]*?)\n---/.exec(body)?.[1] ?? '', { schema: 'failsafe' }) || {}) as Properties
@@ -85,8 +85,8 @@ it.each(readdirSync(folder))('%s arrives with every value', async (name) => {
 
   function compareTable(path: string, text: string) {
     const [head = [], ...rows] = Papa.parse<string[]>(text, { delimiter: ',', skipEmptyLines: true }).data
-    const own = [path, path.replace(/(?:_all)?\.csv$/, '.html')].map(noteId)
-    const note = notes.find(({ id }) => own.includes(id))
+    const own = [path, path.replace(/(?:_all)?\.csv$/, '.html')].map(familyOf)
+    const note = notes.find(({ id }) => own.includes(parseId(id).family))
     if (!path.endsWith('_all.csv') && note?.body.startsWith('|')) return void count('linked views')
     const children = notes.filter(({ parentId }) => note && parentId === note.id)
     const titles = rows.map(([title]) => oneLine(title) || 'Untitled')
@@ -106,7 +106,7 @@ it.each(readdirSync(folder))('%s arrives with every value', async (name) => {
   function comparePage(path: string, text: string) {
     const rows = [...new DOMParser().parseFromString(text, 'text/html').querySelectorAll('table.properties tr')]
     const cells = rows.map(({ children }) => [children[0]!.textContent, textOf(children[1]!)] as const)
-    compare(path, cells, notes.find(({ id }) => id === noteId(path))?.body)
+    compare(path, cells, notes.find(({ id }) => parseId(id).family === familyOf(path))?.body)
   }
 
   for (const { path, read, archive } of sources) {

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { readViews } from '@/lib/properties/view'
 import { Workspace } from '../testdata/workspace'
 
-async function imported(files: Record<string, string>) {
+async function imported(files: Record<string, string>, report: unknown[] = []) {
   const workspace = new Workspace()
-  expect((await workspace.imports(files)).report).toEqual([])
+  expect((await workspace.imports(files)).report).toEqual(report)
   return Object.fromEntries(workspace.notes.map(({ title, body }) => [title, body.trimEnd()]))
 }
 const viewIn = (body = '') => readViews(/```base\n([^]*)\n```/.exec(body)![1]!)[0]
@@ -43,13 +43,16 @@ it.each([
 })
 
 it('makes a table of a database of Notion, and properties of its columns', async () => {
-  const notes = await imported({
-    [`Plants ${id(1)}.csv`]:
-      'Name,Done,Uses,Sown,Near,Care\nRose,Yes,"Tea, Jam","March 1, 2024",,"Cut\nFeed"\nKale,No,Jam,,x,\nFern,No,,,,',
-    [`Plants ${id(1)}/Rose ${id(2)}.md`]:
-      '# Rose\n\nUses: Tea, Jam\nCare: Cut\nFeed\nDone: Yes\nSown: March 1, 2024\n\nNote: red',
-    [`Plants ${id(1)}/Kale ${id(3)}.md`]: `# Kale\n\nDone: No\nUses: Jam\nNear: Rose (Rose%20${id(2)}.md)`,
-  })
+  const notes = await imported(
+    {
+      [`Plants ${id(1)}.csv`]:
+        'Name,Done,Uses,Sown,Near,Care\nRose,Yes,"Tea, Jam","March 1, 2024",,"Cut\nFeed"\nKale,No,Jam,,x,\nFern,No,,,,',
+      [`Plants ${id(1)}/Rose ${id(2)}.md`]:
+        '# Rose\n\nUses: Tea, Jam\nCare: Cut\nFeed\nDone: Yes\nSown: March 1, 2024\n\nNote: red',
+      [`Plants ${id(1)}/Kale ${id(3)}.md`]: `# Kale\n\nDone: No\nUses: Jam\nNear: Rose (Rose%20${id(2)}.md)`,
+    },
+    [`Plants ${id(1)}.csv: partly listColumn Uses`],
+  )
   expect(notes.Rose).toBe(
     '---\nDone: true\nUses:\n  - Tea\n  - Jam\nSown: 2024-03-01\nCare: "Cut\\nFeed"\n---\nNote: red',
   )

@@ -3,7 +3,14 @@ import { hasScheme } from './addresses'
 import type { Finder } from './linkTargets'
 import { type Folders, tryRead } from '../read/folders'
 import { handbookIn, handbookMarkdown, titleOfName } from '../convert/formats/handbook'
-import { categoryIn, type Contents, docusaurusContents, type Entry, listedContents, mkDocsContents } from '../convert/formats/navigation'
+import {
+  categoryIn,
+  type Contents,
+  docusaurusContents,
+  type Entry,
+  listedContents,
+  mkDocsContents,
+} from '../convert/formats/navigation'
 import type { Found } from '../convert/note'
 import { around, folderOf, nameOf, plainly, resolved, stemOf } from '../read/paths'
 import { type Problem, someOf } from '../report/problem'

@@ -1,99 +1,182 @@
-import { excerptOf } from '@/lib/markdown/plain'
-import type { Found } from '../convert/note'
-import { plainly } from '../read/paths'
-import { idFor } from './id'
-import type { Deleted, Known } from './existing'
-import { datesOf, isTooLong } from '../convert/limits'
+// Finds the notes that earlier imports have made of the notes of an export, and gives ids to the others.
+import type { Existing } from './existing'
+import { contentFor, familyFor, formatId, lastAttempt, type NoteId, parseId } from './id'
+import { beginsOtherwise, type LegacyNote, legacyNotesOf } from './legacyIds'
+import type { Planned } from './plan'
 
-/**
- * A new note has one id in a tree and another one without. An import that was undone in one way can then be
- * repeated in the other. A note that is here already has its id in both.
- */
-export interface Identity {
-  flatId: string
-  treeId: string
-  isKnown: boolean
+/** The note of the workspace that stands for one of the export. */
+export interface Match {
+  id: string
+  /** An import at this place has made it, or one of 0.7.0 at any place, or the export was made of it. */
+  origin: 'import' | 'legacy' | 'export'
+  isDeleted: boolean
+  /** The export has another text now. */
+  differs?: boolean
 }
 
-/** Gives each note of one import an id of its own, and the same one in every import. */
+interface Imported extends NoteId {
+  id: string
+  isDeleted: boolean
+}
+
+/** The notes of the export that have one name, and those of the workspace that were made of that name. */
+interface Family {
+  id: string
+  notes: Planned[]
+  imported: Imported[]
+  legacy: LegacyNote[]
+}
+
 export class Identities {
-  private readonly given = new Set<string>()
-  private readonly timesSeen = new Map<string, number>()
+  readonly matches = new Map<Planned, Match>()
+  /** The parts of the ids that notes get if they are created. */
+  private readonly unused = new Map<Planned, Pick<NoteId, 'family' | 'content'>>()
+  private attempt = 0
+  /** An import of 0.7.0 went to this place, so its deleted notes were deleted from here. */
+  private hasLegacy = false
 
-  constructor(
-    private readonly user: string,
-    private readonly known: Known,
-    private readonly deleted: Deleted,
-  ) {}
+  private constructor(private readonly existing: Existing) {}
 
-  of(found: Found): Identity {
-    const byPath = idFor(`${this.user} ${found.path}`)
-    const wanted = found.key === undefined ? (this.byExport(found) ?? byPath) : this.byKey(found, byPath)
-    const id = this.given.has(wanted) ? byPath : wanted
-    this.given.add(id)
-    return this.identityOf(id)
+  /** `place` is the id of the chosen note; undefined for the top. */
+  static async of(notes: Planned[], existing: Existing, place: string | undefined): Promise<Identities> {
+    const identities = new Identities(existing)
+    const families = identities.familiesOf(notes, place)
+    identities.hasLegacy = families.some(({ legacy }) => legacy.some(({ id }) => existing.isBelow(id, place)))
+    identities.attempt = identities.attemptOf(families.flatMap(({ imported }) => imported))
+    for (const family of families) await identities.match(family)
+    return identities
   }
 
-  ofFolder(path: string): Identity {
-    return this.identityOf(idFor(`${this.user} ${path}`))
+  newId(note: Planned, isDirect: boolean): string {
+    return formatId({ ...this.unused.get(note)!, isDirect, attempt: this.attempt })
   }
 
-  /**
-   * Gives other ids to the notes that are in the trash below one that this import does not bring back.
-   * Each note comes before those below it.
-   */
-  leaveInTrash(notes: Identity[]): void {
-    const coming = new Set<string>()
-    const staysThere = (id: string) => {
-      const parent = this.deleted.trashedParents.get(id)
-      return !!parent && !coming.has(parent)
+  private familiesOf(notes: Planned[], place = 'the top'): Family[] {
+    const { existing } = this
+    const seen = new Set<string>()
+    const named = notes.flatMap((note) => {
+      // A second file with the same id is a copy, and a note of its own.
+      const id = note.id !== undefined && !seen.has(note.id) ? note.id : undefined
+      if (id) seen.add(id)
+      if (!id || !existing.notes.has(id)) return { note, id }
+      this.matches.set(note, { id, origin: 'export', isDeleted: false })
+      return []
+    })
+    const own = [...existing.notes.values()].filter(({ createdBy }) => createdBy.id === existing.user)
+    const ids = [...own.map(({ id }) => id), ...existing.deleted]
+    const parsed = ids.map((id) => ({ ...parseId(id), id, isDeleted: existing.deleted.has(id) }))
+    const imported = grouped(parsed, ({ family }) => family)
+    const groups = grouped(named, ({ note, id }) =>
+      familyFor(`${existing.user} ${place} ${note.key ?? id ?? note.path}`),
+    )
+    return [...groups].map(([id, group]) => ({
+      id,
+      notes: group.map(({ note }) => note),
+      imported: imported.get(id) ?? [],
+      legacy: legacyNotesOf(
+        group.map(({ note, id }) => ({ ...note, id })),
+        existing,
+      ),
+    }))
+  }
+
+  /** An import continues the last attempt while a note of that is left. Otherwise it begins anew. */
+  private attemptOf(imported: Imported[]): number {
+    const last = (some: Imported[]) => some.reduce((most, { attempt }) => Math.max(most, attempt), -1)
+    const left = imported.filter(({ isDeleted }) => !isDeleted)
+    if (left.length) return last(left)
+    return this.hasLegacy ? Math.max(last(imported), 0) : Math.min(last(imported) + 1, lastAttempt)
+  }
+
+  /** Notes with equal content come first, so that rows with one title find theirs in any order. */
+  private async match(family: Family): Promise<void> {
+    const changed = this.matchEqual(family).filter((one) => this.counts(one))
+    const unmatched = () => family.notes.filter((note) => !this.matches.has(note))
+    const legacy = await this.matchEqualLegacy(family, unmatched())
+    const others: Match[] = [
+      ...changed.map(({ id, isDeleted }): Match => ({ id, origin: 'import', isDeleted, differs: true })),
+      ...legacy.map((one): Match => ({ ...one, origin: 'legacy' })),
+    ]
+    const present = others.filter(({ isDeleted }) => !isDeleted)
+    const deleted = others.filter(({ isDeleted, origin }) => isDeleted && (origin === 'import' || this.hasLegacy))
+    const candidates = [...present, ...deleted]
+    for (const [at, note] of unmatched().slice(0, candidates.length).entries()) this.pair(note, candidates[at]!)
+  }
+
+  /** A note that was deleted in an earlier attempt is imported again. */
+  private counts({ isDeleted, attempt }: Imported): boolean {
+    return !isDeleted || attempt === this.attempt
+  }
+
+  /** Returns the imported notes whose content the export does not have. */
+  private matchEqual({ id: family, notes, imported }: Family): Imported[] {
+    const left = grouped(imported, ({ content }) => content)
+    for (const [digest, equal] of grouped(notes, ({ digest = '' }) => digest)) {
+      const [found, unused]: [Imported[], string[]] = [[], []]
+      for (let copy = 0; unused.length < equal.length; copy++) {
+        const content = contentFor(family, digest, copy)
+        if (!left.has(content)) unused.push(content)
+        found.push(...(left.get(content) ?? []).filter((one) => this.counts(one)))
+        left.delete(content)
+      }
+      found.sort((a, b) => Number(a.isDeleted) - Number(b.isDeleted))
+      for (const [at, note] of equal.entries()) {
+        const one = found[at]
+        if (one) this.matches.set(note, { id: one.id, origin: 'import', isDeleted: one.isDeleted })
+        // Notes without a match take the first ones, so that a later search finds no gap before them.
+        this.unused.set(note, { family, content: unused.at(at - Math.min(found.length, equal.length))! })
+      }
     }
-    for (const note of notes) {
-      while ([note.flatId, note.treeId].some(staysThere)) Object.assign(note, this.successorOf(note.flatId))
-      coming.add(note.flatId).add(note.treeId)
+    return [...left.values()].flat()
+  }
+
+  /** Gives each row of 0.7.0 to the row that has most of its values. Returns the legacy notes that are left. */
+  private async matchEqualLegacy({ notes, legacy }: Family, unmatched: Planned[]): Promise<LegacyNote[]> {
+    const isClear = notes.length === 1 && legacy.length === 1
+    if (isClear || !unmatched.some(({ properties }) => properties)) return legacy
+    const rows = new Map(unmatched.map((note) => [note, (note.properties ?? '').split('\n').filter(isValue)]))
+    const left = new Map<LegacyNote, Set<string>>()
+    for (const one of legacy) {
+      const text = one.isDeleted ? '' : await this.existing.textOf(one.id)
+      left.set(one, new Set(text.split('\n').filter(isValue)))
     }
+    for (const isExact of [true, false]) {
+      for (const [one, lines] of left) {
+        const row = closestRow(rows, lines, isExact)
+        if (!row) continue
+        this.matches.set(row, { ...one, origin: 'legacy', differs: !isExact })
+        rows.delete(row)
+        left.delete(one)
+      }
+    }
+    return [...left.keys()]
   }
 
-  private successorOf(flatId: string): Identity {
-    return this.identityOf(idFor(`${flatId} again`))
-  }
-
-  private identityOf(flatId: string): Identity {
-    const treeId = idFor(`${flatId} in a tree`)
-    const known = [flatId, treeId].find((id) => this.known.has(id))
-    if (!known && [flatId, treeId].some((id) => this.deleted.ids.has(id))) return this.successorOf(flatId)
-    return { flatId: known ?? flatId, treeId: known ?? treeId, isKnown: !!known }
-  }
-
-  /** Whether the note with this id begins with another text. Only the words before a link can tell. */
-  differs(found: Found, id: string): boolean {
-    const there = this.known.get(id)
-    const whole = (found.properties ?? '') + found.body
-    if (!there || id === found.id || isTooLong(whole)) return false
-    return ![found.body, found.start ?? found.body, excerptOf(whole)].some((text) => beginsAlike(there.excerpt, text))
-  }
-
-  private byExport({ id }: Found): string | undefined {
-    return id === undefined || this.known.has(id) ? id : idFor(`${this.user} ${id}`)
-  }
-
-  /** Workspaces also hold such notes with ids made of their paths. The date tells whether it is this one. */
-  private byKey(found: Found, byPath: string): string {
-    const key = idFor(`${this.user} ${found.key}`)
-    const times = (this.timesSeen.get(key) ?? 0) + 1
-    this.timesSeen.set(key, times)
-    const there = this.known.get(byPath)
-    if (!there) return idFor(`${key} ${times}`)
-    const stated = found.createdAt ?? found.updatedAt
-    const isUndated = !stated || stated.getTime() > Date.now()
-    return isUndated || Date.parse(there.createdAt) === datesOf(found).createdAt.getTime() ? byPath : idFor(`${key} ${times}`)
+  private pair(note: Planned, match: Match): void {
+    const there = match.origin === 'legacy' && this.existing.notes.get(match.id)
+    this.matches.set(note, there ? { ...match, differs: beginsOtherwise(note, there.excerpt) } : match)
   }
 }
 
-/** Only letters and digits count, because earlier versions wrote other marks. Links and files change the text. */
-function beginsAlike(excerpt: string, body: string): boolean {
-  const [there, found] = [excerpt, body].map((text) => text.slice(0, 200).split(/!?\[(?![ x]\])|\(\(|[<`^%@]/))
-  const [a, b] = [plainly(there![0]!), plainly(found![0]!)]
-  const isCut = found!.length > 1 || body.length > 190
-  return isCut ? a.startsWith(b) || (b.startsWith(a) && (there!.length > 1 || excerpt.length > 190)) : a === b
+const isValue = (line: string) => !!line && line !== '---'
+
+/** The row that has most of these lines of front matter, and at least one. With `isExact`, it has just these. */
+function closestRow(rows: Map<Planned, string[]>, lines: Set<string>, isExact: boolean): Planned | undefined {
+  let [closest, most] = [undefined as Planned | undefined, 0]
+  for (const [row, own] of rows) {
+    const shared = own.filter((line) => lines.has(line)).length
+    if (shared && shared === own.length && new Set(own).size === lines.size) return row
+    if (shared > most) [closest, most] = [row, shared]
+  }
+  return isExact ? undefined : closest
+}
+
+function grouped<T>(all: T[], keyOf: (one: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>()
+  for (const one of all) {
+    const key = keyOf(one)
+    if (!groups.has(key)) groups.set(key, [])
+    groups.get(key)!.push(one)
+  }
+  return groups
 }

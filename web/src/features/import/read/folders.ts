@@ -1,9 +1,19 @@
 import { folderOf } from './paths'
 import type { Source } from './source'
-import { textOf } from './encoding'
+import { decode, sampleOf, textOf } from './encoding'
+
+/** What the person says about the files. */
+export interface Reading {
+  /** Each row of a CSV file becomes a note. */
+  hasRowNotes?: boolean
+  /** Of the files that are not Unicode. */
+  encoding?: string
+}
 
 /** All files of an import, for formats in which a note is more than one file. */
 export class Folders {
+  /** The files that were read and are not Unicode. */
+  readonly notUnicode = new Map<Source, { assumed: string; hasInvalid: boolean; sample: string }>()
   private readonly byPath = new Map<string, Source>()
   private readonly byFolder = new Map<string, Source[]>()
   private readonly places = new Map<Source, number>()
@@ -11,8 +21,7 @@ export class Folders {
 
   constructor(
     readonly sources: readonly Source[],
-    /** Each row of a CSV file becomes a note. */
-    readonly hasRowNotes = false,
+    readonly reading: Reading = {},
   ) {
     for (const source of sources) {
       this.byPath.set(source.path, source)
@@ -25,6 +34,12 @@ export class Folders {
 
   at(path: string): Source | undefined {
     return this.byPath.get(path)
+  }
+
+  async textOf(source: Source): Promise<string> {
+    const { text, assumed } = decode(await source.bytes(), this.reading.encoding)
+    if (assumed) this.notUnicode.set(source, { assumed, hasInvalid: text.includes('\ufffd'), sample: sampleOf(text) })
+    return text
   }
 
   /** The number of a file, in the order of its archive. */

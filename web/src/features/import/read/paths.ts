@@ -19,10 +19,15 @@ export function notionFoldersOf(path: string): string[] {
 }
 
 /** The name of a file or folder without Notion's id, and with the signs that Outline writes as `%2F`. */
-export const nameIn = (stem: string): string => stem.replace(notionId, '').replace(/%(?:2F|5C|3A|2A|3F|22|3C|3E|7C)/g, decodeURIComponent)
+export const nameIn = (stem: string): string =>
+  stem.replace(notionId, '').replace(/%(?:2F|5C|3A|2A|3F|22|3C|3E|7C)/g, decodeURIComponent)
 
 /** Only the letters and digits, to compare a title with the name of a file. */
-export const plainly = (text: string): string => text.normalize('NFKD').toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '')
+export const plainly = (text: string): string =>
+  text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]+/gu, '')
 
 /** An address without its escapes. One with a bare `%` stays as it is. */
 export function decoded(address: string): string {

@@ -224,8 +224,7 @@ it('notes that went to the trash with the note above their import are imported a
   const workspace = new Workspace()
   const files = { 'V/Plan.md': '[[Step]]', 'V/Plan/Step.md': 'Go' }
   await workspace.imports(files)
-  for (const { id, parentId = 'trashed' } of workspace.notes) workspace.trashedParents.set(id, parentId)
-  workspace.stored.clear()
+  workspace.trash(workspace.note('Plan')!.id)
   expect(await workspace.imports(files)).toEqual({ made: 2, report: [] })
   expect(workspace.note('Plan')!.body).toBe('[Step](note:Step)')
   expect(await workspace.imports(files)).toEqual({ made: 0, report: [] })

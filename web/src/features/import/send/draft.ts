@@ -13,6 +13,7 @@ import { endingOf, nameOf, plainly, stemOf } from '../read/paths'
 import { idFor } from '../plan/id'
 import { isTooLong } from '../convert/limits'
 import { type Link, linksIn, relink } from '../convert/links'
+import type { Step } from '../plan/placement'
 import type { Plan, Planned } from '../plan/plan'
 import { type Problem, whyOf } from '../report/problem'
 import { linksInProperties, relinkProperties, withProperties } from '../convert/properties'
@@ -41,8 +42,12 @@ export class Draft {
     readonly found: Found,
     readonly id: string,
     private readonly plan: Plan,
-    private readonly idOf: (note: Planned) => string,
+    private readonly stepOf: (note: Planned) => Step,
   ) {}
+
+  private idOf(note: Planned): string {
+    return this.stepOf(note).id
+  }
 
   /** `source` is the file that the note was found in. */
   async write(source?: Source): Promise<this> {
@@ -123,11 +128,13 @@ export class Draft {
     if (file) return fileLink(link, file)
     if (!note || (!link.to && !block && (!byName || (part.startsWith('^') && !this.plan.blocks.has(path + part))))) return this.withoutTarget(link)
 
-    const quoted = (block ?? this.plan.blocks.get(path + part))?.text
+    // Neither the words nor the title of a draft are copied into a note that is no draft.
+    const isPrivate = note.isDraft && !this.found.isDraft
+    const quoted = isPrivate ? undefined : (block ?? this.plan.blocks.get(path + part))?.text
     const anchor = part.startsWith('^') || !part ? '' : (note.anchors ? anchorFor(note.anchors, part) : namesOf([{ text: part }])[0])
     const target = (path === this.found.path && anchor ? '' : `/n/${this.idOf(note)}`) + (anchor ? `#${anchor}` : '')
     if (text && !byName) return `[${text}](${target})`
-    const name = link.to && byName ? link.to : note.title || nameOf(path)
+    const name = link.to && byName ? link.to : (!isPrivate && note.title) || nameOf(path)
     const linked = linkTo(text || (anchor && byName ? [link.to, part].filter(Boolean).join(' › ') : name), target)
     if (!quoted || !link.isPicture || text || depth >= deepestQuote) return linked
     return `${relink(quoted, (inner) => this.relinked(inner, path, used, depth + 1))} (${linked})`

@@ -1,12 +1,17 @@
 import { Blob as FullBlob, File as FullFile } from 'node:buffer'
 import { vi } from 'vitest'
-import type { NewNote, NewNotes } from '@/api/gen/note'
+import type { ImportedNote, NewNote, NewNotes } from '@/api/gen/note'
 import type { Request, Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { excerptOf } from '@/lib/markdown/plain'
+import { Existing } from '../plan/existing'
+import { type Choices, placeNotes } from '../plan/placement'
 import { planFor } from '../plan/plan'
-import { Import, type Place } from '../send/run'
+import type { Reading } from '../read/folders'
 import { openSources } from '../read/source'
+import { problemsOf } from '../report/summary'
+import { Import } from '../send/run'
+import { undo } from '../send/undo'
 import { changed } from './zip'
 
 // Those of jsdom cannot be read, and it draws nothing.
@@ -22,24 +27,49 @@ type Stored = Omit<Required<NewNote>, 'parentId' | 'templateId'> & { parentId?: 
 export class Workspace {
   readonly stored = new Map<string, Stored>()
   readonly deleted = new Set<string>()
-  /** The notes below one in the trash, with their parents. */
-  readonly trashedParents = new Map<string, string>()
-  private readonly files = new Map<string, string>()
+  readonly trashed = new Set<string>()
+  /** The notes whose public links show the notes below. */
+  readonly published = new Set<string>()
+  /** The names of the files that have arrived, by their ids. */
+  readonly files = new Map<string, string>()
+  /** So many more requests that write are accepted. */
+  accepts = Infinity
+  private created = new Set<string>()
 
   /** Imports files by their paths. Returns the number of new notes, and the report as `path: why`, with the cause and what it names. */
   async imports(
     files: Record<string, string | Uint8Array> | File[],
-    { hasRowNotes, ...place }: Place & { hasRowNotes?: boolean } = {},
+    options: Choices & Reading = {},
   ): Promise<{ made: number; report: string[] }> {
     const chosen = Array.isArray(files) ? files : Object.entries(files).map(([path, content]) => new File([content as BlobPart], path, { lastModified: changed.getTime() }))
-    const known = new Map(
-      [...this.stored].map(([id, { createdAt, body }]) => [id, { createdAt, excerpt: excerptOf(body) }]),
-    )
-    const deleted = { ids: this.deleted, trashedParents: this.trashedParents }
-    const plan = await planFor({ ...(await openSources(chosen)), hasRowNotes }, 'ann', known, deleted, () => undefined)
-    const run = new Import(plan, place, this.send, () => undefined)
+    const progress = () => undefined
+    const plan = await planFor(await openSources(chosen), options, progress)
+    const steps = await placeNotes(plan, await Existing.read(this.send, 'ann'), options)
+    const run = new Import(plan, steps, this.send, { isFlat: options.isFlat, progress })
+    this.created = run.outcome.created
     await run.run()
-    return { made: run.outcome.made, report: [...plan.problems, ...run.outcome.problems].map(({ path, why, cause, detail }) => [`${path}: ${why}`, cause, detail].filter(Boolean).join(' ')) }
+    const problems = [...problemsOf(plan, steps), ...run.outcome.problems]
+    const report = problems.map(({ path, why, cause, detail }) => [`${path}: ${why}`, cause, detail])
+    return { made: run.outcome.made, report: report.map((line) => line.filter(Boolean).join(' ')) }
+  }
+
+  /** Undoes the last import. Returns how many of its notes stay. */
+  undo(): Promise<number> {
+    return undo(this.send, this.created, () => undefined)
+  }
+
+  /** Writes a note as a person does. Returns its id. */
+  write(title: string, more: Partial<Stored> = {}): string {
+    const { id = crypto.randomUUID() } = more
+    const now = changed.toISOString()
+    this.stored.set(id, { title, body: '', tags: [], createdAt: now, updatedAt: now, ...more, id })
+    return id
+  }
+
+  trash(id: string): void {
+    for (const note of [...this.stored.values()]) if (note.parentId === id) this.trash(note.id)
+    this.stored.delete(id)
+    this.trashed.add(id)
   }
 
   /** The notes in the order of their creation. In links, `note:<title>` and `file:<name>` stand for the addresses. */
@@ -63,13 +93,34 @@ export class Workspace {
     return note ? [...this.pathOf(note.parentId), note.title] : []
   }
 
-  private readonly send: Send = <T>(path: string, request: Request = {}) => Promise.resolve().then(() => this.answer(path, request) as T)
+  readonly send: Send = <T>(path: string, request: Request = {}) =>
+    Promise.resolve().then(() => (request.method ? this.change(path, request) : this.read(path, request)) as T)
 
-  private answer(path: string, { body, query }: Request) {
-    if (path === '/api/v1/import') return { items: (body as NewNotes).items.flatMap((note) => (this.refusalOf(note) ? [] : this.store(note))) }
+  private read(path: string, { query }: Request) {
+    const ann = { id: 'ann' }
+    const listed = (note: Stored) => ({ ...note, excerpt: excerptOf(note.body), owner: ann, createdBy: ann })
     if (path === '/api/v1/users') return { items: people }
-    if (path === '/api/v1/notes') return this.store(body as NewNote)
-    const [id, mark] = path.split('/').slice(-2)
+    if (path === '/api/v1/notes') return { items: [...this.stored.values()].map(listed) }
+    if (path === '/api/v1/import/deleted') return { ids: [...this.deleted], trashed: [...this.trashed] }
+    if (path === '/api/v1/import/missing-files') return { items: String(query!.ids).split(',').flatMap(this.missingIn) }
+    const [id, part] = path.split('/').slice(4)
+    return part === 'public' ? { below: this.isPublic(id) } : this.stored.get(id!)
+  }
+
+  readonly missingIn = (noteId: string) =>
+    (this.stored.get(noteId)!.body.match(/(?<=\/files\/)[0-9a-f-]{36}/g) ?? [])
+      .filter((id) => !this.files.has(id))
+      .map((id) => ({ id, noteId }))
+
+  private isPublic(id?: string): boolean {
+    return !!id && (this.published.has(id) || this.isPublic(this.stored.get(id)!.parentId))
+  }
+
+  private change(path: string, { method, body, query }: Request) {
+    if (this.accepts-- <= 0) throw new Error('interrupted')
+    if (path === '/api/v1/import') return { items: this.store((body as NewNotes).items) }
+    const [id, mark] = path.split('/').slice(4)
+    if (method === 'DELETE') return this.trash(id!)
     if (mark === 'pin' || mark === 'archive') return (this.stored.get(id!)![mark] = true)
     this.files.set(String(query!.id), String(query!.name))
     return { received: query!.size }
@@ -77,15 +128,20 @@ export class Workspace {
 
   private refusalOf({ id, parentId }: NewNote): ApiError | undefined {
     if (this.deleted.has(id!)) return new ApiError(409, 'id-taken', '', '')
-    if (this.trashedParents.has(id!)) return new ApiError(409, 'parent-trashed', '', '')
     if (parentId && !this.stored.has(parentId)) return new ApiError(404, 'note-not-found', '', '')
     return this.pathOf(parentId).length < 32 ? undefined : new ApiError(409, 'too-deep', '', '')
   }
 
-  private store(note: NewNote): NewNote {
-    const refusal = this.refusalOf(note)
-    if (refusal) throw refusal
-    if (!this.stored.has(note.id!)) this.stored.set(note.id!, note as Stored)
-    return note
+  private store(notes: NewNote[]): ImportedNote[] {
+    const written = notes.flatMap((note) => {
+      const id = note.id!
+      if (this.refusalOf(note)) return []
+      if (this.trashed.has(id)) return { id, existed: true, trashedAt: changed.toISOString() }
+      const existed = this.stored.has(id)
+      if (!existed) this.stored.set(id, note as Stored)
+      return { id, existed }
+    })
+    if (!written.length) throw this.refusalOf(notes[0]!)!
+    return written
   }
 }

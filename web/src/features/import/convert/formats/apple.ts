@@ -6,7 +6,7 @@ import { endingOf, folderOf, nameOf, plainly, stemOf } from '../../read/paths'
 import { linkToFile } from '../links'
 import { LeftOut } from '../../report/problem'
 import type { Source } from '../../read/source'
-import { rowsOf } from './table'
+import { filledRows, splitCsv } from './csv'
 
 /** Apple's copy of one's iCloud data lists the notes in this file. Each has a folder with its text and files. */
 const listName = 'Notes Details.csv'
@@ -18,7 +18,7 @@ type Details = Pick<Found, 'createdAt' | 'updatedAt' | 'pinned'>
 
 /** What the list says of the notes, by their titles. A title that several notes have gets nothing. */
 function detailsIn(text: string): Map<string, Details> {
-  const [head, ...rows] = rowsOf(text, ',')
+  const [head, ...rows] = filledRows(splitCsv(text, ','))
   if (head?.[1]?.trim() !== 'Created On') throw new Error('another table')
   const details = new Map<string, Details>()
   for (const [title = '', created = '', updated = '', pinned = ''] of rows) {

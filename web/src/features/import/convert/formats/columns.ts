@@ -3,7 +3,6 @@ import { splitItems } from '@/lib/properties/cell'
 import type { Value } from '@/lib/properties/value'
 import { orderOf } from '../dates'
 import type { Loss } from '../note'
-import { someOf } from '../../report/problem'
 import { datesInCell } from './cellDates'
 
 export interface Cell {
@@ -33,6 +32,8 @@ interface Column {
   ends?: string[]
   /** It has dates that do not show which number is the day. */
   isUnclear?: boolean
+  /** Its cells were split, although the source does not say that they are lists. */
+  isSplit?: boolean
 }
 
 function dateColumn(texts: string[]): Column {
@@ -53,8 +54,13 @@ function columnOf(cells: Cell[], { flags, isList }: Dialect): Column {
   }
   if (isDeclared) return { values: cells.map(({ text, value }) => value ?? text) }
   if (different.every((text) => datesInCell(text, 'day'))) return dateColumn(texts)
-  return { values: isList(different) ? texts.map((text) => text && splitItems(text)) : texts }
+  return isList(different)
+    ? { values: texts.map((text) => text && splitItems(text)), isSplit: true }
+    : { values: texts }
 }
+
+const naming = (cause: Loss['cause'], columns: string[]): Loss[] =>
+  columns.length ? [{ why: 'partly', cause, detail: columns.join(', '), isInText: true }] : []
 
 const propertyName = (name: string) => name.replaceAll('"', "'").replaceAll('\\', '/').replace(/\s+/g, ' ').trim()
 
@@ -70,18 +76,19 @@ export function typedColumns(head: string[], rows: Cell[][], dialect: Dialect): 
   const width = rows.reduce((most, { length }) => Math.max(most, length), head.length)
   const names = Array.from({ length: width }, (_, at) => reserve(propertyName(head[at] ?? '') || `Column ${at + 2}`))
   const columns = new Map<string, Value[]>()
-  const unclear: string[] = []
+  const [unclear, lists]: [string[], string[]] = [[], []]
   for (const [at, name] of names.entries()) {
     const cells = rows.map((row) => row[at] ?? { text: '' })
-    const { values, ends, isUnclear } = columnOf(cells, dialect)
+    const { values, ends, isUnclear, isSplit } = columnOf(cells, dialect)
     columns.set(name, values)
     if (ends?.some(Boolean)) columns.set(reserve(`${name} end`), ends)
     if (isUnclear) unclear.push(name)
+    if (isSplit) lists.push(name)
   }
   const valuesAt = (at: number) => [...columns].map(([name, values]) => [name, values[at]!] as const)
   return {
     names: [...columns.keys()],
     rows: rows.map((_, at) => valuesAt(at).filter(([, value]) => value.length)),
-    losses: unclear.length ? [{ why: 'partly', cause: 'dateColumn', detail: someOf(unclear), isInText: true }] : [],
+    losses: [...naming('dateColumn', unclear), ...naming('listColumn', lists)],
   }
 }

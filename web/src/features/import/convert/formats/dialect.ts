@@ -20,6 +20,7 @@ interface Read {
   blocks: Record<string, string>
   attachments: Attachment[]
   anchors?: Record<string, string>
+  hasHiddenComments: boolean
   losses: Loss[]
   seen: Seen
 }
@@ -70,7 +71,7 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
   const visible = text.shown(withoutTheirMarks(before).replace(blockId, '').replace(container, (_, _kind, rest: string) => titleIn(rest)).replace(/(?<=\]\()#[^\s()]+(?=\))/g, anchors ? '#' : '$&'))
   const structure = body === source ? undefined : structureIn(text.shown(before), tables)
   const seen = { text: visible, aside: text.shown(paragraphs(...footnotes, said)), addresses: addressesIn(before), structure, isSource: true }
-  return { body, tags, blocks, attachments, anchors, losses: leftMarks(own, handbook), seen }
+  return { body, tags, blocks, attachments, anchors, hasHiddenComments: !!said, losses: leftMarks(own, handbook), seen }
 }
 
 /** Removed tags leave empty lines. */

@@ -55,6 +55,11 @@ export class FrontMatter {
     return names.flatMap((name) => this.fields.filter((field) => field.name.toLowerCase() === name)).find(({ value, typed }) => read(value, typed) !== undefined)
   }
 
+  /** Whether a field keeps the page off its site. */
+  get isDraft(): boolean {
+    return this.texts().some(([name, value]) => marksDraft(name, value))
+  }
+
   /** The fields that have one text as their value. */
   texts(): [name: string, text: string][] {
     return this.fields.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value] as [string, string]] : []))
@@ -75,6 +80,12 @@ export class FrontMatter {
     const first = findBlock(block).text === block ? block : lines && fencedSection(this.yaml)
     return first + this.further.map(fencedSection).join('') || undefined
   }
+}
+
+/** The fields of Hugo, Jekyll, Docusaurus, GitBook, Wiki.js, Obsidian Publish, Quartz and Logseq. */
+export function marksDraft(name: string, value: string): boolean {
+  if (/^(?:drafts?|hidden|private|unlisted)$/i.test(name)) return /^(?:true|yes|on|1)$/i.test(value.trim())
+  return /^(?:(?:dg-)?publish|(?:is)?published|public)$/i.test(name) && /^(?:false|no|off|0)$/i.test(value.trim())
 }
 
 /** A text, or a list of texts. */

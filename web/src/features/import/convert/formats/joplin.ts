@@ -73,6 +73,7 @@ export async function joplinNote(path: string, all: string, folders: Folders): P
     title,
     properties: withProperties(front.properties(), origin.filter(([, value]) => value)),
     hasFrontMatter: true,
+    isDraft: front.isDraft,
     body: paragraphs(task, read.body),
     tags: tagsOf(fields.id),
   }

@@ -8,7 +8,7 @@ import type { Folders } from '../../read/folders'
 import { type Found, paragraphs } from '../note'
 import { around, decoded, folderOf, stemOf } from '../../read/paths'
 import { withProperties } from '../properties'
-import { FrontMatter } from './frontMatter'
+import { FrontMatter, marksDraft } from './frontMatter'
 import { markdownNote } from './markdown'
 import { withoutTheirMarks } from './tags'
 import { endOfTask, withoutTasks } from './tasks'
@@ -67,6 +67,7 @@ export function logseqNote(path: string, text: string, folders: Folders): Found 
     title,
     properties: withProperties(note.properties, others),
     hasFrontMatter: note.hasFrontMatter || fields.length > 0,
+    isDraft: note.isDraft || fields.some(([name, value]) => marksDraft(name, value)),
     aliases: [title, ...namesIn(property('alias')), ...dayAlias(dateOf(day))],
     parent: namespace !== path && namespace ? namespace : /(?:^|\/)pages\/$/.test(folder) ? around(folder) : undefined,
     tags: [...namesIn(property('tags')), ...note.tags],

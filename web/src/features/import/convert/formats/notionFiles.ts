@@ -6,7 +6,7 @@ import type { Source } from '../../read/source'
 import type { Cell } from './columns'
 import { parsed } from './html'
 import { cellOfElement, cellOfText, type NamedCells, splitLines, takeCells } from './notionCells'
-import { rowsOf } from './table'
+import { filledRows, splitCsv } from './csv'
 
 /** The title is the first column. */
 export interface Table {
@@ -51,7 +51,7 @@ export const folderBelow = (path: string, files: Map<string, Source[]>): string 
   notionFoldersOf(inAnyPart(path)).find((folder) => files.has(folder))
 
 async function csvTable(file: Source, folders: Folders): Promise<Table | undefined> {
-  const [head, ...rows] = (await tryRead(file, (text) => rowsOf(text, ','))) ?? []
+  const [head, ...rows] = (await tryRead(file, (text) => filledRows(splitCsv(text, ',')))) ?? []
   const { path } = twinOf(file.path, folders, '.html') ?? file
   return head && { path, head, rows: rows.map((row) => row.map((text) => cellOfText(text, path, folders))) }
 }

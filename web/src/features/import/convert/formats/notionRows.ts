@@ -7,21 +7,22 @@ import { type Found, type Loss, Rank } from '../note'
 import { folderOf, nameIn, stemOf } from '../../read/paths'
 import { withProperties } from '../properties'
 import { typedColumns } from './columns'
+import { filledRows, splitCsv } from './csv'
 import { cellOfText, type NamedCells, notionDialect } from './notionCells'
 import { type Database, databaseAt } from './notionDatabase'
 import { ownTable, twinOf } from './notionFiles'
 import { rowNote, viewOf } from './rows'
-import { rowsOf, tableOf } from './table'
+import { tableOf } from './table'
 
 /** Reads a CSV file. Beside its page as HTML, it is only a file. A linked view stays a plain table. */
 export async function notionTableNote(path: string, text: string, folders: Folders): Promise<Found | undefined> {
   if (twinOf(path, folders, '.html')) return undefined
   const note = { path, rank: Rank.document, title: nameIn(stemOf(path)), tags: [] }
   const database = await databaseAt(path, folders)
-  if (database) return { ...note, body: fencedView(viewOf(database.names)), losses: database.losses }
+  if (database) return { ...note, isTable: true, body: fencedView(viewOf(database.names)), losses: database.losses }
   const markdownOf = (cell: string) =>
     [cellOfText(cell, path, folders).value ?? markdownOfText(cell.trim())].flat().join(', ')
-  return { ...note, body: tableOf(rowsOf(text, ',').map((row) => row.map(markdownOf))) }
+  return { ...note, body: tableOf(filledRows(splitCsv(text, ',')).map((row) => row.map(markdownOf))) }
 }
 
 /** Puts a view in the place of the table in a database's page. */

@@ -4,13 +4,14 @@ import { unguarded } from '@/lib/properties/cell'
 import { title as titleColumn } from '@/lib/properties/filter'
 import { isName } from '@/lib/properties/set'
 import { fencedView, newTable } from '@/lib/properties/template'
-import { type Found, paragraphs, Rank } from '../note'
+import { type Found, type Loss, paragraphs, Rank } from '../note'
 import { nameIn, stemOf } from '../../read/paths'
-import { someOf } from '../../report/problem'
+import { LeftOut, someOf } from '../../report/problem'
 import { withProperties } from '../properties'
 import { isPlainList } from './cellLists'
 import { type Dialect, typedColumns, type Values } from './columns'
-import { recordsOf } from './table'
+import { readCsv } from './csv'
+import { quoteLosses } from './table'
 
 export const viewOf = (names: string[]): string =>
   newTable('Table', [titleColumn, ...names.filter(isName).map((name) => `note.${name}`)])
@@ -22,7 +23,7 @@ export interface Row {
   values: Values
 }
 
-/** A later import recognises the row by its title, wherever it is in the table then. */
+/** A later import recognises the row by its title and its values, wherever it is in the table then. */
 export const rowNote = ({ path, rank }: Pick<Found, 'path' | 'rank'>, { title, position, values }: Row): Found => ({
   path: `${path}/row ${position}`,
   key: `${path} ${title}`,
@@ -37,30 +38,44 @@ export const rowNote = ({ path, rank }: Pick<Found, 'path' | 'rank'>, { title, p
 
 const spreadsheet: Dialect = { flags: ['TRUE', 'FALSE'], isList: isPlainList }
 
-/** The head is the first line that fills most columns. */
+const filledIn = (line: string[]) => line.filter(Boolean).length
+
+/** The head is the first line with several cells. A narrow one is a remark if it has a colon, or a gap below it. */
 function headIn(lines: string[][]): number {
-  const widths = lines.slice(0, 50).map((line) => line.filter(Boolean).length)
-  return widths.findIndex((width) => width > Math.max(...widths) / 2)
+  const first = lines.slice(0, 50)
+  const widest = Math.max(...first.map(filledIn))
+  function isHead(line: string[], at: number): boolean {
+    const isRemark = /[:：]$/.test(line.find(Boolean) ?? '') || !filledIn(first[at + 1] ?? ['last'])
+    return filledIn(line) > widest / 2 || (filledIn(line) > 1 && !isRemark)
+  }
+  return Math.max(first.findIndex(isHead), 0)
 }
+
+const guess = (cause: Loss['cause'], detail?: string): Loss => ({ why: 'partly', cause, detail, isInText: true })
 
 /** Reads a CSV file whose first column has the titles. Lines above its head stay text. */
 export function* csvNotes(path: string, text: string): Generator<Found> {
-  const lines = recordsOf(text)
-    .map((line) => line.map((cell) => unguarded(cell.trim())))
-    .filter((line) => line.some(Boolean))
+  const csv = readCsv(text, { mayBeList: true })
+  if (csv.unclosed) throw new LeftOut('unreadable', { cause: 'openQuote', detail: String(csv.unclosed) })
+  const lines = csv.rows.map((line) => line.map((cell) => unguarded(cell.trim())))
   const start = headIn(lines)
-  const above = lines.slice(0, start).map((line) => markdownOfText(line.filter(Boolean).join(', ')))
-  const below = lines.slice(start)
+  const above = lines.slice(0, start).filter(filledIn)
+  const below = lines.slice(start).filter(filledIn)
   const filled = new Set(below.flatMap((line) => line.flatMap((cell, at) => (cell ? at : []))))
   const [head = [], ...rows] = below.map((line) => line.filter((_, at) => filled.has(at)))
   const cells = rows.map((row) => row.slice(1).map((text) => ({ text })))
   const { names, rows: values, losses } = typedColumns(head.slice(1), cells, spreadsheet)
-  const lists = new Set(values.flat().flatMap(([name, value]) => (Array.isArray(value) ? name : [])))
-  if (lists.size) losses.push({ why: 'partly', cause: 'listColumn', detail: someOf([...lists]), isInText: true })
+  losses.push(...quoteLosses(csv))
+  if (csv.isList) losses.push(guess('oneColumn'))
+  if (above.length || filledIn(head.slice(1)) < filled.size - 1)
+    losses.push(guess('head', someOf(head.filter(Boolean))))
+
   const table = { path, rank: Rank.document, title: nameIn(stemOf(path)), tags: [], losses }
+  const remarks = above.map((line) => markdownOfText(line.filter(Boolean).join(', ')))
   // The id tells it from the plain table that an earlier import may have made of this file.
-  yield { ...table, id: `rows of ${path}`, body: paragraphs(...above, fencedView(viewOf(names))) }
-  for (const [at, [title = '']] of rows.entries()) {
-    yield rowNote(table, { title, position: at + 1, values: values[at]! })
+  yield { ...table, id: `rows of ${path}`, isTable: true, body: paragraphs(...remarks, fencedView(viewOf(names))) }
+  for (const [at, [title = '', ...others]] of rows.entries()) {
+    const named = others.flatMap((cell, column) => (cell ? `${head[column + 1] ?? ''}: ${cell}` : []))
+    yield { ...rowNote(table, { title, position: at + 1, values: values[at]! }), cells: named.sort().join('\n') }
   }
 }

@@ -42,6 +42,7 @@ export async function wordNote(path: string, content: Uint8Array<ArrayBuffer>): 
     path,
     rank: Rank.document,
     title: stemOf(path),
+    hasHiddenComments: value.includes('id="comment-ref-'),
     ...(await bodyOf(page, seen, { losses })),
     tags: `${property('keywords')};${property('category')}`.split(/[,;]/),
     createdAt: dateOf(property('created')),
