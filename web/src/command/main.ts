@@ -55,14 +55,16 @@ interface Order extends Choices, Reading {
   onlyLook: boolean
 }
 
+const otherEncoding = 'Use --encoding to choose another. If the file is imported already, delete its notes first.'
+
 /** The flag that changes what a line of the report says. */
 const flags: Partial<Record<Cause, string>> = {
   elsewhere: 'Use --copy to import a copy.',
   deleted: 'Use --deleted to import it again.',
   draftLeftOut: 'Use --unpublished to publish it.',
   hiddenCommentsLeftOut: 'Use --unpublished to publish it.',
-  encoding: 'Use --encoding to choose another.',
-  wrongEncoding: 'Use --encoding to choose another.',
+  encoding: otherEncoding,
+  wrongEncoding: otherEncoding,
 }
 
 const textOf = (problem: Problem) => [sentenceOf(problem), problem.cause && flags[problem.cause]].join(' ').trim()

@@ -1,6 +1,6 @@
 // Reads the values of a block. Each is text, so `no`, `007` and `1.10` stay as they are.
 import { isMap, isScalar, isSeq, parseDocument, type Scalar } from 'yaml'
-import { formatTime } from '../markdown/day'
+import { formatDay, formatTime, isDay } from '../markdown/day'
 import { escaped } from '../markdown/links'
 import { type Block, type Entry, findBlock, maxSize } from '../markdown/frontMatter'
 import { isTime, linkIn, textsOf, type Value, webLinkIn } from './value'
@@ -47,6 +47,7 @@ function valueOf(source: string, head: string): Value | undefined {
 export function markdownOf(value: Value | undefined): string {
   function written(text: string): string {
     if (linkIn(text) || (text.startsWith('[') && webLinkIn(text))) return text
+    if (isDay(text)) return formatDay(text)
     return escaped(isTime(text) ? formatTime(text) : text)
   }
   return textsOf(value)

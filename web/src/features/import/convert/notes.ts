@@ -5,6 +5,7 @@ import { bundleNote, isBundled, isBundleRecord } from './formats/bundle'
 import { confluenceNote, isConfluence, isConfluenceStyle } from './formats/confluence'
 import { isDocmostList, withDocmostFields } from './formats/docmost'
 import { evernoteNotes } from './formats/evernote'
+import { FrontMatter } from './formats/frontMatter'
 import { handbookOf } from './formats/handbook'
 import { htmlNote, parsed } from './formats/html'
 import { isJoplinRecord, joplinNote } from './formats/joplin'
@@ -74,12 +75,30 @@ export async function* notesIn(source: Source, folders: Folders): AsyncGenerator
   for await (const row of rowsWithoutPage(note, folders)) yield dated(row)
 }
 
-const finished = (note: Found): Found => withPropertyLosses(withTaskLosses(checked(fitted(note))))
+function finished(note: Found): Found {
+  const isDraft = note.isDraft || /(?:^|\/)_drafts\//.test(note.path)
+  return withPropertyLosses(withTaskLosses(checked(fitted({ ...note, isDraft }))))
+}
 
 async function noteIn(source: Source, folders: Folders): Promise<Found | undefined> {
   const { path, bytes } = source
   if (endingOf(path) === 'docx') return wordNote(path, await bytes())
   const text = await folders.textOf(source)
+  const note = await noteOfText(path, text, folders)
+  if (!note || note.isExact) return note
+  const isWebPage = /^html?$/.test(endingOf(path))
+  return {
+    ...note,
+    isDraft: note.isDraft || draftInJson.test(text) || (isWebPage && new FrontMatter(text).isDraft),
+    // The note lacks the comments of a web page, but its original has them.
+    hasFrontMatter: note.hasFrontMatter || (isWebPage && text.includes('<!--')),
+  }
+}
+
+/** Hugo's front matter may be JSON. */
+const draftInJson = /^\{\s*\n[^]{0,2000}?"draft"\s*:\s*true/
+
+async function noteOfText(path: string, text: string, folders: Folders): Promise<Found | undefined> {
   if (isBundled(path, folders)) return bundleNote(path, text, folders)
   switch (endingOf(path)) {
     case 'json':

@@ -92,13 +92,13 @@ export class Identities {
   private async match(family: Family): Promise<void> {
     const changed = this.matchEqual(family).filter((one) => this.counts(one))
     const unmatched = () => family.notes.filter((note) => !this.matches.has(note))
-    const legacy = await this.matchEqualLegacy(family, unmatched())
     const others: Match[] = [
       ...changed.map(({ id, isDeleted }): Match => ({ id, origin: 'import', isDeleted, differs: true })),
-      ...legacy.map((one): Match => ({ ...one, origin: 'legacy' })),
+      ...family.legacy.map((one): Match => ({ ...one, origin: 'legacy' })),
     ]
-    const present = others.filter(({ isDeleted }) => !isDeleted)
-    const deleted = others.filter(({ isDeleted, origin }) => isDeleted && (origin === 'import' || this.hasLegacy))
+    const left = await this.matchSimilarRows(unmatched(), others)
+    const present = left.filter(({ isDeleted }) => !isDeleted)
+    const deleted = left.filter(({ isDeleted, origin }) => isDeleted && (origin === 'import' || this.hasLegacy))
     const candidates = [...present, ...deleted]
     for (const [at, note] of unmatched().slice(0, candidates.length).entries()) this.pair(note, candidates[at]!)
   }
@@ -130,13 +130,13 @@ export class Identities {
     return [...left.values()].flat()
   }
 
-  /** Gives each row of 0.7.0 to the row that has most of its values. Returns the legacy notes that are left. */
-  private async matchEqualLegacy({ notes, legacy }: Family, unmatched: Planned[]): Promise<LegacyNote[]> {
-    const isClear = notes.length === 1 && legacy.length === 1
-    if (isClear || !unmatched.some(({ properties }) => properties)) return legacy
+  /** Gives each existing row to the row of the export that has most of its values. Returns those that are left. */
+  private async matchSimilarRows(unmatched: Planned[], existing: Match[]): Promise<Match[]> {
+    const isClear = unmatched.length === 1 && existing.length === 1
+    if (isClear || !unmatched.some(({ properties }) => properties)) return existing
     const rows = new Map(unmatched.map((note) => [note, (note.properties ?? '').split('\n').filter(isValue)]))
-    const left = new Map<LegacyNote, Set<string>>()
-    for (const one of legacy) {
+    const left = new Map<Match, Set<string>>()
+    for (const one of existing) {
       const text = one.isDeleted ? '' : await this.existing.textOf(one.id)
       left.set(one, new Set(text.split('\n').filter(isValue)))
     }
@@ -144,7 +144,7 @@ export class Identities {
       for (const [one, lines] of left) {
         const row = closestRow(rows, lines, isExact)
         if (!row) continue
-        this.matches.set(row, { ...one, origin: 'legacy', differs: !isExact })
+        this.matches.set(row, { ...one, differs: !isExact })
         rows.delete(row)
         left.delete(one)
       }
@@ -160,13 +160,16 @@ export class Identities {
 
 const isValue = (line: string) => !!line && line !== '---'
 
-/** The row that has most of these lines of front matter, and at least one. With `isExact`, it has just these. */
+/**
+ * The row that has most of these lines of front matter, and at least one. The first columns count more, since they
+ * mostly say what a row is about. With `isExact`, it has just these lines.
+ */
 function closestRow(rows: Map<Planned, string[]>, lines: Set<string>, isExact: boolean): Planned | undefined {
   let [closest, most] = [undefined as Planned | undefined, 0]
   for (const [row, own] of rows) {
-    const shared = own.filter((line) => lines.has(line)).length
-    if (shared && shared === own.length && new Set(own).size === lines.size) return row
-    if (shared > most) [closest, most] = [row, shared]
+    if (lines.size && new Set(own).size === lines.size && own.every((line) => lines.has(line))) return row
+    const score = own.reduce((sum, line, column) => sum + (lines.has(line) ? 1 / (column + 1) : 0), 0)
+    if (score > most) [closest, most] = [row, score]
   }
   return isExact ? undefined : closest
 }

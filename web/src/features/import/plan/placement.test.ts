@@ -71,6 +71,28 @@ describe('a repeat', () => {
     expect(months(workspace)).toEqual(['May', 'June'])
   })
 
+  it.each([
+    [['Rent,May,no'], ['Rent,June,no', 'Rent,May,yes'], ['May', 'June']],
+    [
+      ['Rent,May,1', 'Rent,June,2'],
+      ['Rent,July,5', 'Rent,May,1', 'Rent,June,22'],
+      ['May', 'June', 'July'],
+    ],
+  ])('after %j finds the changed row in %j', async (first, second, wanted) => {
+    const workspace = new Workspace()
+    for (const lines of [first, second, second]) {
+      await workspace.imports({ 'export.csv': ['Name,Month,Paid', ...lines].join('\n') }, rows)
+    }
+    expect(months(workspace)).toEqual(wanted)
+  })
+
+  it('says that new rows have other columns than their table', async () => {
+    const workspace = new Workspace()
+    await workspace.imports(table('Rent,May'), rows)
+    const { report } = await workspace.imports({ 'export.csv': 'Name,Phone\nAnn,1' }, rows)
+    expect(report).toEqual(['export.csv: differs otherColumns'])
+  })
+
   it('names a row whose values have changed, and a text that differs at its end', async () => {
     const workspace = new Workspace()
     const files = (end: string) => ({
@@ -141,13 +163,41 @@ describe('what the source kept unpublished', () => {
     const below = workspace.write('Site')
     workspace.published.add(below)
     const { report } = await workspace.imports(unpublished, { below, isFlat })
-    const drafts = ['c draftLeftOut', ...(isFlat ? [] : ['c/d belowLeftOut']), 'e draftLeftOut', 'f draftLeftOut']
-    expect(causes(report)).toEqual(['a hiddenCommentsLeftOut', 'b hiddenCommentsLeftOut', ...drafts])
+    const drafts = ['c draftLeftOut', 'c/d belowLeftOut', 'e draftLeftOut', 'f draftLeftOut']
+    expect(causes(report)).toEqual([
+      'a hiddenCommentsLeftOut',
+      'b hiddenCommentsLeftOut',
+      ...drafts,
+      'g linkLeftOut V/c.md',
+    ])
     expect(JSON.stringify(workspace.notes)).not.toContain('secret')
 
     await workspace.imports(unpublished, { below, isFlat, withUnpublished: true })
     expect(workspace.note('d')!.parent).toBe(isFlat ? 'Site' : 'c')
     expect(workspace.note('g')!.body).toContain('(note:c)')
+  })
+
+  it.each<Record<string, string>>([
+    { 'Plan.md': '# Plan %%secret%%\n\nText' },
+    { 'Plan.md': '# Plan <!-- secret -->' },
+    { 'a.md': 'Text\n\n%%\nsecret' },
+    { 'a.md': 'Text\n\n<!-- secret\n\nmore' },
+    { 'a.md': '{% comment %}secret{% endcomment %}' },
+    { 'a.md': '{\n  "draft": true\n}\nsecret' },
+    { 'V/_drafts/a.html': '<p>secret</p>' },
+    { 'a.html': '---\npublished: false\n---\n<p>secret</p>' },
+    { 'a.md': '[secret](plan.txt)', 'plan.txt': '---\ndraft: true\n---\nText' },
+  ])('is found in %j', async (files) => {
+    const workspace = new Workspace()
+    const below = workspace.write('Site')
+    workspace.published.add(below)
+    expect(await workspace.imports(files, { below })).toEqual({ made: 0, report: [expect.stringContaining('LeftOut')] })
+  })
+
+  it('is not linked in the text if it is the original of a web page', async () => {
+    const workspace = new Workspace()
+    await workspace.imports({ 'a.html': '<p>Hi<img src="data:image/png;base64,%"></p><!-- secret -->' })
+    expect(workspace.note('a')!.body).toMatch(/^---\nattachments:[^]*a\.html[^]*\n---\nHi$/)
   })
 
   it('is left out below an imported note that was published since', async () => {

@@ -102,7 +102,7 @@ export const isUnpublished = ({ isDraft, hasHiddenComments }: Planned): boolean 
 
 /** The notes below wait with it, so that they get their parent if it is imported later. */
 async function holdBackUnpublished(one: Step, existing: Existing, place: string | undefined, choices: Choices) {
-  const isBelowHeld = !choices.isFlat && !!nearest(one, ({ question }) => question === 'unpublished')
+  const isBelowHeld = !!nearest(one, ({ question }) => question === 'unpublished')
   const parent = choices.isFlat ? place : (existingAbove(one) ?? place)
   if (!isBelowHeld && !(isUnpublished(one.note) && parent && (await existing.publishesBelow(parent)))) return
   one.question = 'unpublished'

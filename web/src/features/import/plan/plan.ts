@@ -27,7 +27,7 @@ type Traits = Pick<
 export interface Planned extends Placed, Traits {
   /** Missing for a folder. */
   source?: Source
-  /** Of its content in the export. Folders and tables have none. */
+  /** Of its content in the export. A folder has none. */
   digest?: string
   /** How its excerpt may begin, and the front matter of a row. They identify the notes that 0.7.0 has imported. */
   starts?: string[]
@@ -117,6 +117,7 @@ export async function planFor(
     )
 
   const linked = linkedFiles(all, others)
+  markLinksToUnpublished(all, linked)
   const isPacked = (source?: Source): boolean => !!source && (linked.has(source.path) || isPacked(source.archive))
   const contents = await new Arrangement(
     all.filter(({ rank, source }) => rank === Rank.markdown && !isPacked(source)),
@@ -197,7 +198,7 @@ function readOf(found: Found, source: Source): Read {
     ...{ isFolder, isTable, isNoTag, isIndex, isUntitled, isDraft, hasHiddenComments },
     ...{ createdAt, updatedAt, typedDates, links, losses },
     lines: links.length > 1 || isIndex ? listedIn(body) : [],
-    digest: isTable || isFolder ? undefined : digestOf(cells ?? properties + body),
+    digest: isFolder ? undefined : digestOf(cells ?? properties + body),
     starts: startsOf(found),
     properties: key === undefined ? undefined : properties,
     hasFiles: attachments.length > 0 || losses.length > 0 || isTooLong(properties + body),
@@ -227,6 +228,15 @@ function linkedFiles(notes: Read[], others: Source[]): Set<string> {
     for (const target of targets) if (ranks.get(target)! < rank && target !== source.archive?.path) linked.add(target)
   }
   return linked
+}
+
+/** Visitors can download the files that a note links to, with their drafts and hidden comments. */
+function markLinksToUnpublished(notes: Read[], files: Set<string>): void {
+  const unpublished = notes.filter(
+    ({ path, isDraft, hasHiddenComments }) => files.has(path) && (isDraft || hasHiddenComments),
+  )
+  const paths = new Set(unpublished.map(({ path }) => path))
+  for (const note of notes) note.hasHiddenComments ||= note.targets?.some((path) => paths.has(path))
 }
 
 function blocksOf(notes: Read[]): Plan['blocks'] {

@@ -40,6 +40,7 @@ export function problemsOf(plan: Plan, placed: Step[]): Problem[] {
   return [
     ...plan.problems,
     ...placed.flatMap(problemsOfNote),
+    ...linksToSkipped(placed),
     ...tops(moved).map(({ note }): Problem => ({ path: placeOf(note), why: 'differs', cause: 'moved' })),
     ...byTop(absent('skipped', 'elsewhere'), { why: 'differs', cause: 'elsewhere' }),
     ...byTop(absent('skipped', 'deleted'), { why: 'trashed', cause: 'deleted' }),
@@ -57,7 +58,8 @@ function problemsOfNote(one: Step): Problem[] {
     return [...(note.problems ?? []), ...draft, ...comments]
   }
   // What was guessed about a table holds for its new rows, too.
-  if (note.isTable) return one.hasNewBelow ? (note.problems ?? []) : []
+  const columns: Problem[] = match?.differs && state === 'here' ? [{ path, why: 'differs', cause: 'otherColumns' }] : []
+  if (note.isTable) return one.hasNewBelow ? [...(note.problems ?? []), ...columns] : []
   if (!match?.differs || note.isFolder) return []
   return [note.key === undefined ? { path, why: 'differs' } : { path, why: 'differs', cause: 'sameTitle' }]
 }
@@ -65,6 +67,17 @@ function problemsOfNote(one: Step): Problem[] {
 function heldBack({ note }: Step): Problem[] {
   const cause = !isUnpublished(note) ? 'belowLeftOut' : note.isDraft ? 'draftLeftOut' : 'hiddenCommentsLeftOut'
   return [{ path: placeOf(note), why: 'hidden', cause }]
+}
+
+/** Such a link stays dead if its note is imported later with another text, or after it was deleted. */
+function linksToSkipped(placed: Step[]): Problem[] {
+  const isAbsent = ({ state, question, note }: Step) =>
+    state === 'skipped' && question !== 'elsewhere' && !note.isFolder
+  const absent = new Set(placed.filter(isAbsent).map(({ note }) => note.path))
+  return placed.flatMap(({ state, note }): Problem[] => {
+    const paths = state === 'new' ? (note.targets ?? []).filter((path) => absent.has(path)) : []
+    return paths.length ? [{ path: placeOf(note), why: 'missing', cause: 'linkLeftOut', detail: someOf(paths) }] : []
+  })
 }
 
 function tops(some: Step[]): Step[] {

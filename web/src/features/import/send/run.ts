@@ -247,9 +247,8 @@ export class Import {
 /** A full workspace, or one that cannot be reached, refuses all other notes, too. */
 const endsImport = (err: unknown) => !(err instanceof ApiError) || err.temporary || err.full
 
-/** The titles of a note and those above it. That of a draft which is left out is not shown elsewhere. */
+/** The titles of a note and those above it. */
 function tagsOf(one: Step | undefined): string[] {
   if (!one) return []
-  const isTag = !one.note.isNoTag && !(one.state === 'skipped' && one.note.isDraft)
-  return [...tagsOf(one.above), ...(isTag ? [one.note.title] : [])]
+  return [...tagsOf(one.above), ...(one.note.isNoTag ? [] : [one.note.title])]
 }

@@ -22,6 +22,7 @@ it.each([
   ['Team,Members,,\nRed,Ann,Ben,Cy', ['Red'], ['partly head Team, Members']],
   ['Saved:,today\nName,A,B,C\nTea,1,2,3', ['Tea'], ['partly head Name, A, B, C']],
   ['Jobs,2031\n\nName,A,B,C\nTea,1,2,3', ['Tea'], ['partly head Name, A, B, C']],
+  ['Name;Price;A\nTea;1,50\nJam;2,20;x\nOil;0,30', ['Tea', 'Jam', 'Oil'], []],
   ['Name,A,B\nTea\nJam,1,2', ['Tea', 'Jam'], []],
   ['Name\nTea, black\nJam\nOil', ['Tea, black', 'Jam', 'Oil'], ['partly oneColumn']],
 ])('the rows of %j become notes, and the report names each guess', async (text, titles, guesses) => {

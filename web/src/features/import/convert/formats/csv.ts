@@ -31,13 +31,15 @@ export function readCsv(file: string, { mayBeList = false } = {}): Csv {
 /** Without the empty lines. */
 export const filledRows = ({ rows }: Csv): string[][] => rows.filter((row) => row.length > 1 || row[0])
 
-/** The separator that gives the most rows of one width. The comma comes last, because numbers have it, too. */
+/** The separator that splits most rows, and then most into one width. The comma is last, because numbers have it. */
 function separatorOf(text: string): string {
   const isOneColumn = /^[^,;\t\n]*(?:\n-?[\d.]+(?:,\d+)?)+\n*$/.test(text.slice(0, 2_000).replace(/^\n+|,$/g, ''))
   const separators = ['\t', ';', ',']
   const scores = separators.map((separator) => {
-    const widths = splitCsv(text, separator, 50).rows.map(({ length }) => length)
-    return Math.max(0, ...widths.map((width) => (width > 1 ? widths.filter((other) => other === width).length : 0)))
+    const rows = filledRows(splitCsv(text, separator, 50))
+    const widths = rows.map(({ length }) => length).filter((width) => width > 1)
+    const alike = Math.max(0, ...widths.map((width) => widths.filter((other) => other === width).length))
+    return (2 * widths.length + alike) / (rows.length || 1)
   })
   return isOneColumn ? ';' : separators[scores.indexOf(Math.max(...scores))]!
 }

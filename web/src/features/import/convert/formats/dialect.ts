@@ -28,6 +28,8 @@ interface Read {
 /** Obsidian's name of a paragraph, at its end or on a line of its own. `x ^2` is none. */
 const blockId = /(?:^|[ \t])\^((?=[\d-]*[a-z]|\d{6})[a-z\d-]{3,})[ \t]*$/gim
 const hidden = /%%([^]*?)%%|<!--((?:(?!<!--)[^])*?)-->/g
+/** These stay in the text: a comment without its end, and one of Liquid. */
+const otherHidden = /^[ \t]*(?:%%|<!--)|\{%-? *comment\b/m
 /** As a link to a daily note, it would be no date. */
 const linkedDue = /([[(] *due::\s*|[📅📆🗓]\ufe0f?\s*)\[\[(\d{4}-\d\d-\d\d)\]\]/gu
 const dataAddress = /(?<=\]\(|src=")data:image\/[^\s")]+/g
@@ -45,6 +47,7 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
     if (obsidian || !isSwitch(comment)) comments.push(withoutTasks(comment))
     return ''
   })
+  const hasHiddenComments = comments.some(Boolean) || otherHidden.test(text.text)
   const footnotes: string[] = []
   text.replace(inlineNote, (_, note) => `[^note-${footnotes.push(note)}]`)
   withoutQuoteClasses(text)
@@ -71,7 +74,7 @@ export function commonMarkdown(source: string, handbook?: Handbook): Read {
   const visible = text.shown(withoutTheirMarks(before).replace(blockId, '').replace(container, (_, _kind, rest: string) => titleIn(rest)).replace(/(?<=\]\()#[^\s()]+(?=\))/g, anchors ? '#' : '$&'))
   const structure = body === source ? undefined : structureIn(text.shown(before), tables)
   const seen = { text: visible, aside: text.shown(paragraphs(...footnotes, said)), addresses: addressesIn(before), structure, isSource: true }
-  return { body, tags, blocks, attachments, anchors, hasHiddenComments: !!said, losses: leftMarks(own, handbook), seen }
+  return { body, tags, blocks, attachments, anchors, hasHiddenComments, losses: leftMarks(own, handbook), seen }
 }
 
 /** Removed tags leave empty lines. */

@@ -68,7 +68,7 @@ export function markdownNote(path: string, text: string, { name = nameIn(stemOf(
     aliases: [`title:${plainly(title)}`, ...ofPage.aliases, ...(front.peek(textsOf, 'aliases', 'alias') ?? [])],
     title,
     isOfSite: !!handbook,
-    isDraft: front.isDraft || /(?:^|\/)_drafts\//.test(path),
+    isDraft: front.isDraft,
     isUntitled: !given && !isTitle,
     properties: front.properties(),
     start: front.rest.slice(0, 400),
@@ -134,12 +134,16 @@ function exported(path: string, front: FrontMatter, ours: Exported): Omit<Found,
   return { isExact: true, rank: Rank.ours, parent, position, threads, properties, body }
 }
 
-/** The heading that a text begins with, if there is one. Comments may stand before it, and go below. */
+const hiddenInHeading = /%%.*?(?:%%|$)|<!--.*?(?:-->|$)/g
+
+/** The heading that a text begins with, if there is one. Comments may stand before it or in it, and go below. */
 export function splitHeading(text: string): { heading?: string; below?: string } {
   const [comments] = /^(?:\s*<!--(?:(?!-->)[^]){0,2000}-->){0,5}/.exec(text)!
   const [, marked, underlined, below = ''] = /^\s*(?:# +(.+?)(?: +#+)?|(\w.*)\n={3,} *)(?:\n([^]*))?$/.exec(text.slice(comments.length)) ?? []
   const heading = marked ?? underlined
-  return heading === undefined ? {} : { heading: heading.trim(), below: below + (comments && `\n\n${comments}`) }
+  if (heading === undefined) return {}
+  const moved = [comments, ...(heading.match(hiddenInHeading) ?? [])].filter(Boolean)
+  return { heading: heading.replace(hiddenInHeading, '').trim(), below: [below, ...moved].join('\n\n') }
 }
 
 const flagIn = (value: unknown) => (value === 'true' || value === 'false' ? value === 'true' : undefined)
