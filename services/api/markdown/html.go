@@ -20,10 +20,8 @@ const maxHTML = 6 << 20
 
 var (
 	//nolint:gochecknoglobals // a constant
-	whole      = newParser(paragraphs{allCells: true, tables: true}, emphasis{}, breakTags{})
+	whole      = newParser(paragraphs{allCells: true, asRead: true}, emphasis{}, breakTags{}, references{})
 	itemNumber = regexp.MustCompile(`^[ \t]*\d+`)
-	// notInAnchor is what the reader's headings.ts leaves out of a heading's name.
-	notInAnchor = regexp.MustCompile(`[^\pL\pM\p{Nd}\p{Pc}\- ]`)
 )
 
 // Resolver returns where a link or a picture leads, or "" to leave only its words. title is for a link without any.
@@ -34,10 +32,12 @@ type Resolver func(written string) (address, title string)
 // A text beyond the parser's limits is shown as it is written.
 func HTML(text string, resolve Resolver) string {
 	root, source, isWhole := parse(whole, text)
-	for _, n := range nodesOf(root) {
+	nodes := nodesOf(root)
+	for _, n := range nodes {
 		adapt(n, source, resolve)
 	}
-	nameHeadings(root, source)
+	listFootnotes(root, nodes)
+	nameHeadings(nodes, source)
 	var out bytes.Buffer
 	err := renderer.NewRenderer(renderer.WithNodeRenderers(
 		util.Prioritized(ownTags{}, 0),
@@ -91,6 +91,10 @@ func adapt(n ast.Node, source []byte, resolve Resolver) {
 		replaceByLink(n, string(source[n.from:n.to]), resolve)
 	case *ast.List:
 		keepNumbers(n, source)
+	case *ast.ListItem:
+		markTask(n, source)
+	case *ast.CodeSpan:
+		unescapeBars(n, source)
 	case *ast.FencedCodeBlock:
 		if isView(n, source) {
 			n.Parent().RemoveChild(n.Parent(), n)
@@ -128,30 +132,12 @@ func keepNumbers(list *ast.List, source []byte) {
 	}
 }
 
-// nameHeadings gives headings the ids by which the reader finds them.
-func nameHeadings(root ast.Node, source []byte) {
-	seen := map[string]int{}
-	for _, heading := range nodesOf(root) {
-		if heading.Kind() != ast.KindHeading || !heading.HasChildren() {
-			continue
-		}
-		words := strings.TrimPrefix(Beginning(". "+string(heading.Lines().Value(source))), ". ") // "1." is no list
-		name := strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(words), ""), " ", "-")
-		earlier := seen[name]
-		seen[name]++
-		if earlier > 0 {
-			name += "-" + strconv.Itoa(earlier)
-		}
-		heading.SetAttributeString("id", []byte(name))
-	}
-}
-
 // ownTags renders the nodes that differ from goldmark's.
 type ownTags struct{}
 
 // RegisterFuncs implements renderer.NodeRenderer.
 func (ownTags) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	for _, kind := range []ast.NodeKind{ast.KindEmphasis, ast.KindLink, extended.KindFootnote} {
+	for _, kind := range []ast.NodeKind{ast.KindEmphasis, ast.KindLink, extended.KindFootnote, kindTagged} {
 		r.Register(kind, func(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 			tag, closing := tagsOf(n)
 			if !entering {
@@ -167,8 +153,12 @@ func tagsOf(n ast.Node) (opening, closing string) {
 	switch n := n.(type) {
 	case *emphasized:
 		return "<" + n.tag + ">", "</" + n.tag + ">"
+	case *tagged:
+		return n.opening, n.closing
 	case *extended.Footnote:
-		return "<div>[^" + string(util.EscapeHTML(n.Ref)) + "]", "</div>\n"
+		if n.Index > 0 {
+			return `<li id="fn-` + strconv.Itoa(n.Index) + `">`, "</li>\n"
+		}
 	case *ast.Link:
 		if len(n.Destination) > 0 {
 			return `<a href="` + string(util.EscapeHTML(util.URLEscape(n.Destination, false))) + `">`, "</a>"

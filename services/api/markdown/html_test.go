@@ -28,7 +28,9 @@ func TestHTMLHasTheStructureOfATextAndLoadsNothingFromElsewhere(t *testing.T) {
 		{`<img src="https://a.b">`, `<p><a href="https://a.b">https://a.b</a></p>`},
 		{`![a"](/files/` + growth.ID + `?w=1)`, `<p><img src="file" alt="a&quot;"></p>`},
 		{"[a][b] " + growth.Mention + "\n\n[b]: /n/" + growth.ID, `<p><a href="page">a</a> @A</p>`},
-		{"a[^1]\n\n[^1]: b", "<p>a[^1]</p><div>[^1]<p>b</p></div>"},
+		{"a[^1]\n\n[^1]: b", `<p>a<sup id="ref-1"><a href="#fn-1">1</a></sup></p>` +
+			`<ol class="footnotes"><li id="fn-1"><p>b <a href="#ref-1">↩</a></p></li></ol>`},
+		{"# ⚙️ a", "<h1 id=\"-a\"><span id=\"\ufe0f-a\"></span>⚙️ a</h1>"},
 		{"$a$ R&amp;D [b", "<p><span>$a$</span> R&amp;D [b</p>"},
 		{"1. a<br>b\n5. c", `<ol><li>a<br>b</li><li value="5">c</li></ol>`},
 		{`<img alt=a width=20 src="/files/` + growth.ID + `">`, `<p><img src="file" alt="a" width="20"></p>`},
@@ -42,11 +44,12 @@ func TestHTMLHasTheStructureOfATextAndLoadsNothingFromElsewhere(t *testing.T) {
 
 func FuzzHTMLHasOnlyHarmlessTags(f *testing.F) {
 	harmless := regexp.MustCompile(`</?(?:p|br|hr|h\d|em|strong|s|mark|code|pre|[ou]l|li|blockquote|div|a|img|t\w+|` +
-		`span)(?: (?:id|class|start|value|width|alt|title)="[^"]*"|` +
+		`span|sup|details|summary)(?: open| (?:id|class|start|value|width|alt|title)="[^"]*"|` +
 		` src="file"| href="(?i:https?:|mailto:|tel:|#|/|page|file)[^"]*")*>`)
 	for _, seed := range []string{"|a|\n|-|\n|[b](/c)|\n---", "> - ![<a@b.c> http://d](/e 'f')", "[^a]: ```b\n<c>"} {
 		f.Add(seed)
 	}
+	f.Add("> [!tip]- <a>\n> - [x] b[^c]\n\n<details><summary>d</summary>\n\n[^c]: e")
 	f.Fuzz(func(t *testing.T, text string) {
 		if got := plainHTML(text); strings.Contains(harmless.ReplaceAllString(got, ""), "<") {
 			t.Errorf("%q is %s", text, got)

@@ -136,6 +136,21 @@ func Relink(text string, replace func(Link) (address, words string)) string {
 	return out.String() + text[done:]
 }
 
+var linkToNote = regexp.MustCompile(
+	`\[((?:[^\[\]\\\n]|\\.)+)\](\((?:https?://[^\s()]*)?/n/(` + uuid + `)[^\s()]*\))`)
+
+// RenameLinks replaces the words of links to notes. rename gets and returns plain words; "" keeps them. It does
+// not parse, so it also finds such links in code.
+func RenameLinks(text string, rename func(id, words string) string) string {
+	return linkToNote.ReplaceAllStringFunc(text, func(link string) string {
+		found := linkToNote.FindStringSubmatch(link)
+		if words := rename(found[3], unescape([]byte(found[1]))); words != "" {
+			return "[" + Escape(words) + "]" + found[2]
+		}
+		return link
+	})
+}
+
 // Escape returns the Markdown that shows these words within a line.
 func Escape(words string) string { return punctuation.ReplaceAllString(words, `\$0`) }
 

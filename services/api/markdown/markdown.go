@@ -31,9 +31,10 @@ func newParser(p paragraphs, more ...parser.InlineParser) parser.Parser {
 	} {
 		blocks = append(blocks, util.Prioritized(limitedBlocks{b}, priority))
 	}
-	for priority, m := range append([]parser.InlineParser{
-		codeSpans{parser.NewCodeSpanParser()}, brackets{parser.NewLinkParser()}, parser.NewAutoLinkParser(), formulas{}, pictureTags{}, bareAddresses{},
-	}, more...) {
+	for priority, m := range append(more,
+		codeSpans{parser.NewCodeSpanParser()}, brackets{parser.NewLinkParser()}, parser.NewAutoLinkParser(),
+		formulas{}, pictureTags{}, bareAddresses{},
+	) {
 		marks = append(marks, util.Prioritized(limitedMarks{m}, priority))
 	}
 	return parser.NewParser(parser.WithBlockParsers(blocks...), parser.WithInlineParsers(marks...), parser.WithParagraphTransformers(util.Prioritized(p, 0)))
@@ -93,11 +94,6 @@ func (d *definitions) AddReference(r parser.Reference) {
 		d.Context.AddReference(r)
 	}
 }
-
-// footnotes leaves each footnote where it is written. The reader also shows those that nothing refers to.
-type footnotes struct{ parser.BlockParser }
-
-func (footnotes) Close(ast.Node, text.Reader, parser.Context) {}
 
 var escapeOrEntity = regexp.MustCompile(`\\[[:punct:]]|&#?\w+;`)
 

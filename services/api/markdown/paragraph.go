@@ -20,8 +20,8 @@ var (
 type paragraphs struct {
 	// allCells also reads the cells that cannot have a link.
 	allCells bool
-	// tables keeps the cells in their rows. Otherwise each is a paragraph.
-	tables bool
+	// asRead keeps tables, folds and callouts. Otherwise each of their parts is a paragraph.
+	asRead bool
 }
 
 // Transform leaves the last lines in p, because they may become a heading.
@@ -37,8 +37,15 @@ func (t paragraphs) Transform(p *ast.Paragraph, r text.Reader, pc parser.Context
 		from = line
 	}
 	inTable, heading := false, 0
+	var sides []string
 	for i, line := range lines {
 		switch parts, folds := foldParts(line, source); {
+		case i == 0 && t.asRead && addCalloutHead(p, line, source):
+			from = 1
+		case folds && t.asRead:
+			endBefore(i)
+			addFold(p, line, source)
+			from, inTable = i+1, false
 		case folds:
 			endBefore(i)
 			for _, part := range parts {
@@ -48,11 +55,12 @@ func (t paragraphs) Transform(p *ast.Paragraph, r text.Reader, pc parser.Context
 		case inTable && i == heading+1: // the row of dashes
 			from = i + 1
 		case inTable:
-			t.addRow(p, t.cellsToRead(line, source, pc), false, source)
+			t.addRow(p, t.cellsToRead(line, source, pc), sides, false, source)
 			from = i + 1
 		case i+1 < len(lines) && beginsTable(line, lines[i+1], source):
 			endBefore(i)
-			t.addRow(p, t.cellsToRead(line, source, pc), true, source)
+			sides = sidesOf(lines[i+1], source)
+			t.addRow(p, t.cellsToRead(line, source, pc), sides, true, source)
 			from, inTable, heading = i+1, true, i
 		case i-from == maxLines:
 			endBefore(i)

@@ -37,6 +37,20 @@ func isView(code *ast.FencedCodeBlock, source []byte) bool {
 	return len(words) > 0 && words[0] == viewLanguage
 }
 
+// TouchesView reports whether the bytes [from:to] of a text touch the settings of a view. In a text that is beyond
+// the parser's limits, any may.
+func TouchesView(text string, from, to int) (touches bool) {
+	if !MayHaveView(text) {
+		return false
+	}
+	isWhole := eachView(text, func(code *ast.FencedCodeBlock, _ []byte) {
+		if lines := code.Lines(); lines.Len() > 0 {
+			touches = touches || from < lines.At(lines.Len()-1).Stop && to > lines.At(0).Start
+		}
+	})
+	return touches || !isWhole
+}
+
 // EditViews changes the settings of each view. An edit that adds or removes a line is ignored.
 func EditViews(text string, edit func(settings string) string) string {
 	if !MayHaveView(text) {

@@ -1,5 +1,5 @@
 // A day is written as YYYY-MM-DD, and is the same in every time zone.
-import { withRegion } from '@/i18n/region'
+import { withRegion } from '../../i18n/region'
 
 const dayLength = 86_400_000
 const dayAt = (time: number): string => new Date(time).toISOString().slice(0, 10)
