@@ -286,7 +286,8 @@ func TestVisitorsGetNoPrivateThreadsFilesOrNeighbours(t *testing.T) {
 
 	removal := args{"name": "price", "previous": "100", "remove": true}
 	a.tell(a.ann, http.MethodPatch, noteAt(top, "/properties"), removal)
-	responses = append(responses, a.visit(link, top))
+	a.retype(a.ann, top, "Merger", "Growth")
+	responses = append(responses, a.visit(link, top), a.fetch(noteAt(top, "/sites")), a.fetch("/api/v1/sites"))
 
 	got := strings.Join(responses, "\n")
 	requireSaid(a.world, got, `content="`+publicText, "A public child", "A public file", "A public comment", "Hello")

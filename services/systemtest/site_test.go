@@ -17,11 +17,14 @@ import (
 func siteNamed(name string) args { return args{"role": "viewer", "site": name} }
 
 // fetch returns the status, the headers and the body of an anonymous GET. It follows no redirect.
-func (w *world) fetch(path string) string {
+func (w *world) fetch(path string, header ...string) string {
 	w.t.Helper()
 	req, err := http.NewRequestWithContext(w.ctx(), http.MethodGet, w.stack.URL()+path, nil)
 	w.must(err)
 	req.Host = strings.TrimPrefix(w.url(), "http://")
+	for pair := range slices.Chunk(header, 2) {
+		req.Header.Set(pair[0], pair[1])
+	}
 	res, err := http.DefaultTransport.RoundTrip(req)
 	w.must(err)
 	defer res.Body.Close()
@@ -181,6 +184,7 @@ func TestASiteNeedsAnAdministratorAndEndsWithThemUnlessAnotherTakesItOver(t *tes
 	a.tell(a.ann, http.MethodPost, userAt(bob)+"/deactivate", nil)
 
 	requireSaid(a.world, a.fetch("/s/kept/"), "301 Moved")
+	requireSaid(a.world, a.fetch("/s/kept/"+site.Page("Handbook", top)), "200 OK")
 	requireSaid(a.world, a.fetch("/s/ended/"), "404 Not Found")
 	requireSaid(a.world, a.shown(a.ann, links), a.url()+"/s/kept/")
 	requireSaid(a.world, a.shown(a.ann, "/api/v1/audit?action=link.ended"), `"site":"kept"`, `"site":"ended"`)

@@ -70,6 +70,7 @@ func tablesOf(service string) map[string]string {
 		"followed_changes":   olderThan("last_at", "1 day"),
 		"note_mentions":      olderThan("gone_at", "1 day"),
 		"webhook_deliveries": olderThan("at", "7 days"),
+		"published_words":    olderThan("indexed_at", "30 days"),
 		"note_files":         olderThan("used_at", "30 days"),
 		"file_objects":       "state <> 'used' and " + olderThan("since", "32 days"),
 		"file_pieces": `$1::timestamptz is not null

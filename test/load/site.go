@@ -4,7 +4,6 @@ import (
 	"context"
 	"math/rand/v2"
 	"net/http"
-	"time"
 
 	"github.com/google/uuid"
 	"golang.org/x/sync/errgroup"
@@ -25,7 +24,11 @@ func crawled(ctx context.Context, s *suite) (*measure.Result, error) {
 		return nil, err
 	}
 	defer w.Close()
-	owner, ids, err := publishSite(ctx, w)
+	teams, err := w.Teams(ctx, 2)
+	if err != nil {
+		return nil, err
+	}
+	owner, ids, err := publishSite(ctx, w, teams[0])
 	if err != nil {
 		return nil, err
 	}
@@ -40,9 +43,13 @@ func crawled(ctx context.Context, s *suite) (*measure.Result, error) {
 		query := object{"secret": site.Secret("large"), "q": words}
 		return func() error { return send(visitor, http.MethodPost, "/api/v1/links/pages", query) }
 	}
+	if err := search("the")(); err != nil { // the first search indexes the site
+		return nil, err
+	}
 	r := &measure.Result{
 		Title: "A site of " + thousands(siteNotes) + " notes (ms)",
-		Text:  "The crawler asks for 16 pages at a time, without a pause.",
+		Text: "The crawler asks for 16 pages at a time, without a pause. The crowd is 200 visitors who stop " +
+			"reading a long page, and three who search without a pause. A failed request ends the run.",
 		Columns: []measure.Column{
 			{Key: "p50", Title: "p50", Format: "%.1f"}, {Key: "p95", Title: "p95", Format: "%.1f"},
 		},
@@ -60,6 +67,7 @@ func crawled(ctx context.Context, s *suite) (*measure.Result, error) {
 		{"a search without hits", repeating(search("pangolin"))},
 		{"a keystroke is saved, alone", typingBeside(ctx, owner, 0, page)},
 		{"a keystroke is saved, beside the crawler", typingBeside(ctx, owner, 16, page)},
+		{"a long page of another workspace, beside the crowd", besideCrowd(ctx, w, teams, search("the"))},
 	} {
 		took := measure.NewLatencies()
 		if err := row.run(took); err != nil {
@@ -70,17 +78,13 @@ func crawled(ctx context.Context, s *suite) (*measure.Result, error) {
 	return r, nil
 }
 
-func publishSite(ctx context.Context, w *world.World) (owner *client.Client, ids []string, _ error) {
+func publishSite(ctx context.Context, w *world.World, team world.Team) (owner *client.Client, ids []string, _ error) {
 	text, err := world.ReadText(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	teams, err := w.Teams(ctx, 1)
-	if err != nil {
-		return nil, nil, err
-	}
-	owner = clientOf(teams[0].Owner)
-	if err := owner.Login(ctx, teams[0].Owner.Email, w.Password); err != nil {
+	owner = clientOf(team.Owner)
+	if err := owner.Login(ctx, team.Owner.Email, w.Password); err != nil {
 		return nil, nil, err
 	}
 	for i := range siteNotes {
@@ -100,19 +104,6 @@ func publishSite(ctx context.Context, w *world.World) (owner *client.Client, ids
 		return nil, nil, err
 	}
 	return owner, ids, w.Tidy(ctx)
-}
-
-func repeating(request func() error) func(*measure.Latencies) error {
-	return func(took *measure.Latencies) error {
-		for began := time.Now(); time.Since(began) < timeout; {
-			from := time.Now()
-			if err := request(); err != nil {
-				return err
-			}
-			took.Record(time.Since(from))
-		}
-		return nil
-	}
 }
 
 func typingBeside(ctx context.Context, c *client.Client, atOnce int, page func() error) func(*measure.Latencies) error {

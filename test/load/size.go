@@ -107,18 +107,28 @@ func ask(r *measure.Result, addr string, t world.Team, notes int, text world.Tex
 			continue
 		}
 		took := measure.NewLatencies()
-		for began := time.Now(); took.Count() < questions && time.Since(began) < timeout; {
-			from := time.Now()
-			if err := q.once(); err != nil {
-				return fmt.Errorf("%s: %w", q.label, err)
-			}
-			took.Record(time.Since(from))
+		if err := repeating(q.once)(took); err != nil {
+			return fmt.Errorf("%s: %w", q.label, err)
 		}
 		put(r, q.label, map[string]float64{
 			fmt.Sprintf("p50 %d", notes): measure.Millis(took.At(50)), fmt.Sprintf("p95 %d", notes): measure.Millis(took.At(95)),
 		})
 	}
 	return nil
+}
+
+// repeating returns a function that measures a request, one at a time.
+func repeating(request func() error) func(*measure.Latencies) error {
+	return func(took *measure.Latencies) error {
+		for began := time.Now(); took.Count() < questions && time.Since(began) < timeout; {
+			from := time.Now()
+			if err := request(); err != nil {
+				return err
+			}
+			took.Record(time.Since(from))
+		}
+		return nil
+	}
 }
 
 // searching returns the parameters with which the app searches.

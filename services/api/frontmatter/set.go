@@ -84,6 +84,9 @@ func inPlaceOfBlock(rest string) string {
 	if Find(rest).Text != "" {
 		return "-"
 	}
+	if attachedSection(rest) > 0 { // its first fence was the block's
+		return "-" + fence + "\n"
+	}
 	return ""
 }
 

@@ -1,28 +1,29 @@
 package frontmatter_test
 
 import (
+	"encoding/json"
+	"errors"
+	"os"
 	"strings"
 	"testing"
 
 	"noteworks.dev/services/api/frontmatter"
 )
 
+// readShapes returns beginnings of texts. They are also the cases of the web app.
+func readShapes(t *testing.T) (all struct{ Withheld, Prose []string }) {
+	t.Helper()
+	data, err := os.ReadFile("testdata/withheld.json")
+	if err := errors.Join(err, json.Unmarshal(data, &all)); err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
 func TestWhatMayBeMeantAsFrontMatterIsWithheld(t *testing.T) {
 	t.Parallel()
-	const block = "---\na: 1\n---\n"
-	for _, front := range []string{
-		block, "\ufeff" + block, "\n \n" + block, " " + block, "-" + block, "---\n---\n" + block,
-		block + block, block + "\n" + block + "\ufeff" + block,
-		"---\r\na: 1\r\nProse\r\n---\r\n",
-		"---\n\nProse\n  a:\n---\n",
-		"---\nsalary:5000\n---\n",
-		"---\n給与：5000\n---\n",
-		"---\na: |\n  ---\nProse\n---\n",
-		"---\n- a: 1\n---\n", "---\n{\"a\":1}\n---\n", "---\n**Pay:** 1\n---\n",
-		block[1:], block + "b: 2\n---\n", "---\n\nPay: 1\n",
-		"---\na: 1\n", "---\n# why\na: 1\n\n\nb: 2\n--\n", "---\na: 1\n...\n",
-		"\n---\n" + strings.Repeat("a: 1\n", frontmatter.MaxSize) + "---\n",
-	} {
+	large := "\n---\n" + strings.Repeat("a: 1\n", frontmatter.MaxSize) + "---\n"
+	for _, front := range append(readShapes(t).Withheld, large) {
 		const rest = "\nText\n\nNote: public"
 		if got, end := frontmatter.Withhold(front + rest); got != rest || end != len(front) {
 			t.Errorf("of %.50q, %.50q is left, behind %d", front, got, end)
@@ -33,10 +34,7 @@ func TestWhatMayBeMeantAsFrontMatterIsWithheld(t *testing.T) {
 func TestProseIsNotWithheld(t *testing.T) {
 	t.Parallel()
 	const block, prose = "---\na: 1\n---\n", "---\nAt 10:30, see\nhttps://example.org\n---\n"
-	for _, text := range []string{
-		"", "---", prose, prose + "Note: a\n---\n", "Text\n" + block, "***\na: 1\n---\n", "Note: a\n\n---\n",
-		"---\nText\n\nNote: a",
-	} {
+	for _, text := range readShapes(t).Prose {
 		for _, front := range []string{"", block} {
 			if got, _ := frontmatter.Withhold(front + text); got != text {
 				t.Errorf("of %q, %q is left", front+text, got)

@@ -660,12 +660,47 @@ paths:
       responses:
         "204": { description: The link shows nothing any more. }
         default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/notes/{id}/sites:
+    parameters: [{ $ref: "#/components/parameters/NoteId" }]
+    get:
+      operationId: listSitePages
+      summary: The addresses of a note in the sites of notes above it
+      responses:
+        "200":
+          description: Each `url` is that of the note's page.
+          content: { application/json: { schema: { $ref: "#/components/schemas/SiteList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/sites:
+    get:
+      operationId: listAllSites
+      summary: All sites of the workspace, also those that show nothing now (owner, administrator)
+      description: It says nothing of their notes, which may be private.
+      responses:
+        "200":
+          description: By name.
+          content: { application/json: { schema: { $ref: "#/components/schemas/ManagedSiteList" } } }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
+  /api/v1/sites/{name}:
+    parameters: [{ name: name, in: path, required: true, schema: { type: string } }]
+    delete:
+      operationId: endSite
+      summary: End any site (owner, administrator)
+      responses:
+        "204": { description: "The site shows nothing any more, and its name is free." }
+        default: { $ref: "common.yaml#/components/responses/Problem" }
   /api/v1/links/open:
     post:
       operationId: openLink
       summary: Read a note by its public link
       description: An ended, expired or wrong link answers 404 `link-not-found`. Tries of a password are limited by link and by client address.
       security: []
+      parameters:
+        - name: Site-Page
+          in: header
+          description: >-
+            The last segment of the address that a visitor of a site asks for, with its slash. Unless it is the note's
+            present one, the response has no `rendered`, and no visit is counted.
+          schema: { type: string }
       requestBody:
         required: true
         content: { application/json: { schema: { $ref: "#/components/schemas/LinkKey" } } }
@@ -855,6 +890,8 @@ components:
         suspended: { type: boolean, description: Nobody comes in for the time being. }
         moving: { type: boolean, description: "With `suspended`: only for some seconds, while the workspace moves to another stack." }
         unavailable: { type: boolean, description: "With `suspended`: its data is missing or being recovered. For the gateway, which then responds with 503 `workspace-unavailable`." }
+        host: { type: string, description: "Its own host name, if it has one. Its sites have their addresses there." }
+        publicUrl: { type: string, description: "The installation's address, if it is set. It comes before `host`." }
         dataId: { type: string, description: "The identity of its data, if the operator manages the workspace." }
         sendsPush: { type: boolean, description: "Browsers can be told of new notifications by web push." }
         sendsMail: { type: boolean, description: "Invitations, links for forgotten passwords and unread notifications go out by e-mail." }
@@ -1349,6 +1386,21 @@ components:
       properties:
         name: { type: string }
         url: { type: string }
+    ManagedSite:
+      type: object
+      required: [name, url, createdBy, createdAt, visits, paused]
+      properties:
+        name: { type: string }
+        url: { type: string }
+        createdBy: { $ref: "common.yaml#/components/schemas/Who" }
+        createdAt: { type: string, format: date-time }
+        visits: { type: integer, format: int64 }
+        paused: { type: boolean, description: "It shows nothing, because its note is in the trash, or its creator can no longer share it." }
+    ManagedSiteList:
+      type: object
+      required: [items]
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/ManagedSite" } }
     SiteList:
       type: object
       required: [items]
@@ -1420,6 +1472,7 @@ components:
         navigation: { $ref: "#/components/schemas/LinkNavigation" }
         id: { type: string }
         rendered: { type: string, description: The text in the format that `render` names. }
+        language: { type: string, description: "With `rendered`: the language of the link's first pages, such as `fr`." }
     LinkNavigation:
       description: The ways to the other notes of a link that shows those below. Each list has at most 1,000.
       type: object

@@ -48,6 +48,23 @@ func Page(title, id string) string {
 	return strings.TrimPrefix(url.PathEscape(slug)+"-"+short, "-")
 }
 
+// IsMoved reports whether a visitor has asked for a note by another than its present address. asked is the last
+// segment with its slash, or empty if it is not known.
+func IsMoved(asked, title, id string) bool { return asked != "" && asked != "/"+Page(title, id) }
+
+// Origin returns the one origin of a workspace's sites: that of the installation's public address, or else the
+// workspace's own host, or else the requested origin. The first two may be empty.
+func Origin(public, host, requested string) string {
+	if address, err := url.Parse(public); err == nil && address.Host != "" {
+		return address.Scheme + "://" + address.Host
+	}
+	address, err := url.Parse(requested)
+	if err != nil || host == "" {
+		return requested
+	}
+	return strings.TrimSuffix(address.Scheme+"://"+host+":"+address.Port(), ":")
+}
+
 // File returns the address of a file that a note shows, relative to any page.
 func File(note, file string) string { return Files + note + "/" + file }
 

@@ -52,7 +52,7 @@ type Server struct {
 	quota      *quota.Quota
 	traceLimit httpserver.TraceLimit // or nil
 	sockets    *socket.Server
-	site       *web.Site
+	app        *web.App
 	upstreams  []*balance.Transport
 	issuer     *http.Client
 	exchange   *http.Client // for RPCs to the user service
@@ -79,12 +79,12 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	if err != nil {
 		return nil, err
 	}
-	if s.site, err = web.Open(cfg.WebDir); err != nil {
+	if s.app, err = web.Open(cfg.WebDir); err != nil {
 		return nil, err
 	}
-	s.site.Path, cfg.NATS.Name = cfg.PublicPath, name
+	s.app.Path, cfg.NATS.Name = cfg.PublicPath, name
 	if s.bus, err = event.Connect(ctx, cfg.NATS, tel); err != nil {
-		return nil, errors.Join(err, s.site.Close())
+		return nil, errors.Join(err, s.app.Close())
 	}
 	s.bus.CheckInBackground()
 	s.workspaces = tenant.New(cfg.UserHTTPURL, user, cfg.UserTimeout, cfg.Now)
@@ -100,7 +100,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 	}
 	if err := s.observe(); err != nil {
 		s.bus.Close()
-		return nil, errors.Join(err, s.site.Close())
+		return nil, errors.Join(err, s.app.Close())
 	}
 	return s, nil
 }
@@ -140,14 +140,14 @@ func (s *Server) build(upstreams map[proxy.Upstream]http.RoundTripper) {
 		Revocations: s.hub.Revocations(),
 		Quota:       s.quota,
 		API:         proxy.New(upstreams, s.tel.Propagator, s.cfg.TrustedProxies, s.hub.StartCursor),
-		Site:        s.site,
+		App:         s.app,
 		PublicPath:  s.cfg.PublicPath,
 		Links:       userv1connect.NewLinkServiceClient(exchange, s.cfg.UserRPCURL, options...),
 		Trusted:     s.cfg.TrustedProxies,
 
 		AllowedOrigins: s.cfg.Live.AllowedOrigins,
 	}
-	edgeHandler.Sites = sites.New(edgeHandler.API, s.site, s.cfg.TrustedProxies)
+	edgeHandler.Sites = sites.New(edgeHandler.API, s.app, s.cfg.TrustedProxies)
 	s.sockets = socket.NewServer(s.cfg.Live, s.hub, edgeHandler, s.tel, s.cfg.Now)
 	edgeHandler.Live, edgeHandler.Polls = s.sockets, http.HandlerFunc(s.sockets.Poll)
 
@@ -199,7 +199,7 @@ func (s *Server) close() {
 	}
 	s.issuer.CloseIdleConnections()
 	s.exchange.CloseIdleConnections()
-	_ = s.site.Close() // opened for reading only
+	_ = s.app.Close() // opened for reading only
 }
 
 // ready depends only on the first connection to NATS. It ignores the services: while they are down,

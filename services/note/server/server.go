@@ -212,7 +212,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 		Identities: &dataid.Store{DB: s.db}, Now: db.Now, Tasks: task.Tasks{DB: db},
 		Properties: property.Properties{DB: db, Admission: admit},
 		Follows:    follow.Follows{DB: db},
-		Pages:      publish.Pages{DB: db, Admission: admit, Files: files},
+		Pages:      publish.Pages{DB: db, Admission: admit, Files: files, Languages: &publish.Languages{}},
 	}
 	api.MCP = (&mcp.Tools{
 		Notes: api.Notes, Typing: api.Typing, Rewrite: api.Rewrite, Search: api.Search, History: api.History,

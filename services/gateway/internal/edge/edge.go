@@ -31,6 +31,7 @@ import (
 	"noteworks.dev/services/gateway/internal/sites"
 	"noteworks.dev/services/gateway/internal/socket"
 	"noteworks.dev/services/gateway/internal/tenant"
+	"noteworks.dev/services/gateway/internal/visitor"
 	"noteworks.dev/services/gateway/internal/web"
 	"noteworks.dev/services/internal/auth"
 	"noteworks.dev/services/internal/errs"
@@ -57,7 +58,7 @@ type Handler struct {
 	Quota       *quota.Quota
 	Live, Polls http.Handler
 	API         *proxy.Proxy
-	Site        *web.Site
+	App         *web.App
 	Sites       *sites.Handler
 	Links       userv1connect.LinkServiceClient
 	Trusted     []netip.Prefix
@@ -79,7 +80,7 @@ func (d *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		d.mcp(w, r)
 		return
 	}
-	if sites.Serves(r.URL.Path) {
+	if visitor.IsOfSite(r.URL.Path) {
 		d.site(w, r)
 		return
 	}
@@ -130,8 +131,8 @@ func (d *Handler) call(w http.ResponseWriter, r *http.Request) {
 // app, which then shows an error. It serves the app's files also for a suspended workspace, because
 // open pages still need them.
 func (d *Handler) page(w http.ResponseWriter, r *http.Request) {
-	if strings.HasPrefix(r.URL.Path, linkPrefix) {
-		httpserver.SetSecretRoute(r, linkPrefix+"{secret}")
+	if strings.HasPrefix(r.URL.Path, visitor.LinkPrefix) {
+		httpserver.SetSecretRoute(r, visitor.LinkPrefix+"{secret}")
 	}
 	workspace, err := d.find(r.Context(), r.Host)
 	switch {
@@ -139,10 +140,10 @@ func (d *Handler) page(w http.ResponseWriter, r *http.Request) {
 		web.Unavailable(w, r)
 	case workspace.Suspended && !workspace.Moving && web.IsNavigation(r):
 		web.Suspended(w, r)
-	case errs.KindOf(err) != errs.KindNotFound && strings.HasPrefix(r.URL.Path, linkPrefix):
-		d.Site.Link(w, r, d.preview(r, workspace))
+	case errs.KindOf(err) != errs.KindNotFound && strings.HasPrefix(r.URL.Path, visitor.LinkPrefix):
+		d.App.Link(w, r, d.preview(r, workspace))
 	case errs.KindOf(err) != errs.KindNotFound:
-		d.Site.ServeHTTP(w, r)
+		d.App.ServeHTTP(w, r)
 	case web.IsNavigation(r):
 		web.NoWorkspace(w, r)
 	case isHealthCheck(r):
@@ -220,7 +221,7 @@ func (d *Handler) find(ctx context.Context, host string) (tenant.Workspace, erro
 // count takes one request from w's limit. Visitors have one of their own, so that a crawler cannot use up the team's.
 func (d *Handler) count(r *http.Request, w tenant.Workspace) error {
 	ctx, bucket := r.Context(), w.ID
-	if isOfVisitor(r.URL.Path) {
+	if visitor.Uses(r.URL.Path) {
 		bucket += " visitors"
 	}
 	why, ok := d.Quota.Take(bucket, w.RequestsPerMinute)
@@ -297,7 +298,7 @@ func (d *Handler) access(ctx context.Context, w tenant.Workspace, from netip.Add
 // takesToken reports whether path uses tokens. Sign-in routes use a password or a cookie, and public
 // links are for everybody.
 func takesToken(path string) bool {
-	return !strings.HasPrefix(path, "/api/v1/auth/") && !isOfVisitor(path) && path != workspacePath
+	return !strings.HasPrefix(path, "/api/v1/auth/") && !visitor.Uses(path) && path != workspacePath
 }
 
 func (d *Handler) mayAct(who live.Identity, workspace string) error {

@@ -11,20 +11,13 @@ import (
 	userv1 "noteworks.dev/services/api/gen/user/v1"
 	"noteworks.dev/services/gateway/internal/sites"
 	"noteworks.dev/services/gateway/internal/tenant"
+	"noteworks.dev/services/gateway/internal/visitor"
 	"noteworks.dev/services/gateway/internal/web"
 	"noteworks.dev/services/internal/httpserver"
 )
 
-const (
-	// linkPrefix begins the path of a public link. Its secret follows.
-	linkPrefix = "/p/"
-	// previewTime is how long a page waits for its preview.
-	previewTime = time.Second
-)
-
-func isOfVisitor(path string) bool {
-	return strings.HasPrefix(path, "/api/v1/links/") || strings.HasPrefix(path, linkPrefix) || sites.Serves(path)
-}
+// previewTime is how long a page waits for its preview.
+const previewTime = time.Second
 
 // site keeps the path out of logs and traces, because it has a note's title.
 func (d *Handler) site(w http.ResponseWriter, r *http.Request) {
@@ -33,7 +26,12 @@ func (d *Handler) site(w http.ResponseWriter, r *http.Request) {
 		sites.Refuse(w, r, err)
 		return
 	}
-	d.Sites.ServeHTTP(w, r)
+	in, err := d.find(r.Context(), r.Host)
+	if err != nil {
+		sites.Refuse(w, r, err)
+		return
+	}
+	d.Sites.Serve(w, r, in)
 }
 
 // preview returns what a chat may show of r's link. It counts as one of the visitors' requests.
@@ -45,7 +43,8 @@ func (d *Handler) preview(r *http.Request, in tenant.Workspace) web.Preview {
 	ctx, cancel := context.WithTimeout(r.Context(), previewTime)
 	defer cancel()
 	found, err := d.Links.GetLinkPreview(ctx, connect.NewRequest(&userv1.GetLinkPreviewRequest{
-		WorkspaceId: in.ID, Secret: strings.TrimPrefix(r.URL.Path, linkPrefix), Page: r.URL.Query().Get("note"),
+		WorkspaceId: in.ID, Secret: strings.TrimPrefix(r.URL.Path, visitor.LinkPrefix),
+		Page: r.URL.Query().Get("note"),
 	}))
 	if err != nil {
 		return web.Preview{}

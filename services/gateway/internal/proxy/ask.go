@@ -3,6 +3,7 @@ package proxy
 import (
 	"bytes"
 	"encoding/json"
+	"maps"
 	"net/http"
 
 	"go.opentelemetry.io/otel/propagation"
@@ -12,7 +13,7 @@ import (
 
 // AskUser sends an anonymous request to the user service, in r's workspace. With a body, which becomes JSON, it is
 // a POST. The caller closes the response's body.
-func (p *Proxy) AskUser(r *http.Request, path string, body any) (*http.Response, error) {
+func (p *Proxy) AskUser(r *http.Request, path string, header http.Header, body any) (*http.Response, error) {
 	method := http.MethodGet
 	var content bytes.Buffer
 	if body != nil {
@@ -26,6 +27,7 @@ func (p *Proxy) AskUser(r *http.Request, path string, body any) (*http.Response,
 		return nil, err
 	}
 	req.Host = r.Host
+	maps.Copy(req.Header, header)
 	req.Header.Set("Content-Type", "application/json")
 	req.Header.Set("X-Forwarded-Proto", httpserver.Scheme(r, p.trusted))
 	req.Header.Set(httpserver.DataIDHeader, r.Header.Get(httpserver.DataIDHeader))

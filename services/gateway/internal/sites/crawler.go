@@ -11,9 +11,9 @@ import (
 
 // robots does not disallow other links: a crawler could then not read their noindex, and chats would show no preview.
 func (v visit) robots() error {
-	return ask(v, "sites", nil, func(sites userrest.SiteList) error {
+	return v.user.sites(func(sites userrest.SiteList) error {
 		var text strings.Builder
-		text.WriteString("User-agent: *\nDisallow: " + v.files.Path + "/api/\n")
+		text.WriteString("User-agent: *\nDisallow: " + v.app.Path + "/api/\n")
 		for _, one := range sites.Items {
 			text.WriteString("Sitemap: " + one.Url + "sitemap.xml\n")
 		}
@@ -34,7 +34,7 @@ type location struct {
 }
 
 func (v visit) sitemap() error {
-	return ask(v, "pages", userrest.LinkQuery{Secret: site.Secret(v.name)}, func(all userrest.LinkedPageList) error {
+	return v.user.pages(func(all userrest.LinkedPageList) error {
 		var set urlSet
 		for _, p := range all.Items {
 			set.URLs = append(set.URLs, location{v.url() + site.Page(p.Title, p.Id), p.UpdatedAt.Format(time.RFC3339)})
@@ -50,7 +50,7 @@ func (v visit) sitemap() error {
 
 // contents answers in the format of llmstxt.org.
 func (v visit) contents() error {
-	return ask(v, "pages", userrest.LinkQuery{Secret: site.Secret(v.name)}, func(all userrest.LinkedPageList) error {
+	return v.user.pages(func(all userrest.LinkedPageList) error {
 		var text strings.Builder
 		for _, p := range all.Items {
 			if p.Depth == 0 {

@@ -18,6 +18,8 @@ import (
 
 const untitled = "Untitled"
 
+var errEarlierRelease = errors.New("a service is of an earlier release")
+
 var (
 	//go:embed page.html
 	pageHTML string
@@ -36,15 +38,17 @@ func (v visit) page() error {
 	if isMarkdown {
 		format, suffix = "markdown", ".md"
 	}
-	key := userrest.LinkKey{Secret: site.Secret(v.name), NoteId: &id, Render: &format}
-	return ask(v, "open", key, func(n userrest.LinkedNote) error {
-		if n.Id == nil || n.Rendered == nil || n.Navigation == nil || n.Navigation.Tree == nil {
-			return errors.New("a service is of an earlier release")
+	asked := strings.TrimSuffix(url.PathEscape(v.rest), suffix)
+	return v.user.page(id, asked, format, func(n userrest.LinkedNote) error {
+		if n.Id == nil || n.Navigation == nil || n.Navigation.Tree == nil {
+			return errEarlierRelease
 		}
 		switch present := site.Page(n.Title, *n.Id); {
-		case present+suffix != url.PathEscape(v.rest):
+		case present != asked:
 			v.w.Header().Set("Cache-Control", "no-store") // the title can change back
 			http.Redirect(v.w, v.r, v.path()+present+suffix, http.StatusMovedPermanently)
+		case n.Rendered == nil:
+			return errEarlierRelease
 		case isMarkdown:
 			v.w.Header().Set("Link", "<"+v.url()+present+`>; rel="canonical"`)
 			v.send("text/markdown", markdownOf(n))
@@ -84,7 +88,7 @@ func (v visit) html(n userrest.LinkedNote, canonical string) error {
 	data := map[string]any{
 		"Title": cmp.Or(n.Title, untitled), "Description": markdown.Excerpt(n.Body), "Canonical": canonical,
 		"Text": text, "Navigation": n.Navigation,
-		"Script": script{Secret: site.Secret(v.name), Note: n, Addresses: addressesIn(n.Navigation)},
+		"Script": script{Secret: v.user.secret(), Note: n, Addresses: addressesIn(n.Navigation)},
 	}
 	var head, main strings.Builder
 	if err := templates.ExecuteTemplate(&head, "head", data); err != nil {
@@ -93,7 +97,11 @@ func (v visit) html(n userrest.LinkedNote, canonical string) error {
 	if err := templates.ExecuteTemplate(&main, "main", data); err != nil {
 		return err
 	}
-	return v.files.Published(v.w, v.r, head.String(), main.String())
+	language := "en"
+	if n.Language != nil {
+		language = *n.Language
+	}
+	return v.app.Published(v.w, v.r, language, head.String(), main.String())
 }
 
 func addressesIn(n *userrest.LinkNavigation) map[string]string {

@@ -2,12 +2,13 @@
 //
 // It has no rights of its own, and keeps nothing. Each response is made from what the API for public links gives to
 // any visitor at that moment. What is not published answers 404, and any failure 503.
+//
+// A slow visitor holds only the bytes of their response, and nobody waits for those.
 package sites
 
 import (
 	"net/http"
 	"net/netip"
-	"net/url"
 	"strings"
 	"time"
 
@@ -15,32 +16,41 @@ import (
 
 	"noteworks.dev/services/api/site"
 	"noteworks.dev/services/gateway/internal/proxy"
+	"noteworks.dev/services/gateway/internal/tenant"
+	"noteworks.dev/services/gateway/internal/visitor"
 	"noteworks.dev/services/gateway/internal/web"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/fairqueue"
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/problem"
 )
 
-const robotsPath = "/robots.txt"
+// maxMade is the number of responses that are made for one workspace at a time, and maxWaiting of those that wait.
+const maxMade, maxWaiting = 4, 512
 
-// Handler answers the requests for which Serves is true. Their workspace must have admitted them.
+// Handler answers the requests for which visitor.IsOfSite is true.
 type Handler struct {
-	api     *proxy.Proxy
-	files   *web.Site
-	trusted []netip.Prefix
-	large   chan struct{} // holds a value for each large response in memory
+	api          *proxy.Proxy
+	app          *web.App
+	trusted      []netip.Prefix
+	turns, large *fairqueue.Queue
+	transfers    *transfers
 }
 
-// New returns a handler that fills the pages of files.
-func New(api *proxy.Proxy, files *web.Site, trusted []netip.Prefix) *Handler {
-	return &Handler{api: api, files: files, trusted: trusted, large: make(chan struct{}, maxLarge)}
+// New returns a handler that fills the pages of app.
+func New(api *proxy.Proxy, app *web.App, trusted []netip.Prefix) *Handler {
+	return &Handler{
+		api: api, app: app, trusted: trusted,
+		turns:     fairqueue.New(fairqueue.Config{Name: "other visitors", PerFlow: maxMade, MaxWaiting: maxWaiting}),
+		large:     fairqueue.New(fairqueue.Config{Name: "other large pages", Capacity: maxLarge}),
+		transfers: newTransfers(maxInTransfer),
+	}
 }
-
-// Serves reports whether a path belongs to this package.
-func Serves(path string) bool { return strings.HasPrefix(path, site.Prefix) || path == robotsPath }
 
 // IsFile reports whether a path is that of a file, which can take long.
-func IsFile(path string) bool { return Serves(path) && strings.HasPrefix(parse(path).rest, site.Files) }
+func IsFile(path string) bool {
+	return visitor.IsOfSite(path) && strings.HasPrefix(parse(path).rest, site.Files)
+}
 
 // address is a path below site.Prefix.
 type address struct{ name, rest string }
@@ -52,64 +62,86 @@ func parse(path string) (a address) {
 
 // visit is one request.
 type visit struct {
-	*Handler
 	address
-	w http.ResponseWriter
-	r *http.Request
+	app  *web.App
+	user client
+	// origin is that of the workspace's sites, which may not be the request's.
+	origin string
+	w      *response
+	r      *http.Request
 }
 
 // path returns that of the site, with a slash at its end.
-func (v visit) path() string { return v.files.Path + site.Prefix + v.name + "/" }
+func (v visit) path() string { return v.app.Path + site.Prefix + v.name + "/" }
 
-func (v visit) url() string { return httpserver.Scheme(v.r, v.trusted) + "://" + v.r.Host + v.path() }
+func (v visit) url() string { return v.origin + v.path() }
 
 func errNotFound() error { return errs.NotFound("not-found", "There is nothing at this address.") }
 
-func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+// Serve answers a request that its workspace has admitted.
+func (h *Handler) Serve(w http.ResponseWriter, r *http.Request, in tenant.Workspace) {
 	if !web.Reads(w, r) {
 		return
 	}
-	if err := (visit{h, parse(r.URL.Path), w, r}).serve(); err != nil {
+	r = r.WithContext(fairqueue.WithFlow(r.Context(), fairqueue.Flow{Workspace: in.ID}))
+	at := parse(r.URL.Path)
+	v := visit{
+		address: at, app: h.app, user: client{api: h.api, large: h.large, r: r, name: at.name},
+		origin: site.Origin(in.PublicURL, in.Host, httpserver.Scheme(r, h.trusted)+"://"+r.Host),
+		w:      &response{header: http.Header{}}, r: r,
+	}
+	if note, file, isFile := v.file(); isFile {
+		v.user.serveFile(w, note, file)
+		return
+	}
+	if err := h.prepare(v); err != nil {
 		Refuse(w, r, err)
+		return
 	}
+	abort := func() { _ = http.NewResponseController(w).SetWriteDeadline(time.Now()) } // it ends with a timeout anyway
+	end := h.transfers.begin(&transfer{workspace: in.ID, bytes: v.w.body.Cap(), abort: abort})
+	defer end()
+	v.w.writeTo(w)
 }
 
-func (v visit) serve() error {
+// prepare completes the response in memory.
+func (h *Handler) prepare(v visit) error {
+	release, err := h.turns.Acquire(v.r.Context(), 1)
+	if err != nil {
+		return err
+	}
+	defer release()
 	switch {
-	case v.r.URL.Path == robotsPath:
-		return v.robots()
+	case v.r.URL.Path == visitor.RobotsPath:
+		err = v.robots()
 	case !site.IsName(v.name):
-		return errNotFound()
+		err = errNotFound()
 	case v.rest == "sitemap.xml":
-		return v.sitemap()
+		err = v.sitemap()
 	case v.rest == "llms.txt":
-		return v.contents()
-	case strings.HasPrefix(v.rest, site.Files):
-		return v.file()
+		err = v.contents()
+	default:
+		err = v.page()
 	}
-	return v.page()
+	if err != nil {
+		return err
+	}
+	return v.w.compress(v.r)
 }
 
-// file asks as a player of a link does.
-func (v visit) file() error {
-	note, file, _ := strings.Cut(strings.TrimPrefix(v.rest, site.Files), "/")
+// file returns the ids in the address of a file.
+func (v visit) file() (note, file string, is bool) {
+	ids, is := strings.CutPrefix(v.rest, site.Files)
+	note, file, _ = strings.Cut(ids, "/")
 	noteID, noteErr := uuid.Parse(note)
 	fileID, fileErr := uuid.Parse(file)
-	if noteErr != nil || fileErr != nil {
-		return errNotFound()
-	}
-	inner := v.r.Clone(v.r.Context())
-	inner.Method = http.MethodGet // for HEAD, the server drops the body
-	inner.URL = &url.URL{Path: "/api/v1/links/files/" + fileID.String()}
-	inner.Header.Set("Cookie", "nw_file="+site.Secret(v.name)+"::"+noteID.String())
-	v.api.ServeHTTP(v.w, inner)
-	return nil
+	return noteID.String(), fileID.String(), is && site.IsName(v.name) && noteErr == nil && fileErr == nil
 }
 
 func (v visit) send(contentType, text string) {
-	v.w.Header().Set("Content-Type", contentType+"; charset=utf-8")
-	v.w.Header().Set("Cache-Control", "no-cache")
-	http.ServeContent(v.w, v.r, "", time.Time{}, strings.NewReader(text))
+	v.w.header.Set("Content-Type", contentType+"; charset=utf-8")
+	v.w.header.Set("Cache-Control", "no-cache")
+	v.w.body.WriteString(text)
 }
 
 // Refuse answers with err. Crawlers come back after a 503, so no failure has another status.

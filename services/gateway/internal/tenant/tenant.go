@@ -35,6 +35,9 @@ type Workspace struct {
 	ID    string `json:"id"`
 	Slug  string `json:"slug"`
 	Title string `json:"title"`
+	// Host and PublicURL are the arguments of site.Origin.
+	Host      string `json:"host"`
+	PublicURL string `json:"publicUrl"`
 	// Suspended workspaces reject all requests.
 	Suspended bool `json:"suspended"`
 	// Moving means that it is suspended here because it runs in another stack.

@@ -1,7 +1,7 @@
 // Package tracing decides which of the frequent requests are traced, and records what pages report.
 //
 // It promises:
-//   - Typing, reads, refused requests and faults of pages each have a limit of their own in each workspace.
+//   - Typing, reads, visitors, refused requests and faults of pages each have a limit in each workspace.
 //   - A page cannot put free text into a span or a label.
 //
 // Imports the gateway's own packages and internal packages.

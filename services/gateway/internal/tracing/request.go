@@ -4,12 +4,12 @@ import (
 	"hash/maphash"
 	"net/http"
 	"net/netip"
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"noteworks.dev/services/gateway/internal/proxy"
+	"noteworks.dev/services/gateway/internal/visitor"
 	"noteworks.dev/services/internal/httpserver"
 )
 
@@ -22,10 +22,10 @@ const (
 
 // Requests limits the traces of frequent requests.
 type Requests struct {
-	typing, reads, refusals *limiter
-	workspaceOf             func(host string) string
-	trusted                 []netip.Prefix
-	seed                    maphash.Seed
+	typing, reads, visits, refusals *limiter
+	workspaceOf                     func(host string) string
+	trusted                         []netip.Prefix
+	seed                            maphash.Seed
 
 	mu sync.Mutex
 	// repeaters are the callers whose last change of a kind was refused over the limit. The services record a change
@@ -40,16 +40,18 @@ func NewRequests(
 	return &Requests{
 		typing:      newLimiter(perMinute, burst, now),
 		reads:       newLimiter(perMinute, burst, now),
+		visits:      newLimiter(perMinute, burst, now),
 		refusals:    newLimiter(perMinute, burst, now),
 		workspaceOf: workspaceOf, trusted: trusted, seed: maphash.MakeSeed(), repeaters: map[uint64]bool{},
 	}
 }
 
-// limiterOf returns nil for a change other than typing.
+// limiterOf returns nil for a member's change other than typing.
 func (q *Requests) limiterOf(r *http.Request) *limiter {
-	isVisit := slices.Contains([]string{"/api/v1/links/open", proxy.LinkFilePath}, r.URL.Path)
 	switch {
-	case isVisit, r.Method == http.MethodGet, r.Method == http.MethodHead, r.Method == http.MethodOptions:
+	case visitor.Uses(r.URL.Path):
+		return q.visits
+	case r.Method == http.MethodGet, r.Method == http.MethodHead, r.Method == http.MethodOptions:
 		return q.reads
 	case strings.HasSuffix(r.URL.Path, "/changes"):
 		return q.typing

@@ -11,7 +11,7 @@ import (
 )
 
 // siteOf serves files that all have the time of the Unix epoch, as in an image.
-func siteOf(t *testing.T, files map[string]string) *web.Site {
+func siteOf(t *testing.T, files map[string]string) *web.App {
 	t.Helper()
 	dir := t.TempDir()
 	for name, content := range files {

@@ -20,11 +20,12 @@ func FuzzPageRequest(f *testing.F) {
 		r := httptest.NewRequest(http.MethodGet, "/", nil)
 		r.URL.Path, r.Host = path, host
 		r.Header.Set("Accept", accept)
+		r.Header.Set("Accept-Encoding", encodings)
 		if name, ok := fileName(r); ok && (!fs.ValidPath(name) || strings.HasPrefix(name, ".") || strings.Contains(name, "/.") || strings.ContainsAny(name, "\x00\\")) {
 			t.Fatalf("%q leads to %q", path, name)
 		}
 		for _, encoding := range []string{"br", "gzip"} {
-			if accepts(encodings, encoding) && !strings.Contains(strings.ToLower(encodings), encoding) {
+			if Accepts(r, encoding) && !strings.Contains(strings.ToLower(encodings), encoding) {
 				t.Fatalf("%q is said to accept %s", encodings, encoding)
 			}
 		}

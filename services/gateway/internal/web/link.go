@@ -27,7 +27,7 @@ func (p Preview) tags() []byte {
 // Link answers with the page for public links, to every client: the programs that make previews do
 // not ask for HTML. Neither caches nor search engines may keep it, and no address it loads or links
 // to learns its own, which is a secret.
-func (s *Site) Link(w http.ResponseWriter, r *http.Request, p Preview) {
+func (s *App) Link(w http.ResponseWriter, r *http.Request, p Preview) {
 	if !Reads(w, r) {
 		return
 	}
@@ -43,11 +43,12 @@ func (s *Site) Link(w http.ResponseWriter, r *http.Request, p Preview) {
 }
 
 // Published answers with the page of a link that has a name. Search engines may keep it.
-func (s *Site) Published(w http.ResponseWriter, r *http.Request, head, main string) error {
+func (s *App) Published(w http.ResponseWriter, r *http.Request, language, head, main string) error {
 	page, err := s.readPage("site.html")
 	if err != nil {
 		return err
 	}
-	writePage(w, r, http.StatusOK, page, "<!--head-->", head, "<!--main-->", main)
+	lang := `<html lang="` + html.EscapeString(language) + `"`
+	writePage(w, r, http.StatusOK, page, `<html lang="en"`, lang, "<!--head-->", head, "<!--main-->", main)
 	return nil
 }

@@ -29,7 +29,7 @@ const (
 	// hashed is the folder of files that are named by their content.
 	hashed = "assets/"
 
-	// ownFolder begins the addresses of files in a page. It becomes Site.Path, because a page answers at
+	// ownFolder begins the addresses of files in a page. It becomes App.Path, because a page answers at
 	// deeper addresses, too.
 	ownFolder = `"./`
 
@@ -37,9 +37,9 @@ const (
 	askMe   = "no-cache"
 )
 
-// Site is an http.Handler for everything outside the API.
-type Site struct {
-	// Path is the path below which browsers see the site, such as "/notes"; empty for none. Requests
+// App is an http.Handler for everything outside the API.
+type App struct {
+	// Path is the path below which browsers see the app, such as "/notes"; empty for none. Requests
 	// come without it.
 	Path string
 
@@ -47,20 +47,20 @@ type Site struct {
 	root  *os.Root
 }
 
-// Open returns a site for dir. With an empty dir there is no app, and every path answers 404.
-func Open(dir string) (*Site, error) {
+// Open returns the app in dir. With an empty dir there is no app, and every path answers 404.
+func Open(dir string) (*App, error) {
 	if dir == "" {
-		return &Site{}, nil
+		return &App{}, nil
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
 		return nil, fmt.Errorf("web app: %w", err)
 	}
-	return &Site{files: root.FS(), root: root}, nil
+	return &App{files: root.FS(), root: root}, nil
 }
 
 // Close closes the directory.
-func (s *Site) Close() error {
+func (s *App) Close() error {
 	if s.root == nil {
 		return nil
 	}
@@ -69,7 +69,7 @@ func (s *Site) Close() error {
 
 // ServeHTTP answers with a file, or with the app for any path that a browser navigates to: the app
 // handles the path itself.
-func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (s *App) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !Reads(w, r) {
 		return
 	}
@@ -124,7 +124,7 @@ func IsNavigation(r *http.Request) bool {
 }
 
 // file answers with the file, if it exists.
-func (s *Site) file(w http.ResponseWriter, r *http.Request, name string) bool {
+func (s *App) file(w http.ResponseWriter, r *http.Request, name string) bool {
 	plain, err := fs.Stat(s.files, name)
 	if err != nil || !plain.Mode().IsRegular() {
 		return false
@@ -161,10 +161,9 @@ func (s *Site) file(w http.ResponseWriter, r *http.Request, name string) bool {
 }
 
 // bestCopy returns the file to send for name, and its encoding.
-func (s *Site) bestCopy(r *http.Request, name string) (encoding, stored string) {
-	accepted := r.Header.Get("Accept-Encoding")
+func (s *App) bestCopy(r *http.Request, name string) (encoding, stored string) {
 	for _, c := range []struct{ encoding, suffix string }{{"br", ".br"}, {"gzip", ".gz"}} {
-		if !accepts(accepted, c.encoding) {
+		if !Accepts(r, c.encoding) {
 			continue
 		}
 		if info, err := fs.Stat(s.files, name+c.suffix); err == nil && info.Mode().IsRegular() {
@@ -174,9 +173,9 @@ func (s *Site) bestCopy(r *http.Request, name string) (encoding, stored string) 
 	return "", name
 }
 
-// accepts reports whether an Accept-Encoding header accepts encoding.
-func accepts(header, encoding string) bool {
-	for item := range strings.SplitSeq(header, ",") {
+// Accepts reports whether the client of r accepts a content encoding.
+func Accepts(r *http.Request, encoding string) bool {
+	for item := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
 		name, params, _ := strings.Cut(strings.TrimSpace(item), ";")
 		if !strings.EqualFold(strings.TrimSpace(name), encoding) {
 			continue
@@ -217,7 +216,7 @@ func contentType(name string) string {
 }
 
 // page answers with an HTML file, and preview in its place.
-func (s *Site) page(w http.ResponseWriter, r *http.Request, name string, preview []byte) {
+func (s *App) page(w http.ResponseWriter, r *http.Request, name string, preview []byte) {
 	html, err := s.readPage(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		missing(w, r)
@@ -230,7 +229,7 @@ func (s *Site) page(w http.ResponseWriter, r *http.Request, name string, preview
 	writePage(w, r, http.StatusOK, html, previewPlaceholder, string(preview))
 }
 
-func (s *Site) readPage(name string) ([]byte, error) {
+func (s *App) readPage(name string) ([]byte, error) {
 	if s.files == nil {
 		return nil, fs.ErrNotExist
 	}

@@ -15,7 +15,7 @@ import (
 
 const app = `<!doctype html><meta name="csp-nonce" content="__CSP_NONCE__"><script nonce="__CSP_NONCE__" src="/assets/app-1a2b.js"></script>`
 
-func startSite(t *testing.T) *web.Site {
+func startSite(t *testing.T) *web.App {
 	t.Helper()
 	outside := t.TempDir()
 	dir := filepath.Join(outside, "web")

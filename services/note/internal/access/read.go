@@ -134,6 +134,13 @@ func (n Notes) Above(ctx context.Context, actor note.Actor, id note.ID) ([]Title
 	})
 }
 
+// IsDeleted reports whether a note has been deleted permanently.
+func (n Notes) IsDeleted(ctx context.Context, in note.WorkspaceID, id note.ID) (bool, error) {
+	return postgres.Get(ctx, n.DB, in, func(tx *gorm.DB) (bool, error) {
+		return postgres.Exists(tx.Table("deleted_notes").Where("id = ?", id))
+	})
+}
+
 // MayShare returns which of people see the note, and whether each of them may share it. Nobody sees
 // a note in the trash.
 func (n Notes) MayShare(ctx context.Context, workspace note.WorkspaceID, id note.ID, people []note.PersonID) (map[note.PersonID]bool, error) {

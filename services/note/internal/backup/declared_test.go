@@ -57,6 +57,7 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"note_search":       "note_id version title doc at",
 			"note_search_queue": "note_id id bulk person_id due_at failures traceparent",
 			"note_mentions":     "note_id id principal_id is_group version line task words gone_at",
+			"published_words":   "note_id version indexed_at words",
 			"note_properties":   "note_id version properties bytes",
 			"task_notes":        "note_id version checksum truncated listed_at details",
 			"tasks":             "note_id line done due text heading cancelled markdown parent",

@@ -26,6 +26,7 @@ import (
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
+	"noteworks.dev/services/note/internal/publish"
 	"noteworks.dev/services/note/internal/storage"
 	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
@@ -67,6 +68,7 @@ func (c Cleanup) DeleteOld(ctx context.Context, in note.WorkspaceID, _ DeleteOld
 		mention.ForgetGone(ctx, c.DB, in),
 		thread.Threads{DB: c.DB}.MoveAnchors(ctx, in),
 		c.Indexes.ForgetDeleted(ctx, c.DB, in),
+		publish.ForgetWords(ctx, c.DB, in),
 		past.ForgetEdits(ctx, in),
 		past.ForgetKeysOfDeleted(ctx, in),
 		webhook.Webhooks{DB: c.DB}.ForgetOld(ctx, in),

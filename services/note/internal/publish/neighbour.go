@@ -64,20 +64,23 @@ where exists (select from (` + access.Sources("i.id") + `) s where s.note_id = :
 
 func scanTitle(s postgres.Scanner) (t Title, err error) { return t, s.Scan(&t.ID, &t.Title) }
 
-func (s Pages) neighbours(ctx context.Context, link Link, id note.ID, public text) (Neighbours, error) {
-	linked, err := s.Admission.LinkedIDs(ctx, public.markdown, markdown.Note)
+func (s Pages) addNeighbours(ctx context.Context, link Link, page *Page) error {
+	linked, err := s.Admission.LinkedIDs(ctx, page.Text, markdown.Note)
 	if err != nil {
-		return Neighbours{}, err
+		return err
 	}
 	linked = linked[:min(len(linked), maxTitles)]
-	return postgres.Get(ctx, s.DB, link.Creator.Workspace, func(tx *gorm.DB) (Neighbours, error) {
-		found, err := around(tx, link, id)
+	return s.DB.In(ctx, link.Creator.Workspace, func(tx *gorm.DB) (err error) {
+		page.Neighbours, err = around(tx, link, page.ID)
 		if err != nil || len(linked) == 0 {
-			return found, err
+			return err
 		}
-		args := postgres.Named{"ids": linked, "top": link.Note}
-		found.Linked, err = postgres.Rows(tx, scanTitle, selectLinked(), args)
-		return found, err
+		page.Linked, err = postgres.Rows(tx, scanTitle, selectLinked(), postgres.Named{"ids": linked, "top": link.Note})
+		if err != nil {
+			return err
+		}
+		page.Text, err = withPresentTitles(tx, page.Text, page.Linked)
+		return err
 	})
 }
 

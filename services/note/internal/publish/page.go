@@ -6,7 +6,9 @@
 //   - A page has no properties, nothing that may be meant as front matter, and no settings of views.
 //   - Files, linked notes and quotes are those of the published text, not of the stored one.
 //   - The hits of a search, their order and their excerpts depend only on published titles and texts.
-//   - Visitors read and write only in open threads that suggest nothing and are not about withheld text.
+//     So does which notes it reads.
+//   - Visitors read and write only in open threads that suggest nothing and are not about withheld text,
+//     and never were.
 package publish
 
 import (
@@ -28,6 +30,7 @@ type Pages struct {
 	DB        *postgres.DB
 	Admission *admission.Controller
 	Files     file.Store
+	Languages *Languages
 }
 
 // Link is a public link, which the user service has checked.
@@ -56,7 +59,7 @@ func (s Pages) Read(ctx context.Context, link Link, id note.ID) (Page, error) {
 	}
 	page := Page{ID: id, Title: n.Title, Text: public.markdown, UpdatedAt: n.UpdatedAt}
 	if link.WithBelow {
-		if page.Neighbours, err = s.neighbours(ctx, link, id, public); err != nil {
+		if err := s.addNeighbours(ctx, link, &page); err != nil {
 			return Page{}, err
 		}
 	}

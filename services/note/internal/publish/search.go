@@ -7,7 +7,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/admission"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
@@ -15,105 +14,91 @@ import (
 )
 
 const (
-	// A search ranks its first maxRanked hits, or those in maxRankedBytes of text, and returns maxHits of them.
-	maxRanked, maxRankedBytes, maxHits = 60, 4 << 20, 20
-	// candidateBatch is about how many notes the index is asked at a time.
-	candidateBatch = 250
+	maxHits = 20
+	// A search reads its best candidates until it has maxRead hits, or has read maxReadBytes of published text.
+	maxRead, maxReadBytes = 30, 4 << 20
+	// minReadBytes is what the smallest note counts.
+	minReadBytes = 16 << 10
 )
 
 type hit struct {
 	Entry
 	score float64
-	bytes int
 }
 
 // Search returns the notes of a link that have all the words, the best first.
 //
-// The index also knows tags, properties and comments, so it only rules notes out. The published text alone decides
-// about a hit, its rank and its excerpt, and only hits count towards a limit.
+// The index of published words ranks all notes. The best are then read, and their present published text decides
+// about each hit, its rank and its excerpt.
 func (s Pages) Search(ctx context.Context, link Link, words string) (List, error) {
 	all, err := s.List(ctx, link)
 	query := search.ParseSimple(words)
 	if err != nil || len(query) == 0 {
 		return List{}, err
 	}
-	var titled, others []Entry
+	ranks, isComplete, err := s.rank(ctx, link.Creator.Workspace, query, all.Entries)
+	if err != nil {
+		return List{}, err
+	}
+	var candidates []hit
 	for _, e := range all.Entries {
-		if query.IsPartlyIn(e.Title) {
-			titled = append(titled, e)
-		} else {
-			others = append(others, e)
+		if rank, matches := ranks[e.ID]; matches || query.IsIn(e.Title) {
+			candidates = append(candidates, hit{Entry: e, score: query.TitleScore(e.Title) + rank})
 		}
 	}
-	hits, isCut, err := s.firstHits(ctx, link, query, append(titled, others...))
-	slices.SortStableFunc(hits, func(a, b hit) int { return cmp.Compare(b.score, a.score) })
-	found := List{Truncated: all.Truncated || isCut || len(hits) > maxHits}
+	sortBestFirst(candidates)
+	hits, isCut, err := s.readHits(ctx, link, query, candidates)
+	sortBestFirst(hits)
+	found := List{Truncated: all.Truncated || !isComplete || isCut || len(hits) > maxHits}
 	for _, h := range hits[:min(len(hits), maxHits)] {
 		found.Entries = append(found.Entries, h.Entry)
 	}
 	return found, err
 }
 
-func (s Pages) firstHits(
-	ctx context.Context, link Link, query search.Simple, entries []Entry,
+func sortBestFirst(hits []hit) {
+	slices.SortStableFunc(hits, func(a, b hit) int { return cmp.Compare(b.score, a.score) })
+}
+
+func (s Pages) readHits(
+	ctx context.Context, link Link, query search.Simple, candidates []hit,
 ) (hits []hit, isCut bool, _ error) {
 	bytes := 0
-	for batch := range slices.Chunk(entries, candidateBatch) {
-		candidates, err := s.candidates(ctx, link, query, batch)
+	for _, h := range candidates {
+		if len(hits) == maxRead || bytes > maxReadBytes {
+			return hits, true, nil
+		}
+		err := s.withPublishedText(ctx, link.Creator.Workspace, h.ID, func(public string) {
+			bytes += max(len(public), minReadBytes)
+			h.score, h.Excerpt = query.Match(h.Title, public)
+		})
 		if err != nil {
 			return nil, false, err
 		}
-		for _, e := range candidates {
-			h, err := s.match(ctx, link, query, e)
-			if err != nil {
-				return nil, false, err
-			}
-			if h.score == 0 {
-				continue
-			}
+		if h.score > 0 {
 			hits = append(hits, h)
-			bytes += h.bytes
-			if len(hits) == maxRanked || bytes > maxRankedBytes {
-				return hits, true, nil
-			}
 		}
 	}
 	return hits, false, nil
 }
 
-func (s Pages) candidates(ctx context.Context, link Link, query search.Simple, entries []Entry) ([]Entry, error) {
-	ids := make([]note.ID, len(entries))
-	for i, e := range entries {
-		ids[i] = e.ID
-	}
-	kept, err := postgres.Get(ctx, s.DB, link.Creator.Workspace, func(tx *gorm.DB) ([]note.ID, error) {
-		return query.Candidates(tx, ids)
-	})
-	return slices.DeleteFunc(entries, func(e Entry) bool { return !slices.Contains(kept, e.ID) }), err
-}
-
 const selectBody = `-- SELECT notes
 select body from notes where own(workspace_id) and id = :'id'`
 
-// match returns the score 0 if a note's published text does not match.
-func (s Pages) match(ctx context.Context, link Link, query search.Simple, e Entry) (hit, error) {
-	body, err := postgres.Get(ctx, s.DB, link.Creator.Workspace, func(tx *gorm.DB) (string, error) {
-		body, _, err := postgres.Row(tx, postgres.Value[string], selectBody, postgres.Named{"id": e.ID})
+// withPublishedText calls use while there is a reservation for parsing the text.
+func (s Pages) withPublishedText(ctx context.Context, in note.WorkspaceID, id note.ID, use func(string)) error {
+	body, err := postgres.Get(ctx, s.DB, in, func(tx *gorm.DB) (string, error) {
+		body, _, err := postgres.Row(tx, postgres.Value[string], selectBody, postgres.Named{"id": id})
 		return body, err
 	})
 	if err != nil {
-		return hit{}, err
+		return err
 	}
 	release, err := s.Admission.Reserve(ctx, admission.Parsing, len(body))
 	if err != nil {
-		return hit{}, err
+		return err
 	}
 	defer release()
-	public := withoutFrontMatter(body).markdown
-	if markdown.MayHaveView(public) {
-		public = markdown.ReplaceViews(public, func(string) string { return "" })
-	}
-	h := hit{Entry: e, bytes: len(public)}
-	h.score, h.Excerpt = query.Match(e.Title, public)
-	return h, nil
+	use(proseOf(body))
+	return nil
 }

@@ -58,3 +58,12 @@ func withoutFrontMatter(body string) text {
 		withheld: Withheld{Section: len(rest) < len(frontmatter.Cut(body))},
 	}
 }
+
+// proseOf returns the published text of a body without its views. The caller has reserved memory for parsing.
+func proseOf(body string) string {
+	public, _ := frontmatter.Withhold(body)
+	if !markdown.MayHaveView(public) {
+		return public
+	}
+	return markdown.ReplaceViews(public, func(string) string { return "" })
+}

@@ -74,11 +74,15 @@ func (s Pages) threads(ctx context.Context, link Link, id note.ID, public text) 
 }
 
 func (p text) shows(t *thread.Thread) bool {
-	if !t.ResolvedAt.IsZero() || t.Suggestion != nil || p.mayBeInFrontMatter(t.Anchor) {
+	subject := t.Subject()
+	if !t.ResolvedAt.IsZero() || t.Suggestion != nil || subject == thread.Withheld || p.mayBeInFrontMatter(t.Anchor) {
 		return false
 	}
-	quotesWithheld := !strings.Contains(p.markdown, t.Quote) && strings.Contains(p.stored, t.Quote)
-	return !quotesWithheld
+	if strings.Contains(p.markdown, t.Quote) {
+		return true
+	}
+	// The words have changed or are withheld now. Threads of 0.7.0 do not know where they were.
+	return subject == thread.Published && !strings.Contains(p.stored, t.Quote)
 }
 
 // mayBeInFrontMatter also counts words that were deleted at the start of the text, where removed properties were.

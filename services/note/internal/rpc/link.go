@@ -13,6 +13,7 @@ import (
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/note/v1/notev1connect"
+	"noteworks.dev/services/api/site"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/rpc"
 	"noteworks.dev/services/note/internal/access"
@@ -62,6 +63,12 @@ func (l links) ListReaders(ctx context.Context, req *connect.Request[notev1.List
 		return nil, err
 	}
 	readers := &notev1.Readers{}
+	if len(may) == 0 {
+		in, id := note.WorkspaceID(req.Msg.GetWorkspaceId()), note.ID(req.Msg.GetNoteId())
+		if readers.Deleted, err = l.notes.IsDeleted(ctx, in, id); err != nil {
+			return nil, err
+		}
+	}
 	for person, share := range may {
 		readers.Readers = append(readers.Readers, &notev1.Reader{PersonId: string(person), MayShare: share})
 	}
@@ -166,12 +173,16 @@ func (l links) GetSharedNote(ctx context.Context, req *connect.Request[notev1.Ge
 		Above: titleMessages(page.Above), Children: titleMessages(page.Children), Linked: titleMessages(page.Linked),
 		Tree: pageMessages(page.Tree), Previous: titleMessage(page.Previous), Next: titleMessage(page.Next),
 	}
-	if format := req.Msg.GetRender(); format != "" {
+	isMoved := site.IsMoved(req.Msg.GetSegment(), page.Title, string(page.ID))
+	if format := req.Msg.GetRender(); format != "" && !isMoved {
 		rendered, err := l.pages.Render(ctx, page, format)
 		if err != nil {
 			return nil, err
 		}
 		shared.Rendered = &rendered
+		if shared.Language, err = l.pages.Language(ctx, link); err != nil {
+			return nil, err
+		}
 	}
 	for _, t := range page.Threads {
 		shared.Threads = append(shared.Threads, threadMessage(t))

@@ -30,6 +30,7 @@ type Comment struct {
 	CreatedAt time.Time     `json:"at"`
 	EditedAt  time.Time     `json:"edited,omitzero"`
 	Reactions []Reaction    `json:"reactions,omitempty"`
+	Subject   Subject       `json:"subject,omitempty"`
 }
 
 // Reaction is an emoji with the people who chose it, in that order.
@@ -89,6 +90,7 @@ func (t *Thread) reply(a *note.Access, c Comment) (bool, error) {
 	if len(t.Comments) >= MaxComments {
 		return false, errs.Conflict("too-many-comments", "A thread has at most %d comments.", MaxComments)
 	}
+	c.Subject = t.Subject()
 	t.Comments = append(t.Comments, c)
 	t.ResolvedAt, t.ResolvedBy = time.Time{}, ""
 	return true, nil

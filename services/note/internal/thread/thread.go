@@ -114,7 +114,7 @@ func (t *Thread) start(a *note.Access, kept history.Versions) error {
 	}
 	t.Quote = note.Beginning(words, maxQuote)
 	t.Anchor.place(t.Anchor.From, words)
-	return nil
+	return t.rememberSubject(a.Body, words)
 }
 
 // lengthBefore returns the length that a text had before these versions.

@@ -197,5 +197,6 @@ func OfNotes() []string {
 	return append(task.Tables(),
 		"note_marks", "note_revisions", "note_edits", "note_edit_keys", "note_tags", "access_requests", "note_threads",
 		"notifications", "notification_levels", "note_search", "note_mentions", "note_properties", "follows",
+		"published_words",
 	)
 }

@@ -154,7 +154,11 @@ func (s Accounts) Delete(ctx context.Context, by person.Actor, id person.ID) err
 		if err != nil {
 			return nil, err
 		}
-		return []change.Event{change.Deleted{Person: p, Successor: successor.ID}}, tx.Delete(&p).Error
+		ended, err := change.RevokeSites(tx, id, by.ID)
+		if err != nil {
+			return nil, err
+		}
+		return append(ended, change.Deleted{Person: p, Successor: successor.ID}), tx.Delete(&p).Error
 	})
 }
 

@@ -16,8 +16,6 @@ type revocation struct {
 	person      person.ID // who has issued them
 	keep        string    // a session that continues
 	by          person.ID // the actor in the audit log; empty for that of the request
-	// silent means that the cause's audit entry and published events stand for all that is revoked, except sites.
-	silent bool
 }
 
 // credential is a column of the table. It deletes rows, and returns an event for each that has one.
@@ -28,17 +26,22 @@ func (r revocation) of(more ...credential) revocation {
 	return r
 }
 
+// silently revokes credentials for which the cause's own audit entry and published events stand.
+func (r revocation) silently(more ...credential) revocation {
+	return r.of(func(tx *gorm.DB, r revocation) ([]Event, error) {
+		r.credentials = more
+		_, err := r.apply(tx)
+		return nil, err
+	})
+}
+
 func (r revocation) apply(tx *gorm.DB) (all []Event, err error) {
 	for _, revoke := range r.credentials {
 		events, err := revoke(tx, r)
 		if err != nil {
 			return nil, err
 		}
-		for _, e := range events {
-			if link, _ := e.(LinkRevoked); !r.silent || link.Site != "" {
-				all = append(all, e)
-			}
-		}
+		all = append(all, events...)
 	}
 	return all, nil
 }
@@ -58,7 +61,14 @@ func tokens(tx *gorm.DB, r revocation) ([]Event, error) {
 }
 
 func links(tx *gorm.DB, r revocation) ([]Event, error) {
-	return RevokeLinks(tx.Where("person_id = ?", r.person), r.by)
+	return RevokeLinks(tx.Where("person_id = ? and site = ''", r.person), r.by)
+}
+
+func sites(tx *gorm.DB, r revocation) ([]Event, error) { return RevokeSites(tx, r.person, r.by) }
+
+// RevokeSites is RevokeLinks for the sites of a person.
+func RevokeSites(tx *gorm.DB, of, by person.ID) ([]Event, error) {
+	return RevokeLinks(tx.Where("person_id = ? and site <> ''", of), by)
 }
 
 // invitations include the join link.

@@ -42,14 +42,15 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 		f.publishes(&userv1.UserDeactivated{UserId: string(p.ID), ActorId: actor, Version: p.Version},
 			&userv1.SessionsRevoked{UserId: string(p.ID), Reason: "deactivated"})
 		f.records(audit.PersonDeactivated, audit.Person, string(p.ID))
-		f.revoke = revocation{person: p.ID, silent: true}.of(sessions, tokens, links, invitations, passwordLink, emailLink)
+		f.revoke = revocation{person: p.ID}.of(sites).
+			silently(sessions, tokens, links, invitations, passwordLink, emailLink)
 	case Reactivated:
 		f.publishes(&userv1.UserReactivated{UserId: string(e.Person.ID), ActorId: actor, Version: e.Person.Version})
 		f.records(audit.PersonReactivated, audit.Person, string(e.Person.ID))
 	case Left:
 		f.publishes(&userv1.UserDeparted{UserId: string(e.Person), SuccessorId: string(e.Successor), PrivateNotes: string(e.PrivateNotes)})
 		f.audit = append(f.audit, leftEntry(e))
-	case Deleted: // foreign keys have deleted all that the person issued
+	case Deleted: // foreign keys have deleted all that the person issued, after their sites were revoked
 		p := e.Person
 		f.publishes(&userv1.UserDeleted{UserId: string(p.ID), ActorId: actor, SuccessorId: string(e.Successor), Version: p.Version + 1},
 			&userv1.SessionsRevoked{UserId: string(p.ID), Reason: "deleted"})
@@ -91,7 +92,8 @@ func effectsOf(e Event, in tenant.ID, from audit.Origin) (f effects) {
 		p := e.Person
 		f.publishes(&userv1.SessionsRevoked{UserId: string(p.ID), KeepSessionId: e.Keep, Reason: "password-changed", TakenBack: true})
 		f.records(audit.PasswordChanged, audit.Person, string(p.ID)).ActorID = e.By
-		f.revoke = revocation{person: p.ID, keep: e.Keep, by: e.By}.of(sessions, tokens, links, invitations, passwordLink, emailLink)
+		f.revoke = revocation{person: p.ID, keep: e.Keep, by: e.By}.
+			of(sessions, tokens, links, sites, invitations, passwordLink, emailLink)
 		if p.Role == person.Owner {
 			f.revoke = f.revoke.of(allPasswordLinks, scimToken)
 		}

@@ -12,6 +12,8 @@ type File struct {
 	Name, Type string
 	Size       int64
 	Content    io.ReadSeeker
+	// IsOfSite means that it needs no secret.
+	IsOfSite bool
 }
 
 // File returns a file that the note of a link shows now.
@@ -21,5 +23,6 @@ func (l Links) File(ctx context.Context, in tenant.ID, k Key, id string) (File, 
 		return File{}, err
 	}
 	f, err := l.Notes.File(ctx, found, id)
+	f.IsOfSite = found.Site != ""
 	return f, hidden(err)
 }

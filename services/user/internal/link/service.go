@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/api/markdown"
+	"noteworks.dev/services/api/site"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/internal/secret"
 	"noteworks.dev/services/user/internal/change"
@@ -25,7 +26,9 @@ type Notes interface {
 	MayShare(ctx context.Context, in tenant.ID, note NoteID, people ...person.ID) (map[person.ID]bool, error)
 	// Read returns the page of a link whose creator may share its note. Otherwise it returns ErrNoNote or
 	// errs.Forbidden.
-	Read(ctx context.Context, by Link, format string) (Note, error)
+	Read(ctx context.Context, by Link, as Rendering) (Note, error)
+	// IsDeleted reports whether a note has been deleted permanently.
+	IsDeleted(ctx context.Context, in tenant.ID, note NoteID) (bool, error)
 	// Pages lists or searches the notes of a link, on the same condition.
 	Pages(ctx context.Context, by Link, words string) (Pages, error)
 	// File returns a file that the note of a link shows, on the same condition.
@@ -39,6 +42,7 @@ type Note struct {
 	ID          string
 	Title, Body string
 	Rendered    *string // in the format of the Key
+	Language    string  // with Rendered
 	UpdatedAt   time.Time
 	Threads     []Thread    // if the link allows to comment
 	Navigation  *Navigation // if it shows the notes below
@@ -141,8 +145,7 @@ func (l Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link, 
 		return nil, nil
 	}
 	all, err := postgres.List[Link](ctx, l.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
-		return tx.Select("*, (select name from people where own(workspace_id) and id = links.person_id) as by_name").
-			Where("note_id = ?", note).Order("id desc")
+		return withCreator(tx).Where("note_id = ?", note).Order("id desc")
 	})
 	if err != nil {
 		return nil, err
@@ -165,6 +168,10 @@ func (l Links) List(ctx context.Context, by person.Actor, note NoteID) ([]Link, 
 		}
 	}
 	return all, nil
+}
+
+func withCreator(tx *gorm.DB) *gorm.DB {
+	return tx.Select("*, (select name from people where own(workspace_id) and id = links.person_id) as by_name")
 }
 
 // Below returns the working links of notes that also show those below.
@@ -201,8 +208,14 @@ func (l Links) Revoke(ctx context.Context, by person.Actor, note NoteID, id ID) 
 }
 
 // Key is what a reader presents. Password and Pass are needed only if the link has a password. Note is
-// empty for the link's own. Format asks for the rendered text, too.
-type Key struct{ Secret, Password, Pass, Note, Format string }
+// empty for the link's own.
+type Key struct {
+	Secret, Password, Pass, Note string
+	Rendering
+}
+
+// Rendering asks for the text as a site has it, too. Segment is the argument of site.IsMoved.
+type Rendering struct{ Format, Segment string }
 
 // check returns an error for a password or a pass that no link has, also if this one needs none.
 func (k Key) check() error {
@@ -235,7 +248,8 @@ func (l Links) Open(ctx context.Context, in tenant.ID, k Key) (read Note, as Rol
 		}
 		pass = opened.pass(now.Add(passLife))
 	}
-	if opened.Page == opened.Note || opened.Site != "" { // search engines lead to any page of a site
+	isEntry := opened.Page == opened.Note || opened.Site != "" // search engines lead to any page of a site
+	if isEntry && !site.IsMoved(k.Segment, read.Title, read.ID) {
 		l.Visits.add(in, opened.ID, now)
 	}
 	return read, opened.Role, pass, nil
@@ -271,7 +285,7 @@ func (l Links) read(ctx context.Context, in tenant.ID, k Key) (Link, Note, error
 	if err != nil {
 		return Link{}, Note{}, err
 	}
-	read, err := l.Notes.Read(ctx, found, k.Format)
+	read, err := l.Notes.Read(ctx, found, k.Rendering)
 	return found, read, hidden(err)
 }
 

@@ -1,7 +1,9 @@
 package link
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -39,6 +41,9 @@ func (l Links) CreateSite(
 	if err := by.Require(person.ManageSettings); err != nil {
 		return Link{}, err
 	}
+	if err := l.freeName(ctx, by.Workspace, name); err != nil {
+		return Link{}, err
+	}
 	made := Link{
 		ID: postgres.NewID[ID](), Workspace: by.Workspace, Note: note, Role: Viewer, By: by.ID, ByName: by.Name,
 		Site: name, Hash: onetime.Hash(site.Secret(name)), Preview: true, Below: true, CreatedAt: l.DB.Now(),
@@ -58,6 +63,95 @@ func (l Links) CreateSite(
 		return Link{}, errSiteTaken
 	}
 	return made, err
+}
+
+// freeName ends the site of this name if its note is deleted. No event names a note that was deleted with one above.
+func (l Links) freeName(ctx context.Context, in tenant.ID, name string) error {
+	holders, err := l.working(ctx, in, "site = ?", name)
+	if err != nil || len(holders) == 0 {
+		return err
+	}
+	isDeleted, err := l.Notes.IsDeleted(ctx, in, holders[0].Note)
+	if err != nil || !isDeleted {
+		return err
+	}
+	return change.Do(ctx, l.DB, in, func(*gorm.DB) ([]change.Event, error) {
+		return []change.Event{change.NoteDeleted{Note: string(holders[0].Note)}}, nil
+	})
+}
+
+// AllSites returns the sites of the workspace by name, except those whose notes are deleted.
+func (l Links) AllSites(ctx context.Context, by person.Actor) (shown []Link, _ error) {
+	if err := by.Require(person.ManageSettings); err != nil || l.Notes == nil {
+		return nil, err
+	}
+	all, err := postgres.List[Link](ctx, l.DB, by.Workspace, func(tx *gorm.DB) *gorm.DB {
+		return withCreator(tx).Where("site <> ''").Order("site")
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, one := range all {
+		may, err := l.Notes.MayShare(ctx, by.Workspace, one.Note, one.By)
+		if err != nil {
+			return nil, err
+		}
+		one.Paused = !may[one.By]
+		isDeleted := false
+		if one.Paused {
+			if isDeleted, err = l.Notes.IsDeleted(ctx, by.Workspace, one.Note); err != nil {
+				return nil, err
+			}
+		}
+		if !isDeleted {
+			shown = append(shown, one)
+		}
+	}
+	return shown, nil
+}
+
+// EndSite ends a site, whether the actor sees its note or not.
+func (l Links) EndSite(ctx context.Context, by person.Actor, name string) error {
+	if err := by.Require(person.ManageSettings); err != nil {
+		return err
+	}
+	if !site.IsName(name) {
+		return ErrNotFound
+	}
+	return change.Do(ctx, l.DB, by.Workspace, func(tx *gorm.DB) ([]change.Event, error) {
+		revoked, err := change.RevokeLinks(tx.Where("site = ?", name), by.ID)
+		if err == nil && revoked == nil {
+			err = ErrNotFound
+		}
+		return revoked, err
+	})
+}
+
+// SitesAbove returns the names of the sites of other notes that show one, and its title. The actor must see it.
+func (l Links) SitesAbove(ctx context.Context, by person.Actor, note NoteID) (names []string, title string, _ error) {
+	if l.Notes == nil {
+		return nil, "", nil
+	}
+	may, err := l.Notes.MayShare(ctx, by.Workspace, note, by.ID)
+	if _, sees := may[by.ID]; err != nil || !sees {
+		return nil, "", cmp.Or[error](err, ErrNoNote)
+	}
+	all, err := l.working(ctx, by.Workspace, "site <> '' and note_id <> ?", note)
+	if err != nil {
+		return nil, "", err
+	}
+	for _, one := range all {
+		one.Page = note
+		page, err := l.Notes.Read(ctx, one, Rendering{})
+		switch {
+		case err == nil:
+			names, title = append(names, one.Site), page.Title
+		case errs.CodeOf(hidden(err)) != errs.CodeOf(ErrNotFound):
+			return nil, "", err
+		}
+	}
+	slices.Sort(names)
+	return names, title, nil
 }
 
 // Sites returns the names of the sites that show their notes now.

@@ -3,6 +3,7 @@ package rest
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"mime"
 	"net/http"
@@ -42,13 +43,14 @@ func (a *API) linkedFile(ctx context.Context, key link.Key, id string) (*linkedF
 	if err != nil {
 		return nil, err
 	}
-	return &linkedFile{ReadSeeker: f.Content, r: c.Request, file: f}, nil
+	return &linkedFile{ReadSeeker: f.Content, r: c.Request, id: id, file: f}, nil
 }
 
 // linkedFile is a response that is written while the file is read.
 type linkedFile struct {
 	io.ReadSeeker
 	r    *http.Request
+	id   string
 	file link.File
 }
 
@@ -69,6 +71,10 @@ func (f *linkedFile) VisitGetLinkedFileResponse(w http.ResponseWriter) error {
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.file.Name}))
 	h.Set("Content-Security-Policy", "sandbox")
 	h.Set("Cache-Control", "no-store")
+	if f.file.IsOfSite { // browsers keep it, but ask each time whether it is still published
+		h.Set("Cache-Control", "private, no-cache")
+		h.Set("ETag", fmt.Sprintf(`"%s-%d"`, f.id, f.file.Size))
+	}
 	http.ServeContent(w, f.r, "", time.Time{}, f)
 	return nil
 }

@@ -3,8 +3,6 @@ package rest
 import (
 	"context"
 
-	"github.com/gin-gonic/gin"
-
 	"noteworks.dev/services/api/gen/rest/commonrest"
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/internal/telemetry"
@@ -25,20 +23,24 @@ func (a *API) ListLinks(ctx context.Context, request userrest.ListLinksRequestOb
 	if err != nil {
 		return nil, err
 	}
+	siteOf, err := a.siteAddresses(ctx, c, call.Actor(ctx).Workspace)
+	if err != nil {
+		return nil, err
+	}
 	answer := userrest.ListLinks200JSONResponse{Items: make([]userrest.Link, 0, len(all))}
 	for _, one := range all {
-		answer.Items = append(answer.Items, a.linkOf(c, one))
+		answer.Items = append(answer.Items, linkOf(one, siteOf))
 	}
 	return answer, nil
 }
 
-func (a *API) linkOf(c *gin.Context, l link.Link) userrest.Link {
+func linkOf(l link.Link, siteOf func(name string) userrest.Site) userrest.Link {
 	answer := userrest.Link{
 		Id: string(l.ID), Role: userrest.LinkRole(l.Role), CreatedBy: commonrest.Who{Id: string(l.By), Name: string(l.ByName)}, CreatedAt: l.CreatedAt.UTC(),
 		HasPassword: l.Password != "", Preview: l.Preview, Below: l.Below, Visits: l.Visits, Paused: l.Paused,
 	}
 	if l.Site != "" {
-		answer.Site = new(a.siteOf(c, l.Site))
+		answer.Site = new(siteOf(l.Site))
 	}
 	if !l.ExpiresAt.IsZero() {
 		answer.ExpiresAt = new(l.ExpiresAt.UTC())
@@ -61,23 +63,28 @@ func (a *API) CreateLink(ctx context.Context, request userrest.CreateLinkRequest
 			return nil, err
 		}
 	}
-	made, address, err := a.create(ctx, c, link.NoteID(request.Id), body)
+	siteOf, err := a.siteAddresses(ctx, c, me.Workspace)
+	if err != nil {
+		return nil, err
+	}
+	made, secret, err := a.create(ctx, link.NoteID(request.Id), body)
 	if err != nil {
 		return nil, err
 	}
 	a.Telemetry.Log.InfoContext(ctx, "public link created", append(call.About(me.Person), telemetry.NoteID(made.Note))...)
 	c.Header("Cache-Control", "no-store")
-	shown := a.linkOf(c, made)
+	shown, address := linkOf(made, siteOf), a.Origin(c)+a.PublicPath()+linkPath+secret
+	if shown.Site != nil {
+		address = shown.Site.Url
+	}
 	return userrest.CreateLink201JSONResponse{
 		Id: shown.Id, Role: shown.Role, CreatedBy: shown.CreatedBy, CreatedAt: shown.CreatedAt, ExpiresAt: shown.ExpiresAt,
 		HasPassword: shown.HasPassword, Preview: shown.Preview, Below: shown.Below, Site: shown.Site, Url: address,
 	}, nil
 }
 
-// create returns a new link or site, and its address.
-func (a *API) create(
-	ctx context.Context, c *gin.Context, note link.NoteID, body *userrest.LinkDraft,
-) (link.Link, string, error) {
+// create returns a new site, or a new link and its secret.
+func (a *API) create(ctx context.Context, note link.NoteID, body *userrest.LinkDraft) (link.Link, string, error) {
 	params := link.CreateParams{
 		Role: link.Role(body.Role), Days: body.ExpiresInDays, Password: body.Password,
 		Preview: body.Preview != nil && *body.Preview, Below: body.Site != nil,
@@ -87,10 +94,9 @@ func (a *API) create(
 	}
 	if body.Site != nil {
 		made, err := a.Links.CreateSite(ctx, call.Actor(ctx), note, *body.Site, params)
-		return made, a.siteOf(c, made.Site).Url, err
+		return made, "", err
 	}
-	made, secret, err := a.Links.Create(ctx, call.Actor(ctx), note, params)
-	return made, a.Origin(c) + a.PublicPath() + linkPath + secret, err
+	return a.Links.Create(ctx, call.Actor(ctx), note, params)
 }
 
 // EndLink ends a public link.
@@ -121,6 +127,7 @@ func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObje
 	}
 	key := link.Key{Secret: request.Body.Secret, Pass: call.OrEmpty(request.Body.Pass), Note: call.OrEmpty(request.Body.NoteId)}
 	key.Format = call.OrEmpty((*string)(request.Body.Render))
+	key.Segment = call.OrEmpty(request.Params.SitePage)
 	if given := request.Body.Password; given != nil && *given != "" {
 		key.Password = *given
 		if err := call.Admit(ctx, a.ByAddress, a.Network(c)); err != nil {
@@ -135,7 +142,7 @@ func (a *API) OpenLink(ctx context.Context, request userrest.OpenLinkRequestObje
 		return nil, err
 	}
 	answer := userrest.OpenLink200JSONResponse{Role: userrest.LinkRole(role), Title: read.Title, Body: read.Body, UpdatedAt: read.UpdatedAt.UTC()}
-	answer.Id, answer.Rendered = &read.ID, read.Rendered
+	answer.Id, answer.Rendered, answer.Language = &read.ID, read.Rendered, call.UnlessZero(read.Language)
 	if pass != "" {
 		answer.Pass = &pass
 	}

@@ -51,6 +51,8 @@ func anonymous(route string) bool {
 //	GET    /api/v1/groups/{groupId}          PATCH | DELETE
 //	GET    /api/v1/notes/{id}/links          POST /api/v1/notes/{id}/links
 //	DELETE /api/v1/notes/{id}/links/{linkId}
+//	GET    /api/v1/notes/{id}/sites
+//	GET    /api/v1/sites                     DELETE /api/v1/sites/{name}
 //	GET    /api/v1/audit                     GET /api/v1/audit/download
 //	GET    /api/v1/archive                   POST /api/v1/checks/{sign-in,mail}
 //

@@ -5,10 +5,12 @@ import (
 
 	"github.com/gin-gonic/gin"
 
+	"noteworks.dev/services/api/gen/rest/commonrest"
 	"noteworks.dev/services/api/gen/rest/userrest"
 	"noteworks.dev/services/api/site"
 	"noteworks.dev/services/user/internal/link"
 	"noteworks.dev/services/user/internal/rest/call"
+	"noteworks.dev/services/user/internal/tenant"
 )
 
 // ListSites returns the published sites to anybody.
@@ -21,15 +23,88 @@ func (a *API) ListSites(
 		return nil, err
 	}
 	names, err := a.Links.Sites(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	siteOf, err := a.siteAddresses(ctx, c, in)
+	if err != nil {
+		return nil, err
+	}
 	answer := userrest.ListSites200JSONResponse{Items: []userrest.Site{}}
 	for _, name := range names {
-		answer.Items = append(answer.Items, a.siteOf(c, name))
+		answer.Items = append(answer.Items, siteOf(name))
 	}
-	return answer, err
+	return answer, nil
 }
 
-func (a *API) siteOf(c *gin.Context, name string) userrest.Site {
-	return userrest.Site{Name: name, Url: a.Origin(c) + a.PublicPath() + site.Prefix + name + "/"}
+// siteAddresses returns a function that gives each site of a workspace its one address.
+func (a *API) siteAddresses(ctx context.Context, c *gin.Context, in tenant.ID) (func(string) userrest.Site, error) {
+	w, err := a.Workspaces.Get(ctx, in)
+	prefix := site.Origin(a.PublicURL, w.Host, a.Origin(c)) + a.PublicPath() + site.Prefix
+	return func(name string) userrest.Site { return userrest.Site{Name: name, Url: prefix + name + "/"} }, err
+}
+
+// ListSitePages returns the addresses of a note in the sites above it.
+func (a *API) ListSitePages(
+	ctx context.Context, request userrest.ListSitePagesRequestObject,
+) (userrest.ListSitePagesResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	if !call.IsID(request.Id) {
+		return nil, link.ErrNoNote
+	}
+	me := call.Actor(ctx)
+	names, title, err := a.Links.SitesAbove(ctx, me, link.NoteID(request.Id))
+	if err != nil {
+		return nil, err
+	}
+	siteOf, err := a.siteAddresses(ctx, c, me.Workspace)
+	if err != nil {
+		return nil, err
+	}
+	answer := userrest.ListSitePages200JSONResponse{Items: []userrest.Site{}}
+	for _, name := range names {
+		page := siteOf(name)
+		page.Url += site.Page(title, request.Id)
+		answer.Items = append(answer.Items, page)
+	}
+	return answer, nil
+}
+
+// ListAllSites returns all sites to an administrator.
+func (a *API) ListAllSites(
+	ctx context.Context, _ userrest.ListAllSitesRequestObject,
+) (userrest.ListAllSitesResponseObject, error) {
+	c, ctx := call.Incoming(ctx)
+	me := call.Actor(ctx)
+	all, err := a.Links.AllSites(ctx, me)
+	if err != nil {
+		return nil, err
+	}
+	siteOf, err := a.siteAddresses(ctx, c, me.Workspace)
+	if err != nil {
+		return nil, err
+	}
+	answer := userrest.ListAllSites200JSONResponse{Items: []userrest.ManagedSite{}}
+	for _, l := range all {
+		answer.Items = append(answer.Items, userrest.ManagedSite{
+			Name: l.Site, Url: siteOf(l.Site).Url, CreatedBy: commonrest.Who{Id: string(l.By), Name: string(l.ByName)},
+			CreatedAt: l.CreatedAt.UTC(), Visits: l.Visits, Paused: l.Paused,
+		})
+	}
+	return answer, nil
+}
+
+// EndSite lets an administrator end any site.
+func (a *API) EndSite(
+	ctx context.Context, request userrest.EndSiteRequestObject,
+) (userrest.EndSiteResponseObject, error) {
+	_, ctx = call.Incoming(ctx)
+	me := call.Actor(ctx)
+	if err := a.Links.EndSite(ctx, me, request.Name); err != nil {
+		return nil, err
+	}
+	a.Telemetry.Log.InfoContext(ctx, "site ended", call.About(me.Person)...)
+	return userrest.EndSite204Response{}, nil
 }
 
 // ListLinkedPages lists or searches the notes of a public link.

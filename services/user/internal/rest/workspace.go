@@ -86,6 +86,7 @@ func (a *API) GetWorkspace(ctx context.Context, _ userrest.GetWorkspaceRequestOb
 	answer := workspaceOf(found)
 	answer.SendsMail, answer.SendsPush = &a.SendsMail, new(a.Devices.Enabled())
 	answer.PasswordSignIn = &methods.Password
+	answer.Host, answer.PublicUrl = call.UnlessZero(found.Host), call.UnlessZero(a.PublicURL)
 	if methods.Provider != nil {
 		name := methods.Provider.DisplayName()
 		answer.IdentityProvider = &name

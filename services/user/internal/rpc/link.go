@@ -77,18 +77,28 @@ func (n *Notes) MayShare(ctx context.Context, in tenant.ID, note link.NoteID, pe
 	return may, nil
 }
 
+// IsDeleted implements link.Notes.
+func (n *Notes) IsDeleted(ctx context.Context, in tenant.ID, note link.NoteID) (bool, error) {
+	request := &notev1.ListReadersRequest{WorkspaceId: string(in), NoteId: string(note)}
+	res, err := n.links.ListReaders(ctx, connect.NewRequest(request))
+	if err != nil {
+		return false, err
+	}
+	return res.Msg.GetDeleted(), nil
+}
+
 // Read implements link.Notes.
-func (n *Notes) Read(ctx context.Context, by link.Link, format string) (link.Note, error) {
+func (n *Notes) Read(ctx context.Context, by link.Link, as link.Rendering) (link.Note, error) {
 	ctx = rpc.WithLongerTimeout(ctx, linkTimeout)
 	res, err := n.links.GetSharedNote(ctx, connect.NewRequest(&notev1.GetSharedNoteRequest{
 		WorkspaceId: string(by.Workspace), NoteId: string(by.Page), TopId: topOf(by), PersonId: string(by.By), WithThreads: by.Role == link.Commenter,
-		Render: format,
+		Render: as.Format, Segment: as.Segment,
 	}))
 	if err != nil {
 		return link.Note{}, err
 	}
 	read := link.Note{Title: res.Msg.GetTitle(), Body: res.Msg.GetBody(), UpdatedAt: res.Msg.GetUpdatedAt().AsTime()}
-	read.ID, read.Rendered = string(by.Page), res.Msg.Rendered
+	read.ID, read.Rendered, read.Language = string(by.Page), res.Msg.Rendered, res.Msg.GetLanguage()
 	for _, t := range res.Msg.GetThreads() {
 		read.Threads = append(read.Threads, thread(t))
 	}

@@ -240,8 +240,10 @@ func (x *ListReadersRequest) GetPersonIds() []string {
 }
 
 type Readers struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Readers       []*Reader              `protobuf:"bytes,1,rep,name=readers,proto3" json:"readers,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Readers []*Reader              `protobuf:"bytes,1,rep,name=readers,proto3" json:"readers,omitempty"`
+	// The note has been deleted permanently.
+	Deleted       bool `protobuf:"varint,2,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -281,6 +283,13 @@ func (x *Readers) GetReaders() []*Reader {
 		return x.Readers
 	}
 	return nil
+}
+
+func (x *Readers) GetDeleted() bool {
+	if x != nil {
+		return x.Deleted
+	}
+	return false
 }
 
 type Reader struct {
@@ -345,7 +354,10 @@ type GetSharedNoteRequest struct {
 	// The link's note, if it also shows those below. note_id may then be one of them.
 	TopId string `protobuf:"bytes,5,opt,name=top_id,json=topId,proto3" json:"top_id,omitempty"`
 	// "html" or "markdown", to get the text as a site has it.
-	Render        string `protobuf:"bytes,6,opt,name=render,proto3" json:"render,omitempty"`
+	Render string `protobuf:"bytes,6,opt,name=render,proto3" json:"render,omitempty"`
+	// The last segment of the address that a visitor of a site asks for, with its slash. Unless it is the note's
+	// present one, the text is not rendered.
+	Segment       string `protobuf:"bytes,7,opt,name=segment,proto3" json:"segment,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -418,6 +430,13 @@ func (x *GetSharedNoteRequest) GetTopId() string {
 func (x *GetSharedNoteRequest) GetRender() string {
 	if x != nil {
 		return x.Render
+	}
+	return ""
+}
+
+func (x *GetSharedNoteRequest) GetSegment() string {
+	if x != nil {
+		return x.Segment
 	}
 	return ""
 }
@@ -649,10 +668,12 @@ type SharedNote struct {
 	Children []*SharedTitle `protobuf:"bytes,6,rep,name=children,proto3" json:"children,omitempty"`
 	Linked   []*SharedTitle `protobuf:"bytes,7,rep,name=linked,proto3" json:"linked,omitempty"`
 	// With top_id: the tree, unfolded along the way to the note, and its neighbours in the order of reading.
-	Tree          []*SharedPage `protobuf:"bytes,8,rep,name=tree,proto3" json:"tree,omitempty"`
-	Previous      *SharedTitle  `protobuf:"bytes,9,opt,name=previous,proto3" json:"previous,omitempty"`
-	Next          *SharedTitle  `protobuf:"bytes,10,opt,name=next,proto3" json:"next,omitempty"`
-	Rendered      *string       `protobuf:"bytes,11,opt,name=rendered,proto3,oneof" json:"rendered,omitempty"`
+	Tree     []*SharedPage `protobuf:"bytes,8,rep,name=tree,proto3" json:"tree,omitempty"`
+	Previous *SharedTitle  `protobuf:"bytes,9,opt,name=previous,proto3" json:"previous,omitempty"`
+	Next     *SharedTitle  `protobuf:"bytes,10,opt,name=next,proto3" json:"next,omitempty"`
+	Rendered *string       `protobuf:"bytes,11,opt,name=rendered,proto3,oneof" json:"rendered,omitempty"`
+	// With rendered: the language of the link's first pages, as a BCP 47 tag.
+	Language      string `protobuf:"bytes,12,opt,name=language,proto3" json:"language,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -760,6 +781,13 @@ func (x *SharedNote) GetNext() *SharedTitle {
 func (x *SharedNote) GetRendered() string {
 	if x != nil && x.Rendered != nil {
 		return *x.Rendered
+	}
+	return ""
+}
+
+func (x *SharedNote) GetLanguage() string {
+	if x != nil {
+		return x.Language
 	}
 	return ""
 }
@@ -1089,19 +1117,21 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1d\n" +
 	"\n" +
-	"person_ids\x18\x03 \x03(\tR\tpersonIds\"4\n" +
+	"person_ids\x18\x03 \x03(\tR\tpersonIds\"N\n" +
 	"\aReaders\x12)\n" +
-	"\areaders\x18\x01 \x03(\v2\x0f.note.v1.ReaderR\areaders\"B\n" +
+	"\areaders\x18\x01 \x03(\v2\x0f.note.v1.ReaderR\areaders\x12\x18\n" +
+	"\adeleted\x18\x02 \x01(\bR\adeleted\"B\n" +
 	"\x06Reader\x12\x1b\n" +
 	"\tperson_id\x18\x01 \x01(\tR\bpersonId\x12\x1b\n" +
-	"\tmay_share\x18\x02 \x01(\bR\bmayShare\"\xc1\x01\n" +
+	"\tmay_share\x18\x02 \x01(\bR\bmayShare\"\xdb\x01\n" +
 	"\x14GetSharedNoteRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
 	"\tperson_id\x18\x03 \x01(\tR\bpersonId\x12!\n" +
 	"\fwith_threads\x18\x04 \x01(\bR\vwithThreads\x12\x15\n" +
 	"\x06top_id\x18\x05 \x01(\tR\x05topId\x12\x16\n" +
-	"\x06render\x18\x06 \x01(\tR\x06render\"\x9e\x01\n" +
+	"\x06render\x18\x06 \x01(\tR\x06render\x12\x18\n" +
+	"\asegment\x18\a \x01(\tR\asegment\"\x9e\x01\n" +
 	"\x16ListSharedPagesRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x17\n" +
 	"\anote_id\x18\x02 \x01(\tR\x06noteId\x12\x1b\n" +
@@ -1119,7 +1149,7 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\fhas_children\x18\x04 \x01(\bR\vhasChildren\x129\n" +
 	"\n" +
 	"updated_at\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\tupdatedAt\x12\x18\n" +
-	"\aexcerpt\x18\x06 \x01(\tR\aexcerpt\"\xe1\x03\n" +
+	"\aexcerpt\x18\x06 \x01(\tR\aexcerpt\"\xfd\x03\n" +
 	"\n" +
 	"SharedNote\x12\x14\n" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
@@ -1134,7 +1164,8 @@ const file_note_v1_link_proto_rawDesc = "" +
 	"\bprevious\x18\t \x01(\v2\x14.note.v1.SharedTitleR\bprevious\x12(\n" +
 	"\x04next\x18\n" +
 	" \x01(\v2\x14.note.v1.SharedTitleR\x04next\x12\x1f\n" +
-	"\brendered\x18\v \x01(\tH\x00R\brendered\x88\x01\x01B\v\n" +
+	"\brendered\x18\v \x01(\tH\x00R\brendered\x88\x01\x01\x12\x1a\n" +
+	"\blanguage\x18\f \x01(\tR\blanguageB\v\n" +
 	"\t_rendered\"3\n" +
 	"\vSharedTitle\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +

@@ -889,6 +889,9 @@ type LinkedNote struct {
 	Body string  `json:"body"`
 	Id   *string `json:"id,omitempty"`
 
+	// Language With `rendered`: the language of the link's first pages, such as `fr`.
+	Language *string `json:"language,omitempty"`
+
 	// Navigation The ways to the other notes of a link that shows those below. Each list has at most 1,000.
 	Navigation *LinkNavigation `json:"navigation,omitempty"`
 
@@ -935,6 +938,25 @@ type LinkedThread struct {
 
 	// Quote The beginning of the words that it is about; empty for the whole note, and if the note has lost some of them.
 	Quote string `json:"quote"`
+}
+
+// ManagedSite defines model for ManagedSite.
+type ManagedSite struct {
+	CreatedAt time.Time `json:"createdAt"`
+
+	// CreatedBy A person as others see them.
+	CreatedBy externalRef0.Who `json:"createdBy"`
+	Name      string           `json:"name"`
+
+	// Paused It shows nothing, because its note is in the trash, or its creator can no longer share it.
+	Paused bool   `json:"paused"`
+	Url    string `json:"url"`
+	Visits int64  `json:"visits"`
+}
+
+// ManagedSiteList defines model for ManagedSiteList.
+type ManagedSiteList struct {
+	Items []ManagedSite `json:"items"`
 }
 
 // NewFactor defines model for NewFactor.
@@ -1180,7 +1202,10 @@ type Workspace struct {
 
 	// EmailDomains If not empty, addresses of these domains only, unless invited.
 	EmailDomains *[]string `json:"emailDomains,omitempty"`
-	Id           string    `json:"id"`
+
+	// Host Its own host name, if it has one. Its sites have their addresses there.
+	Host *string `json:"host,omitempty"`
+	Id   string  `json:"id"`
 
 	// IdentityProvider The name of the identity provider, if people can sign in with one.
 	IdentityProvider *string `json:"identityProvider,omitempty"`
@@ -1193,6 +1218,9 @@ type Workspace struct {
 
 	// PublicLinksForbidden Public links show nothing, and nobody can create one.
 	PublicLinksForbidden *bool `json:"publicLinksForbidden,omitempty"`
+
+	// PublicUrl The installation's address, if it is set. It comes before `host`.
+	PublicUrl *string `json:"publicUrl,omitempty"`
 
 	// RequestsPerMinute What a gateway lets through; 0 or missing: everything.
 	RequestsPerMinute *int `json:"requestsPerMinute,omitempty"`
@@ -1305,6 +1333,12 @@ type ListInvitationsParams struct {
 
 	// Limit How many items a page holds.
 	Limit *externalRef0.Limit `form:"limit,omitempty" json:"limit,omitempty"`
+}
+
+// OpenLinkParams defines parameters for OpenLink.
+type OpenLinkParams struct {
+	// SitePage The last segment of the address that a visitor of a site asks for, with its slash. Unless it is the note's present one, the response has no `rendered`, and no visit is counted.
+	SitePage *string `json:"Site-Page,omitempty"`
 }
 
 // ListUsersParams defines parameters for ListUsers.
@@ -1527,7 +1561,7 @@ type ServerInterface interface {
 	PlayLinkedFile(c *gin.Context, fileId string)
 	// OpenLink Read a note by its public link
 	// (POST /api/v1/links/open)
-	OpenLink(c *gin.Context)
+	OpenLink(c *gin.Context, params OpenLinkParams)
 	// ListLinkedPages List or search the notes of a public link
 	// (POST /api/v1/links/pages)
 	ListLinkedPages(c *gin.Context)
@@ -1606,6 +1640,9 @@ type ServerInterface interface {
 	// EndLink End a public link (owner, editor)
 	// (DELETE /api/v1/notes/{id}/links/{linkId})
 	EndLink(c *gin.Context, id NoteId, linkId string)
+	// ListSitePages The addresses of a note in the sites of notes above it
+	// (GET /api/v1/notes/{id}/sites)
+	ListSitePages(c *gin.Context, id NoteId)
 	// EndScimToken End that token (owner)
 	// (DELETE /api/v1/scim-token)
 	EndScimToken(c *gin.Context)
@@ -1618,6 +1655,12 @@ type ServerInterface interface {
 	// SetFactorRule Choose whether signing in with a password needs a second factor (owner, administrator)
 	// (PUT /api/v1/second-factor)
 	SetFactorRule(c *gin.Context)
+	// ListAllSites All sites of the workspace, also those that show nothing now (owner, administrator)
+	// (GET /api/v1/sites)
+	ListAllSites(c *gin.Context)
+	// EndSite End any site (owner, administrator)
+	// (DELETE /api/v1/sites/{name})
+	EndSite(c *gin.Context, name string)
 	// ListUsers Find people of the workspace
 	// (GET /api/v1/users)
 	ListUsers(c *gin.Context, params ListUsersParams)
@@ -2316,6 +2359,33 @@ func (siw *ServerInterfaceWrapper) PlayLinkedFile(c *gin.Context) {
 // OpenLink operation middleware
 func (siw *ServerInterfaceWrapper) OpenLink(c *gin.Context) {
 
+	var err error
+	_ = err
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params OpenLinkParams
+
+	headers := c.Request.Header
+
+	// ------------- Optional header parameter "Site-Page" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Site-Page")]; found {
+		var SitePage string
+		n := len(valueList)
+		if n != 1 {
+			siw.ErrorHandler(c, fmt.Errorf("Expected one value for Site-Page, got %d", n), http.StatusBadRequest)
+			return
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Site-Page", valueList[0], &SitePage, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter Site-Page: %w", err), http.StatusBadRequest)
+			return
+		}
+
+		params.SitePage = &SitePage
+
+	}
+
 	for _, middleware := range siw.HandlerMiddlewares {
 		middleware(c)
 		if c.IsAborted() {
@@ -2323,7 +2393,7 @@ func (siw *ServerInterfaceWrapper) OpenLink(c *gin.Context) {
 		}
 	}
 
-	siw.Handler.OpenLink(c)
+	siw.Handler.OpenLink(c, params)
 }
 
 // ListLinkedPages operation middleware
@@ -2745,6 +2815,31 @@ func (siw *ServerInterfaceWrapper) EndLink(c *gin.Context) {
 	siw.Handler.EndLink(c, id, linkId)
 }
 
+// ListSitePages operation middleware
+func (siw *ServerInterfaceWrapper) ListSitePages(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "id" -------------
+	var id NoteId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "id", c.Param("id"), &id, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter id: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListSitePages(c, id)
+}
+
 // EndScimToken operation middleware
 func (siw *ServerInterfaceWrapper) EndScimToken(c *gin.Context) {
 
@@ -2795,6 +2890,44 @@ func (siw *ServerInterfaceWrapper) SetFactorRule(c *gin.Context) {
 	}
 
 	siw.Handler.SetFactorRule(c)
+}
+
+// ListAllSites operation middleware
+func (siw *ServerInterfaceWrapper) ListAllSites(c *gin.Context) {
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.ListAllSites(c)
+}
+
+// EndSite operation middleware
+func (siw *ServerInterfaceWrapper) EndSite(c *gin.Context) {
+
+	var err error
+	_ = err
+
+	// ------------- Path parameter "name" -------------
+	var name string
+
+	err = runtime.BindStyledParameterWithOptions("simple", "name", c.Param("name"), &name, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: true})
+	if err != nil {
+		siw.ErrorHandler(c, fmt.Errorf("Invalid format for parameter name: %w", err), http.StatusBadRequest)
+		return
+	}
+
+	for _, middleware := range siw.HandlerMiddlewares {
+		middleware(c)
+		if c.IsAborted() {
+			return
+		}
+	}
+
+	siw.Handler.EndSite(c, name)
 }
 
 // ListUsers operation middleware
@@ -3138,6 +3271,9 @@ func RegisterHandlersWithOptions(router gin.IRouter, si ServerInterface, options
 	router.GET(options.BaseURL+"/api/v1/notes/:id/links", wrapper.ListLinks)
 	router.POST(options.BaseURL+"/api/v1/notes/:id/links", wrapper.CreateLink)
 	router.DELETE(options.BaseURL+"/api/v1/notes/:id/links/:linkId", wrapper.EndLink)
+	router.GET(options.BaseURL+"/api/v1/notes/:id/sites", wrapper.ListSitePages)
+	router.GET(options.BaseURL+"/api/v1/sites", wrapper.ListAllSites)
+	router.DELETE(options.BaseURL+"/api/v1/sites/:name", wrapper.EndSite)
 	router.POST(options.BaseURL+"/api/v1/links/open", wrapper.OpenLink)
 	router.POST(options.BaseURL+"/api/v1/links/pages", wrapper.ListLinkedPages)
 	router.GET(options.BaseURL+"/api/v1/links/sites", wrapper.ListSites)
@@ -4432,7 +4568,8 @@ func (response PlayLinkedFiledefaultApplicationProblemPlusJSONResponse) VisitPla
 }
 
 type OpenLinkRequestObject struct {
-	Body *OpenLinkJSONRequestBody
+	Params OpenLinkParams
+	Body   *OpenLinkJSONRequestBody
 }
 
 type OpenLinkResponseObject interface {
@@ -5430,6 +5567,45 @@ func (response EndLinkdefaultApplicationProblemPlusJSONResponse) VisitEndLinkRes
 	return err
 }
 
+type ListSitePagesRequestObject struct {
+	Id NoteId `json:"id"`
+}
+
+type ListSitePagesResponseObject interface {
+	VisitListSitePagesResponse(w http.ResponseWriter) error
+}
+
+type ListSitePages200JSONResponse SiteList
+
+func (response ListSitePages200JSONResponse) VisitListSitePagesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListSitePagesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListSitePagesdefaultApplicationProblemPlusJSONResponse) VisitListSitePagesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type EndScimTokenRequestObject struct {
 }
 
@@ -5560,6 +5736,77 @@ type SetFactorRuledefaultApplicationProblemPlusJSONResponse struct {
 }
 
 func (response SetFactorRuledefaultApplicationProblemPlusJSONResponse) VisitSetFactorRuleResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListAllSitesRequestObject struct {
+}
+
+type ListAllSitesResponseObject interface {
+	VisitListAllSitesResponse(w http.ResponseWriter) error
+}
+
+type ListAllSites200JSONResponse ManagedSiteList
+
+func (response ListAllSites200JSONResponse) VisitListAllSitesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListAllSitesdefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response ListAllSitesdefaultApplicationProblemPlusJSONResponse) VisitListAllSitesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(response.StatusCode)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type EndSiteRequestObject struct {
+	Name string `json:"name"`
+}
+
+type EndSiteResponseObject interface {
+	VisitEndSiteResponse(w http.ResponseWriter) error
+}
+
+type EndSite204Response struct {
+}
+
+func (response EndSite204Response) VisitEndSiteResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type EndSitedefaultApplicationProblemPlusJSONResponse struct {
+	Body       externalRef0.Problem
+	StatusCode int
+}
+
+func (response EndSitedefaultApplicationProblemPlusJSONResponse) VisitEndSiteResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response.Body); err != nil {
@@ -6070,6 +6317,9 @@ type StrictServerInterface interface {
 	// EndLink End a public link (owner, editor)
 	// (DELETE /api/v1/notes/{id}/links/{linkId})
 	EndLink(ctx context.Context, request EndLinkRequestObject) (EndLinkResponseObject, error)
+	// ListSitePages The addresses of a note in the sites of notes above it
+	// (GET /api/v1/notes/{id}/sites)
+	ListSitePages(ctx context.Context, request ListSitePagesRequestObject) (ListSitePagesResponseObject, error)
 	// EndScimToken End that token (owner)
 	// (DELETE /api/v1/scim-token)
 	EndScimToken(ctx context.Context, request EndScimTokenRequestObject) (EndScimTokenResponseObject, error)
@@ -6082,6 +6332,12 @@ type StrictServerInterface interface {
 	// SetFactorRule Choose whether signing in with a password needs a second factor (owner, administrator)
 	// (PUT /api/v1/second-factor)
 	SetFactorRule(ctx context.Context, request SetFactorRuleRequestObject) (SetFactorRuleResponseObject, error)
+	// ListAllSites All sites of the workspace, also those that show nothing now (owner, administrator)
+	// (GET /api/v1/sites)
+	ListAllSites(ctx context.Context, request ListAllSitesRequestObject) (ListAllSitesResponseObject, error)
+	// EndSite End any site (owner, administrator)
+	// (DELETE /api/v1/sites/{name})
+	EndSite(ctx context.Context, request EndSiteRequestObject) (EndSiteResponseObject, error)
 	// ListUsers Find people of the workspace
 	// (GET /api/v1/users)
 	ListUsers(ctx context.Context, request ListUsersRequestObject) (ListUsersResponseObject, error)
@@ -7180,8 +7436,10 @@ func (sh *strictHandler) PlayLinkedFile(ctx *gin.Context, fileId string) {
 }
 
 // OpenLink operation middleware
-func (sh *strictHandler) OpenLink(ctx *gin.Context) {
+func (sh *strictHandler) OpenLink(ctx *gin.Context, params OpenLinkParams) {
 	var request OpenLinkRequestObject
+
+	request.Params = params
 
 	var body OpenLinkJSONRequestBody
 	var err error
@@ -8092,6 +8350,32 @@ func (sh *strictHandler) EndLink(ctx *gin.Context, id NoteId, linkId string) {
 	}
 }
 
+// ListSitePages operation middleware
+func (sh *strictHandler) ListSitePages(ctx *gin.Context, id NoteId) {
+	var request ListSitePagesRequestObject
+
+	request.Id = id
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListSitePages(ctx, request.(ListSitePagesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListSitePages")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListSitePagesResponseObject); ok {
+		if err := validResponse.VisitListSitePagesResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
 // EndScimToken operation middleware
 func (sh *strictHandler) EndScimToken(ctx *gin.Context) {
 	var request EndScimTokenRequestObject
@@ -8199,6 +8483,56 @@ func (sh *strictHandler) SetFactorRule(ctx *gin.Context) {
 		sh.options.HandlerErrorFunc(ctx, err)
 	} else if validResponse, ok := response.(SetFactorRuleResponseObject); ok {
 		if err := validResponse.VisitSetFactorRuleResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// ListAllSites operation middleware
+func (sh *strictHandler) ListAllSites(ctx *gin.Context) {
+	var request ListAllSitesRequestObject
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListAllSites(ctx, request.(ListAllSitesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListAllSites")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(ListAllSitesResponseObject); ok {
+		if err := validResponse.VisitListAllSitesResponse(ctx.Writer); err != nil {
+			sh.options.ResponseErrorHandlerFunc(ctx, err)
+		}
+	} else if response != nil {
+		sh.options.ResponseErrorHandlerFunc(ctx, fmt.Errorf("unexpected response type: %T", response))
+	}
+}
+
+// EndSite operation middleware
+func (sh *strictHandler) EndSite(ctx *gin.Context, name string) {
+	var request EndSiteRequestObject
+
+	request.Name = name
+
+	handler := func(ctx *gin.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.EndSite(ctx, request.(EndSiteRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "EndSite")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		sh.options.HandlerErrorFunc(ctx, err)
+	} else if validResponse, ok := response.(EndSiteResponseObject); ok {
+		if err := validResponse.VisitEndSiteResponse(ctx.Writer); err != nil {
 			sh.options.ResponseErrorHandlerFunc(ctx, err)
 		}
 	} else if response != nil {

@@ -29,6 +29,14 @@ export type Workspace = {
      */
     unavailable?: boolean;
     /**
+     * Its own host name, if it has one. Its sites have their addresses there.
+     */
+    host?: string;
+    /**
+     * The installation's address, if it is set. It comes before `host`.
+     */
+    publicUrl?: string;
+    /**
      * The identity of its data, if the operator manages the workspace.
      */
     dataId?: string;
@@ -728,6 +736,22 @@ export type Site = {
     url: string;
 };
 
+export type ManagedSite = {
+    name: string;
+    url: string;
+    createdBy: Who;
+    createdAt: string;
+    visits: number;
+    /**
+     * It shows nothing, because its note is in the trash, or its creator can no longer share it.
+     */
+    paused: boolean;
+};
+
+export type ManagedSiteList = {
+    items: Array<ManagedSite>;
+};
+
 export type SiteList = {
     items: Array<Site>;
 };
@@ -825,6 +849,10 @@ export type LinkedNote = {
      * The text in the format that `render` names.
      */
     rendered?: string;
+    /**
+     * With `rendered`: the language of the link's first pages, such as `fr`.
+     */
+    language?: string;
 };
 
 /**
@@ -2655,8 +2683,93 @@ export type EndLinkResponses = {
 
 export type EndLinkResponse = EndLinkResponses[keyof EndLinkResponses];
 
+export type ListSitePagesData = {
+    body?: never;
+    path: {
+        id: string;
+    };
+    query?: never;
+    url: '/api/v1/notes/{id}/sites';
+};
+
+export type ListSitePagesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListSitePagesError = ListSitePagesErrors[keyof ListSitePagesErrors];
+
+export type ListSitePagesResponses = {
+    /**
+     * Each `url` is that of the note's page.
+     */
+    200: SiteList;
+};
+
+export type ListSitePagesResponse = ListSitePagesResponses[keyof ListSitePagesResponses];
+
+export type ListAllSitesData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/sites';
+};
+
+export type ListAllSitesErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type ListAllSitesError = ListAllSitesErrors[keyof ListAllSitesErrors];
+
+export type ListAllSitesResponses = {
+    /**
+     * By name.
+     */
+    200: ManagedSiteList;
+};
+
+export type ListAllSitesResponse = ListAllSitesResponses[keyof ListAllSitesResponses];
+
+export type EndSiteData = {
+    body?: never;
+    path: {
+        name: string;
+    };
+    query?: never;
+    url: '/api/v1/sites/{name}';
+};
+
+export type EndSiteErrors = {
+    /**
+     * The request was refused or failed.
+     */
+    default: Problem;
+};
+
+export type EndSiteError = EndSiteErrors[keyof EndSiteErrors];
+
+export type EndSiteResponses = {
+    /**
+     * The site shows nothing any more, and its name is free.
+     */
+    204: void;
+};
+
+export type EndSiteResponse = EndSiteResponses[keyof EndSiteResponses];
+
 export type OpenLinkData = {
     body: LinkKey;
+    headers?: {
+        /**
+         * The last segment of the address that a visitor of a site asks for, with its slash. Unless it is the note's present one, the response has no `rendered`, and no visit is counted.
+         */
+        'Site-Page'?: string;
+    };
     path?: never;
     query?: never;
     url: '/api/v1/links/open';
