@@ -90,7 +90,7 @@ it('an administrator publishes a tree as a site, and visitors read and search it
   await visitor.expectAccessibleInLightAndDark('site-search')
   await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Enter')
-  await page.waitForURL(/\/rollback-\w{22}$/)
+  await page.waitForURL(/\/rollback-\w{22}#search=purple$/)
 
   await page.setViewportSize({ width: 360, height: 740 })
   await page.getByRole('img', { name: /^Diagram/ }).waitFor()
@@ -144,4 +144,73 @@ it('a deep page has a readable sidebar, names an empty link, and offers a file t
   expect((await page.locator('[aria-current=page]').boundingBox())!.width).toBeGreaterThan(140)
   await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'scan.heic' }).click()])
   await api(token, 'DELETE', `notes/${top.id}`)
+})
+
+it('a page opens at a heading below a diagram, also by a released address, and at a hit of the search', async () => {
+  const token = await tokenOf(stack().owner)
+  const tall = `~~~mermaid\ngraph TD\n${[...'ABCDEFGHIJKL'].join(' --> ')}\n~~~`
+  const filler = 'Some words.\n\n'.repeat(40)
+  const body = [tall, '## Note', filler, '## ⚙️ Settings', filler, 'A purple lever.', filler].join('\n\n')
+  const top = await api<Note>(token, 'POST', 'notes', { title: 'Places', body })
+  const { url } = await api<{ url: string }>(token, 'POST', `notes/${top.id}/links`, { role: 'viewer', site: 'places' })
+  const { page } = await at(newAccount('Visitor'))
+  for (const [hash, text] of [
+    ['note', 'Note'],
+    ['%EF%B8%8F-settings', '⚙️ Settings'],
+    ['search=PURPLE', 'A purple lever.'],
+  ] as const) {
+    await page.goto('about:blank')
+    await page.goto(`${url}#${hash}`)
+    await page.getByRole('img', { name: /^Diagram/ }).waitFor()
+    const place = page.getByRole('article').getByText(text, { exact: true })
+    const isShown = () => place.evaluate((one) => Math.abs(one.getBoundingClientRect().y / innerHeight - 0.4) < 0.5)
+    await eventually(async () => expect(await isShown(), hash).toBe(true))
+  }
+  await api(token, 'DELETE', 'sites/places')
+})
+
+it('the app asks before an edit publishes withheld text, and the settings end a site', async () => {
+  const ann = await signedUp('Ann')
+  const { page } = ann
+  const [token, ownerToken] = [await tokenOf(ann.account), await tokenOf(stack().owner)]
+  const { id } = await api<{ id: string }>(token, 'GET', 'me')
+  await api(ownerToken, 'PATCH', `users/${id}`, { admin: true })
+  const top = await api<Note>(token, 'POST', 'notes', { title: 'Terms' })
+  const body = '----\n\nPay: zebrafish\n\n---\n\nOpen.'
+  const terms = await api<Note>(token, 'POST', 'notes', { title: 'Pay', body, parentId: top.id })
+  const share = page.getByRole('button', { name: 'Share', exact: true }).first()
+  await page.goto(`./n/${terms.id}`)
+  await share.click()
+  await page.getByRole('button', { name: 'Publish as a site' }).waitFor()
+  await page.keyboard.press('Escape')
+
+  // No event tells of this, so Share asks again when it opens.
+  const { url } = await api<{ url: string }>(token, 'POST', `notes/${top.id}/links`, { role: 'viewer', site: 'terms' })
+  await share.click()
+  const address = await page.getByRole('link', { name: `${url}pay-` }).getAttribute('href')
+  await page.keyboard.press('Escape')
+  const published = async () => (await fetch(`${address}.md`)).text()
+
+  await page.getByText('Pay: zebrafish').click()
+  await page.keyboard.press('Home')
+  for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'Delete']) await page.keyboard.press(key)
+  const dialog = page.getByRole('dialog', { name: 'Show this text to visitors?' })
+  await dialog.getByText('Pay zebrafish').waitFor()
+  await ann.expectAccessibleInLightAndDark('withheld')
+  await dialog.getByRole('button', { name: 'Cancel' }).click()
+  await dialog.waitFor({ state: 'detached' })
+  await page.getByText('Pay: zebrafish').waitFor()
+  expect(await published()).not.toContain('zebrafish')
+  await page.keyboard.press('Delete')
+  await dialog.getByRole('button', { name: 'Edit and show it' }).click()
+  await eventually(async () => expect(await published()).toContain('Pay zebrafish'))
+
+  await page.goto('./settings/workspace/sites')
+  await page.getByRole('button', { name: 'Unpublish terms' }).waitFor()
+  await ann.expectAccessibleInLightAndDark('site-list')
+  await page.getByRole('button', { name: 'Unpublish terms' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Unpublish' }).click()
+  await page.getByRole('link', { name: url }).waitFor({ state: 'detached' })
+  await page.getByText('The site is no longer published.').first().waitFor()
+  expect((await fetch(url)).status).toBe(404)
 })

@@ -24,6 +24,8 @@ import type {
   LinkDraft,
   LinkList,
   LinkWithAddress,
+  ManagedSiteList,
+  SiteList,
   NewGroup,
   OpenSession,
   OpenSessionList,
@@ -90,6 +92,12 @@ export function peopleApi(send: Send) {
     /** Replaces the note's site of that name, also that of another person. */
     publishSite: (note: string, site: string) =>
       send<LinkWithAddress>(links(note), { method: 'POST', body: { role: 'viewer', site } satisfies LinkDraft }),
+    /** The addresses of a note in the sites of notes above it. */
+    sitePages: (note: string, signal?: AbortSignal) =>
+      send<SiteList>(`/api/v1/notes/${encodeURIComponent(note)}/sites`, { signal }).then((list) => list.items),
+    /** All sites of the workspace, for administrators. */
+    sites: (signal?: AbortSignal) => send<ManagedSiteList>('/api/v1/sites', { signal }).then((list) => list.items),
+    endSite: (name: string) => send<void>(`/api/v1/sites/${encodeURIComponent(name)}`, { method: 'DELETE' }),
     endLink: (note: string, id: string) => send<void>(`${links(note)}/${encodeURIComponent(id)}`, { method: 'DELETE' }),
     find: (q: string, signal?: AbortSignal) =>
       send<UserList>('/api/v1/users', { query: { q, limit: 8 }, signal }).then((page) => page.items),

@@ -7,6 +7,7 @@ addTexts('en', english)
 
 export type ReaderKey = KeyOf<typeof english>
 
+/** A site can be in a language that the interface lacks. Its texts are English then. */
 export const pageLanguage = (): string => document.documentElement.lang || 'en'
 
 export const t = (key: ReaderKey, values?: Values): string => translate(pageLanguage(), key, values)
@@ -24,3 +25,6 @@ export async function followBrowserLanguage(): Promise<void> {
     document.documentElement.lang = 'en'
   }
 }
+
+/** Loads the texts in the language that the server gave the page. */
+export const followPageLanguage = (): Promise<void> => loadTexts(pageLanguage(), 'reader').catch(() => undefined)

@@ -52,6 +52,7 @@ export const keys = {
   peopleList: (filter: PeopleFilter) => ['people', 'list', filter] as const,
   groups: ['groups'] as const,
   invitations: ['invitations'] as const,
+  sites: ['sites'] as const,
   joinLinks: ['join-links'] as const,
   admission: ['admission'] as const,
   scim: ['scim'] as const,

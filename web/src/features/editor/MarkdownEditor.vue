@@ -2,6 +2,7 @@
 import type { ChangeSet } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { getCurrentInstance, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue'
+import type { Note } from '@/api/gen/note'
 import { t } from '@/i18n'
 import { cspNonce } from '@/ui/nonce'
 import { useNotices } from '@/ui/notices'
@@ -37,6 +38,8 @@ import { type Commented, comments, markComments } from './collaboration/comments
 import { CursorExchange } from './collaboration/exchange'
 import { HiddenBlock } from './collaboration/hiddenBlock'
 import { SharedText } from './collaboration/shared'
+import { textAbove } from './collaboration/withheld'
+import WithheldDialog from './collaboration/WithheldDialog.vue'
 import { showsView } from './drawing/view'
 import { createEditor, revealLine, showMarkdown } from './editor'
 import { resume, snapshotOf } from './history/snapshot'
@@ -54,7 +57,7 @@ import { tableBorders } from './table/borders'
 import { showing } from './drawing/showing'
 import { phrases } from './phrases'
 
-const props = defineProps<{ session: EditSession; noteId?: string }>()
+const props = defineProps<{ session: EditSession; noteId?: string; note?: Note }>()
 const settings = useSettings()
 const account = useSession()
 const nameOf = useWriterName()
@@ -64,6 +67,7 @@ const { notes } = useRuntime()
 const { editors } = usePlaces().saved
 const host = useTemplateRef('host')
 const attach = useTemplateRef('attach')
+const withheld = useTemplateRef('withheld')
 let view: EditorView | undefined
 let close = () => {}
 
@@ -151,6 +155,7 @@ onMounted(() => {
     markdown: settings.saved.markdown,
     more: [
       hidden.filter,
+      textAbove.of(hidden.above),
       attachments.extension,
       asOnThePage,
       views,
@@ -172,6 +177,7 @@ onMounted(() => {
         blocks: blockCompletion(() => attach.value?.open()),
       }),
     ],
+    allows: withheld.value!.allows,
     typed: (change) => shared.typed(change),
     moved: () => exchange.move(),
   })
@@ -241,6 +247,7 @@ defineExpose({
   <AttachButton ref="attach" class="below-text" :unsent="attachments.unsent.value" :stripped="attachments.stripped.value" @chosen="attachments.take" @keep="attachments.keepMetadata" />
   <SelectionButton v-if="noteId" :inside="host" @comment="comment" />
   <DueDialog v-if="due.day" v-model:open="due.open" :day="due.day" @chosen="chooseDue" @closed="returnFocus" />
+  <WithheldDialog ref="withheld" :note="note" :view="() => view" @closed="returnFocus" />
   <p id="editor-hint" hidden>{{ $t('editor.pastEnd') }}</p>
 </template>
 

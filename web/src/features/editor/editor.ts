@@ -35,6 +35,8 @@ export interface EditorOptions {
   /** Shows the text as it is stored. */
   markdown?: boolean
   more?: Extension
+  /** A transaction that it refuses is dropped. */
+  allows?: (tr: Transaction) => boolean
   /** The person changed the text. */
   typed(change: ChangeSet): void
   /** The person moved the cursor or selected text. */
@@ -65,7 +67,12 @@ export function createEditor(parent: HTMLElement, options: EditorOptions): Edito
   ensureSyntaxTree(state, Math.min(state.doc.length, screenLength), parseTimeout)
   // The next state has that tree, and a cursor outside the hidden marks.
   const next = state.update({ selection: state.selection, annotations: Transaction.addToHistory.of(false) }).state
-  return new EditorView({ parent, state: next })
+  const { allows = () => true } = options
+  return new EditorView({
+    parent,
+    state: next,
+    dispatchTransactions: (all, view) => view.update(all.every(allows) ? all : []),
+  })
 }
 
 function createState(options: EditorOptions): EditorState {

@@ -2,7 +2,7 @@
 import { forceParsing } from '@codemirror/language'
 import { EditorSelection, type Extension } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
-import { createEditor } from './editor'
+import { createEditor, type EditorOptions } from './editor'
 
 /** The signs for keys in `TestEditor.type`. */
 const keys: Record<string, KeyboardEventInit> = {
@@ -27,10 +27,10 @@ export class TestEditor {
   readonly view: EditorView
   readonly clipboard: Record<string, string> = {}
 
-  constructor(marked: string, more?: Extension) {
+  constructor(marked: string, more?: Extension, allows?: EditorOptions['allows']) {
     const text = marked.replace(/[«»‸]/g, '')
     const unused = { label: '', describedBy: '', placeholder: '', nonce: '', typed() {}, moved() {} }
-    this.view = createEditor(document.body, { ...unused, text, more })
+    this.view = createEditor(document.body, { ...unused, text, more, allows })
     forceParsing(this.view, text.length, 10_000) // a busy machine would do it later
     this.view.focus()
     const from = Math.max(0, marked.search(/[«‸]/))

@@ -3,6 +3,7 @@ import { Globe } from '@lucide/vue'
 import { computed } from 'vue'
 import type { Note } from '@/api/gen/note'
 import { useWorkspace } from '@/data/session/workspace'
+import { isWorking } from './public'
 import { useLinks, usePublicAbove } from './queries'
 
 /** Tells the editors of a note that visitors can read it. */
@@ -15,7 +16,7 @@ const isBelow = () => !!props.note.parentId
 const above = usePublicAbove(() => props.note, isBelow, refetchInterval).data
 const workspace = useWorkspace().data
 
-const hasLink = computed(() => links.value?.some(({ expiresAt }) => !expiresAt || Date.parse(expiresAt) > Date.now()))
+const hasLink = computed(() => links.value?.some(isWorking))
 const isPublic = computed(() => !workspace.value?.publicLinksForbidden && (hasLink.value || above.value))
 </script>
 

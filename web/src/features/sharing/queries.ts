@@ -73,6 +73,17 @@ export function usePublicAbove(note: () => Note, enabled = () => true, refetchIn
   })
 }
 
+/** All sites of the workspace, for administrators. */
+export function useSites(enabled = () => true) {
+  const { people } = useRuntime()
+  return useQuery({
+    queryKey: keys.sites,
+    queryFn: ({ signal }) => people.sites(signal),
+    enabled: computed(enabled),
+    staleTime: 0,
+  })
+}
+
 /** All who can see a note, without its owner, page by page. */
 export function useReaders(note: () => Note, enabled: () => boolean) {
   const { notes } = useRuntime()

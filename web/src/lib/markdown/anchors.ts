@@ -1,5 +1,5 @@
 import { reveal } from './furnish'
-import { namesOf, outlineOf } from './headings'
+import { namesOf, outlineOf, withoutEmojiMarks } from './headings'
 
 /** The name of a heading in the address of a link or a page; empty if there is none. */
 export function nameIn(hash: string): string {
@@ -29,7 +29,9 @@ export function linkHeadings(page: ParentNode, source: string, label: string): v
 export function showPlace(page: ParentNode, hash: string): void {
   const name = nameIn(hash)
   if (/^(?:fn|ref)-[\d-]+$/.test(name)) return reveal(page.querySelector(`.place-${name}`), 'center')
-  const link = name && [...page.querySelectorAll<HTMLAnchorElement>('.anchor')].find((link) => nameIn(link.hash) === name)
+  const links = [...page.querySelectorAll<HTMLAnchorElement>('.anchor')]
+  const named = (wanted: string) => links.find((link) => nameIn(link.hash) === wanted)
+  const link = name && (named(name) ?? named(withoutEmojiMarks(name)))
   if (link) reveal(link.parentElement, 'start')
 }
 

@@ -31,10 +31,20 @@ function textOf(source: string): string {
  */
 export function namesOf(headings: Pick<Heading, 'text'>[]): string[] {
   const seen = new Map<string, number>()
-  return headings.map(({ text }) => {
+  const names = headings.map(({ text }) => {
     const name = text.trim().toLowerCase().replace(/[^\p{L}\p{M}\p{Nd}\p{Pc}\- ]/gu, '').replaceAll(' ', '-')
     const earlier = seen.get(name) ?? 0
     seen.set(name, earlier + 1)
     return earlier ? `${name}-${earlier}` : name
   })
+  const taken = new Set(['', ...names])
+  return names.map((name) => {
+    const plain = withoutEmojiMarks(name)
+    if (taken.has(plain)) return name
+    taken.add(plain)
+    return plain
+  })
 }
+
+/** Variation selectors and keycaps are left of an emoji. Released addresses have them. */
+export const withoutEmojiMarks = (name: string): string => name.replace(/[\ufe00-\ufe0f]|\u20e3/g, '')

@@ -1,5 +1,6 @@
 // Changes one property in a text, as the note service does. Comments, order and all other YAML stay.
 import { type Block, blockScalar, comment, type Entry, fence, findBlock, fourthDash } from '../markdown/frontMatter'
+import { attachedSection } from '../markdown/withheld'
 import { isTooLarge, propertiesIn } from './read'
 import type { Value } from './value'
 
@@ -29,7 +30,13 @@ export function setProperty(text: string, name: string, value: Value | undefined
   if (value === undefined) block = entry ? removed(before, entry) : before.text
   else block = entry ? replaced(before, entry, value) : added(before, name, value)
   if (isTooLarge(block) || !readsBack(before, block, name, value)) return undefined
-  return !block && findBlock(rest).text ? fourthDash + rest : block + rest
+  return (block || inPlaceOfBlock(rest)) + rest
+}
+
+/** Keeps the text below a removed block from becoming one, and from being published. */
+function inPlaceOfBlock(rest: string): string {
+  if (findBlock(rest).text) return fourthDash
+  return attachedSection(rest, 0) ? `${fourthDash}${fence}\n` : ''
 }
 
 /** Whether `changed` is a block that has the value, and all other keys as they were. */

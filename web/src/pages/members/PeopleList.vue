@@ -16,6 +16,7 @@ import { useRuntime } from '@/data/runtime'
 import { useSession } from '@/data/session/store'
 import { useWorkspace } from '@/data/session/workspace'
 import GuestDays from '@/features/sharing/GuestDays.vue'
+import { useSites } from '@/features/sharing/queries'
 import { type Action, actions, type Choices } from './actions'
 import { filters, type Filter } from './filters'
 import InviteDialog from './InviteDialog.vue'
@@ -47,6 +48,8 @@ const asking = ref(false)
 const question = ref<{ action: Action; person: User }>()
 const chosen = ref<Choices>({ successor: '', days: 30 })
 const needsSuccessor = computed(() => question.value?.action === 'leave' || question.value?.action === 'hand-over')
+const endsSites = computed(() => ['deactivate', 'leave', 'delete'].includes(question.value?.action ?? ''))
+const sites = useSites(() => asking.value && endsSites.value)
 const resetting = ref(false)
 const reset = ref<{ person: User; made: PasswordResetCode }>()
 
@@ -64,9 +67,12 @@ async function choose(action: Action, person: User) {
   }
 }
 
-function consequences(action: Action, { name }: User): string {
+function consequences(action: Action, { id, name }: User): string {
   const body = t(`members.do.${action}.body` as Key, { name })
-  return ['deactivate', 'leave', 'delete'].includes(action) ? `${body} ${t('sites.endWithPerson')}` : body
+  if (!endsSites.value) return body
+  const theirs = sites.data.value?.filter(({ createdBy }) => createdBy.id === id).map((site) => site.name)
+  if (!theirs) return `${body} ${t('sites.endWithPerson')}`
+  return theirs.length ? `${body} ${t('sites.endWithNames', { names: theirs.join(', ') })}` : body
 }
 
 async function run(action: Action, person: User) {

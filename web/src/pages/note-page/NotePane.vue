@@ -182,7 +182,7 @@ async function reveal(heading: { line: number; index: number }) {
             />
           </div>
           <p v-if="role === 'viewer' || role === 'commenter'" class="mb-6 text-s text-muted">{{ $t(`note.readOnly.${role}`) }}</p>
-          <MarkdownEditor v-if="writing" ref="editor" :session="session" :note-id="note?.id" />
+          <MarkdownEditor v-if="writing" ref="editor" :session="session" :note-id="note?.id" :note="note" />
           <CommentedView
             v-else-if="view.mine.body"
             ref="reader"

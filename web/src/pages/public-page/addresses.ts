@@ -9,7 +9,7 @@ interface SitePage {
   addresses: Record<string, string>
 }
 
-const json = document.head.querySelector('#site-page')?.textContent
+const json = document.head.querySelector('[data-site-page]')?.textContent
 
 /** Undefined on the page of a secret link. */
 export const site = json ? (JSON.parse(json) as SitePage) : undefined

@@ -10,7 +10,7 @@ import { openLink, type Refusal } from './open'
 
 const secret = location.pathname.slice(`${base}/p/`.length)
 const languageLoaded = followBrowserLanguage()
-const page = document.querySelector<HTMLElement>('#note')!
+const page = document.querySelector('main')!
 
 /** A page with a message instead of a note. */
 function showMessage(title: string, text: string, ...more: Node[]): void {

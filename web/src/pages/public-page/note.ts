@@ -4,13 +4,13 @@ import { pageLanguage, t } from '@/i18n/reader'
 import { withRegion } from '@/i18n/region'
 import { followAnchors, linkHeadings } from '@/lib/markdown/anchors'
 import { furnish, unlink } from '@/lib/markdown/furnish'
-import { drawLate } from '@/lib/markdown/late'
 import { renderMarkdown } from '@/lib/markdown/render'
 import { element } from './dom'
 import { showFiles } from './files'
 import { addFrame } from './frame'
 import { addNavigation, linkWithin, replaceViews, titleOf } from './navigation'
 import { comment } from './open'
+import { drawAndKeepPlace } from './place'
 
 /** Draws a note into the page's main element. Call it once. */
 export function showNote(page: HTMLElement, note: LinkedNote, secret: string): void {
@@ -28,7 +28,7 @@ export function showNote(page: HTMLElement, note: LinkedNote, secret: string): v
   if (note.navigation) addNavigation(page, listsChildren ? { ...note.navigation, children: [] } : note.navigation)
   addFrame(page, note, secret)
   followAnchors(body)
-  void drawLate(body)
+  void drawAndKeepPlace(body)
   addEventListener('beforeprint', () => fitToPaper(body))
   if (note.threads) void addComments(page, note.threads, secret)
 }

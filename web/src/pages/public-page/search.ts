@@ -6,6 +6,7 @@ import { addressOf } from './addresses'
 import { element, quietButton } from './dom'
 import { titleOf } from './navigation'
 import { type Refusal, searchLink } from './open'
+import { fragmentFor } from './place'
 
 /** Milliseconds between the last key and the request. */
 const delay = 250
@@ -87,6 +88,6 @@ function hitOf(page: LinkedPage, query: string): HTMLElement {
   const title = element('bdi', 'block font-medium', ...withMarks(titleOf(page)))
   const excerpt = element('bdi', 'block text-s text-muted', ...withMarks(page.excerpt ?? ''))
   const link = element('a', 'row block py-2', title, excerpt)
-  link.href = addressOf(page.id)
+  link.href = addressOf(page.id) + fragmentFor(query)
   return element('li', '', link)
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Search, Trash2 } from '@lucide/vue'
 import { useQuery, useQueryClient } from '@tanstack/vue-query'
-import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue'
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import type { NoteItem } from '@/api/gen/note'
 import { ApiError } from '@/api/problem'
@@ -63,8 +63,6 @@ const error = computed(() => (query.error.value instanceof ApiError ? query.erro
 const answered = computed(
   () => wanted.value === text.value.trim() && query.isSuccess.value && !query.isPlaceholderData.value,
 )
-/** What was chosen with the arrow keys or the pointer. It keeps its place when the hits arrive. */
-const held = shallowRef<{ entry: Entry; index: number }>()
 const known = computed(() => knownByTitle(client, text.value))
 /** Until the server answers, matching titles stand above the results from before. */
 const found = computed<NoteItem[]>(() => {
@@ -72,8 +70,9 @@ const found = computed<NoteItem[]>(() => {
   if (answered.value) return withHeld(results)
   return unique([...known.value, ...results]).slice(0, maxHits)
 })
+/** The note that the person has moved to keeps its place when the hits arrive. */
 function withHeld(results: NoteItem[]): NoteItem[] {
-  const { entry, index } = held.value ?? {}
+  const { item: entry, index } = held.value ?? {}
   if (entry?.kind !== 'note') return results
   const note = [...results, ...known.value].find(({ id }) => id === entry.id)
   const others = results.filter((other) => other !== note)
@@ -108,6 +107,8 @@ const entries = computed<Entry[]>(() => [
   ...found.value.map((note) => ({ kind: 'note' as const, id: note.id, note })),
   ...offered.value.map((command) => ({ kind: 'command' as const, id: command.id, command })),
 ])
+const { active, held, moveTo, onKey } = useChoice<Entry>(entries, chooseOrWait, ({ id }) => id)
+watch([text, open], () => (held.value = undefined))
 const settled = computed(() => wanted.value === text.value.trim() && !query.isFetching.value)
 watch([settled, found], () => {
   if (settled.value && wanted.value) notices.say(t('search.count', found.value.length))
@@ -121,23 +122,12 @@ watch(settled, (now) => {
   if (now && open.value && openFirst.value && first) void choose(first)
 })
 
-const { active, onKey } = useChoice(entries, (entry) => {
+function chooseOrWait(entry: Entry): unknown {
   const isMeant = entry.kind === 'command' || active.value > 0 || entry.id === known.value[0]?.id
   if (settled.value || isMeant) return choose(entry)
   openFirst.value = true
   return search()
-})
-function hold(index: number) {
-  active.value = index
-  if (index !== held.value?.index) held.value = index > 0 ? { entry: entries.value[index]!, index } : undefined
 }
-function onInputKey(event: KeyboardEvent) {
-  onKey(event)
-  if (event.key === 'ArrowDown' || event.key === 'ArrowUp') hold(active.value)
-}
-watch([text, open], () => (held.value = undefined))
-const heldIndex = () => entries.value.findIndex(({ id }) => id === held.value?.entry.id)
-watch(entries, () => (active.value = Math.max(0, heldIndex())), { flush: 'post' })
 watch(active, async () => {
   await nextTick()
   list.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' })
@@ -172,7 +162,7 @@ async function choose(entry: Entry) {
         aria-controls="palette-entries"
         :aria-expanded="entries.length > 0"
         :aria-activedescendant="entries.length ? `palette-${active}` : undefined"
-        @keydown="onInputKey"
+        @keydown="onKey"
       />
     </div>
     <div ref="list" class="scroll min-h-0 flex-1 p-2">
@@ -196,7 +186,7 @@ async function choose(entry: Entry) {
             :aria-selected="index === active"
             class="row cursor-pointer"
             :class="index === active && 'bg-accent-soft'"
-            @pointermove="hold(index)"
+            @pointermove="moveTo(index)"
             @click="choose(entry)"
           >
             <template v-if="entry.kind === 'note'">

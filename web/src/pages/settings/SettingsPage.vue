@@ -18,6 +18,7 @@ import ProfileSettings from './ProfileSettings.vue'
 import ScimSettings from './ScimSettings.vue'
 import { sectionAt, sectionsFor, type Section } from './sections'
 import SessionList from './SessionList.vue'
+import SiteList from './SiteList.vue'
 import TokenList from './TokenList.vue'
 import WebhookList from './WebhookList.vue'
 
@@ -37,6 +38,7 @@ const parts = computed<Record<Section, Component[]>>(() => {
     'account/appearance': [AppearanceSettings],
     'workspace/joining': [AdmissionSettings],
     'workspace/security': [...(passwordSignIn === false ? [] : [FactorRule]), ...(apiTokensForbidden ? [] : [AppRule])],
+    'workspace/sites': [SiteList],
     'workspace/connections': [ConnectionChecks],
     'workspace/provisioning': [ScimSettings],
   }

@@ -20,6 +20,9 @@ export class HiddenBlock {
     return this.length ? this.note.slice(this.length) : this.note
   }
 
+  /** What the editor lacks, with the line break that typing adds. */
+  readonly above = (): string => this.note.sliceString(0, this.length).replace(/(?<=[^\n])$/, '\n')
+
   positionInNote = (position: number): number => position + this.length
   positionInEditor = (position: number): number => Math.max(0, position - this.length)
 

@@ -1,6 +1,7 @@
 // Finds the front matter of a file. What is more doubtful stays at the top of the text, where `Withhold` in
 // services/api/frontmatter keeps it from visitors.
 import { findBlock } from '@/lib/markdown/frontMatter'
+import { likeKey } from '@/lib/markdown/withheld'
 
 interface Section {
   /** What stands between its fences. */
@@ -9,8 +10,6 @@ interface Section {
   length: number
 }
 
-/** An address and a time of day do not match. */
-const likeKey = /.:(?:[\t\p{Zs}]|$)|.：|[\p{L}\p{M}"'*_]\p{N}*:(?:[^/]|\/[^/])/mu
 const opening = /^[\s\p{Cf}]*(?:-{3,}[\t\p{Zs}\p{Cf}]*\n)+/u
 /** Dots end YAML, too, unless a key follows. */
 const closing = /\n(?:---[ \t]*(?:\n|$)|\.\.\.[ \t]*(?:\n(?![\w-]+:\s)|$))/

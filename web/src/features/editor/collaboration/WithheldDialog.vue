@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import type { EditorView } from '@codemirror/view'
+import { ref } from 'vue'
+import type { Note } from '@/api/gen/note'
+import ConfirmDialog from '@/ui/ConfirmDialog.vue'
+import { useMayBePublic } from '../../sharing/public'
+import { WithheldGuard } from './withheld'
+
+/** Asks before an edit of a public note shows withheld text to visitors. */
+const props = defineProps<{ note?: Note; view: () => EditorView | undefined }>()
+const mayBePublic = useMayBePublic()
+const open = ref(false)
+const words = ref('')
+
+function ask(published: string) {
+  words.value = published
+  open.value = true
+}
+const guard = new WithheldGuard(() => !!props.note && mayBePublic(props.note), ask)
+
+function agree() {
+  const view = props.view()
+  if (view) guard.agree(view)
+  return Promise.resolve()
+}
+
+defineExpose({ allows: guard.allows })
+</script>
+
+<template>
+  <ConfirmDialog
+    v-model:open="open"
+    :title="$t('editor.withheld.title')"
+    :body="$t('editor.withheld.body')"
+    :confirm="$t('editor.withheld.confirm')"
+    :action="agree"
+  >
+    <p class="rounded-md bg-hover px-3 py-2 whitespace-pre-wrap wrap-anywhere" dir="auto">{{ words }}</p>
+  </ConfirmDialog>
+</template>
