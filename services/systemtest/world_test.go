@@ -254,7 +254,8 @@ func webDir(t testing.TB, dir string) string {
 	}
 	page := `<!doctype html><meta charset="utf-8"><meta name="csp-nonce" content="__CSP_NONCE__"><title>Noteworks</title>`
 	for name, content := range map[string]string{
-		"index.html": page, "link.html": page + "<!--preview-->", "site.html": "<!--head--><!--main-->",
+		"index.html": page, "link.html": page + "<!--preview-->",
+		"site.html": `<html lang="en"><!--head--><!--main-->`,
 	} {
 		if err := os.WriteFile(filepath.Join(web, name), []byte(content), 0o644); err != nil {
 			t.Fatal(err)

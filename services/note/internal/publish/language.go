@@ -22,6 +22,8 @@ const (
 	languageTime, maxLanguages = time.Minute, 10_000
 	// sampleNotes and sampleBytes limit the text from which it is detected.
 	sampleNotes, sampleBytes = 8, 4_000
+	// shortSample is the length below which trigrams can mislead.
+	shortSample = 200
 )
 
 // Languages caches the languages of links, by their notes. The zero value is empty.
@@ -95,8 +97,9 @@ func (s Pages) Language(ctx context.Context, link Link) (string, error) {
 // languageOf returns English if a text tells nothing.
 func languageOf(text string) string {
 	found := whatlanggo.Detect(text)
-	if found.Script == unicode.Latin && !found.IsReliable() {
-		return languageOfFewWords(text)
+	byWords, evidence := languageOfFewWords(text)
+	if found.Script == unicode.Latin && (!found.IsReliable() || len(text) < shortSample && evidence > 2) {
+		return byWords
 	}
 	if tag := found.Lang.Iso6391(); tag != "" && found.Script != nil {
 		return tag
@@ -104,10 +107,10 @@ func languageOf(text string) string {
 	return "en"
 }
 
-// languageOfFewWords chooses among the app's languages by their commonest words, where trigrams mislead.
-func languageOfFewWords(text string) string {
+// languageOfFewWords chooses among the app's languages by their commonest words, and counts those.
+func languageOfFewWords(text string) (best string, most int) {
 	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) })
-	best, most := "en", 0
+	best = "en"
 	for _, language := range [][2]string{
 		{"en", "the and to of is our your with for this"},
 		{"de", "der das und ist ein eine mit für nicht wir unser unserem willkommen"},
@@ -124,5 +127,5 @@ func languageOfFewWords(text string) string {
 			best, most = language[0], count
 		}
 	}
-	return best
+	return best, most
 }
