@@ -27,5 +27,14 @@ export default ts.config(
       ],
     },
   },
+  // New and redesigned files join this list.
+  {
+    files: [
+      'src/features/editor/repair/{words/*,address}.ts',
+      'src/features/editor/{marks/gaps,typing/gaps,typing/paragraph,collaboration/withheld}.ts',
+      'src/lib/{markdown/withheld,properties/amount,properties/order}.ts',
+    ],
+    rules: { complexity: ['error', 12] },
+  },
   { files: ['scripts/**', 'e2e/**', 'src/**/*.test.ts', 'src/features/reader/{MarkdownView.vue,compare.ts}'], rules: { 'no-console': 'off', 'no-restricted-properties': 'off' } },
 )

@@ -6,7 +6,7 @@ import { continuation } from '../marks/prefix'
 import { type Prefix, prefixAt, readMarks } from '../marks/read'
 import { covers, type Span } from '../marks/span'
 import { tableAt } from '../marks/tables'
-import { paragraphAt } from '../repair/pairs'
+import { paragraphAt } from '../repair/words/paragraph'
 import { visibleRange } from '../repair/remove'
 import { markdownOf } from '../repair/serialize'
 

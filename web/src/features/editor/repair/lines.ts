@@ -6,7 +6,7 @@ import { isItem, type Prefix, prefixAt, readMarks } from '../marks/read'
 import { isInside } from '../marks/span'
 import { keepLinesApart } from './apart'
 import { andThen, change, type Edit, type Repair } from './edit'
-import { splitWords } from './pairs'
+import { splitWords } from './words/split'
 
 /** In characters: no mark of a block is further from the start of a line's text. */
 const markReach = 20

@@ -6,7 +6,7 @@ import { depthOf, isEmpty, itemOf, partOf } from '../marks/prefix'
 import { type Marks, type Prefix, prefixAt, readMarks, type Wall } from '../marks/read'
 import { covers, isInside, type Span, subtract } from '../marks/span'
 import { change, type Edit, type Repair } from './edit'
-import { replaceWords } from './pairs'
+import { replaceWords } from './words/replace'
 import { placeFor, tableMarks } from './tables'
 import { takeBack } from './takeBack'
 
