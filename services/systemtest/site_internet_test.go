@@ -23,7 +23,7 @@ func TestAVisitorsSearchRanksBeforeItCutsAndSplitsWordsAsAMembersDoes(t *testing
 		a.writes(top, fmt.Sprint("How to use part ", i), "First install it.")
 	}
 	a.writes(top, "How to install", "")
-	words := a.writes(top, "Words", "ユーザーID and v1.2.3")
+	words := a.writes(top, "Words", "ユーザーID and v1.2.3 getUserName 404error 안녕하세요")
 	secret := a.publishes(top).secret()
 	finds := func(query, first string) {
 		t.Helper()
@@ -32,8 +32,9 @@ func TestAVisitorsSearchRanksBeforeItCutsAndSplitsWordsAsAMembersDoes(t *testing
 		})
 	}
 	finds("How to install", "How to install")
-	finds("ID", "Words")
-	finds("1.2.3", "Words")
+	for _, query := range []string{"ID", "1.2.3", "username", "getUserName", "error", "하세요"} {
+		finds(query, "Words")
+	}
 
 	a.replaces(words, "walrus")
 	finds("wal", "Words")
@@ -47,14 +48,14 @@ func TestASiteHasOneLanguageAndPresentTitlesAndIsCompressed(t *testing.T) {
 	top := a.writes("", "Guide", "Bienvenue dans notre équipe. Vous trouverez ici tout ce dont vous avez besoin "+
 		"pour bien commencer, ainsi que les réponses aux questions les plus fréquentes.")
 	renamed := a.writes(top, "Old", "")
-	other := a.writes(top, "Links", "See [Old](/n/"+renamed+")")
+	other := a.writes(top, "Links", "`[Old](/n/"+renamed+")` [Old](/n/"+renamed+")")
 	base := http.Header{"If-Match": {`"1"`}}
 	_, err := a.ann.Do(a.ctx(), http.MethodPatch, noteAt(renamed, ""), base, args{"title": "New"}, nil)
 	a.must(err)
 	a.makes(noteAt(top, "/links"), siteNamed("guide"))
 	page := "/s/guide/" + site.Page("Links", other)
 
-	requireSaid(a.world, a.fetch(page, "Accept-Language", "de"), `<html lang="fr"`, `">New</a></p>`)
+	requireSaid(a.world, a.fetch(page, "Accept-Language", "de"), `<html lang="fr"`, `">New</a></p>`, "<code>[Old]")
 	requireSaid(a.world, a.fetch(page, "Accept-Encoding", "gzip"), "Content-Encoding:[gzip]", "Accept-Encoding")
 }
 
@@ -144,4 +145,19 @@ func TestANoteHasItsAddressInTheSitesAboveItAndTheirNamesEndWithThem(t *testing.
 	requireSaid(a.world, a.shown(a.ann, "/api/v1/sites"), `"paused":true`)
 	a.tell(a.ann, http.MethodDelete, noteAt(parent, "?permanently=true"), nil)
 	a.makes(noteAt(a.writes("", "New", ""), "/links"), siteNamed("guide"))
+}
+
+func TestWhatIsSaidWhileItsWordsAreWithheldStaysWithheld(t *testing.T) {
+	t.Parallel()
+	a := newAuthor(t)
+	top := a.writes("", "Page", publicText+"\n\n```yaml\nfilters: walrus\n```\n")
+	thread := a.discusses(top, "walrus", args{"body": "A comment"})
+	link := a.publishes(top)
+	a.retype(a.ann, top, "yaml", "base")
+	a.makes(noteAt(top, "/threads/"+thread+"/comments"), args{"body": marker})
+	a.retype(a.ann, top, "base", "yaml")
+
+	if got := a.visit(link, top); strings.Contains(got, marker) {
+		t.Errorf("a visitor gets\n%s", got)
+	}
 }

@@ -139,16 +139,33 @@ func Relink(text string, replace func(Link) (address, words string)) string {
 var linkToNote = regexp.MustCompile(
 	`\[((?:[^\[\]\\\n]|\\.)+)\](\((?:https?://[^\s()]*)?/n/(` + uuid + `)[^\s()]*\))`)
 
-// RenameLinks replaces the words of links to notes. rename gets and returns plain words; "" keeps them. It does
-// not parse, so it also finds such links in code.
+// RenameLinks replaces the words of links to notes. rename gets and returns plain words; "" keeps them.
 func RenameLinks(text string, rename func(id, words string) string) string {
-	return linkToNote.ReplaceAllStringFunc(text, func(link string) string {
-		found := linkToNote.FindStringSubmatch(link)
-		if words := rename(found[3], unescape([]byte(found[1]))); words != "" {
-			return "[" + Escape(words) + "]" + found[2]
+	var out strings.Builder
+	var isAddress map[int]bool // few links are renamed, and only those need the parser
+	done := 0
+	for _, at := range linkToNote.FindAllStringSubmatchIndex(text, -1) {
+		words := rename(text[at[6]:at[7]], unescape([]byte(text[at[2]:at[3]])))
+		if words == "" {
+			continue
 		}
-		return link
-	})
+		if isAddress == nil {
+			isAddress = startsOfAddresses(text)
+		}
+		if isAddress[at[4]+len("(")] {
+			out.WriteString(text[done:at[2]] + Escape(words))
+			done = at[3]
+		}
+	}
+	return out.String() + text[done:]
+}
+
+func startsOfAddresses(text string) map[int]bool {
+	starts := map[int]bool{}
+	for _, l := range addresses(text) {
+		starts[l.from] = true
+	}
+	return starts
 }
 
 // Escape returns the Markdown that shows these words within a line.

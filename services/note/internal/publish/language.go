@@ -29,7 +29,12 @@ const (
 // Languages caches the languages of links, by their notes. The zero value is empty.
 type Languages struct {
 	mu    sync.Mutex
-	known map[note.ID]cachedLanguage
+	known map[sampled]cachedLanguage
+}
+
+type sampled struct {
+	top       note.ID
+	withBelow bool
 }
 
 type cachedLanguage struct {
@@ -37,20 +42,20 @@ type cachedLanguage struct {
 	until time.Time
 }
 
-func (l *Languages) get(id note.ID, now time.Time) (tag string, found bool) {
+func (l *Languages) get(id sampled, now time.Time) (tag string, found bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.known[id].tag, now.Before(l.known[id].until)
 }
 
-func (l *Languages) put(id note.ID, tag string, now time.Time) {
+func (l *Languages) put(id sampled, tag string, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.known == nil {
-		l.known = map[note.ID]cachedLanguage{}
+		l.known = map[sampled]cachedLanguage{}
 	}
 	if len(l.known) >= maxLanguages {
-		maps.DeleteFunc(l.known, func(_ note.ID, one cachedLanguage) bool { return now.After(one.until) })
+		maps.DeleteFunc(l.known, func(_ sampled, one cachedLanguage) bool { return now.After(one.until) })
 	}
 	if len(l.known) < maxLanguages {
 		l.known[id] = cachedLanguage{tag, now.Add(languageTime)}
@@ -64,7 +69,8 @@ union all (select id, title from published_children(:'top') order by position, i
 // Language returns the tag of the language in which the first pages of a link are written, for all its pages.
 // Call it after Read, which checks the link.
 func (s Pages) Language(ctx context.Context, link Link) (string, error) {
-	if tag, found := s.Languages.get(link.Note, s.DB.Now()); found {
+	key := sampled{link.Note, link.WithBelow}
+	if tag, found := s.Languages.get(key, s.DB.Now()); found {
 		return tag, nil
 	}
 	args := postgres.Named{"top": link.Note, "limit": 0}
@@ -90,7 +96,7 @@ func (s Pages) Language(ctx context.Context, link Link) (string, error) {
 		}
 	}
 	tag := languageOf(sample.String())
-	s.Languages.put(link.Note, tag, s.DB.Now())
+	s.Languages.put(key, tag, s.DB.Now())
 	return tag, nil
 }
 

@@ -82,7 +82,7 @@ func (p text) shows(t *thread.Thread) bool {
 		return true
 	}
 	// The words have changed or are withheld now. Threads of 0.7.0 do not know where they were.
-	return subject == thread.Published && !strings.Contains(p.stored, t.Quote)
+	return subject == thread.Published && !strings.Contains(p.stored, t.Quote) && !t.IsAtWithheld(p.stored)
 }
 
 // mayBeInFrontMatter also counts words that were deleted at the start of the text, where removed properties were.

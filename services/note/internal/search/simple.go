@@ -1,8 +1,10 @@
 package search
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"noteworks.dev/services/api/markdown"
 	"noteworks.dev/services/note/internal/note"
@@ -15,19 +17,39 @@ type Simple []string
 // longVowel is Japanese, but belongs to no script in Unicode.
 const longVowel = 'ー'
 
-// simpleWords is spaced for a text that is not folded. As in a member's search, a number inside a code can begin a
-// hit, and so can a word behind Japanese.
+// maxHumps and maxEnd limit the ends of words in camel case: their number, and their letters.
+const maxHumps, maxEnd = 10_000, 40
+
+// simpleWords is spaced for a text that is not folded. As in a member's search, a hit can also begin inside a word:
+// between letters and digits, behind Japanese, and at each syllable of Korean.
 func simpleWords(text string) string {
 	var b strings.Builder
 	last := ' '
 	for _, r := range Fold(text) {
-		if unicode.IsDigit(r) && unicode.IsLetter(last) || r == longVowel || last == longVowel {
+		changesKind := unicode.IsDigit(r) && unicode.IsLetter(last) || unicode.IsLetter(r) && unicode.IsDigit(last)
+		if changesKind || r == longVowel || last == longVowel || unicode.Is(unicode.Hangul, r) {
 			b.WriteByte(' ')
 		}
 		b.WriteRune(r)
 		last = r
 	}
 	return spaced(b.String())
+}
+
+var hump = regexp.MustCompile(`\p{Ll}\p{Lu}`)
+
+// searchedWords adds to simpleWords the ends of words in camel case: UserName and Name for getUserName.
+func searchedWords(text string) string {
+	var ends strings.Builder
+	for _, at := range hump.FindAllStringIndex(text, maxHumps) {
+		_, size := utf8.DecodeRuneInString(text[at[0]:])
+		end := first(maxEnd, text[at[0]+size:])
+		if length := strings.IndexFunc(end, func(r rune) bool { return !unicode.IsLetter(r) }); length >= 0 {
+			end = end[:length]
+		}
+		ends.WriteString(" " + end)
+	}
+	return simpleWords(text + ends.String())
 }
 
 // ParseSimple reads what somebody typed. Signs only separate words.
@@ -61,7 +83,7 @@ func eachSimpleTerm(words string, use func(term string)) {
 // SimpleDocument returns the tsvector for Terms, as a literal. Its positions only count each term.
 func SimpleDocument(title, body string) string {
 	d := document{terms: map[string]*term{}}
-	eachSimpleTerm(simpleWords(title+" "+visibleText(body)), func(text string) {
+	eachSimpleTerm(searchedWords(title+" "+visibleText(body)), func(text string) {
 		if t := d.term(text); t != nil {
 			d.place(t, place{len(t.places) + 1, 'D'})
 		}
@@ -79,12 +101,12 @@ func (q Simple) Terms(operator string) string {
 }
 
 // IsIn reports whether a title has all the words.
-func (q Simple) IsIn(title string) bool { return q.countIn(simpleWords(title)) == len(q) }
+func (q Simple) IsIn(title string) bool { return q.countIn(searchedWords(title)) == len(q) }
 
 // TitleScore is the part of a score that a title decides. A word there outweighs all in the text, and more so in a
 // short title.
 func (q Simple) TitleScore(title string) float64 {
-	words := simpleWords(title)
+	words := searchedWords(title)
 	return float64(q.countIn(words)*len(q)) * (2 + 4*float64(len(strings.Join(q, "")))/float64(len(words)))
 }
 
@@ -99,8 +121,8 @@ func (q Simple) countIn(words string) (found int) {
 
 // Match returns a score, which is 0 unless the title and the body have all the words, and a plain excerpt.
 func (q Simple) Match(title, body string) (score float64, excerpt string) {
-	words := simpleWords(visibleText(body))
-	if q.countIn(simpleWords(title)+words) < len(q) {
+	words := searchedWords(visibleText(body))
+	if q.countIn(searchedWords(title)+words) < len(q) {
 		return 0, ""
 	}
 	score = q.TitleScore(title)
@@ -112,11 +134,13 @@ func (q Simple) Match(title, body string) (score float64, excerpt string) {
 	return score, withPhrase.excerpt(body)
 }
 
+var headingAboveText = regexp.MustCompile(`(?m)^(#{1,6} .*[\pL\pN])[ \t]*(\n\s*\S)`)
+
 // excerpt begins in the first line that has the most of the words.
 func (q Simple) excerpt(body string) string {
 	most, from := 0, 0
 	for line := range note.Lines(body) {
-		if found := q.countIn(simpleWords(webLink.ReplaceAllString(line.Text, "$1"))); found > most {
+		if found := q.countIn(searchedWords(webLink.ReplaceAllString(line.Text, "$1"))); found > most {
 			most, from = found, line.Offset
 		}
 		if most == len(q) {
@@ -127,7 +151,8 @@ func (q Simple) excerpt(body string) string {
 	for _, wanted := range q {
 		shown = append(shown, wanted[1:], strings.ReplaceAll(wanted, " ", ""))
 	}
-	plain := markdown.Beginning(strings.TrimLeft(body[from:], " \t"))
+	rest := first(maxParsed, strings.TrimLeft(body[from:], " \t"))
+	plain := markdown.Beginning(headingAboveText.ReplaceAllString(rest, "$1:$2"))
 	if strings.HasPrefix(plain, "|") { // a row without its table
 		plain = strings.Join(strings.Fields(strings.ReplaceAll(plain, "|", " ")), " ")
 	}

@@ -90,7 +90,7 @@ func (t *Thread) reply(a *note.Access, c Comment) (bool, error) {
 	if len(t.Comments) >= MaxComments {
 		return false, errs.Conflict("too-many-comments", "A thread has at most %d comments.", MaxComments)
 	}
-	c.Subject = t.Subject()
+	c.Subject = t.nextSubject(a.Body)
 	t.Comments = append(t.Comments, c)
 	t.ResolvedAt, t.ResolvedBy = time.Time{}, ""
 	return true, nil

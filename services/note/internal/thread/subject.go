@@ -6,7 +6,8 @@ import (
 	"noteworks.dev/services/api/markdown"
 )
 
-// Subject says whether a public link would have shown a thread's words when it was started. It is empty for a thread
+// Subject says whether a public link would have shown a thread's words when it was started,
+// and at each reply. It is empty for a thread
 // about the whole note, and for one that an earlier release has started or changed.
 //
 // Each comment has it, so it is stored and archived with them, and outlasts the first one.
@@ -18,8 +19,8 @@ const (
 	Withheld  Subject = "withheld"
 )
 
-// Subject returns that of the thread's comments.
-func (t *Thread) Subject() Subject { return t.Comments[0].Subject }
+// Subject returns that of the thread's last comment.
+func (t *Thread) Subject() Subject { return t.Comments[len(t.Comments)-1].Subject }
 
 // subjectOf judges the words that stand in a body behind before.
 func subjectOf(body, before, words string) Subject {
@@ -39,4 +40,22 @@ func (t *Thread) rememberSubject(body, words string) error {
 	}
 	t.Comments[0].Subject = subjectOf(body, before, words)
 	return nil
+}
+
+// IsAtWithheld reports whether the thread's words are withheld in the present body of its note.
+func (t *Thread) IsAtWithheld(body string) bool {
+	if t.Anchor == nil || t.Anchor.Gone {
+		return false
+	}
+	before, beforeErr := edit.Slice(body, 0, t.Anchor.From)
+	words, err := edit.Slice(body, t.Anchor.From, t.Anchor.To)
+	return beforeErr == nil && err == nil && subjectOf(body, before, words) == Withheld
+}
+
+// nextSubject returns that of a reply. What is said about withheld words stays withheld, with its whole thread.
+func (t *Thread) nextSubject(body string) Subject {
+	if t.IsAtWithheld(body) {
+		return Withheld
+	}
+	return t.Subject()
 }
