@@ -25,7 +25,8 @@ from follows_in(:'note') f, lateral (
 where f.follows and f.person_id <> :'actor'
 	and (f.person_id, f.top_id) not in (select * from unnest(:'people'::uuid[], :'tops'::uuid[]))`
 
-// A person follows the branch from its first note, or only from notes below.
+// A person follows the branch from its first note, or only from notes below. Those who see the same scopes lose the
+// same notes, so these are counted once.
 const selectLeaving = `-- SELECT follows
 with tops as (
 	select person_id, top_id, :'note'::uuid as note_id from follows_in(:'note') where follows
@@ -33,12 +34,21 @@ with tops as (
 	select * from tops union select person_id, note_id, note_id from follows
 	where own(workspace_id) and follows and note_id = any(:'branch'::uuid[])
 		and person_id not in (select person_id from tops)
+), scopes as materialized (
+	select distinct on (scope_id) note_id from places where own(workspace_id) and note_id = any(:'branch'::uuid[])
+), followers as materialized (
+	select f.*, array(select s.note_id from scopes s
+		where (select max(role) from roles_in(s.note_id, f.person_id)) > 0 order by 1) as sees
+	from all_tops f where f.person_id <> :'actor'
+), counts as materialized (
+	select alike.note_id, alike.sees, (select count(*) from (
+		select from branch_of(alike.note_id, alike.person_id) b, title_for(b.note_id, alike.person_id)
+		limit :'limit') b) as trashed
+	from (select distinct on (note_id, sees) * from followers) alike
 )
 select json_build_object('note', f.note_id, 'person', f.person_id, 'top', f.top_id, 'since', :'unchanged'::int,
-	'trashed', count(*))
-from all_tops f, lateral (
-	select from branch_of(f.note_id, f.person_id) b, title_for(b.note_id, f.person_id) limit :'limit') b
-where f.person_id <> :'actor' group by f.note_id, f.person_id, f.top_id`
+	'trashed', c.trashed)
+from followers f join counts c using (note_id, sees) where c.trashed > 0`
 
 const forgetTrashed = `-- UPDATE followed_changes
 update followed_changes set trashed = 0, moved = true where own(workspace_id) and note_id = :'note' and trashed > 0`

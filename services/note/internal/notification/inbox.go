@@ -224,9 +224,23 @@ func (s Notifications) Read(ctx context.Context, actor note.Actor, ids []string,
 	if (len(ids) == 0) == (until == "") {
 		return errs.Invalid("nothing-to-change", "Say which notifications are read, or until which one.").WithField("ids")
 	}
+	return s.markRead(ctx, actor, "id in ? or id <= ?", ids, postgres.NullID(until))
+}
+
+// ReadThread marks the actor's notifications about a thread as read. They have dealt with it in the note.
+func (s Notifications) ReadThread(ctx context.Context, actor note.Actor, id note.ID, thread string) error {
+	return s.markRead(ctx, actor, "note_id = ? and thread_id = ?", id, thread)
+}
+
+// ReadRequest does the same for a person's request for access.
+func (s Notifications) ReadRequest(ctx context.Context, actor note.Actor, id note.ID, by note.PersonID) error {
+	return s.markRead(ctx, actor, "note_id = ? and kind = ? and actor_id = ?", id, KindRequest, by)
+}
+
+func (s Notifications) markRead(ctx context.Context, actor note.Actor, condition string, args ...any) error {
 	return s.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
 		read := tx.Model(&row{}).Where("person_id = ? and read_at is null", actor.Person).
-			Where("id in ? or id <= ?", ids, postgres.NullID(until)).Update("read_at", s.DB.Now())
+			Where(condition, args...).Update("read_at", s.DB.Now())
 		if read.Error != nil || read.RowsAffected == 0 {
 			return read.Error
 		}

@@ -1,6 +1,9 @@
 package property
 
 import (
+	"encoding/json"
+	"errors"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -13,16 +16,15 @@ func east() *time.Location { return time.FixedZone("", 2*60*60) }
 func TestValuesSortByWhatTheyMean(t *testing.T) {
 	t.Parallel()
 	const file = "(/files/00000000-0000-0000-0000-000000000001)"
-	for _, want := range [][]string{
-		{"-$90", "($30.00)", "$ (20)", "$-5", "$.50", "$80.00", "$1,100", "$1,200.00", "₹1,20,000"},
-		{"2.25%", "2.5%", "10 %"},
-		{"1,200", "2,5 €", "80 EUR", "1.100", "1.200,50 €", "2\u00a0000 kr."},
-		{"1.100", "80", "1,200", "CHF 1'300", "CA$2000"},
-		{"0,125", "1,200", "3"},
-		{"7", "1.2.3", "1.10.0", "BUG 9", "BUG 10", "DOC 1"},
+	var shared [][]string // with the tables in a text
+	data, err := os.ReadFile("testdata/order.json")
+	if err := errors.Join(err, json.Unmarshal(data, &shared)); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range slices.Concat(shared, [][]string{
 		{"2031-05-25", "2031-05-25T15:30+09:00", "2031-05-25T09:00", "2031-05-25T08:00:00Z", "2031-05-26"},
 		{"a", "[b.pdf]" + file, "c", "[d](https://example.org)", "e"},
-	} {
+	}) {
 		c := column{zone: east()}
 		for _, text := range want {
 			c.count(text)

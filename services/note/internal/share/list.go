@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/note"
@@ -77,7 +78,7 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 		}
 		if q.Name != "" {
 			page += ` and one.id in (select id from people
-				where own(workspace_id) and name ~ ` + args.Add(anyCase(q.Name)) + `)`
+				where own(workspace_id) and ` + pg.WithoutAccents("name") + ` ~ ` + args.Add(anyCase(q.Name)) + `)`
 		}
 		page += ` group by one.id`
 		if q.After != nil {
@@ -88,10 +89,11 @@ func (s Shares) People(ctx context.Context, actor note.Actor, id note.ID, q Quer
 	return note.PageOf(found, q.Limit, func(one Share) (Share, note.Position) { return one, note.Position{At: one.At, ID: string(one.To)} }), err
 }
 
-// anyCase returns a regular expression for a text in upper or lower case, whatever the database's locale.
+// anyCase returns a regular expression for a text without its accents, in upper or lower case, whatever
+// the database's locale.
 func anyCase(text string) string {
 	var b strings.Builder
-	for _, r := range text {
+	for _, r := range pg.StripAccents(text) {
 		fmt.Fprintf(&b, `[\U%08x\U%08x]`, unicode.ToLower(r), unicode.ToUpper(r))
 	}
 	return b.String()

@@ -11,6 +11,7 @@ import (
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/change"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 )
 
@@ -73,7 +74,7 @@ func (s Shares) Requests(ctx context.Context, actor note.Actor, id note.ID) ([]R
 
 // Decline removes a person's request. They may ask again.
 func (s Shares) Decline(ctx context.Context, actor note.Actor, id note.ID, who note.PersonID) error {
-	return s.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
+	err := s.DB.In(ctx, actor.Workspace, func(tx *gorm.DB) error {
 		if err := access.Check(tx, actor, id, note.ToShare); err != nil {
 			return err
 		}
@@ -83,4 +84,8 @@ func (s Shares) Decline(ctx context.Context, actor note.Actor, id note.ID, who n
 		}
 		return removed.Error
 	})
+	if err != nil {
+		return err
+	}
+	return notification.Notifications{DB: s.DB}.ReadRequest(ctx, actor, id, who)
 }

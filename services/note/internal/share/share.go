@@ -14,6 +14,7 @@ import (
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/mark"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
 )
 
@@ -53,7 +54,10 @@ func (s Shares) WithPerson(ctx context.Context, actor note.Actor, id note.ID, wh
 		}
 		return e, nil
 	})
-	return share, err
+	if err != nil {
+		return Share{}, err
+	}
+	return share, notification.Notifications{DB: s.DB}.ReadRequest(ctx, actor, id, who)
 }
 
 // EndWithPerson removes a person's own share. Everybody may remove theirs. They keep the role that groups

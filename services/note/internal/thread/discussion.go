@@ -144,7 +144,13 @@ func (s Threads) Reply(ctx context.Context, actor note.Actor, id note.ID, thread
 
 // Resolve resolves or reopens a thread.
 func (s Threads) Resolve(ctx context.Context, actor note.Actor, id note.ID, thread ID, on bool) (Thread, error) {
-	return s.update(ctx, actor, id, thread, func(a *note.Access, t *Thread) (bool, error) { return t.resolve(a, on, s.DB.Now()) })
+	t, err := s.update(ctx, actor, id, thread, func(a *note.Access, t *Thread) (bool, error) {
+		return t.resolve(a, on, s.DB.Now())
+	})
+	if err != nil || !on {
+		return t, err
+	}
+	return t, notification.Notifications{DB: s.DB}.ReadThread(ctx, actor, id, string(thread))
 }
 
 // Delete deletes a thread with its comments.

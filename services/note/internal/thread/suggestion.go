@@ -203,7 +203,10 @@ func (s Threads) Accept(ctx context.Context, actor note.Actor, id note.ID, threa
 		a.Also = resolved
 		return a, err
 	})
-	return t, err
+	if err != nil {
+		return t, err
+	}
+	return t, notification.Notifications{DB: s.DB}.ReadThread(ctx, actor, id, string(thread))
 }
 
 // AcceptKey begins the key of an accepted suggestion's edit.

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"noteworks.dev/services/internal/pg"
 	"noteworks.dev/services/user/internal/person"
 	"noteworks.dev/services/user/internal/postgres"
 	"noteworks.dev/services/user/internal/tenant"
@@ -73,7 +74,8 @@ func (q Query) matching(tx *gorm.DB) *gorm.DB {
 	}
 	if q.Text != "" {
 		literal := strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`).Replace(strings.ToLower(q.Text))
-		tx = tx.Where("(sort_name like ? or email like ?)", "%"+literal+"%", literal+"%")
+		hasText := pg.WithoutAccents("sort_name") + " like " + pg.WithoutAccents("?::text")
+		tx = tx.Where("("+hasText+" or email like ?)", "%"+literal+"%", literal+"%")
 	}
 	if len(q.IDs) > 0 {
 		tx = tx.Where("id in ?", q.IDs)
