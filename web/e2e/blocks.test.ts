@@ -112,7 +112,9 @@ it('gives a table the free width, sorts it, and lets the list give way before th
   await fits(page.locator('.nw-table'))
   expect((await boxOf(lineOf(ann, 'Above'))).width).toBe(640)
   await page.getByRole('cell', { name: 'Zoe' }).click()
-  await page.getByRole('button', { name: 'Sort by this column, ascending' }).click()
+  await page.getByRole('button', { name: 'Column', exact: true }).click()
+  await ann.screenshot('blocks-table-menu')
+  await page.getByRole('menuitem', { name: 'Sort by this column, ascending' }).click()
   await eventually(async () => expect(await ann.text()).toMatch(/Ada.*\n.*Zoe/))
   await ann.screenshot('blocks-table')
   await page.getByRole('button', { name: 'Read', exact: true }).click()
@@ -190,4 +192,23 @@ it.each(['Read', 'Write'])('stays at a line of a long note in %s while what is a
     ;(pane.firstElementChild as HTMLElement).style.paddingTop = '2000px'
   })
   await isOnScreen()
+})
+
+it('Enter makes paragraphs that have the gaps of Read, and the arrows pass those in their column', async () => {
+  const ann = await signedUp('Ann')
+  const { page } = ann
+  await opensNew(ann, 'one')
+  await lineOf(ann, 'one').click()
+  await page.keyboard.press('End')
+  await page.keyboard.type('\none more\nthree')
+  const tops = (find: (text: string) => Locator) =>
+    Promise.all(['one more', 'three'].map(async (text) => (await boxOf(find(text))).y))
+  const [second, third] = await tops((text) => lineOf(ann, text))
+  for (const key of ['Home', 'ArrowUp', 'ArrowRight', 'ArrowRight', 'ArrowUp', 'x']) await page.keyboard.press(key)
+  await eventually(async () => expect(await ann.text()).toBe('onxe\n\none more\n\nthree'))
+  await ann.screenshot('blocks-paragraphs')
+
+  await page.getByRole('button', { name: 'Read', exact: true }).click()
+  const read = await tops((text) => page.locator('article p', { hasText: text }))
+  expect(read[1]! - read[0]!).toBeCloseTo(third! - second!, 0)
 })

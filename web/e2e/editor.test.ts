@@ -113,7 +113,8 @@ describe('a table', () => {
     const row = '| ann on Monday\\|early | bnn on Monday\\|early |'
     for (const person of [ann, ben]) await eventually(async () => expect(await person.text()).toBe(`| Who | When |\n|--|--|\n${row}\n\nThe end`))
 
-    await ann.page.getByRole('toolbar', { name: 'Table' }).getByRole('button', { name: 'Add a column' }).click()
+    await ann.page.getByRole('toolbar', { name: 'Table' }).getByRole('button', { name: 'Column' }).click()
+    await ann.page.getByRole('menuitem', { name: 'Add a column' }).click()
     await ann.page.keyboard.type('c')
     await ann.page.keyboard.press('Tab')
     await ann.page.keyboard.type('d')

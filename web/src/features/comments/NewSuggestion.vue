@@ -8,6 +8,7 @@ import CommentForm from './CommentForm.vue'
 import { lacksAnchor } from './draft'
 import { type CommentDraft, newThread, useComments } from './store'
 import SuggestedWords from './SuggestedWords.vue'
+import { markAround } from './suggestions'
 
 const props = defineProps<{ note: Note; draft: CommentDraft }>()
 const emit = defineEmits<{ close: [] }>()
@@ -16,6 +17,13 @@ const actions = useThreadActions(() => props.note.id)
 const part = (name: 'body' | 'replacement') =>
   computed({ get: () => props.draft[name] ?? '', set: (text) => comments.keep(props.note.id, newThread, { ...props.draft, [name]: text, waits: undefined }) })
 const [body, replacement] = [part('body'), part('replacement')]
+/** The field lacks the marks around the words, and its text gets them back. */
+const mark = markAround(props.draft.quote)
+const inside = (all: string) => (mark && all.startsWith(mark) ? all.slice(mark.length, -mark.length) : all)
+const words = computed({
+  get: () => replacement.value.replace(/\S[^]*\S/, inside),
+  set: (text) => (replacement.value = text.replace(/\S(?:[^]*\S)?/, (all) => mark + all + mark)),
+})
 const ready = computed(() => replacement.value !== props.draft.quote)
 
 async function send() {
@@ -44,7 +52,15 @@ onMounted(() => {
     <SuggestedWords :replaces="draft.quote" :replacement="replacement" />
     <label class="flex flex-col gap-1 text-s text-muted">
       {{ $t(draft.quote ? 'suggestions.replaceBy' : 'suggestions.insert') }}
-      <textarea ref="field" v-model="replacement" class="field max-h-[40vh] min-h-16 text-m text-text [field-sizing:content]" rows="2" maxlength="10000" dir="auto" @keydown="press" />
+      <textarea
+        ref="field"
+        v-model="words"
+        class="field max-h-[40vh] min-h-16 text-m text-text [field-sizing:content]"
+        rows="2"
+        maxlength="10000"
+        dir="auto"
+        @keydown="press"
+      />
     </label>
     <CommentForm
       v-model="body"

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { difference } from './suggestions'
+import { asRead, difference } from './suggestions'
 
 /** A suggestion as struck and inserted words, with a few of those that stay. */
 const props = defineProps<{ replaces?: string; replacement?: string }>()
 const context = 40
 const parts = computed(() => {
-  const { head, tail, ...changed } = difference(props)
+  const { head, tail, ...changed } = difference(asRead(props))
   const [before, after] = [[...head], [...tail]]
   return { ...changed, head: before.length > context ? `…${before.slice(-context).join('')}` : head, tail: after.length > context ? `${after.slice(0, context).join('')}…` : tail }
 })

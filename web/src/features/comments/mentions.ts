@@ -1,4 +1,5 @@
 import { mentionLink } from '@/lib/markdown/links'
+import { fold } from '@/ui/fold'
 
 /** Somebody who can be mentioned. */
 export interface Mentionable {
@@ -38,6 +39,6 @@ export const wantedName = (before: string): string | undefined => /(?:^|[\s(])@(
 
 /** The first of whose name a part begins so. */
 export function matching<T extends Mentionable>(people: T[], wanted: string, most = 6): T[] {
-  const begin = wanted.toLocaleLowerCase()
-  return people.filter(({ name }) => ` ${name.toLocaleLowerCase()}`.includes(` ${begin}`)).slice(0, most)
+  const begin = fold(wanted).text
+  return people.filter(({ name }) => ` ${fold(name).text}`.includes(` ${begin}`)).slice(0, most)
 }

@@ -1,5 +1,6 @@
 import type { Thread } from '@/api/gen/note'
 import { words } from '@/lib/merging/diff'
+import { plain } from '@/lib/markdown/plain'
 import type { Words } from '@/lib/merging/words'
 import { useWriterName } from '@/data/people/writer'
 import type { useAnchors } from './anchors'
@@ -15,6 +16,21 @@ export function difference({ replaces = '', replacement = '' }: Pick<Thread, 're
   for (; before.length && before.at(-1) === after.at(-1); after.pop()) tail = before.pop()! + tail
   return { head, struck: before.join(''), inserted: after.join(''), tail }
 }
+
+/** Both texts without their marks, unless they differ only in those. */
+export function asRead({ replaces = '', replacement = '' }: Pick<Thread, 'replaces' | 'replacement'>) {
+  const shown = (text: string) =>
+    text.length > maxPlain ? text : text.replace(/\S(?:[^]*\S)?/, (all) => plain(all, false))
+  const addresses = (text: string) => String(text.match(/\]\(.*?\)/g))
+  const hidesChange = shown(replaces) === shown(replacement) || addresses(replaces) !== addresses(replacement)
+  return hidesChange ? { replaces, replacement } : { replaces: shown(replaces), replacement: shown(replacement) }
+}
+
+/** In characters. `plain` cuts longer texts. */
+const maxPlain = 2_000
+
+/** The marks of a format around all of a text, as those of `**30 days**`. */
+export const markAround = (text: string): string => /^(\*{1,3}|~~|==|`)(?:(?!\1)[^*\n])+\1$/.exec(text)?.[1] ?? ''
 
 /** What a suggestion shows in the text: `from` to `to` is struck, and `inserted` follows. */
 export interface Suggested extends Words {

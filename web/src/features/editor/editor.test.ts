@@ -93,7 +93,7 @@ it('lays out each line in its own direction', () => {
   const view = wholeEditor('שלום\n\n> one')
   expect([...view.dom.querySelectorAll<HTMLElement>('.cm-line')].map(({ dir, className }) => [dir, className])).toEqual([
     ['auto', 'cm-line'],
-    ['auto', 'cm-line'],
+    ['auto', 'cm-line nw-gap'],
     ['auto', 'cm-line nw-quote nw-quote-ltr'],
   ])
 })

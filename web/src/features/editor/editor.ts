@@ -19,6 +19,7 @@ import { parseAt, parseTimeout, screenLength } from './scrolling/viewport'
 import { lineBelow } from './table/below'
 import { tableKeys } from './table/keys'
 import { commonKeys, sourceKeys } from './typing/commonKeys'
+import { passGaps } from './typing/gaps'
 import { inputMethods } from './typing/inputMethods'
 import { writeKeys } from './typing/keys'
 import { tabFocus } from './typing/tabFocus'
@@ -48,6 +49,7 @@ const write: Extension = [
   drawing,
   editFilter,
   inputMethods,
+  passGaps,
   cursorFilter,
   copyOnlySelection,
   dragText,

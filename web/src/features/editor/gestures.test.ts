@@ -75,13 +75,13 @@ table('typing keeps formats whole', [
 
 table('a split closes and reopens a pair', [
   ['- [gu‸ide](/u)', '⏎', '- [gu](/u)\n- ‸[ide](/u)'],
-  ['[a‸ ](/u)b', '⏎', '[a ](/u)\n‸b'],
+  ['[a‸ ](/u)b', '⏎', '[a ](/u)\n\n‸b'],
   ['[gu‸ide](/u)', '⏎⌫', '[gu‸ide](/u)'],
   ['- **a‸b**', '⏎', '- **a**\n- ‸**b**'],
   ['- **a‸**', '⏎b', '- **a**\n- b‸'],
-  ['**a ‸b**', '⏎', '**a** \n‸**b**'],
-  ['**a‸ b**', '⏎', '**a**\n‸**b**'],
-  ['**a«b**\n\n*c»d*', '⏎', '**a**\n‸*d*'],
+  ['**a ‸b**', '⏎', '**a** \n\n‸**b**'],
+  ['**a‸ b**', '⏎', '**a**\n\n‸**b**'],
+  ['**a«b**\n\n*c»d*', '⏎', '**a**\n\n‸*d*'],
   ['> *`a‸b`*', '⏎', '> *`a`*\n> ‸*`b`*'],
 ])
 
@@ -97,8 +97,8 @@ table('Enter begins the next block', [
   ['- a‸', '↵b⏎', '- a\n  b\n- ‸'],
   ['> a‸', '⏎⏎b', '> a\n\nb‸'],
   ['> [!tip]‸', '⏎', '> [!tip]\n> ‸'],
-  ['a ‸- b', '⏎', 'a \n‸\\- b'],
-  ['1.‸5', '⏎', '1\\.\n‸5'],
+  ['a ‸- b', '⏎', 'a \n\n‸\\- b'],
+  ['1.‸5', '⏎', '1\\.\n\n‸5'],
   ['- ```\n    a‸\n  ```', '⏎', '- ```\n    a\n    ‸\n  ```'],
   ['```\na‸\n```', '⏎⏎⏎', '```\na\n```\n‸'],
   [fold('Ti‸tle', ''), '⏎', fold('Title', '‸')],
@@ -121,7 +121,7 @@ table('a join drops the prefix of the second line', [
 table('Backspace at the start of a block makes it text', [
   ['## ‸a', '⌫', '‸a'],
   ['- [x] ‸a', '⌫', '‸a'],
-  ['- a\n- ‸b', '⌫', '- a\n  ‸b'],
+  ['- a\n- ‸b\n- c', '⌫', '- a\n  ‸b\n- c'],
   ['- a\n- ‸b', '⌫⌫', '- a‸b'],
   ['> ‸a', '⌫', '‸a'],
   ['> [!tip] ‸a', '⌫', '> ‸a'],
@@ -205,8 +205,8 @@ table('typing Markdown formats', [
 
 table('only signs that would not show get a backslash', [
   ['‸', '2*3*4', '2\\*3\\*4‸'],
-  ['‸', '3*4⏎5*6', '3\\*4\n5\\*6‸'],
-  ['‸', 'a\\⏎b', 'a\\\\\nb‸'],
+  ['‸', '3*4↵5*6', '3\\*4\n5\\*6‸'],
+  ['‸', 'a\\↵b', 'a\\\\\nb‸'],
   ['a‸\nb', ' C:\\Users', 'a C:\\Users‸\nb'],
   ['3*4\n‸\n5*6', '⌫', '3\\*4‸\n5\\*6'],
   ['‸', '__a__', '\\_\\_a\\_\\_‸'],
@@ -321,7 +321,7 @@ table('the cursor has one place for each visible position', [
   ['[a‸b](/u) c', '→', '[ab](/u)‸ c'],
   ['‸![a](/u)b', '→', '![a](/u)‸b'],
   ['a‸\n```js\nb\n```', '→', 'a\n```js\n‸b\n```'],
-  ['a\n\n---\n‸b', '←', 'a\n‸\n---\nb'],
+  ['a\n\n---\n‸b', '←', 'a‸\n\n---\nb'],
   ['a **b**‸', '⇠⇠⌫', 'a‸'],
 ])
 

@@ -13,6 +13,9 @@ import { toggleLink } from './format/link'
 import { toggleFormat } from './format/toggle'
 import { moveItemIn, moveItemOut } from './lists/indent'
 import { formats } from './marks/pieces'
+import { moveBlockDown, moveBlockUp } from './move/commands'
+import * as tables from './table/commands'
+import { sortAscending } from './table/sort'
 import { TestEditor } from './testing'
 
 /** In these patterns, each `x` becomes a letter. */
@@ -230,7 +233,10 @@ function check(editor: TestEditor, { action, anchor, head, target }: Gesture): v
 
   const lineOf = (at: number) => source.slice(source.lastIndexOf('\n', at - 1) + 1).split('\n')[0]!
   const joins = isCursor ? /[⌫⌦]/.test(keys) : source.slice(from.at, to.at).includes('\n')
-  const nextLine = keys === '⌦' && isCursor ? lineOf(source.indexOf('\n', to.at) + 1) : ''
+  const nextLine =
+    keys === '⌦' && isCursor
+      ? lineOf(source.indexOf('\n', to.at) + (/^[^\n]*\n\n/.test(source.slice(to.at)) ? 2 : 1))
+      : ''
   const joined = joins ? lineOf(to.at) + nextLine : ''
   for (const { sign, formats, block } of before) {
     if (!isLetter.test(sign) || selected.includes(sign)) continue
@@ -256,4 +262,35 @@ it('a gesture changes the visible text as it says, and nothing else', { timeout:
     }
   })
   fc.assert(property, { numRuns: size(200, 1200), seed: 1 })
+})
+
+/** The lines and cells that Write draws, with their classes. */
+function drawn({ view }: TestEditor): string[] {
+  forceParsing(view, view.state.doc.length, 10_000)
+  const parts = [...view.contentDOM.querySelectorAll('.cm-line, .nw-cell')]
+  return parts.map(({ classList, textContent }) => `${[...classList].sort().join(' ')}: ${textContent}`)
+}
+
+it('after any command, and a word, Write shows what it would show after a reload', { timeout: 600_000 }, () => {
+  const { addRow, addColumn, removeRow, removeColumn, moveRowDown, moveColumnRight, nextCell } = tables
+  const ofTables = { addRow, addColumn, removeRow, removeColumn, moveRowDown, moveColumnRight, nextCell, sortAscending }
+  const all: Record<string, StateCommand> = { ...commands, ...ofTables, moveBlockUp, moveBlockDown }
+  const steps = fc.array(fc.constantFrom(...Object.keys(all)), { minLength: 1, maxLength: 3 })
+  const texts = fc.oneof(note, fc.constant('| Ā | ā |\n| - | - |\n| Ă | ă |\n| Ą | ą |\n\nĆ'))
+  const property = fc.property(texts, fc.nat(), steps, (text, letter, names) => {
+    const editor = new TestEditor(text)
+    const places = [...text.matchAll(new RegExp(isLetter, 'g'))]
+    editor.select((places[letter % places.length]?.index ?? -1) + 1)
+    for (const name of names) {
+      all[name]!(editor.view)
+      editor.type('Cost')
+    }
+    const shownNow = drawn(editor)
+    const reloaded = new TestEditor(editor.marked)
+    const afterReload = drawn(reloaded)
+    editor.view.destroy()
+    reloaded.view.destroy()
+    expect(shownNow, editor.marked).toEqual(afterReload)
+  })
+  fc.assert(property, { numRuns: size(150, 1000), seed: 1 })
 })

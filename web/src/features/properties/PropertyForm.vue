@@ -12,7 +12,7 @@ import { setProperty } from '@/lib/properties/set'
 import { isFlag, textsOf, type Value } from '@/lib/properties/value'
 import type { EditSession } from '@/data/saving/session'
 import NewProperty from './NewProperty.vue'
-import { useOffers } from './offers'
+import { useOffersWithColumns } from './offers'
 import { useProperties } from './store'
 import ValueField from './ValueField.vue'
 
@@ -39,7 +39,7 @@ const properties = computed(() => propertiesIn(findBlock(shownBlock.value)))
 const isUsed = ref(false)
 /** An empty value takes its type from the offers. */
 const hasEmpty = computed(() => properties.value.some(({ value }) => value !== undefined && !textsOf(value).length))
-const offers = useOffers(
+const offers = useOffersWithColumns(
   () => props.parentId,
   () => !props.readonly && (isUsed.value || adding.value || hasEmpty.value),
 )

@@ -1,4 +1,4 @@
-import { useQueryClient } from '@tanstack/vue-query'
+import { type Query, useQueryClient } from '@tanstack/vue-query'
 import type { Note } from '@/api/gen/note'
 import type { Link } from '@/api/gen/user'
 import { keys } from '@/data/runtime/keys'
@@ -6,13 +6,27 @@ import { useWorkspace } from '@/data/session/workspace'
 
 export const isWorking = ({ expiresAt }: Link): boolean => !expiresAt || Date.parse(expiresAt) > Date.now()
 
-/** Returns a function that is false only if the note's header has found that no visitor can read it. */
-export function useMayBePublic(): (note: Note) => boolean {
+/** Milliseconds for which `refresh` trusts the last response. */
+const freshTime = 2_000
+
+/** What the header of a note has found out about its visitors. */
+export function usePublicState() {
   const client = useQueryClient()
   const workspace = useWorkspace().data
-  return ({ id, parentId }) => {
-    const hasLink = client.getQueryData<Link[]>(keys.links(id))?.some(isWorking) ?? true
-    const isBelow = !!parentId && (client.getQueryData<boolean>([...keys.publicAbove(id), parentId]) ?? true)
-    return !workspace.value?.publicLinksForbidden && (hasLink || isBelow)
+  return {
+    /** It is true also if that is not known. */
+    mayBePublic({ id, parentId }: Note): boolean {
+      const hasLink = client.getQueryData<Link[]>(keys.links(id))?.some(isWorking) ?? true
+      const isBelow = !!parentId && (client.getQueryData<boolean>([...keys.publicAbove(id), parentId]) ?? true)
+      return !workspace.value?.publicLinksForbidden && (hasLink || isBelow)
+    },
+    /** No event says that a colleague has published a note. */
+    refresh({ id }: Note): void {
+      const predicate = ({ state }: Query) =>
+        Date.now() - Math.max(state.dataUpdatedAt, state.errorUpdatedAt) > freshTime
+      for (const queryKey of [keys.links(id), keys.publicAbove(id)]) {
+        void client.refetchQueries({ queryKey, type: 'active', predicate }, { cancelRefetch: false })
+      }
+    },
   }
 }

@@ -7,6 +7,7 @@ import AppButton from '@/ui/AppButton.vue'
 import AppDialog from '@/ui/AppDialog.vue'
 import IconButton from '@/ui/IconButton.vue'
 import { builtIn, created, title, updated } from '@/lib/properties/filter'
+import { comparing } from '@/lib/properties/order'
 import { labelOf } from '@/lib/properties/value'
 import { differences, maxFilters, maxSorts, type Settings, type View } from '@/lib/properties/view'
 import { offeredValues } from '../properties/offers'
@@ -20,15 +21,20 @@ const namesId = useId()
 const { view } = props
 
 const isBoard = ref(!!view.groupBy)
-const groupBy = ref(
-  view.groupBy?.property ?? likelyGroup(props.sharedOffers.map(({ name }) => name)) ?? t('noteView.status'),
-)
+/** A table that was a board still has its columns, which tell the property. */
+const formerGroup = props.sharedOffers.find(({ values }) => values.some((one) => view.groupOrder.includes(one)))?.name
+const firstGroup =
+  view.groupBy?.property ??
+  formerGroup ??
+  likelyGroup(props.sharedOffers.map(({ name }) => name)) ??
+  t('noteView.status')
+const groupBy = ref(firstGroup)
 /** A board's own columns, or else the values of the chosen property. */
 const proposed = computed(() => {
   const property = groupBy.value.trim()
-  if (property === view.groupBy?.property && view.groupOrder.length) return view.groupOrder
-  const values = new Set(offeredValues(props.sharedOffers, property))
-  return [...values].sort(new Intl.Collator(undefined, { numeric: true }).compare)
+  if (property === firstGroup && view.groupOrder.length) return view.groupOrder
+  const values = [...new Set(offeredValues(props.sharedOffers, property))]
+  return values.sort(comparing(values))
 })
 /** A person or a note is shown by its name, unless another column has the same. */
 function lineOf(value: string): string {
@@ -66,7 +72,9 @@ function showEarlier(at: number): void {
 function submit(): void {
   const chosen: Settings = {
     groupBy: isBoard.value ? { descending: false, ...view.groupBy, property: groupBy.value.trim() } : undefined,
-    groupOrder: isBoard.value ? groupOrder.value.split('\n').flatMap((line) => valueOf(line.trim()) || []) : [],
+    groupOrder: isBoard.value
+      ? groupOrder.value.split('\n').flatMap((line) => valueOf(line.trim()) || [])
+      : view.groupOrder,
     columns: String(columns.value) === String(shown) ? view.columns : [title, ...columns.value],
     sort,
     filters,

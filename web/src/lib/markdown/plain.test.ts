@@ -40,3 +40,9 @@ it('leaves the source of diagrams out of a preview, also where that is cut', () 
   const diagram = '```mermaid\nflowchart LR\n  A --> B'
   expect(preview({ title: '', excerpt: `Before\n${diagram}\n\`\`\`\nAfter\n${diagram}` })).toBe('Before After')
 })
+
+it('an excerpt keeps a heading apart from its text', () => {
+  expect(preview({ title: 'Rules', excerpt: '## If you are ill\n\nTell your team' })).toBe(
+    'If you are ill: Tell your team',
+  )
+})

@@ -91,7 +91,13 @@ export function preview({ title, excerpt }: { title: string; excerpt: string }):
   const text = excerpt.replace(/^```mermaid\b[^]*?(?:^```|(?![^]))/gm, '')
   const [first = '', ...rest] = text.trimStart().split('\n')
   const repeats = title && oneLine(first).toLowerCase() === title.trim().toLowerCase()
-  return oneLine(repeats ? rest.join('\n') : text, looksCut(excerpt))
+    return oneLine(withColons(repeats ? rest.join('\n') : text), looksCut(excerpt))
+}
+
+/** In one line, a heading would run into its text. Code has none. */
+function withColons(text: string): string {
+  const codeOrHeading = /^(```|~~~)[^]*?(?:^\1|(?![^]))|^(#{1,6} .*[\p{L}\p{N}*`)])[ \t]*(?=\n\s*\S)/gmu
+  return text.replace(codeOrHeading, (all, fence?: string, heading?: string) => (fence ? all : `${heading}:`))
 }
 
 /** The start of a note, as the server puts it into lists. */

@@ -71,6 +71,10 @@ describe('text', () => {
     expect(seen(renderMarkdown(markdown))).toBe(seen(pageOf(`<p>${text}</p>`)))
   })
 
+  it('of a task is a box as Notion writes it', () => {
+    expect(markdownOf('<ul><li>[x]  one</li><li>[ ]  two</li></ul>')).toBe('- [x] one\n- [ ] two')
+  })
+
   it('of a task is no box', () => {
     expect(renderMarkdown(markdownOf('<ul><li>[x] one</li></ul>')).querySelector('.task')).toBeNull()
   })

@@ -17,6 +17,16 @@ export function normalizeLists(root: HTMLElement): void {
   for (const item of root.querySelectorAll<HTMLElement>('li[aria-checked], li[data-checked]')) {
     item.dataset.task = (item.getAttribute('aria-checked') ?? item.dataset.checked) === 'true' ? 'x' : ' '
   }
+  for (const item of root.querySelectorAll<HTMLElement>('li:not([data-task])')) readWrittenBox(item)
+}
+
+/** Notion writes the box of a task as text, before two spaces. */
+function readWrittenBox(item: HTMLElement): void {
+  const text = item.ownerDocument.createTreeWalker(item, NodeFilter.SHOW_TEXT).nextNode()
+  const box = /^\[([ x])\] {2}(?=\S|$)/.exec(text?.nodeValue ?? '')
+  if (!text || !box || text.parentElement?.closest('li, code') !== item) return
+  item.dataset.task = box[1]
+  text.nodeValue = box.input.slice(box[0].length)
 }
 
 /** Parts of lists arrive as items without a list. */

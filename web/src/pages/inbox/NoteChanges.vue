@@ -13,6 +13,7 @@ import { useRuntime } from '@/data/runtime'
 import { keys } from '@/data/runtime/keys'
 import { differenceIn } from '@/features/reader/compare'
 import MarkdownView from '@/features/reader/MarkdownView.vue'
+import { usePath } from '@/features/tree/queries'
 
 /** The blocks of a note that differ from the version before a follower's first unread change. */
 const props = defineProps<{ change: ChangedNote }>()
@@ -31,6 +32,7 @@ const { data, error, refetch } = useQuery({
 })
 const failure = computed(() => (error.value instanceof ApiError ? error.value : undefined))
 const title = computed(() => props.change.title || t('common.untitled'))
+const path = usePath(() => data.value?.now)
 const names = computed(() => new Intl.ListFormat(locale.value).format(props.change.authors.map(people.label)))
 const formerTitle = computed(() => data.value?.earlier?.title !== props.change.title && data.value?.earlier?.title)
 const tags = computed(() => {
@@ -59,6 +61,9 @@ function hideUnchanged() {
         {{ title }}
       </RouterLink>
     </h2>
+    <bdi v-if="path.length" class="block text-s text-muted">{{
+      path.map((one) => one.title || $t('common.untitled')).join(' / ')
+    }}</bdi>
     <p class="mb-3 text-s text-muted">{{ $t(change.since ? 'changes.changed' : 'changes.added', { names }) }}</p>
     <ErrorNote v-if="failure" :error="failure" :title="$t('error.title.load')" :retry="refetch" />
     <SkeletonLines v-else-if="!data" :rows="2" />

@@ -26,6 +26,8 @@ const groups = [
       ['italic', withCommand('I')],
       ['link', withCommand('K')],
       ['task', withCommand(isApple ? '↩' : 'Enter')],
+      ['heading', isApple ? '⌥⌘1 … 3' : 'Ctrl Alt 1 … 3'],
+      ['list', isApple ? '⇧⌘7 … 9' : 'Ctrl Shift 7 … 9'],
       ['indent', isApple ? '⇥ ⇧⇥' : 'Tab, Shift Tab'],
       ['blocks', '/'],
       ['moveBlock', isApple ? '⌥↑ ⌥↓' : 'Alt ↑, Alt ↓'],

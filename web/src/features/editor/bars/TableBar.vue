@@ -1,44 +1,45 @@
 <script setup lang="ts">
 import type { StateCommand } from '@codemirror/state'
 import type { EditorView } from '@codemirror/view'
-import { ArrowDown, ArrowDownAZ, ArrowDownZA, ArrowLeft, ArrowRight, ArrowUp, Minus, Plus, Trash2 } from '@lucide/vue'
-import IconButton from '@/ui/IconButton.vue'
+import { ChevronDown } from '@lucide/vue'
+import { DropdownMenuContent, DropdownMenuItem, DropdownMenuRoot, DropdownMenuTrigger } from 'reka-ui'
 import { isApple } from '@/ui/platform'
 import * as editing from '../table/commands'
 import * as sorting from '../table/sort'
 
-/** Buttons for the rows and columns of a table. */
+/** The menus for the cursor's row and column. They stay inside the editor, whose bars hide without the focus. */
 const props = defineProps<{ editor: EditorView }>()
 const commands = { ...editing, ...sorting }
 const alt = isApple ? '⌥' : 'Alt '
 const altShift = isApple ? '⌥⇧' : 'Alt Shift '
 
-const groups = [
-  {
-    name: 'row',
-    buttons: [
-      ['addRow', Plus, `${altShift}↓`],
-      ['moveRowUp', ArrowUp, `${alt}↑`],
-      ['moveRowDown', ArrowDown, `${alt}↓`],
-      ['removeRow', Minus, `${altShift}${isApple ? '⌫' : 'Backspace'}`],
-    ],
-  },
-  {
-    name: 'column',
-    buttons: [
-      ['addColumn', Plus, `${altShift}→`],
-      ['moveColumnLeft', ArrowLeft, `${alt}←`],
-      ['moveColumnRight', ArrowRight, `${alt}→`],
-      ['sortAscending', ArrowDownAZ, undefined],
-      ['sortDescending', ArrowDownZA, undefined],
-      ['removeColumn', Minus, `${altShift}${isApple ? '⌦' : 'Delete'}`],
-    ],
-  },
-] as const
+const menus = {
+  row: [
+    ['addRow', `${altShift}↓`],
+    ['moveRowUp', `${alt}↑`],
+    ['moveRowDown', `${alt}↓`],
+    ['removeRow', `${altShift}${isApple ? '⌫' : 'Backspace'}`],
+    ['removeTable', ''],
+  ],
+  column: [
+    ['addColumn', `${altShift}→`],
+    ['moveColumnLeft', `${alt}←`],
+    ['moveColumnRight', `${alt}→`],
+    ['sortAscending', ''],
+    ['sortDescending', ''],
+    ['removeColumn', `${altShift}${isApple ? '⌦' : 'Delete'}`],
+  ],
+} as const
 
 function run(command: StateCommand) {
-  command(props.editor)
   props.editor.focus()
+  command(props.editor)
+}
+
+/** After a click elsewhere, the focus stays there. */
+function returnFocus(event: Event) {
+  event.preventDefault()
+  if (document.activeElement === document.body) props.editor.focus()
 }
 </script>
 
@@ -46,26 +47,31 @@ function run(command: StateCommand) {
   <div
     role="toolbar"
     :aria-label="$t('editor.table.label')"
-    :class="[
-      'mb-0.5 flex max-w-[calc(100vw-1rem)] flex-wrap items-center',
-      'rounded-lg border border-line bg-raised px-1 font-sans text-s text-muted shadow-float',
-    ]"
+    class="mb-0.5 flex items-center rounded-lg border border-line bg-raised font-sans text-s text-muted shadow-float"
     @mousedown.prevent
   >
-    <span v-for="{ name, buttons } in groups" :key="name" class="flex shrink-0 items-center">
-      <span class="px-1.5" aria-hidden="true">{{ $t(`editor.table.${name}`) }}</span>
-      <IconButton
-        v-for="[command, icon, keys] in buttons"
-        :key="command"
-        :label="$t(`editor.table.${command}`)"
-        :keys="keys"
-        @click="run(commands[command])"
+    <DropdownMenuRoot v-for="(items, name) in menus" :key="name" :modal="false">
+      <DropdownMenuTrigger class="touch flex h-8 items-center gap-1 rounded-md px-2.5 hover:bg-hover hover:text-text">
+        {{ $t(`editor.table.${name}`) }}<ChevronDown class="size-4" aria-hidden="true" />
+      </DropdownMenuTrigger>
+      <DropdownMenuContent
+        align="start"
+        :side-offset="4"
+        :collision-padding="8"
+        class="float z-60 max-w-[calc(100vw-1rem)] rounded-lg bg-raised p-1 text-m text-text shadow-float outline-none"
+        @close-auto-focus="returnFocus"
       >
-        <component :is="icon" class="size-4" aria-hidden="true" />
-      </IconButton>
-    </span>
-    <IconButton :label="$t('editor.table.removeTable')" class="ms-1" @click="run(commands.removeTable)"
-      ><Trash2 class="size-4" aria-hidden="true"
-    /></IconButton>
+        <DropdownMenuItem
+          v-for="[command, keys] in items"
+          :key="command"
+          class="row menu-item"
+          :class="{ 'text-danger': command.startsWith('remove') }"
+          @select="run(commands[command])"
+        >
+          {{ $t(`editor.table.${command}`) }}
+          <span class="ms-auto ps-4 text-s text-muted pointer-coarse:hidden" aria-hidden="true">{{ keys }}</span>
+        </DropdownMenuItem>
+      </DropdownMenuContent>
+    </DropdownMenuRoot>
   </div>
 </template>

@@ -2,13 +2,16 @@
 import type { EditorView } from '@codemirror/view'
 import { ref } from 'vue'
 import type { Note } from '@/api/gen/note'
+import { t } from '@/i18n'
 import ConfirmDialog from '@/ui/ConfirmDialog.vue'
-import { useMayBePublic } from '../../sharing/public'
+import { useNotices } from '@/ui/notices'
+import { usePublicState } from '../../sharing/public'
 import { WithheldGuard } from './withheld'
 
 /** Asks before an edit of a public note shows withheld text to visitors. */
 const props = defineProps<{ note?: Note; view: () => EditorView | undefined }>()
-const mayBePublic = useMayBePublic()
+const notices = useNotices()
+const publicState = usePublicState()
 const open = ref(false)
 const words = ref('')
 
@@ -16,11 +19,15 @@ function ask(published: string) {
   words.value = published
   open.value = true
 }
-const guard = new WithheldGuard(() => !!props.note && mayBePublic(props.note), ask)
+const guard = new WithheldGuard({
+  mayBePublic: () => !!props.note && publicState.mayBePublic(props.note),
+  prepare: () => props.note && publicState.refresh(props.note),
+  ask,
+})
 
 function agree() {
   const view = props.view()
-  if (view) guard.agree(view)
+  if (view && !guard.agree(view)) notices.show(t('editor.withheld.repeat'))
   return Promise.resolve()
 }
 

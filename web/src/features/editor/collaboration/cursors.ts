@@ -77,14 +77,15 @@ function drawn(all: ReadonlyMap<string, Cursor>): DecorationSet {
   for (const cursor of all.values()) {
     const { anchor, head, person } = cursor
     ranges.push(Decoration.widget({ widget: new Caret(cursor), side: -1 }).range(head))
-    if (anchor !== head) ranges.push(Decoration.mark({ class: `nw-selected nw-hue-${hueOf(person)}` }).range(Math.min(anchor, head), Math.max(anchor, head)))
+    const selection = Decoration.mark({ class: `nw-their-selection nw-hue-${hueOf(person)}` })
+    if (anchor !== head) ranges.push(selection.range(Math.min(anchor, head), Math.max(anchor, head)))
   }
   return Decoration.set(ranges, true)
 }
 
 const theme = EditorView.theme({
   ...Object.fromEntries(hues.map((hue, i) => [`.nw-hue-${i}`, { '--person': `oklch(0.55 0.09 ${hue})` }])),
-  '.nw-selected': { backgroundColor: 'color-mix(in oklab, var(--person) 25%, transparent)' },
+  '.nw-their-selection': { backgroundColor: 'color-mix(in oklab, var(--person) 25%, transparent)' },
   '.nw-cursor': { position: 'relative', borderInlineStart: '2px solid var(--person)', marginInline: '-1px' },
   '.nw-cursor-name': {
     position: 'absolute',

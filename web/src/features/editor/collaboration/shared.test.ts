@@ -107,6 +107,6 @@ describe("others' cursors", () => {
     const { shared } = open('one two')
     shared.setPresent(['ben'])
     shared.place('ben', { anchor: 7, head: 4 })
-    expect(document.querySelector('.nw-selected')?.textContent).toBe('two')
+    expect(document.querySelector('.nw-their-selection')?.textContent).toBe('two')
   })
 })

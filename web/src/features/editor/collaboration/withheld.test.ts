@@ -1,5 +1,9 @@
 // @vitest-environment jsdom
+import { readFileSync } from 'node:fs'
+import { Transaction } from '@codemirror/state'
 import { expect, it, onTestFinished } from 'vitest'
+import { findBlock } from '@/lib/markdown/frontMatter'
+import { withheldIn } from '@/lib/markdown/withheld'
 import { TestEditor } from '../testing'
 import { textAbove, WithheldGuard } from './withheld'
 
@@ -7,10 +11,7 @@ const block = '---\nStatus: Open\n---\n'
 
 function guarded(marked: string, { above = '', isPublic = true } = {}) {
   const asked: string[] = []
-  const guard = new WithheldGuard(
-    () => isPublic,
-    (words) => asked.push(words),
-  )
+  const guard = new WithheldGuard({ mayBePublic: () => isPublic, prepare() {}, ask: (words) => asked.push(words) })
   const editor = new TestEditor(
     marked,
     textAbove.of(() => above),
@@ -43,4 +44,29 @@ it.each([
   const { editor, asked } = guarded(marked)
   editor.type(keys)
   expect(asked).toEqual([])
+})
+
+it('asks again if a colleague has added withheld words since the person agreed', () => {
+  const { editor, guard, asked } = guarded('‸\n----\nPay: 5\n---\n')
+  editor.type('H')
+  editor.view.dispatch({ changes: { from: 12, insert: '00' }, annotations: Transaction.remote.of(true) })
+  expect(guard.agree(editor.view)).toBe(false)
+  editor.type('H')
+  expect(asked).toEqual(['Pay: 5', 'Pay: 500'])
+})
+
+const shapes = JSON.parse(readFileSync('../services/api/frontmatter/testdata/withheld.json', 'utf8'))
+  .withheld as string[]
+
+it.each(shapes)('a line that is added by Enter to %j stays withheld, with all the others', (shape) => {
+  const front = shape.replaceAll('\r', '')
+  const above = findBlock(front).text
+  const ends = [...front.slice(above.length).matchAll(/[:：].*/g)].map((line) => line.index + line[0].length)
+  for (const end of ends) {
+    const rest = `${front.slice(above.length)}\nText`
+    const { editor } = guarded(`${rest.slice(0, end)}‸${rest.slice(end)}`, { above, isPublic: false })
+    const text = above + editor.type('⏎secret').text
+    expect(text.replace('- secret', 'secret')).toBe(`${above}${rest.slice(0, end)}\nsecret${rest.slice(end)}`)
+    expect(text.slice(withheldIn(text).at(-1)!.to)).toBe('\nText')
+  }
 })

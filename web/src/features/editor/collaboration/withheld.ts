@@ -7,13 +7,22 @@ import { mayWithhold, type Range, withheldIn } from '@/lib/markdown/withheld'
 export const textAbove = Facet.define<() => string, () => string>({ combine: ([first]) => first ?? (() => '') })
 
 /** The withheld parts of a text of this editor. */
-export function withheldParts(state: EditorState, doc: Text = state.doc): Range[] {
+function withheldParts(state: EditorState, doc: Text = state.doc): Range[] {
   const above = state.facet(textAbove)()
   if (!above && !mayWithhold(doc.sliceString(0, 200))) return []
   const inEditor = (at: number) => Math.max(0, at - above.length)
   return withheldIn(above + doc.toString())
     .map(({ from, to }) => ({ from: inEditor(from), to: inEditor(to) }))
     .filter(({ to }) => to > 0)
+}
+
+export const isWithheld = (state: EditorState, at: number): boolean =>
+  withheldParts(state).some(({ from, to }) => from <= at && state.doc.lineAt(at).from < to)
+
+/** Whether a text would be withheld if it were inserted at a position. */
+export function isWithheldWith(state: EditorState, at: number, insert: string): boolean {
+  const doc = state.changes({ from: at, insert }).apply(state.doc)
+  return withheldParts(state, doc).some(({ from, to }) => from <= at && at < to)
 }
 
 /** The withheld words that a transaction would show to visitors. */
@@ -38,32 +47,41 @@ function keptOf({ from, to }: Range, changes: ChangeDesc): Range[] {
   return pieces
 }
 
+interface GuardOptions {
+  mayBePublic(): boolean
+  /** The cursor is at withheld text, so `mayBePublic` may soon be asked. */
+  prepare(): void
+  ask(words: string): void
+}
+
 /** Holds back this person's edits, also undo, that would publish withheld words. */
 export class WithheldGuard {
   private held: Transaction | undefined
-  private isAgreed = false
+  private agreedWords = ''
 
-  constructor(
-    private readonly mayBePublic: () => boolean,
-    private readonly ask: (words: string) => void,
-  ) {}
+  constructor(private readonly options: GuardOptions) {}
 
   readonly allows = (tr: Transaction): boolean => {
-    const words = tr.docChanged && !tr.annotation(Transaction.remote) && publishedBy(tr)
-    if (!words || !this.mayBePublic()) return true
-    if (this.isAgreed) {
-      this.isAgreed = false
-      return true
-    }
+    if (tr.annotation(Transaction.remote)) return true
+    const { startState: state } = tr
+    const head = (tr.docChanged ? state.selection : tr.newSelection).main.from
+    if (withheldParts(state).some(({ to }) => head <= to)) this.options.prepare()
+    const words = tr.docChanged && publishedBy(tr)
+    if (!words || !this.options.mayBePublic()) return true
+    const isAgreed = words === this.agreedWords
+    this.agreedWords = ''
+    if (isAgreed) return true
     this.held = tr
-    this.ask(words)
+    this.options.ask(words)
     return false
   }
 
-  /** Makes the edit. If a colleague has changed the text meanwhile, the person repeats it. */
-  agree(view: EditorView): void {
-    this.isAgreed = true
-    if (this.held?.startState.doc !== view.state.doc) return
-    view.dispatch({ changes: this.held.changes, selection: this.held.newSelection, filter: false, userEvent: 'input' })
+  /** Makes the edit. Returns false if a colleague has changed the text meanwhile, and the person must repeat it. */
+  agree(view: EditorView): boolean {
+    const { held } = this
+    this.agreedWords = held ? publishedBy(held) : ''
+    if (held?.startState.doc !== view.state.doc) return false
+    view.dispatch({ changes: held.changes, selection: held.newSelection, filter: false, userEvent: 'input' })
+    return true
   }
 }

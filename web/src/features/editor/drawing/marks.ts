@@ -8,6 +8,7 @@ import { markdown } from '@/lib/markdown/render'
 import { nodeAround } from '../marks/blocks'
 import { definitionFor } from '../marks/definitions'
 import { footnoteNumbers } from '../marks/footnotes'
+import { isGap } from '../marks/gaps'
 import type { Atom } from '../marks/inline'
 import { depthOf, isEmpty, partOf } from '../marks/prefix'
 import { isItem, type Prefix, type PrefixPart, readMarks, type Wall } from '../marks/read'
@@ -48,9 +49,19 @@ function drawCalloutLine({ from, line, containers }: Prefix, canvas: Canvas): vo
   if (quote.to <= line.to) canvas.line(from, 'nw-callout-last')
 }
 
+/** The cursor needs a whole line. After Shift Enter at the end of a paragraph, the gap is the line below it. */
+function isDrawnAsGap({ line }: Prefix, canvas: Canvas): boolean {
+  const { state } = canvas
+  if (line.text.trim()) return false
+  const hasCursor = ({ from, to }: Span) => state.selection.main.empty && canvas.touches(from, to)
+  const above = state.doc.lineAt(Math.max(0, line.from - 1))
+  return !hasCursor(line) && (isGap(state, line) || (hasCursor(above) && isGap(state, above)))
+}
+
 function drawPrefix(prefix: Prefix, canvas: Canvas): void {
   const { from, to, parts, block, fence } = prefix
   if (block === 'table') return // rows hide their own
+  if (isDrawnAsGap(prefix, canvas)) canvas.line(from, 'nw-gap')
   drawCalloutLine(prefix, canvas)
 
   const depth = Math.min(maxDepth, depthOf(prefix))

@@ -47,9 +47,8 @@ const highlight = HighlightStyle.define([
   { tag: t.emphasis, fontStyle: 'italic' },
   { tag: t.strikethrough, textDecoration: 'line-through' },
   { tag: t.monospace, fontFamily: 'var(--font-mono)', fontSize: '0.875em' },
-  { tag: t.link, color: 'var(--accent)', textDecoration: 'underline', textUnderlineOffset: '2px' },
-  { tag: t.url, color: 'var(--text-muted)' },
-  { tag: [t.processingInstruction, t.contentSeparator, t.labelName], color: 'var(--text-muted)', fontWeight: '400' },
+  { tag: [t.link, t.url], color: 'var(--accent)', textDecoration: 'underline', textUnderlineOffset: '2px' },
+    { tag: [t.processingInstruction, t.contentSeparator, t.labelName], color: 'var(--text-muted)', fontWeight: '400' },
   { tag: t.atom, color: 'var(--accent)', fontFamily: 'var(--font-mono)', fontSize: '0.9em' },
 ])
 

@@ -21,7 +21,9 @@ const row: Draw = ({ node, name, from }, canvas) => {
     const last = index === cells.length - 1
     const [left, right] = [index ? open : line.from, last ? line.to : close]
     const end = canvas.cursorIn(to, close) ?? to // spaces that were just typed
-    canvas.around(left, right, `nw-cell ${sides[index] ?? ''}`, name === 'TableHeader' ? 'columnheader' : 'cell')
+    // CodeMirror would join two neighbours that are alike.
+    const classes = `nw-cell nw-column-${index} ${sides[index] ?? ''}`
+    canvas.around(left, right, classes, name === 'TableHeader' ? 'columnheader' : 'cell')
     canvas.hide(left, start)
     canvas.hide(end, right)
     canvas.skip(shown, start)

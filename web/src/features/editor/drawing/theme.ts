@@ -15,6 +15,7 @@ const depths = Object.fromEntries(
 
 export const theme = EditorView.theme({
   ...depths,
+  '.cm-content .cm-line.nw-gap': { lineHeight: '0.875', fontSize: '1em' },
   '.cm-content .cm-line.nw-first': { textIndent: '-1.5em' },
   '.nw-item-mark': { display: 'inline-block', minWidth: '1.5em', textIndent: '0', whiteSpace: 'pre' },
   '.nw-bullet': { color: 'var(--text-muted)', paddingInlineStart: '0.45em' },
@@ -25,7 +26,7 @@ export const theme = EditorView.theme({
   '.nw-table': {
     contain: 'inline-size',
     overflowX: 'auto',
-    paddingTop: 'calc(var(--bar) - 1.75rem)',
+    paddingTop: 'calc(var(--bar) - 1rem)',
     '--bar': '2.5rem',
   },
   '@media (pointer: coarse), (width < 48rem)': { '.nw-table': { '--bar': '3.25rem' } },

@@ -2,8 +2,8 @@
 import type { ChangeSpec, EditorState, StateCommand } from '@codemirror/state'
 import { toggled } from '@/lib/markdown/box'
 import { nodeAround } from '../marks/blocks'
-import { isEmpty, partOf, itemOf } from '../marks/prefix'
-import { type Prefix, readMarks, isItem } from '../marks/read'
+import { isEmpty, isLazy, partOf, itemOf } from '../marks/prefix'
+import { type Prefix, prefixAt, readMarks, isItem } from '../marks/read'
 import type { Span } from '../marks/span'
 import { change, writesMarkdown, andThen } from '../repair/edit'
 import { withPrefix } from '../repair/headings'
@@ -67,6 +67,13 @@ function keepNested(state: EditorState, prefix: Prefix, marks: string): ChangeSp
   return changes
 }
 
+/** Plain text directly below an item would belong to it. */
+function leaveBlockAbove(state: EditorState, lines: number[]): ChangeSpec {
+  const lazy = lines.map((at) => prefixAt(state, at)).filter(isLazy)
+  const firsts = lazy.filter(({ line }, index) => lazy[index - 1]?.line.number !== line.number - 1)
+  return firsts.map(({ from, to }) => ({ from, insert: `${state.sliceDoc(from, to).trimEnd()}\n` }))
+}
+
 /** A command that makes these changes. The lines below keep their kind. */
 const command =
   (changesFor: (state: EditorState, lines: Prefix[]) => ChangeSpec): StateCommand =>
@@ -76,9 +83,11 @@ const command =
       const marked = change(start, changesFor(start, lines), 0)
       const escapes = (next: EditorState) =>
         lines.flatMap((old) => keepText(next, old, marked.changes.mapPos(old.to, 1)))
+      const escaped = andThen(start, marked, (next) => change(next, escapes(next), 0))
+      const starts = lines.filter((old) => !isLazy(old)).map(({ line }) => escaped.changes.mapPos(line.to, 1))
       return keepLinesBelow(
         start,
-        andThen(start, marked, (next) => change(next, escapes(next), 0)),
+        andThen(start, escaped, (next) => change(next, leaveBlockAbove(next, starts), 0)),
       )
     })
     dispatch(
@@ -114,6 +123,13 @@ export const changeHeading = changeLines(
     () =>
       ({ 0: '## ', 1: '## ', 2: '### ' })[first.split('#').length - 1] ?? '',
 )
+
+/** Makes lines headings of a level, or text if they are that already. Level 0 is text. */
+export const setHeading = (level: number): StateCommand =>
+  changeLines((old) => {
+    const mark = level ? `${'#'.repeat(level)} ` : ''
+    return () => (old.every((one) => one === mark) ? '' : mark)
+  })
 
 /** Makes lines items with this mark, or text again if all of them are such items. */
 const changeList = (isSuch: RegExp, mark: (index: number) => string): StateCommand =>

@@ -2,6 +2,7 @@
 // joined or emptied, so such an edit first rewrites the heading with a prefix alone.
 import { ChangeSet, type ChangeSpec, type EditorState } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
+import { isWithheld } from '../collaboration/withheld'
 import { blocksIn, nodeAround } from '../marks/blocks'
 import { partOf } from '../marks/prefix'
 import { type Prefix, readMarks } from '../marks/read'
@@ -10,11 +11,15 @@ import type { Edit, Repair } from './edit'
 /** The changes for the headings at the ends of an edit. */
 export function plainHeadings(state: EditorState, edit: Edit): ChangeSpec {
   const [first, last] = [edit.from, edit.to].map((at) => nodeAround(state, state.doc.lineAt(at).to, /Heading\d$/))
-  if (first && staysInWords(state, edit)) return []
+  if (first && (staysInWords(state, edit) || closesSection(state, first))) return []
   return [first, last?.from === first?.from ? undefined : last].map((heading) =>
     heading ? withPrefix(state, heading) : [],
   )
 }
+
+/** The underline of such a heading is the closing line of a withheld section. */
+const closesSection = (state: EditorState, { name, from }: SyntaxNode) =>
+  name === 'SetextHeading2' && isWithheld(state, from)
 
 function staysInWords(state: EditorState, { from, to, insert, gesture }: Edit): boolean {
   const [words] = blocksIn(state, from, from)

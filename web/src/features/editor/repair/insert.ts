@@ -7,6 +7,7 @@ import { formats } from '../marks/pieces'
 import { continuation, indentAt, isEmpty, itemOf, markerOf, partOf, successor } from '../marks/prefix'
 import { type Marks, type Prefix, prefixAt, readMarks } from '../marks/read'
 import { isInside } from '../marks/span'
+import { tableNode } from '../marks/tables'
 import { andThen, change, type Edit, isLiteral, type Repair } from './edit'
 import { literalMarkdown } from './escapes'
 import { maxParagraph } from './words/paragraph'
@@ -25,6 +26,7 @@ export function insertAt(state: EditorState, edit: Edit): Repair {
     return edit.gesture === 'newline' ? line : andThen(state, line, put)
   }
   if (prefix.block === 'code') return insertCode(state, prefix, edit)
+  if (continuesRule(state, prefix, edit)) return change(state, { from: at, insert }, at)
   const cell = placeFor(state, at)
   if (prefix.block === 'table') return insertInCell(state, { ...edit, from: cell.at, to: cell.at }, cell.convert)
   if (cell.convert(insert) !== insert) return andThen(state, change(state, { from: at, insert: '\n' }, at), put)
@@ -38,6 +40,12 @@ export function insertAt(state: EditorState, edit: Edit): Repair {
   const escaped = { ...edit, insert: literalMarkdown(insert) }
   if (edit.gesture === 'type') return splitWords(state, escaped)
   return paste(state, marks, prefix, { ...escaped, gesture: 'paste' })
+}
+
+/** A table that is typed forms before its line of dashes is complete. */
+function continuesRule(state: EditorState, { block, line }: Prefix, { from, insert, gesture }: Edit): boolean {
+  if (block !== 'table' || gesture !== 'type' || from !== line.to || !/^[-|: ]+$/.test(line.text + insert)) return false
+  return state.doc.lineAt(tableNode(state, from)?.from ?? from).number === line.number - 1
 }
 
 function insertInCell(state: EditorState, edit: Edit, convert: (text: string) => string): Repair {

@@ -1,7 +1,8 @@
 // Deletes what is visible. A join drops the prefix of the second line, and walls stay unless their
 // whole block goes.
-import { type EditorState, findClusterBreak } from '@codemirror/state'
+import { type EditorState, findClusterBreak, type Line } from '@codemirror/state'
 import { isSamePlace, marksOfPairs, placeAt, skip } from '../marks/cursor'
+import { emptyLinesFrom, isGap } from '../marks/gaps'
 import { depthOf, isEmpty, itemOf, partOf } from '../marks/prefix'
 import { type Marks, type Prefix, prefixAt, readMarks, type Wall } from '../marks/read'
 import { covers, isInside, type Span, subtract } from '../marks/span'
@@ -89,13 +90,26 @@ export function removeAtCursor(state: EditorState, edit: Edit): Repair {
   if (wall) return removeAtWall(state, marks, prefix, wall, at, forward)
   const { line } = prefix
   let target = forward ? edit.to : edit.from
-  if (forward && edge === line.to) target = Math.min(state.doc.length, line.to + 1)
-  else if (!forward && edge === prefix.to) target = Math.max(0, line.from - 1)
+  if (forward && edge === line.to) target = acrossLineBreak(state, line, 1)
+  else if (!forward && edge === prefix.to) target = acrossLineBreak(state, line, -1)
   else if (forward ? target <= edge : target >= edge)
     target = line.from + findClusterBreak(line.text, edge - line.from, forward, forward)
   else target = forward ? Math.min(target, line.to) : Math.max(target, prefix.to)
   const range = visibleRange(state, { from: Math.min(edge, target), to: Math.max(edge, target) })
   return isSamePlace(state, range.from, range.to) ? change(state, [], at) : removeRange(state, range)
+}
+
+/** Where a deletion from the edge of a line ends. One press joins two paragraphs, or deletes an empty one. */
+function acrossLineBreak(state: EditorState, line: Line, direction: 1 | -1): number {
+  const { doc } = state
+  const next = Math.max(0, Math.min(doc.length, direction > 0 ? line.to + 1 : line.from - 1))
+  const gap = doc.lineAt(next)
+  if (gap.number === line.number || !isGap(state, gap)) return next
+  const beyond = direction > 0 ? gap.to + 1 : gap.from - 1
+  const { count, text } = emptyLinesFrom(doc, line, direction)
+  const joins = count === 1 && prefixAt(state, beyond).block === 'text'
+  const hasEmptyParagraph = !!line.text.trim() && count === (text ? 3 : 2)
+  return joins || hasEmptyParagraph ? beyond : next
 }
 
 /** Whether the last mark of a prefix begins a block. A further line of a quote begins none. */
@@ -104,13 +118,16 @@ function beginsBlock({ parts, containers, line }: Prefix): boolean {
   return kind === 'quote' ? containers.at(-1)!.from >= line.from : kind !== undefined
 }
 
-/** Backspace at the start of a block makes it text. The text of an item goes to the item above. */
+/** Backspace at the start of a block makes it text. The text of an item goes to the item above, or below its list. */
 function removePart(state: EditorState, prefix: Prefix): Repair {
   const last = prefix.parts.at(-1)!
   const { from } = last.kind === 'task' ? (partOf(prefix, 'item') ?? last) : last
   const item = /item|task/.test(last.kind) ? itemOf(prefix) : undefined
   const hasItemAbove = !!item?.parent && item.parent.from < item.from && !isEmpty(prefix)
   const marker = partOf(prefix, 'item')
+  const isLast = hasItemAbove && prefix.containers.length === 1 && item.parent!.to <= prefix.line.to
+  if (isLast)
+    return change(state, { from, to: prefix.to, insert: state.doc.lineAt(from - 1).text.trim() && '\n' }, prefix.to)
   const insert = hasItemAbove && marker ? ' '.repeat(marker.to - marker.from) : ''
   return change(state, { from, to: prefix.to, insert }, prefix.to)
 }

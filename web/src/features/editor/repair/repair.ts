@@ -1,9 +1,11 @@
 // The rule of Write: a gesture acts on what is visible.
 import type { EditorState } from '@codemirror/state'
+import { isWithheldWith } from '../collaboration/withheld'
 import { nodeAround } from '../marks/blocks'
 import { isSamePlace, placeAt } from '../marks/cursor'
 import { prefixAt } from '../marks/read'
 import { isInside } from '../marks/span'
+import { linkAddress } from './address'
 import { placeBeforeDate } from './date'
 import { andThen, change, type Edit, type Repair } from './edit'
 import { keepHeadingEnd, plainHeadings } from './headings'
@@ -82,7 +84,7 @@ function repairOne(state: EditorState, edit: Edit): Repair {
 }
 
 function insertText(state: EditorState, edit: Edit): Repair {
-  const prepared = placeBeforeDate(state, edit) ?? takeBackInWord(state, edit)
+  const prepared = linkAddress(state, edit) ?? placeBeforeDate(state, edit) ?? takeBackInWord(state, edit)
   if (prepared) return andThen(state, prepared, (next, at) => insertText(next, { ...edit, from: at, to: at }))
   const shortcut = typeShortcut(state, edit)
   // A task, a divider or the end of code is complete as it is.
@@ -92,10 +94,18 @@ function insertText(state: EditorState, edit: Edit): Repair {
 }
 
 function keepBlocks(state: EditorState, edit: Edit, result: Repair): Repair {
+  if (beginsSectionLine(state, edit)) return result
   const prefix = prefixAt(state, edit.from)
   const { fence, block } = prefix
   const keepsFence = fence && block === 'code' && !result.changes.touchesRange(fence.from)
   return keepLines(state, edit, keepsFence ? keepFences(state, fence, result) : keepHeadingEnd(state, prefix, result))
+}
+
+/** Below withheld text, the first letter of a line needs no empty line below it, which could publish that text. */
+function beginsSectionLine(state: EditorState, { from, insert, gesture }: Edit): boolean {
+  const line = state.doc.lineAt(from)
+  if (gesture !== 'type' || line.length || !/^[\p{L}\d]/u.test(insert)) return false
+  return isWithheldWith(state, from, insert)
 }
 
 /** Browsers type on either side of a hidden mark. The cursor says which side is meant. */

@@ -121,6 +121,6 @@ describe('in a table', () => {
       expect(marked(view)).toContain(cell)
     }
     press(view, 'ArrowRight', 39)
-    expect(marked(view)).toContain('|  |\n‸\nx')
+    expect(marked(view)).toContain('|  |\n\n‸x')
   })
 })

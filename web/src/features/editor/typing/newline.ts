@@ -1,4 +1,5 @@
 import type { EditorState, StateCommand } from '@codemirror/state'
+import { isWithheld } from '../collaboration/withheld'
 import { moveItemOut } from '../lists/indent'
 import { nodeAround } from '../marks/blocks'
 import { marksOfPairs, placeAt, skip } from '../marks/cursor'
@@ -7,8 +8,9 @@ import { isItem, type Marks, type Prefix, prefixAt, readMarks } from '../marks/r
 import { isBeforeDate } from '../repair/date'
 import { change, type Repair, writesMarkdown } from '../repair/edit'
 import { keepLinesBelow } from '../repair/lines'
+import { needsEmptyLine } from './paragraph'
 
-/** Enter begins the next block. With `inBlock`, as for Shift Enter, the new line stays in its item. */
+/** Enter begins the next block. With `inBlock`, as for Shift Enter, the new line stays in its paragraph or item. */
 export const newline =
   (inBlock = false): StateCommand =>
   ({ state, dispatch }) => {
@@ -20,8 +22,9 @@ export const newline =
     if (empty && !inBlock && isNested && isEmpty(prefix) && partOf(prefix, 'item'))
       return moveItemOut({ state, dispatch })
 
+    const changesBlock = empty && !inBlock && !isSectionLine(state, prefix)
     const special =
-      enterFold(state, marks, prefix, at) ?? (empty && !inBlock ? changeBlock(state, marks, prefix, at) : undefined)
+      enterFold(state, marks, prefix, at) ?? (changesBlock ? changeBlock(state, marks, prefix, at) : undefined)
     if (special) {
       const { changes, cursor } = keepLinesBelow(state, special)
       dispatch(
@@ -35,12 +38,21 @@ export const newline =
       )
       return true
     }
+    if (empty && isSectionLine(state, prefix)) {
+      const lineBreak = { changes: { from: at, insert: '\n' }, selection: { anchor: at + 1 } }
+      dispatch(
+        state.update(lineBreak, { scrollIntoView: true, userEvent: 'input.newline', annotations: writesMarkdown }),
+      )
+      return true
+    }
     const rest = skip(marksOfPairs(marks.pairs), placeAt(state, to), 1)
     const hasText = !!state.sliceDoc(rest, state.doc.lineAt(to).to).trim()
     const staysInside =
       (inBlock && !nodeAround(state, prefix.line.to, /Heading\d$/)) || !!nodeAround(state, at, /^Formula$/, 0)
     let next = staysInside ? continuation(state, prefix) : successor(state, prefix, hasText)
     if (prefix.block === 'code') next = continuation(state, prefix) + /^[ \t]*/.exec(state.sliceDoc(prefix.to, at))![0]
+    // An empty line could publish what follows it.
+    if (!staysInside && needsEmptyLine(state, at) && !isWithheld(state, at)) next = '\n'
     const end = prefix.line.to
     const lineBreak =
       empty && !inBlock && isBeforeDate(state, rest)
@@ -49,6 +61,10 @@ export const newline =
     dispatch(state.update(lineBreak, { scrollIntoView: true, userEvent: 'input.newline' }))
     return true
   }
+
+/** The closing line of a withheld section makes a heading of the lines above it, which nobody means. */
+const isSectionLine = (state: EditorState, { line }: Prefix) =>
+  !!nodeAround(state, line.to, /^SetextHeading/) && isWithheld(state, line.from)
 
 /** From the title of a fold, the cursor goes to an empty line inside it. */
 function enterFold(state: EditorState, { walls }: Marks, prefix: Prefix, at: number): Repair | undefined {
