@@ -38,6 +38,8 @@ func TestAVisitorsSearchRanksBeforeItCutsAndSplitsWordsAsAMembersDoes(t *testing
 
 	a.replaces(words, "walrus")
 	finds("wal", "Words")
+	a.replaces(words, "# Rules\n\n## If you are **ill**\n\nTell your team")
+	finds("rules", "Words Rules: If you are ill: Tell your team")
 	a.replaces(words, "---\nClient: walrus\n---\n")
 	requireSaid(a.world, a.searches(secret, "wal"), "[] false")
 }

@@ -56,7 +56,7 @@ it('has the end of a line behind its marks, for keys and clicks', async () => {
     for (const key of keys) await page.keyboard.press(key)
   }
   const text = async (bold: string, link: string) => eventually(async () => expect(await ann.text()).toBe(`First\n\nSome ${bold}\n\nA ${link}\n\nThe end`))
-  await press('ControlOrMeta+Home', 'ArrowDown', 'ArrowDown', 'Home', 'End')
+  await press('ControlOrMeta+Home', 'ArrowDown', 'Home', 'End')
   await page.keyboard.type('1')
   await text('**bold**1', '[link](https://example.org)')
   await press('Backspace', 'ControlOrMeta+b')
@@ -272,9 +272,9 @@ it('is written by somebody who knows no Markdown: heading, task, table, link and
   await page.getByRole('textbox', { name: 'Address' }).fill('https://example.org/cake.png')
   await page.keyboard.press('Enter')
   const table = '| Who | What | When |\n| --- | --- | --- |\n| Ann | Cake |  |\n|  |  |  |'
-  await eventually(async () =>
-    expect(await ann.text()).toBe(`## Who brings what\n- [x] Ask Ben\n\n${table}\n\nSee the [map](https://example.org/map)\n![](https://example.org/cake.png)`),
-  )
+  const below = 'See the [map](https://example.org/map)\n\n![](https://example.org/cake.png)'
+  const text = `## Who brings what\n- [x] Ask Ben\n\n${table}\n\n${below}`
+  await eventually(async () => expect(await ann.text()).toBe(text))
   await ann.expectAccessibleInLightAndDark('by-mouse')
 })
 

@@ -163,7 +163,7 @@ it('on Android, composed words get their formats, and signs stay text', async ()
 
   await ann.cursorAfter('today')
   await composes(ann, '\n- a*b*c *now*')
-  const text = 'Buy **very fresher milk**  today\n- a\\*b\\*c *now*'
+  const text = 'Buy **very fresher milk**  today\n\n- a\\*b\\*c *now*'
   await hasText(ann, text)
   const forKeyboard = ann.body.evaluate((body) => (body as { editContext?: { text: string } }).editContext?.text)
   expect(await forKeyboard).toBe(text)

@@ -15,12 +15,12 @@ func StripAccents(text string) string {
 			return -1
 		}
 		return cmp.Or(plain[r], r)
-	}, norm.NFD.String(text))
+	}, norm.NFD.String(strings.ReplaceAll(text, "ß", "ss")))
 }
 
 // WithoutAccents returns the SQL for a text without the accents of Latin, Greek and Cyrillic letters. It needs no
 // extension, and no locale of the database.
 func WithoutAccents(expression string) string {
-	return `translate(regexp_replace(normalize(` + expression + `, nfd), '[\u0300-\u036f]', '', 'g'), ` +
-		`'øłđıØŁĐ', 'oldiOLD')`
+	return `translate(regexp_replace(normalize(replace(` + expression + `, 'ß', 'ss'), nfd), ` +
+		`'[\u0300-\u036f]', '', 'g'), 'øłđıØŁĐ', 'oldiOLD')`
 }

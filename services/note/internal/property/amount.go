@@ -1,6 +1,7 @@
 package property
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
@@ -52,9 +53,14 @@ func parseAmount(text string) (a amount, vote int, ok bool) {
 	return amount{withPoint: sign * point, withComma: sign * comma}, vote, fitsPoint || fitsComma
 }
 
+var measure = regexp.MustCompile(`^(?:°[CF]|[kcm]?[gml][²³]?|h|min|s|[kMGT]B|kWh?)$`)
+
 func isUnit(text string) bool {
 	switch text {
 	case "", "%", "kr", "kr.", "Fr", "Fr.", "zł", "Kč", "Ft", "Rp", "円", "元": // neither a symbol nor a code
+		return true
+	}
+	if measure.MatchString(text) {
 		return true
 	}
 	symbol := strings.TrimLeftFunc(text, unicode.IsUpper) // as in CA$

@@ -134,7 +134,20 @@ func (q Simple) Match(title, body string) (score float64, excerpt string) {
 	return score, withPhrase.excerpt(body)
 }
 
-var headingAboveText = regexp.MustCompile(`(?m)^(#{1,6} .*[\pL\pN])[ \t]*(\n\s*\S)`)
+var headingWithoutStop = regexp.MustCompile("^#{1,6} .*[\\pL\\pN*`)]$")
+
+// withColons ends the headings above further text by a colon. In one line, they would run into it.
+func withColons(text string) string {
+	var b strings.Builder
+	for line := range note.Lines(text) {
+		words, rest := strings.TrimSpace(line.Text), text[line.Offset+len(line.Text):]
+		if !line.Fenced && headingWithoutStop.MatchString(words) && strings.TrimSpace(rest) != "" {
+			line.Text = words + ":\n"
+		}
+		b.WriteString(line.Text)
+	}
+	return b.String()
+}
 
 // excerpt begins in the first line that has the most of the words.
 func (q Simple) excerpt(body string) string {
@@ -152,7 +165,7 @@ func (q Simple) excerpt(body string) string {
 		shown = append(shown, wanted[1:], strings.ReplaceAll(wanted, " ", ""))
 	}
 	rest := first(maxParsed, strings.TrimLeft(body[from:], " \t"))
-	plain := markdown.Beginning(headingAboveText.ReplaceAllString(rest, "$1:$2"))
+	plain := markdown.Beginning(withColons(rest))
 	if strings.HasPrefix(plain, "|") { // a row without its table
 		plain = strings.Join(strings.Fields(strings.ReplaceAll(plain, "|", " ")), " ")
 	}

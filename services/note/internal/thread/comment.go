@@ -90,8 +90,9 @@ func (t *Thread) reply(a *note.Access, c Comment) (bool, error) {
 	if len(t.Comments) >= MaxComments {
 		return false, errs.Conflict("too-many-comments", "A thread has at most %d comments.", MaxComments)
 	}
-	c.Subject = t.nextSubject(a.Body)
+	subject := t.nextSubject(a.Body)
 	t.Comments = append(t.Comments, c)
+	t.setSubject(subject)
 	t.ResolvedAt, t.ResolvedBy = time.Time{}, ""
 	return true, nil
 }
@@ -119,6 +120,7 @@ func (t *Thread) edit(a *note.Access, id CommentID, body string, now time.Time) 
 		return false, nil
 	}
 	c.Body, c.EditedAt = body, now
+	t.setSubject(t.nextSubject(a.Body))
 	return true, nil
 }
 

@@ -7,7 +7,7 @@ import (
 )
 
 // Subject says whether a public link would have shown a thread's words when it was started,
-// and at each reply. It is empty for a thread
+// and at each reply or edit. It is empty for a thread
 // about the whole note, and for one that an earlier release has started or changed.
 //
 // Each comment has it, so it is stored and archived with them, and outlasts the first one.
@@ -19,8 +19,14 @@ const (
 	Withheld  Subject = "withheld"
 )
 
-// Subject returns that of the thread's last comment.
-func (t *Thread) Subject() Subject { return t.Comments[len(t.Comments)-1].Subject }
+// Subject returns that of the thread's comments.
+func (t *Thread) Subject() Subject { return t.Comments[0].Subject }
+
+func (t *Thread) setSubject(s Subject) {
+	for i := range t.Comments {
+		t.Comments[i].Subject = s
+	}
+}
 
 // subjectOf judges the words that stand in a body behind before.
 func subjectOf(body, before, words string) Subject {
@@ -52,7 +58,8 @@ func (t *Thread) IsAtWithheld(body string) bool {
 	return beforeErr == nil && err == nil && subjectOf(body, before, words) == Withheld
 }
 
-// nextSubject returns that of a reply. What is said about withheld words stays withheld, with its whole thread.
+// nextSubject returns the subject after a reply or an edit.
+// What is said about withheld words stays withheld, with its whole thread.
 func (t *Thread) nextSubject(body string) Subject {
 	if t.IsAtWithheld(body) {
 		return Withheld

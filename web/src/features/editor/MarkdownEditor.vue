@@ -38,7 +38,7 @@ import { type Commented, comments, markComments } from './collaboration/comments
 import { CursorExchange } from './collaboration/exchange'
 import { HiddenBlock } from './collaboration/hiddenBlock'
 import { SharedText } from './collaboration/shared'
-import { textAbove } from './collaboration/withheld'
+import { textAbove } from './marks/withheld'
 import WithheldDialog from './collaboration/WithheldDialog.vue'
 import { showsView } from './drawing/view'
 import { createEditor, revealLine, showMarkdown } from './editor'

@@ -11,8 +11,11 @@ export interface Amount {
 
 const namedUnits = ['', '%', 'kr', 'kr.', 'Fr', 'Fr.', 'zł', 'Kč', 'Ft', 'Rp', '円', '元']
 
+const measure = /^(?:°[CF]|[kcm]?[gml][²³]?|h|min|s|[kMGT]B|kWh?)$/
+
 const isUnit = (text: string) =>
   namedUnits.includes(text) ||
+  measure.test(text) ||
   /^\p{Lu}*\p{Sc}$/u.test(text) ||
   (/^[A-Z]{3}$/.test(text) && Intl.supportedValuesOf('currency').includes(text))
 

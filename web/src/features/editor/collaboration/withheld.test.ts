@@ -4,8 +4,9 @@ import { Transaction } from '@codemirror/state'
 import { expect, it, onTestFinished } from 'vitest'
 import { findBlock } from '@/lib/markdown/frontMatter'
 import { withheldIn } from '@/lib/markdown/withheld'
+import { textAbove } from '../marks/withheld'
 import { TestEditor } from '../testing'
-import { textAbove, WithheldGuard } from './withheld'
+import { WithheldGuard } from './withheld'
 
 const block = '---\nStatus: Open\n---\n'
 

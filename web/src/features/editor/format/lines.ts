@@ -2,6 +2,7 @@
 import type { ChangeSpec, EditorState, StateCommand } from '@codemirror/state'
 import { toggled } from '@/lib/markdown/box'
 import { nodeAround } from '../marks/blocks'
+import { isGap } from '../marks/gaps'
 import { isEmpty, isLazy, partOf, itemOf } from '../marks/prefix'
 import { type Prefix, prefixAt, readMarks, isItem } from '../marks/read'
 import type { Span } from '../marks/span'
@@ -102,18 +103,34 @@ const command =
     return true
   }
 
+/** Paragraphs that become items lose the gaps between them, and items that become paragraphs get those. */
+function spacing(state: EditorState, above: Prefix | undefined, prefix: Prefix, mark: string): ChangeSpec {
+  if (!above) return []
+  const { line } = prefix
+  const distance = line.number - above.line.number
+  const wereParagraphs = !above.containers.length && !prefix.containers.length
+  if (wereParagraphs && distance === 2 && /^[-\d]/.test(mark) && isGap(state, state.doc.line(line.number - 1)))
+    return { from: above.line.to, to: line.from - 1 }
+  const wasItem = !!partOf(prefix, 'item') && prefix.containers.length === 1
+  return wasItem && distance === 1 && !mark ? { from: above.line.to, insert: '\n' } : []
+}
+
 /** Gives the selected lines other marks. `index` counts the lines in the same item or quote. */
 const changeLines = (marksFor: (old: string[]) => (index: number) => string): StateCommand =>
   command((state, lines) => {
     const spans = lines.map(ownMarks)
     const markOf = marksFor(spans.map(({ from, to }) => state.sliceDoc(from, to)))
     const counts = new Map<number | undefined, number>()
-    return lines.map((prefix) => {
+    return lines.map((prefix, number) => {
       const span = ownMarks(prefix)
       const parent = prefix.containers.findLast((node) => !isItem(node) || node.from < prefix.from)?.from
       const index = counts.get(parent) ?? 0
       counts.set(parent, index + 1)
-      return [{ ...span, insert: markOf(index) }, keepNested(state, prefix, markOf(index))]
+      return [
+        { ...span, insert: markOf(index) },
+        keepNested(state, prefix, markOf(index)),
+        spacing(state, lines[number - 1], prefix, markOf(index)),
+      ]
     })
   })
 

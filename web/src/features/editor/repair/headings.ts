@@ -2,7 +2,7 @@
 // joined or emptied, so such an edit first rewrites the heading with a prefix alone.
 import { ChangeSet, type ChangeSpec, type EditorState } from '@codemirror/state'
 import type { SyntaxNode } from '@lezer/common'
-import { isWithheld } from '../collaboration/withheld'
+import { isWithheld } from '../marks/withheld'
 import { blocksIn, nodeAround } from '../marks/blocks'
 import { partOf } from '../marks/prefix'
 import { type Prefix, readMarks } from '../marks/read'

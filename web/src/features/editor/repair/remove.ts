@@ -125,7 +125,7 @@ function removePart(state: EditorState, prefix: Prefix): Repair {
   const item = /item|task/.test(last.kind) ? itemOf(prefix) : undefined
   const hasItemAbove = !!item?.parent && item.parent.from < item.from && !isEmpty(prefix)
   const marker = partOf(prefix, 'item')
-  const isLast = hasItemAbove && prefix.containers.length === 1 && item.parent!.to <= prefix.line.to
+  const isLast = hasItemAbove && prefix.containers.length === 1 && !item.nextSibling
   if (isLast)
     return change(state, { from, to: prefix.to, insert: state.doc.lineAt(from - 1).text.trim() && '\n' }, prefix.to)
   const insert = hasItemAbove && marker ? ' '.repeat(marker.to - marker.from) : ''

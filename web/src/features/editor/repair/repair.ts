@@ -1,11 +1,12 @@
 // The rule of Write: a gesture acts on what is visible.
 import type { EditorState } from '@codemirror/state'
-import { isWithheldWith } from '../collaboration/withheld'
+import { isWithheldWith } from '../marks/withheld'
 import { nodeAround } from '../marks/blocks'
 import { isSamePlace, placeAt } from '../marks/cursor'
+import { isGap } from '../marks/gaps'
 import { prefixAt } from '../marks/read'
 import { isInside } from '../marks/span'
-import { linkAddress } from './address'
+import { linkAddress, unlinkAddress } from './address'
 import { placeBeforeDate } from './date'
 import { andThen, change, type Edit, type Repair } from './edit'
 import { keepHeadingEnd, plainHeadings } from './headings'
@@ -23,6 +24,10 @@ const maxTyped = 100
 
 /** The changes that do to the visible text what an edit does to the source. */
 export function repair(state: EditorState, edit: Edit): Repair {
+  return unlinkAddress(state, edit, repairKeys(state, edit))
+}
+
+function repairKeys(state: EditorState, edit: Edit): Repair {
   const { gesture, insert } = edit
   if (gesture !== 'type' || insert.includes('\n')) return repairOne(state, edit)
   if (insert.length > maxTyped) return repairOne(state, { ...edit, gesture: 'text' })
@@ -67,9 +72,7 @@ function repairOne(state: EditorState, edit: Edit): Repair {
 
   const range = { ...edit, ...visibleRange(state, edit) }
   if (!insert) return keepBlocks(state, range, removeRange(state, range))
-  // Typing over whole lines leaves the next line alone.
-  const last = prefixAt(state, range.to)
-  if (range.to === last.to && last.from > range.from && edit.gesture === 'type') range.to = last.from - 1
+  if (edit.gesture === 'type') range.to = endOfWholeLines(state, range)
   const [segment, second] = segmentsOf(state, range)
   const isWords =
     segment?.from === range.from &&
@@ -81,6 +84,15 @@ function repairOne(state: EditorState, edit: Edit): Repair {
     return keepBlocks(state, range, replaceWords(state, { ...range, ...segment }))
   const removed = keepBlocks(state, { ...range, insert: '', gesture: 'delete' }, removeRange(state, range, true))
   return andThen(state, { ...removed, stored: undefined }, insertNext)
+}
+
+/** Typing over whole lines leaves the next line alone, and the gap above it, unless only that is selected. */
+function endOfWholeLines(state: EditorState, { from, to }: Edit): number {
+  const last = prefixAt(state, to)
+  if (to !== last.to || last.from <= from) return to
+  const above = state.doc.lineAt(last.from - 1)
+  if (!isGap(state, above)) return above.to
+  return from < above.from - 1 ? above.from - 1 : to
 }
 
 function insertText(state: EditorState, edit: Edit): Repair {

@@ -11,10 +11,10 @@ const sortRows =
     const { head } = state.selection.main
     const table = tableAt(state, head)
     if (!table) return false
-    const { column } = cellAt(table, head)
+    const { row, column } = cellAt(table, head)
     const textOf = ({ cells }: Row) =>
       cells[column] ? plain(state.sliceDoc(cells[column].from, cells[column].to)) : ''
-    const rows = table.rows.slice(1).map((row) => ({ line: row.line, text: textOf(row).trim() }))
+    const rows = table.rows.slice(1).map((one) => ({ line: one.line, text: textOf(one).trim() }))
     const compare = comparing(
       rows.map(({ text }) => text),
       order,
@@ -26,8 +26,12 @@ const sortRows =
       return insert === text ? [] : [{ from, to, insert }]
     })
     if (changes.some((row) => refusesMove(state, row))) return true
-    const heading = table.rows[0]!.cells[column]?.to ?? table.from
-    dispatch(state.update({ changes, selection: { anchor: heading }, userEvent: 'move.block', filter: false }))
+    // The cursor stays in its row.
+    const own = rows[row - 1]
+    const above = own ? sorted.slice(0, sorted.indexOf(own)) : []
+    const start = above.reduce((at, { line }) => at + line.length + 1, rows[0]?.line.from ?? 0)
+    const anchor = own ? start + head - own.line.from : head
+    dispatch(state.update({ changes, selection: { anchor }, userEvent: 'move.block', filter: false }))
     return true
   }
 

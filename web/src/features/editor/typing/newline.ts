@@ -1,5 +1,5 @@
 import type { EditorState, StateCommand } from '@codemirror/state'
-import { isWithheld } from '../collaboration/withheld'
+import { isWithheld } from '../marks/withheld'
 import { moveItemOut } from '../lists/indent'
 import { nodeAround } from '../marks/blocks'
 import { marksOfPairs, placeAt, skip } from '../marks/cursor'

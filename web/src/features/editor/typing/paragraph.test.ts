@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { changeBullets, setHeading } from '../format/lines'
+import { sortAscending } from '../table/sort'
 import { TestEditor } from '../testing'
 
 // An arrow key behind an edit measures the text, which jsdom cannot.
@@ -26,12 +27,17 @@ table('Enter begins a paragraph, and Shift Enter a line', [
   ['‸a', '⏎←x', 'x‸\n\na'],
   ['a\n‸b', '⏎', 'a\n\n‸b'],
   ['**a‸b**', '⏎', '**a**\n\n‸**b**'],
+  ['**a ‸b** c', '⏎x', '**a** \n\n**x‸b** c'],
+  ['a«\n\n»b', 'x', 'ax‸b'],
+  ['«a\n\n»b', 'x', 'x‸\n\nb'],
+  ['‸', 'price $$⏎b', 'price $$\n\nb‸'],
   ['a«b»c', '⏎', 'a\n\n‸c'],
   ['a‸', '⏎⏎', 'a\n\n\n‸'],
   ['a‸b', '⏎Ⓩ', 'a‸b'],
 ])
 
 table('other blocks keep one line break', [
+  ['‸', 'a | b⏎1 | 2', 'a | b\n1 | 2‸'],
   ['> a‸', '⏎b', '> a\n> b‸'],
   ['[^1]: a‸', '⏎b', '[^1]: a\nb‸'],
   ['<details>\n\na‸\n\n</details>', '⏎b', '<details>\n\na\nb‸\n\n</details>'],
@@ -48,6 +54,7 @@ table('one press joins two paragraphs, or deletes an empty one', [
   ['a‸', '⏎⌫', 'a‸'],
   ['a\n\n\n‸b', '⌫', 'a\n\n‸b'],
   ['a\n‸b', '⌫', 'a‸b'],
+  ['- Milk\n- ‸Eggs\n  - brown', '⌫', '- Milk\n\n‸Eggs\n- brown'],
   ['- Milk\n- ‸Eggs', '⌫', '- Milk\n\n‸Eggs'],
 ])
 
@@ -61,6 +68,7 @@ table('the arrows pass a gap, unless only it has room for a paragraph', [
 
 table('a typed address becomes a link', [
   ['‸', 'www.a.org, b', '[www.a.org](https://www.a.org), b‸'],
+  ['‸', 'www.a.orh ⌫⌫g ', '[www.a.org](https://www.a.org) ‸'],
   ['‸', 'www.a.org/b⏎', '[www.a.org/b](https://www.a.org/b)\n\n‸'],
   ['`‸x`', '→ www.a.org ', '`x www.a.org ‸`'],
 ])
@@ -80,4 +88,18 @@ it('an item that becomes text leaves its list, and a key makes a heading', () =>
 it('draws one empty line between blocks as a gap, and none in code', () => {
   const lines = editor('‸a\n\nb\n\n\n\nc\n\n```\n\n```').view.contentDOM.querySelectorAll('.cm-line')
   expect([...lines].flatMap((line, index) => (line.matches('.nw-gap') ? [index] : []))).toEqual([1, 3, 5, 7])
+})
+
+it('paragraphs become the items of one list, and paragraphs again', () => {
+  const one = editor('«a\n\nb»')
+  changeBullets(one.view)
+  expect(one.text).toBe('- a\n- b')
+  changeBullets(one.view)
+  expect(one.text).toBe('a\n\nb')
+})
+
+it('typing goes on in its cell after sorting', () => {
+  const one = editor('| n |\n| - |\n| pear |\n| fig‸ |')
+  sortAscending(one.view)
+  expect(one.type('s').text).toBe('| n |\n| - |\n| figs |\n| pear |')
 })

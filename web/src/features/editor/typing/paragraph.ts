@@ -17,6 +17,7 @@ export function needsEmptyLine(state: EditorState, at: number): boolean {
 /** A footnote goes on, and so do a table and a formula that are being typed. */
 function isUnfinished(before: string): boolean {
   const line = before.slice(before.lastIndexOf('\n') + 1)
-  const formulaMarks = before.match(/^\\?\$\\?\$|\\?\$\\?\$$/gm) ?? []
-  return /^\[\^[^\s\]]+\]:/.test(before) || /^\s*\\?\||\|\s*$/.test(line) || formulaMarks.length % 2 === 1
+  const formula = /^\\?\$\\?\$(?:(?!\$\\?\$)[^])*(\$\\?\$)?/gm
+  const isInFormula = [...before.matchAll(formula)].some(([, closing]) => !closing)
+  return /^\[\^[^\s\]]+\]:/.test(before) || /^\s*\\?\|| \| |-\|-/.test(line) || isInFormula
 }

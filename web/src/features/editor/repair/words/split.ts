@@ -1,10 +1,11 @@
 // Splits words. The pairs of marks around the split end before it, and begin again behind it.
 import type { EditorState } from '@codemirror/state'
 import type { Pair } from '../../marks/inline'
-import { type Piece, piecesOf } from '../../marks/pieces'
+import { formats, type Piece, piecesOf } from '../../marks/pieces'
 import { readMarks } from '../../marks/read'
 import type { Span } from '../../marks/span'
 import type { Edit, Repair } from '../edit'
+import { formatsAt } from '../typing'
 import { withMarks } from './marks'
 import { keptPieces, maxParagraph, moved, paragraphsAround } from './paragraph'
 
@@ -23,7 +24,9 @@ export function splitWords(state: EditorState, edit: Edit): Repair {
   if (!kept) return plain
   const left = [...kept.filter(({ to }) => to <= at), ...closing.brackets]
   const right = [...opening.brackets, ...kept.filter(({ to }) => to > at)]
-  return keepFormats(state, plain, deleted, edit.insert, { left, right })
+  const repair = keepFormats(state, plain, deleted, edit.insert, { left, right })
+  const stored = edit.gesture === 'newline' && around.length ? formatsAt(state, edit.from) & ~formats.code : 0
+  return stored ? { ...repair, stored } : repair
 }
 
 /** Moves a position out of the pairs that have nothing but spaces on one side of it. */
