@@ -18,7 +18,7 @@ const part = (name: 'body' | 'replacement') =>
   computed({ get: () => props.draft[name] ?? '', set: (text) => comments.keep(props.note.id, newThread, { ...props.draft, [name]: text, waits: undefined }) })
 const [body, replacement] = [part('body'), part('replacement')]
 /** The field lacks the marks around the words, and its text gets them back. */
-const mark = markAround(props.draft.quote)
+const mark = markAround(props.draft.quote ?? '')
 const inside = (all: string) => (mark && all.startsWith(mark) ? all.slice(mark.length, -mark.length) : all)
 const words = computed({
   get: () => replacement.value.replace(/\S[^]*\S/, inside),

@@ -54,7 +54,7 @@ table('one press joins two paragraphs, or deletes an empty one', [
   ['a‸', '⏎⌫', 'a‸'],
   ['a\n\n\n‸b', '⌫', 'a\n\n‸b'],
   ['a\n‸b', '⌫', 'a‸b'],
-  ['- Milk\n- ‸Eggs\n  - brown', '⌫', '- Milk\n\n‸Eggs\n- brown'],
+  ['- Milk\n- ‸Eggs\n  - brown', '⌫', '- Milk\n\n‸Eggs\n  - brown'],
   ['- Milk\n- ‸Eggs', '⌫', '- Milk\n\n‸Eggs'],
 ])
 
