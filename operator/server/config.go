@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"github.com/caarlos0/env/v11"
-	"github.com/robfig/cron/v3"
 	corev1 "k8s.io/api/core/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
+	"noteworks.dev/operator/internal/backup"
 	"noteworks.dev/operator/internal/route"
 )
 
@@ -153,7 +153,7 @@ func (c *Config) validate() []error {
 	check(c.UpgradeTimeout > 0, "UPGRADE_TIMEOUT")
 	check(c.BackupStore == "" || strings.HasPrefix(c.BackupStore, "s3://") || strings.HasPrefix(c.BackupStore, "file:///"), "BACKUP_STORE")
 	check(slices.Contains([]string{"", "Open", "Invite", "Closed"}, c.DefaultSignUp), "DEFAULT_SIGN_UP")
-	_, notASchedule := cron.ParseStandard(c.DefaultSchedule)
+	_, notASchedule := backup.ParseSchedule(c.DefaultSchedule, time.Now())
 	check(c.DefaultSchedule == "" || notASchedule == nil, "DEFAULT_BACKUP_SCHEDULE")
 	check(c.BackupAtOnce >= 1, "BACKUP_AT_ONCE")
 	check(c.UsageInterval >= time.Second, "USAGE_INTERVAL")

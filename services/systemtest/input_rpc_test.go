@@ -148,6 +148,7 @@ func (a *attacked) goodMessage(p procedure) map[string]any {
 		"FindForward":       {"host": "nobody.example.org"},
 		"FreezeWorkspace":   {"workspaceId": own},
 		"IdentifyData":      {"workspaceId": own, "identity": map[string]any{"id": own, "recoveries": []any{"first"}}},
+		"RestrictWorkspace": {"workspaceId": own, "suspend": true, "forbidPublicLinks": true},
 		"GetHealth":         {},
 		"CheckOwner":        {"workspaceId": in, "password": password},
 		"GetGroup":          {"workspaceId": in, "groupId": a.ids["groupId"]},

@@ -876,6 +876,9 @@ spec:
                   -1 before the operator has seen it.
                 format: int64
                 type: integer
+              ownerEmail:
+                description: The e-mail address of the present owner.
+                type: string
               ownerSecret:
                 description: The Secret with the owner's first password.
                 type: string
@@ -1811,6 +1814,9 @@ spec:
                   -1 before the operator has seen it.
                 format: int64
                 type: integer
+              ownerEmail:
+                description: The e-mail address of the present owner.
+                type: string
               ownerSecret:
                 description: The Secret with the owner's first password.
                 type: string

@@ -140,6 +140,9 @@ type NoteWorkspaceSpec struct {
 	Dedicated *Dedicated `json:"dedicated,omitempty"`
 }
 
+// ForbidsPublicLinks reports whether publicLinks is Forbidden.
+func (s *NoteWorkspaceSpec) ForbidsPublicLinks() bool { return s.PublicLinks == PublicLinksForbidden }
+
 // Isolation says whether a workspace shares its stack with others.
 // +kubebuilder:validation:Enum=Shared;Dedicated
 type Isolation string

@@ -27,6 +27,9 @@ type NoteWorkspaceStatus struct {
 	// The identity of its data. It stays the same in a move.
 	// +optional
 	DataID string `json:"dataID,omitempty"`
+	// The e-mail address of the present owner.
+	// +optional
+	OwnerEmail string `json:"ownerEmail,omitempty"`
 	// The Secret with the owner's first password.
 	// +optional
 	OwnerSecret string `json:"ownerSecret,omitempty"`

@@ -3,7 +3,6 @@ package backup
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -59,10 +58,7 @@ func (s Schedule) Run(ctx context.Context) (r Result, err error) {
 	if err := s.prune(ctx, all); err != nil || s.Workspace.Spec.Backup == nil {
 		return r, err
 	}
-	times, invalid := cron.ParseStandard(s.Workspace.Spec.Backup.Schedule)
-	if invalid == nil && times.Next(s.Now).IsZero() {
-		invalid = errors.New("this day never comes")
-	}
+	times, invalid := ParseSchedule(s.Workspace.Spec.Backup.Schedule, s.Now)
 	if invalid != nil {
 		r.BackedUp = condition.False(condition.ReasonInvalidSchedule, fmt.Sprintf("spec.backup.schedule: %v", invalid))
 		return r, nil

@@ -64,7 +64,7 @@ func (r *Reconciler) cleanUp(ctx context.Context, listed *record.Record) (again 
 	o.Record, o.ownsRecord = rec, true
 	ctx = o.report.Into(ctx)
 	defer func() { o.report.End(ctx, err, r.Now()) }()
-	done, err := r.settle(ctx, o)
+	done, err := r.runPasses(ctx, o)
 	waiting := done.waiting
 	if waiting.Reason == condition.ReasonDeletionBlocked {
 		report.Log(ctx).WarnContext(ctx, "a deleted workspace is not closed yet", "because", waiting.Message)

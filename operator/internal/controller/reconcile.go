@@ -36,6 +36,9 @@ import (
 // soon is the pause before a reconcile that has work to do at once.
 const soon = 100 * time.Millisecond
 
+// maxPasses is above what any reconcile needs, because each act asks for another pass at most once.
+const maxPasses = 12
+
 // stackInterval is the longest time between two checks of a dedicated stack, and so the longest
 // time that a manual change lasts.
 const stackInterval = 30 * time.Second
@@ -146,15 +149,21 @@ func (c *Config) url(ws *v1alpha1.NoteWorkspace) string {
 	return c.Scheme + "://" + host
 }
 
-// Reconcile reconciles one NoteWorkspace and schedules the next reconcile. If the operator stops in
-// the middle, or somebody changes or deletes the object meanwhile, that is no error: the next one
-// continues.
-func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	result, err := r.reconcile(ctx, req)
+// Reconcile reconciles one NoteWorkspace and schedules the next reconcile.
+func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ctrl.Result, err error) {
+	ws := &v1alpha1.NoteWorkspace{}
+	switch err = r.Client.Get(ctx, req.NamespacedName, ws); {
+	case apierrors.IsNotFound(err), err == nil && claim.IsReleased(ws):
+		result, err = r.cleanUpOrphans(ctx, req.NamespacedName)
+	case err != nil:
+		err = wrap("read "+req.String(), err)
+	default:
+		result.RequeueAfter, err = r.reconcileWorkspace(ctx, ws)
+	}
 	switch {
-	case errors.Is(ctx.Err(), context.Canceled):
+	case errors.Is(ctx.Err(), context.Canceled): // the operator stops, and the next one continues
 		return ctrl.Result{}, nil
-	case apierrors.IsConflict(err), errors.Is(err, errVanished):
+	case apierrors.IsConflict(err), errors.Is(err, errVanished): // somebody has changed the object meanwhile
 		return ctrl.Result{RequeueAfter: soon}, nil
 	}
 	return result, err
@@ -170,30 +179,18 @@ func vanished(err error) error {
 	return err
 }
 
-func (r *Reconciler) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	ws := &v1alpha1.NoteWorkspace{}
-	err := r.Client.Get(ctx, req.NamespacedName, ws)
-	if apierrors.IsNotFound(err) || err == nil && claim.IsReleased(ws) {
-		return r.cleanUpOrphans(ctx, req.NamespacedName)
-	}
-	if err != nil {
-		return ctrl.Result{}, wrap("read "+req.String(), err)
-	}
+// reconcileWorkspace returns the time until the next reconcile.
+func (r *Reconciler) reconcileWorkspace(ctx context.Context, ws *v1alpha1.NoteWorkspace) (_ time.Duration, err error) {
 	r.Config.applyDefaults(&ws.Spec)
 	defer r.lock(ws)()
 	o := r.begin(ws)
 	ctx = o.report.Into(ctx)
-	after, err := r.converge(ctx, o)
-	o.report.End(ctx, cmp.Or(err, o.unanswered), r.Now())
-	return ctrl.Result{RequeueAfter: after}, err
-}
-
-// converge returns the time until the next reconcile.
-func (r *Reconciler) converge(ctx context.Context, o *observation) (time.Duration, error) {
+	defer func() { o.report.End(ctx, cmp.Or(err, o.unanswered), r.Now()) }()
 	if err := r.observeRecord(ctx, o); err != nil {
 		return 0, err
 	}
-	done, err := r.settle(ctx, o)
+	done, err := r.runPasses(ctx, o)
+	restricted := r.restrict(ctx, o) // also after an error
 	if err != nil {
 		return 0, err
 	}
@@ -201,23 +198,28 @@ func (r *Reconciler) converge(ctx context.Context, o *observation) (time.Duratio
 		return r.finalize(ctx, o, done.waiting)
 	}
 	ready := o.ready(done, r.Now())
+	if restricted != "" && !condition.IsTrue(ready) && ready.Reason != condition.ReasonSuspended {
+		ready.Message += "; " + restricted
+	}
 	return r.requeueAfter(o, done, ready), r.writeStatus(ctx, o, done, ready)
 }
 
-// settle observes, decides, acts and saves the record. An act that changes the facts asks for another pass, and
-// does so at most once in a reconcile.
-func (r *Reconciler) settle(ctx context.Context, o *observation) (done outcome, err error) {
-	for again := true; again && err == nil; {
-		if err = r.observe(ctx, o); err != nil {
-			break
+// runPasses observes, decides, acts and saves the record, until an act leaves the facts as they are.
+func (r *Reconciler) runPasses(ctx context.Context, o *observation) (outcome, error) {
+	for range maxPasses {
+		if err := r.observe(ctx, o); err != nil {
+			return outcome{}, err
 		}
-		done = unchanged(o)
-		again, err = r.act(ctx, o, plan.Decide(o.Facts), &done)
+		done := unchanged(o)
+		again, err := r.act(ctx, o, plan.Decide(o.Facts), &done)
 		if err == nil && o.ownsRecord {
 			err = r.records().Save(ctx, o.Record)
 		}
+		if err != nil || !again {
+			return done, err
+		}
 	}
-	return done, err
+	return outcome{}, fmt.Errorf("the facts still change after %d passes", maxPasses)
 }
 
 // lock keeps the cleanup of an earlier object away from the record of ws, until its result is called.

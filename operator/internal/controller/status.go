@@ -42,6 +42,7 @@ func (r *Reconciler) describe(ctx context.Context, o *observation, done *outcome
 		return nil
 	}
 	status.URL = r.Config.url(o.Workspace)
+	status.OwnerEmail = o.Have.GetOwnerEmail()
 	status.SignUp = site.SignUpOf(o.Have.GetPolicy())
 	status.Usage = usageOf(o.Have.GetUsage(), status.Usage)
 	if !condition.IsTrue(condition.Of(o.Workspace, v1alpha1.ConditionReady)) {
@@ -89,8 +90,8 @@ func (o *observation) ready(done outcome, now time.Time) metav1.Condition {
 	if done.routed.Reason == condition.ReasonRouteByHand {
 		message += "; but " + done.routed.Message
 	}
-	if o.Workspace.Spec.Dedicated != nil && o.Workspace.Spec.Isolation != v1alpha1.IsolationDedicated {
-		message += "; spec.dedicated has no effect without isolation: Dedicated"
+	for _, why := range o.unapplied(done) {
+		message += "; " + why
 	}
 	if earlier := plan.EarlierArchive(o.Workspace, done.status.Archives, o.Record.DataID); earlier != nil {
 		message += "; but " + backup.EarlierArchiveAdvice(o.Workspace, earlier)

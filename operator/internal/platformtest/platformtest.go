@@ -44,6 +44,8 @@ type Platform struct {
 	Down atomic.Bool
 	// NotesDown makes only the note service fail.
 	NotesDown atomic.Bool
+	// LacksRestrict makes it a service of a release before 0.8.0.
+	LacksRestrict atomic.Bool
 	// Refuses, if set, is the error of every call.
 	Refuses atomic.Pointer[connect.Error]
 
@@ -180,6 +182,7 @@ func (p *Platform) ApplyWorkspace(_ context.Context, req *connect.Request[worksp
 	r.SignUpFixed = new(r.Policy.GetSignUp() != workspacev1.SignUp_SIGN_UP_UNSPECIFIED || len(r.Policy.GetEmailDomains()) > 0)
 	if r.GetOwnerId() == "" && m.GetOwner() != nil {
 		r.OwnerId, r.Email, r.Password = "owner", m.GetOwner().GetEmail(), m.GetOwner().GetInitialPassword()
+		r.OwnerEmail, r.OwnerName = r.Email, m.GetOwner().GetName()
 		r.Usage.Members = 1
 		p.owners++
 	}
@@ -225,6 +228,25 @@ func (p *Platform) GetWorkspace(_ context.Context, req *connect.Request[workspac
 		}
 	}
 	return nil, Refusal(connect.CodeNotFound, "workspace-not-found", "", "There is no such workspace.")
+}
+
+// RestrictWorkspace implements WorkspaceService.
+func (p *Platform) RestrictWorkspace(
+	ctx context.Context, req *connect.Request[workspacev1.RestrictWorkspaceRequest],
+) (*connect.Response[workspacev1.Workspace], error) {
+	if p.LacksRestrict.Load() {
+		return p.UnimplementedWorkspaceServiceHandler.RestrictWorkspace(ctx, req)
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	r := p.find(req.Msg.GetWorkspaceId())
+	if r == nil {
+		return nil, Refusal(connect.CodeNotFound, "workspace-not-found", "", "There is no such workspace.")
+	}
+	r.Policy.Suspended = r.Policy.GetSuspended() || req.Msg.GetSuspend()
+	r.Policy.PublicLinksForbidden = r.Policy.GetPublicLinksForbidden() || req.Msg.GetForbidPublicLinks()
+	r.Version++
+	return connect.NewResponse(p.messageOf(r)), nil
 }
 
 // ReleaseWorkspace implements WorkspaceService.

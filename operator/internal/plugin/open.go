@@ -48,7 +48,7 @@ func (p *plugin) printForward(ctx context.Context, ws *v1alpha1.NoteWorkspace) {
 }
 
 func (p *plugin) printSignIn(ws *v1alpha1.NoteWorkspace) {
-	owner := ws.Spec.Owner.Email
+	owner := cmp.Or(ws.Status.OwnerEmail, ws.Spec.Owner.Email)
 	if oidc := ws.Spec.SignIn.OIDC; oidc != nil {
 		say(p.out, "People sign in with %s.\n", oidc.Issuer)
 	}
@@ -59,7 +59,8 @@ func (p *plugin) printSignIn(ws *v1alpha1.NoteWorkspace) {
 	if ws.Status.OwnerSecret == "" {
 		say(p.out, "The owner signs in as %s, with the password that they had before.\n", owner)
 	} else {
-		say(p.out, "The owner signs in as %s. The first password:\n  kubectl get secret --namespace %s %s -o jsonpath='{.data.password}' | base64 -d\n",
+		say(p.out, "The owner signs in as %s. The first password of the first owner:\n"+
+			"  kubectl get secret --namespace %s %s -o jsonpath='{.data.password}' | base64 -d\n",
 			owner, ws.Namespace, ws.Status.OwnerSecret)
 	}
 	say(p.out, "For a forgotten password:\n  %s reset-password %s --namespace %s --workspace %s\n", program, owner, ws.Namespace, ws.Name)

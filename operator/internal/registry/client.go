@@ -86,6 +86,13 @@ func (c *Client) Get(
 	return call(ctx, c, to, callTimeout, service.GetWorkspace, req)
 }
 
+// Restrict closes the workspace or its public links, and changes nothing else.
+func (c *Client) Restrict(
+	ctx context.Context, to Stack, req *workspacev1.RestrictWorkspaceRequest,
+) (*workspacev1.Workspace, error) {
+	return call(ctx, c, to, callTimeout, service.RestrictWorkspace, req)
+}
+
 // Release releases the workspace and keeps its data.
 func (c *Client) Release(ctx context.Context, to Stack, id string) error {
 	_, err := call(ctx, c, to, callTimeout, service.ReleaseWorkspace, &workspacev1.ReleaseWorkspaceRequest{WorkspaceId: id})

@@ -135,6 +135,21 @@ func (s Site) Apply(ctx context.Context, have *workspacev1.Workspace, o Options)
 	return got, nil
 }
 
+// Restrict applies spec.suspended and spec.publicLinks to have, as far as they close something.
+func (s Site) Restrict(ctx context.Context, have *workspacev1.Workspace) error {
+	spec := &s.ws.Spec
+	req := &workspacev1.RestrictWorkspaceRequest{
+		WorkspaceId:       cmp.Or(have.GetClaim(), s.Claim()),
+		Suspend:           spec.Suspended && !have.GetPolicy().GetSuspended(),
+		ForbidPublicLinks: spec.ForbidsPublicLinks() && !have.GetPolicy().GetPublicLinksForbidden(),
+	}
+	if !req.GetSuspend() && !req.GetForbidPublicLinks() {
+		return nil
+	}
+	_, err := s.sites.Registry.Restrict(report.Changing(ctx), s.User, req)
+	return err
+}
+
 // MarkUnavailable closes the workspace. In place of an absent one, it puts an empty one with the old id, which
 // keeps the address, and leads to any notes that are left.
 func (s Site) MarkUnavailable(

@@ -49,7 +49,7 @@ func (s Sites) policyOf(spec *v1alpha1.NoteWorkspaceSpec, have *workspacev1.Poli
 			TrashDays: ptr.Deref(spec.Retention.TrashDays, 0), RevisionDays: ptr.Deref(spec.Retention.RevisionDays, 0),
 		},
 		ApiTokensForbidden:   spec.APITokens == v1alpha1.APITokensForbidden,
-		PublicLinksForbidden: spec.PublicLinks == v1alpha1.PublicLinksForbidden,
+		PublicLinksForbidden: spec.ForbidsPublicLinks(),
 		NotificationText:     spec.NotificationText == v1alpha1.NotificationTextAllowed,
 		SearchLanguages:      slices.Sorted(slices.Values(spec.SearchLanguages)),
 	}

@@ -84,6 +84,7 @@ func (e *Engine) applyOwned(ctx context.Context, ws *v1alpha1.NoteWorkspace, p *
 		return State{Changed: true}, err
 	}
 	state, err = e.assess(ctx, ws, p, live)
+	state.Overridden = strings.Join(overridden(specValues(ws, named), e.charts.over, ""), ", ")
 	state.Changed = state.Changed || remembered || applied || pruned
 	return state, err
 }

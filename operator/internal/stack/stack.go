@@ -78,6 +78,8 @@ type State struct {
 	Reason, Message string
 	// Version is the last version with which the stack was ready; empty before the first time.
 	Version string
+	// Overridden lists the values of the platform that replace those of the spec.
+	Overridden string
 	// Changed means that something was written to the cluster.
 	Changed bool
 	// Gone means that only retained objects are left.

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"maps"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -155,15 +157,37 @@ func hasEndpoint(of values) bool {
 
 // values returns the chart values for ws. external are the Secrets that its spec names.
 func (p platform) values(ws *v1alpha1.NoteWorkspace, external map[string]*corev1.Secret) values {
+	profile := p.profiles[dedicated(ws).Profile]
+	return merged(profile, p.under, audiences(ws), specValues(ws, external), p.over, p.forced)
+}
+
+// specValues returns the values that spec.dedicated sets besides the profile.
+func specValues(ws *v1alpha1.NoteWorkspace, external map[string]*corev1.Secret) values {
 	spec := dedicated(ws)
-	merged := values{}
-	for _, layer := range []values{
-		p.profiles[spec.Profile], p.under, audiences(ws), resources(spec.Resources), storage(spec.Storage),
-		externalPostgres(spec.Postgres, external), externalNATS(spec.NATS, external), p.over, p.forced,
-	} {
-		overlay(merged, layer)
+	return merged(resources(spec.Resources), storage(spec.Storage),
+		externalPostgres(spec.Postgres, external), externalNATS(spec.NATS, external))
+}
+
+func merged(layers ...values) values {
+	all := values{}
+	for _, layer := range layers {
+		overlay(all, layer)
 	}
-	return merged
+	return all
+}
+
+// overridden returns the paths at which top has other values than under.
+func overridden(under, top values, prefix string) (paths []string) {
+	for _, key := range slices.Sorted(maps.Keys(under)) {
+		value, isSet := top[key]
+		inner, isMap := under[key].(values)
+		if innerTop, _ := value.(values); isMap {
+			paths = append(paths, overridden(inner, innerTop, prefix+key+".")...)
+		} else if isSet && fmt.Sprint(value) != fmt.Sprint(under[key]) {
+			paths = append(paths, prefix+key)
+		}
+	}
+	return paths
 }
 
 // dedicated returns spec.dedicated with its defaults.

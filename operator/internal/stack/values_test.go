@@ -264,3 +264,15 @@ func TestTheKeysOfTheSecretSayHowEachServiceSignsInToNATS(t *testing.T) {
 		}
 	}
 }
+
+func TestValuesOfThePlatformThatReplaceThoseOfTheSpecAreNamed(t *testing.T) {
+	t.Parallel()
+	ws := acme(func(d *v1alpha1.Dedicated) {
+		d.Storage = v1alpha1.Storage{Postgres: new(resource.MustParse("20Gi")), NATS: new(resource.MustParse("5Gi"))}
+	})
+	size := values{"persistence": values{"size": "5Gi"}}
+	got := overridden(specValues(ws, nil), values{"postgres": size, "nats": size, "user": values{"replicas": 3}}, "")
+	if !slices.Equal(got, []string{"postgres.persistence.size"}) {
+		t.Errorf("overridden are %v", got)
+	}
+}

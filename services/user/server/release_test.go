@@ -260,3 +260,40 @@ func TestOneOfManyWinsASlug(t *testing.T) {
 	}
 	w.logs.RequireNoErrors(w.t)
 }
+
+func TestRestrictingAWorkspaceOnlyCloses(t *testing.T) {
+	t.Parallel()
+	w, acme := newWorkspace(t), newSlug()
+	m := wanted(w.newWorkspaceID(), acme)
+	m.SignIn = &workspacev1.SignIn{SecondFactorRequired: true}
+	m.Policy = &workspacev1.Policy{Limits: &workspacev1.Limits{Members: 5}}
+	want := w.mustApply(m)
+	restrict := func(id string, suspend, links bool) error {
+		req := &workspacev1.RestrictWorkspaceRequest{WorkspaceId: id, Suspend: suspend, ForbidPublicLinks: links}
+		_, err := w.operator().RestrictWorkspace(t.Context(), connect.NewRequest(req))
+		return err
+	}
+	events := w.since(func() {
+		for _, step := range [][2]bool{{false, true}, {true, false}, {true, true}, {false, false}} {
+			if err := restrict(m.GetWorkspaceId(), step[0], step[1]); err != nil {
+				t.Fatal(err)
+			}
+		}
+	})
+	requireTypes(t, events, "workspace.v1.WorkspaceApplied", "workspace.v1.WorkspaceApplied")
+	got, err := w.ask(m.GetWorkspaceId())
+	want.Policy.Suspended, want.Policy.PublicLinksForbidden = true, true
+	same := proto.Equal(got.GetPolicy(), want.GetPolicy()) && proto.Equal(got.GetSignIn(), want.GetSignIn())
+	if err != nil || !same {
+		t.Errorf("it is %v, %v; want %v", got, err, want)
+	}
+	if got.GetOwnerEmail() != m.GetOwner().GetEmail() || got.GetOwnerName() != m.GetOwner().GetName() {
+		t.Errorf("its owner is %q, %q", got.GetOwnerEmail(), got.GetOwnerName())
+	}
+	if !w.browser(acme).place().Suspended {
+		t.Error("it does not say that it is suspended")
+	}
+	if err := restrict(w.newWorkspaceID(), true, true); err == nil {
+		t.Error("an unknown workspace was restricted")
+	}
+}

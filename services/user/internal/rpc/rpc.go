@@ -44,6 +44,7 @@ func Mount(
 		workspacev1connect.WorkspaceServiceApplyWorkspaceProcedure,
 		workspacev1connect.WorkspaceServiceGetWorkspaceProcedure,
 		workspacev1connect.WorkspaceServiceCheckOwnerProcedure,
+		workspacev1connect.WorkspaceServiceRestrictWorkspaceProcedure,
 		workspacev1connect.WorkspaceServiceReleaseWorkspaceProcedure,
 		workspacev1connect.WorkspaceServiceDeleteWorkspaceProcedure,
 	)
@@ -145,6 +146,21 @@ func (s *workspaceService) measured(ctx context.Context, w workspace.Workspace) 
 	return connect.NewResponse(message), nil
 }
 
+func (s *workspaceService) RestrictWorkspace(
+	ctx context.Context, req *connect.Request[workspacev1.RestrictWorkspaceRequest],
+) (*connect.Response[workspacev1.Workspace], error) {
+	id, err := tenantID(req.Msg.GetWorkspaceId())
+	if err != nil {
+		return nil, err
+	}
+	restricted, err := s.workspaces.Restrict(ctx, id, req.Msg.GetSuspend(), req.Msg.GetForbidPublicLinks())
+	if err != nil {
+		return nil, err
+	}
+	s.tel.Log.InfoContext(ctx, "workspace restricted", telemetry.WorkspaceID(restricted.ID))
+	return s.measured(ctx, restricted)
+}
+
 func (s *workspaceService) ReleaseWorkspace(
 	ctx context.Context, req *connect.Request[workspacev1.ReleaseWorkspaceRequest],
 ) (*connect.Response[workspacev1.ReleaseWorkspaceResponse], error) {
@@ -178,6 +194,7 @@ func messageOf(w workspace.Workspace, used workspace.Usage) *workspacev1.Workspa
 		WorkspaceId: string(w.ID), Slug: string(w.Slug), Title: w.Title, OwnerId: string(w.OwnerID), Version: w.Version,
 		CreatedAt: timestamppb.New(w.CreatedAt), Host: w.Host, Policy: workspace.PolicyMessage(w.Policy), ReleasedAt: stamp(w.ReleasedAt),
 		SignIn: workspace.SignInMessage(w.SignIn), SignUpFixed: &w.AdmissionFixed, KnowsSignUpCeiling: true,
+		OwnerEmail: w.OwnerEmail, OwnerName: w.OwnerName,
 		// Only earlier releases respond without UserData.
 		Claim: string(w.Claim), UserData: cmp.Or(w.Data, &workspacev1.DataState{}), NoteData: used.Data,
 		Usage: &workspacev1.Usage{Members: w.Members, Notes: used.Notes, Bytes: used.Bytes, AsOf: stamp(used.AsOf)},

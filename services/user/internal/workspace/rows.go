@@ -146,9 +146,11 @@ func (w *Workspaces) read(tx *gorm.DB, id tenant.ID) (Workspace, error) {
 		Address address `gorm:"embedded"`
 		OwnerID person.ID
 		Members int32
-	}](postgres.ThisWorkspace(tx).Joins("join slugs on slugs.workspace_id = workspaces.id").Select(`
-		workspaces.*, slugs.*,
-		(select id from people where own(workspace_id) and role = 'owner') as owner_id,
+
+		OwnerEmail, OwnerName string
+	}](postgres.ThisWorkspace(tx).Joins("join slugs on slugs.workspace_id = workspaces.id").
+		Joins("left join people owner on own(owner.workspace_id) and owner.role = 'owner'").Select(`
+		workspaces.*, slugs.*, owner.id as owner_id, owner.email as owner_email, owner.name as owner_name,
 		(select count(*) from people where own(workspace_id) and active) as members`), ErrNotFound)
 	if err != nil {
 		return Workspace{}, err
@@ -157,6 +159,7 @@ func (w *Workspaces) read(tx *gorm.DB, id tenant.ID) (Workspace, error) {
 		ID: id, Claim: cmp.Or(tenant.ID(r.Address.Claim.String), id), Slug: r.Address.Slug, Host: r.Address.Host.String, Title: r.Row.Title, Version: r.Row.Version,
 		Administrator: r.Row.Administrator, Policy: Policy(r.Row.Policy), OwnAdmission: r.Row.OwnAdmission.Admission,
 		CreatedAt: r.Row.CreatedAt, ReleasedAt: r.Row.ReleasedAt.Time, OwnerID: r.OwnerID, Members: r.Members,
+		OwnerEmail: r.OwnerEmail, OwnerName: r.OwnerName,
 	}
 	chosen := found.OwnAdmission.AtMost(found.Policy.SignUpCeiling)
 	// An earlier release writes only the policy, and only for the administrator.

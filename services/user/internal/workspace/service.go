@@ -176,6 +176,7 @@ func (w *Workspaces) Apply(ctx context.Context, spec Spec) (Workspace, error) {
 			return nil, ErrChanged
 		}
 		have.OwnerID, have.Members = owner.ID, have.Members+1
+		have.OwnerEmail, have.OwnerName = string(owner.Email), string(owner.Name)
 		return owner, nil
 	}
 	applied, err := w.update(pg.DespiteFreeze(ctx), d.claim, d.slug, spec.NewID, apply)
@@ -285,6 +286,22 @@ func (w *Workspaces) Usage(ctx context.Context, id tenant.ID) (Usage, error) {
 		return Usage{}, ctx.Err()
 	}
 	return used, nil
+}
+
+// Restrict suspends the claimed workspace, or forbids its public links. It opens nothing.
+func (w *Workspaces) Restrict(ctx context.Context, claim tenant.ID, suspend, forbidLinks bool) (Workspace, error) {
+	return w.update(pg.DespiteFreeze(ctx), claim, noSlug, "", func(have *Workspace) (*person.Person, error) {
+		if have.Version == 0 || have.Claim != claim {
+			return nil, ErrNotFound
+		}
+		was := *have
+		have.Policy.Suspended = was.Policy.Suspended || suspend
+		have.Policy.PublicLinksForbidden = was.Policy.PublicLinksForbidden || forbidLinks
+		if len(have.differences(was)) > 0 {
+			have.Version++
+		}
+		return nil, nil
+	})
 }
 
 // Release closes the claimed workspace and keeps its data until it is applied again. If claim no

@@ -56,6 +56,8 @@ type Workspace struct {
 	// OwnerID is empty while there is no owner. Members is the number of active people.
 	OwnerID person.ID
 	Members int32
+	// OwnerEmail and OwnerName are those of the present owner.
+	OwnerEmail, OwnerName string
 	// Data is the identity of its data, and whether it is frozen.
 	Data *workspacev1.DataState
 }

@@ -721,6 +721,67 @@ func (x *CheckedOwner) GetPasswordSignIn() bool {
 	return false
 }
 
+// A field that is false leaves the policy as it is.
+type RestrictWorkspaceRequest struct {
+	state             protoimpl.MessageState `protogen:"open.v1"`
+	WorkspaceId       string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
+	Suspend           bool                   `protobuf:"varint,2,opt,name=suspend,proto3" json:"suspend,omitempty"`
+	ForbidPublicLinks bool                   `protobuf:"varint,3,opt,name=forbid_public_links,json=forbidPublicLinks,proto3" json:"forbid_public_links,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
+}
+
+func (x *RestrictWorkspaceRequest) Reset() {
+	*x = RestrictWorkspaceRequest{}
+	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestrictWorkspaceRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestrictWorkspaceRequest) ProtoMessage() {}
+
+func (x *RestrictWorkspaceRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestrictWorkspaceRequest.ProtoReflect.Descriptor instead.
+func (*RestrictWorkspaceRequest) Descriptor() ([]byte, []int) {
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *RestrictWorkspaceRequest) GetWorkspaceId() string {
+	if x != nil {
+		return x.WorkspaceId
+	}
+	return ""
+}
+
+func (x *RestrictWorkspaceRequest) GetSuspend() bool {
+	if x != nil {
+		return x.Suspend
+	}
+	return false
+}
+
+func (x *RestrictWorkspaceRequest) GetForbidPublicLinks() bool {
+	if x != nil {
+		return x.ForbidPublicLinks
+	}
+	return false
+}
+
 type ReleaseWorkspaceRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WorkspaceId   string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
@@ -730,7 +791,7 @@ type ReleaseWorkspaceRequest struct {
 
 func (x *ReleaseWorkspaceRequest) Reset() {
 	*x = ReleaseWorkspaceRequest{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -742,7 +803,7 @@ func (x *ReleaseWorkspaceRequest) String() string {
 func (*ReleaseWorkspaceRequest) ProtoMessage() {}
 
 func (x *ReleaseWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[8]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -755,7 +816,7 @@ func (x *ReleaseWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleaseWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*ReleaseWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{8}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ReleaseWorkspaceRequest) GetWorkspaceId() string {
@@ -773,7 +834,7 @@ type ReleaseWorkspaceResponse struct {
 
 func (x *ReleaseWorkspaceResponse) Reset() {
 	*x = ReleaseWorkspaceResponse{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -785,7 +846,7 @@ func (x *ReleaseWorkspaceResponse) String() string {
 func (*ReleaseWorkspaceResponse) ProtoMessage() {}
 
 func (x *ReleaseWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[9]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -798,7 +859,7 @@ func (x *ReleaseWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleaseWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*ReleaseWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{9}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{10}
 }
 
 type DeleteWorkspaceRequest struct {
@@ -810,7 +871,7 @@ type DeleteWorkspaceRequest struct {
 
 func (x *DeleteWorkspaceRequest) Reset() {
 	*x = DeleteWorkspaceRequest{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -822,7 +883,7 @@ func (x *DeleteWorkspaceRequest) String() string {
 func (*DeleteWorkspaceRequest) ProtoMessage() {}
 
 func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[10]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -835,7 +896,7 @@ func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{10}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *DeleteWorkspaceRequest) GetWorkspaceId() string {
@@ -853,7 +914,7 @@ type DeleteWorkspaceResponse struct {
 
 func (x *DeleteWorkspaceResponse) Reset() {
 	*x = DeleteWorkspaceResponse{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -865,7 +926,7 @@ func (x *DeleteWorkspaceResponse) String() string {
 func (*DeleteWorkspaceResponse) ProtoMessage() {}
 
 func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[11]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -878,7 +939,7 @@ func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{11}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{12}
 }
 
 type Workspace struct {
@@ -909,14 +970,17 @@ type Workspace struct {
 	// False if the service is of an earlier release, which ignores policy.sign_up_ceiling.
 	KnowsSignUpCeiling bool `protobuf:"varint,16,opt,name=knows_sign_up_ceiling,json=knowsSignUpCeiling,proto3" json:"knows_sign_up_ceiling,omitempty"`
 	// Not set without an owner, or by releases before 0.8.0.
-	OwnerRules    *OwnerRules `protobuf:"bytes,17,opt,name=owner_rules,json=ownerRules,proto3" json:"owner_rules,omitempty"`
+	OwnerRules *OwnerRules `protobuf:"bytes,17,opt,name=owner_rules,json=ownerRules,proto3" json:"owner_rules,omitempty"`
+	// The present owner's address and name. Likewise.
+	OwnerEmail    string `protobuf:"bytes,18,opt,name=owner_email,json=ownerEmail,proto3" json:"owner_email,omitempty"`
+	OwnerName     string `protobuf:"bytes,19,opt,name=owner_name,json=ownerName,proto3" json:"owner_name,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Workspace) Reset() {
 	*x = Workspace{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -928,7 +992,7 @@ func (x *Workspace) String() string {
 func (*Workspace) ProtoMessage() {}
 
 func (x *Workspace) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[12]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -941,7 +1005,7 @@ func (x *Workspace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Workspace.ProtoReflect.Descriptor instead.
 func (*Workspace) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{12}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Workspace) GetWorkspaceId() string {
@@ -1063,6 +1127,20 @@ func (x *Workspace) GetOwnerRules() *OwnerRules {
 	return nil
 }
 
+func (x *Workspace) GetOwnerEmail() string {
+	if x != nil {
+		return x.OwnerEmail
+	}
+	return ""
+}
+
+func (x *Workspace) GetOwnerName() string {
+	if x != nil {
+		return x.OwnerName
+	}
+	return ""
+}
+
 type Usage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The number of active people.
@@ -1078,7 +1156,7 @@ type Usage struct {
 
 func (x *Usage) Reset() {
 	*x = Usage{}
-	mi := &file_workspace_v1_workspace_proto_msgTypes[13]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1090,7 +1168,7 @@ func (x *Usage) String() string {
 func (*Usage) ProtoMessage() {}
 
 func (x *Usage) ProtoReflect() protoreflect.Message {
-	mi := &file_workspace_v1_workspace_proto_msgTypes[13]
+	mi := &file_workspace_v1_workspace_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1103,7 +1181,7 @@ func (x *Usage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Usage.ProtoReflect.Descriptor instead.
 func (*Usage) Descriptor() ([]byte, []int) {
-	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{13}
+	return file_workspace_v1_workspace_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Usage) GetMembers() int32 {
@@ -1191,13 +1269,17 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\fCheckedOwner\x12\x14\n" +
 	"\x05email\x18\x01 \x01(\tR\x05email\x12%\n" +
 	"\x0epassword_works\x18\x02 \x01(\bR\rpasswordWorks\x12(\n" +
-	"\x10password_sign_in\x18\x03 \x01(\bR\x0epasswordSignIn\"<\n" +
+	"\x10password_sign_in\x18\x03 \x01(\bR\x0epasswordSignIn\"\x87\x01\n" +
+	"\x18RestrictWorkspaceRequest\x12!\n" +
+	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x18\n" +
+	"\asuspend\x18\x02 \x01(\bR\asuspend\x12.\n" +
+	"\x13forbid_public_links\x18\x03 \x01(\bR\x11forbidPublicLinks\"<\n" +
 	"\x17ReleaseWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x1a\n" +
 	"\x18ReleaseWorkspaceResponse\";\n" +
 	"\x16DeleteWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\"\x19\n" +
-	"\x17DeleteWorkspaceResponse\"\xcc\x05\n" +
+	"\x17DeleteWorkspaceResponse\"\x8c\x06\n" +
 	"\tWorkspace\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x12\n" +
 	"\x04slug\x18\x02 \x01(\tR\x04slug\x12\x14\n" +
@@ -1219,7 +1301,11 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\tnote_data\x18\x0f \x01(\v2\x17.workspace.v1.DataStateR\bnoteData\x121\n" +
 	"\x15knows_sign_up_ceiling\x18\x10 \x01(\bR\x12knowsSignUpCeiling\x129\n" +
 	"\vowner_rules\x18\x11 \x01(\v2\x18.workspace.v1.OwnerRulesR\n" +
-	"ownerRulesB\x10\n" +
+	"ownerRules\x12\x1f\n" +
+	"\vowner_email\x18\x12 \x01(\tR\n" +
+	"ownerEmail\x12\x1d\n" +
+	"\n" +
+	"owner_name\x18\x13 \x01(\tR\townerNameB\x10\n" +
 	"\x0e_sign_up_fixed\"~\n" +
 	"\x05Usage\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x05R\amembers\x12\x14\n" +
@@ -1229,12 +1315,13 @@ const file_workspace_v1_workspace_proto_rawDesc = "" +
 	"\x0ePasswordSignIn\x12 \n" +
 	"\x1cPASSWORD_SIGN_IN_UNSPECIFIED\x10\x00\x12\x1c\n" +
 	"\x18PASSWORD_SIGN_IN_ENABLED\x10\x01\x12\x1d\n" +
-	"\x19PASSWORD_SIGN_IN_DISABLED\x10\x022\xd5\x03\n" +
+	"\x19PASSWORD_SIGN_IN_DISABLED\x10\x022\xb0\x04\n" +
 	"\x10WorkspaceService\x12S\n" +
 	"\x0eApplyWorkspace\x12#.workspace.v1.ApplyWorkspaceRequest\x1a\x17.workspace.v1.Workspace\"\x03\x90\x02\x02\x12O\n" +
 	"\fGetWorkspace\x12!.workspace.v1.GetWorkspaceRequest\x1a\x17.workspace.v1.Workspace\"\x03\x90\x02\x01\x12N\n" +
 	"\n" +
-	"CheckOwner\x12\x1f.workspace.v1.CheckOwnerRequest\x1a\x1a.workspace.v1.CheckedOwner\"\x03\x90\x02\x02\x12f\n" +
+	"CheckOwner\x12\x1f.workspace.v1.CheckOwnerRequest\x1a\x1a.workspace.v1.CheckedOwner\"\x03\x90\x02\x02\x12Y\n" +
+	"\x11RestrictWorkspace\x12&.workspace.v1.RestrictWorkspaceRequest\x1a\x17.workspace.v1.Workspace\"\x03\x90\x02\x02\x12f\n" +
 	"\x10ReleaseWorkspace\x12%.workspace.v1.ReleaseWorkspaceRequest\x1a&.workspace.v1.ReleaseWorkspaceResponse\"\x03\x90\x02\x02\x12c\n" +
 	"\x0fDeleteWorkspace\x12$.workspace.v1.DeleteWorkspaceRequest\x1a%.workspace.v1.DeleteWorkspaceResponse\"\x03\x90\x02\x02B9Z7noteworks.dev/services/api/gen/workspace/v1;workspacev1b\x06proto3"
 
@@ -1251,7 +1338,7 @@ func file_workspace_v1_workspace_proto_rawDescGZIP() []byte {
 }
 
 var file_workspace_v1_workspace_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_workspace_v1_workspace_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
+var file_workspace_v1_workspace_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_workspace_v1_workspace_proto_goTypes = []any{
 	(PasswordSignIn)(0),              // 0: workspace.v1.PasswordSignIn
 	(*ApplyWorkspaceRequest)(nil),    // 1: workspace.v1.ApplyWorkspaceRequest
@@ -1262,46 +1349,49 @@ var file_workspace_v1_workspace_proto_goTypes = []any{
 	(*GetWorkspaceRequest)(nil),      // 6: workspace.v1.GetWorkspaceRequest
 	(*CheckOwnerRequest)(nil),        // 7: workspace.v1.CheckOwnerRequest
 	(*CheckedOwner)(nil),             // 8: workspace.v1.CheckedOwner
-	(*ReleaseWorkspaceRequest)(nil),  // 9: workspace.v1.ReleaseWorkspaceRequest
-	(*ReleaseWorkspaceResponse)(nil), // 10: workspace.v1.ReleaseWorkspaceResponse
-	(*DeleteWorkspaceRequest)(nil),   // 11: workspace.v1.DeleteWorkspaceRequest
-	(*DeleteWorkspaceResponse)(nil),  // 12: workspace.v1.DeleteWorkspaceResponse
-	(*Workspace)(nil),                // 13: workspace.v1.Workspace
-	(*Usage)(nil),                    // 14: workspace.v1.Usage
-	(*Policy)(nil),                   // 15: workspace.v1.Policy
-	(*DataIdentity)(nil),             // 16: workspace.v1.DataIdentity
-	(*timestamppb.Timestamp)(nil),    // 17: google.protobuf.Timestamp
-	(*DataState)(nil),                // 18: workspace.v1.DataState
+	(*RestrictWorkspaceRequest)(nil), // 9: workspace.v1.RestrictWorkspaceRequest
+	(*ReleaseWorkspaceRequest)(nil),  // 10: workspace.v1.ReleaseWorkspaceRequest
+	(*ReleaseWorkspaceResponse)(nil), // 11: workspace.v1.ReleaseWorkspaceResponse
+	(*DeleteWorkspaceRequest)(nil),   // 12: workspace.v1.DeleteWorkspaceRequest
+	(*DeleteWorkspaceResponse)(nil),  // 13: workspace.v1.DeleteWorkspaceResponse
+	(*Workspace)(nil),                // 14: workspace.v1.Workspace
+	(*Usage)(nil),                    // 15: workspace.v1.Usage
+	(*Policy)(nil),                   // 16: workspace.v1.Policy
+	(*DataIdentity)(nil),             // 17: workspace.v1.DataIdentity
+	(*timestamppb.Timestamp)(nil),    // 18: google.protobuf.Timestamp
+	(*DataState)(nil),                // 19: workspace.v1.DataState
 }
 var file_workspace_v1_workspace_proto_depIdxs = []int32{
 	5,  // 0: workspace.v1.ApplyWorkspaceRequest.owner:type_name -> workspace.v1.Owner
-	15, // 1: workspace.v1.ApplyWorkspaceRequest.policy:type_name -> workspace.v1.Policy
+	16, // 1: workspace.v1.ApplyWorkspaceRequest.policy:type_name -> workspace.v1.Policy
 	3,  // 2: workspace.v1.ApplyWorkspaceRequest.sign_in:type_name -> workspace.v1.SignIn
-	16, // 3: workspace.v1.ApplyWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
+	17, // 3: workspace.v1.ApplyWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
 	2,  // 4: workspace.v1.ApplyWorkspaceRequest.owner_rules:type_name -> workspace.v1.OwnerRules
 	0,  // 5: workspace.v1.SignIn.password:type_name -> workspace.v1.PasswordSignIn
 	4,  // 6: workspace.v1.SignIn.identity_provider:type_name -> workspace.v1.IdentityProvider
-	17, // 7: workspace.v1.Workspace.created_at:type_name -> google.protobuf.Timestamp
-	14, // 8: workspace.v1.Workspace.usage:type_name -> workspace.v1.Usage
-	15, // 9: workspace.v1.Workspace.policy:type_name -> workspace.v1.Policy
-	17, // 10: workspace.v1.Workspace.released_at:type_name -> google.protobuf.Timestamp
+	18, // 7: workspace.v1.Workspace.created_at:type_name -> google.protobuf.Timestamp
+	15, // 8: workspace.v1.Workspace.usage:type_name -> workspace.v1.Usage
+	16, // 9: workspace.v1.Workspace.policy:type_name -> workspace.v1.Policy
+	18, // 10: workspace.v1.Workspace.released_at:type_name -> google.protobuf.Timestamp
 	3,  // 11: workspace.v1.Workspace.sign_in:type_name -> workspace.v1.SignIn
-	18, // 12: workspace.v1.Workspace.user_data:type_name -> workspace.v1.DataState
-	18, // 13: workspace.v1.Workspace.note_data:type_name -> workspace.v1.DataState
+	19, // 12: workspace.v1.Workspace.user_data:type_name -> workspace.v1.DataState
+	19, // 13: workspace.v1.Workspace.note_data:type_name -> workspace.v1.DataState
 	2,  // 14: workspace.v1.Workspace.owner_rules:type_name -> workspace.v1.OwnerRules
-	17, // 15: workspace.v1.Usage.as_of:type_name -> google.protobuf.Timestamp
+	18, // 15: workspace.v1.Usage.as_of:type_name -> google.protobuf.Timestamp
 	1,  // 16: workspace.v1.WorkspaceService.ApplyWorkspace:input_type -> workspace.v1.ApplyWorkspaceRequest
 	6,  // 17: workspace.v1.WorkspaceService.GetWorkspace:input_type -> workspace.v1.GetWorkspaceRequest
 	7,  // 18: workspace.v1.WorkspaceService.CheckOwner:input_type -> workspace.v1.CheckOwnerRequest
-	9,  // 19: workspace.v1.WorkspaceService.ReleaseWorkspace:input_type -> workspace.v1.ReleaseWorkspaceRequest
-	11, // 20: workspace.v1.WorkspaceService.DeleteWorkspace:input_type -> workspace.v1.DeleteWorkspaceRequest
-	13, // 21: workspace.v1.WorkspaceService.ApplyWorkspace:output_type -> workspace.v1.Workspace
-	13, // 22: workspace.v1.WorkspaceService.GetWorkspace:output_type -> workspace.v1.Workspace
-	8,  // 23: workspace.v1.WorkspaceService.CheckOwner:output_type -> workspace.v1.CheckedOwner
-	10, // 24: workspace.v1.WorkspaceService.ReleaseWorkspace:output_type -> workspace.v1.ReleaseWorkspaceResponse
-	12, // 25: workspace.v1.WorkspaceService.DeleteWorkspace:output_type -> workspace.v1.DeleteWorkspaceResponse
-	21, // [21:26] is the sub-list for method output_type
-	16, // [16:21] is the sub-list for method input_type
+	9,  // 19: workspace.v1.WorkspaceService.RestrictWorkspace:input_type -> workspace.v1.RestrictWorkspaceRequest
+	10, // 20: workspace.v1.WorkspaceService.ReleaseWorkspace:input_type -> workspace.v1.ReleaseWorkspaceRequest
+	12, // 21: workspace.v1.WorkspaceService.DeleteWorkspace:input_type -> workspace.v1.DeleteWorkspaceRequest
+	14, // 22: workspace.v1.WorkspaceService.ApplyWorkspace:output_type -> workspace.v1.Workspace
+	14, // 23: workspace.v1.WorkspaceService.GetWorkspace:output_type -> workspace.v1.Workspace
+	8,  // 24: workspace.v1.WorkspaceService.CheckOwner:output_type -> workspace.v1.CheckedOwner
+	14, // 25: workspace.v1.WorkspaceService.RestrictWorkspace:output_type -> workspace.v1.Workspace
+	11, // 26: workspace.v1.WorkspaceService.ReleaseWorkspace:output_type -> workspace.v1.ReleaseWorkspaceResponse
+	13, // 27: workspace.v1.WorkspaceService.DeleteWorkspace:output_type -> workspace.v1.DeleteWorkspaceResponse
+	22, // [22:28] is the sub-list for method output_type
+	16, // [16:22] is the sub-list for method input_type
 	16, // [16:16] is the sub-list for extension type_name
 	16, // [16:16] is the sub-list for extension extendee
 	0,  // [0:16] is the sub-list for field type_name
@@ -1314,14 +1404,14 @@ func file_workspace_v1_workspace_proto_init() {
 	}
 	file_workspace_v1_data_proto_init()
 	file_workspace_v1_policy_proto_init()
-	file_workspace_v1_workspace_proto_msgTypes[12].OneofWrappers = []any{}
+	file_workspace_v1_workspace_proto_msgTypes[13].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_workspace_v1_workspace_proto_rawDesc), len(file_workspace_v1_workspace_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   14,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

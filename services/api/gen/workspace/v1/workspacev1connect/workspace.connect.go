@@ -43,6 +43,9 @@ const (
 	// WorkspaceServiceCheckOwnerProcedure is the fully-qualified name of the WorkspaceService's
 	// CheckOwner RPC.
 	WorkspaceServiceCheckOwnerProcedure = "/workspace.v1.WorkspaceService/CheckOwner"
+	// WorkspaceServiceRestrictWorkspaceProcedure is the fully-qualified name of the WorkspaceService's
+	// RestrictWorkspace RPC.
+	WorkspaceServiceRestrictWorkspaceProcedure = "/workspace.v1.WorkspaceService/RestrictWorkspace"
 	// WorkspaceServiceReleaseWorkspaceProcedure is the fully-qualified name of the WorkspaceService's
 	// ReleaseWorkspace RPC.
 	WorkspaceServiceReleaseWorkspaceProcedure = "/workspace.v1.WorkspaceService/ReleaseWorkspace"
@@ -62,6 +65,9 @@ type WorkspaceServiceClient interface {
 	// Returns the owner's address, and whether they can sign in with a password. It is for programs
 	// that show the first password. It begins no session.
 	CheckOwner(context.Context, *connect.Request[v1.CheckOwnerRequest]) (*connect.Response[v1.CheckedOwner], error)
+	// Suspends the workspace or forbids its public links, and changes nothing else. Only ApplyWorkspace
+	// undoes that. NOT_FOUND if there is none with this id. Releases before 0.8.0 lack it.
+	RestrictWorkspace(context.Context, *connect.Request[v1.RestrictWorkspaceRequest]) (*connect.Response[v1.Workspace], error)
 	// Closes the workspace and keeps its data, until its administrator applies the slug again, with
 	// this id or another. Succeeds also if the workspace is already released or deleted.
 	ReleaseWorkspace(context.Context, *connect.Request[v1.ReleaseWorkspaceRequest]) (*connect.Response[v1.ReleaseWorkspaceResponse], error)
@@ -102,6 +108,13 @@ func NewWorkspaceServiceClient(httpClient connect.HTTPClient, baseURL string, op
 			connect.WithIdempotency(connect.IdempotencyIdempotent),
 			connect.WithClientOptions(opts...),
 		),
+		restrictWorkspace: connect.NewClient[v1.RestrictWorkspaceRequest, v1.Workspace](
+			httpClient,
+			baseURL+WorkspaceServiceRestrictWorkspaceProcedure,
+			connect.WithSchema(workspaceServiceMethods.ByName("RestrictWorkspace")),
+			connect.WithIdempotency(connect.IdempotencyIdempotent),
+			connect.WithClientOptions(opts...),
+		),
 		releaseWorkspace: connect.NewClient[v1.ReleaseWorkspaceRequest, v1.ReleaseWorkspaceResponse](
 			httpClient,
 			baseURL+WorkspaceServiceReleaseWorkspaceProcedure,
@@ -121,11 +134,12 @@ func NewWorkspaceServiceClient(httpClient connect.HTTPClient, baseURL string, op
 
 // workspaceServiceClient implements WorkspaceServiceClient.
 type workspaceServiceClient struct {
-	applyWorkspace   *connect.Client[v1.ApplyWorkspaceRequest, v1.Workspace]
-	getWorkspace     *connect.Client[v1.GetWorkspaceRequest, v1.Workspace]
-	checkOwner       *connect.Client[v1.CheckOwnerRequest, v1.CheckedOwner]
-	releaseWorkspace *connect.Client[v1.ReleaseWorkspaceRequest, v1.ReleaseWorkspaceResponse]
-	deleteWorkspace  *connect.Client[v1.DeleteWorkspaceRequest, v1.DeleteWorkspaceResponse]
+	applyWorkspace    *connect.Client[v1.ApplyWorkspaceRequest, v1.Workspace]
+	getWorkspace      *connect.Client[v1.GetWorkspaceRequest, v1.Workspace]
+	checkOwner        *connect.Client[v1.CheckOwnerRequest, v1.CheckedOwner]
+	restrictWorkspace *connect.Client[v1.RestrictWorkspaceRequest, v1.Workspace]
+	releaseWorkspace  *connect.Client[v1.ReleaseWorkspaceRequest, v1.ReleaseWorkspaceResponse]
+	deleteWorkspace   *connect.Client[v1.DeleteWorkspaceRequest, v1.DeleteWorkspaceResponse]
 }
 
 // ApplyWorkspace calls workspace.v1.WorkspaceService.ApplyWorkspace.
@@ -141,6 +155,11 @@ func (c *workspaceServiceClient) GetWorkspace(ctx context.Context, req *connect.
 // CheckOwner calls workspace.v1.WorkspaceService.CheckOwner.
 func (c *workspaceServiceClient) CheckOwner(ctx context.Context, req *connect.Request[v1.CheckOwnerRequest]) (*connect.Response[v1.CheckedOwner], error) {
 	return c.checkOwner.CallUnary(ctx, req)
+}
+
+// RestrictWorkspace calls workspace.v1.WorkspaceService.RestrictWorkspace.
+func (c *workspaceServiceClient) RestrictWorkspace(ctx context.Context, req *connect.Request[v1.RestrictWorkspaceRequest]) (*connect.Response[v1.Workspace], error) {
+	return c.restrictWorkspace.CallUnary(ctx, req)
 }
 
 // ReleaseWorkspace calls workspace.v1.WorkspaceService.ReleaseWorkspace.
@@ -164,6 +183,9 @@ type WorkspaceServiceHandler interface {
 	// Returns the owner's address, and whether they can sign in with a password. It is for programs
 	// that show the first password. It begins no session.
 	CheckOwner(context.Context, *connect.Request[v1.CheckOwnerRequest]) (*connect.Response[v1.CheckedOwner], error)
+	// Suspends the workspace or forbids its public links, and changes nothing else. Only ApplyWorkspace
+	// undoes that. NOT_FOUND if there is none with this id. Releases before 0.8.0 lack it.
+	RestrictWorkspace(context.Context, *connect.Request[v1.RestrictWorkspaceRequest]) (*connect.Response[v1.Workspace], error)
 	// Closes the workspace and keeps its data, until its administrator applies the slug again, with
 	// this id or another. Succeeds also if the workspace is already released or deleted.
 	ReleaseWorkspace(context.Context, *connect.Request[v1.ReleaseWorkspaceRequest]) (*connect.Response[v1.ReleaseWorkspaceResponse], error)
@@ -200,6 +222,13 @@ func NewWorkspaceServiceHandler(svc WorkspaceServiceHandler, opts ...connect.Han
 		connect.WithIdempotency(connect.IdempotencyIdempotent),
 		connect.WithHandlerOptions(opts...),
 	)
+	workspaceServiceRestrictWorkspaceHandler := connect.NewUnaryHandler(
+		WorkspaceServiceRestrictWorkspaceProcedure,
+		svc.RestrictWorkspace,
+		connect.WithSchema(workspaceServiceMethods.ByName("RestrictWorkspace")),
+		connect.WithIdempotency(connect.IdempotencyIdempotent),
+		connect.WithHandlerOptions(opts...),
+	)
 	workspaceServiceReleaseWorkspaceHandler := connect.NewUnaryHandler(
 		WorkspaceServiceReleaseWorkspaceProcedure,
 		svc.ReleaseWorkspace,
@@ -222,6 +251,8 @@ func NewWorkspaceServiceHandler(svc WorkspaceServiceHandler, opts ...connect.Han
 			workspaceServiceGetWorkspaceHandler.ServeHTTP(w, r)
 		case WorkspaceServiceCheckOwnerProcedure:
 			workspaceServiceCheckOwnerHandler.ServeHTTP(w, r)
+		case WorkspaceServiceRestrictWorkspaceProcedure:
+			workspaceServiceRestrictWorkspaceHandler.ServeHTTP(w, r)
 		case WorkspaceServiceReleaseWorkspaceProcedure:
 			workspaceServiceReleaseWorkspaceHandler.ServeHTTP(w, r)
 		case WorkspaceServiceDeleteWorkspaceProcedure:
@@ -245,6 +276,10 @@ func (UnimplementedWorkspaceServiceHandler) GetWorkspace(context.Context, *conne
 
 func (UnimplementedWorkspaceServiceHandler) CheckOwner(context.Context, *connect.Request[v1.CheckOwnerRequest]) (*connect.Response[v1.CheckedOwner], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("workspace.v1.WorkspaceService.CheckOwner is not implemented"))
+}
+
+func (UnimplementedWorkspaceServiceHandler) RestrictWorkspace(context.Context, *connect.Request[v1.RestrictWorkspaceRequest]) (*connect.Response[v1.Workspace], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("workspace.v1.WorkspaceService.RestrictWorkspace is not implemented"))
 }
 
 func (UnimplementedWorkspaceServiceHandler) ReleaseWorkspace(context.Context, *connect.Request[v1.ReleaseWorkspaceRequest]) (*connect.Response[v1.ReleaseWorkspaceResponse], error) {

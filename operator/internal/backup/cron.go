@@ -1,0 +1,48 @@
+package backup
+
+import (
+	"errors"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/robfig/cron/v3"
+)
+
+// ParseSchedule reads a schedule as a crontab has it.
+func ParseSchedule(text string, now time.Time) (cron.Schedule, error) {
+	const weekday = 4
+	if fields := strings.Fields(text); len(fields) == weekday+1 {
+		fields[weekday] = withSundayAsZero(fields[weekday])
+		text = strings.Join(fields, " ")
+	}
+	times, err := cron.ParseStandard(text)
+	if err == nil && times.Next(now).IsZero() {
+		return nil, errors.New("this day never comes")
+	}
+	return times, err
+}
+
+var untilSunday = regexp.MustCompile(`^([0-7])-7(?:/([1-7]))?$`)
+
+// withSundayAsZero rewrites the 7 in a list of weekdays, which the library does not know.
+func withSundayAsZero(list string) string {
+	var days []string
+	for item := range strings.SplitSeq(list, ",") {
+		if item == "7" {
+			item = "0"
+		}
+		match := untilSunday.FindStringSubmatch(item)
+		if match == nil {
+			days = append(days, item)
+			continue
+		}
+		first, _ := strconv.Atoi(match[1])
+		step, _ := strconv.Atoi(match[2])
+		for day := first; day <= 7; day += max(step, 1) {
+			days = append(days, strconv.Itoa(day%7))
+		}
+	}
+	return strings.Join(days, ",")
+}
