@@ -152,6 +152,9 @@ type cnpgAffinity struct {
 	NodeSelector          map[string]string    `json:"nodeSelector,omitempty"`
 	NodeAffinity          *corev1.NodeAffinity `json:"nodeAffinity,omitempty"`
 	Tolerations           []corev1.Toleration  `json:"tolerations,omitempty"`
+
+	AdditionalPodAffinity     *corev1.PodAffinity     `json:"additionalPodAffinity,omitempty"`
+	AdditionalPodAntiAffinity *corev1.PodAntiAffinity `json:"additionalPodAntiAffinity,omitempty"`
 }
 
 type cnpgMonitoring struct {

@@ -42,7 +42,11 @@ func TestEachValuesFileOfThePlatformMakesAGoodRelease(t *testing.T) {
 			}
 			set(values, []string{"global", "loadedImages"}, true)
 			offline := filepath.Base(file) == "values.yaml" // as install.yaml
-			obey(t, rendered(t, install{chart: platform, values: values, offline: offline}))
+			r := rendered(t, install{chart: platform, values: values, offline: offline})
+			obey(t, r)
+			if strings.Contains(r.notes, "WARNING") {
+				t.Error(r.notes)
+			}
 		})
 	}
 }

@@ -1,11 +1,11 @@
 package charts
 
 import (
+	"encoding/json"
 	"fmt"
+	"io/fs"
+	"maps"
 	"net/url"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -82,6 +82,7 @@ func unknownSettings(r *release) []string {
 	// Variables of Go and of the S3 client, and those used in others.
 	runtimes := []string{"POD_NAME", "GOMEMLIMIT", "GOMAXPROCS", "SSL_CERT_DIR", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"}
 	runtimes = append(runtimes, "OTEL_EXPORTER_OTLP_HEADERS") // OpenTelemetry's exporter reads it
+	runtimes = append(runtimes, "HTTPS_PROXY", "NO_PROXY")
 	return faultsOf(r, func(w workload, fault func(string, ...any)) {
 		program := component(w)
 		read, ours := settings()[program]
@@ -99,47 +100,22 @@ func unknownSettings(r *release) []string {
 	})
 }
 
-// settings contains the variables that each program's source reads, including the shared packages
-// of the services.
+// settings contains the variables that each program reads.
 //
 //nolint:gochecknoglobals // made once, and only read
 var settings = sync.OnceValue(func() map[string][]string {
-	kit := settingsIn("../services/internal/*/*.go")
-	found := map[string][]string{}
-	for _, service := range []string{"user", "note", "gateway"} {
-		found[service] = slices.Concat(settingsIn("../services/"+service+"/server/*.go"), settingsIn("../services/"+service+"/internal/*/*.go"), kit)
+	type program struct{ Settings map[string]bool }
+	var keys struct {
+		program
+		Stack struct{ User, Note, Gateway program }
 	}
-	found["noteworks-operator"] = settingsIn("../operator/server/*.go")
-	return found
+	text, err := fs.ReadFile(FS(), Operator+"/files/keys.json")
+	if err != nil || json.Unmarshal(text, &keys) != nil {
+		panic("keys.json cannot be read")
+	}
+	names := func(p program) []string { return slices.Collect(maps.Keys(p.Settings)) }
+	return map[string][]string{
+		Operator: names(keys.program),
+		"user":   names(keys.Stack.User), "note": names(keys.Stack.Note), "gateway": names(keys.Stack.Gateway),
+	}
 })
-
-func settingsIn(pattern string) []string {
-	tag := regexp.MustCompile(`env:"([A-Z0-9_]+)|envPrefix:"([A-Z0-9_]+)"`)
-	files, err := filepath.Glob(pattern)
-	if err != nil || len(files) == 0 {
-		panic(pattern + ": no such files")
-	}
-	var names, prefixes []string
-	for _, file := range files {
-		if strings.HasSuffix(file, "_test.go") {
-			continue
-		}
-		text, err := os.ReadFile(file)
-		if err != nil {
-			panic(err)
-		}
-		for _, found := range tag.FindAllStringSubmatch(string(text), -1) {
-			if found[1] != "" {
-				names = append(names, found[1])
-			} else {
-				prefixes = append(prefixes, found[2])
-			}
-		}
-	}
-	for _, prefix := range prefixes {
-		for _, name := range []string{"URL", "TOKEN", "TIMEOUT"} {
-			names = append(names, prefix+name)
-		}
-	}
-	return names
-}

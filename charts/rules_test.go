@@ -155,7 +155,13 @@ func operated(r *release) []workload {
 		template.Labels = map[string]string{"app.kubernetes.io/name": "postgresql", "cnpg.io/cluster": c.Name}
 		if c.Spec.InheritedMetadata != nil {
 			maps.Copy(template.Labels, c.Spec.InheritedMetadata.Labels)
+			template.Annotations = c.Spec.InheritedMetadata.Annotations
 		}
+		if place := c.Spec.Affinity; place != nil {
+			template.Spec.NodeSelector, template.Spec.Tolerations = place.NodeSelector, place.Tolerations
+			template.Spec.Affinity = &corev1.Affinity{NodeAffinity: place.NodeAffinity}
+		}
+		template.Spec.PriorityClassName = c.Spec.PriorityClassName
 		template.Spec.Containers = []corev1.Container{{Name: "postgres", Ports: []corev1.ContainerPort{
 			{Name: "postgresql", ContainerPort: 5432}, {Name: "metrics", ContainerPort: 9187}, {Name: "status", ContainerPort: 8000},
 		}}}

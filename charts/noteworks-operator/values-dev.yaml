@@ -1,7 +1,7 @@
 # For development on one node, together with values-dev.yaml of the chart noteworks.
 public:
-  scheme: http
-  port: "8080"
+  scheme: ""
+  local: true
 # Updates status.usage quickly.
 usageInterval: 5s
 backup:

@@ -14,6 +14,15 @@ global:
   assignedIDs: false
   # The networks of the proxies in front of dedicated stacks.
   trustedProxies: []
+  # For all pods, also those of backups and of dedicated stacks.
+  imageMirror: ""
+  podLabels: {}
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  priorityClassName: ""
+  outboundProxy: {url: "", except: []}
   tracing:
     # Set it to false if the platform has no Jaeger, and no endpoint is set.
     enabled: true
@@ -65,6 +74,8 @@ public:
   scheme: https
   # For example 8443. Default: the scheme's own port.
   port: ""
+  # true: without a scheme and without global.trustedProxies, every domain is treated as localhost is.
+  local: false
 
 # A route for each workspace. none: a route for *.<global.baseDomain> exists already, for example
 # that of the chart noteworks.
@@ -126,7 +137,7 @@ backup:
   serviceAccount: ""
   # How many workspaces are backed up or restored at the same time.
   atOnce: 2
-  # Ports of buckets. Only the NetworkPolicy uses them.
+  # Ports of the workspaces' own buckets. Only the NetworkPolicy uses them; it also allows that of bucket.url.
   bucketPorts: [443, 9000]
   # More that their pods may connect to, as NetworkPolicyEgressRules.
   extraEgress: []

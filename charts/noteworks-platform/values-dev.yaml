@@ -65,8 +65,8 @@ noteworks-operator:
     volume:
       size: 1Gi
   public:
-    port: "8080"
-    scheme: http
+    local: true
+    scheme: ""
   resources:
     requests:
       cpu: 10m

@@ -25,6 +25,8 @@ noteworks:
   note:
     replicas: 2
     networkPolicy: *prometheus
+  postgres:
+    networkPolicy: *prometheus
   jaeger:
     storage: {type: badger} # traces outlive a restart, and are kept by age
     resources: # Badger needs more than the default; as in values-ha.yaml
@@ -51,4 +53,6 @@ noteworks-operator:
       user:
         networkPolicy: *prometheus
       note:
+        networkPolicy: *prometheus
+      postgres:
         networkPolicy: *prometheus

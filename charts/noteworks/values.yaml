@@ -8,6 +8,8 @@ global:
   # Registry and path of Noteworks' own images, such as registry.example.org/team. A published
   # chart has its own registry here. From a checkout, set this or loadedImages.
   imageRegistry: ""
+  # Registry and path of the images of PostgreSQL, NATS and Jaeger, such as mirror.example.org/hub.
+  imageMirror: ""
   # true: Noteworks' own images are loaded into the nodes (make images-load), and are never pulled.
   loadedImages: false
   # The chart noteworks-platform sets this: the operator is in the same release, as <release>-operator.
@@ -33,6 +35,19 @@ global:
   trustedCAs: ""
   # true: pods name no user and group ids, because the cluster assigns them, as OpenShift does.
   assignedIDs: false
+  # For all pods, also those of hooks and Jobs. A component's values with these names add to them.
+  podLabels: {}
+  podAnnotations: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  priorityClassName: ""
+  # The proxy for HTTPS to buckets, identity providers and push services. Webhooks never use it.
+  outboundProxy:
+    # Such as http://proxy.example.org:3128.
+    url: ""
+    # Hosts, domains and networks that are reached directly, besides .svc and .cluster.local.
+    except: []
   tracing:
     # Whether the services send spans.
     enabled: true
@@ -67,6 +82,11 @@ global:
     grafanaDashboard: false
     # Labels of the monitors and alerts. kube-prometheus-stack needs {release: <its release>}.
     labels: {}
+
+# The Job that creates the Secrets if the chart is rendered without a cluster. It runs the operator's image.
+# The chart noteworks-platform uses noteworks-operator.image instead.
+secretsJob:
+  image: {registry: "", repository: noteworks/operator, tag: "", digest: "", pullPolicy: ""}
 
 # Workspaces, people, sessions: charts/user/values.yaml
 user: {}

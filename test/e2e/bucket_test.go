@@ -33,7 +33,6 @@ const valuesWithABucket = `noteworks-operator:
   backup:
     volume: {size: ""}
     bucket: {url: "s3://backups/notes?region=us-east-1&use_path_style=true&endpoint=http://%s", existingSecret: bucket}
-    bucketPorts: [%s]
 `
 
 const createBucketSecret = `kubectl create secret generic bucket \
@@ -75,8 +74,7 @@ func (s *stack) startBucket(t *testing.T) *bucket {
 	front := &httptest.Server{Listener: listener, Config: &http.Server{Handler: b, ReadHeaderTimeout: time.Minute}}
 	front.Start()
 	t.Cleanup(front.Close)
-	_, number, _ := net.SplitHostPort(listener.Addr().String())
-	b.values = fmt.Appendf(nil, valuesWithABucket, listener.Addr(), number)
+	b.values = fmt.Appendf(nil, valuesWithABucket, listener.Addr())
 	return b
 }
 

@@ -84,23 +84,26 @@ func TestAnUpgradeToCloudNativePGIsRefusedAndItsRecipeKeepsTheNotes(t *testing.T
 	both.continues(t, s)
 }
 
+func inTheTestsBucket(recipe string) string {
+	return strings.NewReplacer(
+		"https://s3.eu-central-1.amazonaws.com", "http://bucket.cnpg-system:6443",
+		"=id=…", "=id=test", "=secret=…", "=secret=test-secret",
+	).Replace(recipe)
+}
+
 // The backup begins on three running instances, whose pods all get the plugin.
 func loseAClusterWithCloudNativePG(t *testing.T) {
 	withCloudNativePG(t)
 	lost := ownPlatform(t)
 	way, folder := guide(t, lost.root, "CloudNativePG"), t.TempDir()
-	here := strings.NewReplacer(
-		"https://s3.eu-central-1.amazonaws.com", "http://bucket.cnpg-system:6443",
-		"=id=…", "=id=test", "=secret=…", "=secret=test-secret",
-	)
 	lost.shell(t, folder, "echo 'noteworks: {postgres: {mode: cloudnativepg}}' >values.yaml")
 	lost.shell(t, folder, "helm install noteworks $CHART --wait --values values.yaml")
-	lost.shell(t, folder, here.Replace(way.save))
+	lost.shell(t, folder, inTheTestsBucket(way.save))
 	both := lost.pair(t)
 	lost.shell(t, folder, way.keys+archiveTheLastChanges)
 	must(t, lost.remove())
 
 	s := ownPlatform(t).stack
-	s.shell(t, folder, here.Replace(way.restore))
+	s.shell(t, folder, inTheTestsBucket(way.restore))
 	both.continues(t, s)
 }

@@ -3,10 +3,12 @@
 package e2e
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -32,31 +34,80 @@ YAML
 done
 `
 
-func TestTheChecklistInstallsAndTheManualBacksUpAndRecovers(t *testing.T) {
+// A reader follows the manual in a folder that has the production values.
+type reader struct {
+	*platform
+	folder, environment string
+}
+
+// followTheChecklist installs the platform, with more values below noteworks.postgres.
+func followTheChecklist(t *testing.T, postgres string) reader {
+	t.Helper()
 	p, folder := ownPlatform(t), t.TempDir()
 	production, err := os.ReadFile(filepath.Join(p.root, "charts/noteworks-platform/values-production.yaml"))
 	must(t, err)
-	bucket := regexp.MustCompile(`    bucket: .*\n(?:    bucketPorts: .*\n)?`)
+	bucket := regexp.MustCompile(`    bucket: .*\n`)
 	values := bucket.ReplaceAllLiteral(production, bucket.Find(p.startBucket(t).values))
+	values = bytes.Replace(values, []byte("\n  postgres:\n"), []byte("\n  postgres:\n"+postgres), 1)
 	must(t, os.WriteFile(filepath.Join(folder, "values.yaml"), values, 0o600))
 	p.shell(t, folder, fmt.Sprintf(beforeTheChecklist, p.root))
 
-	environment := fmt.Sprintf("export PATH=%s:$PATH CHART=%q ", p.terminal(t).folder, platformChart()) +
-		"SMTP_PASSWORD=secret AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test-secret\n"
-	follow := func(page string, headings ...string) {
-		script := environment
-		for _, heading := range headings {
-			script += documented(t, p.root, "docs/operate/"+page, heading)
-		}
-		p.shell(t, folder, script)
-	}
-	t.Cleanup(func() { p.shell(t, folder, "kubectl delete nw --all --ignore-not-found") })
-	follow("production.md", "Install", "Verify")
-	p.shell(t, folder, environment+"kubectl noteworks status 2>&1 | tee status; test -z \"$(grep -i warning status)\"")
+	r := p.reader(t, folder)
+	r.follow(t, "production.md", "Install", "Verify")
+	return r
+}
 
-	follow("backup.md", "Back up a workspace")
-	p.shell(t, folder, "kubectl wait nwb --all --for condition=Complete --timeout 3m")
-	follow("recovery.md", "Recover from an archive", "Restore from a file", "Restore into a new workspace")
-	p.shell(t, folder, `kubectl wait nw/acme nw/drill --for condition=Ready --timeout 1m
+func (p *platform) reader(t *testing.T, folder string) reader {
+	t.Helper()
+	t.Cleanup(func() {
+		if p.ctx.Err() == nil {
+			p.shell(t, folder, "kubectl delete nw --all --ignore-not-found")
+		}
+	})
+	return reader{p, folder, fmt.Sprintf("export PATH=%s:$PATH CHART=%q ", p.terminal(t).folder, platformChart()) +
+		"SMTP_PASSWORD=secret AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test-secret\n"}
+}
+
+func (r reader) run(t *testing.T, script string) {
+	t.Helper()
+	r.shell(t, r.folder, r.environment+script)
+}
+
+func (r reader) follow(t *testing.T, page string, headings ...string) {
+	t.Helper()
+	var script strings.Builder
+	for _, heading := range headings {
+		script.WriteString(documented(t, r.root, "docs/operate/"+page, heading))
+	}
+	r.run(t, script.String())
+}
+
+func TestTheChecklistInstallsAndTheManualBacksUpAndRecovers(t *testing.T) {
+	r := followTheChecklist(t, "")
+	r.run(t, "kubectl noteworks status 2>&1 | tee status; test -z \"$(grep -i warning status)\"")
+
+	r.follow(t, "backup.md", "Back up a workspace")
+	r.run(t, "kubectl wait nwb --all --for condition=Complete --timeout 3m")
+	r.follow(t, "recovery.md", "Recover from an archive", "Restore from a file", "Restore into a new workspace")
+	r.run(t, `kubectl wait nw/acme nw/drill --for condition=Ready --timeout 1m
 kubectl wait nw/acme nw/drill --for jsonpath='{.status.usage.notes}'=1 --timeout 2m`)
+}
+
+func TestPointInTimeRecoveryWorksAfterTheChecklist(t *testing.T) {
+	withCloudNativePG(t)
+	lost := followTheChecklist(t, "    mode: cloudnativepg\n    cloudnativepg: {instances: 1}\n")
+	way := guide(t, lost.root, "CloudNativePG")
+	lost.run(t, inTheTestsBucket(way.save))
+	lost.follow(t, "backup.md", "Back up a workspace")
+	lost.run(t, "kubectl wait nwb --all --for condition=Complete --timeout 3m")
+	lost.run(t, "kubectl get nw acme --output jsonpath='{.status.dataID}' >data-id")
+	lost.run(t, way.keys+archiveTheLastChanges)
+	lost.run(t, "helm uninstall noteworks --wait; kubectl delete nw acme")
+	must(t, lost.remove())
+
+	r := ownPlatform(t).reader(t, lost.folder)
+	secrets, _, _ := strings.Cut(documented(t, r.root, "docs/operate/production.md", "Install"), "helm install")
+	r.run(t, secrets+inTheTestsBucket(way.restore))
+	ask := "kubectl exec svc/noteworks-postgres-rw --container postgres -- pg_dump --data-only "
+	r.run(t, ask+"notes >notes.sql; grep --quiet --file data-id notes.sql")
 }

@@ -5,6 +5,7 @@
 //   - the named templates of charts/kit: _kit.tpl in every chart, the others in those that use them
 //   - values.schema.json of each chart, from charts/kit/schema/<chart>.json and the definitions in
 //     defs.json that it refers to
+//   - files/keys.json, with which the charts warn of unknown values and settings
 //   - the profiles of noteworks-platform, from those of the stack and the operator
 //   - the custom resource and the operator's rights, which controller-gen has written into config,
 //     in the operator's two charts
@@ -45,7 +46,9 @@ func main() {
 }
 
 func generate() error {
-	steps := []func() error{versions, templates, schemas, profiles, customResources, rights, kustomize, reference}
+	steps := []func() error{
+		versions, templates, schemas, keys, profiles, customResources, rights, kustomize, reference,
+	}
 	for _, step := range steps {
 		if err := step(); err != nil {
 			return err
@@ -86,13 +89,14 @@ func folder(chart string) string {
 	return filepath.Join(umbrella, "charts", chart)
 }
 
-// templates copies the kit into the charts that use it. The umbrella chart uses those of its
+// templates copies the kit into the charts that use it. The umbrella chart also uses those of its
 // subcharts.
 func templates() error {
 	for file, charts := range map[string][]string{
-		"_kit.tpl":     {"user", "note", "gateway", "nats", "postgres", "jaeger", "noteworks-operator"},
-		"_secrets.tpl": {"user", "note", "nats", "postgres"},
-		"_storage.tpl": {"nats", "postgres"},
+		"_kit.tpl":      {"user", "note", "gateway", "nats", "postgres", "jaeger", "noteworks-operator"},
+		"_secrets.tpl":  {"user", "note", "nats", "postgres"},
+		"_warnings.tpl": {"noteworks", "noteworks-operator"},
+		"_storage.tpl":  {"nats", "postgres"},
 	} {
 		text, err := os.ReadFile(filepath.Join(kit, file))
 		if err != nil {

@@ -17,7 +17,8 @@ PLATFORM_NAMESPACE: {{ include "operator.platformNamespace" . }}
 PLATFORM_RPC_AUDIENCE: {{ .Values.platform.audience | quote }}
 PLATFORM_NOTE_RPC_AUDIENCE: {{ .Values.platform.noteAudience | quote }}
 BASE_DOMAIN: {{ include "kit.baseDomain" . }}
-{{- if and (not .Values.public.scheme) (eq (include "kit.baseDomain" .) "localhost") }}
+{{- $isLocal := or (eq (include "kit.baseDomain" .) "localhost") (and .Values.public.local (not $global.trustedProxies)) }}
+{{- if and (not .Values.public.scheme) $isLocal }}
 PUBLIC_SCHEME: http
 PUBLIC_PORT: {{ .Values.public.port | default "8080" | quote }}
 {{- else }}
@@ -60,7 +61,10 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{/* stacks.values, and what holds for all pods of this cluster. */}}
 {{- define "operator.stackValues" -}}
 {{- $values := deepCopy .Values.stacks.values -}}
-{{- range $name, $value := pick .Values.global "trustedCAs" "assignedIDs" "trustedProxies" "loadedImages" -}}
+{{- $shared := pick .Values.global "trustedCAs" "assignedIDs" "trustedProxies" "loadedImages" "imageMirror" -}}
+{{- $pods := pick .Values.global "podLabels" "podAnnotations" "nodeSelector" "tolerations" "affinity" "priorityClassName" -}}
+{{- if (.Values.global.outboundProxy).url }}{{ $_ := set $shared "outboundProxy" .Values.global.outboundProxy }}{{ end -}}
+{{- range $name, $value := merge $shared $pods | deepCopy -}}
 {{- if $value }}{{ $values = mergeOverwrite (dict "global" (dict $name $value)) $values }}{{ end -}}
 {{- end -}}
 {{- if and .Values.global.oneRelease .Values.global.tracing.enabled -}}
@@ -88,4 +92,20 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 - kind: ServiceAccount
   name: {{ include "kit.serviceAccountName" . }}
   namespace: {{ .Release.Namespace }}
+{{- end -}}
+
+{{/* Values that install, but probably are mistakes. */}}
+{{- define "operator.warnings" -}}
+{{- $keys := .Files.Get "files/keys.json" | fromJson -}}
+{{- include "kit.unknownKeys" (list .Values.settings $keys.settings "settings.") -}}
+{{- include "kit.stackWarnings" (list .Values.stacks.values $keys.stack "stacks.values.") -}}
+{{- $schedule := ((.Values.defaults).backup).schedule | default "" -}}
+{{- range $i, $field := splitList " " $schedule -}}
+{{- $most := index (list 59 23 31 12 7) $i -}}
+{{- range regexFindAll "[0-9]+" (regexReplaceAll "/[0-9]+" $field "") -1 -}}
+{{- if gt (atoi .) $most }}
+WARNING: defaults.backup.schedule has {{ . }} where at most {{ $most }} is possible. The operator does not start with it.
+{{- end -}}
+{{- end -}}
+{{- end -}}
 {{- end -}}

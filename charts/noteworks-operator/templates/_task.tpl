@@ -7,11 +7,8 @@ that it mounts. It may have env.
 {{- $task := index . 1 -}}
 {{- with index . 0 -}}
 metadata:
-  labels:
-    app.kubernetes.io/name: {{ include "kit.name" . }}-{{ $task.name }}
-    app.kubernetes.io/instance: {{ .Release.Name }}
-    app.kubernetes.io/component: {{ .Chart.Name }}
-    app.kubernetes.io/part-of: noteworks
+  {{- $selector := dict "app.kubernetes.io/name" (printf "%s-%s" (include "kit.name" .) $task.name) }}
+  {{- include "kit.taskMetadata" (list . $selector) | nindent 2 }}
 spec:
   restartPolicy: Never
   serviceAccountName: {{ get $task "account" | default "default" }}
@@ -20,14 +17,7 @@ spec:
   {{- include "kit.imagePullSecrets" . | nindent 2 }}
   securityContext:
     {{- include "kit.podSecurity" (list . 65532) | nindent 4 }}
-  {{- with .Values.nodeSelector }}
-  nodeSelector:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with .Values.tolerations }}
-  tolerations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "kit.taskPlacement" . | nindent 2 }}
   containers:
     - name: {{ $task.name }}
       image: {{ include "kit.image" . }}

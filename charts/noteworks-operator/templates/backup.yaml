@@ -6,6 +6,8 @@ arguments and credentials. */ -}}
 {{- if and $claim .Values.backup.bucket.url }}
 {{- fail "backup.volume and backup.bucket are both set: choose one place. For the bucket, set backup.volume.size to \"\"" }}
 {{- end }}
+{{- $env := include "kit.proxy" . | fromYaml }}
+{{- if .Values.global.trustedCAs }}{{ $_ := set $env "SSL_CERT_DIR" (include "kit.trustedCAsFolder" .) }}{{ end }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -29,18 +31,7 @@ spec:
       ttlSecondsAfterFinished: 600
       template:
         metadata:
-          labels:
-            app.kubernetes.io/name: {{ $own }}
-            app.kubernetes.io/instance: {{ .Release.Name }}
-            app.kubernetes.io/component: {{ .Chart.Name }}
-            app.kubernetes.io/part-of: noteworks
-            {{- with .Values.podLabels }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
-          {{- with .Values.podAnnotations }}
-          annotations:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
+          {{- include "kit.taskMetadata" (list . (dict "app.kubernetes.io/name" $own)) | nindent 10 }}
         spec:
           restartPolicy: Never
           serviceAccountName: {{ .Values.backup.serviceAccount | default "default" }}
@@ -49,22 +40,17 @@ spec:
           {{- include "kit.imagePullSecrets" . | nindent 10 }}
           securityContext:
             {{- include "kit.podSecurity" (list . 65532) | nindent 12 }}
-          {{- with .Values.nodeSelector }}
-          nodeSelector:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- with .Values.tolerations }}
-          tolerations:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
+          {{- include "kit.taskPlacement" . | nindent 10 }}
           containers:
             - name: backup
               image: {{ include "kit.image" . }}
               imagePullPolicy: {{ include "kit.imagePullPolicy" . }}
               terminationMessagePolicy: FallbackToLogsOnError
-              {{- if .Values.global.trustedCAs }}
+              {{- with $env }}
               env:
-                - {name: SSL_CERT_DIR, value: {{ include "kit.trustedCAsFolder" . }}}
+                {{- range $name, $value := . }}
+                - {name: {{ $name }}, value: {{ quote $value }}}
+                {{- end }}
               {{- end }}
               {{- with .Values.backup.bucket.existingSecret }}
               envFrom:
@@ -120,6 +106,10 @@ spec:
         {{- range .Values.backup.bucketPorts }}
         - {port: {{ . }}, protocol: TCP}
         {{- end }}
+    {{- with .Values.backup.bucket.url }}
+    {{- include "kit.egressBucket" . | nindent 4 }}
+    {{- end }}
+    {{- include "kit.egressProxy" . | nindent 4 }}
     {{- with .Values.backup.extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

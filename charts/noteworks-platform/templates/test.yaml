@@ -66,6 +66,6 @@ spec:
 apiVersion: v1
 kind: Pod
 metadata:
-  {{- merge $pod.metadata (dict "annotations" $last) $metadata | toYaml | nindent 2 }}
+  {{- merge (dict "annotations" $last) $pod.metadata $metadata | toYaml | nindent 2 }}
 spec:
   {{- toYaml $pod.spec | nindent 2 }}

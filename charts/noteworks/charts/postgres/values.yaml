@@ -110,6 +110,8 @@ topologySpread:
 # its servers.
 networkPolicy:
   enabled: true
+  # Clients that may read CloudNativePG's metrics, as NetworkPolicyPeers. Default: all pods of this namespace.
+  metricsFrom: []
   # Additional rules, as NetworkPolicyEgressRules and NetworkPolicyIngressRules.
   extraEgress: []
   extraIngress: []

@@ -19,7 +19,7 @@ spec:
     metadata:
       labels:
         {{- include "kit.podLabels" . | nindent 8 }}
-      {{- with .Values.podAnnotations }}
+      {{- with (include "kit.pod" . | fromYaml).podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}

@@ -25,7 +25,7 @@ spec:
       annotations:
         # Jaeger reads its configuration only at its start.
         noteworks.dev/config: {{ include "jaeger.mergedConfig" . | sha256sum }}
-        {{- with .Values.podAnnotations }}
+        {{- with (include "kit.pod" . | fromYaml).podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:

@@ -22,7 +22,7 @@ spec:
         # A server reads its configuration and passwords only at its start.
         checksum/config: {{ include "nats.config" . | sha256sum }}
         checksum/passwords: {{ include "nats.passwords" . | sha256sum }}
-        {{- with .Values.podAnnotations }}
+        {{- with (include "kit.pod" . | fromYaml).podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:

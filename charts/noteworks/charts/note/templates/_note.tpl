@@ -5,6 +5,7 @@ RPC_ADDR: ":8082"
 OPS_ADDR: ":8083"
 DATABASE_URL_FILE: /var/run/noteworks/database/url
 {{ include "kit.natsEnvironment" . }}
+{{ include "kit.proxy" . }}
 NATS_STREAM_REPLICAS: {{ include "kit.streamReplicas" . | quote }}
 NATS_STREAM_MAX_BYTES: {{ include "kit.streamBytes" . | quote }}
 RPC_SERVICE_ACCOUNTS: {{ include "note.callers" . | quote }}
@@ -21,13 +22,6 @@ WEBHOOKS_SECRET_FILE: /var/run/noteworks/webhooks/secret
 OUTBOUND_PRIVATE_NETWORKS: {{ join "," . | quote }}
 {{- end }}
 FILES_URL: {{ .Values.files.url | default (ternary "" "file:///var/lib/noteworks/files" (eq "" .Values.files.existingClaim)) | quote }}
-{{- end -}}
-
-{{/* The address of the S3 server. */}}
-{{- define "note.filesEndpoint" -}}
-{{- $encoded := regexFind "[?&]endpoint=[^&]+" .Values.files.url | regexFind "http.+" -}}
-{{- /* urlParse decodes a path. */ -}}
-{{- (urlParse (print "/" $encoded)).path | trimPrefix "/" | default "https://s3.amazonaws.com" -}}
 {{- end -}}
 
 {{- define "note.callers" -}}

@@ -27,7 +27,7 @@ spec:
         {{- include "kit.podLabels" . | nindent 8 }}
       annotations:
         kubectl.kubernetes.io/default-container: note
-        {{- with .Values.podAnnotations }}
+        {{- with (include "kit.pod" . | fromYaml).podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:

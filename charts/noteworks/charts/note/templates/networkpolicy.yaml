@@ -36,8 +36,9 @@ spec:
     {{- include "kit.egressAPIServer" . | nindent 4 }}
     {{- if or .Values.files.url .Values.files.existingSecret }}
     # The bucket.
-    {{- include "kit.toURL" (include "note.filesEndpoint" .) | nindent 4 }}
+    {{- include "kit.egressBucket" .Values.files.url | nindent 4 }}
     {{- end }}
+    {{- include "kit.egressProxy" . | nindent 4 }}
     {{- if (.Values.webhooks).enabled }}
     # The receivers of webhooks.
     - ports:

@@ -76,8 +76,49 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{ include "kit.selectorLabels" . }}
 app.kubernetes.io/component: {{ .Chart.Name }}
 app.kubernetes.io/part-of: noteworks
-{{- with .Values.podLabels }}
+{{- with (include "kit.pod" . | fromYaml).podLabels }}
 {{ toYaml . }}
+{{- end }}
+{{- end -}}
+
+{{/* What the cluster demands of this chart's pods: the global values, with the chart's own on top. */}}
+{{- define "kit.pod" -}}
+{{- $own := .Values -}}
+{{- $global := .Values.global -}}
+{{- $pod := dict "priorityClassName" ($own.priorityClassName | default (get $global "priorityClassName")) -}}
+{{- $_ := set $pod "tolerations" (concat (get $global "tolerations" | default list) ($own.tolerations | default list) | uniq) -}}
+{{- range $key := list "podLabels" "podAnnotations" "nodeSelector" "affinity" -}}
+{{- $merged := deepCopy (get $global $key | default dict) -}}
+{{- range $name, $value := get $own $key | default dict }}{{ $_ := set $merged $name $value }}{{ end -}}
+{{- $_ := set $pod $key $merged -}}
+{{- end -}}
+{{- toYaml $pod -}}
+{{- end -}}
+
+{{/* kit.taskMetadata (list $ $selector): that of a pod that runs once. */}}
+{{- define "kit.taskMetadata" -}}
+{{- $ := index . 0 -}}
+labels:
+{{ merge (dict) (index . 1) (include "kit.podLabels" $ | fromYaml) | toYaml | indent 2 }}
+{{- with (include "kit.pod" $ | fromYaml).podAnnotations }}
+annotations:
+{{ toYaml . | indent 2 }}
+{{- end }}
+{{- end -}}
+
+{{/* Where a pod runs that runs once. The chart's own affinity to other pods is meant for its replicas. */}}
+{{- define "kit.taskPlacement" -}}
+{{- $pod := include "kit.pod" . | fromYaml -}}
+{{- $_ := set $pod "affinity" (merge (pick $pod.affinity "nodeAffinity") (get .Values.global "affinity" | default dict)) -}}
+{{- include "kit.placement" $pod -}}
+{{- end -}}
+
+{{/* kit.placement $pod, for a result of kit.pod. */}}
+{{- define "kit.placement" -}}
+{{- range $key, $value := pick . "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+{{- if $value }}
+{{ dict $key $value | toYaml }}
+{{- end }}
 {{- end }}
 {{- end -}}
 
@@ -89,7 +130,7 @@ app.kubernetes.io/instance: {{ (index . 0).Release.Name }}
 
 {{/*
 Images. kit.image is for Noteworks' own images and uses global.imageRegistry and global.imageTag.
-kit.foreignImage is for all others.
+kit.foreignImage is for all others, and uses global.imageMirror in place of their default registry.
 */}}
 {{- define "kit.image" -}}
 {{- $global := .Values.global | default dict -}}
@@ -103,7 +144,9 @@ kit.foreignImage is for all others.
 {{- end -}}
 
 {{- define "kit.foreignImage" -}}
-{{- $name := ternary (printf "%s/%s" (trimSuffix "/" (toString .Values.image.registry)) .Values.image.repository) .Values.image.repository (not (empty .Values.image.registry)) -}}
+{{- $registry := .Values.image.registry -}}
+{{- if eq $registry "docker.io" }}{{ $registry = get .Values.global "imageMirror" | default $registry }}{{ end -}}
+{{- $name := list (trimSuffix "/" ($registry | default "")) .Values.image.repository | compact | join "/" -}}
 {{- if .Values.image.digest -}}
 {{- printf "%s@%s" $name .Values.image.digest -}}
 {{- else -}}
@@ -172,21 +215,11 @@ each other node to one pod. A StatefulSet does, so that a drain does not put a q
 {{- define "kit.scheduling" -}}
 {{- $revision := index . 1 -}}
 {{- with index . 0 -}}
-{{- with .Values.priorityClassName }}
-priorityClassName: {{ . }}
-{{- end }}
-{{- with .Values.nodeSelector }}
-nodeSelector:
-{{ toYaml . | indent 2 }}
-{{- end }}
-{{- with .Values.tolerations }}
-tolerations:
-{{ toYaml . | indent 2 }}
-{{- end }}
+{{- $pod := include "kit.pod" . | fromYaml }}
 {{- $selector := dict "matchLabels" (include "kit.selectorLabels" . | fromYaml) }}
 {{- $zone := "topology.kubernetes.io/zone" }}
 {{- $spread := dict $zone .Values.topologySpread.zones "kubernetes.io/hostname" .Values.topologySpread.nodes }}
-{{- $affinity := deepCopy .Values.affinity }}
+{{- $affinity := $pod.affinity }}
 {{- if not (has "DoNotSchedule" (values $spread)) }}
 {{- $spread = omit $spread $zone }}
 {{- $term := dict "weight" 1 "podAffinityTerm" (dict "topologyKey" $zone "labelSelector" $selector) }}
@@ -194,10 +227,7 @@ tolerations:
 {{- $terms := append (dig "podAntiAffinity" $preferred list $affinity) $term }}
 {{- $affinity = mergeOverwrite $affinity (dict "podAntiAffinity" (dict $preferred $terms)) }}
 {{- end }}
-{{- with $affinity }}
-affinity:
-{{ toYaml . | indent 2 }}
-{{- end }}
+{{- include "kit.placement" (set $pod "affinity" $affinity) }}
 topologySpreadConstraints:
 {{- range $key, $whenUnsatisfiable := $spread }}
   - topologyKey: {{ $key }}
@@ -269,6 +299,32 @@ Environment variables of a service: (list $ $own), where $own are those the char
   value: {{ $value | toString | quote }}
 {{- end }}
 {{- end }}
+{{- end -}}
+
+{{/*
+The variables for global.outboundProxy. Only HTTPS uses it, so the services' plain calls to each other never do. The
+collector is named because gRPC would use it even without TLS.
+*/}}
+{{- define "kit.proxy" -}}
+{{- $proxy := get .Values.global "outboundProxy" | default dict -}}
+{{- with get $proxy "url" -}}
+{{- $collector := include "kit.tracingEndpoint" $ | urlParse -}}
+{{- $direct := list ".svc" ".cluster.local" -}}
+{{- if eq $collector.scheme "http" }}{{ $direct = append $direct $collector.host }}{{ end -}}
+HTTPS_PROXY: {{ quote . }}
+NO_PROXY: {{ concat $direct (get $proxy "except" | default list) | join "," | quote }}
+{{- end -}}
+{{- end -}}
+
+{{- define "kit.egressProxy" -}}
+{{- with dig "outboundProxy" "url" "" .Values.global }}{{ include "kit.toURL" . }}{{ end -}}
+{{- end -}}
+
+{{/* kit.egressBucket "s3://notes?endpoint=…": any address, at the port of the S3 server. */}}
+{{- define "kit.egressBucket" -}}
+{{- $encoded := regexFind "[?&]endpoint=[^&]+" . | regexFind "http.+" -}}
+{{- /* urlParse decodes a path. */ -}}
+{{- include "kit.toURL" ((urlParse (print "/" $encoded)).path | trimPrefix "/" | default "https://s3.amazonaws.com") -}}
 {{- end -}}
 
 {{- define "kit.telemetry" -}}

@@ -39,6 +39,24 @@ include '/var/lib/postgresql/18/docker/postgresql.conf'
 {{- end }}
 {{- end -}}
 
+{{/* Stops an upgrade that would replace a running server by one that cannot open its data. */}}
+{{- define "postgres.checkMajorVersion" -}}
+{{- if and .Release.IsUpgrade .Values.persistence.enabled -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "kit.fullname" .) -}}
+{{- if dig "status" "readyReplicas" 0 $set -}}
+{{- $major := "^[^@]*:([0-9]+)([.-][^/@:]*)?$" -}}
+{{- $images := list (first $set.spec.template.spec.containers).image (include "kit.foreignImage" .) -}}
+{{- if and (regexMatch $major (first $images)) (regexMatch $major (last $images)) -}}
+{{- $was := regexReplaceAll $major (first $images) "${1}" -}}
+{{- $is := regexReplaceAll $major (last $images) "${1}" -}}
+{{- if and (eq $was "18") (ne $is $was) -}}
+{{- fail (printf "postgres.image.tag names PostgreSQL %s, which cannot open the data of %s: keep that version" $is $was) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* The Cluster's spec. cloudnativepg.spec can override it. */}}
 {{- define "postgres.cluster" -}}
 {{- $roles := list -}}
@@ -68,10 +86,16 @@ include '/var/lib/postgresql/18/docker/postgresql.conf'
   "smartShutdownTimeout" 1
 -}}
 {{- /* CloudNativePG replaces its pods for ever if these are present and empty. */ -}}
-{{- with .Values.nodeSelector }}{{ $_ := set $spec.affinity "nodeSelector" . }}{{ end -}}
-{{- with .Values.tolerations }}{{ $_ := set $spec.affinity "tolerations" . }}{{ end -}}
+{{- $pod := include "kit.pod" . | fromYaml -}}
+{{- with $pod.nodeSelector }}{{ $_ := set $spec.affinity "nodeSelector" . }}{{ end -}}
+{{- with $pod.tolerations }}{{ $_ := set $spec.affinity "tolerations" . }}{{ end -}}
+{{- with get $pod.affinity "nodeAffinity" }}{{ $_ := set $spec.affinity "nodeAffinity" . }}{{ end -}}
+{{- with get $pod.affinity "podAffinity" }}{{ $_ := set $spec.affinity "additionalPodAffinity" . }}{{ end -}}
+{{- with get $pod.affinity "podAntiAffinity" }}{{ $_ := set $spec.affinity "additionalPodAntiAffinity" . }}{{ end -}}
+{{- with $pod.podLabels }}{{ $_ := merge $spec.inheritedMetadata.labels . }}{{ end -}}
+{{- with $pod.podAnnotations }}{{ $_ := set $spec.inheritedMetadata "annotations" . }}{{ end -}}
 {{- with .Values.cloudnativepg.imageName }}{{ $_ := set $spec "imageName" . }}{{ end -}}
-{{- with .Values.priorityClassName }}{{ $_ := set $spec "priorityClassName" . }}{{ end -}}
+{{- with $pod.priorityClassName }}{{ $_ := set $spec "priorityClassName" . }}{{ end -}}
 {{- with .Values.imagePullSecrets | default (dig "imagePullSecrets" list (.Values.global | default dict)) }}{{ $_ := set $spec "imagePullSecrets" . }}{{ end -}}
 {{- $own := .Values.cloudnativepg.spec -}}
 {{- $instances := get $own "instances" | default .Values.cloudnativepg.instances | int -}}

@@ -35,6 +35,7 @@ spec:
         - {port: 5432, protocol: TCP}
         - {port: 8000, protocol: TCP}
         - {port: 9187, protocol: TCP}
+    {{- include "kit.ingressMetrics" (list . 9187) | nindent 4 }}
     {{- end }}
     {{- with .Values.networkPolicy.extraIngress }}
     {{- toYaml . | nindent 4 }}

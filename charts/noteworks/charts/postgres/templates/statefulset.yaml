@@ -1,4 +1,5 @@
 {{- if eq .Values.mode "single" }}
+{{- include "postgres.checkMajorVersion" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -23,7 +24,7 @@ spec:
         checksum/scripts: {{ (.Files.Glob "files/*").AsConfig | sha256sum }}
         checksum/settings: {{ include "postgres.settings" . | sha256sum }}
         checksum/passwords: {{ include "postgres.passwords" . | sha256sum }}
-        {{- with .Values.podAnnotations }}
+        {{- with (include "kit.pod" . | fromYaml).podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:

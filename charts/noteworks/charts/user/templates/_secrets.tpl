@@ -79,12 +79,13 @@ data:
   {{- end }}
 {{- end }}
 {{- else if $.Chart.IsRoot -}}
-{{- include "kit.secretsJob" (list $ (include "kit.fullname" $) $secrets) -}}
+{{- $image := dict "registry" "" "repository" "noteworks/operator" "tag" "" "digest" "" "pullPolicy" "" -}}
+{{- include "kit.secretsJob" (list $ (include "kit.fullname" $) $secrets $image) -}}
 {{- end -}}
 {{- end -}}
 
 {{/*
-kit.secretsJob (list $ "noteworks" $secrets): the Job that creates these Secrets, with its account
+kit.secretsJob (list $ "noteworks" $secrets $image): the Job that creates these Secrets, with its account
 and rights. All are hooks, so they come first and go when it has succeeded. It runs the
 operator's image.
 */}}
@@ -140,7 +141,7 @@ spec:
         - {port: {{ . }}, protocol: TCP}
         {{- end }}
 {{- end }}
-{{- $pod := include "kit.secretsPod" (list $ $name $selector $secrets) }}
+{{- $pod := include "kit.secretsPod" (list $ $name $selector $secrets (index . 3)) }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -155,14 +156,13 @@ spec:
 {{- end }}
 {{- end -}}
 
-{{/* kit.secretsPod (list $ $account $labels $secrets) */}}
+{{/* kit.secretsPod (list $ $account $labels $secrets $image) */}}
 {{- define "kit.secretsPod" -}}
 {{- $ := index . 0 -}}
-{{- $image := dict "registry" "" "repository" "noteworks/operator" "tag" "" "digest" "" "pullPolicy" "" -}}
+{{- $image := index . 4 -}}
 {{- $program := dict "Chart" (dict "AppVersion" $.Chart.Version) "Values" (dict "global" $.Values.global "image" $image) -}}
 metadata:
-  labels:
-    {{- merge (dict) (index . 2) (include "kit.podLabels" $ | fromYaml) | toYaml | nindent 4 }}
+  {{- include "kit.taskMetadata" (list $ (index . 2)) | nindent 2 }}
 spec:
   restartPolicy: Never
   serviceAccountName: {{ index . 1 }}
@@ -171,14 +171,7 @@ spec:
   {{- include "kit.imagePullSecrets" $ | nindent 2 }}
   securityContext:
     {{- include "kit.podSecurity" (list $ 65532) | nindent 4 }}
-  {{- with $.Values.nodeSelector }}
-  nodeSelector:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with $.Values.tolerations }}
-  tolerations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "kit.taskPlacement" $ | nindent 2 }}
   containers:
     - name: secrets
       image: {{ include "kit.image" $program }}

@@ -8,6 +8,7 @@ BASE_DOMAIN: {{ include "kit.baseDomain" . | quote }}
 TRUSTED_PROXIES: {{ $proxies | uniq | join "," | quote }}
 DATABASE_URL_FILE: /var/run/noteworks/database/url
 {{ include "kit.natsEnvironment" . }}
+{{ include "kit.proxy" . }}
 NATS_STREAM_REPLICAS: {{ include "kit.streamReplicas" . | quote }}
 NATS_STREAM_MAX_BYTES: {{ include "kit.streamBytes" . | quote }}
 RPC_SERVICE_ACCOUNTS: {{ include "user.callers" . | quote }}

@@ -50,6 +50,7 @@ spec:
     {{- with .Values.signIn.oidc.issuer }}
     {{- include "kit.toURL" . | nindent 4 }}
     {{- end }}
+    {{- include "kit.egressProxy" . | nindent 4 }}
     {{- with .Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

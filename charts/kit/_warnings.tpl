@@ -1,0 +1,45 @@
+{{/*
+kit.unknownKeys (list $values $known "path."): a warning for each key that $known lacks. $known is a part of
+files/keys.json, in which a key without a map takes any value.
+*/}}
+{{- define "kit.unknownKeys" -}}
+{{- $known := index . 1 -}}
+{{- $path := index . 2 -}}
+{{- $isSetting := hasSuffix "settings." $path -}}
+{{- $ofLibraries := "^(GO[A-Z]+|(AWS|OTEL|SSL|GRPC)_.+|PG[A-Z]+|(HTTPS?|NO)_PROXY|TZ|TMPDIR)$" -}}
+{{- range $key, $value := index . 0 -}}
+{{- $inner := get $known $key -}}
+{{- if and (kindIs "map" $inner) (kindIs "map" $value) -}}
+{{- include "kit.unknownKeys" (list $value $inner (print $path $key ".")) -}}
+{{- else if $inner -}}
+{{- else if not $isSetting }}
+WARNING: {{ $path }}{{ $key }} is no value of the chart noteworks. Dedicated stacks become StackInvalid with it.
+{{- else if not (or (get $known (trimSuffix "_FILE" $key)) (regexMatch $ofLibraries $key)) }}
+WARNING: {{ $path }}{{ $key }} is no setting of this program, and has no effect. See docs/reference/settings.md.
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* kit.stackWarnings (list $values $known "path."), for values of the chart noteworks. */}}
+{{- define "kit.stackWarnings" -}}
+{{- $values := index . 0 -}}
+{{- $path := index . 2 -}}
+{{- if $path -}}
+{{- include "kit.unknownKeys" . -}}
+{{- else -}}{{/* The schemas have checked all other keys. */}}
+{{- range $name := list "user" "note" "gateway" -}}
+{{- $known := dig $name "settings" dict (index $ 1) -}}
+{{- include "kit.unknownKeys" (list (dig $name "settings" dict $values) $known (print $name ".settings.")) -}}
+{{- end -}}
+{{- end -}}
+{{- $postgres := get $values "postgres" -}}
+{{- if kindIs "map" $postgres -}}
+{{- $major := regexFind "^[0-9]+" (toString ($postgres.image).tag) -}}
+{{- if and $major (ne $major "18") }}
+WARNING: {{ $path }}postgres.image.tag names PostgreSQL {{ $major }}, but the chart is for 18. A server cannot open the data of another major version.
+{{- end -}}
+{{- if and ($values.global).imageMirror (eq (toString $postgres.mode) "cloudnativepg") (not ($postgres.cloudnativepg).imageName) }}
+WARNING: CloudNativePG chooses its own image, whatever global.imageMirror says. Set {{ $path }}postgres.cloudnativepg.imageName to the one in your mirror.
+{{- end -}}
+{{- end -}}
+{{- end -}}

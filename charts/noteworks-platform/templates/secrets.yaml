@@ -1,0 +1,1 @@
+{{- include "stack.secretsJob" (list .Subcharts.noteworks (get .Subcharts "noteworks-operator").Values.image) }}
