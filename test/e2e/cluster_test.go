@@ -181,6 +181,7 @@ func restarts(p corev1.Pod) (n int) {
 
 // kill deletes a chart's pods without a grace period, and returns their names.
 func (s *stack) kill(ctx context.Context, chart string) ([]string, error) {
+	s.hadFault.Store(true)
 	pods, err := s.pods(ctx, chart)
 	if err != nil {
 		return nil, err
@@ -202,6 +203,7 @@ func (s *stack) kill(ctx context.Context, chart string) ([]string, error) {
 // scale sets the number of replicas of a chart's Deployment or StatefulSet, and returns the
 // previous number.
 func (s *stack) scale(ctx context.Context, chart string, replicas int32) (had int32, err error) {
+	s.hadFault.Store(true)
 	name := s.name(chart)
 	// It has no resource version, so it does not conflict with a controller that writes the status.
 	wanted := &autoscalingv1.Scale{

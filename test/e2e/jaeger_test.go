@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -80,6 +81,7 @@ type attribute struct {
 type otlpSpan struct {
 	TraceID, SpanID, ParentSpanID, Name string
 	StartTimeUnixNano, EndTimeUnixNano  string
+	Attributes                          []attribute
 	Links                               []struct{ TraceID string }
 	Status                              struct{ Code json.RawMessage }
 }
@@ -159,7 +161,7 @@ func TestJaegerFindsANoteByItsIDAndHasNoTracesOfPolls(t *testing.T) {
 	m.ready(t, w, 20*time.Second)
 	ann, note, share := m.mainJob(t, w)
 	m.requireInJaeger(t, share, []string{"gateway: PUT", "note: PUT"})
-	if found := m.searchJaeger(t, "gateway", time.Time{}, `{"noteworks.note.id":"`+note.ID+`"}`); found[share.trace] == nil {
+	if found := m.searchJaeger(t, "gateway", time.Time{}, note.ID); found[share.trace] == nil {
 		t.Errorf("a search for the note finds %v, not the trace of sharing", found)
 	}
 
@@ -176,7 +178,7 @@ func TestJaegerFindsANoteByItsIDAndHasNoTracesOfPolls(t *testing.T) {
 		})
 	}
 	for _, service := range []string{"operator", "gateway", "user", "note"} {
-		for id, names := range m.searchJaeger(t, service, began, "{}") {
+		for id, names := range m.searchJaeger(t, service, began, "") {
 			if len(names) > 0 && !slices.Contains(names, "POST /api/v1/notes") {
 				t.Errorf("nobody asked for the trace %s: %q", id, names)
 			}
@@ -184,34 +186,34 @@ func TestJaegerFindsANoteByItsIDAndHasNoTracesOfPolls(t *testing.T) {
 	}
 }
 
-// searchJaeger returns the ids of the traces that a search on Jaeger's page finds, each with the names of
-// its spans that took less than a second.
-func (s *stack) searchJaeger(t *testing.T, service string, since time.Time, tags string) map[string][]string {
+// searchJaeger returns the ids of a service's traces, each with the names of its spans that took less than a second.
+// With a note, it returns only the spans that have its id. The API of Jaeger 2.13 cannot filter by that.
+func (s *stack) searchJaeger(t *testing.T, service string, since time.Time, note string) map[string][]string {
 	t.Helper()
-	query := url.Values{"service": {service}, "tags": {tags}, "limit": {"20"}}
-	if !since.IsZero() {
-		query.Set("start", strconv.FormatInt(since.UnixMicro(), 10))
+	query := url.Values{
+		"query.service_name": {service}, "query.num_traces": {"200"},
+		"query.start_time_min": {cmp.Or(since, time.Now().Add(-time.Hour)).UTC().Format(time.RFC3339Nano)},
+		"query.start_time_max": {time.Now().UTC().Format(time.RFC3339Nano)},
 	}
-	res, err := http.Get("http://" + s.service(t, "jaeger", "16686") + "/api/traces?" + query.Encode())
+	res, err := http.Get("http://" + s.service(t, "jaeger", "16686") + "/api/v3/traces?" + query.Encode())
 	must(t, err)
 	defer func() { _ = res.Body.Close() }()
-	var answer struct {
-		Data []struct {
-			TraceID string
-			Spans   []struct {
-				OperationName string
-				Duration      int64
-			}
-		}
+	found := map[string][]string{}
+	if res.StatusCode == http.StatusNotFound {
+		return found
 	}
+	var answer otlp
 	if err := json.NewDecoder(res.Body).Decode(&answer); err != nil || res.StatusCode != http.StatusOK {
 		t.Fatalf("search in Jaeger: %s, %v", res.Status, err)
 	}
-	found := map[string][]string{}
-	for _, one := range answer.Data {
-		for _, span := range one.Spans {
-			if span.Duration < time.Second.Microseconds() {
-				found[one.TraceID] = append(found[one.TraceID], span.OperationName)
+	for _, resource := range answer.Result.ResourceSpans {
+		for _, scope := range resource.ScopeSpans {
+			for _, span := range scope.Spans {
+				isAbout := func(a attribute) bool { return a.Key == "noteworks.note.id" && a.Value.StringValue == note }
+				fits := note == "" || slices.ContainsFunc(span.Attributes, isAbout)
+				if fits && span.span(service).Duration < time.Second {
+					found[span.TraceID] = append(found[span.TraceID], span.Name)
+				}
 			}
 		}
 	}

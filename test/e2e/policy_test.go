@@ -30,6 +30,18 @@ spec:
 YAML
 `
 
+const aPodWithoutItIsRefused = `
+(kubectl create --dry-run=server --filename - 2>&1 || true) <<'YAML' | grep cost-centre
+apiVersion: v1
+kind: Pod
+metadata: {name: plain}
+spec:
+  securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+  containers:
+    - {name: plain, image: none, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}
+YAML
+`
+
 const closeWithAWrongSpec = `
 kubectl patch nw acme --type merge --patch '{"spec": {"suspended": true, "signIn": {"oidc":
   {"issuer": "https://login.example.org", "clientID": "notes", "clientSecretRef": {"name": "absent"}}}}}'
@@ -48,8 +60,7 @@ func TestOneValueSatisfiesAPolicyForAllPods(t *testing.T) {
 		r.run(t, "kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding cost-centre")
 	})
 	eventually(t, time.Minute, "the policy refuses a pod", func(ctx context.Context) error {
-		const refuses = "(kubectl run plain --image none --dry-run=server 2>&1 || true) | grep cost-centre"
-		return r.command(ctx, t, r.folder, refuses).Run()
+		return r.command(ctx, t, r.folder, aPodWithoutItIsRefused).Run()
 	})
 
 	r.run(t, `helm install noteworks $CHART --wait --set-string global.podLabels.cost-centre=42

@@ -61,7 +61,7 @@ func (p *platform) reader(t *testing.T, folder string) reader {
 	t.Helper()
 	t.Cleanup(func() {
 		if p.ctx.Err() == nil {
-			p.shell(t, folder, "kubectl delete nw --all --ignore-not-found")
+			p.shell(t, folder, "! kubectl get nw || kubectl delete nw --all")
 		}
 	})
 	return reader{p, folder, fmt.Sprintf("export PATH=%s:$PATH CHART=%q ", p.terminal(t).folder, platformChart()) +

@@ -29,15 +29,21 @@ func (s *stack) shifts(t *testing.T, n int) *shifts {
 	all := &shifts{}
 	for range n {
 		var d *desk.Desk
-		eventually(t, healing, "people sign up after the previous fault", func(ctx context.Context) (err error) {
+		signUp := func(ctx context.Context) (err error) {
 			d, err = desk.New(ctx, s.gateway(t), strings.ToLower(rand.Text()[:8]))
 			return err
-		})
+		}
+		if s.hadFault.Load() {
+			eventually(t, healing, "people sign up after the previous fault", signUp)
+		} else {
+			must(t, signUp(t.Context()))
+		}
 		all.desks = append(all.desks, d)
 	}
 	for _, d := range all.desks {
 		all.shifts = append(all.shifts, d.Work(t.Context(), 100*time.Millisecond))
 	}
+	s.hadFault.Store(true) // the caller causes one now
 	t.Cleanup(all.finish)
 	return all
 }

@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -46,6 +47,7 @@ type stack struct {
 	mu       sync.Mutex
 	listener map[string]*proxy.Proxy // by "service port"
 
+	hadFault  atomic.Bool
 	installed time.Duration // what `helm install --wait` took
 }
 
