@@ -48,7 +48,7 @@ ALSO ?=
 # How many percent of the processors `make test-stress` gets
 STRESS ?= 33
 # Which files of web/e2e `make test-e2e` runs: the main stories, or all with STORIES=
-STORIES ?= day sharing opening link site nothing-lost late tabs conflict imitation blocks boards
+STORIES ?= day sharing opening link site nothing-lost late tabs conflict imitation blocks boards editor comments search
 
 # Programs are static and know no path of this machine. With the same flags everywhere, tests, tools and images share what
 # the compiler has made. `make lint` runs vet. The tag nomsgpack leaves a large codec out of gin; a -tags on the command line
@@ -59,7 +59,7 @@ export GOFLAGS := -trimpath -buildvcs=false -vet=off -tags=$(TAGS)
 # Otherwise each package waits a second at its end.
 export GORACE := atexit_sleep_ms=0
 
-# Tools are built into this folder, once per version, and installed nowhere else.
+# Tools go into this folder, and tools/go-tool keeps those that it builds in the user's cache.
 # Targets are relative, so that the path of the checkout may have links and spaces.
 TOOLS := .tools/bin
 export PATH := $(CURDIR)/$(TOOLS):$(PATH)
@@ -126,9 +126,7 @@ $(FRONTS) .tools/docker-registry/docker-registry: tools/debian/fetch
 # ... and where they store files
 S3_SERVER := .tools/s3/s3
 $(S3_SERVER): tools/s3/go.sum tools/s3/main.go
-	@$(say) 'building an S3 server, for tests'
-	@mkdir -p $(@D)
-	@cd tools/s3 && go build -ldflags='-s -w' -o ../../$@ .
+	@tools/go-tool $@ tools/s3 .
 
 PROXIES := .tools/caddy/caddy .tools/traefik/traefik .tools/apache2/apache2
 TILT := .tools/tilt/tilt
@@ -170,9 +168,18 @@ test: need-go need-npm ### The features of the services, the operator and the we
 
 # The cheapest comes first. Each runs alone in a fresh clone, and is a job in .github/workflows/ci.yml.
 STAGES := test-generated lint test-faults test-race test-e2e test-full
-SLOW_STAGES := test-limits test-stress 'test-race RACE="./services/note/... ./services/user/..."' test-workflows \
-	test-monitoring test-images 'test-e2e STORIES= TIME_LIMITS=1' test-upgrade test-oldest-postgres test-proxies \
-	test-saving test-year fuzz faults faults-alerts faults-operator e2e-tilt e2e-upgrade e2e
+# The parts of `make test-all`. Each runs alone in a fresh clone, and is a job in .github/workflows/nightly.yml.
+PARTS := limits stress browsers systems inputs faults alerts upgrades drills cluster
+PART_limits := test-full test-race test-limits
+PART_stress := test-stress 'test-race RACE="./services/note/... ./services/user/..."'
+PART_browsers := 'test-e2e STORIES= TIME_LIMITS=1'
+PART_systems := test-portable test-workflows test-monitoring test-images test-upgrade test-oldest-postgres test-proxies
+PART_inputs := test-saving test-year fuzz
+PART_faults := faults
+PART_alerts := faults-alerts faults-operator
+PART_upgrades := e2e-tilt e2e-upgrade
+PART_drills := 'e2e E2E="-run ^Test[A-S]"'
+PART_cluster := 'e2e E2E="-skip ^Test[A-S]"'
 
 .PHONY: check
 check: need-go need-npm ### All that a change must pass, in stages: linters, faults, the race detector, Chromium, all tests
@@ -181,8 +188,18 @@ check: need-go need-npm ### All that a change must pass, in stages: linters, fau
 	@$(say) 'all these stages passed'
 
 .PHONY: test-all
-test-all: ALSO = $(SLOW_STAGES)
-test-all: check ### `make check`, and all that is slow and rarely fails: hours; needs root and micromamba
+test-all: ### `make check`, and all that is slow and rarely fails: hours, or one of PARTS; needs root and micromamba
+	@$(stages) $(if $(filter file,$(origin PARTS)),$(filter-out $(PART_limits),$(STAGES))) $(addprefix test-all-,$(PARTS))
+
+test-all-%: need-go need-npm
+	@$(stages) $(or $(PART_$*),$(error there is no part $*))
+
+.PHONY: test-portable
+test-portable: $(POSTGRES) ## The code for other systems than Linux: its tests, and all that is compiled for macOS
+	@$(say) 'the code for other systems'
+	@$(call go_test,portable,-tags $(TAGS)$(comma)portable -count=1 ./services/internal/embeddedpg ./services/internal/pg)
+	@$(say) 'compiling for darwin/arm64'
+	@GOOS=darwin GOARCH=arm64 go test -exec true ./... >/dev/null
 
 .PHONY: test-full
 test-full: ## `make test`, and then the long tests
@@ -476,12 +493,10 @@ $(TOOLS)/buf: tools/buf/package-lock.json
 	@mkdir -p $(@D) && ln -sf "$$PWD"/tools/buf/node_modules/@bufbuild/buf-*/bin/buf $@ && touch $@
 
 $(TOOLS)/oasdiff: tools/gen/go.sum
-	@$(say) 'building oasdiff'
-	@cd tools/gen && go build -o ../../$@ github.com/oasdiff/oasdiff
+	@tools/go-tool $@ tools/gen github.com/oasdiff/oasdiff
 
 $(TOOLS)/oapi-codegen: tools/gen/go.sum
-	@$(say) 'building oapi-codegen'
-	@cd tools/gen && go build -o ../../$@ github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen
+	@tools/go-tool $@ tools/gen github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen
 
 $(TOOLS)/golangci-lint: tools/lint/fetch tools/lint/go.sum
 	@$(say) 'fetching golangci-lint'
@@ -492,25 +507,23 @@ $(TOOLS)/kube-apiserver: tools/cluster/fetch tools/cluster/go.sum
 	@tools/cluster/fetch $(@D)
 
 $(TOOLS)/etcd: tools/cluster/go.sum
-	@$(say) 'building etcd'
-	@cd tools/cluster && go build -ldflags='-s -w' -o ../../$@ go.etcd.io/etcd/server/v3
+	@tools/go-tool $@ tools/cluster go.etcd.io/etcd/server/v3
 
 # These come with libraries that the programs use: the same version by construction.
 .PHONY: helm
 helm: $(TOOLS)/helm
 
 $(TOOLS)/helm: go.sum
-	@$(say) 'building helm'
-	@go build -o $@ helm.sh/helm/v4/cmd/helm
+	@tools/go-tool $@ . helm.sh/helm/v4/cmd/helm
 
 $(TOOLS)/controller-gen: go.sum
-	@go build -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
+	@tools/go-tool $@ . sigs.k8s.io/controller-tools/cmd/controller-gen
 
 $(TOOLS)/protoc-gen-go: go.sum
-	@go build -o $@ google.golang.org/protobuf/cmd/protoc-gen-go
+	@tools/go-tool $@ . google.golang.org/protobuf/cmd/protoc-gen-go
 
 $(TOOLS)/protoc-gen-connect-go: go.sum
-	@go build -o $@ connectrpc.com/connect/cmd/protoc-gen-connect-go
+	@tools/go-tool $@ . connectrpc.com/connect/cmd/protoc-gen-connect-go
 
 .PHONY: clean
 clean: ### Remove what was built and fetched; data stays

@@ -33,3 +33,14 @@ jobs:
           name: screenshots-${{ matrix.stage }}
           if-no-files-found: ignore
           path: web/screenshots
+  macos:
+    name: make test on macOS
+    runs-on: macos-15
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: make test

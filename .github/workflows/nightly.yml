@@ -16,8 +16,14 @@ jobs:
       - uses: ./.github/actions/setup
       - run: make vulnerabilities
   test:
+    name: make test-all PARTS=${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # PARTS in the Makefile
+        part: [limits, stress, browsers, systems, inputs, faults, alerts, upgrades, drills, cluster]
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -29,9 +35,10 @@ jobs:
         run: |
           sudo systemctl stop docker.socket docker containerd
           sudo iptables --policy FORWARD ACCEPT
-      - run: sudo --preserve-env env "PATH=$PATH" make test-all
+      - run: sudo --preserve-env env "PATH=$PATH" make test-all PARTS=${{ matrix.part }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: screenshots
+          name: screenshots-${{ matrix.part }}
+          if-no-files-found: ignore
           path: web/screenshots

@@ -13,36 +13,20 @@ import (
 	"noteworks.dev/test/testenv"
 )
 
-// heardBefore reads a socket in the background, because the gateway ends one that does not answer its
-// pings. The function that it returns waits for the creation of a note, and returns the events since
-// the last call.
+// heardBefore returns a function that waits for the creation of a note, and returns the events since its last call.
 func (a *attacked) heardBefore(live *client.Live) func(noteID string) []client.Frame {
-	heard, failed := make(chan client.Frame, 10_000), make(chan error, 1)
-	go func() {
-		for {
-			f, err := live.Next(a.ctx())
-			if err != nil {
-				failed <- err
-				return
-			}
-			heard <- f
-		}
-	}()
 	return func(noteID string) (before []client.Frame) {
 		a.t.Helper()
 		for {
-			select {
-			case f := <-heard:
-				if f.Type != "event" {
-					continue
-				}
-				if fact, err := f.Fact(); err == nil && f.Event == "note.v1.NoteCreated" && fact.NoteID == noteID {
-					return before
-				}
-				before = append(before, f)
-			case err := <-failed:
-				a.t.Fatal(err)
+			f, err := live.Next(a.ctx())
+			a.must(err)
+			if f.Type != "event" {
+				continue
 			}
+			if fact, err := f.Fact(); err == nil && f.Event == "note.v1.NoteCreated" && fact.NoteID == noteID {
+				return before
+			}
+			before = append(before, f)
 		}
 	}
 }

@@ -28,6 +28,7 @@ func migratedDataDir(t testing.TB) string {
 	if err := buildTemplate(); err != nil {
 		t.Fatal(err)
 	}
+	testenv.AwaitRoomForServers(t)
 	dir := dataDir(t)
 	if out, err := exec.CommandContext(t.Context(), "cp", "-Rp", filepath.Join(templateDir(), "postgres"), dir).CombinedOutput(); err != nil {
 		t.Fatalf("copy the databases: %v\n%s", err, out)

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"sync"
 
 	"github.com/coder/websocket"
 	"github.com/coder/websocket/wsjson"
@@ -42,9 +43,15 @@ func (f Frame) Fact() (Fact, error) {
 	return fact, nil
 }
 
-// Live is an open live socket after the server's ready frame.
+// Live is an open live socket after the server's ready frame. As a browser does, it reads all the time, and so
+// answers the server's pings.
 type Live struct {
 	conn *websocket.Conn
+	// arrived signals a change of frames or err.
+	arrived chan struct{}
+	mu      sync.Mutex
+	frames  []Frame
+	err     error
 	// Ready is the cursor in the ready frame.
 	Ready string
 }
@@ -88,7 +95,8 @@ func (c *Client) watch(ctx context.Context, auth map[string]any) (*Live, error) 
 		_ = conn.CloseNow()
 		return nil, fmt.Errorf("authenticate on the live socket: %w", err)
 	}
-	l := &Live{conn: conn}
+	l := &Live{conn: conn, arrived: make(chan struct{}, 1)}
+	go l.read(context.WithoutCancel(ctx))
 	f, err := l.Next(ctx)
 	if err == nil && f.Type != "ready" {
 		err = &Refused{Code: f.Code}
@@ -111,11 +119,47 @@ func (l *Live) ReportFault(ctx context.Context, kind string) error {
 	return wsjson.Write(ctx, l.conn, map[string]any{"type": "fault", "fault": map[string]string{"kind": kind}})
 }
 
-// Next waits for the next frame.
+// read queues the frames until the socket ends.
+func (l *Live) read(ctx context.Context) {
+	for ended := false; !ended; {
+		var f Frame
+		err := wsjson.Read(ctx, l.conn, &f)
+		ended = err != nil
+		l.mu.Lock()
+		if l.err = err; !ended {
+			l.frames = append(l.frames, f)
+		}
+		l.mu.Unlock()
+		select {
+		case l.arrived <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// Next waits for the next frame. If ctx ends first, it closes the socket.
 func (l *Live) Next(ctx context.Context) (Frame, error) {
-	var f Frame
-	err := wsjson.Read(ctx, l.conn, &f)
-	return f, err
+	for ctx.Err() == nil {
+		if f, found, err := l.take(); found || err != nil {
+			return f, err
+		}
+		select {
+		case <-l.arrived:
+		case <-ctx.Done():
+		}
+	}
+	l.Close()
+	return Frame{}, ctx.Err()
+}
+
+func (l *Live) take() (f Frame, found bool, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.frames) == 0 {
+		return f, false, l.err
+	}
+	f, l.frames = l.frames[0], l.frames[1:]
+	return f, true, nil
 }
 
 // Close closes the socket at once.

@@ -34,7 +34,7 @@ func InstallPostgres(t testing.TB) {
 	root := Repository(t)
 	script := filepath.Join(root, "tools", "postgres", "fetch")
 	folder := filepath.Join(root, ".tools", "postgres")
-	defer lock(t, script)()
+	defer Lock(t, script)()
 	if _, err := os.Stat(filepath.Join(folder, "version")); err == nil { // the script writes it last
 		return
 	}
@@ -57,7 +57,7 @@ func Make(t testing.TB, target string) string {
 	t.Helper()
 	Long(t, "it needs "+target)
 	root := Repository(t)
-	defer lock(t, filepath.Join(root, "Makefile"))()
+	defer Lock(t, filepath.Join(root, "Makefile"))()
 	if _, done := made.Load(target); !done {
 		run(t, "env", "MAKEFLAGS=", "make", "-C", root, target)
 		made.Store(target, true)
@@ -65,8 +65,8 @@ func Make(t testing.TB, target string) string {
 	return filepath.Join(root, target)
 }
 
-// lock waits until no other test, in this process or another, has locked the file.
-func lock(t testing.TB, path string) (unlock func()) {
+// Lock waits until no other test, in this process or another, has locked the file.
+func Lock(t testing.TB, path string) (unlock func()) {
 	t.Helper()
 	file, err := os.Open(path)
 	if err != nil {

@@ -57,13 +57,12 @@ RELEASED_JAEGER := docker.io/jaegertracing/jaeger:2.13.0
 cluster-images: $(API_SERVER) $(CLUSTER_PARTS) $(TOOLS)/helm $(addprefix $(CLUSTER)/,pause.tar postgres.tar nats.tar jaeger.tar)
 
 $(CLUSTER_PARTS): tools/cluster/go.sum $(wildcard $(addprefix tools/cluster/,coredns/* storage/* firewall/*))
-	@$(say) 'building $(@F)'
-	@cd tools/cluster && go build -ldflags='-s -w' -o ../../$@ ./$(@F)
+	@tools/go-tool $@ tools/cluster ./$(@F)
 
 # Version 2.13: later ones have no version as a Go module.
 $(TOOLS)/jaeger: tools/jaeger/go.sum
-	@$(say) 'building Jaeger (the first time takes minutes)'
-	@cd tools/jaeger && go build -ldflags='-s -w' -o ../../$@ github.com/jaegertracing/jaeger/cmd/jaeger
+	@$(say) 'Jaeger (the first time takes minutes)'
+	@tools/go-tool $@ tools/jaeger github.com/jaegertracing/jaeger/cmd/jaeger
 
 $(CLUSTER)/pause.tar: tools/cluster/pause/main.go
 	@mkdir -p $(CLUSTER)

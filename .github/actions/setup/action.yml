@@ -1,5 +1,5 @@
 name: Set up
-description: Go, Node.js and micromamba, with the caches of Go, npm and the linter
+description: Go, Node.js and micromamba, with the caches of Go, npm, the linter and the built tools
 runs:
   using: composite
   steps:
@@ -23,4 +23,4 @@ runs:
     - uses: actions/cache@v6
       with:
         path: ~/.cache/noteworks
-        key: lint-${{ hashFiles('go.sum', '.golangci.yml') }}
+        key: tools-${{ runner.os }}-${{ strategy.job-index }}-${{ hashFiles('**/go.sum', '.golangci.yml') }}

@@ -56,6 +56,7 @@ func startWorldWithServices(t *testing.T) *world {
 func (w *world) startServices() *server.Server {
 	w.Helper()
 	testenv.InstallPostgres(w)
+	testenv.AwaitRoomForServers(w)
 	dir, err := os.MkdirTemp("", "noteworks-operator-")
 	w.must(err)
 	w.Cleanup(func() { w.must(os.RemoveAll(dir)) })

@@ -192,7 +192,7 @@ func TestBodiesThatAreTooLongDoNotOpenTheBreaker(t *testing.T) {
 
 func TestTimeoutsOpenTheBreakerOnlyIfSeveralPeopleHaveThem(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t, "a colleague's request has to succeed within a second")
+	testenv.Long(t, "it waits for two timeouts")
 	w := startWorld(t, func(c *Config) { c.RequestTimeout = time.Second })
 	w.note.handle("/api/v1/tags", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
 	timeOut := func(requests int) {
@@ -204,8 +204,8 @@ func TestTimeoutsOpenTheBreakerOnlyIfSeveralPeopleHaveThem(t *testing.T) {
 		all.Wait()
 	}
 	timeOut(12)
-	if a := w.call(http.MethodGet, "/api/v1/notes", bearer(w.person(here).token), nil); a.status != http.StatusOK {
-		t.Errorf("after one person's timeouts, a colleague gets %d %s", a.status, a.body)
+	if state := w.metric(`noteworks_breaker_state{upstream="note"}`); state != "0" {
+		t.Errorf("after one person's timeouts, the breaker's state is %q", state)
 	}
 	timeOut(24)
 	if state := w.metric(`noteworks_breaker_state{upstream="note"}`); state != "2" {

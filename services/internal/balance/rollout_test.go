@@ -116,10 +116,11 @@ func (r *rollout) send(tr *balance.Transport, n int, careful bool) error {
 // Without preStop, some clients may have just connected when the port closes, and the kernel resets
 // connections that were not accepted. Then only repeatable requests are certain to succeed.
 func TestNoRequestFailsWhileEachReplicaIsReplaced(t *testing.T) { //nolint:paralleltest // it keeps the machine busy by itself
-	testenv.Long(t, "clients have to leave a replica within a second")
+	testenv.Long(t, "each replica serves for some seconds after its stop")
+	linger := testenv.Timing(t, 5*time.Second, time.Second) // within it, clients have to leave a replica
 	for name, c := range map[string]struct{ preStop, linger time.Duration }{
-		"as in a cluster":                     {2500 * time.Millisecond, time.Second},
-		"DNS is late: it still names the old": {0, time.Second},
+		"as in a cluster":                     {2500 * time.Millisecond, linger},
+		"DNS is late: it still names the old": {0, linger},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := &rollout{t: t, names: &names{}, running: map[string]*httpserver.Server{}}

@@ -52,6 +52,10 @@ func openHome(dataDir string, acc account, log *slog.Logger) (home, error) {
 	if err := h.account.own(dir); err != nil {
 		return home{}, err
 	}
+	if info, err := os.Stat(dir); err == nil && info.Mode().Perm()&0o007 != 0 {
+		return home{}, fmt.Errorf("PostgreSQL needs a private folder, but the file system of %s ignores permissions, "+
+			"as /mnt/c does under WSL: choose a data folder elsewhere, such as in your home", dir)
+	}
 	if h.lock, err = lockFile(filepath.Join(dir, "lock")); err != nil {
 		return home{}, fmt.Errorf("%s: %w", asked, err)
 	}

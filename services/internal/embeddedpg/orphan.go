@@ -12,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // orphanTimeout is how long a server has to end after its parent died.
@@ -94,4 +96,19 @@ func (h home) recordedSocket() string {
 		return ""
 	}
 	return dir
+}
+
+// removeSegment frees the shared memory of a killed server, if the lock file is still that server's. Otherwise
+// only its next start would, and macOS has just 32 segments.
+func (h home) removeSegment(killed int) {
+	const segmentLine = 6
+	text, _ := os.ReadFile(filepath.Join(h.cluster(), "postmaster.pid")) // a server that has stopped leaves none
+	lines := strings.Split(string(text), "\n")
+	if len(lines) <= segmentLine || lines[0] != strconv.Itoa(killed) {
+		return
+	}
+	var key, id int
+	if _, err := fmt.Sscan(lines[segmentLine], &key, &id); err == nil {
+		_, _ = unix.SysvShmCtl(id, unix.IPC_RMID, nil) // somebody may have removed it
+	}
 }

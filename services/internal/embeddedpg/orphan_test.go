@@ -14,8 +14,10 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"golang.org/x/sys/unix"
 
 	"noteworks.dev/services/internal/embeddedpg"
+	"noteworks.dev/services/internal/testing/servicetest"
 )
 
 // envChild makes the test binary start a server on the named directory, write a row and hang.
@@ -112,4 +114,36 @@ func killParent(t *testing.T, dir string) (real, socket string) {
 		t.Fatalf("the child said %q: %v", line, err)
 	}
 	return real, socket
+}
+
+func TestAServerEndsByItselfWhenItsParentIsKilled(t *testing.T) {
+	t.Parallel()
+	real, socket := killParent(t, dataDir(t))
+	t.Cleanup(func() { _ = os.RemoveAll(socket) })
+	servicetest.Eventually(t, "the end of the server", func() bool {
+		_, err := os.Stat(filepath.Join(real, "cluster", "postmaster.pid"))
+		return errors.Is(err, os.ErrNotExist)
+	})
+}
+
+func TestAKilledServerLeavesNoSharedMemory(t *testing.T) {
+	t.Parallel()
+	s := start(t, dataDir(t))
+	lock, err := os.ReadFile(filepath.Join(s.DataDir(), "cluster", "postmaster.pid"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	id, _ := strconv.Atoi(strings.Fields(strings.Split(string(lock), "\n")[6])[1])
+	exists := func() bool {
+		_, err := unix.SysvShmCtl(id, unix.IPC_STAT, &unix.SysvShmDesc{})
+		return err == nil
+	}
+	if !exists() {
+		t.Fatal("the segment is not found")
+	}
+	s.Kill()
+	if err := s.Stop(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	servicetest.Eventually(t, "the end of the segment", func() bool { return !exists() })
 }

@@ -1,6 +1,7 @@
 package embeddedpg
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"runtime"
@@ -37,12 +38,19 @@ func startProcess(path string, args []string, h home, log *os.File) (*process, e
 func (p *process) run(started chan<- error) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
-	err := p.cmd.Start()
-	started <- err
-	if err != nil {
+	if err := p.cmd.Start(); err != nil {
+		started <- err
 		return
 	}
+	release, err := p.endWithParent()
+	if err != nil {
+		p.signal(syscall.SIGQUIT)
+		started <- errors.Join(err, p.cmd.Wait())
+		return
+	}
+	started <- nil
 	p.exit = p.cmd.Wait()
+	release()
 	close(p.done)
 }
 

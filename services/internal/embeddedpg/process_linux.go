@@ -1,3 +1,5 @@
+//go:build !portable
+
 package embeddedpg
 
 import (
@@ -33,3 +35,6 @@ func serverProcesses(cluster string, _ int) []int {
 	}
 	return pids
 }
+
+// endWithParent leaves that to the kernel.
+func (*process) endWithParent() (release func(), err error) { return func() {}, nil }

@@ -11,7 +11,7 @@
 // PostgreSQL refuses to run as root. For root, it runs under another account, in places that the
 // account can reach.
 //
-// Imports pgx and the standard library. Knows nothing of the services or their tables.
+// Imports pgx, x/sys and the standard library. Knows nothing of the services or their tables.
 package embeddedpg
 
 import (
@@ -61,6 +61,7 @@ type Server struct {
 
 	mu     sync.Mutex
 	proc   *process
+	killed int // the id of the last process that was killed
 	closed bool
 }
 
@@ -118,8 +119,7 @@ func (s *Server) boot(ctx context.Context) error {
 		return err
 	}
 	if err := s.awaitReady(ctx, proc); err != nil {
-		proc.signal(syscall.SIGKILL)
-		<-proc.done
+		s.kill(proc)
 		return fmt.Errorf("PostgreSQL in %s did not start: %w%s", s.home.dir, err, s.home.logTail(proc.logStart))
 	}
 	s.proc = proc
@@ -188,10 +188,7 @@ func (s *Server) shutdown(ctx context.Context) error {
 	case <-s.proc.done:
 		return nil
 	case <-ctx.Done():
-		// Kill its children, too: one that hangs does not notice that its parent is gone.
-		signalAll(serverProcesses(s.home.cluster(), s.proc.cmd.Process.Pid), syscall.SIGKILL)
-		s.proc.signal(syscall.SIGKILL)
-		<-s.proc.done
+		s.kill(s.proc)
 		return fmt.Errorf("PostgreSQL did not stop in time and was killed: %w", context.Cause(ctx))
 	}
 }
@@ -199,6 +196,7 @@ func (s *Server) shutdown(ctx context.Context) error {
 // close deletes the socket directory and releases the data directory's lock.
 func (s *Server) close() error {
 	s.closed = true
+	s.home.removeSegment(s.killed)
 	var err error
 	if s.socket != "" {
 		err = os.RemoveAll(s.socket)
@@ -214,9 +212,18 @@ func (s *Server) Kill() {
 	if s.proc == nil {
 		return
 	}
-	s.proc.signal(syscall.SIGKILL)
-	<-s.proc.done
+	s.kill(s.proc)
 	s.proc = nil
+}
+
+// kill also kills the server's children: one that hangs does not notice that its parent is gone.
+func (s *Server) kill(proc *process) {
+	proc.signal(syscall.SIGSTOP) // so that it starts no more
+	all := serverProcesses(s.home.cluster(), proc.cmd.Process.Pid)
+	proc.signal(syscall.SIGKILL)
+	signalAll(all, syscall.SIGKILL)
+	<-proc.done
+	s.killed = proc.cmd.Process.Pid
 }
 
 // Restart starts a killed server again at the same URL. It first stops one that still runs.

@@ -242,6 +242,7 @@ func TestTrigramsSeeChinese(t *testing.T) {
 func dataDir(t *testing.T) string {
 	t.Helper()
 	testenv.InstallPostgres(t)
+	testenv.AwaitRoomForServers(t)
 	dir, err := os.MkdirTemp("/tmp", "noteworks-embeddedpg-")
 	if err != nil {
 		t.Fatal(err)

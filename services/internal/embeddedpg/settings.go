@@ -70,6 +70,8 @@ func ForTests() map[string]string {
 		"autovacuum_naptime": "1h",
 		"wal_keep_size":      "256MB", // a test reads its WAL, while others cause checkpoints
 		"scram_iterations":   "1",     // with 4,096, connecting takes much of a test's time under the race detector
+
+		"dynamic_shared_memory_type": "mmap", // in the data folder, so that a killed server leaves nothing elsewhere
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -65,31 +66,31 @@ func TestAddressesAreTakenAsNATSTakesThem(t *testing.T) {
 	}
 }
 
+// hanging refuses the first attempt to connect, and lets the second last until end is closed.
+type hanging struct {
+	attempts    atomic.Int32
+	second, end chan struct{}
+}
+
+func (h *hanging) InProcessConn() (net.Conn, error) {
+	if h.attempts.Add(1) == 2 {
+		close(h.second)
+		<-h.end
+	}
+	return nil, net.ErrClosed
+}
+
 func TestAPingWaitsForNobody(t *testing.T) {
 	t.Parallel()
-	silent, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = silent.Close() }()
-	tries := make(chan net.Conn, 8)
-	go func() {
-		for {
-			conn, err := silent.Accept()
-			if err != nil {
-				return
-			}
-			tries <- conn
-		}
-	}()
-	go func() { _ = (<-tries).Close() }() // the first attempt is Connect's
-	bus, err := event.Connect(t.Context(), event.Config{URL: "nats://" + silent.Addr().String(), Name: "note"}, telemetry.Discard())
+	server := &hanging{second: make(chan struct{}), end: make(chan struct{})}
+	config := event.Config{URL: "nats://127.0.0.1:4222", Name: "note", InProcess: server}
+	bus, err := event.Connect(t.Context(), config, telemetry.Discard())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer bus.Close()
-	defer func() { _ = (<-tries).Close() }()
-	second := <-tries
+	defer close(server.end)
+	<-server.second
 	pinged := make(chan struct{})
 	go func() {
 		defer close(pinged)
@@ -99,10 +100,9 @@ func TestAPingWaitsForNobody(t *testing.T) {
 	}()
 	select {
 	case <-pinged:
-	case <-time.After(testenv.TimeLimit(t, time.Second)): // the attempt takes two seconds
+	case <-time.After(testenv.TimeLimit(t, time.Second)):
 		t.Error("pings wait for the end of a try to connect")
 	}
-	_ = second.Close()
 }
 
 // By default, nats.go closes the connection permanently after two equal authentication errors.

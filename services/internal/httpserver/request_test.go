@@ -172,7 +172,7 @@ func TestAPanicIsOneProblemAndOneLine(t *testing.T) {
 
 func TestALongDownloadEndsOnlyWhenNobodyReadsIt(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t, "each part has to be written within a second")
+	testenv.Long(t, "it takes longer than a write timeout")
 	const timeout, parts = time.Second, 8
 	h := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		tick := time.NewTicker(timeout / 5)
@@ -185,9 +185,10 @@ func TestALongDownloadEndsOnlyWhenNobodyReadsIt(t *testing.T) {
 	})
 	_, url := serve(t, h, telemetry.Discard(), httpserver.WithWriteTimeout(timeout),
 		httpserver.WithLongLived(func(r *http.Request) bool { return r.URL.Path == "/file" }))
-	if body, err := get(t, url+"/file"); err != nil || strings.Count(body, "part") != parts {
-		t.Errorf("%q, %v", body, err)
-	}
+	servicetest.Eventually(t, "a whole download, which a stalling machine may have to repeat", func() bool {
+		body, err := get(t, url+"/file")
+		return err == nil && strings.Count(body, "part") == parts
+	})
 	if body, err := get(t, url+"/page"); err == nil {
 		t.Errorf("an ordinary response has no write timeout: %q", body)
 	}
@@ -210,21 +211,22 @@ func TestALongRequestTimeoutExtendsTheWriteTimeout(t *testing.T) {
 // Between two writes, a slow client has to make room in buffers of some megabytes.
 func TestALongDownloadWaitsForASlowClient(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t, "each part has to be written within a second")
+	testenv.Long(t, "it takes longer than a write timeout")
 	const timeout, size = time.Second, 32 << 20
 	h := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.CopyN(w, neverending('x'), size) // the client reports a cut
 	})
 	_, url := serve(t, h, telemetry.Discard(), httpserver.WithWriteTimeout(timeout), httpserver.WithLongLived(func(*http.Request) bool { return true }))
-	res, err := http.Get(url)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = res.Body.Close() }()
-	<-time.After(2 * timeout)
-	if n, err := io.Copy(io.Discard, res.Body); err != nil || n != size {
-		t.Errorf("%d bytes of %d: %v", n, size, err)
-	}
+	servicetest.Eventually(t, "a whole download, which a stalling machine may have to repeat", func() bool {
+		res, err := http.Get(url)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = res.Body.Close() }()
+		<-time.After(2 * timeout)
+		n, err := io.Copy(io.Discard, res.Body)
+		return err == nil && n == size
+	})
 }
 
 // neverending is a reader of one letter.

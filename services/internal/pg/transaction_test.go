@@ -207,7 +207,7 @@ func TestACallerThatLeavesCancelsItsQuery(t *testing.T) {
 	ctx, leave := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() {
-		done <- db.InWorkspace(ctx, here, func(tx *gorm.DB) error { return tx.Exec("select pg_sleep(60)").Error })
+		done <- db.InWorkspace(ctx, here, func(tx *gorm.DB) error { return tx.Exec("select pg_sleep(3600)").Error })
 	}()
 	const sleeping = "select count(*) from pg_stat_activity where datname = current_database() and query like 'select pg_sleep%' and state = 'active'"
 	servicetest.Eventually(t, "the query runs", func() bool { return w.Count(t, sleeping) == 1 })
@@ -249,7 +249,7 @@ func TestADeadlineIsATimeout(t *testing.T) {
 	w := pgtest.New(t, schema())
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
-	err := w.DB.InWorkspace(ctx, here, func(tx *gorm.DB) error { return tx.Exec("select pg_sleep(60)").Error })
+	err := w.DB.InWorkspace(ctx, here, func(tx *gorm.DB) error { return tx.Exec("select pg_sleep(3600)").Error })
 	if errs.KindOf(err) != errs.KindTimeout {
 		t.Errorf("%v, want a timeout", err)
 	}

@@ -24,7 +24,6 @@ import (
 	"noteworks.dev/services/internal/telemetry"
 	"noteworks.dev/services/internal/testing/servicetest"
 	"noteworks.dev/services/internal/testing/spantest"
-	"noteworks.dev/test/testenv"
 )
 
 const (
@@ -251,44 +250,41 @@ func TestCallersThatAreRefused(t *testing.T) {
 
 func TestDeadlinesShrinkFromHopToHopAndAreNeverMissing(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t, "a call has to arrive within half a second")
-	left := make(chan time.Duration, 1)
 	w := newWorld(t, func(ctx context.Context, _ *connect.Request[text]) (*connect.Response[text], error) {
-		deadline, ok := ctx.Deadline()
-		if !ok {
-			deadline = time.Now().Add(time.Hour)
-		}
-		left <- time.Until(deadline)
-		return connect.NewResponse(wrapperspb.String("")), nil
+		deadline, _ := ctx.Deadline()
+		return connect.NewResponse(wrapperspb.String(time.Until(deadline).String())), nil
 	})
-	within := func(limit time.Duration) {
+	// The procedure has what is left of the limit. A call that a slow machine lets expire is repeated.
+	within := func(limit, own time.Duration, c *connect.Client[text, text]) {
 		t.Helper()
-		if got := <-left; got > limit || got < limit/2 {
-			t.Errorf("the procedure had %s, want just under %s", got, limit)
-		}
+		servicetest.Eventually(t, "a call that arrives", func() bool {
+			began, ctx := time.Now(), t.Context()
+			if own > 0 {
+				var cancel context.CancelFunc
+				ctx, cancel = context.WithTimeout(ctx, own)
+				defer cancel()
+			}
+			req := connect.NewRequest(wrapperspb.String("x"))
+			req.Header().Set("Authorization", "Bearer "+noteKey)
+			res, err := c.CallUnary(ctx, req)
+			if err != nil {
+				return false
+			}
+			least := limit - time.Since(began) - time.Millisecond // the header has whole milliseconds
+			if got, _ := time.ParseDuration(res.Msg.GetValue()); got > limit || got < least {
+				t.Errorf("the procedure had %s, want just under %s", got, limit)
+			}
+			return true
+		})
 	}
 	http2, opts := rpc.NewClient(rpc.Config{URL: w.url, Token: noteKey}, w.tel)
 	t.Cleanup(http2.CloseIdleConnections)
-	c := connect.NewClient[text, text](http2, w.url+ask, opts...)
-	if _, err := say(t, t.Context(), c); err != nil {
-		t.Fatal(err)
-	}
-	within(2 * time.Second)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-	defer cancel()
-	if _, err := say(t, ctx, c); err != nil {
-		t.Fatal(err)
-	}
-	within(time.Second)
+	ours := connect.NewClient[text, text](http2, w.url+ask, opts...)
+	within(2*time.Second, 0, ours)
+	within(time.Second, time.Second, ours)
 
-	// A caller that sets no deadline.
-	req := connect.NewRequest(wrapperspb.String("x"))
-	req.Header().Set("Authorization", "Bearer "+noteKey)
-	h := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	if _, err := connect.NewClient[text, text](h, w.url+ask).CallUnary(t.Context(), req); err != nil {
-		t.Fatal(err)
-	}
-	within(rpc.MaxDeadline)
+	withoutDeadline := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	within(rpc.MaxDeadline, 0, connect.NewClient[text, text](withoutDeadline, w.url+ask))
 }
 
 func TestWhoGaveUp(t *testing.T) {

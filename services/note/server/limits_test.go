@@ -145,7 +145,7 @@ func TestConcurrentRequestsDoNotExceedTheLimitOfNotes(t *testing.T) {
 
 func TestACommitThatHangsWithTheLimitOfNotesStopsNoEdit(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t, "the edit has to be saved within two seconds")
+	testenv.Long(t, "it waits for two timeouts")
 	g := startWorld(t, patient, func(c *server.Config) { c.Database.LockTimeout = 2 * time.Second }).governed()
 	ann := g.person("Ann")
 	n := ann.writes("Plan", "")
@@ -159,12 +159,9 @@ func TestACommitThatHangsWithTheLimitOfNotesStopsNoEdit(t *testing.T) {
 	held := func() answer { return ann.do("POST", notes, map[string]any{"id": id}) }
 	held().Problem(http.StatusServiceUnavailable, "busy")
 
-	again := make(chan answer, 1)
-	go func() { again <- held() }()
-	servicetest.Eventually(t, "the second attempt", func() bool { return g.waiting() == 1 })
-	ann.changes(n, map[string]any{"body": "x"})
+	g.whileWaiting(held, func() { n = ann.changes(n, map[string]any{"body": newID()}) })
 	release()
-	(<-again).Want(http.StatusCreated) // it would have failed before the edit, if that had waited for it
+	held().Want(http.StatusCreated)
 }
 
 func TestARequestEndsAfterTheConfiguredTimeout(t *testing.T) {

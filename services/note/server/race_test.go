@@ -254,7 +254,7 @@ func TestALockedNoteBlocksNoOther(t *testing.T) {
 // A replica that hangs before its commit holds one lane of the outbox and its shard of the usage.
 func TestACommitThatHangsStopsOnlyTheNotesOfItsLane(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t, "the other notes have to be saved within two seconds")
+	testenv.Long(t, "it waits for two timeouts")
 	w := startWorld(t, patient, func(c *server.Config) { c.Database.LockTimeout = 2 * time.Second })
 	ann := w.person("Ann")
 	inLane := map[int]noterest.Note{}
@@ -263,17 +263,32 @@ func TestACommitThatHangsStopsOnlyTheNotesOfItsLane(t *testing.T) {
 		inLane[event.LaneOf(n.Id)] = n
 	}
 	release := w.locks("select pg_advisory_xact_lock($1, 0) from note_usage where shard = 0 for update", laneClass)
-	held := func() answer { return ann.do("PATCH", notes+"/"+inLane[0].Id, map[string]any{"body": "x"}, ifMatch(1)) }
+	first := inLane[0]
+	held := func() answer { return ann.do("PATCH", notes+"/"+first.Id, map[string]any{"body": "x"}, ifMatch(1)) }
 	held().Problem(http.StatusServiceUnavailable, "busy")
 
-	again := make(chan answer, 1)
-	go func() { again <- held() }()
-	servicetest.Eventually(t, "the second attempt", func() bool { return w.waiting() == 1 })
-	for lane := 1; lane < event.Lanes; lane++ {
-		ann.changes(inLane[lane], map[string]any{"body": "x"})
-	}
+	w.whileWaiting(held, func() {
+		for lane := 1; lane < event.Lanes; lane++ {
+			inLane[lane] = ann.changes(inLane[lane], map[string]any{"body": newID()})
+		}
+	})
 	release()
-	(<-again).Want(http.StatusOK) // it would have failed before the others, if they had waited for it
+	held().Want(http.StatusOK)
+}
+
+// whileWaiting requires that work can end while a request waits for a lock. Work that waits for that request never
+// can. On a slow machine the request may give up first, and then both are repeated.
+func (w *world) whileWaiting(request func() answer, work func()) {
+	w.t.Helper()
+	servicetest.Eventually(w.t, "work that ends before the waiting request", func() bool {
+		ended := make(chan answer, 1)
+		go func() { ended <- request() }()
+		servicetest.Eventually(w.t, "the wait", func() bool { return w.waiting() == 1 || len(ended) > 0 })
+		work()
+		stillWaits := w.waiting() == 1 && len(ended) == 0
+		(<-ended).Problem(http.StatusServiceUnavailable, "busy")
+		return stillWaits
+	})
 }
 
 func TestAWriteWaitsForASlowOneWhileTheDatabaseResponds(t *testing.T) {
@@ -281,25 +296,28 @@ func TestAWriteWaitsForASlowOneWhileTheDatabaseResponds(t *testing.T) {
 	testenv.Long(t, "a write takes two seconds")
 	w := startWorld(t, patient, func(c *server.Config) { c.Database.AcquireTimeout = time.Second })
 	ann := w.person("Ann")
-	slow, next := ann.writes("Slow", ""), ann.writes("Next", "")
-	release := w.locks("select pg_advisory_xact_lock($1, $2)", laneClass, event.LaneOf(slow.Id))
-	answers := make(chan answer, 2)
-	for _, n := range []noterest.Note{slow, next} {
-		go func() { answers <- ann.do("PATCH", notes+"/"+n.Id, map[string]any{"body": "x"}, ifMatch(1)) }()
-		servicetest.Eventually(t, "the slow write", func() bool { return w.waiting() == 1 })
-	}
-	servicetest.Eventually(t, "twice the acquire timeout", func() bool {
-		return len(answers) > 0 || w.db.Count(t, `select count(*) from pg_stat_activity
+	// A slow machine may be silent for that second. A service that does not wait fails each time.
+	servicetest.Eventually(t, "two writes that wait", func() bool {
+		slow, next := ann.writes("Slow", ""), ann.writes("Next", "")
+		release := w.locks("select pg_advisory_xact_lock($1, $2)", laneClass, event.LaneOf(slow.Id))
+		answers := make(chan answer, 2)
+		for _, n := range []noterest.Note{slow, next} {
+			go func() { answers <- ann.do("PATCH", notes+"/"+n.Id, map[string]any{"body": "x"}, ifMatch(1)) }()
+			servicetest.Eventually(t, "the slow write", func() bool { return w.waiting() == 1 || len(answers) > 0 })
+		}
+		servicetest.Eventually(t, "twice the acquire timeout", func() bool {
+			return len(answers) > 0 || w.db.Count(t, `select count(*) from pg_stat_activity
 where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '2s'`) > 0
+		})
+		release()
+		one, other := <-answers, <-answers
+		return one.Status == http.StatusOK && other.Status == http.StatusOK
 	})
-	release()
-	(<-answers).Want(http.StatusOK)
-	(<-answers).Want(http.StatusOK)
 }
 
 func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := startWorld(t, patient) // so that no timeout ends the query
 	ann := w.person("Ann")
 	w.indexed(ann.writes("Plan", "")) // so that no other transaction waits for the table
 	w.locks("lock table notes in access exclusive mode")

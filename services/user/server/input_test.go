@@ -9,9 +9,11 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"noteworks.dev/services/internal/httpserver"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/user/server"
 	"noteworks.dev/test/testenv"
 )
 
@@ -237,10 +239,11 @@ func TestOddRequests(t *testing.T) {
 
 func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {
 	t.Parallel()
-	w := startWorld(t)
+	w := startWorld(t, func(c *server.Config) { c.RequestTimeout = time.Hour })
 	ann := w.signUp("Ann")
-	w.db.Exec(t, "alter table people rename to people_behind; create view people with (security_invoker) as select * from people_behind where pg_sleep(30) is not null;"+
-		"grant select on people to public")
+	w.db.Exec(t, `alter table people rename to people_behind;
+		create view people with (security_invoker) as select * from people_behind where pg_sleep(3600) is not null;
+		grant select on people to public`)
 	ctx, leave := context.WithCancel(t.Context())
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+w.server.HTTPAddr()+"/api/v1/me", nil)
 	if err != nil {
@@ -261,7 +264,6 @@ func TestAClientThatLeavesCancelsItsQuery(t *testing.T) {
 	if err := <-done; err == nil {
 		t.Fatal("an answer came")
 	}
-	// Before the request's own timeout could have ended it.
 	limit := testenv.TimeLimit(t, httpserver.RequestTimeout/2)
 	servicetest.Within(w.t, limit, "the query to be gone", func() bool { return running() == 0 })
 }

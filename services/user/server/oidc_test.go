@@ -589,34 +589,23 @@ func TestGroupsFollowThoseAtTheProvider(t *testing.T) {
 // Each change of a group locks it, so many new people have to wait for each other.
 func TestWhoSignsInWhileTheirGroupIsLockedJoinsIt(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t, "it has to see a wait of 100 ms")
 	p := startProvider(t)
-	w := startWorld(t, p.using(func(c *server.Config) { c.Database.LockTimeout = 100 * time.Millisecond }))
+	w := startWorld(t, p.using())
 	owner := w.owner("default")
 	var staff group
 	owner.post("/api/v1/groups", map[string]any{"name": "Staff", "source": "staff"}).Want(http.StatusCreated).Decode(&staff)
 	p.Set(func() { p.Account.Groups = []string{"staff"} })
-	lock, err := w.db.Superuser.Begin(t.Context())
-	if err != nil {
-		t.Fatal(err)
+	// The first attempt ends as after the lock timeout. A rollback does not reset a sequence.
+	w.db.Exec(t, `create sequence attempts;
+		create function time_out_once() returns trigger language plpgsql security definer as $$ begin
+			if nextval('attempts') = 1 then raise lock_not_available; end if;
+			return new;
+		end $$;
+		create trigger locked before insert on group_members for each row execute function time_out_once()`)
+	w.browser("default").visit().mustSignIn(p)
+	if attempts := w.db.Count(t, "select last_value from attempts"); attempts != 2 {
+		t.Errorf("it took %d attempts", attempts)
 	}
-	if _, err := lock.Exec(t.Context(), "select from groups for update"); err != nil {
-		t.Fatal(err)
-	}
-	joined := make(chan struct{})
-	go func() {
-		defer close(joined)
-		w.browser("default").visit().mustSignIn(p)
-	}()
-	waiting := func() bool {
-		return w.db.Count(t, "select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") > 0
-	}
-	servicetest.Eventually(t, "the sign-in to wait for the group", waiting)
-	servicetest.Eventually(t, "it to give up", func() bool { return !waiting() })
-	if err := lock.Rollback(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	<-joined
 	if members := owner.group(staff.ID).names(); len(members) != 1 {
 		t.Errorf("the members are %v", members)
 	}

@@ -280,7 +280,7 @@ func TestRestrictingAWorkspaceOnlyCloses(t *testing.T) {
 			}
 		}
 	})
-	requireTypes(t, events, "workspace.v1.WorkspaceApplied", "workspace.v1.WorkspaceApplied")
+	requireTypes(t, events, "workspace.v1.WorkspaceApplied workspace.v1.WorkspaceApplied")
 	got, err := w.ask(m.GetWorkspaceId())
 	want.Policy.Suspended, want.Policy.PublicLinksForbidden = true, true
 	same := proto.Equal(got.GetPolicy(), want.GetPolicy()) && proto.Equal(got.GetSignIn(), want.GetSignIn())

@@ -37,11 +37,15 @@ describe.each(languages)('the language %s', (language) => {
     }
   })
 
-  it('has all its plural forms of a text, or none', () => {
-    const { pluralCategories } = new Intl.PluralRules(language).resolvedOptions()
+  // Weblate leaves out the form that only fractions need in Polish, Russian and Czech. Our counts are whole.
+  it('has all the plural forms of a text that whole numbers need, or none', () => {
+    const rules = new Intl.PluralRules(language)
+    const needed = [...Array(200).keys(), 1_000_000].map((count) => rules.select(count))
+    const formsOf = (key: string, forms: string[]) => forms.map((form) => key.replace(pluralSuffix, `_${form}`))
     const plurals = [...texts.keys()].filter((key) => pluralSuffix.test(key))
-    const wanted = plurals.flatMap((key) => pluralCategories.map((form) => key.replace(pluralSuffix, `_${form}`)))
-    expect(new Set(plurals)).toEqual(new Set(wanted))
+    const { pluralCategories } = rules.resolvedOptions()
+    expect(plurals.flatMap((key) => formsOf(key, needed)).filter((key) => !texts.has(key))).toEqual([])
+    expect(plurals.filter((key) => !formsOf(key, pluralCategories).includes(key))).toEqual([])
   })
 })
 

@@ -240,3 +240,17 @@ func TestNobodyIsWelcomedWhileDraining(t *testing.T) {
 		}
 	})
 }
+
+func TestStoppingDoesNotWaitForWhoDoesNotAnswer(t *testing.T) {
+	t.Parallel()
+	inBubble(t, func(t *testing.T, w *world) {
+		for range 10 {
+			w.signedIn("ann") // nobody reads the close frame
+		}
+		begin := time.Now()
+		w.stop()
+		if took := time.Since(begin); took >= 5*time.Second {
+			t.Errorf("took %v", took)
+		}
+	})
+}

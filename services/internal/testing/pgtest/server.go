@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"noteworks.dev/services/internal/embeddedpg"
-	"noteworks.dev/test/testenv"
 )
 
 // EnvURL is the variable with the superuser's URL of a running server that test processes share.
@@ -24,23 +23,27 @@ const EnvBinDir = "NOTEWORKS_TEST_POSTGRES_DIR"
 // shared is the package's only global variable, because there is one server for each process.
 //
 //nolint:gochecknoglobals // see above
-var shared = sync.OnceValues(findOrStart)
+var shared struct {
+	once    sync.Once
+	cluster *cluster
+	err     error
+}
 
 func sharedServer(t testing.TB) *cluster {
 	t.Helper()
-	testenv.InstallPostgres(t)
-	c, err := shared()
-	if err != nil {
-		t.Fatalf("PostgreSQL for the tests: %v", err)
+	template := initialised(t)
+	shared.once.Do(func() { shared.cluster, shared.err = findOrStart(template) })
+	if shared.err != nil {
+		t.Fatalf("PostgreSQL for the tests: %v", shared.err)
 	}
-	return c
+	return shared.cluster
 }
 
-func findOrStart() (*cluster, error) {
+func findOrStart(template string) (*cluster, error) {
 	if url := os.Getenv(EnvURL); url != "" {
 		return &cluster{adminURL: url}, nil
 	}
-	server, dir, err := startTemporary(context.Background()) // it ends with the process, not with a test
+	server, dir, err := startTemporary(context.Background(), template) // it ends with the process, not with a test
 	if err != nil {
 		return nil, err
 	}
@@ -65,14 +68,18 @@ func removeAfterExit(dirs ...string) (io.Closer, error) {
 	return alive, nil
 }
 
-// startTemporary starts a server in a new directory. stopAndRemove stops it and deletes the
+// startTemporary starts a server in a copy of template. stopAndRemove stops it and deletes the
 // directory.
-func startTemporary(ctx context.Context) (*embeddedpg.Server, string, error) {
+func startTemporary(ctx context.Context, template string) (*embeddedpg.Server, string, error) {
 	dir, err := openTempDir()
 	if err != nil {
 		return nil, "", err
 	}
-	server, err := embeddedpg.Start(ctx, serverConfig(dir))
+	cfg := serverConfig(dir)
+	if err := copyFolder(ctx, template, cfg.DataDir); err != nil {
+		return nil, "", errors.Join(err, os.RemoveAll(dir))
+	}
+	server, err := embeddedpg.Start(ctx, cfg)
 	if err != nil {
 		return nil, "", errors.Join(err, os.RemoveAll(dir))
 	}

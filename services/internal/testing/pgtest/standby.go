@@ -4,7 +4,6 @@ import (
 	"io/fs"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -24,14 +23,16 @@ type Replicated struct {
 // NewReplicated starts both servers for this test.
 func NewReplicated(t testing.TB, migrations ...fs.FS) *Replicated {
 	t.Helper()
-	testenv.InstallPostgres(t)
+	template := initialised(t)
+	testenv.AwaitRoomForServers(t)
 	dir, err := openTempDir()
 	must(t, err)
 	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })
 
 	// The standby begins as a copy of the stopped primary, so pg_basebackup is not needed.
+	must(t, copyFolder(t.Context(), template, dir+"/primary"))
 	must(t, startReplicating(t, dir, "primary", "").Stop(t.Context()))
-	must(t, exec.CommandContext(t.Context(), "cp", "-Rp", dir+"/primary", dir+"/standby").Run())
+	must(t, copyFolder(t.Context(), dir+"/primary", dir+"/standby"))
 	must(t, os.WriteFile(dir+"/standby/cluster/standby.signal", nil, 0o666))
 	primary := startReplicating(t, dir, "primary", "")
 	standby := startReplicating(t, dir, "standby", primary.AdminURL())

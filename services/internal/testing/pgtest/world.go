@@ -59,7 +59,7 @@ func New(t testing.TB, migrations ...fs.FS) *World {
 	return newWorld(t, sharedServer(t), migrations)
 }
 
-// NewPrivate is New on a separate server, for tests that kill it. It takes about a second.
+// NewPrivate is New on a separate server, for tests that kill it.
 func NewPrivate(t testing.TB, migrations ...fs.FS) *World {
 	t.Helper()
 	server := StartServer(t)
@@ -71,8 +71,9 @@ func NewPrivate(t testing.TB, migrations ...fs.FS) *World {
 // StartServer starts an empty server for this test. It stops when t ends.
 func StartServer(t testing.TB) *embeddedpg.Server {
 	t.Helper()
-	testenv.InstallPostgres(t)
-	server, dir, err := startTemporary(t.Context())
+	template := initialised(t)
+	testenv.AwaitRoomForServers(t)
+	server, dir, err := startTemporary(t.Context(), template)
 	if err != nil {
 		t.Fatal(err)
 	}
