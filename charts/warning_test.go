@@ -21,7 +21,9 @@ func TestAProbableMistakeInstallsWithAWarning(t *testing.T) {
 		stacks + "user.settings.SMPT_HOST=x":                              "user.settings.SMPT_HOST is no setting",
 		stacks + "postgres.image.tag=19.1":                                "names PostgreSQL 19",
 		"noteworks.postgres.image.tag=19.1":                               "names PostgreSQL 19",
-		"noteworks-operator.defaults.backup.schedule=0 24 * * *":          "has 24 where at most 23",
+		"noteworks-operator.defaults.backup.schedule=0 24 * * *":          "has 24 where 0 to 23",
+		"noteworks-operator.defaults.backup.schedule=0 3 0 * *":           "has 0 where 1 to 31",
+		stacks + "postgres.image=postgres:18":                             "postgres.image should be a map",
 		"global.imageMirror=mirror,noteworks.postgres.mode=cloudnativepg": "cloudnativepg.imageName",
 
 		"noteworks.note.settings.TRASH_RETENTION=1h,noteworks.user.settings.GOMAXPROCS=2": "",

@@ -14,6 +14,7 @@ global:
 
 # The stack for shared workspaces: charts/noteworks/values.yaml
 noteworks:
+  secretsJob: {enabled: false} # templates/secrets.yaml has it
   user:
     workspaces: []
   jaeger:

@@ -84,8 +84,9 @@ global:
     labels: {}
 
 # The Job that creates the Secrets if the chart is rendered without a cluster. It runs the operator's image.
-# The chart noteworks-platform uses noteworks-operator.image instead.
 secretsJob:
+  # false in the chart noteworks-platform, which renders the Job itself, with noteworks-operator.image.
+  enabled: true
   image: {registry: "", repository: noteworks/operator, tag: "", digest: "", pullPolicy: ""}
 
 # Workspaces, people, sessions: charts/user/values.yaml

@@ -153,7 +153,7 @@ func (c *Config) validate() []error {
 	check(c.UpgradeTimeout > 0, "UPGRADE_TIMEOUT")
 	check(c.BackupStore == "" || strings.HasPrefix(c.BackupStore, "s3://") || strings.HasPrefix(c.BackupStore, "file:///"), "BACKUP_STORE")
 	check(slices.Contains([]string{"", "Open", "Invite", "Closed"}, c.DefaultSignUp), "DEFAULT_SIGN_UP")
-	_, notASchedule := backup.ParseSchedule(c.DefaultSchedule, time.Now())
+	_, notASchedule := backup.ParseSchedule(c.DefaultSchedule)
 	check(c.DefaultSchedule == "" || notASchedule == nil, "DEFAULT_BACKUP_SCHEDULE")
 	check(c.BackupAtOnce >= 1, "BACKUP_AT_ONCE")
 	check(c.UsageInterval >= time.Second, "USAGE_INTERVAL")

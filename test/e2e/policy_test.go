@@ -71,5 +71,6 @@ kubectl wait nw/acme --for condition=Ready --timeout 5m`)
 	r.run(t, "kubectl wait nwb --all --for condition=Complete --timeout 3m")
 	r.follow(t, "recovery.md", "Recover from an archive")
 	r.run(t, closeWithAWrongSpec)
+	r.logbook.expectOperatorUninstall()
 	r.run(t, "kubectl delete nw acme --wait; helm uninstall noteworks --wait")
 }

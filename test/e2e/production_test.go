@@ -102,6 +102,7 @@ func TestPointInTimeRecoveryWorksAfterTheChecklist(t *testing.T) {
 	lost.run(t, "kubectl wait nwb --all --for condition=Complete --timeout 3m")
 	lost.run(t, "kubectl get nw acme --output jsonpath='{.status.dataID}' >data-id")
 	lost.run(t, way.keys+archiveTheLastChanges)
+	lost.logbook.expectOperatorUninstall()
 	lost.run(t, "helm uninstall noteworks --wait; kubectl delete nw acme")
 	must(t, lost.remove())
 

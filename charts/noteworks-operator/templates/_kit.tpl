@@ -303,14 +303,13 @@ Environment variables of a service: (list $ $own), where $own are those the char
 
 {{/*
 The variables for global.outboundProxy. Only HTTPS uses it, so the services' plain calls to each other never do. The
-collector is named because gRPC would use it even without TLS.
+collector is reached directly, as by the programs without a proxy.
 */}}
 {{- define "kit.proxy" -}}
 {{- $proxy := get .Values.global "outboundProxy" | default dict -}}
 {{- with get $proxy "url" -}}
 {{- $collector := include "kit.tracingEndpoint" $ | urlParse -}}
-{{- $direct := list ".svc" ".cluster.local" -}}
-{{- if eq $collector.scheme "http" }}{{ $direct = append $direct $collector.host }}{{ end -}}
+{{- $direct := list ".svc" ".cluster.local" $collector.host -}}
 HTTPS_PROXY: {{ quote . }}
 NO_PROXY: {{ concat $direct (get $proxy "except" | default list) | join "," | quote }}
 {{- end -}}

@@ -101,10 +101,14 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{- include "kit.stackWarnings" (list .Values.stacks.values $keys.stack "stacks.values.") -}}
 {{- $schedule := ((.Values.defaults).backup).schedule | default "" -}}
 {{- range $i, $field := splitList " " $schedule -}}
+{{- $least := index (list 0 0 1 1 0) $i -}}
 {{- $most := index (list 59 23 31 12 7) $i -}}
-{{- range regexFindAll "[0-9]+" (regexReplaceAll "/[0-9]+" $field "") -1 -}}
-{{- if gt (atoi .) $most }}
-WARNING: defaults.backup.schedule has {{ . }} where at most {{ $most }} is possible. The operator does not start with it.
+{{- range splitList "," $field -}}
+{{- $numbers := regexFindAll "[0-9]+" (regexReplaceAll "/.*" . "") -1 | default (list (toString $least)) -}}
+{{- $from := first $numbers | atoi -}}
+{{- $to := last $numbers | atoi -}}
+{{- if or (lt $from $least) (gt $to $most) (gt $from $to) (regexMatch "/0*$" .) }}
+WARNING: defaults.backup.schedule has {{ . }} where {{ $least }} to {{ $most }} are possible. The operator does not start with it.
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -7,11 +7,13 @@ files/keys.json, in which a key without a map takes any value.
 {{- $known := index . 1 -}}
 {{- $path := index . 2 -}}
 {{- $isSetting := hasSuffix "settings." $path -}}
-{{- $ofLibraries := "^(GO[A-Z]+|(AWS|OTEL|SSL|GRPC)_.+|PG[A-Z]+|(HTTPS?|NO)_PROXY|TZ|TMPDIR)$" -}}
+{{- $ofLibraries := "^(GO(GC|DEBUG|MAXPROCS|MEMLIMIT|TRACEBACK)|(AWS|OTEL|SSL|GRPC)_.+|PG[A-Z]+|(HTTPS?|NO)_PROXY|TZ|TMPDIR)$" -}}
 {{- range $key, $value := index . 0 -}}
 {{- $inner := get $known $key -}}
 {{- if and (kindIs "map" $inner) (kindIs "map" $value) -}}
 {{- include "kit.unknownKeys" (list $value $inner (print $path $key ".")) -}}
+{{- else if and (kindIs "map" $inner) $value }}
+WARNING: {{ $path }}{{ $key }} should be a map. Dedicated stacks become StackInvalid with it.
 {{- else if $inner -}}
 {{- else if not $isSetting }}
 WARNING: {{ $path }}{{ $key }} is no value of the chart noteworks. Dedicated stacks become StackInvalid with it.
@@ -33,14 +35,20 @@ WARNING: {{ $path }}{{ $key }} is no setting of this program, and has no effect.
 {{- include "kit.unknownKeys" (list (dig $name "settings" dict $values) $known (print $name ".settings.")) -}}
 {{- end -}}
 {{- end -}}
-{{- $postgres := get $values "postgres" -}}
-{{- if kindIs "map" $postgres -}}
-{{- $major := regexFind "^[0-9]+" (toString ($postgres.image).tag) -}}
+{{- $postgres := include "kit.mapAt" (list $values "postgres") | fromYaml -}}
+{{- $major := get (include "kit.mapAt" (list $postgres "image") | fromYaml) "tag" | toString | regexFind "^[0-9]+" -}}
 {{- if and $major (ne $major "18") }}
 WARNING: {{ $path }}postgres.image.tag names PostgreSQL {{ $major }}, but the chart is for 18. A server cannot open the data of another major version.
 {{- end -}}
-{{- if and ($values.global).imageMirror (eq (toString $postgres.mode) "cloudnativepg") (not ($postgres.cloudnativepg).imageName) }}
+{{- $mirror := get (include "kit.mapAt" (list $values "global") | fromYaml) "imageMirror" -}}
+{{- $image := get (include "kit.mapAt" (list $postgres "cloudnativepg") | fromYaml) "imageName" -}}
+{{- if and $mirror (eq (get $postgres "mode" | toString) "cloudnativepg") (not $image) }}
 WARNING: CloudNativePG chooses its own image, whatever global.imageMirror says. Set {{ $path }}postgres.cloudnativepg.imageName to the one in your mirror.
 {{- end -}}
 {{- end -}}
+
+{{/* kit.mapAt (list $values "key"): that value if it is a map. No schema has checked stacks.values. */}}
+{{- define "kit.mapAt" -}}
+{{- $value := get (index . 0) (index . 1) -}}
+{{- if kindIs "map" $value }}{{ toYaml $value }}{{ end -}}
 {{- end -}}

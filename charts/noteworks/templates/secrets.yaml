@@ -1,4 +1,5 @@
-{{- /* The chart noteworks-platform renders this with the image of its operator. */}}
-{{- if not .Values.global.oneRelease }}
-{{- include "stack.secretsJob" (list . .Values.secretsJob.image) }}
+{{- $job := .Values.secretsJob | default dict }}
+{{- if dig "enabled" true $job }}
+{{- $image := dict "registry" "" "repository" "noteworks/operator" "tag" "" "digest" "" "pullPolicy" "" }}
+{{- include "stack.secretsJob" (list . (get $job "image" | default $image)) }}
 {{- end }}

@@ -143,6 +143,17 @@ type NoteWorkspaceSpec struct {
 // ForbidsPublicLinks reports whether publicLinks is Forbidden.
 func (s *NoteWorkspaceSpec) ForbidsPublicLinks() bool { return s.PublicLinks == PublicLinksForbidden }
 
+// ClosingFields names the fields that are set to keep people out. They apply even if the others cannot.
+func (s *NoteWorkspaceSpec) ClosingFields() (names []string) {
+	if s.Suspended {
+		names = append(names, "spec.suspended")
+	}
+	if s.ForbidsPublicLinks() {
+		names = append(names, "spec.publicLinks")
+	}
+	return names
+}
+
 // Isolation says whether a workspace shares its stack with others.
 // +kubebuilder:validation:Enum=Shared;Dedicated
 type Isolation string

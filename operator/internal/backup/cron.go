@@ -1,35 +1,30 @@
 package backup
 
 import (
-	"errors"
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/robfig/cron/v3"
 )
 
 // ParseSchedule reads a schedule as a crontab has it.
-func ParseSchedule(text string, now time.Time) (cron.Schedule, error) {
+func ParseSchedule(text string) (cron.Schedule, error) {
 	const weekday = 4
 	if fields := strings.Fields(text); len(fields) == weekday+1 {
 		fields[weekday] = withSundayAsZero(fields[weekday])
 		text = strings.Join(fields, " ")
 	}
-	times, err := cron.ParseStandard(text)
-	if err == nil && times.Next(now).IsZero() {
-		return nil, errors.New("this day never comes")
-	}
-	return times, err
+	return cron.ParseStandard(text)
 }
 
 var untilSunday = regexp.MustCompile(`^([0-7])-7(?:/([1-7]))?$`)
 
 // withSundayAsZero rewrites the 7 in a list of weekdays, which the library does not know.
 func withSundayAsZero(list string) string {
+	numbers := strings.NewReplacer("sun", "0", "mon", "1", "tue", "2", "wed", "3", "thu", "4", "fri", "5", "sat", "6")
 	var days []string
-	for item := range strings.SplitSeq(list, ",") {
+	for item := range strings.SplitSeq(numbers.Replace(strings.ToLower(list)), ",") {
 		if item == "7" {
 			item = "0"
 		}

@@ -3,6 +3,7 @@ package backup
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -58,7 +59,10 @@ func (s Schedule) Run(ctx context.Context) (r Result, err error) {
 	if err := s.prune(ctx, all); err != nil || s.Workspace.Spec.Backup == nil {
 		return r, err
 	}
-	times, invalid := ParseSchedule(s.Workspace.Spec.Backup.Schedule, s.Now)
+	times, invalid := ParseSchedule(s.Workspace.Spec.Backup.Schedule)
+	if invalid == nil && times.Next(s.Now).IsZero() {
+		invalid = errors.New("this day never comes")
+	}
 	if invalid != nil {
 		r.BackedUp = condition.False(condition.ReasonInvalidSchedule, fmt.Sprintf("spec.backup.schedule: %v", invalid))
 		return r, nil

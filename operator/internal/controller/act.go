@@ -99,9 +99,13 @@ func (r *Reconciler) prepare(ctx context.Context, o *observation, p *plan.Prepar
 	if !o.deleted() { // objects without it, and their namespaces, can be deleted without an operator
 		err = r.setFinalizer(ctx, o.Workspace, p.Finalizer)
 	}
-	if err == nil && p.ApplyStack && o.unreached.Status == "" {
-		o.applied, err = r.applyStack(ctx, o)
+	if err != nil || !p.ApplyStack || o.unreached.Status != "" {
+		return err
 	}
+	if !p.RunStack && o.Record.Known() && !isStopped(o.stack.Reason) {
+		_, _ = o.site.Restrict(ctx) // so that it starts closed; stopping it must not wait for that
+	}
+	o.applied, err = r.applyStack(ctx, o)
 	return err
 }
 

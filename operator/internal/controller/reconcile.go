@@ -190,17 +190,16 @@ func (r *Reconciler) reconcileWorkspace(ctx context.Context, ws *v1alpha1.NoteWo
 		return 0, err
 	}
 	done, err := r.runPasses(ctx, o)
-	restricted := r.restrict(ctx, o) // also after an error
+	restricted := r.restrict(ctx, o, done) // also after an error
 	if err != nil {
 		return 0, err
 	}
 	if o.deleted() {
+		done.waiting.Message += restricted
 		return r.finalize(ctx, o, done.waiting)
 	}
 	ready := o.ready(done, r.Now())
-	if restricted != "" && !condition.IsTrue(ready) && ready.Reason != condition.ReasonSuspended {
-		ready.Message += "; " + restricted
-	}
+	ready.Message += restricted
 	return r.requeueAfter(o, done, ready), r.writeStatus(ctx, o, done, ready)
 }
 

@@ -1,40 +1,44 @@
 package controller
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
+	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/registry"
 	"noteworks.dev/operator/internal/stack"
 )
 
 // restrict closes what the spec closes, whatever else has kept this reconcile from registering it. It returns
-// a sentence about that for the status, or "".
-func (r *Reconciler) restrict(ctx context.Context, o *observation) string {
-	spec := &o.Workspace.Spec
-	stopped := o.applied.Reason == stack.Suspended || o.applied.Reason == stack.Suspending
-	if !spec.Suspended && !spec.ForbidsPublicLinks() || !o.ownsRecord || o.deleted() || stopped {
+// what to add to the message of Ready.
+func (r *Reconciler) restrict(ctx context.Context, o *observation, done outcome) string {
+	registered := o.Reached && condition.IsTrue(done.registered) && !o.deleted()
+	switch {
+	case !o.ownsRecord, !o.Record.Known() && o.Have == nil, isStopped(o.applied.Reason):
+		return ""
+	case registered && !o.Record.Moving(), o.deleted() && done.waiting.Reason != condition.ReasonDeletionBlocked:
+		return ""
+	case o.unanswered != nil: // the status names the outage
 		return ""
 	}
 	in := r.Sites().In(o.Workspace, o.Record.Isolation)
-	have, err := o.Have, o.unanswered
-	if !o.Reached && err == nil && o.Record.Known() {
-		have, err = in.Get(ctx)
+	open, err := in.Restrict(ctx)
+	if o.Record.Switched() { // people are in the source until the route has followed
+		openThere, errThere := in.Other().Restrict(ctx)
+		open, err = append(open, openThere...), cmp.Or(err, errThere)
 	}
-	if have != nil {
-		err = in.Restrict(ctx, have)
-	}
-	field := "spec.publicLinks: Forbidden"
-	if spec.Suspended {
-		field = "spec.suspended"
-	}
+	closing := strings.Join(o.Workspace.Spec.ClosingFields(), " and ")
 	switch {
 	case registry.IsUnimplemented(err):
-		return field + " is NOT in effect, because a user service before 0.8.0 accepts only the whole spec: " +
-			"correct this problem, or upgrade the service"
-	case err != nil && have != nil:
-		return field + " is NOT in effect yet: " + err.Error()
-	case have == nil: // the status names the outage, or there is nothing to close
+		return "; NOT in effect: " + strings.Join(open, " and ") + ", because a user service before 0.8.0 accepts " +
+			"only the whole spec: correct this problem, or upgrade the service"
+	case registered, closing == "":
 		return ""
+	case err != nil:
+		return "; perhaps NOT in effect: " + closing + ", because the user service has not confirmed it"
 	}
-	return field + " is in effect nevertheless"
+	return "; in effect nevertheless: " + closing
 }
+
+func isStopped(reason string) bool { return reason == stack.Suspended || reason == stack.Suspending }

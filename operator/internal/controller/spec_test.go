@@ -68,7 +68,7 @@ func TestClosingWorksWhateverElseIsWrong(t *testing.T) {
 			for _, closing := range []string{`"publicLinks": "Forbidden"`, `"suspended": true`, `"suspended": false`} {
 				w.must(w.patchSpec(ws, c.wrong+`, "limits": {"notes": 5}, `+closing))
 				w.reconcile(ws)
-				if why := w.notReady(ws, c.reason).Message; !strings.Contains(why, "is in effect nevertheless") {
+				if why := w.notReady(ws, c.reason).Message; !strings.Contains(why, "in effect nevertheless") {
 					t.Errorf("after %s it says: %s", closing, why)
 				}
 				policy := onlyRow(user).GetPolicy()
@@ -90,8 +90,54 @@ func TestTheStatusSaysWhenAnEarlierServiceCannotClose(t *testing.T) {
 	w.reconcile(ws)
 	w.must(w.patchSpec(ws, missingSecret+`, "suspended": true`))
 	w.reconcile(ws)
-	if why := w.notReady(ws, condition.ReasonSecretMissing).Message; !strings.Contains(why, "is NOT in effect") {
+	why := w.notReady(ws, condition.ReasonSecretMissing).Message
+	if !strings.Contains(why, "NOT in effect: spec.suspended") {
 		t.Error(why)
+	}
+}
+
+func TestASuspendedStackStaysClosedWhenItStartsWithAWrongSpec(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	ws, user := w.applyDedicated()
+	w.reconcile(ws)
+	for _, fields := range []string{`"suspended": true`, missingSecret + `, "suspended": false`} {
+		w.must(w.patchSpec(ws, fields))
+		w.reconcile(ws)
+	}
+	w.notReady(ws, condition.ReasonSecretMissing)
+	if !onlyRow(user).GetPolicy().GetSuspended() {
+		t.Error("it is open")
+	}
+}
+
+func TestClosingWorksWhileADeletionIsBlocked(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	ws := w.apply("acme")
+	w.must(w.patchSpec(ws, `"deletionPolicy": "BackUpAndDelete"`))
+	w.reconcile(ws)
+	w.must(w.patchSpec(ws, missingSecret))
+	w.must(w.Client.Delete(t.Context(), ws))
+	w.must(w.patchSpec(ws, `"suspended": true`))
+	w.reconcile(ws)
+	w.notReady(ws, condition.ReasonDeletionBlocked)
+	if !onlyRow(w.platform).GetPolicy().GetSuspended() {
+		t.Error("it is open")
+	}
+}
+
+func TestClosingReachesTheSourceOfAMove(t *testing.T) {
+	t.Parallel()
+	m := startMover(t, route.None, v1alpha1.IsolationShared)
+	m.wants(v1alpha1.IsolationDedicated)
+	m.until(condition.ReasonMoveSwitching)
+	m.must(m.patchSpec(m.ws, missingSecret+`, "suspended": true`))
+	_, _ = m.try(m.reconciler, m.ws)
+	for isolation, user := range m.in {
+		if !onlyRow(user).GetPolicy().GetSuspended() {
+			t.Errorf("the %s copy is open", isolation)
+		}
 	}
 }
 
