@@ -74,6 +74,8 @@ type SharedWithPerson struct {
 	// Own is what they are given in the note. Had and Has are their roles before and after, whatever gives them.
 	Own, Had, Has note.Role
 	At            time.Time
+	// WasRequested means that the share has ended a request for access.
+	WasRequested bool
 }
 
 // SharedWithGroup means that a group's role changed. With note.RoleNone, it lost it.

@@ -38,6 +38,7 @@ func (s Shares) WithPerson(ctx context.Context, actor note.Actor, id note.ID, wh
 	if err != nil {
 		return Share{}, err
 	}
+	wasRequested := false
 	_, err = change.DoBranch(ctx, s.DB, actor, id, note.ToShare, func(tx *gorm.DB, n *note.Access, b change.Locked) (change.Event, error) {
 		switch {
 		case who == n.Owner:
@@ -49,13 +50,14 @@ func (s Shares) WithPerson(ctx context.Context, actor note.Actor, id note.ID, wh
 		if err != nil {
 			return nil, err
 		}
+		wasRequested = e.WasRequested
 		if share, err = shareOf(tx, actor, id, who); err != nil || !changed {
 			return nil, err
 		}
 		return e, nil
 	})
-	if err != nil {
-		return Share{}, err
+	if err != nil || !wasRequested {
+		return share, err
 	}
 	return share, notification.Notifications{DB: s.DB}.ReadRequest(ctx, actor, id, who)
 }
@@ -100,7 +102,9 @@ func (s Shares) setRole(tx *gorm.DB, actor note.Actor, b change.Locked, who note
 		return e, false, err
 	}
 	e.Has = b.Roles().Highest(principals)
-	return e, changed, tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: b.First().ID, PersonID: who}).Error
+	ended := tx.Delete(&request{WorkspaceID: actor.Workspace, NoteID: b.First().ID, PersonID: who})
+	e.WasRequested = ended.RowsAffected > 0
+	return e, changed, ended.Error
 }
 
 // WithGroup gives the members of a group a role, now and when others join it.
