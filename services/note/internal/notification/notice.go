@@ -17,13 +17,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/google/uuid"
 	"gorm.io/gorm"
 
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/job"
-	"noteworks.dev/services/note/internal/cause"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 )
@@ -214,61 +212,6 @@ func (n Notice) send(tx *gorm.DB, in note.WorkspaceID) (events []event.Event, er
 func scanAdded(s postgres.Scanner) (*notev1.NotificationsAdded_Added, error) {
 	one := &notev1.NotificationsAdded_Added{}
 	return one, s.Scan(&one.PersonId, &one.NotificationId)
-}
-
-// A mention in the text needs a line that was inserted for the person or one of their groups. Jobs of 0.6.0 know
-// their lines only by the version.
-const insertNotifications = `-- INSERT notifications
-with lines as materialized (
-	select id, principal_id, is_group, task, line from note_mentions
-	where own(workspace_id) and note_id = :'note' and :'version'::int > 0 and case
-		when cardinality(:'lines'::uuid[]) > 0 then id = any(:'lines') else version = :'version' end
-), notified as (
-	select i.person_id from notifications i
-	where own(i.workspace_id) and i.note_id = :'note' and i.actor_id = :'by' and case
-		when :'thread'::uuid is null then i.thread_id is null and i.kind = :'why' and i.created_at = :'at'
-		else i.thread_id = :'thread' and i.comment_id = :'comment' and coalesce(i.outcome, '') = :'outcome'
-			and (i.created_at = :'at' or i.kind = 'mention') end
-)
-insert into notifications (workspace_id, note_id, thread_id, comment_id, actor_id, actor_name, created_at,
-	person_id, id, kind, mention_id, version, outcome, traceparent)
-select :'workspace', :'note', :'thread', :'comment', :'by', :'guest', :'at', t.person, t.id, t.kind,
-	line.id, nullif(:'version', 0), nullif(:'outcome', ''), nullif(:'traceparent'::text, '')
-from unnest(:'people'::uuid[], :'ids'::uuid[], :'kinds'::text[]) as t (person, id, kind)
-left join lateral (
-	select l.id from lines l where l.principal_id in (t.person, :'everybody')
-		or l.is_group and (select l.principal_id = any(ids) from principals_of(t.person))
-	order by l.is_group, l.task desc, l.line limit 1) line on true
-where (:'version' = 0 or line.id is not null) and t.person not in (select * from notified)
-	and (select max(role) > 0 and bool_and(principal_id = :'only_by') is not false from roles_in(:'note', t.person))
-	and (:'comment' is null or exists (select from note_threads d where own(d.workspace_id) and d.note_id = :'note'
-		and d.id = :'thread' and strpos(d.comments, :'comment'::text) > 0))
-returning person_id, id`
-
-// insert returns the statement that notifies people, and their notifications. It leaves out those who do
-// not see the note, and those who have been notified of this cause.
-func (n Notice) insert(
-	ctx context.Context, in note.WorkspaceID, people []note.PersonID,
-) (s postgres.Statement, added []*notev1.NotificationsAdded_Added, err error) {
-	var ids, kinds []string
-	for _, person := range people {
-		id, err := uuid.NewV7()
-		if err != nil {
-			return s, nil, fmt.Errorf("id of a notification: %w", err)
-		}
-		ids, kinds = append(ids, id.String()), append(kinds, string(n.People[person]))
-		added = append(added, &notev1.NotificationsAdded_Added{NotificationId: id.String(), PersonId: string(person)})
-	}
-	var onlyBy note.GroupID // a share is news only for those who see the note in no other way
-	if n.Why == KindShare && len(n.Groups) > 0 {
-		onlyBy = n.Groups[0]
-	}
-	return postgres.NewStatement(insertNotifications, postgres.Named{
-		"workspace": in, "everybody": note.Everybody(in), "note": n.Note, "version": n.Version, "lines": n.Lines,
-		"thread": postgres.NullID(n.Thread), "comment": postgres.NullID(n.Comment), "outcome": n.Outcome,
-		"by": n.By, "guest": n.Guest, "at": n.At, "why": n.Why, "traceparent": cause.Of(ctx),
-		"people": postgres.IDs(people), "ids": ids, "kinds": kinds, "only_by": postgres.NullID(onlyBy),
-	}), added, nil
 }
 
 // eventsOf returns the events for the browsers and the devices of people with new notifications.
