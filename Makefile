@@ -440,10 +440,10 @@ include tools/make/cluster.mk tools/make/bench.mk
 
 ##@ Change
 
-GENERATED := services/api/gen web/src/api/gen operator/api charts config docs/reference
+GENERATED := services/api/gen web/src/api/gen operator/api charts config docs/reference services/user/schema.sql services/note/schema.sql
 
 .PHONY: generate
-generate: generate-proto generate-openapi generate-web generate-crd generate-charts ### Generate code from services/api and operator/api, and what charts share from charts/kit
+generate: generate-proto generate-openapi generate-web generate-crd generate-charts generate-schema ### Generate code from services/api and operator/api, and what charts share from charts/kit
 
 .PHONY: generate-proto
 generate-proto: $(TOOLS)/buf $(TOOLS)/protoc-gen-go $(TOOLS)/protoc-gen-connect-go
@@ -464,6 +464,10 @@ generate-crd: $(TOOLS)/controller-gen
 .PHONY: generate-charts
 generate-charts: need-go
 	@go run ./tools/charts
+
+.PHONY: generate-schema
+generate-schema: $(POSTGRES)
+	@$(call quietly,UPDATE=1 go test -count=1 ./services/user ./services/note)
 
 .PHONY: generate-web
 generate-web: $(WEB_MODULES)
