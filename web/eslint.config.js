@@ -32,6 +32,7 @@ export default ts.config(
     files: [
       'src/features/editor/repair/{words/*,address}.ts',
       'src/features/editor/{marks/gaps,marks/withheld,typing/gaps,typing/paragraph,collaboration/withheld}.ts',
+      'src/pages/note-page/openNote.ts',
       'src/lib/{markdown/withheld,properties/amount,properties/order}.ts',
     ],
     rules: { complexity: ['error', 12] },
