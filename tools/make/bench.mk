@@ -50,8 +50,8 @@ bench-cleanup: $(POSTGRES) ## Measure each step of the hourly clean-up with a mi
 	@go test -run '^$$' -bench Cleanup -benchtime 1x -timeout 30m ./services/note/server
 
 .PHONY: bench-disk
-bench-disk: $(POSTGRES) ## Measure the bytes of an edit and of a note, in the database and the stream
-	@go test -run '^$$' -bench DiskOf -benchtime 1x ./services/note/server
+bench-disk: $(POSTGRES) ## Measure the bytes of an edit and of a note, in the database and the stream, and typing's WAL
+	@go test -run '^$$' -bench 'DiskOf|WALOf' -benchtime 1x ./services/note/server
 
 .PHONY: bench-events
 bench-events: ## Measure publishing to three NATS servers with 2 ms on every link, in batches and one at a time

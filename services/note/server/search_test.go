@@ -20,10 +20,13 @@ import (
 )
 
 // indexed waits until the search index contains this version of the note.
+// A postponed document has a mark without a person.
 func (w *world) indexed(n noterest.Note) noterest.Note {
 	w.t.Helper()
 	servicetest.Eventually(w.t, "indexing of "+n.Title, func() bool {
-		return w.db.Count(w.t, "select count(*) from note_search where note_id = $1 and version >= $2", n.Id, n.Version) == 1
+		return w.db.Count(w.t, `select count(*) from note_search s where note_id = $1 and version >= $2
+			and not exists (select from note_search_queue q where q.note_id = s.note_id and failures = 0
+				and q.person_id = '00000000-0000-0000-0000-000000000000' and not bulk)`, n.Id, n.Version) == 1
 	})
 	return n
 }

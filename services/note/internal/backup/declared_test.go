@@ -54,7 +54,7 @@ func TestEachColumnAndKindOfJobIsArchivedMovedDerivedOrDropped(t *testing.T) {
 			"notes":       "kept_until",
 		}},
 		{Is: pgtest.Derived, Why: "all notes are indexed again", Jobs: "reindex-3", Columns: columns{
-			"note_search":       "note_id version title doc at",
+			"note_search":       "note_id version title doc at frame",
 			"note_search_queue": "note_id id bulk person_id due_at failures traceparent",
 			"note_mentions":     "note_id id principal_id is_group version line task words gone_at",
 			"published_words":   "note_id version indexed_at words",

@@ -196,8 +196,9 @@ func (x *Indexer) acrossWorkspaces(ctx context.Context, read func(*gorm.DB) erro
 	})
 }
 
-const countMarks = `select count(*), count(*) filter (where failures >= :'failing')
-from (select failures from note_search_queue limit :'limit') marks`
+const countMarks = `select count(*) filter (where due_at <= now() or failures > 0),
+	count(*) filter (where failures >= :'failing')
+from (select failures, due_at from note_search_queue limit :'limit') marks`
 
 // observe counts the marks whenever the metrics are read, until stop is called. While the database is
 // unavailable, the gauges are missing.
