@@ -189,7 +189,8 @@ check: need-go need-npm ### All that a change must pass, in stages: linters, fau
 
 .PHONY: test-all
 test-all: ### `make check`, and all that is slow and rarely fails: hours, or one of PARTS; needs root and micromamba
-	@$(stages) $(if $(filter file,$(origin PARTS)),$(filter-out $(PART_limits),$(STAGES))) $(addprefix test-all-,$(PARTS))
+	@$(stages) $(if $(filter file,$(origin PARTS)),$(filter-out $(PART_limits),$(STAGES))) \
+		$(addprefix test-all-,$(or $(PARTS),$(error PARTS is empty)))
 
 test-all-%: need-go need-npm
 	@$(stages) $(or $(PART_$*),$(error there is no part $*))

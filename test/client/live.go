@@ -76,8 +76,21 @@ func (c *Client) WatchAsPage(ctx context.Context) (*Live, error) {
 	return c.watch(ctx, map[string]any{"brief": true})
 }
 
-// watch completes the auth frame and sends it.
+// WatchWithoutReading opens a socket that reads nothing after the ready frame. It can only be closed.
+func (c *Client) WatchWithoutReading(ctx context.Context) (*Live, error) {
+	return c.open(ctx, map[string]any{})
+}
+
 func (c *Client) watch(ctx context.Context, auth map[string]any) (*Live, error) {
+	l, err := c.open(ctx, auth)
+	if err == nil {
+		go l.read(context.WithoutCancel(ctx))
+	}
+	return l, err
+}
+
+// open completes the auth frame, sends it, and reads the ready frame.
+func (c *Client) open(ctx context.Context, auth map[string]any) (*Live, error) {
 	at, err := url.Parse(c.base)
 	if err != nil {
 		return nil, err
@@ -95,9 +108,8 @@ func (c *Client) watch(ctx context.Context, auth map[string]any) (*Live, error) 
 		_ = conn.CloseNow()
 		return nil, fmt.Errorf("authenticate on the live socket: %w", err)
 	}
-	l := &Live{conn: conn, arrived: make(chan struct{}, 1)}
-	go l.read(context.WithoutCancel(ctx))
-	f, err := l.Next(ctx)
+	var f Frame
+	err = wsjson.Read(ctx, conn, &f)
 	if err == nil && f.Type != "ready" {
 		err = &Refused{Code: f.Code}
 	}
@@ -105,8 +117,7 @@ func (c *Client) watch(ctx context.Context, auth map[string]any) (*Live, error) 
 		_ = conn.CloseNow()
 		return nil, fmt.Errorf("wait for ready on the live socket: %w", err)
 	}
-	l.Ready = f.Cursor
-	return l, nil
+	return &Live{conn: conn, arrived: make(chan struct{}, 1), Ready: f.Cursor}, nil
 }
 
 // View says that the person has the note open, so that all its events come at once.

@@ -100,7 +100,7 @@ func readNothing(ctx context.Context, r *round) error {
 		return err
 	}
 	for range deafSockets {
-		live, err := r.crew.Ann.Watch(ctx, "")
+		live, err := r.crew.Ann.WatchWithoutReading(ctx)
 		if err != nil {
 			return err
 		}

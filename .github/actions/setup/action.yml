@@ -8,6 +8,7 @@ runs:
       shell: bash
       run: sed -nE 's/^go ([0-9]+\.[0-9]+).*/version=\1.x/p' go.mod >>"$GITHUB_OUTPUT"
     - uses: actions/setup-go@v6
+      id: installed
       with:
         go-version: ${{ steps.go.outputs.version }}
         check-latest: true
@@ -23,4 +24,6 @@ runs:
     - uses: actions/cache@v6
       with:
         path: ~/.cache/noteworks
-        key: tools-${{ runner.os }}-${{ strategy.job-index }}-${{ hashFiles('**/go.sum', '.golangci.yml') }}
+        key: >-
+          tools-${{ github.workflow }}-${{ github.job }}-${{ strategy.job-index }}-${{
+          steps.installed.outputs.go-version }}-${{ hashFiles('**/go.sum', '.golangci.yml') }}

@@ -82,7 +82,7 @@ func newWorldOf(t *testing.T, callers rpc.CallerVerifier, h handler) *world {
 	}
 	s.Allow("note", ask, change)
 	s.Handle("GET /.well-known/jwks.json", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "keys") }))
-	server := httpserver.New("rpc", "127.0.0.1:0", s, tel, httpserver.WithH2C())
+	server := httpserver.New("rpc", "127.0.0.1:0", s, tel, httpserver.WithH2C(), httpserver.WithRequestTimeout(0))
 	servicetest.Start(t, server)
 	w.url = "http://" + server.Addr()
 	return w

@@ -166,6 +166,21 @@ func TestStoppingClosesEverySocketWithAWord(t *testing.T) {
 	}
 }
 
+// Over TCP, the close frame fits into a buffer, and the server then waits for the answer.
+func TestStoppingDoesNotWaitForWhoDoesNotAnswer(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, socket.Config{}, live.Limits{})
+	w.serve()
+	for range 10 {
+		w.signedIn("ann")
+	}
+	begin := time.Now()
+	w.stop()
+	if took := time.Since(begin); took > testenv.TimeLimit(t, 5*time.Second) {
+		t.Errorf("took %v", took)
+	}
+}
+
 func TestNothingIsLeftOfASocket(t *testing.T) { //nolint:paralleltest // compares goroutines
 	before := goleak.IgnoreCurrent()
 	w := newWorld(t, socket.Config{}, live.Limits{})

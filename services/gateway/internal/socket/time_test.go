@@ -241,7 +241,7 @@ func TestNobodyIsWelcomedWhileDraining(t *testing.T) {
 	})
 }
 
-func TestStoppingDoesNotWaitForWhoDoesNotAnswer(t *testing.T) {
+func TestStoppingDoesNotWaitForWhoDoesNotRead(t *testing.T) {
 	t.Parallel()
 	inBubble(t, func(t *testing.T, w *world) {
 		for range 10 {
