@@ -468,7 +468,7 @@ generate-charts: need-go
 
 .PHONY: generate-schema
 generate-schema: $(POSTGRES)
-	@$(call quietly,UPDATE=1 go test -count=1 ./services/user ./services/note)
+	@$(call quietly,UPDATE=1 go test -count=1 -run TheSchemaFile ./services/user/server ./services/note/server)
 
 .PHONY: generate-web
 generate-web: $(WEB_MODULES)

@@ -16,6 +16,7 @@ func TestAProbableMistakeInstallsWithAWarning(t *testing.T) {
 	for set, want := range map[string]string{
 		"noteworks.note.settings.TRASH_RETENTON=1h":                       "note.settings.TRASH_RETENTON is no setting",
 		"noteworks.gateway.settings.TRASH_RETENTION=1h":                   "TRASH_RETENTION is no setting",
+		"noteworks.note.settings.TRASH_RETENTION=30d":                     "the largest unit of a duration is h",
 		"noteworks-operator.settings.WORKER=1":                            "settings.WORKER is no setting",
 		stacks + "user.smpt.host=x":                                       "stacks.values.user.smpt is no value",
 		stacks + "user.settings.SMPT_HOST=x":                              "user.settings.SMPT_HOST is no setting",

@@ -97,7 +97,7 @@ OTEL_EXPORTER_OTLP_ENDPOINT: {{ include "operator.tracingEndpoint" . | quote }}
 {{/* Values that install, but probably are mistakes. */}}
 {{- define "operator.warnings" -}}
 {{- $keys := .Files.Get "files/keys.json" | fromJson -}}
-{{- include "kit.unknownKeys" (list .Values.settings $keys.settings "settings.") -}}
+{{- include "kit.unknownKeys" (list .Values.settings $keys.settings "the operator's settings.") -}}
 {{- include "kit.stackWarnings" (list .Values.stacks.values $keys.stack "stacks.values.") -}}
 {{- $schedule := ((.Values.defaults).backup).schedule | default "" -}}
 {{- range $i, $field := splitList " " $schedule -}}

@@ -14,6 +14,8 @@ files/keys.json, in which a key without a map takes any value.
 {{- include "kit.unknownKeys" (list $value $inner (print $path $key ".")) -}}
 {{- else if and (kindIs "map" $inner) $value }}
 WARNING: {{ $path }}{{ $key }} should be a map. Dedicated stacks become StackInvalid with it.
+{{- else if and $isSetting $inner (regexMatch "^[0-9]+[dw]$" (toString $value)) }}
+WARNING: {{ $path }}{{ $key }} is {{ $value }}, but the largest unit of a duration is h, as in 720h.
 {{- else if $inner -}}
 {{- else if not $isSetting }}
 WARNING: {{ $path }}{{ $key }} is no value of the chart noteworks. Dedicated stacks become StackInvalid with it.

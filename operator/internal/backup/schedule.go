@@ -183,6 +183,9 @@ func (s Schedule) prune(ctx context.Context, all []*v1alpha1.NoteWorkspaceBackup
 // conditionOf reports the newest backup, which may be nil. One that runs changes nothing until it takes too long.
 func (s Schedule) conditionOf(b *v1alpha1.NoteWorkspaceBackup) metav1.Condition {
 	last := condition.Of(s.Workspace, v1alpha1.ConditionBackedUp)
+	if last.Reason == condition.ReasonInvalidSchedule { // it has been corrected
+		last = metav1.Condition{}
+	}
 	if b == nil {
 		const message = "the first backup begins as soon as the workspace is ready"
 		return cmp.Or(last, condition.Unknown(condition.ReasonBackupRunning, message))

@@ -195,11 +195,12 @@ func (r *Reconciler) reconcileWorkspace(ctx context.Context, ws *v1alpha1.NoteWo
 		return 0, err
 	}
 	if o.deleted() {
-		done.waiting.Message += restricted
+		done.waiting.Message = withRemark(done.waiting.Message, restricted)
 		return r.finalize(ctx, o, done.waiting)
 	}
 	ready := o.ready(done, r.Now())
-	ready.Message += restricted
+	ready.Message = withRemark(ready.Message, restricted)
+	ready.Message = withRemark(ready.Message, o.staysSuspended(ready))
 	return r.requeueAfter(o, done, ready), r.writeStatus(ctx, o, done, ready)
 }
 

@@ -5,6 +5,8 @@ import (
 	"context"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"noteworks.dev/operator/internal/condition"
 	"noteworks.dev/operator/internal/registry"
 	"noteworks.dev/operator/internal/stack"
@@ -31,14 +33,31 @@ func (r *Reconciler) restrict(ctx context.Context, o *observation, done outcome)
 	closing := strings.Join(o.Workspace.Spec.ClosingFields(), " and ")
 	switch {
 	case registry.IsUnimplemented(err):
-		return "; NOT in effect: " + strings.Join(open, " and ") + ", because a user service before 0.8.0 accepts " +
+		return "NOT in effect: " + strings.Join(open, " and ") + ", because a user service before 0.8.0 accepts " +
 			"only the whole spec: correct this problem, or upgrade the service"
 	case registered, closing == "":
 		return ""
 	case err != nil:
-		return "; perhaps NOT in effect: " + closing + ", because the user service has not confirmed it"
+		return "perhaps NOT in effect: " + closing + ", because the user service has not confirmed it"
 	}
-	return "; in effect nevertheless: " + closing
+	return "in effect nevertheless: " + closing
 }
 
 func isStopped(reason string) bool { return reason == stack.Suspended || reason == stack.Suspending }
+
+// staysSuspended returns a remark if a wrong spec keeps the workspace from resuming.
+func (o *observation) staysSuspended(ready metav1.Condition) string {
+	is := o.Have.GetPolicy()
+	suspended := is.GetSuspended() && !is.GetUnavailable() && !is.GetMoving()
+	if suspended && !o.Closed() && condition.IsStalled(ready.Reason) {
+		return "the workspace stays suspended until this is corrected"
+	}
+	return ""
+}
+
+func withRemark(message, remark string) string {
+	if remark == "" {
+		return message
+	}
+	return strings.TrimRight(message, ".\n") + "; " + remark
+}

@@ -105,9 +105,9 @@ func TestASuspendedStackStaysClosedWhenItStartsWithAWrongSpec(t *testing.T) {
 		w.must(w.patchSpec(ws, fields))
 		w.reconcile(ws)
 	}
-	w.notReady(ws, condition.ReasonSecretMissing)
-	if !onlyRow(user).GetPolicy().GetSuspended() {
-		t.Error("it is open")
+	why := w.notReady(ws, condition.ReasonSecretMissing).Message
+	if !onlyRow(user).GetPolicy().GetSuspended() || !strings.Contains(why, "stays suspended") {
+		t.Errorf("it is open, or does not say that it is not: %s", why)
 	}
 }
 
@@ -226,4 +226,17 @@ func (w *world) shown(ws *v1alpha1.NoteWorkspace) string {
 		lines = append(lines, c.Reason+": "+c.Message)
 	}
 	return strings.Join(lines, "\n")
+}
+
+func TestACorrectedScheduleIsNoLongerCalledInvalid(t *testing.T) {
+	t.Parallel()
+	w := startWorld(t, route.None)
+	ws := w.apply("acme")
+	for _, schedule := range []string{"0 3 30 2 *", "0 3 * * MON-FRI"} {
+		w.must(w.patchSpec(ws, missingSecret+`, "suspended": true, "backup": {"schedule": "`+schedule+`"}`))
+		w.reconcile(ws)
+		if shown := w.shown(ws); strings.Contains(shown, "InvalidSchedule") != strings.Contains(schedule, "30") {
+			t.Errorf("with %s: %s", schedule, shown)
+		}
+	}
 }

@@ -99,7 +99,7 @@ func template(ws *v1alpha1.NoteWorkspace, of values, cluster engine.ClientProvid
 	options := common.ReleaseOptions{Name: Name(ws), Namespace: ws.Namespace, Revision: 1, IsInstall: true}
 	top, err := util.ToRenderValues(chart, of, options, nil)
 	if err != nil {
-		return nil, refused(err)
+		return nil, invalidError{"spec.dedicated or the operator's stacks.values are wrong: " + refused(err).Error()}
 	}
 	files, err := engine.RenderWithClientProvider(chart, top, cluster)
 	if err != nil {

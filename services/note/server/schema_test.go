@@ -1,4 +1,4 @@
-package main
+package server_test
 
 import (
 	"testing"
@@ -9,5 +9,5 @@ import (
 
 func TestTheSchemaFileShowsTheResultOfTheMigrations(t *testing.T) {
 	t.Parallel()
-	pgtest.New(t, server.Migrations()...).RequireSchema(t, "schema.sql")
+	pgtest.New(t, server.Migrations()...).RequireSchema(t, "../schema.sql")
 }
