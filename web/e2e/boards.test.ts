@@ -175,7 +175,7 @@ it('a table is edited in place, sorted, filtered and printed', async () => {
   await page.keyboard.press('Control+p')
   const cells = page.locator('.on-paper td')
   await eventually(async () =>
-    expect(await cells.allTextContents()).toEqual(['Search', '10', '2031-03-01', 'true', 'Web, Server']),
+    expect(await cells.allTextContents()).toEqual(['Search', '10', 'Mar 1, 2031', 'true', 'Web, Server']),
   )
 })
 
@@ -234,7 +234,8 @@ it('a table becomes a board, which Ann reorders, renames, filters for herself an
   const download = page.waitForEvent('download')
   await clicks('Download as CSV')
   expect(await readFile(await (await download).path(), 'utf8')).toBe(
-    '\ufeff"Title","Status","Areas","Owner","Due"\r\n"Search","Active","Web, Server","Ann","2031-05-25T15:30"',
+    '\ufeff"Title","Status","Areas","Owner","Due"\r\n' +
+      `"Search","Active","Web, Server","${ann.account.name}","2031-05-25T15:30"`,
   )
 })
 

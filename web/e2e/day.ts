@@ -88,7 +88,7 @@ async function signsUp(ann: Hands) {
 async function writes(ann: Hands, title: string) {
   await ann.click('//button[@aria-label="New note"]')
   await ann.find(text)
-  await ann.type(`${title}${keys.enter}${sentence}${keys.enter}${keys.enter}Thanks`)
+  await ann.type(`${title}${keys.enter}${sentence}${keys.enter}Thanks`)
   await ann.find(line('Thanks'))
   await ann.find(saved)
 }

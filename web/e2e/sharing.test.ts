@@ -113,7 +113,7 @@ describe('the main job', () => {
       })
     const scrolls = () =>
       eventually(async () => {
-        await scroller.evaluate((pane) => (pane.scrollTop = 1_800)) // it stays at the top until the text is drawn
+        await scroller.evaluate((pane) => (pane.scrollTop = 1_600)) // it stays at the top until the text is drawn
         expect(await place()).toBeGreaterThan(100)
       })
     let written = 0
