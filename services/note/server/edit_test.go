@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"testing"
 
+	"noteworks.dev/services/api/edit"
 	notev1 "noteworks.dev/services/api/gen/note/v1"
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/event"
@@ -158,5 +159,18 @@ func TestOfTwoEditsOfANoteThatWaitOneIsStale(t *testing.T) {
 	}
 	if statuses[http.StatusOK] != event.Lanes || statuses[http.StatusPreconditionFailed] != event.Lanes {
 		t.Errorf("answers: %v", statuses)
+	}
+}
+
+func TestAnEditThatContinuesItsAuthorsWordsStaysWithThem(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	for key, want := range map[string]string{"continue-1": "Anna Bert", "other": "An Bertna"} {
+		n := ann.writes("Plan", "An")
+		ann.types(n, 1, edit.Replace(2, 2, 2, " Bert"), "first").Want(http.StatusOK)
+		ann.types(n, 1, edit.Replace(2, 2, 2, "na"), key).Want(http.StatusOK)
+		if got := ann.reads(n.Id).Body; got != want {
+			t.Errorf("with the key %s, the text is %q", key, got)
+		}
 	}
 }

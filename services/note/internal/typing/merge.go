@@ -71,7 +71,7 @@ func (m *merger) Add(t typed) error {
 	if err := m.refuseLate(t); err != nil {
 		return err
 	}
-	change, body, err := m.merge(t.Change, missed)
+	change, body, err := m.merge(t.Key, t.Change, missed)
 	if err != nil {
 		return err
 	}
@@ -116,12 +116,16 @@ func (m *merger) countTicksOnce(t typed, made edit.Change) {
 	}
 }
 
+// continuing begins the key of an edit that goes on with its author's last words. Where somebody else has inserted
+// at the same place, it comes first; otherwise the letters of two people would alternate.
+const continuing = "continue-"
+
 // merge returns the change after all edits that it does not know, and the text after it.
-func (m *merger) merge(change edit.Change, missed history.Versions) (edit.Change, string, error) {
+func (m *merger) merge(key string, change edit.Change, missed history.Versions) (edit.Change, string, error) {
 	var err error
 	for _, edits := range append(missed[:len(missed):len(missed)], m.made()) {
 		for _, e := range edits.Edits {
-			if change, err = change.Map(e.Change, false); err != nil {
+			if change, err = change.Map(e.Change, strings.HasPrefix(key, continuing)); err != nil {
 				return change, "", invalidChange(err)
 			}
 		}

@@ -1,6 +1,7 @@
 import { ChangeSet, type ChangeSpec } from '@codemirror/state'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { comesFirst } from '@/lib/merging/client'
 import type { Changes, LateChange, MergedNote, NewEdit, NewNote, Note, NoteChange, TextVersion } from '@/api/gen/note'
 import { ApiError, unreachable } from '@/api/problem'
 import { checksumOf } from '@/lib/merging/checksum'
@@ -79,7 +80,8 @@ class Server implements Backend {
     if (ChangeSet.fromJSON(json).length !== this.length(version)) throw error(422, 'change-invalid')
     if (!missed.some((edit) => edit.key === key)) {
       if (this.isLate(origin)) throw error(409, 'edit-late')
-      const change = missed.reduce((c, edit) => c.map(ChangeSet.fromJSON(edit.change)), ChangeSet.fromJSON(json))
+      const after = (mine: ChangeSet, theirs: unknown) => mine.map(ChangeSet.fromJSON(theirs), comesFirst(key))
+      const change = missed.reduce((mine, edit) => after(mine, edit.change), ChangeSet.fromJSON(json))
       this.commit([{ key, actorId: 'ann', change: change.toJSON() as unknown[] }])
     }
     return this.answer({ version: this.note.version, versions: this.since(version) })

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { NewEdit, TextVersion } from '@/api/gen/note'
 import { randomOf } from '@/testing/random'
 import { size } from '@/testing/size'
-import { TextClient, type UnsentEdit } from './client'
+import { comesFirst, TextClient, type UnsentEdit } from './client'
 import { textOf } from './text'
 
 /** The server's side of the protocol: edits that arrive together become one version. */
@@ -29,7 +29,7 @@ class Service {
       const missed = [...this.since(edit.version).flatMap((v) => v.edits), ...edits]
       if (missed.some(({ key }) => key === edit.key)) continue
       let change = ChangeSet.fromJSON(edit.change)
-      for (const one of missed) change = change.map(ChangeSet.fromJSON(one.change))
+      for (const one of missed) change = change.map(ChangeSet.fromJSON(one.change), comesFirst(edit.key))
       this.text = change.apply(this.text)
       edits.push({ key: edit.key, actorId: by, change: change.toJSON() as unknown[] })
     }
@@ -113,6 +113,39 @@ describe('people who type into one text', () => {
       }
     }
   })
+})
+
+it('two people who begin a paragraph at one place each keep their letters together', () => {
+  for (let seed = 1; seed <= 300; seed++) {
+    const upTo = randomOf(seed)
+    const service = new Service('One')
+    const people = ['Anna', 'Bert'].map((name) => {
+      const client = new TextClient(1, service.text)
+      client.type(ChangeSet.of({ from: 3, insert: '\n\n' }, 3))
+      return { name, client, cursor: 5, keys: [...name] }
+    })
+    while (people.some(({ keys, client }) => keys.length || !client.isSaved)) {
+      const one = people[upTo(2)]!
+      const steps = [
+        () => {
+          const insert = one.keys.shift() ?? ''
+          one.client.type(ChangeSet.of({ from: one.cursor, insert }, one.client.text.length))
+          one.cursor += insert.length
+        },
+        () => {
+          const edit = one.client.request()
+          if (edit) service.post(edit, one.name, () => {})
+        },
+        () => service.commit(),
+        () => {
+          const [next] = service.since(one.client.version)
+          for (const { change } of (next && one.client.receive(next)) ?? []) one.cursor = change.mapPos(one.cursor)
+        },
+      ]
+      steps[upTo(steps.length)]!()
+    }
+    expect(service.text.toString().split('\n\n').sort(), `seed ${seed}`).toEqual(['Anna', 'Bert', 'One'])
+  }
 })
 
 const change = (text: Text, spec: ChangeSpec) => ChangeSet.of(spec, text.length)

@@ -24,6 +24,13 @@ const lateAfter = 3_000
 /** The note service takes this many edits in one late change. */
 const maxLateEdits = 100
 
+/**
+ * An edit whose key begins with this goes on with its author's last words. Where somebody else inserts at the same
+ * place, it comes first; otherwise the letters of two people would alternate. The note service has the same rule.
+ */
+const continuing = 'continue-'
+export const comesFirst = (key: string): boolean => key.startsWith(continuing)
+
 /** An edit as it was typed, with the version and the text that were on the screen. */
 interface Unmapped {
   version: number
@@ -84,6 +91,8 @@ export class TextClient {
   /** This person's text: `saved` with the unsent edits. */
   text: Text
   private pending: Pending[] = []
+  /** Where this person's last edit ends in `text`. */
+  private typedTo: number | undefined
   /** What the last versions have changed in the server's text, one change for each. */
   private readonly passed: ChangeSet[] = []
   /** The key of the first edit of each of these versions. */
@@ -173,8 +182,10 @@ export class TextClient {
     this.text = change.apply(this.text)
     const last = this.pending.at(-1)
     const typedAt = Date.now()
-    if (!last || last.sealed) this.pending.push({ key: this.newKey(), change, sealed: false, since, typedAt })
+    const prefix = this.continues(change) ? continuing : ''
+    if (!last || last.sealed) this.pending.push({ key: prefix + this.newKey(), change, sealed: false, since, typedAt })
     else last.change = last.change.compose(change)
+    change.iterChangedRanges((_from, _to, _newFrom, end) => (this.typedTo = end))
     if (this.pending.at(-1)!.change.empty) this.pending.pop()
   }
 
@@ -305,6 +316,12 @@ export class TextClient {
     if (!change.empty) this.pending.push({ key: this.newKey(), change, sealed: !!unmapped, since, typedAt, unmapped })
   }
 
+  private continues(change: ChangeSet): boolean {
+    let found = false
+    change.iterChangedRanges((from, to) => (found ||= from === to && from === this.typedTo))
+    return found
+  }
+
   /** Whether a change of the saved text flips the box of a task as the first unsent edit does. That counts once. */
   private isSameClick(theirs: unknown[]): boolean {
     const mine = this.pending[0]?.change
@@ -328,9 +345,10 @@ export class TextClient {
   private mapped(theirs: ChangeSet): ChangeSet {
     for (const edit of this.pending) {
       const mine = edit.change
-      edit.change = mine.map(theirs)
-      theirs = theirs.map(mine, true)
+      edit.change = mine.map(theirs, comesFirst(edit.key))
+      theirs = theirs.map(mine, !comesFirst(edit.key))
     }
+    this.typedTo &&= theirs.mapPos(Math.min(this.typedTo, theirs.length))
     return theirs
   }
 }

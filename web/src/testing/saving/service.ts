@@ -7,6 +7,7 @@ import type { TextVersion } from '@/api/gen/note'
 import type { Origin, Previous } from '@/api/notes'
 import { ApiError } from '@/api/problem'
 import { checksumOf } from '@/lib/merging/checksum'
+import { comesFirst } from '@/lib/merging/client'
 import { sameTags } from '@/lib/merging/merge'
 import { changeBetween, textOf } from '@/lib/merging/text'
 
@@ -92,7 +93,7 @@ export class NoteService {
       if (isLate) throw problem(409, 'edit-late')
       const change = missed
         .flatMap(({ edits }) => edits)
-        .reduce((own, other) => own.map(ChangeSet.fromJSON(other.change)), ChangeSet.fromJSON(json))
+        .reduce((own, other) => own.map(ChangeSet.fromJSON(other.change), comesFirst(key)), ChangeSet.fromJSON(json))
       change.iterChanges((_a, _b, _c, _d, inserted) => this.received.push(...lettersIn(inserted.toString())))
       this.commit(by, id, [{ key, actorId: by, change: change.toJSON() as unknown[] }], origin.typedAt)
     }
