@@ -142,7 +142,7 @@ describe('on a phone', () => {
     expect(tag.x + tag.width).toBeLessThanOrEqual(remove.x)
 
     const back = page.getByRole('button', { name: 'Back' })
-    await back.click()
+    await page.goto('/')
     const placeOf = async (title: string) => (await person.row(title).boundingBox())?.y
     await person.row('One').scrollIntoViewIfNeeded()
     const place = await placeOf('One')

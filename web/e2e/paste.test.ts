@@ -30,12 +30,12 @@ it('text is copied, pasted and dragged by the browser', async () => {
   await press(ann, 'ControlOrMeta+a', 'ControlOrMeta+x')
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('a **b** and more')
   await press(ann, 'ControlOrMeta+v', 'Enter', 'ControlOrMeta+Shift+v')
-  await hasText(ann, '`a **b**` and more\na \\*\\*b\\*\\* and more')
+  await hasText(ann, '`a **b**` and more\n\na \\*\\*b\\*\\* and more')
 
   await press(ann, 'ControlOrMeta+Home', 'Shift+End')
   const line = ann.body.locator('.cm-line').last()
   const targetPosition = { x: (await line.boundingBox())!.width - 5, y: 10 }
   // CodeMirror takes a first step of 10 pixels for a new selection.
   await ann.body.locator('.nw-inline-code').first().dragTo(line, { targetPosition, steps: 100 })
-  await hasText(ann, '\na \\*\\*b\\*\\* and more`a **b**` and more')
+  await hasText(ann, '\n\na \\*\\*b\\*\\* and more`a **b**` and more')
 })

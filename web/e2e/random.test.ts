@@ -102,6 +102,7 @@ it.each([1, 2, 3])('keeps the text: random work, seed %i', async (seed) => {
   const pick = <T>(from: readonly T[]): T => from[Math.floor(random() * from.length)]!
   const [ann, ben] = await Promise.all([signedUp('Ann'), signedUp('Ben')])
   const { page } = ann
+  ann.mayComplain(/x\.example\/a\.png/) // a click may load that picture
   const title = `Odd ${seed} ${Date.now()}`
   await ann.writes(title, odd)
   await ann.shares(ben.account, 'can edit')

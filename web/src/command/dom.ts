@@ -7,4 +7,4 @@ class DOMParser {
   }
 }
 
-Object.assign(globalThis, { DOMParser, NodeFilter: { SHOW_TEXT: 4 } })
+Object.assign(globalThis, { DOMParser })

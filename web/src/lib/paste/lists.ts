@@ -22,7 +22,8 @@ export function normalizeLists(root: HTMLElement): void {
 
 /** Notion writes the box of a task as text, before two spaces. */
 function readWrittenBox(item: HTMLElement): void {
-  const text = item.ownerDocument.createTreeWalker(item, NodeFilter.SHOW_TEXT).nextNode()
+  const showText = 4 // the importer runs without NodeFilter
+  const text = item.ownerDocument.createTreeWalker(item, showText).nextNode()
   const box = /^\[([ x])\] {2}(?=\S|$)/.exec(text?.nodeValue ?? '')
   if (!text || !box || text.parentElement?.closest('li, code') !== item) return
   item.dataset.task = box[1]
