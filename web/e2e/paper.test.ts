@@ -56,7 +56,8 @@ it('a note becomes one file that needs nothing else and runs nothing', async () 
   const file = await saved
   expect(file.suggestedFilename()).toBe('All --title--script-document.title = 1--script-.html')
   const path = await file.path()
-  const start = /^<!doctype html><html lang="en-US"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy"/
+  const start =
+    /^<!doctype html><html lang="en-US"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy"/
   expect(await readFile(path, 'utf8')).toMatch(start)
 
   const page = await ann.page.context().newPage()
