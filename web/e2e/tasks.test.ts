@@ -135,6 +135,7 @@ it('the inbox shows an assigned task with its date, ticks it, and opens the note
   await ann.body.press('Control+End')
   await mentions(ann, ben)
   await ann.page.keyboard.type('about the price\n[] ')
+  await ann.sees('Saved') // one edit would notify Ben once
   await mentions(ann, ben)
   await ann.page.keyboard.type('send the offer /due')
   await ann.page.getByRole('option', { name: 'Due date' }).click()
