@@ -100,11 +100,11 @@ func (h home) recordedSocket() string {
 
 // removeSegment frees the shared memory of a killed server, if the lock file is still that server's. Otherwise
 // only its next start would, and macOS has just 32 segments.
-func (h home) removeSegment(killed int) {
+func (h home) removeSegment(server int) {
 	const segmentLine = 6
 	text, _ := os.ReadFile(filepath.Join(h.cluster(), "postmaster.pid")) // a server that has stopped leaves none
 	lines := strings.Split(string(text), "\n")
-	if len(lines) <= segmentLine || lines[0] != strconv.Itoa(killed) {
+	if len(lines) <= segmentLine || lines[0] != strconv.Itoa(server) {
 		return
 	}
 	var key, id int

@@ -61,7 +61,7 @@ type Server struct {
 
 	mu     sync.Mutex
 	proc   *process
-	killed int // the id of the last process that was killed
+	last   int // the id of the last process, which may have ended
 	closed bool
 }
 
@@ -142,6 +142,7 @@ func (s *Server) spawn() (*process, error) {
 		return nil, fmt.Errorf("start PostgreSQL: %w", err)
 	}
 	proc.logStart = start
+	s.last = proc.cmd.Process.Pid
 	return proc, nil
 }
 
@@ -196,7 +197,7 @@ func (s *Server) shutdown(ctx context.Context) error {
 // close deletes the socket directory and releases the data directory's lock.
 func (s *Server) close() error {
 	s.closed = true
-	s.home.removeSegment(s.killed)
+	s.home.removeSegment(s.last)
 	var err error
 	if s.socket != "" {
 		err = os.RemoveAll(s.socket)
@@ -223,7 +224,6 @@ func (s *Server) kill(proc *process) {
 	proc.signal(syscall.SIGKILL)
 	signalAll(all, syscall.SIGKILL)
 	<-proc.done
-	s.killed = proc.cmd.Process.Pid
 }
 
 // Restart starts a killed server again at the same URL. It first stops one that still runs.
