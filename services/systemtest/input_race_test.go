@@ -176,6 +176,8 @@ func (a *attacked) target(x attempt, name string) (by *client.Client, ids map[st
 		}
 		ids["webhookId"], ids["deliveryId"] = a.webhook(owner)
 		return owner, ids
+	case x.id == "endSite":
+		ids["name"] = a.site(a.ann, name)
 	case needs("tokenId"):
 		ids["tokenId"] = a.apiToken(a.ann, "read").ID
 	}

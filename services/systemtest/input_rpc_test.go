@@ -108,6 +108,7 @@ func (a *attacked) attackFields(p procedure, token string) {
 			if strings.Contains(got.text, `"passwordWorks":true`) {
 				a.t.Errorf("%s works as the owner's password", w)
 			}
+		case w.at[0] == "segment" && got.status == http.StatusOK: // any other than the present one is an old address
 		case p.Name() == "FindForward":
 			if got.status != http.StatusOK || got.text != "{}" && w.raw != `"a.b"` { // that one is a host, which SetForward has accepted
 				a.t.Errorf("%s is forwarded: %d %.200s", w, got.status, got.text)

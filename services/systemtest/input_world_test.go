@@ -135,6 +135,7 @@ func (a *attacked) furnish(in *world, owner, member *client.Client) furniture {
 	f.ids["userId"], f.ids["groupId"] = member.User().ID, a.group(owner, "Design", owner)
 	f.ids["invitationId"], f.ids["tokenId"] = a.invite(owner, "dora@"+slug+".example").ID, a.apiToken(owner, "read").ID
 	f.ids["webhookId"], f.ids["deliveryId"] = a.webhook(owner)
+	f.ids["name"] = a.site(owner, "site-of-"+slug)
 	fay := client.New(owner.Base(), nil) // the others sign in with a password alone
 	a.must(fay.Register(a.ctx(), "fay@"+slug+".example", "Fay", password))
 	f.ids["factorId"], _ = a.addApp(fay)
@@ -150,6 +151,15 @@ func (a *attacked) furnish(in *world, owner, member *client.Client) furniture {
 		return err == nil
 	})
 	return f
+}
+
+// site publishes a new note under a name, and returns that.
+func (a *attacked) site(owner *client.Client, name string) string {
+	a.t.Helper()
+	n, err := owner.Create(a.ctx(), "Site", "public")
+	a.must(err)
+	a.tell(owner, http.MethodPost, noteAt(n.ID, "/links"), map[string]any{"role": "viewer", "site": name})
+	return name
 }
 
 // furnishedNote creates a note of version 2 with a file in its text, a comment and a public link. It
