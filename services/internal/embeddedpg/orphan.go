@@ -98,8 +98,8 @@ func (h home) recordedSocket() string {
 	return dir
 }
 
-// removeSegment frees the shared memory of a killed server, if the lock file is still that server's. Otherwise
-// only its next start would, and macOS has just 32 segments.
+// removeSegment frees the shared memory of a server that crashed or was killed, if the lock file is still that
+// server's. Otherwise only its next start would, and macOS has just 32 segments.
 func (h home) removeSegment(server int) {
 	const segmentLine = 6
 	text, _ := os.ReadFile(filepath.Join(h.cluster(), "postmaster.pid")) // a server that has stopped leaves none
