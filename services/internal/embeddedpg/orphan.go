@@ -12,8 +12,6 @@ import (
 	"strings"
 	"syscall"
 	"time"
-
-	"golang.org/x/sys/unix"
 )
 
 // orphanTimeout is how long a server has to end after its parent died.
@@ -96,19 +94,4 @@ func (h home) recordedSocket() string {
 		return ""
 	}
 	return dir
-}
-
-// removeSegment frees the shared memory of a server that crashed or was killed, if the lock file is still that
-// server's. Otherwise only its next start would, and macOS has just 32 segments.
-func (h home) removeSegment(server int) {
-	const segmentLine = 6
-	text, _ := os.ReadFile(filepath.Join(h.cluster(), "postmaster.pid")) // a server that has stopped leaves none
-	lines := strings.Split(string(text), "\n")
-	if len(lines) <= segmentLine || lines[0] != strconv.Itoa(server) {
-		return
-	}
-	var key, id int
-	if _, err := fmt.Sscan(lines[segmentLine], &key, &id); err == nil {
-		_, _ = unix.SysvShmCtl(id, unix.IPC_RMID, nil) // somebody may have removed it
-	}
 }

@@ -126,9 +126,9 @@ func TestAServerEndsByItselfWhenItsParentIsKilled(t *testing.T) {
 	})
 }
 
-func TestAKilledServerLeavesNoSharedMemory(t *testing.T) {
-	t.Parallel()
-	s := start(t, dataDir(t))
+// segmentOf returns the id of the server's shared memory, and a function that says whether it still exists.
+func segmentOf(t *testing.T, s *embeddedpg.Server) (int, func() bool) {
+	t.Helper()
 	lock, err := os.ReadFile(filepath.Join(s.DataDir(), "cluster", "postmaster.pid"))
 	if err != nil {
 		t.Fatal(err)
@@ -141,9 +141,50 @@ func TestAKilledServerLeavesNoSharedMemory(t *testing.T) {
 	if !exists() {
 		t.Fatal("the segment is not found")
 	}
+	return id, exists
+}
+
+func TestAKilledServerLeavesNoSharedMemory(t *testing.T) {
+	t.Parallel()
+	s := start(t, dataDir(t))
+	_, exists := segmentOf(t, s)
 	s.Kill()
 	if err := s.Stop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	servicetest.Eventually(t, "the end of the segment", func() bool { return !exists() })
+}
+
+func TestARestartThatFailsLeavesNoSharedMemory(t *testing.T) {
+	t.Parallel()
+	s := start(t, dataDir(t))
+	_, exists := segmentOf(t, s)
+	s.Kill()
+	if err := os.Remove(filepath.Join(s.DataDir(), "cluster", "global", "pg_control")); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Restart(t.Context()); err == nil {
+		t.Fatal("the server started without its control file")
+	}
+	if exists() {
+		t.Error("the segment is left")
+	}
+}
+
+func TestSharedMemoryThatIsInUseStillKeepsASecondServerAway(t *testing.T) {
+	t.Parallel()
+	s := start(t, dataDir(t))
+	id, _ := segmentOf(t, s)
+	memory, err := unix.SysvShmAttach(id, 0, unix.SHM_RDONLY) // like a child that outlives the server
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_ = unix.SysvShmDetach(memory)
+		_, _ = unix.SysvShmCtl(id, unix.IPC_RMID, nil)
+	})
+	s.Kill()
+	if err := s.Restart(t.Context()); err == nil || !strings.Contains(err.Error(), "still in use") {
+		t.Errorf("the restart ended with %v", err)
+	}
 }

@@ -197,7 +197,7 @@ func (s *Server) shutdown(ctx context.Context) error {
 // close deletes the socket directory and releases the data directory's lock.
 func (s *Server) close() error {
 	s.closed = true
-	s.home.removeSegment(s.last)
+	s.home.recordedSegment(s.last).remove()
 	var err error
 	if s.socket != "" {
 		err = os.RemoveAll(s.socket)
@@ -236,9 +236,11 @@ func (s *Server) Restart(ctx context.Context) error {
 	if err := s.shutdown(ctx); err != nil {
 		return err
 	}
+	left := s.home.recordedSegment(s.last) // endOrphan deletes the record
 	if err := s.home.endOrphan(ctx, s.socket, s.log); err != nil {
 		return err
 	}
+	left.remove()
 	if !s.hasSocket() {
 		if err := s.home.remakeSocketDir(s.socket); err != nil {
 			return fmt.Errorf("directory for PostgreSQL's socket: %w", err)
