@@ -41,7 +41,9 @@ func (s segment) remove() {
 	if s == noSegment {
 		return
 	}
-	for end := time.Now().Add(detachTimeout); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+	tick := time.NewTicker(20 * time.Millisecond) // nothing reports that a process has detached
+	defer tick.Stop()
+	for end := time.Now().Add(detachTimeout); time.Now().Before(end); <-tick.C {
 		var state unix.SysvShmDesc
 		if _, err := unix.SysvShmCtl(int(s), unix.IPC_STAT, &state); err != nil {
 			return // somebody has removed it
