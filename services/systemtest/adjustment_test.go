@@ -239,6 +239,33 @@ func TestNotesOfAPersonWhoWasDeletedDuringTheBackupGoToTheOwner(t *testing.T) {
 	}
 }
 
+func TestAnArchiveHasWhatTheNoteServiceHadNotHeardOf(t *testing.T) {
+	t.Parallel()
+	w := startIdentified(t)
+	ann, bob, cleo, dan := w.owner(), w.signUp("bob"), w.signUp("cleo"), w.signUp("dan")
+	handbook, plan := w.page(bob, "Handbook", ""), w.page(ann, "Plan", "")
+	w.page(bob, "Diary", "")
+	w.page(dan, "Accounts", "")
+	w.must(bob.Share(w.ctx(), handbook, ann.User().ID, "viewer"))
+	w.tell(ann, http.MethodDelete, userAt(dan, "?successor=", ann.User().ID), nil)
+	w.backup("default") // which waits until no job is left
+
+	w.query("note", "begin")
+	w.query("note", "lock inbox in exclusive mode") // no event is processed from here on
+	w.query("note", "set idle_in_transaction_session_timeout = 0")
+	w.tell(ann, http.MethodDelete, userAt(bob, "?successor=", cleo.User().ID), nil)
+	w.tell(ann, http.MethodPost, userAt(dan, "/hand-over"), fields{"userId": cleo.User().ID})
+	w.guest(ann, "gwen@example.com", fields{"noteId": plan, "role": "viewer"})
+	path := filepath.Join(t.TempDir(), "late.zip")
+	w.command("backup", path)
+	w.query("note", "rollback")
+
+	to := newRestoreTarget(t)
+	to.command("restore", path, "--workspace", to.slug, "--compare")
+	to.comesToHave(to.signInWhenOpen("cleo@example.com", password), "mine", "Accounts, Handbook")
+	to.comesToHave(to.signInWhenOpen("gwen@example.com", password), "all", "Plan")
+}
+
 func TestAMoveKeepsTheQuotesOfNotifications(t *testing.T) {
 	t.Parallel()
 	from, to := operate(startWorld(t, nil)), operate(startWorld(t, nil))

@@ -172,3 +172,11 @@ func (l ledger) purge(ctx context.Context, t time.Time) (removed int64, err erro
 		}
 	}
 }
+
+// TookEffect reports whether a consumer has processed an event within Retention. It does not know that of an
+// idempotent consumer.
+func TookEffect(tx *gorm.DB, consumer, eventID string) (took bool, err error) {
+	err = tx.Raw("select exists (select from inbox where consumer = ? and event_id = ? and parked is null)",
+		consumer, eventID).Scan(&took).Error
+	return took, err
+}

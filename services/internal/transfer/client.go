@@ -79,7 +79,7 @@ func (c Client) Describe(ctx context.Context, slug, workspace string) (service s
 		Entries: m.GetEntries(), Workspace: m.GetWorkspaceId(), Title: m.GetTitle(), People: m.GetPersonIds(),
 		Version: m.GetVersion(), IdentityProvider: m.GetIdentityProvider(), Data: m.GetData(), Access: m.GetAccess(),
 		Indexing: m.GetIndexing(), HasWebhooks: m.GetHasWebhooks(), WebhooksDisabled: m.GetWebhooksDisabled(),
-		Webhooks: m.GetWebhooks(),
+		Webhooks: m.GetWebhooks(), Errands: m.GetErrands(),
 	}, nil
 }
 
@@ -92,6 +92,20 @@ type Dump struct {
 // Dump returns when later changes are no longer included.
 func (c Client) Dump(ctx context.Context, workspace string) (*Dump, error) {
 	return c.dump(ctx, &archivev1.DumpWorkspaceRequest{WorkspaceId: workspace})
+}
+
+// DumpTo is Store.Dump of the service.
+func (c Client) DumpTo(ctx context.Context, of Request, begun func() error, to Writer) error {
+	ctx, cancel := context.WithCancel(ctx) // ends the stream
+	defer cancel()
+	from, err := c.dump(ctx, &archivev1.DumpWorkspaceRequest{WorkspaceId: of.Workspace, Errands: of.Errands})
+	if err != nil {
+		return err
+	}
+	if err := begun(); err != nil {
+		return err
+	}
+	return from.CopyTo(to)
 }
 
 // DumpState is Dump for the State of a frozen workspace.
@@ -126,6 +140,18 @@ func (d *Dump) Modified() time.Time {
 		return time.Time{}
 	}
 	return d.changed.AsTime()
+}
+
+// CopyTo copies all entries.
+func (d *Dump) CopyTo(to Writer) error {
+	return Each(d, func(name string, content io.Reader) error {
+		entry, err := to.Create(name, d.Modified())
+		if err != nil {
+			return err
+		}
+		_, err = io.Copy(entry, content)
+		return err
+	})
 }
 
 // Load is a running LoadWorkspace. It is a Writer. Without Commit, nothing changes in the service. Close

@@ -57,18 +57,6 @@ func (p Pack) Create(name string, modified time.Time) (io.Writer, error) {
 	return p.zip.Create(name, modified, compressed.MatchString(name))
 }
 
-// Add copies a service's entries.
-func (p Pack) Add(from *Dump) error {
-	return Each(from, func(name string, content io.Reader) error {
-		to, err := p.Create(name, from.Modified())
-		if err != nil {
-			return err
-		}
-		_, err = io.Copy(to, content)
-		return err
-	})
-}
-
 // Close completes the archive. Without it, no program accepts it.
 func (p Pack) Close() (archive.Manifest, error) {
 	m, err := p.zip.Close()

@@ -48,7 +48,7 @@ func (s service) DescribeWorkspace(ctx context.Context, req *connect.Request[arc
 		Service: s.name, Entries: d.Entries, WorkspaceId: d.Workspace, Title: d.Title, PersonIds: d.People,
 		Version: version.Of(), IdentityProvider: d.IdentityProvider, Access: d.Access,
 		Data: d.Data, Indexing: d.Indexing, HasWebhooks: d.HasWebhooks, WebhooksDisabled: d.WebhooksDisabled,
-		Webhooks: d.Webhooks,
+		Webhooks: d.Webhooks, Errands: d.Errands,
 	}), nil
 }
 
@@ -61,7 +61,8 @@ func (s service) DumpWorkspace(ctx context.Context, req *connect.Request[archive
 		}
 		dump = s.state.dump
 	}
-	err := dump(ctx, req.Msg.GetWorkspaceId(), func() error { return to.Send(&archivev1.Part{}) }, out)
+	of := Request{Workspace: req.Msg.GetWorkspaceId(), Errands: req.Msg.GetErrands()}
+	err := dump(ctx, of, func() error { return to.Send(&archivev1.Part{}) }, out)
 	if err == nil {
 		err = out.flush()
 	}

@@ -34,10 +34,12 @@ func (s State) Loaders() map[string]pgcopy.Table {
 }
 
 // dump is Store.Dump for the state. A workspace that accepts writes has none to give.
-func (s State) dump(ctx context.Context, workspace string, begun func() error, to Writer) error {
+func (s State) dump(ctx context.Context, of Request, begun func() error, to Writer) error {
 	var tables []pgcopy.Table
 	for _, t := range s.Tables {
 		tables = append(tables, t.Reencrypting(s.Keys, nil))
 	}
-	return s.Freeze.Dump(ctx, workspace, begun, tables, func(t pgcopy.Table) (io.Writer, error) { return to.Create(stateEntry(t), time.Time{}) })
+	return s.Freeze.Dump(ctx, of.Workspace, begun, tables, func(t pgcopy.Table) (io.Writer, error) {
+		return to.Create(stateEntry(t), time.Time{})
+	})
 }

@@ -38,6 +38,8 @@ type Description struct {
 	IdentityProvider string
 	// Access is only from the user service, and nil from 0.7.0 and earlier releases.
 	Access *archivev1.Access
+	// Errands are only from the user service; see Join.
+	Errands []*archivev1.Errand
 	// Version is that of the service. Only the client gets it.
 	Version string
 	// Data is nil from releases before 0.5.0.
@@ -56,6 +58,13 @@ const KeepExpired = 30 * 24 * time.Hour
 // for just these notes. A move gives no grace.
 const Grace = 7 * 24 * time.Hour
 
+// Request is the workspace to dump.
+type Request struct {
+	Workspace string
+	// Errands are from the user service's description, for the note service.
+	Errands []*archivev1.Errand
+}
+
 // Target is the workspace to fill.
 type Target struct {
 	Workspace string
@@ -70,7 +79,7 @@ type Store interface {
 	// Describe returns the workspace with this slug. The note service needs its id instead, which may be empty.
 	Describe(ctx context.Context, slug, workspace string) (Description, error)
 	// Dump calls begun when changes are no longer included, and then writes all entries.
-	Dump(ctx context.Context, workspace string, begun func() error, to Writer) error
+	Dump(ctx context.Context, of Request, begun func() error, to Writer) error
 	// Load fills a workspace in one transaction. It calls commit when everything is written, and
 	// commits only if that returns nil.
 	Load(ctx context.Context, target Target, from Reader, commit func() error) error

@@ -18,6 +18,7 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	workspacev1 "noteworks.dev/services/api/gen/workspace/v1"
 	"noteworks.dev/services/internal/testing/servicetest"
+	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/internal/backup"
 	"noteworks.dev/services/note/internal/file"
 	"noteworks.dev/services/note/internal/note"
@@ -249,7 +250,8 @@ func TestAFileThatIsDeletedDuringABackupIsInIt(t *testing.T) {
 		}
 	}
 	dumped := entries{}
-	if err := (backup.Archive{DB: store.DB, Storage: store, Limit: rate.NewLimiter(rate.Inf, file.PieceSize)}).Dump(t.Context(), w.workspace, func() error {
+	from := backup.Archive{DB: store.DB, Storage: store, Limit: rate.NewLimiter(rate.Inf, file.PieceSize)}
+	if err := from.Dump(t.Context(), transfer.Request{Workspace: w.workspace}, func() error {
 		ann.trashes(n.Id)
 		ann.destroys(n.Id)
 		tidy()

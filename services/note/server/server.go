@@ -133,7 +133,7 @@ func New(ctx context.Context, cfg Config, tel *telemetry.Telemetry) (*Server, er
 
 // listen connects the consumers with the tables.
 func (s *Server) listen(db *postgres.DB) {
-	s.people = inbox.New(s.db, s.bus, inbox.Config{Consumer: "note-people", Stream: event.StreamUser}, s.tel)
+	s.people = inbox.New(s.db, s.bus, inbox.Config{Consumer: listen.PeopleConsumer, Stream: event.StreamUser}, s.tel)
 	listen.RegisterPeople(s.people, db)
 	s.groups = inbox.New(s.db, s.bus, inbox.Config{Consumer: "note-groups", Stream: event.StreamUser, Filter: event.SubjectsOf(&userv1.GroupUpdated{})}, s.tel)
 	listen.RegisterGroups(s.groups, db)

@@ -129,33 +129,25 @@ func (s *session) hasData(in stack) bool {
 	return s.salvage || expected && len(in.user.People) > 0 && !dataid.Differ(in.user.Data, in.note.Data)
 }
 
-// collect writes the archive. The note service begins, so that the archive has everybody who wrote or
-// got a note in it.
-func (s *session) collect(ctx context.Context, user, note service, to io.Writer) (m archive.Manifest, err error) {
-	ctx, cancel := context.WithCancel(ctx) // ends the streams
-	defer cancel()
-	notes, err := note.archives.Dump(ctx, user.Workspace)
-	if err != nil {
-		return m, note.explain(err)
-	}
-	people, err := user.archives.Dump(ctx, user.Workspace)
-	if err != nil {
-		return m, user.explain(err)
-	}
-	source := transfer.Source(s.workspace, user.Description, note.Description)
-	out, err := transfer.NewPack(io.MultiWriter(to, s.progress.Of("written")), source)
-	if err != nil {
-		return m, err
-	}
-	for _, from := range []struct {
-		service
-		dump *transfer.Dump
-	}{{user, people}, {note, notes}} {
-		if err := out.Add(from.dump); err != nil {
-			return m, from.explain(err)
+// collect writes the archive.
+func (s *session) collect(ctx context.Context, user, note service, to io.Writer) (archive.Manifest, error) {
+	describe := func(ctx context.Context) (transfer.Description, error) {
+		_, d, err := user.archives.Describe(ctx, s.workspace, "")
+		if err != nil {
+			return d, user.explain(err)
 		}
+		return d, nil
 	}
-	return out.Close()
+	from := transfer.Parts{Workspace: user.Workspace, Describe: describe, DumpUser: user.dump, DumpNote: note.dump}
+	source := transfer.Source(s.workspace, user.Description, note.Description)
+	return transfer.Join(ctx, from, source, io.MultiWriter(to, s.progress.Of("written")))
+}
+
+func (s service) dump(ctx context.Context, of transfer.Request, begun func() error, to transfer.Writer) error {
+	if err := s.archives.DumpTo(ctx, of, begun, to); err != nil {
+		return s.explain(err)
+	}
+	return nil
 }
 
 func verify(ctx context.Context, s *session) error {

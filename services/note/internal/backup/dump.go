@@ -68,13 +68,14 @@ const filesFolder = "files/"
 // Dump implements transfer.Store. Only data/ is read in one snapshot: as long as it is open, PostgreSQL
 // keeps every version of each row, and changes take longer and longer. So a note's page may be newer
 // than its data.
-func (a Archive) Dump(ctx context.Context, workspace string, begun func() error, to transfer.Writer) error {
+func (a Archive) Dump(ctx context.Context, of transfer.Request, begun func() error, to transfer.Writer) error {
+	workspace := of.Workspace
 	release, err := a.Storage.Keep(ctx, note.WorkspaceID(workspace))
 	if err != nil {
 		return err
 	}
 	defer release()
-	pages, contents, err := a.dumpData(ctx, workspace, begun, to)
+	pages, contents, err := a.dumpData(ctx, of, begun, to)
 	if err != nil {
 		return err
 	}
@@ -89,8 +90,10 @@ func (a Archive) Dump(ctx context.Context, workspace string, begun func() error,
 }
 
 // dumpData writes the tables, and names everything that follows.
-func (a Archive) dumpData(ctx context.Context, workspace string, begun func() error, to transfer.Writer) (pages *export.Pages, contents []content, err error) {
-	err = a.DB.Snapshot(ctx, workspace, func(tx *gorm.DB) error {
+func (a Archive) dumpData(
+	ctx context.Context, of transfer.Request, begun func() error, to transfer.Writer,
+) (pages *export.Pages, contents []content, err error) {
+	err = a.DB.Snapshot(ctx, of.Workspace, func(tx *gorm.DB) error {
 		if err := begun(); err != nil {
 			return err
 		}
@@ -109,6 +112,9 @@ func (a Archive) dumpData(ctx context.Context, workspace string, begun func() er
 		}
 		if err := dumpJobs(tx, w); err != nil {
 			return fmt.Errorf("read the jobs: %w", err)
+		}
+		if err := dumpErrands(tx, of.Errands, w); err != nil {
+			return fmt.Errorf("add the jobs of events that are on their way: %w", err)
 		}
 		if pages, err = export.NamePages(tx); err != nil {
 			return err

@@ -10,10 +10,13 @@ import (
 	"github.com/google/uuid"
 	"gorm.io/gorm"
 
+	archivev1 "noteworks.dev/services/api/gen/archive/v1"
 	"noteworks.dev/services/internal/errs"
+	"noteworks.dev/services/internal/event"
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/leaving"
+	"noteworks.dev/services/note/internal/listen"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
@@ -44,6 +47,22 @@ func dumpJobs(tx *gorm.DB, to io.Writer) error {
 select replace(json_build_object('kind', kind, 'args', args)::text, '"' || workspace_id || '"', 'null')
 from river_job where own(workspace_id) and finalized_at is null and kind = any($1::text[]) order by id`,
 		ArchivedJobs())
+}
+
+// dumpErrands writes a line for each job that an event of the user service is about to add.
+func dumpErrands(tx *gorm.DB, errands []*archivev1.Errand, to io.Writer) error {
+	for _, e := range errands {
+		jobs, err := listen.JobsToCome(tx, event.Event{ID: e.GetEventId(), Type: e.GetType(), Data: e.GetData()})
+		if err != nil {
+			return err
+		}
+		for _, j := range jobs {
+			if err := json.NewEncoder(to).Encode(map[string]any{"kind": j.Kind(), "args": j}); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // jobLine is a line of either entry.

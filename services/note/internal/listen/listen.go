@@ -20,7 +20,6 @@ import (
 	"noteworks.dev/services/note/internal/cleanup"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/index"
-	"noteworks.dev/services/note/internal/leaving"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/postgres"
 	"noteworks.dev/services/note/internal/share"
@@ -55,7 +54,7 @@ func RegisterPeople(in *inbox.Inbox, db *postgres.DB) {
 		return forget(tx.DB, share.HandOver{Person: note.PersonID(e.GetUserId()), Successor: note.PersonID(e.GetSuccessorId())})
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.UserDeparted) error {
-		return job.Add(tx.DB, leaving.Leave{Person: note.PersonID(e.GetUserId()), Successor: note.PersonID(e.GetSuccessorId()), Private: e.GetPrivateNotes()})
+		return job.Add(tx.DB, leave(e))
 	})
 	inbox.On(in, func(_ context.Context, tx inbox.Tx, e *userv1.GroupChanged) error {
 		return updateGroup(tx, db, access.GroupUpdate{
@@ -93,9 +92,9 @@ func registered(tx inbox.Tx, db *postgres.DB, e *userv1.UserRegistered) error {
 	if err == nil && !e.GetGuest() {
 		then.events, err = access.Registered(tx.DB, workspaceOf(tx), who)
 	}
-	for _, s := range e.GetShares() {
+	for _, j := range promisedShares(e) {
 		if err == nil {
-			err = job.Add(tx.DB, share.Pending{Note: note.ID(s.GetNoteId()), To: who, Role: s.GetRole(), By: note.PersonID(s.GetById())})
+			err = job.Add(tx.DB, j)
 		}
 	}
 	return then.gather(tx, db, err)

@@ -98,14 +98,17 @@ func (a Part) Describe(ctx context.Context, slug, _ string) (d transfer.Descript
 		if d.Access, err = a.access(tx, w); err != nil {
 			return err
 		}
+		if d.Errands, err = errands(tx); err != nil {
+			return err
+		}
 		return tx.Table("people").Order("id").Limit(2).Pluck("id", &d.People).Error
 	})
 	return d, err
 }
 
 // Dump implements transfer.Store.
-func (a Part) Dump(ctx context.Context, id string, begun func() error, to transfer.Writer) error {
-	return a.DB.Snapshot(ctx, id, func(tx *gorm.DB) error {
+func (a Part) Dump(ctx context.Context, of transfer.Request, begun func() error, to transfer.Writer) error {
+	return a.DB.Snapshot(ctx, of.Workspace, func(tx *gorm.DB) error {
 		if err := begun(); err != nil {
 			return err
 		}

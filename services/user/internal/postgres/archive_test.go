@@ -58,7 +58,7 @@ func TestAccountsAtIdentityProvidersMoveAlong(t *testing.T) {
 	part, nothing := archive.Part{DB: w.data, Workspaces: w.workspaces}, func() error { return nil }
 	dump := func(id string) *entries {
 		all := &entries{}
-		if err := part.Dump(t.Context(), id, nothing, all); err != nil {
+		if err := part.Dump(t.Context(), transfer.Request{Workspace: id}, nothing, all); err != nil {
 			t.Fatal(err)
 		}
 		return all

@@ -27,7 +27,8 @@ func proceed() error { return nil }
 func (w *world) archiveOf(t *testing.T, id tenant.ID, rules string) *entries {
 	t.Helper()
 	all := &entries{}
-	if err := (archive.Part{DB: w.data}).Dump(t.Context(), string(id), proceed, all); err != nil {
+	of := transfer.Request{Workspace: string(id)}
+	if err := (archive.Part{DB: w.data}).Dump(t.Context(), of, proceed, all); err != nil {
 		t.Fatal(err)
 	}
 	i := slices.Index(all.names, transfer.RulesEntry)
@@ -146,7 +147,8 @@ func TestAnArchiveHasTheSignUpThatTheAdministratorEnforces(t *testing.T) {
 		t.Fatal(err)
 	}
 	all := &entries{}
-	if err := (archive.Part{DB: w.data}).Dump(t.Context(), string(spec.ID), proceed, all); err != nil {
+	of := transfer.Request{Workspace: string(spec.ID)}
+	if err := (archive.Part{DB: w.data}).Dump(t.Context(), of, proceed, all); err != nil {
 		t.Fatal(err)
 	}
 	rules := all.contents[slices.Index(all.names, transfer.RulesEntry)].String()

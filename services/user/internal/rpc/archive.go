@@ -18,9 +18,10 @@ func NewArchive(people transfer.Store, cfg rpc.Config, tel *telemetry.Telemetry)
 	client, options := rpc.NewClient(cfg, tel)
 	notes := transfer.NewClientThrough(client, cfg.URL, options...)
 	return func(ctx context.Context, of workspace.Workspace, to io.Writer) error {
-		ctx, cancel := context.WithCancel(ctx) // ends the stream
-		defer cancel()
-		user, err := people.Describe(ctx, string(of.Slug), "")
+		describe := func(ctx context.Context) (transfer.Description, error) {
+			return people.Describe(ctx, string(of.Slug), "")
+		}
+		user, err := describe(ctx)
 		if err != nil {
 			return err
 		}
@@ -31,22 +32,10 @@ func NewArchive(people transfer.Store, cfg rpc.Config, tel *telemetry.Telemetry)
 		} else if err != nil {
 			return err
 		}
-		// The note service begins, so that the archive has everybody who wrote or got a note in it.
-		dump, err := notes.Dump(ctx, string(of.ID))
-		if err != nil {
-			return err
+		from := transfer.Parts{
+			Workspace: string(of.ID), Describe: describe, DumpUser: people.Dump, DumpNote: notes.DumpTo,
 		}
-		out, err := transfer.NewPack(to, source)
-		if err != nil {
-			return err
-		}
-		if err := people.Dump(ctx, string(of.ID), func() error { return nil }, out); err != nil {
-			return err
-		}
-		if err := out.Add(dump); err != nil {
-			return err
-		}
-		_, err = out.Close()
+		_, err = transfer.Join(ctx, from, source, to)
 		return err
 	}
 }

@@ -106,7 +106,9 @@ type WorkspaceDescription struct {
 	// Only from the user service. Not set by 0.7.0 and earlier releases.
 	Access *Access `protobuf:"bytes,12,opt,name=access,proto3" json:"access,omitempty"`
 	// The number of webhooks, only from the note service. Not set by 0.7.0 and earlier releases.
-	Webhooks      int32 `protobuf:"varint,13,opt,name=webhooks,proto3" json:"webhooks,omitempty"`
+	Webhooks int32 `protobuf:"varint,13,opt,name=webhooks,proto3" json:"webhooks,omitempty"`
+	// Only from the user service. Not set by 0.7.0 and earlier releases.
+	Errands       []*Errand `protobuf:"bytes,14,rep,name=errands,proto3" json:"errands,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -232,6 +234,76 @@ func (x *WorkspaceDescription) GetWebhooks() int32 {
 	return 0
 }
 
+func (x *WorkspaceDescription) GetErrands() []*Errand {
+	if x != nil {
+		return x.Errands
+	}
+	return nil
+}
+
+// Errand is a recent event of the user service that gives the note service a job, and that no archived row can
+// replace: somebody has left, or a guest has joined and gets shares.
+type Errand struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	EventId string                 `protobuf:"bytes,1,opt,name=event_id,json=eventId,proto3" json:"event_id,omitempty"`
+	Type    string                 `protobuf:"bytes,2,opt,name=type,proto3" json:"type,omitempty"`
+	// The event's data as JSON.
+	Data          []byte `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Errand) Reset() {
+	*x = Errand{}
+	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Errand) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Errand) ProtoMessage() {}
+
+func (x *Errand) ProtoReflect() protoreflect.Message {
+	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Errand.ProtoReflect.Descriptor instead.
+func (*Errand) Descriptor() ([]byte, []int) {
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Errand) GetEventId() string {
+	if x != nil {
+		return x.EventId
+	}
+	return ""
+}
+
+func (x *Errand) GetType() string {
+	if x != nil {
+		return x.Type
+	}
+	return ""
+}
+
+func (x *Errand) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
 // Access is the ways into a workspace, for the report of a restore.
 type Access struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -262,7 +334,7 @@ type Access struct {
 
 func (x *Access) Reset() {
 	*x = Access{}
-	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	mi := &file_archive_v1_archive_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -274,7 +346,7 @@ func (x *Access) String() string {
 func (*Access) ProtoMessage() {}
 
 func (x *Access) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[2]
+	mi := &file_archive_v1_archive_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -287,7 +359,7 @@ func (x *Access) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Access.ProtoReflect.Descriptor instead.
 func (*Access) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{2}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Access) GetAccounts() int32 {
@@ -400,14 +472,17 @@ type DumpWorkspaceRequest struct {
 	WorkspaceId string                 `protobuf:"bytes,1,opt,name=workspace_id,json=workspaceId,proto3" json:"workspace_id,omitempty"`
 	// Sends what a move needs besides the archive, such as sessions and decrypted secrets, as the entries
 	// below state/. LoadWorkspace takes them after the others. FAILED_PRECONDITION "not-frozen".
-	State         bool `protobuf:"varint,2,opt,name=state,proto3" json:"state,omitempty"`
+	State bool `protobuf:"varint,2,opt,name=state,proto3" json:"state,omitempty"`
+	// For the note service, from the user service's description. The archive gets the jobs of those that it has not
+	// processed yet.
+	Errands       []*Errand `protobuf:"bytes,3,rep,name=errands,proto3" json:"errands,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DumpWorkspaceRequest) Reset() {
 	*x = DumpWorkspaceRequest{}
-	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	mi := &file_archive_v1_archive_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -419,7 +494,7 @@ func (x *DumpWorkspaceRequest) String() string {
 func (*DumpWorkspaceRequest) ProtoMessage() {}
 
 func (x *DumpWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[3]
+	mi := &file_archive_v1_archive_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -432,7 +507,7 @@ func (x *DumpWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DumpWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*DumpWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{3}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *DumpWorkspaceRequest) GetWorkspaceId() string {
@@ -447,6 +522,13 @@ func (x *DumpWorkspaceRequest) GetState() bool {
 		return x.State
 	}
 	return false
+}
+
+func (x *DumpWorkspaceRequest) GetErrands() []*Errand {
+	if x != nil {
+		return x.Errands
+	}
+	return nil
 }
 
 type FreezeWorkspaceRequest struct {
@@ -464,7 +546,7 @@ type FreezeWorkspaceRequest struct {
 
 func (x *FreezeWorkspaceRequest) Reset() {
 	*x = FreezeWorkspaceRequest{}
-	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	mi := &file_archive_v1_archive_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -476,7 +558,7 @@ func (x *FreezeWorkspaceRequest) String() string {
 func (*FreezeWorkspaceRequest) ProtoMessage() {}
 
 func (x *FreezeWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[4]
+	mi := &file_archive_v1_archive_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -489,7 +571,7 @@ func (x *FreezeWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FreezeWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*FreezeWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{4}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *FreezeWorkspaceRequest) GetWorkspaceId() string {
@@ -528,7 +610,7 @@ type FreezeWorkspaceResponse struct {
 
 func (x *FreezeWorkspaceResponse) Reset() {
 	*x = FreezeWorkspaceResponse{}
-	mi := &file_archive_v1_archive_proto_msgTypes[5]
+	mi := &file_archive_v1_archive_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -540,7 +622,7 @@ func (x *FreezeWorkspaceResponse) String() string {
 func (*FreezeWorkspaceResponse) ProtoMessage() {}
 
 func (x *FreezeWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[5]
+	mi := &file_archive_v1_archive_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -553,7 +635,7 @@ func (x *FreezeWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FreezeWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*FreezeWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{5}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{6}
 }
 
 // Part is a piece of an entry.
@@ -570,7 +652,7 @@ type Part struct {
 
 func (x *Part) Reset() {
 	*x = Part{}
-	mi := &file_archive_v1_archive_proto_msgTypes[6]
+	mi := &file_archive_v1_archive_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -582,7 +664,7 @@ func (x *Part) String() string {
 func (*Part) ProtoMessage() {}
 
 func (x *Part) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[6]
+	mi := &file_archive_v1_archive_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -595,7 +677,7 @@ func (x *Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Part.ProtoReflect.Descriptor instead.
 func (*Part) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{6}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Part) GetEntry() string {
@@ -636,7 +718,7 @@ type LoadWorkspaceRequest struct {
 
 func (x *LoadWorkspaceRequest) Reset() {
 	*x = LoadWorkspaceRequest{}
-	mi := &file_archive_v1_archive_proto_msgTypes[7]
+	mi := &file_archive_v1_archive_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -648,7 +730,7 @@ func (x *LoadWorkspaceRequest) String() string {
 func (*LoadWorkspaceRequest) ProtoMessage() {}
 
 func (x *LoadWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[7]
+	mi := &file_archive_v1_archive_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -661,7 +743,7 @@ func (x *LoadWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*LoadWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{7}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *LoadWorkspaceRequest) GetWorkspaceId() string {
@@ -714,7 +796,7 @@ type LoadWorkspaceResponse struct {
 
 func (x *LoadWorkspaceResponse) Reset() {
 	*x = LoadWorkspaceResponse{}
-	mi := &file_archive_v1_archive_proto_msgTypes[8]
+	mi := &file_archive_v1_archive_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -726,7 +808,7 @@ func (x *LoadWorkspaceResponse) String() string {
 func (*LoadWorkspaceResponse) ProtoMessage() {}
 
 func (x *LoadWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_archive_v1_archive_proto_msgTypes[8]
+	mi := &file_archive_v1_archive_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -739,7 +821,7 @@ func (x *LoadWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LoadWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*LoadWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_archive_v1_archive_proto_rawDescGZIP(), []int{8}
+	return file_archive_v1_archive_proto_rawDescGZIP(), []int{9}
 }
 
 var File_archive_v1_archive_proto protoreflect.FileDescriptor
@@ -750,7 +832,7 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"archive.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x17workspace/v1/data.proto\"Q\n" +
 	"\x18DescribeWorkspaceRequest\x12\x12\n" +
 	"\x04slug\x18\x01 \x01(\tR\x04slug\x12!\n" +
-	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\xca\x03\n" +
+	"\fworkspace_id\x18\x02 \x01(\tR\vworkspaceId\"\xf8\x03\n" +
 	"\x14WorkspaceDescription\x12\x18\n" +
 	"\aservice\x18\x01 \x01(\tR\aservice\x12\x18\n" +
 	"\aentries\x18\x02 \x03(\tR\aentries\x12!\n" +
@@ -766,7 +848,12 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	" \x01(\bR\vhasWebhooks\x12+\n" +
 	"\x11webhooks_disabled\x18\v \x01(\bR\x10webhooksDisabled\x12*\n" +
 	"\x06access\x18\f \x01(\v2\x12.archive.v1.AccessR\x06access\x12\x1a\n" +
-	"\bwebhooks\x18\r \x01(\x05R\bwebhooks\"\xd8\x04\n" +
+	"\bwebhooks\x18\r \x01(\x05R\bwebhooks\x12,\n" +
+	"\aerrands\x18\x0e \x03(\v2\x12.archive.v1.ErrandR\aerrands\"K\n" +
+	"\x06Errand\x12\x19\n" +
+	"\bevent_id\x18\x01 \x01(\tR\aeventId\x12\x12\n" +
+	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
+	"\x04data\x18\x03 \x01(\fR\x04data\"\xd8\x04\n" +
 	"\x06Access\x12\x1a\n" +
 	"\baccounts\x18\x01 \x01(\x05R\baccounts\x12\x14\n" +
 	"\x05sites\x18\x02 \x01(\x05R\x05sites\x12\x14\n" +
@@ -784,10 +871,11 @@ const file_archive_v1_archive_proto_rawDesc = "" +
 	"\x0eapps_forbidden\x18\f \x01(\bR\rappsForbidden\x120\n" +
 	"\x14api_tokens_forbidden\x18\r \x01(\bR\x12apiTokensForbidden\x124\n" +
 	"\x16public_links_forbidden\x18\x0e \x01(\bR\x14publicLinksForbidden\x12%\n" +
-	"\x0econnected_apps\x18\x0f \x01(\x05R\rconnectedApps\"O\n" +
+	"\x0econnected_apps\x18\x0f \x01(\x05R\rconnectedApps\"}\n" +
 	"\x14DumpWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x14\n" +
-	"\x05state\x18\x02 \x01(\bR\x05state\"\x8a\x01\n" +
+	"\x05state\x18\x02 \x01(\bR\x05state\x12,\n" +
+	"\aerrands\x18\x03 \x03(\v2\x12.archive.v1.ErrandR\aerrands\"\x8a\x01\n" +
 	"\x16FreezeWorkspaceRequest\x12!\n" +
 	"\fworkspace_id\x18\x01 \x01(\tR\vworkspaceId\x12\x16\n" +
 	"\x06frozen\x18\x02 \x01(\bR\x06frozen\x12\x1d\n" +
@@ -827,40 +915,43 @@ func file_archive_v1_archive_proto_rawDescGZIP() []byte {
 	return file_archive_v1_archive_proto_rawDescData
 }
 
-var file_archive_v1_archive_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_archive_v1_archive_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_archive_v1_archive_proto_goTypes = []any{
 	(*DescribeWorkspaceRequest)(nil), // 0: archive.v1.DescribeWorkspaceRequest
 	(*WorkspaceDescription)(nil),     // 1: archive.v1.WorkspaceDescription
-	(*Access)(nil),                   // 2: archive.v1.Access
-	(*DumpWorkspaceRequest)(nil),     // 3: archive.v1.DumpWorkspaceRequest
-	(*FreezeWorkspaceRequest)(nil),   // 4: archive.v1.FreezeWorkspaceRequest
-	(*FreezeWorkspaceResponse)(nil),  // 5: archive.v1.FreezeWorkspaceResponse
-	(*Part)(nil),                     // 6: archive.v1.Part
-	(*LoadWorkspaceRequest)(nil),     // 7: archive.v1.LoadWorkspaceRequest
-	(*LoadWorkspaceResponse)(nil),    // 8: archive.v1.LoadWorkspaceResponse
-	(*v1.DataState)(nil),             // 9: workspace.v1.DataState
-	(*timestamppb.Timestamp)(nil),    // 10: google.protobuf.Timestamp
-	(*v1.DataIdentity)(nil),          // 11: workspace.v1.DataIdentity
+	(*Errand)(nil),                   // 2: archive.v1.Errand
+	(*Access)(nil),                   // 3: archive.v1.Access
+	(*DumpWorkspaceRequest)(nil),     // 4: archive.v1.DumpWorkspaceRequest
+	(*FreezeWorkspaceRequest)(nil),   // 5: archive.v1.FreezeWorkspaceRequest
+	(*FreezeWorkspaceResponse)(nil),  // 6: archive.v1.FreezeWorkspaceResponse
+	(*Part)(nil),                     // 7: archive.v1.Part
+	(*LoadWorkspaceRequest)(nil),     // 8: archive.v1.LoadWorkspaceRequest
+	(*LoadWorkspaceResponse)(nil),    // 9: archive.v1.LoadWorkspaceResponse
+	(*v1.DataState)(nil),             // 10: workspace.v1.DataState
+	(*timestamppb.Timestamp)(nil),    // 11: google.protobuf.Timestamp
+	(*v1.DataIdentity)(nil),          // 12: workspace.v1.DataIdentity
 }
 var file_archive_v1_archive_proto_depIdxs = []int32{
-	9,  // 0: archive.v1.WorkspaceDescription.data:type_name -> workspace.v1.DataState
-	2,  // 1: archive.v1.WorkspaceDescription.access:type_name -> archive.v1.Access
-	10, // 2: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
-	6,  // 3: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
-	11, // 4: archive.v1.LoadWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
-	0,  // 5: archive.v1.ArchiveService.DescribeWorkspace:input_type -> archive.v1.DescribeWorkspaceRequest
-	3,  // 6: archive.v1.ArchiveService.DumpWorkspace:input_type -> archive.v1.DumpWorkspaceRequest
-	7,  // 7: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
-	4,  // 8: archive.v1.ArchiveService.FreezeWorkspace:input_type -> archive.v1.FreezeWorkspaceRequest
-	1,  // 9: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
-	6,  // 10: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
-	8,  // 11: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
-	5,  // 12: archive.v1.ArchiveService.FreezeWorkspace:output_type -> archive.v1.FreezeWorkspaceResponse
-	9,  // [9:13] is the sub-list for method output_type
-	5,  // [5:9] is the sub-list for method input_type
-	5,  // [5:5] is the sub-list for extension type_name
-	5,  // [5:5] is the sub-list for extension extendee
-	0,  // [0:5] is the sub-list for field type_name
+	10, // 0: archive.v1.WorkspaceDescription.data:type_name -> workspace.v1.DataState
+	3,  // 1: archive.v1.WorkspaceDescription.access:type_name -> archive.v1.Access
+	2,  // 2: archive.v1.WorkspaceDescription.errands:type_name -> archive.v1.Errand
+	2,  // 3: archive.v1.DumpWorkspaceRequest.errands:type_name -> archive.v1.Errand
+	11, // 4: archive.v1.Part.modified_at:type_name -> google.protobuf.Timestamp
+	7,  // 5: archive.v1.LoadWorkspaceRequest.part:type_name -> archive.v1.Part
+	12, // 6: archive.v1.LoadWorkspaceRequest.identity:type_name -> workspace.v1.DataIdentity
+	0,  // 7: archive.v1.ArchiveService.DescribeWorkspace:input_type -> archive.v1.DescribeWorkspaceRequest
+	4,  // 8: archive.v1.ArchiveService.DumpWorkspace:input_type -> archive.v1.DumpWorkspaceRequest
+	8,  // 9: archive.v1.ArchiveService.LoadWorkspace:input_type -> archive.v1.LoadWorkspaceRequest
+	5,  // 10: archive.v1.ArchiveService.FreezeWorkspace:input_type -> archive.v1.FreezeWorkspaceRequest
+	1,  // 11: archive.v1.ArchiveService.DescribeWorkspace:output_type -> archive.v1.WorkspaceDescription
+	7,  // 12: archive.v1.ArchiveService.DumpWorkspace:output_type -> archive.v1.Part
+	9,  // 13: archive.v1.ArchiveService.LoadWorkspace:output_type -> archive.v1.LoadWorkspaceResponse
+	6,  // 14: archive.v1.ArchiveService.FreezeWorkspace:output_type -> archive.v1.FreezeWorkspaceResponse
+	11, // [11:15] is the sub-list for method output_type
+	7,  // [7:11] is the sub-list for method input_type
+	7,  // [7:7] is the sub-list for extension type_name
+	7,  // [7:7] is the sub-list for extension extendee
+	0,  // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_archive_v1_archive_proto_init() }
@@ -874,7 +965,7 @@ func file_archive_v1_archive_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_archive_v1_archive_proto_rawDesc), len(file_archive_v1_archive_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
