@@ -1199,6 +1199,23 @@ components:
         parentId: { type: string, description: "It becomes the last child of this note, and has its owner. 409 `too-deep` below 32 levels." }
         createdAt: { type: string, format: date-time, description: "When it was first written, for a note that comes from elsewhere. Default: now." }
         updatedAt: { type: string, format: date-time, description: "When it was last changed. Default: createdAt." }
+        extras: { $ref: "#/components/schemas/NoteExtras" }
+    NoteExtras:
+      description: Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+      type: object
+      additionalProperties: false
+      properties:
+        pinned: { type: boolean }
+        archived: { type: boolean }
+        threads: { type: array, maxItems: 1000, items: { $ref: "#/components/schemas/ImportedThread" } }
+    ImportedThread:
+      type: object
+      required: [comments]
+      additionalProperties: false
+      properties:
+        comments: { type: array, minItems: 1, maxItems: 1000, items: { type: string, maxLength: 10000 } }
+        quote: { type: string, description: "The thread is at the first place of these words, or else about the whole note." }
+        resolved: { type: boolean }
     NewNotes:
       type: object
       required: [items]

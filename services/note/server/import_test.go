@@ -37,6 +37,49 @@ func TestManyNotesAreWrittenWithOneRequest(t *testing.T) {
 	sends([]any{}...).Problem(http.StatusBadRequest, "invalid-items")
 }
 
+func TestCommentsAndMarksArriveWithTheirNoteAndOnlyOnce(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	type fields = map[string]any
+	sends := func(item fields) answer { return ann.do("POST", "/api/v1/import", fields{"items": []any{item}}) }
+	threadsOf := func(id string) []noterest.Thread {
+		return read[noterest.ThreadList](ann.do("GET", notes+"/"+id+"/threads", nil).Want(http.StatusOK)).Items
+	}
+	extras := fields{"pinned": true, "archived": true, "threads": []fields{
+		{"quote": "herons", "comments": []string{"Which?", "Grey ones."}, "resolved": true},
+		{"quote": "storks", "comments": []string{"Gone"}},
+	}}
+	top, child := newID(), newID()
+	for _, item := range []fields{{"id": top}, {"id": child, "parentId": top}} {
+		id := item["id"].(string)
+		item["body"] = "🙂 herons"
+		item["extras"] = fields{"threads": []fields{{"comments": []string{" "}}}}
+		sends(item).Problem(http.StatusBadRequest, "empty-comment")
+		ann.do("GET", notes+"/"+id, nil).Want(http.StatusNotFound)
+
+		item["extras"] = extras
+		sends(item).Want(http.StatusOK)
+		n, threads := ann.reads(id), threadsOf(id)
+		if !n.Pinned || !n.Archived || len(threads) != 2 {
+			t.Fatalf("the note is %+v, with %+v", n, threads)
+		}
+		first, at := threads[0], threads[0].Anchor
+		if len(first.Comments) != 2 || first.ResolvedAt == nil || at.From != 3 || at.To != 9 {
+			t.Errorf("the first thread is %+v, at %+v", first, at)
+		}
+		if threads[1].Anchor != nil {
+			t.Errorf("a thread whose words are missing is at %+v", threads[1].Anchor)
+		}
+
+		ann.do("DELETE", notes+"/"+id+"/threads/"+first.Id, nil).Want(http.StatusNoContent)
+		ann.do("DELETE", notes+"/"+id+"/pin", nil).Want(http.StatusNoContent)
+		sends(item).Want(http.StatusOK)
+		if ann.reads(id).Pinned || len(threadsOf(id)) != 1 {
+			t.Error("a repeat has brought back what was removed")
+		}
+	}
+}
+
 func TestImportedNotesAtTheTopKeepTheirOrder(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")

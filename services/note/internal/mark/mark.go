@@ -46,11 +46,17 @@ func (m Marks) set(ctx context.Context, actor note.Actor, id note.ID, happened c
 			return nil, nil
 		}
 		n.TouchView(m.DB.Now())
-		return happened, tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row{
-			WorkspaceID: actor.Workspace, NoteID: id, PersonID: actor.Person, Pinned: n.Marks.Pinned, Archived: n.Marks.Archived, ChangedAt: n.SeenAt,
-		}).Error
+		return happened, Save(tx, actor, id, n.Marks, n.SeenAt)
 	})
 	return err
+}
+
+// Save stores the actor's marks on a note that they see.
+func Save(tx *gorm.DB, actor note.Actor, id note.ID, marks note.Marks, at time.Time) error {
+	return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row{
+		WorkspaceID: actor.Workspace, NoteID: id, PersonID: actor.Person,
+		Pinned: marks.Pinned, Archived: marks.Archived, ChangedAt: at,
+	}).Error
 }
 
 // ForgetLost deletes the marks of people who do not see the notes of a branch any more.

@@ -6,7 +6,9 @@ import (
 	"noteworks.dev/services/api/gen/rest/noterest"
 	"noteworks.dev/services/internal/errs"
 	"noteworks.dev/services/note/internal/file"
+	"noteworks.dev/services/note/internal/imports"
 	"noteworks.dev/services/note/internal/note"
+	"noteworks.dev/services/note/internal/thread"
 	"noteworks.dev/services/note/internal/trash"
 )
 
@@ -43,9 +45,27 @@ func (a *API) importNote(ctx context.Context, actor note.Actor, from noterest.Ne
 	if err != nil {
 		return noterest.ImportedNote{}, err
 	}
-	params.Imported = true
-	n, existed, err := a.Typing.Create(ctx, actor, params, "")
+	n, existed, err := imports.Create(ctx, a.Typing, actor, withExtras(params, from.Extras), a.Threads.DB.Now())
 	return noterest.ImportedNote{Id: string(n.ID), Existed: &existed, TrashedAt: when(n.TrashedAt)}, err
+}
+
+func withExtras(params note.CreateParams, extras *noterest.NoteExtras) imports.Note {
+	given := valueOf(extras)
+	return imports.Note{
+		CreateParams: params,
+		Marks:        note.Marks{Pinned: valueOf(given.Pinned), Archived: valueOf(given.Archived)},
+		Threads: each(valueOf(given.Threads), func(t noterest.ImportedThread) thread.Imported {
+			return thread.Imported{Quote: valueOf(t.Quote), Comments: t.Comments, Resolved: valueOf(t.Resolved)}
+		}),
+	}
+}
+
+// valueOf returns the zero value for a field that was not given.
+func valueOf[T any](field *T) (value T) {
+	if field != nil {
+		value = *field
+	}
+	return value
 }
 
 // ListDeletedImports is GET /api/v1/import/deleted.

@@ -69,6 +69,9 @@ func (a *API) CreateNote(ctx context.Context, r noterest.CreateNoteRequestObject
 	if err != nil {
 		return nil, err
 	}
+	if r.Body.Extras != nil {
+		return nil, errs.Invalid("unknown-field", "Only POST /api/v1/import takes extras.").WithField("extras")
+	}
 	params, err := createParams(*r.Body)
 	if err != nil {
 		return nil, err

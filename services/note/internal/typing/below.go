@@ -2,6 +2,7 @@ package typing
 
 import (
 	"context"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -13,39 +14,57 @@ import (
 	"noteworks.dev/services/note/internal/usage"
 )
 
-// createBelow creates the last child of a note. It needs the lock of the tree, so it does not wait in the queue.
-func (q *Queue) createBelow(ctx context.Context, c *creation, parent note.ID) (*locked, error) {
-	return postgres.Get(ctx, q.db, c.actor.Workspace, func(tx *gorm.DB) (*locked, error) {
-		paths, err := access.LockTrees(tx, c.actor, parent)
+// createAlone creates a note in a transaction of its own: the last child of a note, which needs the lock of the tree,
+// or else a note at the top.
+func (q *Queue) createAlone(ctx context.Context, c *creation, parent note.ID) (*locked, error) {
+	return postgres.Get(ctx, q.db, c.actor.Workspace, func(tx *gorm.DB) (_ *locked, err error) {
+		if parent == "" {
+			err = c.look(tx)
+		} else {
+			err = c.lastBelow(tx, parent, q.db.Now())
+		}
 		if err != nil {
 			return nil, err
 		}
-		if err := c.look(tx); err != nil {
-			return nil, err
-		}
-		if c.earlier() == "" {
-			if c.above, err = parentAt(tx, c.actor, paths[0]); err != nil {
-				return nil, err
-			}
-			if c.at.Position, err = (access.Siblings{Tx: tx, Parent: parent}).Last(q.db.Now()); err != nil {
-				return nil, err
-			}
-		}
 		got, p := &locked{}, &plan{workspace: c.actor.Workspace, cause: ctx}
-		if err := c.decide(got, p); err != nil {
+		if err := c.decide(got, p); err != nil || c.earlier() != "" {
+			return got, err
+		}
+		if err := p.write(tx); err != nil {
 			return nil, err
 		}
-		if err := p.commit(tx, q.db); err != nil {
+		if c.also != nil {
+			if err := c.also(tx, c.note.ID); err != nil {
+				return nil, err
+			}
+		}
+		if err := q.db.Outbox.Append(tx, p.events...); err != nil {
 			return nil, err
 		}
 		return got, q.notifyMentioned(tx, c, &got.Note)
 	})
 }
 
+// lastBelow locks the parent's tree, and places the note after its children.
+func (c *creation) lastBelow(tx *gorm.DB, parent note.ID, now time.Time) error {
+	paths, err := access.LockTrees(tx, c.actor, parent)
+	if err != nil {
+		return err
+	}
+	if err := c.look(tx); err != nil || c.earlier() != "" {
+		return err
+	}
+	if c.above, err = parentAt(tx, c.actor, paths[0]); err != nil {
+		return err
+	}
+	c.at.Position, err = access.Siblings{Tx: tx, Parent: parent}.Last(now)
+	return err
+}
+
 // notifyMentioned notifies the readers whom a new child mentions, unless its text is copied or
 // imported. A new note at the top has no other readers.
 func (q *Queue) notifyMentioned(tx *gorm.DB, c *creation, n *note.Note) error {
-	if c.earlier() != "" || c.source != "" || c.imported {
+	if c.source != "" || c.imported {
 		return nil
 	}
 	events, err := notification.Send(tx, c.actor.Workspace, mention.OfNewNote(c.actor.Workspace, n))
@@ -80,13 +99,18 @@ func (l *locked) below(parent *locked, restricted bool) {
 	}
 }
 
-// commit ends an ordinary transaction with a plan, if the workspace has room for it.
+// commit ends an ordinary transaction with a plan.
 func (p *plan) commit(tx *gorm.DB, db *postgres.DB) error {
-	if err := usage.Check(tx, p.more); err != nil {
-		return err
-	}
-	if err := p.run(tx); err != nil {
+	if err := p.write(tx); err != nil {
 		return err
 	}
 	return db.Outbox.Append(tx, p.events...)
+}
+
+// write writes the plan's rows, if the workspace has room for them.
+func (p *plan) write(tx *gorm.DB) error {
+	if err := usage.Check(tx, p.more); err != nil {
+		return err
+	}
+	return p.run(tx)
 }

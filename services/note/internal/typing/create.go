@@ -54,6 +54,8 @@ type creation struct {
 	source note.ID
 	// imported means that its text is older than the note.
 	imported bool
+	// also is optional; see CreateWith.
+	also func(*gorm.DB, note.ID) error
 
 	taken, deleted bool
 	authorName     string
@@ -135,9 +137,23 @@ func (q *Queue) Create(ctx context.Context, actor note.Actor, d note.CreateParam
 	}
 	create := q.createAtTop
 	if d.Parent != "" {
-		create = func(ctx context.Context, c *creation) (*locked, error) { return q.createBelow(ctx, c, d.Parent) }
+		create = func(ctx context.Context, c *creation) (*locked, error) { return q.createAlone(ctx, c, d.Parent) }
 	}
 	return q.create(ctx, c, create)
+}
+
+// CreateWith is Create without a key. If the note is new, also writes more rows in its transaction.
+func (q *Queue) CreateWith(
+	ctx context.Context, actor note.Actor, d note.CreateParams, also func(*gorm.DB, note.ID) error,
+) (_ note.Access, replayed bool, err error) {
+	c, err := q.newCreation(actor, d, "")
+	if err != nil {
+		return note.Access{}, false, err
+	}
+	c.also = also
+	return q.create(ctx, c, func(ctx context.Context, c *creation) (*locked, error) {
+		return q.createAlone(ctx, c, cmp.Or(d.Parent, actor.Restrictions.Below))
+	})
 }
 
 // create runs one way to create a note, and returns the earlier note if there is one.

@@ -385,6 +385,15 @@ type ImportedNotes struct {
 	Items []ImportedNote `json:"items"`
 }
 
+// ImportedThread defines model for ImportedThread.
+type ImportedThread struct {
+	Comments []string `json:"comments"`
+
+	// Quote The thread is at the first place of these words, or else about the whole note.
+	Quote    *string `json:"quote,omitempty"`
+	Resolved *bool   `json:"resolved,omitempty"`
+}
+
 // LateChange defines model for LateChange.
 type LateChange struct {
 	// Base The text that the first edit starts from. It need not be that of a version.
@@ -489,6 +498,9 @@ type NewNote struct {
 	// CreatedAt When it was first written, for a note that comes from elsewhere. Default: now.
 	CreatedAt *time.Time `json:"createdAt,omitempty"`
 
+	// Extras Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+	Extras *NoteExtras `json:"extras,omitempty"`
+
 	// Id A UUID for the note. If one sees a note with it, that one is the answer. 409 `id-taken` for that of a deleted note.
 	Id *string `json:"id,omitempty"`
 
@@ -568,6 +580,13 @@ type NoteChange struct {
 	Previous *TitleAndTags `json:"previous,omitempty"`
 	Tags     *TagNames     `json:"tags,omitempty"`
 	Title    *string       `json:"title,omitempty"`
+}
+
+// NoteExtras Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+type NoteExtras struct {
+	Archived *bool             `json:"archived,omitempty"`
+	Pinned   *bool             `json:"pinned,omitempty"`
+	Threads  *[]ImportedThread `json:"threads,omitempty"`
 }
 
 // NoteItem A note in a list; its body is fetched by id.

@@ -233,6 +233,25 @@ export type NewNote = {
      * When it was last changed. Default: createdAt.
      */
     updatedAt?: string;
+    extras?: NoteExtras;
+};
+
+/**
+ * Only for `POST /api/v1/import`. They are saved together with a new note, and notify nobody.
+ */
+export type NoteExtras = {
+    pinned?: boolean;
+    archived?: boolean;
+    threads?: Array<ImportedThread>;
+};
+
+export type ImportedThread = {
+    comments: Array<string>;
+    /**
+     * The thread is at the first place of these words, or else about the whole note.
+     */
+    quote?: string;
+    resolved?: boolean;
 };
 
 export type NewNotes = {

@@ -38,8 +38,14 @@ const cases: { from: string; files: Files; notes: object[]; report?: string[] }[
     from: 'Bear',
     files: programs.bear,
     notes: [
-      { title: 'Hedge', tags: ['garden', 'next year'], ...dates, pin: true, body: '[Shears › Care](note:Shears#care) #garden #next year#\n\n![hedge.png](file:hedge.png)' },
-      { title: 'Shears', archive: true },
+      {
+        title: 'Hedge',
+        tags: ['garden', 'next year'],
+        ...dates,
+        extras: { pinned: true },
+        body: '[Shears › Care](note:Shears#care) #garden #next year#\n\n![hedge.png](file:hedge.png)',
+      },
+      { title: 'Shears', extras: { archived: true } },
     ],
   },
   {

@@ -1,14 +1,9 @@
-import type { ImportedNote, ImportedNotes, NewNote } from '@/api/gen/note'
+import type { ImportedNote, ImportedNotes, ImportedThread, NewNote } from '@/api/gen/note'
 import type { UserList } from '@/api/gen/user'
 import type { Request, Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
-import { markdownOfText } from '@/lib/paste/convert'
 import { type NewFile, upload } from '../../files/api'
-import type { Discussion } from '../convert/note'
 import { idFor } from '../plan/id'
-
-/** As in the API. */
-const maxComment = 10_000
 
 /** The requests of an import. Each is repeated while the server is busy or down, for about two minutes. */
 export class Requests {
@@ -36,26 +31,20 @@ export class Requests {
     return this.retried(() => upload(this.send, file, () => undefined))
   }
 
-  mark(note: string, mark: 'pin' | 'archive'): Promise<void> {
-    return this.request(`/api/v1/notes/${note}/${mark}`, { method: 'PUT' })
-  }
-
-  /** Comments are now this person's, and say who wrote them. `text` is that of the note. */
-  async discuss(note: string, text: string, thread: string, { on, suggests, resolved, said }: Discussion) {
+  /** Adds a thread to a new note, whose body is `text`. Its ids are derived from `name`. */
+  async discuss(
+    note: string,
+    text: string,
+    name: string,
+    { quote, resolved, comments }: ImportedThread,
+  ): Promise<void> {
+    const [first, ...replies] = comments.map((body, at) => ({ id: idFor(`${name} ${at}`), body }))
     const threads = `/api/v1/notes/${note}/threads`
-    const from = on ? text.indexOf(on) : -1
-    const anchor = on && from >= 0 ? { version: 1, from, to: from + on.length } : undefined
-    for (const [index, { by, at, text: words }] of said.entries()) {
-      const suggested = !index && typeof suggests === 'string' ? `→ “${markdownOfText(suggests)}” ` : ''
-      const body = `**${markdownOfText(by)}** (${at.slice(0, 10)}): ${suggested}${words}`.slice(0, maxComment)
-      if (index) await this.post(`${threads}/${thread}/comments`, { id: idFor(`${thread} ${index}`), body })
-      else await this.post(threads, { id: thread, body, anchor })
-    }
-    if (resolved) await this.request(`${threads}/${thread}`, { method: 'PATCH', body: { resolved } })
-  }
-
-  private post(path: string, body: object): Promise<unknown> {
-    return this.request(path, { method: 'POST', body })
+    const from = quote ? text.indexOf(quote) : -1
+    const anchor = quote && from >= 0 ? { version: 1, from, to: from + quote.length } : undefined
+    await this.request(threads, { method: 'POST', body: { ...first, anchor } })
+    for (const body of replies) await this.request(`${threads}/${first!.id}/comments`, { method: 'POST', body })
+    if (resolved) await this.request(`${threads}/${first!.id}`, { method: 'PATCH', body: { resolved } })
   }
 
   private request<T>(path: string, request: Request): Promise<T> {

@@ -1,5 +1,6 @@
 // @vitest-environment jsdom
 import { expect, it } from 'vitest'
+import type { NewNotes } from '@/api/gen/note'
 import type { Request, Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { Existing } from '../plan/existing'
@@ -35,6 +36,48 @@ it('a refused note costs those beside it in a request neither their files nor th
   await expect(run.run()).rejects.toMatchObject({ code: 'storage-limit-reached' })
   expect([...run.outcome.created]).toEqual(small)
   expect(withFile).toEqual(small)
+})
+
+const exported = `---
+id: 0190a5b4-0000-7000-8000-000000000001
+title: "Plan"
+pinned: true
+created: 2026-01-01T10:00:00Z
+updated: 2026-01-01T10:00:00Z
+comments:
+  - on: "herons"
+    resolved: true
+    said: [{ by: "Ann", at: "2026-01-02T10:00:00Z", text: "Which?" }]
+---
+Two herons
+`
+
+it('the one request that creates a note brings its pin and its comments', async () => {
+  const workspace = new Workspace()
+  workspace.accepts = 1
+  await workspace.imports({ 'Plan.md': exported })
+  const threads = [{ quote: 'herons', resolved: true, comments: ['**Ann** (2026-01-02): Which?'] }]
+  expect(workspace.note('Plan')!.extras).toMatchObject({ pinned: true, threads })
+})
+
+it('comments that are too large for that request follow the note', async () => {
+  const plan = await planFor({ sources: [source('Plan.md', exported)], problems: [] }, {}, () => undefined)
+  const steps = await placeNotes(plan, await Existing.read(new Workspace().send, 'ann'), {})
+  const accepted: unknown[] = []
+  const answer = (body: unknown) => {
+    const { items } = body as NewNotes
+    if (items?.[0]!.extras?.threads?.length) throw new ApiError(413, 'body-too-large', '', 't')
+    accepted.push(body)
+    return { items }
+  }
+  const send: Send = <T>(_: string, { body }: Request = {}) => Promise.resolve().then(() => answer(body) as T)
+
+  await new Import(plan, steps, send, { progress: () => undefined }).run()
+  expect(accepted).toMatchObject([
+    { items: [{ title: 'Plan', extras: { pinned: true } }] },
+    { body: '**Ann** (2026-01-02): Which?', anchor: { from: 4, to: 10 } },
+    { resolved: true },
+  ])
 })
 
 it('looking through files ends when it is cancelled', async () => {

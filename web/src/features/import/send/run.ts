@@ -1,4 +1,4 @@
-import type { ImportedNote, NewNote } from '@/api/gen/note'
+import type { ImportedNote, ImportedThread, NewNote, NoteExtras } from '@/api/gen/note'
 import type { Send } from '@/api/http'
 import { ApiError } from '@/api/problem'
 import { explain } from '@/ui/failure'
@@ -7,7 +7,6 @@ import { counted } from '../convert/formats/tasks'
 import { datesOf, fitted } from '../convert/limits'
 import { type Found, placeOf, Rank } from '../convert/note'
 import { notesIn } from '../convert/notes'
-import { idFor } from '../plan/id'
 import type { Step } from '../plan/placement'
 import type { Plan, Planned } from '../plan/plan'
 import { pause } from '../read/pause'
@@ -15,6 +14,7 @@ import type { Source } from '../read/source'
 import type { Problem } from '../report/problem'
 import { Assignees } from './assignees'
 import { Draft } from './draft'
+import { extrasOf } from './extras'
 import { Requests } from './requests'
 
 /** Requests at the same time. */
@@ -39,6 +39,9 @@ export interface Options {
 /** A note on its way. With `missingFiles`, it is there already, and gets only these. */
 interface Sent extends Pick<Step, 'parentId' | 'missingFiles'> {
   draft: Draft
+  extras?: NoteExtras
+  /** Those that were refused together with the note. */
+  lateThreads?: ImportedThread[]
 }
 
 /** Imports what was planned. Stops when `signal` aborts, or throws when nothing more can be imported. */
@@ -102,17 +105,19 @@ export class Import {
       const one = left.next().value
       if (!one) break
       const { id, note, parentId, missingFiles } = one
-      const draft = await this.draft(one).catch(() => undefined)
+      const sent = await this.draft(one)
+        .then((draft) => ({ draft, parentId, missingFiles, extras: extrasOf(draft.found) }))
+        .catch(() => undefined)
       await pause()
       if (this.options.signal?.aborted) return [] // its conversion was ended
-      if (!draft) {
+      if (!sent) {
         this.outcome.problems.push({ path: placeOf(note), why: 'unreadable' })
         if (!missingFiles) this.gaps.set(id, parentId)
         continue
       }
-      some.push({ draft, parentId, missingFiles })
-      size += draft.body.length
-      if (draft.files.size || draft.found.threads?.length) break
+      some.push(sent)
+      size += sent.draft.body.length
+      if (sent.draft.files.size || sent.extras?.threads?.length) break
     }
     return some
   }
@@ -186,7 +191,8 @@ export class Import {
     const { id, body, found } = one.draft
     const { createdAt, updatedAt } = datesOf(found)
     const dates = { createdAt: createdAt.toISOString(), updatedAt: updatedAt.toISOString() }
-    return { id, parentId: this.parentOf(one), body, title: found.title, tags: found.tags, ...dates }
+    const { title, tags } = found
+    return { id, parentId: this.parentOf(one), body, title, tags, extras: one.extras, ...dates }
   }
 
   /** Writes notes with one request. Returns those that are there now. */
@@ -200,11 +206,16 @@ export class Import {
     }
   }
 
-  /** A note that is too deep for a tree comes beside its parent. */
+  /** A note that is too deep for a tree comes beside its parent. Comments that it cannot carry follow it. */
   private async alone(one: Sent): Promise<ImportedNote | undefined> {
     try {
       return (await this.requests.create([this.newNote(one)]))[0]
     } catch (err) {
+      if (isAboutComments(err) && one.extras?.threads?.length) {
+        one.lateThreads = one.extras.threads
+        one.extras = { ...one.extras, threads: [] }
+        return this.alone(one)
+      }
       const parent = this.parentOf(one) ?? ''
       if (!(err instanceof ApiError) || err.code !== 'too-deep' || !this.parents.has(parent)) throw err
       one.parentId = this.parents.get(parent)
@@ -213,21 +224,14 @@ export class Import {
     }
   }
 
-  /**
-   * Adds what belongs to notes that are written. Files come last: a later import can tell that they are missing,
-   * but not whether somebody has removed a comment or a pin.
-   */
+  /** Adds what belongs to notes that are written. A later import can tell which files are missing. */
   private async complete(some: Sent[]): Promise<void> {
-    for (const { draft, missingFiles } of some) {
+    for (const { draft, missingFiles, lateThreads = [] } of some) {
       const { id, found, body, files } = draft
       const attempt = (part: string | undefined, work: Promise<unknown>) =>
         work.catch((err: unknown) => this.refused(placeOf(found, part), err))
-      if (!missingFiles) {
-        if (found.pinned) await attempt(undefined, this.requests.mark(id, 'pin'))
-        if (found.archived) await attempt(undefined, this.requests.mark(id, 'archive'))
-        for (const [at, thread] of (found.threads ?? []).entries()) {
-          await attempt(thread.said[0]?.text, this.requests.discuss(id, body, idFor(`${id} ${at}`), thread))
-        }
+      for (const [at, thread] of lateThreads.entries()) {
+        await attempt(thread.comments[0], this.requests.discuss(id, body, `${id} ${at}`, thread))
       }
       for (const { id: file, name, content } of files.values()) {
         if (missingFiles && !missingFiles.has(file)) continue
@@ -246,6 +250,9 @@ export class Import {
 
 /** A full workspace, or one that cannot be reached, refuses all other notes, too. */
 const endsImport = (err: unknown) => !(err instanceof ApiError) || err.temporary || err.full
+
+const isAboutComments = (err: unknown) =>
+  err instanceof ApiError && /^(?:too-many-(?:threads|comments)|invalid-text|body-too-large)$/.test(err.code)
 
 /** The titles of a note and those above it. */
 function tagsOf(one: Step | undefined): string[] {

@@ -21,7 +21,8 @@ vi.stubGlobal('createImageBitmap', () => Promise.resolve({ width: 1, height: 1, 
 
 const people = [{ id: 'ben', name: 'Ben Lee', email: 'ben@example.org', active: true }]
 
-type Stored = Omit<Required<NewNote>, 'parentId' | 'templateId'> & { parentId?: string; pin?: boolean; archive?: boolean }
+type Optional = 'parentId' | 'templateId' | 'extras'
+type Stored = Omit<Required<NewNote>, Optional> & Pick<NewNote, Optional>
 
 /** Stands for the server, in tests of whole imports. */
 export class Workspace {
@@ -119,9 +120,8 @@ export class Workspace {
   private change(path: string, { method, body, query }: Request) {
     if (this.accepts-- <= 0) throw new Error('interrupted')
     if (path === '/api/v1/import') return { items: this.store((body as NewNotes).items) }
-    const [id, mark] = path.split('/').slice(4)
+    const [id] = path.split('/').slice(4)
     if (method === 'DELETE') return this.trash(id!)
-    if (mark === 'pin' || mark === 'archive') return (this.stored.get(id!)![mark] = true)
     this.files.set(String(query!.id), String(query!.name))
     return { received: query!.size }
   }
