@@ -242,6 +242,7 @@ func (s *Server) serve(db *postgres.DB, contents *storage.Storage, users rpc.Dir
 	}
 	part := backup.Archive{
 		DB: db, Storage: contents, Limit: limiter(cfg.BackupRate), State: state, WebhooksDisabled: cfg.WebhooksDisabled,
+		JobsToCome: listen.JobsToCome,
 	}
 	transfer.Mount(inner, name, part, state, s.tel)
 	inner.Allow("user", // for the owner of the workspace

@@ -15,6 +15,8 @@ import (
 	"gorm.io/gorm"
 
 	"noteworks.dev/services/internal/dataid"
+	"noteworks.dev/services/internal/event"
+	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/internal/transfer"
 	"noteworks.dev/services/note/internal/directory"
 	"noteworks.dev/services/note/internal/export"
@@ -34,6 +36,8 @@ type Archive struct {
 	// Limit is in bytes a second, for the files and pages of all dumps together.
 	Limit *rate.Limiter
 	State transfer.State
+	// JobsToCome returns the jobs of an errand that the service has yet to process.
+	JobsToCome func(*gorm.DB, event.Event) ([]job.Job, error)
 	// WebhooksDisabled is the service's setting, which a move checks.
 	WebhooksDisabled bool
 }
@@ -113,7 +117,7 @@ func (a Archive) dumpData(
 		if err := dumpJobs(tx, w); err != nil {
 			return fmt.Errorf("read the jobs: %w", err)
 		}
-		if err := dumpErrands(tx, of.Errands, w); err != nil {
+		if err := a.dumpErrands(tx, of.Errands, w); err != nil {
 			return fmt.Errorf("add the jobs of events that are on their way: %w", err)
 		}
 		if pages, err = export.NamePages(tx); err != nil {

@@ -16,7 +16,6 @@ import (
 	"noteworks.dev/services/internal/job"
 	"noteworks.dev/services/note/internal/access"
 	"noteworks.dev/services/note/internal/leaving"
-	"noteworks.dev/services/note/internal/listen"
 	"noteworks.dev/services/note/internal/note"
 	"noteworks.dev/services/note/internal/notification"
 	"noteworks.dev/services/note/internal/postgres"
@@ -50,9 +49,9 @@ from river_job where own(workspace_id) and finalized_at is null and kind = any($
 }
 
 // dumpErrands writes a line for each job that an event of the user service is about to add.
-func dumpErrands(tx *gorm.DB, errands []*archivev1.Errand, to io.Writer) error {
+func (a Archive) dumpErrands(tx *gorm.DB, errands []*archivev1.Errand, to io.Writer) error {
 	for _, e := range errands {
-		jobs, err := listen.JobsToCome(tx, event.Event{ID: e.GetEventId(), Type: e.GetType(), Data: e.GetData()})
+		jobs, err := a.JobsToCome(tx, event.Event{ID: e.GetEventId(), Type: e.GetType(), Data: e.GetData()})
 		if err != nil {
 			return err
 		}
