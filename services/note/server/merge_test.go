@@ -128,6 +128,22 @@ func TestTwoClicksOnABoxAtTheSameMomentCountOnce(t *testing.T) {
 	}
 }
 
+func TestAPropertyThatIsDeletedWhileItIsRenamedKeepsItsNewName(t *testing.T) {
+	t.Parallel()
+	ann := newWorkspace(t).person("Ann")
+	n := ann.writes("Deal", "---\nStatus: Open\nClient: A\n---\n")
+	deleting := edit.NewClient(n.Body, int(n.Version), newID)
+	if err := deleting.Type(4, 17, ""); err != nil {
+		t.Fatal(err)
+	}
+	rename := map[string]any{"name": "Status", "newName": "Phase"}
+	ann.do("PATCH", notes+"/"+n.Id+"/properties", rename).Want(http.StatusOK)
+	ann.settles(n, deleting, false)
+	if n = ann.reads(n.Id); n.Body != "---\nPhase: Open\nClient: A\n---\n" || deleting.Text() != n.Body {
+		t.Errorf("the note has %q, and the client %q", n.Body, deleting.Text())
+	}
+}
+
 func TestAssistantsAndSuggestionsAreRefusedForWordsThatGrew(t *testing.T) {
 	t.Parallel()
 	ann := newWorkspace(t).person("Ann")
